@@ -13,6 +13,9 @@ export const COMPAT = {
   loaders: [
     // Packs
     'src/course/pack',
+    // Guides
+    'src/authoring/check/guides.ts',
+    'src/hosts/vscode/scenario/guides.ts',
   ],
 } as const;
 

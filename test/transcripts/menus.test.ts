@@ -268,7 +268,7 @@ const visits: Readonly<Record<string, (editor: Editor) => AsyncIterable<string>>
     editor.installThread('search-worker', inProject('src/hosts/vscode/search/worker.ts'));
     await editor.install(TINY);
     await quietly(editor.runsOn('openSimulation', { ...DOUBLING, itemId: 'leads' }));
-    yield* savesPage(editor, { guideStep: 0 }, ' Zoë’s <first> run ', ' Look at n2. ');
+    yield* savesPage(editor, null, ' Zoë’s <first> run ', ' Look at n2. ');
     yield* editor.asks(
       'savePicture',
       { format: 'svg', data: '<svg/>' },

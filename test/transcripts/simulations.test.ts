@@ -20,7 +20,7 @@ import { simulationOfType, simulations } from '../../src/simulation/catalog/regi
 import { formatMoment } from '../../webviews/simulation/time.ts';
 import { createSession, restoreSession } from '../harness/sessions.ts';
 import { fitting } from '../simulation/catalog/fitting.ts';
-import { Learner } from '../simulation/catalog/guides.ts';
+import { Learner } from '../simulation/catalog/learner.ts';
 import { randomRun, randomValues } from '../simulation/catalog/random-runs.ts';
 import { linesOf } from '../harness/expected.ts';
 import { factsOf, joined, namesIn, type Fact } from './kit/facts.ts';

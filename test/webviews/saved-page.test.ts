@@ -30,7 +30,7 @@ const HOSTILE: Heading = { title: '</title><script>alert(1)</script> $& â€œRaftâ
 
 function pageOf(session: Session, scene: SceneView | null = null): Promise<PageContent> {
   const notebook = { answers: {}, predictions: {}, bookmarks: [] };
-  return pageOfPanel(session, { title: 'A run', guide: [], scene }, notebook, 0);
+  return pageOfPanel(session, { title: 'A run', scene }, notebook);
 }
 
 describe('a saved page', () => {

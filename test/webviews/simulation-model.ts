@@ -28,7 +28,7 @@ export interface ModelOptions extends Partial<Pick<SimulationView, Added>> {
 }
 
 /** What the extension adds to a session's view. */
-type Added = 'guide' | 'scene' | 'cards' | 'pointedAt' | 'companions';
+type Added = 'intro' | 'scene' | 'cards' | 'pointedAt' | 'companions';
 type Model = PanelModel<typeof simulationContract>;
 
 export function modelOf(session: Session, options: ModelOptions = {}): Model {

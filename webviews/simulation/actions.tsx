@@ -5,7 +5,6 @@ import type { NodeView } from '../../src/shared/contract/simulation.ts';
 import { Button } from '../kit/button.tsx';
 import { derived } from '../kit/parts.ts';
 import { Toolbar } from '../kit/toolbar.tsx';
-import { lastCommandOf } from './guide-place.ts';
 import { LinkDialog, PartitionDialog } from './network-dialogs.tsx';
 import type { SimulationModel } from './model.ts';
 
@@ -74,19 +73,8 @@ function CommandForm({ model }: { readonly model: SimulationModel }) {
   const draft = model.drafts.command;
   const choices = useId();
   const { node, text } = draft.texts;
-  const { at, actions, primary } = model.guiding.place.value;
-  const asked = actions.find((action) => action.kind === 'command');
-  // A command that was sent stays in the field, so that the field doesn't contradict the step's text.
-  const guided = asked ?? lastCommandOf(model.view.value.guide[at]);
-  const target = takers.find(({ id }) => String(id) === (node ?? String(guided?.node))) ?? takers[0];
-  const isGuided = guided !== undefined && guided.node === target?.id;
-  const suggestion = isGuided ? guided.command : (target?.form.suggestion ?? '');
-  const askedBefore = useRef(asked);
-  useEffect(() => {
-    // A new request of the guide replaces whatever was typed for the last one.
-    if (asked && asked !== askedBefore.current) draft.clear();
-    askedBefore.current = asked;
-  }, [asked]);
+  const target = takers.find(({ id }) => String(id) === node) ?? takers[0];
+  const suggestion = target?.form.suggestion ?? '';
   const sent = useRef<string | null>(null);
   useEffect(() => {
     // Replaces a command that was sent by the next suggestion.
@@ -95,9 +83,8 @@ function CommandForm({ model }: { readonly model: SimulationModel }) {
   if (target === undefined) return null;
   const { verb, label, others = [] } = target.form;
   const command = text || suggestion;
-  const isLed = model.view.value.guide.length > 1 || model.view.value.scene !== null;
   // A list only offers options that begin like the text in the field, so the field starts empty.
-  const written = others.length > 0 && !isGuided ? (text ?? '') : (text ?? suggestion);
+  const written = others.length > 0 ? (text ?? '') : (text ?? suggestion);
   return (
     <form
       class="command"
@@ -139,7 +126,7 @@ function CommandForm({ model }: { readonly model: SimulationModel }) {
           ))}
         </datalist>
       </label>
-      <Button type="submit" appearance={!isLed || primary === 'send' ? 'primary' : 'secondary'}>
+      <Button type="submit" appearance={model.view.value.scene === null ? 'primary' : 'secondary'}>
         {verb}
       </Button>
     </form>

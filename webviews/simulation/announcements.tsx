@@ -2,8 +2,6 @@
 import type { SimulationView } from '../../src/shared/contract/simulation.ts';
 import { Alert, LiveRegion } from '../kit/live-region.tsx';
 import { describeCutShort } from './cut-short.tsx';
-import type { GuidePlace } from './guide-place.ts';
-import { ASTRAY } from './guide.tsx';
 import { announceJob } from './job.tsx';
 import type { SimulationModel } from './model.ts';
 import { momentsOf, placeIn } from './moments.ts';
@@ -17,7 +15,7 @@ export function Announcements({ model }: { readonly model: SimulationModel }) {
   return (
     <>
       <Alert text={announceViolation(view)} />
-      <LiveRegion text={announceText(view, model.guiding.place.value)} />
+      <LiveRegion text={announceText(view)} />
       <LiveRegion text={model.player.playing.value ? 'Playing.' : announceStep(view)} />
       <LiveRegion text={model.notice.value ?? ''} />
       <LiveRegion text={describeCutShort(view)} />
@@ -35,11 +33,9 @@ function announceStep({ now: [event, ...caused], cursor }: SimulationView): stri
   return `Step ${cursor.step}: ${titles.join('. ')}`;
 }
 
-/** What the guide or the scene says now. */
-function announceText(view: SimulationView, { at, astray }: GuidePlace): string {
-  const step = view.guide[at];
-  if (astray !== null) return ASTRAY[astray];
-  if (step !== undefined) return `${step.title}. ${step.instruction}`.replaceAll('`', '');
+/** What the intro or the scene says now. */
+function announceText(view: SimulationView): string {
+  if (view.intro) return `${view.intro.title}. ${view.intro.text}`.replaceAll('`', '');
   if (view.scene === null) return '';
   const said = momentsOf(view)[placeIn(view).at]?.told.map((told) => {
     if (told.kind === 'say') return told.text;

@@ -10,7 +10,7 @@ const KEYS: readonly (readonly [keys: readonly string[], meaning: string])[] = [
   [['←', ','], 'Step back'],
   [['Home'], 'Go to the start'],
   [['End'], 'Go to the latest step'],
-  [['N', 'P'], 'Go to the next or previous step of the guide or scene'],
+  [['N', 'P'], 'Go to the next or previous step of the scene'],
   [['C', 'H'], 'Cut the network, or heal it'],
   [['S'], 'Write a command. Enter sends it, Escape leaves the field'],
   [['T'], 'Go to a time'],

@@ -30,7 +30,6 @@ import type { Picture } from '../../src/shared/contract/space-time.ts';
 import { Draft } from './drafts.ts';
 import { EventPages } from './event-pages.ts';
 import { Finder } from './finder.ts';
-import { Guiding } from './guiding.ts';
 import { lookOf, type Look, type LookSignals } from './look.ts';
 import { momentsOf, nextMoment, placeIn } from './moments.ts';
 import { earlier, Player, type Stop } from './player.ts';
@@ -42,7 +41,7 @@ import { TimingModel } from './timing/model.ts';
 import { Marks } from './vocabulary.ts';
 
 export class SimulationModel {
-  /** Until the learner opens the tools, it has only the cards that belong to the point of the scene or guide. */
+  /** Until the learner opens the tools, it has only the cards that belong to the point of the scene. */
   readonly view: Parts<SimulationView>;
   /** The nodes' identities, which stay the same while their states change. */
   readonly members = derived(() => this.view.value.nodes.map(({ id, name, kind }) => ({ id, name, kind })));
@@ -87,7 +86,6 @@ export class SimulationModel {
   /** Its key in the notebook. */
   readonly predictionId = computed(() => `${this.view.value.branch}.${this.prediction.value?.step ?? 0}`);
   readonly player: Player;
-  readonly guiding: Guiding;
   readonly events: EventPages;
   /** Goes to the next event of a kind or node. */
   readonly finder: Finder;
@@ -145,14 +143,6 @@ export class SimulationModel {
     });
     effect(() => {
       if (this.player.playing.value) untracked(() => this.lead());
-    });
-    this.guiding = new Guiding({
-      view: this.view,
-      turnedTo: this.look.guideStep,
-      attempt: (method, params) => this.panel.attempt(method, params),
-      configure: (values) => this.beginAnew(values),
-      travel: (end, onArrival) => this.player.travel(end, onArrival),
-      say: (text) => (this.notice.value = text),
     });
     this.finder = new Finder({
       choice: this.look.soughtKind,
@@ -225,15 +215,14 @@ export class SimulationModel {
     void this.seek(() => target);
   }
 
-  /** Goes one step on or back in the scene or the guide. On the way to the next one, it skips the rest of that way. */
+  /** Goes one step on or back in the scene. On the way to the next one, it skips the rest of that way. */
   turn(by: 1 | -1): void {
     const view = this.view.value;
     if (this.player.traveling.value && by === 1) this.player.arrive();
     else {
       // From the way to the next step, Back leads to the one whose text is still shown.
       const move = this.player.traveling.value ? 0 : by;
-      if (view.scene === null) void this.goToGuideStep(this.guiding.place.value.at + move);
-      else this.goToSceneMoment(placeIn(view).at + move, move === 1);
+      this.goToSceneMoment(placeIn(view).at + move, move === 1);
     }
   }
 
@@ -241,20 +230,9 @@ export class SimulationModel {
   goToSceneMoment(at: number, plays = false): void {
     const moment = momentsOf(this.view.value)[at];
     if (moment === undefined) return;
-    if (plays && this.view.value.branch === 0) this.player.travel(moment);
-    else this.goToMoment(0, moment.target);
-  }
-
-  goToGuideStep(to: number): Promise<void> {
-    if (this.view.value.guide[to] === undefined) return Promise.resolve();
-    this.player.stop();
-    return this.queue.add(() => this.guiding.goTo(to));
-  }
-
-  /** Does what the guide's step asks for. */
-  doGuideStep(): void {
-    this.player.stop();
-    void this.queue.add(() => this.guiding.doStep());
+    const { branch = 0, target } = moment;
+    if (plays && this.view.value.branch === branch) this.player.travel(moment);
+    else this.goToMoment(branch, target);
   }
 
   /** Goes to an event and selects it within its step. False if that failed. */
@@ -518,7 +496,7 @@ export class SimulationModel {
 
   savePage(): void {
     this.player.pause();
-    void this.queue.add(() => this.panel.attempt('savePage', { guideStep: this.guiding.place.value.at }));
+    void this.queue.add(() => this.panel.attempt('savePage', null));
   }
 
   openScenario(): void {
@@ -598,17 +576,15 @@ export class SimulationModel {
   /** Starts over. False if the values were refused. */
   configure(values: Readonly<Record<string, number>>): Promise<boolean> {
     this.player.stop();
-    return this.queue.add(() => this.guiding.configure(values));
+    return this.queue.add(() => this.beginAnew(values));
   }
 
   startOver(): void {
-    this.player.stop();
-    void this.queue.add(() => this.guiding.startOver());
+    void this.configure({});
   }
 
   private async beginAnew(values: Readonly<Record<string, number>>): Promise<boolean> {
-    const view = await this.panel.attempt('configure', { ...values });
-    if (view === null) return false;
+    if ((await this.panel.attempt('configure', { ...values })) === null) return false;
     this.forgetEvents();
     this.look.comparison.value = null;
     this.drafts.parameters.clear();
@@ -616,9 +592,6 @@ export class SimulationModel {
       Object.keys(values).length > 0
         ? 'The simulation starts over with these parameters.'
         : 'The simulation starts over.';
-    // As in a new panel, because the guide's first words are about that moment.
-    const time = view.guide[0]?.time;
-    if (time !== undefined) await this.panel.attempt('seek', { time });
     this.foreseeAnew();
     return true;
   }

@@ -10,14 +10,18 @@ export interface Place {
 }
 
 /** A scene's moments in the order of the run; empty if the run doesn't come from a scenario. */
-export function momentsOf({ scene }: SimulationView): readonly Moment[] {
-  return scene?.moments ?? [];
+export function momentsOf({ scene, branches }: SimulationView): readonly Moment[] {
+  // Starting over deletes all branches but the first.
+  return scene?.moments.filter(({ branch = 0 }) => branch < branches.length) ?? [];
 }
 
 export function placeIn(view: SimulationView): Place {
   const { step, time } = view.cursor;
-  const shared = stepsShared(view);
-  const at = momentsOf(view).findLastIndex((moment) => moment.step <= Math.min(step, shared) && moment.time <= time);
+  const { run, shared } = originOf(view);
+  const at = momentsOf(view).findLastIndex(
+    ({ branch = 0, ...moment }) =>
+      branch < run || (branch === run && moment.step <= Math.min(step, shared) && moment.time <= time),
+  );
   return { at, hasLeft: step > shared };
 }
 
@@ -36,13 +40,17 @@ export function isViolationWithheld(view: SimulationView): boolean {
 export function nextMoment(view: SimulationView): Moment | undefined {
   const { at, hasLeft } = placeIn(view);
   const next = momentsOf(view)[at + 1];
-  return !hasLeft && next !== undefined && next.step <= stepsShared(view) ? next : undefined;
+  const { run, shared } = originOf(view);
+  return !hasLeft && next !== undefined && (next.branch ?? 0) === run && next.step <= shared ? next : undefined;
 }
 
-/** How many steps the current branch has in common with the first run. */
-function stepsShared({ branches, branch }: SimulationView): number {
+/** The scene's run that the current branch comes from, and how many steps the two have in common. */
+function originOf({ scene, branches, branch }: SimulationView): { readonly run: number; readonly shared: number } {
   let shared = Infinity;
-  for (let at = branches[branch]; at !== undefined && at.parent !== null; at = branches[at.parent])
+  for (let at = branches[branch]; at !== undefined && at.parent !== null; at = branches[at.parent]) {
+    const { id } = at;
+    if (scene?.moments.some((moment) => moment.branch === id)) return { run: id, shared };
     shared = Math.min(shared, at.forkStep);
-  return shared;
+  }
+  return { run: 0, shared };
 }

@@ -1,4 +1,4 @@
-/** Leads from the end of a guide or a scene to the next step of the course. */
+/** Leads from the end of a scene to the next step of the course. */
 import { Button } from '../kit/button.tsx';
 import type { SimulationModel } from './model.ts';
 

@@ -8,12 +8,10 @@ import { complaint, ParameterField, sent, typed } from './parameter-field.tsx';
 export function Parameters({ model }: { readonly model: SimulationModel }) {
   const { parameters } = model.view.value;
   const draft = model.drafts.parameters;
-  const { sets } = model.guiding.place.value;
-  const textsWith = (values: Readonly<Record<string, number>>): Texts =>
-    Object.fromEntries(parameters.map((each) => [each.name, typed(each, values[each.name] ?? each.value)]));
-  // The form suggests what the guide asks for.
-  const texts: Texts = { ...textsWith(sets), ...draft.texts };
-  const isAsked = Object.keys(sets).length > 0;
+  const texts: Texts = {
+    ...Object.fromEntries(parameters.map((each) => [each.name, typed(each, each.value)])),
+    ...draft.texts,
+  };
   const isChanged = Object.keys(draft.texts).length > 0;
   const shown = parameters.filter(
     ({ onlyWith }) => !onlyWith || onlyWith.values.includes(Number(texts[onlyWith.parameter])),
@@ -57,7 +55,7 @@ export function Parameters({ model }: { readonly model: SimulationModel }) {
         <Button type="submit" appearance={isChanged ? 'primary' : 'secondary'}>
           Apply and restart
         </Button>
-        <Button appearance="secondary" onClick={() => draft.take(isAsked ? textsWith({}) : {})}>
+        <Button appearance="secondary" onClick={() => draft.clear()}>
           Undo changes
         </Button>
       </div>

@@ -16,7 +16,7 @@ import { DesignStage } from './design-stage.tsx';
 import { Elements } from './elements/elements.tsx';
 import { EventList } from './event-list.tsx';
 import { ExportButton } from './export.tsx';
-import { Guide } from './guide.tsx';
+import { Intro } from './intro.tsx';
 import { Help } from './help.tsx';
 import { Insets } from './insets/insets.tsx';
 import { Inspector } from './inspector.tsx';
@@ -63,8 +63,8 @@ export function Simulation({ model }: { readonly model: SimulationModel }) {
   const arePictured = comesFirst || (isPair && !showsMain && model.view.value.hasCards === true);
   // A scenario explains itself, and the learner watches. So its actions come last.
   const isWatched = model.view.value.scene !== null && !tools;
-  // A guide and the story of a failing run explain themselves, and are followed in the picture.
-  const isTold = model.view.value.guide.length > 1 || model.view.value.violations.some(({ story }) => story);
+  // The story of a failing run explains itself, and is followed in the picture.
+  const isTold = model.view.value.violations.some(({ story }) => story);
   const isGuided = isTold && !tools && !isArranged;
   // Texts differ in length, so they are never above the picture. A design's drawing needs the whole width.
   const isTextBelow = !isArranged && (!model.isWide.value || (design !== undefined && !tools));
@@ -73,13 +73,13 @@ export function Simulation({ model }: { readonly model: SimulationModel }) {
   // The cards matter more to a scene or a design than its single steps.
   const isStepLast = (isWatched && isTextBelow) || (design !== undefined && !tools);
   const insets = showsMain ? null : <Insets insets={drawnAmong(model.view.value.insets)} />;
-  // Without room, they scroll with the texts. A guide's text and the step that it speaks of come before them.
+  // Without room, they scroll with the texts. A story's text and the step that it speaks of come before them.
   const doInsetsScroll = isPinned && model.isCramped.value && !arePictured;
   const besideNetwork = doInsetsScroll ? null : insets;
   const root = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     for (const pane of root.current!.querySelectorAll('.below, .telling')) pane.scrollTop = 0;
-  }, [look.guideStep.value, placeIn(model.view.value).at]);
+  }, [placeIn(model.view.value).at]);
   useEffect(() => listenForShortcuts(model, () => setHelp(true)), [model]);
   usePointing(model);
   useLayoutEffect(() => {
@@ -113,7 +113,7 @@ export function Simulation({ model }: { readonly model: SimulationModel }) {
   );
   const telling = (
     <section class="telling" aria-label="Explanation">
-      <Guide model={model} />
+      <Intro model={model} />
       <Scene model={model} />
       <Prediction model={model} />
       <Stuck model={model} />

@@ -1,4 +1,4 @@
-/** The buttons that lead through a guide or a scene. At either end they stay on the page and keep the focus. */
+/** The buttons that lead through a scene. At either end they stay on the page and keep the focus. */
 import type { Ref } from 'preact';
 import type { SimulationModel } from './model.ts';
 

@@ -33,6 +33,7 @@ import { checkDesign, designsIn, type PackDesign } from './designs.ts';
 import { diagramParser, flawOfDiagram } from './diagrams.ts';
 import { checksOfExercise } from './exercises.ts';
 import { checkFlows } from './flows.ts';
+import type { Scene } from '../../engine/scene/scene.ts';
 import { checksOfGuides } from './guides.ts';
 import { translationsOf } from './language-files.ts';
 import { checkPictures } from './pictures.ts';
@@ -161,7 +162,9 @@ async function run(
       ),
     }),
   );
-  const guides = topics.flatMap((topic) => checksOfGuides(files, topic, programs, report));
+  const pool = (scenes: readonly Scene[]) =>
+    createPoolFor({ script: scripts.scenarios, scenes, size: 1 }, () => programs);
+  const guides = topics.flatMap((topic) => checksOfGuides(files, topic, pool, report));
   const playgrounds = checksOfPlaygrounds(subjects, report);
   const total =
     subjects.length + playgrounds.length + guides.length + diagrams.length + designs.length + gradings.length;
@@ -172,7 +175,7 @@ async function run(
     await carryOutAll(
       subjects,
       {
-        pool: (scenes) => createPoolFor({ script: scripts.scenarios, scenes, size: 1 }, () => programs),
+        pool,
         jobs,
         mostSeeds,
         signal,

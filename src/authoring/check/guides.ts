@@ -1,19 +1,18 @@
 /** Checks that the steps of a topic's guides can be done, and lead to what the next ones describe. */
+import { GuideMistake, isTied, type Field } from '../../compat/guides/steps.ts';
+import { rehearseGuide } from '../../compat/guides/translate.ts';
 import { readText, type PackFiles } from '../../course/pack/files.ts';
-import { isTied } from '../../course/pack/guides.ts';
 import { parseJson } from '../../course/pack/json-document.ts';
 import type { DistributedSystemsTopic, GuidedSimulation } from '../../course/pack/model.ts';
 import { LARGEST_FILE } from '../../course/grader/exercise-files.ts';
-import type { Programs } from '../../programs/own-code/programs.ts';
-import { openSession } from '../../programs/own-code/remote-session.ts';
+import type { Scene } from '../../engine/scene/scene.ts';
 import { ownSimulation } from '../../simulation/catalog/own-simulations.ts';
-import { numbersOf } from '../../simulation/catalog/parameters.ts';
-import { tieGuide } from '../../simulation/scenario/guide.ts';
-import type { GuideProblem } from '../../simulation/sessions/guide-plan.ts';
-import { createSession } from '../../simulation/sessions/opening.ts';
+import type { WorkerPool } from '../../simulation/workers/worker-pool.ts';
 import type { Report } from './report.ts';
 
-const REMEDIES: Readonly<Record<GuideProblem['field'], string>> = {
+type PoolFor = (scenes: readonly Scene[]) => WorkerPool;
+
+const REMEDIES: Readonly<Record<Field, string>> = {
   time: 'Choose an earlier time.',
   event: 'Correct the event, or the "do" of the steps before this one.',
   shows: 'Correct the condition, or the "do" of the steps before this one.',
@@ -25,12 +24,12 @@ const REMEDIES: Readonly<Record<GuideProblem['field'], string>> = {
 export function checksOfGuides(
   files: PackFiles,
   topic: DistributedSystemsTopic,
-  programs: Programs,
+  poolFor: PoolFor,
   report: Report,
 ): readonly (() => Promise<void>)[] {
   const guides = topic.examples.filter((example) => example.kind === 'guided').filter(isTied);
   return guides.map((guide) => async () => {
-    const problem = await problemOf(guide, programs);
+    const problem = await problemOf(guide, poolFor);
     if (!problem) return;
     const file = `topics/${topic.topicId}/topic.json`;
     const document = parseJson(await readText(files, file, LARGEST_FILE));
@@ -42,17 +41,16 @@ export function checksOfGuides(
   });
 }
 
-async function problemOf(guide: GuidedSimulation, programs: Programs): Promise<GuideProblem | undefined> {
-  const { type, parameters } = guide;
-  const own = ownSimulation(type);
+async function problemOf(guide: GuidedSimulation, poolFor: PoolFor): Promise<GuideMistake | undefined> {
   try {
-    const session = await (own
-      ? openSession(async () => programs.start(type), type, numbersOf(own.definition.parameters, parameters))
-      : createSession(type, parameters));
-    const plan = await tieGuide(guide, session).finally(() => session.close());
-    return 'problem' in plan ? plan.problem : undefined;
+    await rehearseGuide(guide, async (scene) => {
+      const pool = poolFor([scene]);
+      return (await pool.play(0, scene.seeds.first).finally(() => pool.stop()))!;
+    });
+    return undefined;
   } catch (error) {
-    if (!own || !(error instanceof Error)) throw error;
-    return { step: 0, field: 'do', message: `The simulation can't run: ${error.message}` };
+    if (error instanceof GuideMistake) return error;
+    if (!ownSimulation(guide.type) || !(error instanceof Error)) throw error;
+    return new GuideMistake(0, 'do', `The simulation can't run: ${error.message}`);
   }
 }

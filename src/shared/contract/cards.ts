@@ -1,6 +1,6 @@
 /**
  * The cards of a simulation panel: all that it shows besides the nodes, their messages and the title of the step. A
- * scene or guide may name those that belong to its point. The others wait among the tools.
+ * scene may name those that belong to its point. The others wait among the tools.
  */
 import * as v from 'valibot';
 import type { InsetView } from './insets.ts';

@@ -238,44 +238,9 @@ export const PropertyView = v.object({
 });
 export type PropertyView = v.InferOutput<typeof PropertyView>;
 
-/** An action by the learner, with its time and the event that it follows; -1 is before the first one. */
-export const Acted = v.object({ at: micros, after: v.pipe(v.number(), v.integer(), v.minValue(-1)), action: Action });
-export type Acted = v.InferOutput<typeof Acted>;
-
-/** A moment of one particular run. */
-export const RunPoint = v.object({
-  /** The values, in the order of the simulation's parameters. */
-  parameters: v.array(v.number()),
-  /** Those up to this moment. */
-  actions: v.array(Acted),
-  step: index,
-  time: micros,
-  /** How many events have happened. */
-  events: index,
-});
-export type RunPoint = v.InferOutput<typeof RunPoint>;
-
-/** Selecting a step goes to its time, or to the first event with this name after the previous steps. */
-export const GuideStep = v.object({
-  title: v.string(),
-  instruction: v.string(),
-  time: v.exactOptional(micros),
-  event: v.exactOptional(v.string()),
-  /** All steps of a guide have one, or none has. */
-  tie: v.exactOptional(
-    v.object({
-      /** What the step describes. It is shown only for a run that has come through this point. */
-      begins: RunPoint,
-      /** Where its actions lead. */
-      ends: v.exactOptional(RunPoint),
-      /** The parameters that it asks for. */
-      sets: v.exactOptional(v.record(v.string(), v.number())),
-      /** It invites experiments, so it stays whatever happens to the run. */
-      isFree: v.boolean(),
-    }),
-  ),
-});
-export type GuideStep = v.InferOutput<typeof GuideStep>;
+/** What the reader should know about a run that has no scene, such as one that a search found. */
+export const Intro = v.object({ title: v.string(), text: v.string() });
+export type Intro = v.InferOutput<typeof Intro>;
 
 export const CheckedAgainst = v.object({
   /** The day of the measurement, such as `2026-01-31`. */
@@ -360,6 +325,8 @@ export type Told = v.InferOutput<typeof Told>;
  * next step.
  */
 export const Moment = v.object({
+  /** Only if it is in another run than the first. A scene's runs follow each other in the order of their branches. */
+  branch: v.exactOptional(index),
   step: index,
   time: micros,
   target: v.union([v.object({ step: index }), v.object({ time: micros })]),
@@ -523,14 +490,13 @@ export type StoryEvent = v.InferOutput<typeof StoryEvent>;
 export const SimulationView = v.object({
   simulationId: v.string(),
   title: v.string(),
-  /** The topic's guided steps, in order. For a run from a search, the search's report. Otherwise empty. */
-  guide: v.array(GuideStep),
+  intro: v.exactOptional(Intro),
   /** Only for a scenario's run. */
   scene: v.nullable(SceneView),
   /** The picture that the scene has picked; without one, it's the network. */
   main: v.exactOptional(MainView),
   insets: v.optional(v.array(InsetView)),
-  /** The cards that belong to the point of the scene or guide (cards.ts); all if omitted. */
+  /** The cards that belong to the point of the scene (cards.ts); all if omitted. */
   cards: v.optional(v.array(v.string())),
   /** Whether the simulation has cards at any time, so the panel keeps room for them from the start. */
   hasCards: v.exactOptional(v.boolean()),
@@ -561,8 +527,6 @@ export const SimulationView = v.object({
   branch: index,
   /** Step 0 is before anything happened. `time` may be later than this step's time, but before the next one's. */
   cursor: v.object({ step: index, time: micros }),
-  /** What the learner has done up to the cursor. Missing if the run was set up in another way, such as by a scenario. */
-  acted: v.exactOptional(v.array(Acted)),
   /** When the next step happens; null at the end of the run. */
   nextTime: v.nullable(micros),
   /** Whether the run stopped at the cursor only because it is very long. `extendRun` continues it. */
@@ -679,8 +643,6 @@ export const simulationContract = {
     playOn: { params: SeekTarget, result: SimulationView },
     /** Acts at the cursor. If the branch already continues from there, this begins a new branch. */
     act: { params: Action, result: SimulationView },
-    /** Shows a branch that leads to a point of a guide, with the present parameters. The cursor may stay before it. */
-    leadTo: { params: RunPoint, result: SimulationView },
     /** The first question about what will happen, at this step or later; null if the branch has none. */
     predict: { params: v.object({ from: index }), result: v.nullable(PredictionView) },
     /** Saves the learner's notes. */
@@ -754,7 +716,7 @@ export const simulationContract = {
      */
     copyLink: { params: v.null(), result: v.object({ isCopied: v.boolean(), remark: v.nullable(v.string()) }) },
     /** Asks for a title and a file, and saves the current branch as a page. Answers without waiting for the user. */
-    savePage: { params: v.object({ guideStep: index }), result: v.null() },
+    savePage: { params: v.null(), result: v.null() },
     /** Exports the run. The extension shows the text, or asks where to save it. */
     exportRun: { params: ExportRequest, result: v.object({ remark: v.nullable(v.string()) }) },
   },

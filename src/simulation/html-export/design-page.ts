@@ -52,6 +52,6 @@ export async function pageOfDesign(
     : { runs, design: { summary, goals, capacity, sizing: breaks.sizing, breaks: rows, notes } };
 }
 
-function runOf(session: SavedSession, title: string, instruction: string): PageRun {
-  return { session, setting: { title, guide: [{ title, instruction }], scene: null } };
+function runOf(session: SavedSession, title: string, text: string): PageRun {
+  return { session, setting: { title, intro: { title, text }, scene: null } };
 }

@@ -54,7 +54,6 @@ export async function serve(run: PageRun, port: MessagePort, warn: (message: str
     contract: simulationContract,
     port,
     model: { state: () => named(session.snapshot()), methods, restoreData: () => undefined },
-    look: { guideStep: run.guideStep },
     onVersionMismatch: () => undefined,
     warn,
   });

@@ -12,8 +12,7 @@ export interface Heading {
 
 /** A run in an exported page, which opens at its session's cursor. */
 export interface PageRun extends Pick<StoredRun, 'session' | 'learner'> {
-  readonly setting: Pick<SimulationView, 'title' | 'guide' | 'scene' | 'cards'>;
-  readonly guideStep?: number;
+  readonly setting: Pick<SimulationView, 'title' | 'intro' | 'scene' | 'cards'>;
   readonly bookmarks?: readonly Bookmark[];
 }
 
@@ -41,5 +40,5 @@ export interface PageContent {
 }
 
 export function pageOfRun({ session, learner, bookmarks = [] }: StoredRun, title: string): PageContent {
-  return { runs: [{ session, ...(learner && { learner }), bookmarks, setting: { title, guide: [], scene: null } }] };
+  return { runs: [{ session, ...(learner && { learner }), bookmarks, setting: { title, scene: null } }] };
 }

@@ -1,5 +1,5 @@
 /**
- * Converts a scenario's run to a guided run for the panel. It stops where the scenario says or asks something, and
+ * Converts a scenario's run to a story for the panel. It stops where the scenario says or asks something, and
  * where it fails.
  */
 import type { SceneFailure } from '../../engine/scene/failure.ts';

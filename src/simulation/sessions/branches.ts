@@ -113,14 +113,8 @@ export class Branches {
     }
   }
 
-  /** Gives the current run another future. The schedule must lead to the same steps so far. */
-  reschedule(schedule: Schedule): void {
-    const { current } = this;
-    current.run = this.newRun(current.system, current.values, schedule);
-  }
-
   /** What happens with these values if the learner does nothing. */
-  scheduleOf(values: Values): Schedule {
+  private scheduleOf(values: Values): Schedule {
     return (!this.bounds && this.definition.schedule?.(values)) || [];
   }
 

@@ -1,5 +1,5 @@
 /** Finds the other simulations to which a run can be carried over, and explains the result. */
-import type { CounterpartView, GuideStep } from '../../shared/contract/simulation.ts';
+import type { CounterpartView, Intro } from '../../shared/contract/simulation.ts';
 import { groupBy } from '../../shared/util/group-by.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import { ENGINE_VERSION } from '../../engine/sim/version.ts';
@@ -54,8 +54,8 @@ export function carriedSession({ type, values, schedule }: CarriedOver): SavedSe
   };
 }
 
-/** The guide for a run that was carried over. @param title of the original run */
-export function tellCarriedOver(run: CarriedRun, carried: CarriedOver, title: string): GuideStep {
+/** Introduces a run that was carried over. @param title of the original run */
+export function tellCarriedOver(run: CarriedRun, carried: CarriedOver, title: string): Intro {
   const { values, schedule } = run;
   const system = simulationOf(run).build(values);
   const { nodes } = system;
@@ -63,13 +63,13 @@ export function tellCarriedOver(run: CarriedRun, carried: CarriedOver, title: st
   const renamed = nodes.flatMap(({ name }, node) =>
     others[node]?.name === name ? [] : [`${others[node]?.name} for ${name}`],
   );
-  const instruction = [
+  const sentences = [
     `It has ${formatSize(sizeOf(nodes))}, as in that run, and the same values for all parameters that both have, such as the seed.`,
     ...(renamed.length === 0 ? [] : [`Each node stands for the one in the same position: ${renamed.join(', ')}.`]),
     countCarried(schedule.length, carried.left.length),
     ...tellLeft(carried.left, namesOf(system)),
   ];
-  return { title: `The same faults as in “${title}”`, instruction: instruction.join(' ') };
+  return { title: `The same faults as in “${title}”`, text: sentences.join(' ') };
 }
 
 function viewOf(run: CarriedRun, { type, title }: SimulationDefinition<unknown>): CounterpartView {

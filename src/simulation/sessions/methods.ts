@@ -12,7 +12,6 @@ export function methodsOfSession(session: Session, named: (view: Promise<Simulat
     seek: (target) => named(session.seek(target)),
     playOn: (target) => named(session.seek(target)),
     act: (action) => named(session.act(action)),
-    leadTo: (point) => named(session.leadTo(point)),
     predict: ({ from }) => session.predict(from),
     selectBranch: ({ branch }) => named(session.selectBranch(branch)),
     arrange: (operations) => named(session.arrange(operations)),

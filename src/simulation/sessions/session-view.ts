@@ -5,7 +5,6 @@ import { viewParameters } from '../catalog/parameters.ts';
 import type { Branches } from './branches.ts';
 import type { Cursor } from './cursor.ts';
 import { eventChoices } from './event-finding.ts';
-import { actionsOn } from './guide-run.ts';
 import type { Investigations } from './investigations.ts';
 import { describeRun } from './view.ts';
 
@@ -22,11 +21,8 @@ export function sessionViewer(
     const { position, nextTime, isCutShort } = cursor;
     const { current } = branches;
     const quietUntil = nextTime === Infinity ? position.time : undefined;
-    const { events } = current.run.at(position.step);
-    const acted = actionsOn(branches, current)?.filter(({ after }) => after < events - 1);
     return {
       ...describeRun(definition, current, position, cursor.told, quietUntil),
-      guide: [],
       scene: null,
       notebook: { answers: {}, predictions: {}, bookmarks: [] },
       inCourse: null,
@@ -41,7 +37,6 @@ export function sessionViewer(
       branches: branches.all.map(({ parent, forkStep, label }, id) => ({ id, parent, forkStep, label })),
       branch: branches.currentId,
       cursor: position,
-      ...(acted && { acted }),
       nextTime: nextTime === Infinity || isCutShort ? null : nextTime,
       isCutShort,
       pace: definition.pace,

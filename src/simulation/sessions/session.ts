@@ -14,7 +14,6 @@ import type {
   EventView,
   ExportRequest,
   PredictionView,
-  RunPoint,
   SeekTarget,
   SimulationView,
   Waypoint,
@@ -36,8 +35,6 @@ import { Cursor } from './cursor.ts';
 import { exportExcerpt, type Exported } from './export/exports.ts';
 import { nameAction } from './faults.ts';
 import { Foresight } from './foresight.ts';
-import type { CompiledGuide, GuidePlan } from './guide-plan.ts';
-import { leadTo } from './guide-run.ts';
 import { Investigations } from './investigations.ts';
 import { Runner, type YieldToEventLoop } from './runner.ts';
 import { firstDeviation, recordedRun, savedSession, sharedRun, storedSession } from './saving.ts';
@@ -149,17 +146,6 @@ export class Session {
       await branches.fork(fork, step, `${nameAction(action, namesOf(system))} at ${formatTime(time)}`);
       await cursor.seek({ step: step + 1 });
     });
-  }
-
-  /** Finds the run and the moment of each step of a guide. That takes a separate run, so nothing is shown early. */
-  async planGuide(guide: CompiledGuide): Promise<GuidePlan> {
-    const { planGuide } = await import('./guide-plan.ts');
-    return this.inTurn(() => planGuide(this.definition, guide, this.branches.runner.yieldToEventLoop));
-  }
-
-  /** Shows a branch that leads to a point of a guide. The cursor stays where it is, if that is on the way. */
-  async leadTo(point: RunPoint): Promise<SimulationView> {
-    return this.viewAfter(() => leadTo(this.branches, this.cursor, point));
   }
 
   async selectBranch(branch: number): Promise<SimulationView> {

@@ -1,7 +1,7 @@
 /** Checks whole runs: their costs, their durations, and the effects of other parameters. */
 import assert from 'node:assert/strict';
 import type { Values } from '../../../src/simulation/catalog/kit/definition.ts';
-import type { Learner } from './guides.ts';
+import type { Learner } from './learner.ts';
 import { learnerAfter } from './sessions.ts';
 
 const SYSTEMS = {

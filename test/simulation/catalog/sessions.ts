@@ -5,7 +5,7 @@ import type { Action, PreventionView, SimulationView } from '../../../src/shared
 import type { Session } from '../../../src/simulation/sessions/session.ts';
 import type { Values } from '../../../src/simulation/catalog/kit/definition.ts';
 import { createSession } from '../../harness/sessions.ts';
-import { Learner } from './guides.ts';
+import { Learner } from './learner.ts';
 
 export const crash = (node: number): Action => ({ kind: 'crash', node });
 export const restart = (node: number): Action => ({ kind: 'restart', node });

@@ -22,7 +22,7 @@ import { createSession } from '../../harness/sessions.ts';
 import * as sights from '../../transcripts/kit/sights.ts';
 import { SITUATIONS } from '../../transcripts/kit/situations.ts';
 import { fitting } from './fitting.ts';
-import { Learner } from './guides.ts';
+import { Learner } from './learner.ts';
 import { randomRun, randomValues } from './random-runs.ts';
 import { STEADY } from './sessions.ts';
 

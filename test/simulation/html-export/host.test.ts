@@ -26,12 +26,12 @@ async function open(run: PageRun) {
     const { title, cursor, nodes, notebook, isPage, bounds } = view;
     const labels = notebook?.bookmarks.map(({ branch, label }) => `${label} in ${branch}`);
     const shown = { title, step: cursor.step, nodes: nodes.map(({ status }) => status).join(), labels, isPage, bounds };
-    return answer.kind === 'state' ? { ...shown, look: answer.look } : shown;
+    return shown;
   };
 }
 
 describe('a saved page', () => {
-  const setting = { title: 'A crash', guide: [], scene: null };
+  const setting = { title: 'A crash', scene: null };
   const notebook = { answers: {}, predictions: {}, bookmarks: [bookmark(0, 'before'), bookmark(1, 'after')] };
 
   it("opens at the panel's branch and moment, goes on from there, and refuses what needs the editor", async () => {
@@ -41,7 +41,7 @@ describe('a saved page', () => {
     await session.act({ kind: 'crash', node: 1, torn: false });
     await session.seek({ step: 30 });
     await session.seek({ step: 20 });
-    const ask = await open((await pageOfPanel(session, setting, notebook, 2)).runs[0]!);
+    const ask = await open((await pageOfPanel(session, setting, notebook)).runs[0]!);
     const shown = {
       title: 'A crash',
       step: 20,
@@ -50,7 +50,7 @@ describe('a saved page', () => {
       isPage: true,
       bounds: null,
     };
-    assert.deepEqual(await ask(), { ...shown, look: { guideStep: 2 } });
+    assert.deepEqual(await ask(), shown);
     assert.deepEqual(await ask('seek', { step: 25 }), { ...shown, step: 25 });
     const labels = ['mine in 0'];
     assert.deepEqual(await ask('setDown', { ...notebook, bookmarks: [bookmark(0, 'mine')] }), {
@@ -73,18 +73,17 @@ describe('a saved page', () => {
 
   it("keeps a scene's words only on the scene's own branch, and a recording wherever it comes from", async () => {
     const stored = await createSession('raft').shared();
-    const [scene, cards, learner] = ['scene', 'cards', 'recording'] as unknown as [never, never, never];
+    const [scene, cards, learner] = [{ moments: [{ step: 1 }] }, 'cards', 'recording'];
     const pageAt = (branch: number, step: number) => {
       const save = () => ({ ...stored.session, branch, cursor: { step, time: 9 } });
       return pageOfPanel(
         { shared: async () => ({ ...stored, learner }), save },
         { ...setting, scene, cards },
         notebook,
-        0,
       );
     };
     const { steps } = stored.session.branches[0]!;
-    const run = { session: stored.session, learner, setting: { ...setting, cards }, guideStep: 0 };
+    const run = { session: stored.session, learner, setting: { ...setting, cards } };
     const own = { session: { ...run.session, cursor: { step: steps, time: 9 } }, setting: { ...run.setting, scene } };
     assert.deepEqual(await pageAt(0, steps), { runs: [{ ...run, ...own, bookmarks: [bookmark(0, 'before')] }] });
     assert.deepEqual(await pageAt(1, steps + 1), { runs: [{ ...run, bookmarks: [bookmark(0, 'after')] }] });

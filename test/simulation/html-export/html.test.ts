@@ -118,7 +118,7 @@ describe('the file of a page', () => {
       ]);
       assert.deepEqual(page.runs[1], {
         session: { type: 'raft', label: 'loss' },
-        setting: { title: 'Nothing <lost>', guide: [{ title: 'Nothing <lost>', instruction: '1 lost' }], scene: null },
+        setting: { title: 'Nothing <lost>', intro: { title: 'Nothing <lost>', text: '1 lost' }, scene: null },
       });
     });
 

@@ -14,7 +14,7 @@ describe('the methods of a panel that its session answers', () => {
     const methods = methodsOfSession(new Proxy({} as Session, { get: (_, name: string) => call(name) }), call('named'));
     const told = Object.entries(methods).map(([name, method]) => `${name}: ${method(request) as unknown as string}`);
     const expected = `seek: named(seek(request)); playOn: named(seek(request)); act: named(act(request));
-      leadTo: named(leadTo(request)); predict: predict(from); selectBranch: named(selectBranch(branch)); arrange: named(arrange(request));
+      predict: predict(from); selectBranch: named(selectBranch(branch)); arrange: named(arrange(request));
       extendRun: named(extendRun()); events: events(from, count); findEvent: findEvent(request);
       waypoints: waypoints(until); inspectEvent: inspectEvent(event); spaceTime: spaceTime(request);
       why: why(node, label); compare: compare(branch); shrink: named(shrink(property));

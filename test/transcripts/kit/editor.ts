@@ -362,14 +362,14 @@ async function* lookAt(panel: FakePanel, { page, changes, run }: Seen): AsyncIte
     lines.push(...changes.in(factsOfData({ head, options: inWords(options), body })));
   } else if (page.kind === 'simulation') {
     const view = await page.state<SimulationView>();
-    const { simulationId, cursor, guide, scene, hints, inCourse, companions, notebook, branches, job, pointedAt } =
+    const { simulationId, cursor, intro, scene, hints, inCourse, companions, notebook, branches, job, pointedAt } =
       view;
     lines.push(
       ...changes.in(
         factsOfData({
           simulationId,
           cursor,
-          guide,
+          intro,
           scene,
           hints,
           inCourse,

@@ -1,18 +1,17 @@
-import { guideOf } from '../../simulation/catalog/guides.ts';
-import { followGuide } from './guided.ts';
+import { sampleScene } from '../../compat/guides/samples.ts';
 import { simulationPanels } from './panel.ts';
 
-/** With charts, sequences, regions, logs and branches. */
-const SAMPLE = ['overload-a-table', 'place-an-order', 'lose-a-write', 'side-by-side'];
-
-describe('the picture beside a guide', () => {
+describe('the scene of a guide', () => {
   const { show } = simulationPanels();
 
-  for (const name of SAMPLE) {
-    it(`shows the things that the text mentions, with nothing cut off or hidden: ${name}`, async () => {
-      await followGuide(name, guideOf(name), (session, guide) =>
-        show(session, { kept: { look: { tools: false } } }, { guide }),
-      );
-    });
-  }
+  it('leads on to a run with other parameters, and back', async () => {
+    const { session, scene } = await sampleScene('first-version');
+    const at = scene.moments.findIndex(({ branch }) => branch === 1);
+    await session.seek(scene.moments[at - 1].target);
+    const { button, sees } = await show(session, { kept: { look: { tools: false } } }, { scene });
+    await button('Next').click();
+    await sees(`Scene · ${at + 1} of`);
+    await button('Back').click();
+    await sees(`Scene · ${at} of`);
+  });
 });

@@ -1,7 +1,5 @@
-/** Goes through a guide as a learner does, and looks at the panel at each step and width. */
+/** Looks at a moment of a scene at each width. */
 import assert from 'node:assert/strict';
-import { createSession } from '../../harness/sessions.ts';
-import { type Example, Learner, tiedSteps } from '../../simulation/catalog/guides.ts';
 import { expectNothingOverlaps } from '../overlaps.ts';
 import type { Panel } from './panel.ts';
 
@@ -28,27 +26,5 @@ export async function expectToBeShown(panel: Panel, when: string): Promise<void>
     });
     assert.deepEqual(hidden, [], `${when}, at ${width} pixels`);
     await page.evaluate('scrollTo(0, 0)');
-  }
-}
-
-/** @param show opens the panel with the guide's texts; the run is moved from here */
-export async function followGuide(
-  name: string,
-  example: Example,
-  show: (session: ReturnType<typeof createSession>, guide: { title: string; instruction: string }[]) => Promise<Panel>,
-): Promise<void> {
-  const session = createSession(example.type, example.parameters);
-  const steps = await tiedSteps(example, session);
-  const learner = new Learner(session);
-  const panel = await show(
-    session,
-    steps.map(({ title, instruction }) => ({ title, instruction })),
-  );
-  for (const [at, { title, tie }] of steps.entries()) {
-    await learner.reach(tie!.begins);
-    await panel.opened.pushState();
-    if (at > 0) await panel.button('Next').click();
-    await panel.page.getByRole('heading', { name: title, exact: true }).waitFor();
-    await expectToBeShown(panel, `${name}, “${title}”`);
   }
 }

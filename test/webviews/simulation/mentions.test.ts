@@ -42,8 +42,8 @@ describe('the simulation panel: mentions', () => {
   const { show } = simulationPanels();
 
   it('scrolls to the mentioned thing and points at it', async () => {
-    const guide = [{ title: 'Look', instruction: 'Crash stock. Look at the ledger of payment.' }];
-    const panel = await show(await sessionAt(1_000_000, 'saga'), BESIDE_A_LESSON, { guide });
+    const intro = { title: 'Look', text: 'Crash stock. Look at the ledger of payment.' };
+    const panel = await show(await sessionAt(1_000_000, 'saga'), BESIDE_A_LESSON, { intro });
     const ledger = panel.page.locator('[data-shows="payment ledger"]');
     const isPointedAt = (): Promise<boolean> => ledger.evaluate((element) => element.getAnimations().length > 0);
     const broken = await panel.page.evaluate(() => {

@@ -62,7 +62,7 @@ describe('the model of the simulation panel', () => {
     itAsks('to choose a time', (model) => model.chooseTime(), [PAUSE]);
     itAsks('to delay a message', (model) => model.openDelay(1), [PAUSE]);
     itAsks('to show a message', (model) => model.showMessage(1), [PAUSE]);
-    itAsks('to save a page', (model) => model.savePage(), [PAUSE, 'savePage 0']);
+    itAsks('to save a page', (model) => model.savePage(), [PAUSE, 'savePage']);
     itAsks('to open a counterpart', (model) => model.openCounterpart('paxos'), [PAUSE, 'openCounterpart paxos']);
     itAsks('to add a bookmark', addBookmark, [PAUSE, 'setDown']);
   });
@@ -106,7 +106,6 @@ describe('the model of the simulation panel', () => {
       plays,
     );
     itAsks('without a counterfactual to compare', (model) => model.compareCounterfactual(missing), [], plays);
-    itAsks('without a guide to follow', (model) => model.goToGuideStep(0), [], plays);
     itAsks('after the run is extended', (model) => model.extendRun(), ['extendRun'], plays);
   });
 

@@ -1,6 +1,4 @@
 import assert from 'node:assert/strict';
-import { createSession } from '../../harness/sessions.ts';
-import { guideOf, tiedSteps } from '../../simulation/catalog/guides.ts';
 import { type Panel, simulationPanels } from './panel.ts';
 
 const ASKS = `scenario "A question"
@@ -10,37 +8,13 @@ at 400ms { ask "Does a server lead?" { right "Yes." wrong "No." because "It has 
 at 800ms { say "It still leads." }`;
 
 describe('the simulation panel: the next action', () => {
-  const { show, showLeader, showScene } = simulationPanels();
+  const { showLeader, showScene } = simulationPanels();
   const SIMPLE = { height: 800, kept: { look: { tools: false, speed: 10 } } };
 
   async function expectPrimary({ page, until }: Panel, label: string): Promise<void> {
     const primary = page.locator('.turn-primary:visible, vscode-button[appearance=primary]:visible');
     await until(async () => (await primary.allTextContents()).join() === label, `only “${label}” as a primary button`);
   }
-
-  it('is the only primary button of a guide, which follows the run', async () => {
-    const example = guideOf('overload-a-table');
-    const session = createSession(example.type, example.parameters);
-    await session.seek({ time: example.steps[0]!.time! });
-    const panel = await show(session, SIMPLE, { guide: await tiedSteps(example, session) });
-    const { page, button, region } = panel;
-    const field = page.locator('.command input');
-    assert.equal(await field.inputValue(), 'load 1800');
-    await expectPrimary(panel, 'Change');
-    await field.fill('load 4000');
-    await field.press('Enter');
-    await expectPrimary(panel, 'Back to the guide');
-    await button('Back to the guide').click();
-    await expectPrimary(panel, 'Change');
-    await panel.until(async () => (await field.inputValue()) === 'load 1800', 'the guide’s command');
-    await button('Do it for me').click();
-    await expectPrimary(panel, 'Next');
-    assert.equal(await field.inputValue(), 'load 1800');
-    await button('Next').click();
-    await region('Too much for the table').waitFor();
-    await button('Step back').click();
-    await region('A quiet table').waitFor();
-  });
 
   it('is the answer in a scene, which Enter submits, and then Next', async () => {
     const panel = await showScene(ASKS, SIMPLE);

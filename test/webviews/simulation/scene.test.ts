@@ -1,23 +1,16 @@
 import assert from 'node:assert/strict';
-import { createSession } from '../../harness/sessions.ts';
 import { isFocused, useByKeyboard } from '../keyboard.ts';
 import { modelOf } from '../simulation-model.ts';
 import { played, simulationPanels } from './panel.ts';
 
-describe('the simulation panel: guides and scenes', () => {
-  const { show, showModel, showScene } = simulationPanels();
+describe('the simulation panel: scenes', () => {
+  const { showModel, showScene } = simulationPanels();
 
   for (const reducedMotion of [false, true]) {
     it(`shows the events on the way to a later step${reducedMotion ? ', in a few still pictures' : ''}`, async () => {
-      const session = createSession('saga', { customers: 1, orders: 0, latencyMin: 10_000, latencyMax: 10_000 });
-      await session.seek({ time: 100_000 });
-      await session.act({ kind: 'command', node: 4, command: 'buy' });
-      const guide = [
-        { title: 'Order', instruction: 'Buy.', time: 100_000 },
-        { title: 'Completed', instruction: 'It went through.', event: 'ended' },
-        { title: 'Afterwards', instruction: 'Nothing else.' },
-      ];
-      const panel = await show(session, { reducedMotion }, { guide });
+      const scenario = `scenario "An order" system saga { customers 1, orders 0, latency-min 10ms, latency-max 10ms } until 1s
+        at 100ms { c1 does "buy" say "Buy." wait until ended happens say "It went through." }`;
+      const panel = await showScene(scenario, { reducedMotion });
       const titles = await panel.now.evaluateHandle((now) => {
         const seen = new Set<string>();
         new MutationObserver(() => seen.add(now.textContent)).observe(now, { subtree: true, characterData: true });
@@ -27,16 +20,16 @@ describe('the simulation panel: guides and scenes', () => {
       await panel.untilNow('orchestrator receives deduct c1-1: done from stock');
       await panel.button('Play').waitFor();
       assert.ok((await titles.evaluate((seen) => seen.size)) > 2);
-      await panel.page.getByText('It went through.', { exact: true }).waitFor();
+      await panel.region('Scene').getByText('It went through.').waitFor();
       // The text waits for the picture, but the learner doesn't have to.
       await panel.button('Back').click();
-      await panel.page.getByText('Buy.', { exact: true }).waitFor();
+      await panel.region('Scene').getByText('Buy.').waitFor();
       await panel.page.evaluate('performance.now = () => 0');
       await panel.button('Next').click();
       await panel.button('Skip').waitFor();
-      assert.equal(await panel.page.getByText('It went through.', { exact: true }).count(), 0);
+      assert.equal(await panel.region('Scene').getByText('It went through.').count(), 0);
       await panel.button('Skip').click();
-      await panel.page.getByText('It went through.', { exact: true }).waitFor();
+      await panel.region('Scene').getByText('It went through.').waitFor();
       await panel.untilNow('orchestrator receives deduct c1-1: done from stock');
     });
   }

@@ -73,7 +73,6 @@ export const BRANCHES = [
 export const VIEW: SimulationView = {
   simulationId: 'toy',
   title: 'Toy',
-  guide: [],
   scene: null,
   notebook: { answers: {}, predictions: {}, bookmarks: [] },
   inCourse: null,

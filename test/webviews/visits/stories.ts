@@ -1,4 +1,4 @@
-/** What the simulation panel tells: guides, scenes, predictions, violations and their remedies. */
+/** What the simulation panel tells: intros, scenes, predictions, violations and their remedies. */
 import type {
   CounterfactualView,
   JobView,
@@ -70,19 +70,13 @@ const foreseen = (isRight: boolean) => ({
   notebook: { ...VIEW.notebook, predictions: { '0.3': isRight, '0.1': true } },
 });
 
-export const guide = simulation(
+export const predictions = simulation(
   {
     inCourse: { isDone: false, next: null },
-    guide: [
-      { title: 'One', instruction: 'Wait.', time: 100_000 },
-      { title: 'Two', instruction: 'Think.' },
-      { title: 'Three', instruction: 'See.', event: 'leader' },
-      { title: 'Four', instruction: 'Crash n2.', event: 'crash' },
-    ],
+    intro: { title: 'Only', text: 'Play.' },
   },
   {
     results: {
-      findEvent: ({ kind }) => (kind === 'note' ? { event: 4, step: 3, time: 300_000 } : { none: 'ahead' }),
       predict: ({ from }) =>
         from > 3
           ? null
@@ -95,10 +89,6 @@ export const guide = simulation(
             },
     },
     steps: [
-      'enter Back; press n',
-      'press p; press n; press n',
-      'click Skip',
-      'click Next',
       'click Start over',
       'click Predict first',
       ['then it reaches the question', at(3)],
@@ -108,7 +98,6 @@ export const guide = simulation(
       ['then it was wrong', foreseen(false)],
       'click Next question; reload',
       'click Predict first',
-      ['then it has one step', { guide: [{ title: 'Only', instruction: 'Play.' }] }],
     ],
   },
 );

@@ -20,7 +20,7 @@ const MissedPrediction = v.object({
   situation: v.optional(v.string()),
   /** The virtual time at which the run shows the outcome; by default, its end. */
   outcomeAt: v.optional(v.pipe(v.number(), v.integer(), v.minValue(0))),
-  /** Those of the scene or guide. */
+  /** Those of the scene. */
   cards: v.optional(v.array(v.string())),
   /** At the moment of the question. It names no program, because predictions also arrive in files. */
   session: v.omit(SavedSession, ['program']),

@@ -4,7 +4,7 @@
  */
 import * as v from 'valibot';
 import {
-  GuideStep,
+  Intro,
   type CompanionsView,
   type SimulationContract,
   type SimulationView,
@@ -25,7 +25,9 @@ type Methods = PanelModel<SimulationContract>['methods'];
 export const CarriedRun = v.object({
   group: v.string(),
   title: v.string(),
-  guide: GuideStep,
+  intro: v.exactOptional(Intro),
+  /** The intro, as released versions stored it. */
+  guide: v.exactOptional(v.object({ title: v.string(), instruction: v.string() })),
   session: SavedSession,
   time: v.number(),
   until: v.number(),
@@ -90,7 +92,6 @@ export class Beside implements Disposable {
     return {
       seek: (target) => named(moved(session.seek(target))),
       selectBranch: ({ branch }) => named(moved(session.selectBranch(branch))),
-      leadTo: (point) => named(moved(session.leadTo(point))),
       playOn: (target) => named(this.playOn(target)),
       act: (action) => named(this.act(action)),
       counterparts: async () => {
@@ -140,7 +141,7 @@ export class Beside implements Disposable {
       carried: {
         group: this.companion.id,
         title: l10n.t('{0}: same faults', simulationOfType(type).title),
-        guide: tellCarriedOver(run, carried, this.member.title),
+        intro: tellCarriedOver(run, carried, this.member.title),
         session: carriedSession(carried),
         time,
         until: Math.max(time, run.until),

@@ -111,7 +111,7 @@ async function trialsIn(vscode: VsCode, { text, design }: ScenarioSource, file?:
   return { title: scene.title, seeds: scene.seeds, points: pointsOf(scene) };
 }
 
-async function play(player: Player, scene: Scene, title: string, seed: number): Promise<PlayedScenario> {
+export async function play(player: Player, scene: Scene, title: string, seed: number): Promise<PlayedScenario> {
   const { program } = scene.system;
   return program === undefined ? playHere(scene, title, seed) : playProgram(player, scene, title, seed, program);
 }

@@ -5,7 +5,15 @@ import { createFake } from '../fake.ts';
 const GUIDED = { packId: 'pack', topicId: 'topic', itemId: 'election' };
 const FOUND = { found: { headline: 'Two servers lead.', details: ['n1 leads.', 'So does n2.'], session: 'the find' } };
 const PLAYED = { scenario: { title: 'A crash', scene: 'its scene', session: 'the scenario' } };
-const CARRIED = { carried: { title: 'Overload', guide: 'its guide', session: 'the other run', time: 2, until: 9 } };
+const CARRIED = {
+  carried: {
+    title: 'Overload',
+    guide: { title: 'Same', instruction: 'Faults.' },
+    session: 'the other run',
+    time: 2,
+    until: 9,
+  },
+};
 const FREE = { freePlay: 'raft' };
 const PROGRAM = { program: '/lock/reindex.ts' };
 
@@ -26,13 +34,6 @@ function open(subject: object, saved?: object, kind = 'guided') {
 }
 
 describe('a simulation panel', () => {
-  it('opens a guided simulation at the time of its first step, with its cards', async () => {
-    const { setting, session } = await open(GUIDED);
-    assert.equal(session.origin, 'raft');
-    assert.deepEqual(session.seeks, [{ time: 8 }]);
-    assert.deepEqual(setting.cards, ['a card']);
-  });
-
   it("restores the run of a retired guide with its own title, and without the cards of the guide's successor", async () => {
     const { setting, session } = await open(GUIDED, { session: 'the old run', scene: null, title: 'Old' }, 'scene');
     assert.deepEqual([session.origin, setting.title, setting.cards], ['the old run', 'Old', undefined]);
@@ -46,11 +47,11 @@ describe('a simulation panel', () => {
   it('says that no pack has a simulation', () =>
     assert.rejects(open({ ...GUIDED, itemId: 'gone' }), { message: 'No loaded pack has the simulation "gone".' }));
 
-  it('opens what a search has found, with the finding as its guide', async () => {
+  it('opens what a search has found, with the finding as its intro', async () => {
     const { setting, session } = await open(FOUND);
     assert.equal(session.origin, 'the find');
     assert.equal(setting.title, 'Found: Two servers lead');
-    assert.deepEqual(setting.guide, [{ title: 'Two servers lead.', instruction: 'n1 leads. So does n2.' }]);
+    assert.deepEqual(setting.intro, { title: 'Two servers lead.', text: 'n1 leads. So does n2.' });
   });
 
   it("opens a scenario's run with its scene", async () => {
@@ -62,7 +63,7 @@ describe('a simulation panel', () => {
   it('plays a run from another panel to its end, and then goes back to the moment in question', async () => {
     const { setting, session } = await open(CARRIED);
     assert.deepEqual(session.seeks, [{ time: CARRIED.carried.until }, { time: CARRIED.carried.time }]);
-    assert.deepEqual(setting.guide, ['its guide']);
+    assert.deepEqual(setting.intro, { title: 'Same', text: 'Faults.' });
   });
 
   it('names a program after its file', async () =>
@@ -80,7 +81,7 @@ describe('a simulation panel', () => {
     'free play': FREE,
   }))
     it(`restores ${name} where it was left`, async () => {
-      const { origin, seeks } = (await open(subject, { session: 'the saved session' })).session;
+      const { origin, seeks } = (await open(subject, { session: 'the saved session', scene: 'its scene' })).session;
       assert.deepEqual({ origin, seeks }, { origin: 'the saved session', seeks: [] });
     });
 });

@@ -23,7 +23,7 @@ const PROGRESS_INTERVAL_MS = 150;
 
 /**
  * The content of a simulation's panel. Definitions of simulations are general, so the topic adds the name and the
- * guide.
+ * scene.
  */
 export async function simulationContent(
   services: SimulationPanelServices & { readonly inTime: InTime },
@@ -51,7 +51,7 @@ export async function simulationContent(
     readExploration(saved?.exploration),
   );
   const beside = new Beside({ vscode, inTime, open }, setting.title, session, group, () => changed.fire());
-  // Guides and scenarios begin in the middle of a run. A learner who has only looked has no state worth restoring.
+  // Scenes begin in the middle of a run. A learner who has only looked has no state worth restoring.
   const untouched = saved === undefined ? placeOf(session) : null;
   let notebook = kept;
   let prediction: PredictionView | null = null;
@@ -73,7 +73,7 @@ export async function simulationContent(
       exploration: exploration.job,
     };
     if (!inCourse) return view;
-    if (!hasFinished && isAtEnd(view)) {
+    if (!hasFinished && inCourse.isDoneAtEnd && isAtEnd(view)) {
       hasFinished = true;
       await inCourse.markDone();
     }

@@ -5,7 +5,6 @@ import * as v from 'valibot';
 import type { SimulationView } from '../../../../shared/contract/simulation.ts';
 import { UserError } from '../../../../shared/util/user-error.ts';
 import { decode } from '../../../../course/pack/files.ts';
-import { isTied } from '../../../../course/pack/guides.ts';
 import type { GuidedSimulation, Pack, SimulationScene } from '../../../../course/pack/model.ts';
 import { LEARNER } from '../../../../simulation/sessions/learner/record.ts';
 import type { Session } from '../../../../simulation/sessions/session.ts';
@@ -26,7 +25,7 @@ const NODES_OF_PROGRAM = 5;
 
 /** The content of a panel: a session with its title and companions. */
 export interface Opened {
-  readonly setting: Pick<SimulationView, 'simulationId' | 'title' | 'guide' | 'scene' | 'cards' | 'hints'>;
+  readonly setting: Pick<SimulationView, 'simulationId' | 'title' | 'intro' | 'scene' | 'cards' | 'hints'>;
   readonly session: Session;
   /** The scenario's file. */
   readonly source?: vscode.Uri;
@@ -45,6 +44,8 @@ export interface Opened {
 interface InCourse {
   /** Fires when the learner's progress changes. */
   readonly onDidChange: vscode.Event<void>;
+  /** Whether reaching the last moment completes it. A guide may have only one, and leave the work to the learner. */
+  readonly isDoneAtEnd: boolean;
   state(): Promise<SimulationView['inCourse']>;
   markStarted(): Promise<void>;
   markDone(): Promise<void>;
@@ -71,7 +72,7 @@ async function openItem(services: Services, ref: ItemRef, saved: Saved): Promise
   if (!found) throw new UserError(vscode.l10n.t('No loaded pack has the simulation "{0}".', ref.itemId));
   const { pack, simulation } = found;
   let opened: Opened;
-  if (simulation.kind === 'guided') opened = await openGuided(services, simulation, saved);
+  if (simulation.kind === 'guided') opened = await openGuide(services, simulation, saved);
   else if (saved?.scene === null) opened = await openRetiredGuide(services, simulation, saved);
   else opened = await openScene(services, pack, simulation, saved);
   const record = simulationRecord(progress, ref, simulation);
@@ -81,6 +82,7 @@ async function openItem(services: Services, ref: ItemRef, saved: Saved): Promise
     inCourse: {
       ...record,
       onDidChange: progress.onDidChange,
+      isDoneAtEnd: simulation.kind === 'scene',
       state: async () => ({ isDone: record.isDone(), next: await next.title() }),
     },
   };
@@ -89,7 +91,7 @@ async function openItem(services: Services, ref: ItemRef, saved: Saved): Promise
 /** The learner's run in a guide whose place a scene has taken. The scene's texts and cards aren't true of that run. */
 async function openRetiredGuide({ runService }: Services, scene: SimulationScene, saved: SavedPanel): Promise<Opened> {
   return {
-    setting: { simulationId: scene.simulationId, title: saved.title ?? scene.title, guide: [], scene: null },
+    setting: { simulationId: scene.simulationId, title: saved.title ?? scene.title, scene: null },
     session: await runService.restore(saved.session),
   };
 }
@@ -101,32 +103,17 @@ async function openFreePlay({ vscode, runService }: Services, type: string, save
   const session = await (saved ? runService.restore(saved.session) : runService.begin(type, {}));
   // Before the first steps, all nodes are down.
   if (!saved) await session.seek({ time: definition.opensAt ?? 0 });
-  return { setting: { simulationId: type, title, guide: [], scene: null }, session };
+  return { setting: { simulationId: type, title, scene: null }, session };
 }
 
-async function openGuided(
-  { vscode, runService }: Services,
-  simulation: GuidedSimulation,
-  saved: Saved,
-): Promise<Opened> {
-  const { simulationId, type, parameters, title, steps, cards } = simulation;
-  const session = await (saved === undefined ? runService.begin(type, parameters) : runService.restore(saved.session));
-  const begin = steps[0]?.time;
-  if (saved === undefined && begin !== undefined) await session.seek({ time: begin });
-  const guide = [...(isTied(simulation) ? await tiedSteps(vscode, simulation, session) : steps)];
-  return { setting: { simulationId, title, guide, scene: null, ...(cards && { cards: [...cards] }) }, session };
-}
-
-/** @throws UserError for a guide with a mistake; it says in which step */
-async function tiedSteps(vscode: Services['vscode'], guide: GuidedSimulation, session: Session) {
-  const { tieGuide } = await import('../../../../simulation/scenario/guide.ts');
-  const plan = await tieGuide(guide, session);
-  if ('steps' in plan) return plan.steps;
-  session.close();
-  const { step, field, message } = plan.problem;
-  throw new UserError(
-    vscode.l10n.t('The guide "{0}" has a mistake in "{1}" of step {2}. {3}', guide.title, field, step + 1, message),
-  );
+async function openGuide(services: Services, guide: GuidedSimulation, saved: Saved): Promise<Opened> {
+  const { simulationId, title, cards } = guide;
+  const { playGuide } = await import('../../scenario/guides.ts');
+  const { scene, session } = saved?.scene ? saved : await playGuide(services, guide, saved?.session);
+  return {
+    setting: { simulationId, title, scene, ...(cards && { cards: [...cards] }) },
+    session: await services.runService.restore(session),
+  };
 }
 
 async function openScene(
@@ -141,7 +128,7 @@ async function openScene(
   const { scene, session } =
     saved ?? (await playScenario(services, decode(await vscode.workspace.fs.readFile(source)), source));
   return {
-    setting: { simulationId, title, guide: [], scene, ...(cards && { cards: [...cards] }) },
+    setting: { simulationId, title, scene, ...(cards && { cards: [...cards] }) },
     session: await runService.restore(session),
     source,
   };
@@ -163,7 +150,7 @@ async function openScenarioFile(services: Services, address: string, saved: Save
     throw new UserError(vscode.l10n.t('The scenario has changed since.'));
   const { title = nameOf(source), scene, session } = saved ?? (await playScenario(services, text!, source));
   return {
-    setting: { simulationId: 'scenario', title, guide: [], scene },
+    setting: { simulationId: 'scenario', title, scene },
     session: await runService.restore(session),
     source,
     text,
@@ -185,14 +172,14 @@ async function openRun({ vscode, runService }: Services, run: string, saved: Sav
   } = await session.snapshot();
   const title =
     ownCode && failed ? vscode.l10n.t('Your code: {0}', failed.title) : vscode.l10n.t('Run: {0}', nameOf(file));
-  return { setting: { simulationId: run, title, guide: [], scene: null }, session };
+  return { setting: { simulationId: run, title, scene: null }, session };
 }
 
 async function openFound({ vscode, runService }: Services, found: Found, saved: Saved): Promise<Opened> {
   const { headline, details, title = vscode.l10n.t('Found: {0}', headline.replace(/\.$/, '')) } = found;
   const session = await runService.restore(saved ? saved.session : found.session);
-  const guide = [{ title: headline, instruction: details.join(' ') }];
-  return { setting: { simulationId: 'found', title, guide, scene: null }, session };
+  const intro = { title: headline, text: details.join(' ') };
+  return { setting: { simulationId: 'found', title, intro, scene: null }, session };
 }
 
 async function openPlayed(
@@ -201,7 +188,7 @@ async function openPlayed(
   saved: Saved,
 ): Promise<Opened> {
   return {
-    setting: { simulationId: 'scenario', title, guide: [], scene },
+    setting: { simulationId: 'scenario', title, scene },
     session: await runService.restore(saved ? saved.session : session),
   };
 }
@@ -209,17 +196,24 @@ async function openPlayed(
 async function openShared({ vscode, runService }: Services, { title, run }: SharedRun, saved: Saved): Promise<Opened> {
   const name = vscode.l10n.t('Shared: {0}', title);
   const session = await (saved === undefined ? replay(vscode, name, run) : runService.restore(saved.session));
-  return { setting: { simulationId: 'shared', title: name, guide: [], scene: null }, session };
+  return { setting: { simulationId: 'shared', title: name, scene: null }, session };
 }
 
 async function openCarried(
   { runService }: Services,
-  { title, guide, session: carried, time, until }: CarriedRun,
+  {
+    title,
+    guide,
+    intro = guide && { title: guide.title, text: guide.instruction },
+    session: carried,
+    time,
+    until,
+  }: CarriedRun,
   saved: Saved,
 ): Promise<Opened> {
   const session = await runService.restore(saved ? saved.session : carried);
   if (!saved) for (const target of [until, time]) await session.seek({ time: target });
-  return { setting: { simulationId: 'carried', title, guide: [guide], scene: null }, session };
+  return { setting: { simulationId: 'carried', title, scene: null, ...(intro && { intro }) }, session };
 }
 
 async function openLearner({ vscode, failingRuns }: Services, name: LearnerRun, saved: Saved): Promise<Opened> {
@@ -231,7 +225,6 @@ async function openLearner({ vscode, failingRuns }: Services, name: LearnerRun, 
     setting: {
       simulationId: 'learner',
       title: vscode.l10n.t('Your code: {0}', title),
-      guide: [],
       scene: null,
       hints: [...hints],
     },
@@ -244,7 +237,7 @@ async function openLearner({ vscode, failingRuns }: Services, name: LearnerRun, 
 async function openProgram({ vscode, runService }: Services, place: string, saved: Saved): Promise<Opened> {
   const title = vscode.l10n.t('Your code: {0}', nameOfProgram(place));
   return {
-    setting: { simulationId: 'program', title, guide: [], scene: null },
+    setting: { simulationId: 'program', title, scene: null },
     session: await (saved
       ? runService.restore(saved.session)
       : runService.openProgram(place, { nodes: NODES_OF_PROGRAM })),

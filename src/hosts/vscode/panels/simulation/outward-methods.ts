@@ -66,9 +66,9 @@ export function outwardMethods(
           : vscode.l10n.t("The link would be too long with the bookmarks, so it doesn't contain them."),
       };
     },
-    savePage: async ({ guideStep }) => {
+    savePage: async () => {
       const { pageOfPanel } = await import('../../../../simulation/html-export/panel-page.ts');
-      const content = await pageOfPanel(session, setting, notebook(), guideStep);
+      const content = await pageOfPanel(session, setting, notebook());
       inBackground(vscode, savePage(setting.title, content));
       return null;
     },
