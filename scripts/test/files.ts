@@ -38,6 +38,11 @@ export function readsBuild(file: string): boolean {
   return usesHelper(file, 'test/transcripts/kit/terminal.ts');
 }
 
+/** Whether CI tries only a sample of its cases. */
+export function isCampaign(file: string): boolean {
+  return usesHelper(file, 'test/harness/sample.ts');
+}
+
 /** Whether it tries only a tenth of its seeds, unless `DSM_SEEDS` says otherwise. */
 export function drawsSeeds(file: string): boolean {
   // These reach the helper without calling it, so a run with all seeds would repeat the first.

@@ -59,7 +59,7 @@ export function withInstallations(jobs: readonly Job[]): readonly Job[] {
 /** One editor keeps more than a core busy while it starts, so a second one would make both miss their deadlines. */
 const IN_EDITOR = { lock: 'editor', after: [BUILD, chromium.name, server.name] } as const;
 
-interface FileOptions extends TestOptions {
+export interface FileOptions extends TestOptions {
   /** For each test, in milliseconds. */
   readonly timeout?: number;
   readonly env?: Environment;

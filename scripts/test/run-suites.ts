@@ -6,6 +6,8 @@ import { LONG_JOB_SECONDS, savedTimes } from './times.ts';
 
 /** A test file, a window with its tests, or a tool. Several suites may list the same job, which then runs once. */
 export interface Job extends Scheduled {
+  /** The name of a job that checks all that this one does, and replaces it in a run that has both. */
+  readonly partOf?: string;
   /** Undefined if it ended before it could count. */
   readonly run: () => Promise<Counts | undefined>;
 }
@@ -30,8 +32,9 @@ export interface Results {
 }
 
 /** Runs every job, even after a failure. Prints a line for each suite, and finally `N passed, N failed`. */
-export async function runSuites(suites: readonly Suite[]): Promise<Results> {
+export async function runSuites(chosen: readonly Suite[]): Promise<Results> {
   const started = performance.now();
+  const suites = withoutRepeats(chosen);
   const jobs = [...new Set(suites.flatMap((suite) => suite.jobs))];
   const times = savedTimes();
   const ended = new Map<Job, JobResult>();
@@ -46,6 +49,12 @@ export async function runSuites(suites: readonly Suite[]): Promise<Results> {
   printSummary(outcomes);
   console.log(`\nDone in ${secondsSince(started).toFixed(0)} s.\n${total.passed} passed, ${total.failed} failed`);
   return { jobs: [...ended.values()], suites: outcomes, total };
+}
+
+export function withoutRepeats(suites: readonly Suite[]): readonly Suite[] {
+  const names = new Set(suites.flatMap(({ jobs }) => jobs.map(({ name }) => name)));
+  const isNeeded = ({ partOf }: Job): boolean => partOf === undefined || !names.has(partOf);
+  return suites.map((suite) => ({ ...suite, jobs: suite.jobs.filter(isNeeded) }));
 }
 
 async function runJob({ name, run }: Job): Promise<JobResult> {

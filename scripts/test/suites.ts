@@ -4,7 +4,7 @@ import { scenarios, type Scenario } from '../../test/host/scenarios.ts';
 import { inProject } from '../lib/project.ts';
 import { WITH_FEWER_COLLECTIONS } from '../lib/run.ts';
 import { dependsOn } from './dependencies.ts';
-import { browserTests, drawsSeeds, nodeTests, opensEditor, testFiles } from './files.ts';
+import { browserTests, drawsSeeds, isCampaign, nodeTests, opensEditor, testFiles } from './files.ts';
 import {
   afterBuild,
   BUILD,
@@ -13,6 +13,7 @@ import {
   serverJob,
   toolJob,
   withInstallations,
+  type FileOptions,
   type TestOptions,
 } from './jobs.ts';
 import { panelTestsFor, VISITS } from './panel-tests.ts';
@@ -28,11 +29,27 @@ export interface SuiteOptions extends TestOptions {
 
 const MINUTE = 60_000;
 
+/** See test/harness/sample.ts. */
+const SAMPLES = { DSM_CAMPAIGNS: 'sample' };
+const RUNTIMES = 'test/runtimes/**/*.test.ts';
+
 /** The scenario in test/host/scenarios.ts that the smoke suite opens. */
 const SMOKE = 'smoke';
 
 /** Browser tests that `npm test` runs, because they are short and no visit reaches their code. */
 const QUICK_BROWSER_TESTS = ['test/webviews/bridge.test.ts', 'test/webviews/whiteboard/run.test.ts'];
+
+/** A single job, so that it runs once however many suites need it. */
+const BUILD_ALL = toolJob(BUILD, [
+  'scripts/build.ts',
+  '--production',
+  'host',
+  'web',
+  'lab',
+  'webviews',
+  'schemas',
+  'tests',
+]);
 
 const definitions = {
   lint,
@@ -40,14 +57,12 @@ const definitions = {
   spelling: () => [toolJob('spelling', ['node_modules/cspell/bin.mjs', 'lint', '--no-progress', '--no-summary'])],
   typecheck: () => [toolJob('typecheck', ['scripts/typecheck.ts'])],
   unit,
-  build: () => [
-    toolJob(BUILD, ['scripts/build.ts', '--production', 'host', 'web', 'lab', 'webviews', 'schemas', 'tests']),
-  ],
+  build: () => [BUILD_ALL],
   smoke: (options) => host({ ...options, scenario: SMOKE }),
   panels,
   sweeps,
   package: () => [{ ...toolJob('package', ['scripts/package.ts', '--check']), after: [BUILD] }],
-  runtimes: (options) => ofBuild('test/runtimes/**/*.test.ts', 5, options),
+  runtimes,
   host,
   browser,
   electron: (options) => chosenScenarios(options).map((scenario) => desktopJob(scenario, options)),
@@ -55,7 +70,7 @@ const definitions = {
   windows: (options) => ofBuild('test/windows/**/*.test.ts', 15, options),
   /** The package of `npm run package`, in the oldest VS Code that it admits. */
   oldest: (options) => [toolJob(BUILD, ['scripts/package.ts']), ...ofBuild('test/oldest/**/*.test.ts', 10, options)],
-  campaigns: (options) => ofBuild('test/full/**/*.test.ts', 60, options),
+  campaigns,
   /** One of the campaigns on its own. */
   mutants: (options) => fileJobs(['test/full/mutants.test.ts'], { ...options, timeout: 60 * MINUTE }),
 } satisfies Record<string, (options: SuiteOptions) => readonly Job[]>;
@@ -107,7 +122,7 @@ function unit(options: SuiteOptions): readonly Job[] {
 
 /** What the unit suite leaves out: whole files, and nine in ten seeds of the others. */
 function sweeps(options: SuiteOptions): readonly Job[] {
-  const inFull = { ...options, timeout: 10 * MINUTE, env: { DSM_SEEDS: 'all' } };
+  const inFull = { ...options, timeout: 10 * MINUTE, env: { DSM_SEEDS: 'all', ...SAMPLES } };
   const files = nodeTests().filter((file) => file !== WHOLE_COURSE && (isSweep(file) || drawsSeeds(file)));
   return [
     // It uses every core, so an editor beside it would miss its deadlines.
@@ -116,10 +131,28 @@ function sweeps(options: SuiteOptions): readonly Job[] {
   ];
 }
 
+/** With changed files, only the campaigns that they can reach, in full and freshly built. */
+function runtimes(options: SuiteOptions): readonly Job[] {
+  const { changed } = options;
+  if (!changed) return ofBuild(RUNTIMES, 5, { ...options, env: SAMPLES });
+  const chosen = testFiles(RUNTIMES).filter((file) => isCampaign(file) && dependsOn(file, changed));
+  return chosen.length === 0 ? [] : [BUILD_ALL, ...ofBuild(chosen, 5, options)];
+}
+
+/** The tests in test/full, and the whole of those that CI only samples. */
+function campaigns(options: SuiteOptions): readonly Job[] {
+  const sampled = [...nodeTests(), ...testFiles(RUNTIMES)].filter(isCampaign);
+  const inFull = fileJobs(sampled, { ...options, timeout: 60 * MINUTE, env: { DSM_SEEDS: 'all' } });
+  return [
+    ...ofBuild('test/full/**/*.test.ts', 60, options),
+    ...inFull.map((job) => afterBuild({ ...job, name: `${job.name}, all cases` })),
+  ];
+}
+
 /** The scripted visits to all panels. The browser suite plays them again, with their accessibility audits. */
 function panels(options: SuiteOptions): readonly Job[] {
   const jobs = fileJobs([VISITS, ...QUICK_BROWSER_TESTS], { ...options, env: { DSM_AUDITS: 'none' } });
-  return jobs.map((job) => (job.name === VISITS ? { ...job, name: `${VISITS}, no audits` } : job));
+  return jobs.map((job) => (job.name === VISITS ? { ...job, name: `${VISITS}, no audits`, partOf: VISITS } : job));
 }
 
 /** The panels in Chromium: all but the quick tests, or only what a change can break, freshly built. */
@@ -127,7 +160,7 @@ function browser(options: SuiteOptions): readonly Job[] {
   const { changed } = options;
   const tests = browserTests();
   const chosen = changed ? panelTestsFor(changed, tests) : tests.filter((file) => !QUICK_BROWSER_TESTS.includes(file));
-  const build = changed && chosen.length > 0 ? [toolJob(BUILD, ['scripts/build.ts', 'webviews'])] : [];
+  const build = changed && chosen.length > 0 ? [BUILD_ALL] : [];
   return [...build, ...fileJobs(chosen, options)];
 }
 
@@ -145,6 +178,6 @@ function chosenScenarios({ scenario }: SuiteOptions): readonly Scenario[] {
 }
 
 /** @param minutes that each test may take */
-function ofBuild(pattern: string, minutes: number, options: SuiteOptions): readonly Job[] {
-  return fileJobs(testFiles(pattern), { ...options, timeout: minutes * MINUTE }).map(afterBuild);
+function ofBuild(patterns: string | readonly string[], minutes: number, options: FileOptions): readonly Job[] {
+  return fileJobs(testFiles(patterns), { ...options, timeout: minutes * MINUTE }).map(afterBuild);
 }

@@ -9,6 +9,7 @@ import { packagedFiles } from '../../scripts/build/shipped.ts';
 import { installNode, oldestNode } from '../../scripts/lib/node-version.ts';
 import { inProject, root } from '../../scripts/lib/project.ts';
 import { OVERVIEW } from '../../src/hosts/cli/dsim.ts';
+import { sampleOf } from '../harness/sample.ts';
 import { copyStage, freePorts, serve } from '../hosts/cli/served.ts';
 import { drawingWith, SEAT } from '../design/flow/flows.ts';
 import { Disk } from '../transcripts/kit/disk.ts';
@@ -103,7 +104,7 @@ describe(`an installed dsim, on Node ${oldestNode}`, function () {
     );
   });
 
-  for (const [source, install] of Object.entries({ 'a tarball': installFromTarball, git: installFromGit }))
+  for (const [source, install] of sampleOf(Object.entries({ 'a tarball': installFromTarball, git: installFromGit })))
     describe(`from ${source}`, () => {
       let home: string;
       before(async () => {

@@ -1,5 +1,7 @@
 import assert from 'node:assert/strict';
-import { testFiles } from '../../scripts/test/files.ts';
+import { isCampaign, testFiles } from '../../scripts/test/files.ts';
+import { VISITS } from '../../scripts/test/panel-tests.ts';
+import { withoutRepeats } from '../../scripts/test/run-suites.ts';
 import { integrationSuites, quickSuites, suiteOf } from '../../scripts/test/suites.ts';
 import { SWEEPS } from '../../scripts/test/sweeps.ts';
 import { scenarios } from '../host/scenarios.ts';
@@ -19,6 +21,30 @@ describe('the suites of CI', () => {
   it('try all seeds of a quick file in the integration suite', () => {
     assert.ok(quick.includes('test/engine/sim/storage.test.ts'));
     assert.ok(integration.includes('test/engine/sim/storage.test.ts, all seeds'));
+  });
+
+  it('play the visits once when they run together, with their audits', () => {
+    const together = withoutRepeats([...quickSuites, ...integrationSuites].map((suite) => suiteOf(suite)));
+    const visits = (names) => names.filter((name) => name.startsWith(VISITS));
+    assert.deepEqual(visits(together.flatMap(({ jobs }) => jobs.map(({ name }) => name))), [VISITS]);
+    assert.deepEqual(visits(withoutRepeats([suiteOf('panels')])[0].jobs.map(({ name }) => name)), [
+      `${VISITS}, no audits`,
+    ]);
+  });
+
+  it('leave the rest of each campaign to test:full and to --changed, and none of it to npm test', () => {
+    const campaigns = testFiles('test/**/*.test.ts').filter(isCampaign);
+    const inFull = jobsOf(['campaigns']);
+    // In parts, or this file would count as a campaign.
+    const changed = [['test', 'harness', 'sample.ts'].join('/'), 'exercises/core/pack.json'];
+    const picked = ['unit', 'runtimes'].flatMap((suite) => suiteOf(suite, { changed }).jobs.map(({ name }) => name));
+    assert.ok(campaigns.includes('test/transcripts/first-failures.test.ts'));
+    for (const file of campaigns)
+      assert.deepEqual(
+        [quick.includes(file), inFull.includes(`${file}, all cases`), picked.includes(file)],
+        [false, true, true],
+        file,
+      );
   });
 
   it('install no compiler for the quick tests', () => {

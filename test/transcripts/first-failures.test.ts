@@ -7,11 +7,15 @@ import { instructionWording } from '../../src/course/grader/languages/instructio
 import { hintOf } from '../../src/course/grader/story.ts';
 import { packExercises } from '../course/grader/pack-exercises.ts';
 import { sourceGrader } from '../course/grader/support.ts';
+import { sampleOf } from '../harness/sample.ts';
 import { transcripts } from './kit/transcript.ts';
 
 const exercises = new Map(packExercises.map((exercise) => [exercise.id, exercise]));
+const ids = [...exercises.keys()];
 
-transcripts('./first-failures', [...exercises.keys()], async function* (exerciseId) {
+transcripts('./first-failures', ids, firstFailures, { chosen: sampleOf(ids) });
+
+async function* firstFailures(exerciseId) {
   const exercise = exercises.get(exerciseId);
   const wording = instructionWording(undefined, exercise.entry, []);
   const grader = sourceGrader({ reuse: true });
@@ -29,4 +33,4 @@ transcripts('./first-failures', [...exercises.keys()], async function* (exercise
   } finally {
     grader.dispose();
   }
-});
+}

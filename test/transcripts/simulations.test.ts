@@ -54,10 +54,9 @@ const FAILING: Readonly<Record<string, string>> = {
   'three-phase-commit': 'nonblocking-commit/scenarios/split',
 };
 
-transcripts('./simulations', [...simulations.keys(), 'design'], playSimulation, (type) => ({
-  simulations: [type],
-  topic: FAILING[type]?.split('/')[0],
-}));
+transcripts('./simulations', [...simulations.keys(), 'design'], playSimulation, {
+  subjectOf: (type) => ({ simulations: [type], topic: FAILING[type]?.split('/')[0] }),
+});
 
 /** Has a part of every behavior, and a timeout that is too short for its payments. */
 const SHOP = `flowchart LR

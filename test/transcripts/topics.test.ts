@@ -25,11 +25,13 @@ interface Listed {
 const topics = new URL('../../exercises/core/topics/', import.meta.url);
 const read = (file: string): string => readFileSync(new URL(file, topics), 'utf8');
 
-transcripts('./topics', readdirSync(topics), playTopic, (topic) => {
+transcripts('./topics', readdirSync(topics), playTopic, { subjectOf });
+
+function subjectOf(topic: string) {
   const files = globSync(`${topic}/scenarios/*`, { cwd: topics });
   const named = new Set(files.flatMap((file) => read(file).match(/(?<=\bsystem\s+)[\w-]+/g) ?? []));
   return { topic, simulations: [...simulations.keys()].filter((type) => named.has(type)) };
-});
+}
 
 async function* playTopic(topic: string): AsyncIterable<string> {
   const { title, scenes = [] } = JSON.parse(read(`${topic}/topic.json`)) as { title: string; scenes?: Listed[] };

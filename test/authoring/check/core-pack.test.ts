@@ -1,6 +1,6 @@
 /**
- * Proves the built-in pack as `dsim check-pack exercises/core` does: with all seeds, mutants, second solutions and designs
- * in the suite `sweeps`, otherwise with a tenth.
+ * Proves the built-in pack as `dsim check-pack exercises/core` does: with all seeds, mutants and designs in the suite
+ * `sweeps`, otherwise with a tenth. The second solutions are a campaign.
  */
 import assert from 'node:assert/strict';
 import { diagramScript } from '../../../scripts/lib/diagram-script.ts';
@@ -8,6 +8,7 @@ import { inProject } from '../../../scripts/lib/project.ts';
 import { scenarioWorker } from '../../../scripts/lib/scenario-worker.ts';
 import { checkPack } from '../../../src/authoring/check/check-pack.ts';
 import { nodeFiles } from '../../../src/course/pack/node-files.ts';
+import { sampleOf } from '../../harness/sample.ts';
 import { seeds, someOf } from '../../harness/seeds.ts';
 import { childScript } from '../../course/grader/support.ts';
 
@@ -22,7 +23,7 @@ describe('the built-in pack', function () {
       timeLimitFactor: 20,
       mostSeeds: seeds(10),
       chooseMutants: someOf,
-      chooseAlternatives: someOf,
+      chooseAlternatives: sampleOf,
       chooseCases: (cases) => (seeds(10) === 10 ? cases : []),
       // test/full/languages.test.ts grades these.
       languages: [],

@@ -8,7 +8,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { inProject } from '../../../scripts/lib/project.ts';
 import { carriedOver } from '../../../src/course/grader/carried-over.ts';
 import type { Verdict } from '../../../src/course/grader/verdict.ts';
-import { someOf } from '../../harness/seeds.ts';
+import { sampleOf } from '../../harness/sample.ts';
 import { packExercises } from './pack-exercises.ts';
 import { sourceGrader } from './support.ts';
 
@@ -18,7 +18,7 @@ const stylesOf = (id: string): readonly string[] =>
   readdirSync(alternatives).filter((folder) => folder === id || folder.startsWith(`${id}.`));
 const filesOf = ({ folder, files }, part) =>
   files.map((path) => ({ path, text: readFileSync(`${folder}/${part}/${path}`, 'utf8') }));
-const tried = someOf(packExercises.filter(({ id }) => stylesOf(id).length > 0));
+const tried = sampleOf(packExercises.filter(({ id }) => stylesOf(id).length > 0));
 
 describe('the exercises of the built-in packs', () => {
   const grader = sourceGrader({ reuse: true });

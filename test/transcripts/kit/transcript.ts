@@ -6,23 +6,29 @@ import { pathToFileURL } from 'node:url';
 import { expectText, rewrites, type Lines } from '../../harness/expected.ts';
 import { canReach, type Subject } from './reach.ts';
 
+interface Options {
+  /** Narrows down which changes can reach a transcript. */
+  readonly subjectOf?: (name: string) => Subject;
+  /** The names to play, if not all. */
+  readonly chosen?: readonly string[];
+}
+
 /**
  * Declares a test for each of the texts `FOLDER/NAME.txt`.
  * @param relative the folder, written as a path so that `--changed` sees that the test depends on it
  * @param play yields the lines of one of them
- * @param subjectOf narrows down which changes can reach one of them
  */
 export function transcripts(
   relative: string,
   names: readonly string[],
   play: (name: string) => Lines,
-  subjectOf?: (name: string) => Subject,
+  { subjectOf, chosen = names }: Options = {},
 ): void {
   const folder = path.basename(relative);
   const place = pathToFileURL(path.join(import.meta.dirname, '..', folder, path.sep));
   const changed = process.env['DSM_CHANGED']?.split('\n');
   const played =
-    changed && subjectOf ? names.filter((name) => canReach(changed, folder, name, subjectOf(name))) : names;
+    changed && subjectOf ? chosen.filter((name) => canReach(changed, folder, name, subjectOf(name))) : chosen;
   describe('transcript', () => {
     for (const name of played) it(`${folder}/${name}`, () => expectText(new URL(`${name}.txt`, place), play(name)));
 

@@ -7,7 +7,7 @@ import { keyValue, listAppend, queue, readableSet } from '../../../../src/engine
 import { LinearizationSearch } from '../../../../src/engine/check/linearizability/search.ts';
 import { States } from '../../../../src/engine/check/linearizability/states.ts';
 import { Random } from '../../../../src/engine/sim/random.ts';
-import { seeds } from '../../../harness/seeds.ts';
+import { sampleSize } from '../../../harness/sample.ts';
 import { verifyOrder } from './oracle.ts';
 import { coarsely, realList, realQueue, realSet, realStore, runOf } from './runs.ts';
 
@@ -36,7 +36,7 @@ function agrees<State, Input extends { op: string }, Output>(
 ): void {
   it(`agrees with the bare search on random histories of a ${model.name}, and proves its verdict`, () => {
     const found = new Set<string>();
-    for (let seed = 1; seed <= seeds(5000); seed++) {
+    for (let seed = 1; seed <= sampleSize(5000); seed++) {
       const random = Random.fromSeed(seed).split(model.name);
       const shape = { size: random.between(4, 12), clients: random.between(1, 5), unknown: random.pick([0, 0.1, 0.3]) };
       // The bare search takes too long if many operations overlap.

@@ -1,8 +1,8 @@
-import { seeds } from '../../../harness/seeds.ts';
+import { sampleSize } from '../../../harness/sample.ts';
 import { assertSafe } from '../hunts.ts';
 import { hunt } from './campaign.ts';
 
 describe('Raft under faults', () => {
   it('keeps its properties after every event, and makes progress when faults stop, with any options', () =>
-    assertSafe(hunt, seeds(1_000)));
+    assertSafe(hunt, sampleSize(1_000)));
 });

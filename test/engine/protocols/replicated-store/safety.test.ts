@@ -19,7 +19,7 @@ import {
 import type { StoreParameters } from '../../../../src/engine/protocols/replicated-store/system.ts';
 import { Run } from '../../../../src/engine/sim/run.ts';
 import { SECOND } from '../../../../src/engine/sim/time.ts';
-import { seeds } from '../../../harness/seeds.ts';
+import { sampleSize } from '../../../harness/sample.ts';
 import { assertSafe } from '../hunts.ts';
 import { firstAnomaly, isInconsistent, hunt, partitionedStore } from './campaign.ts';
 
@@ -36,12 +36,12 @@ function anomalyOf(parameters: Partial<StoreParameters>): string {
 
 describe('a replicated store, under faults', () => {
   for (const kind of STORES)
-    it(`keeps its promises with ${kind.title}`, () => assertSafe((seed) => hunt(seed, kind), seeds(SEEDS)));
+    it(`keeps its promises with ${kind.title}`, () => assertSafe((seed) => hunt(seed, kind), sampleSize(SEEDS)));
 
   it('accepts every read of a counter or a set that a single copy could have returned', () => {
     for (const kind of [CRDT_COUNTER, CRDT_SET]) {
       let stale = 0;
-      for (let seed = 1; seed <= seeds(200); seed++) {
+      for (let seed = 1; seed <= sampleSize(200); seed++) {
         const { system, schedule } = partitionedStore(seed, kind);
         const run = new Run({ system, seed, schedule: schedule.filter(({ at }) => at < 3 * SECOND) });
         run.advanceUntil(4 * SECOND);
@@ -62,7 +62,7 @@ describe('a replicated store, under faults', () => {
   it('never reads stale data from S3 since December 2020, and soon did before', () => {
     const staleWith = (kind: StoreKind, runs: number) =>
       Array.from({ length: runs }, (_, run) => run + 1).find((seed) => isInconsistent(seed, kind));
-    assert.equal(staleWith(S3_SINCE, seeds(1000)), undefined);
+    assert.equal(staleWith(S3_SINCE, sampleSize(1000)), undefined);
     assert.ok(staleWith(S3_BEFORE, 5));
   });
 
