@@ -36,8 +36,8 @@ const FLAWED = { flaw: 3, faults: 3, thinkTime: 20_000, clients: 2, seed: 3 };
 
 describe('how a violation could have been prevented', () => {
   for (const [path, property, title] of [
-    ['raft/scenarios/figure-8-flaw', 'leader-completeness', 'commits entries of earlier terms'],
-    ['raft/scenarios/figure-8-flaw', 'linearizability', 'commits entries of earlier terms'],
+    ['raft/scenarios/figure-8', 'leader-completeness', 'commits entries of earlier terms'],
+    ['raft/scenarios/figure-8', 'linearizability', 'commits entries of earlier terms'],
     ['raft/scenarios/two-changes', 'one-change-at-a-time', 'changes servers while a change is under way'],
     ['raft/scenarios/two-changes', 'state-machine-safety', 'changes servers while a change is under way'],
     [

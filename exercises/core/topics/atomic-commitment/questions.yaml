@@ -17,8 +17,7 @@ questions:
         note: Each database holds different data. If one of them finds a violated constraint, the others can't outvote it.
     solution: |
       The servers of a Raft cluster hold *copies* of the same state, so any majority can speak for the rest. The participants of a transaction hold *different*
-      data. Only the database with the second account knows whether its half of the transfer is possible, and the validity rule (AC3) forbids a commit
-      without its yes.
+      data. Only Hotels knows whether it has a room, so a trip must never commit without its yes.
 
       Consensus still helps. You can replicate the *decision* and each participant's state, so that nobody has to wait for one particular machine to come back.
       Paxos Commit and Spanner do that. But every participant keeps its vote.
@@ -39,7 +38,7 @@ questions:
       - The coordinator sends commit to both participants.
       - A participant forces its commit record to disk and releases its locks.
       - The coordinator has an acknowledgment from both participants.
-      - The coordinator writes an end record without forcing it, and forgets the transaction.
+      - The coordinator forgets the transaction, since no participant will ask about it again.
     solution: |
       Two rules give you the whole order. First, *force a record before you send the message that relies on it*. A participant forces its prepare record before it votes, and its commit
       record before it acknowledges. The coordinator forces its commit record before it tells anyone. Second, *the coordinator needs all votes to commit, and all acknowledgments to forget*.
@@ -77,25 +76,25 @@ questions:
     kind: choice
     difficulty: intermediate
     prompt: |
-      A coordinator C and participants P, Q and R run two-phase commit. In which of these situations may the one named abort the transaction without asking anyone?
+      A coordinator and the participants Flights, Hotels and Cars run two-phase commit. In which of these situations may the one named abort the transaction without asking anyone?
     options:
-      - text: C has two yes votes and is still waiting for the third.
+      - text: The coordinator has two yes votes and is still waiting for the third.
         right: true
-        note: Nobody can have committed before C decides, and C hasn't decided yet.
-      - text: P has voted yes and has heard nothing for an hour.
-        note: C may have decided to commit before it fell silent. P can only ask.
-      - text: Q has done its work, but nobody has asked for its vote yet.
+        note: Nobody can have committed before the coordinator decides, and the coordinator hasn't decided yet.
+      - text: Flights has voted yes and has heard nothing for an hour.
+        note: The coordinator may have decided to commit before it fell silent. Flights can only ask.
+      - text: Hotels has done its work, but nobody has asked for its vote yet.
         right: true
-        note: Until it votes yes, Q may abort for any reason.
-      - text: R has restarted and finds a prepare record in its log, but no decision.
-        note: The record says that R voted yes. A crash doesn't release it from that promise.
-      - text: C has restarted and finds a commit record in its log, but no end record.
-        note: The transaction is committed. C has to tell the participants again.
+        note: Until it votes yes, Hotels may abort for any reason.
+      - text: Cars has restarted and finds a prepare record in its log, but no decision.
+        note: The record says that Cars voted yes. A crash doesn't release it from that promise.
+      - text: The coordinator has restarted and finds a commit record in its log, but no end record.
+        note: The transaction is committed. The coordinator has to tell the participants again.
     solution: |
       In each case, ask *whether anyone can have committed by now*. That takes a yes from every participant and a decision by the coordinator.
 
-      C knows that it hasn't decided, and Q knows that it hasn't voted, so nobody can have committed. P and R have voted, so they can't rule it out. They need to hear from
-      C or, with cooperative termination, from a participant that knows the decision or hasn't voted.
+      The coordinator knows that it hasn't decided, and Hotels knows that it hasn't voted, so nobody can have committed. Flights and Cars have voted, so they can't rule it out. They need to hear from
+      the coordinator or, with cooperative termination, from a participant that knows the decision or hasn't voted.
     references:
       - "Bernstein, Hadzilacos and Goodman 1987, sections 7.3 and 7.4"
 
@@ -112,17 +111,17 @@ questions:
       - Concludes that the rule breaks agreement in one of the two.
       - Notes that a longer timeout or a better guess changes how often that happens, but not whether it can.
     solution: |
-      Here are two runs that participant P can't tell apart:
+      Here are two runs that Flights can't tell apart:
 
       - **Run A.** All participants vote yes. The coordinator crashes before the last vote reaches it. After its restart it has no record of the transaction, so it tells
         everyone who asks that it was aborted.
-      - **Run B.** All participants vote yes. The coordinator forces its commit record, tells one other participant, and crashes. The message to P is lost.
+      - **Run B.** All participants vote yes. The coordinator forces its commit record, tells one other participant, and crashes. The message to Flights is lost.
 
-      In both runs, P has received *prepare*, has sent *yes*, and hears nothing more. A rule can only use what P knows and how much time has passed, so it gives the same
-      result in both. If P commits, it's wrong in run A, where the coordinator aborts. If P aborts, it's wrong in run B, where another participant has committed. Either
+      In both runs, Flights has received *prepare*, has sent *yes*, and hears nothing more. A rule can only use what Flights knows and how much time has passed, so it gives the same
+      result in both. If Flights commits, it's wrong in run A, where the coordinator aborts. If Flights aborts, it's wrong in run B, where another participant has committed. Either
       way, one run breaks agreement (AC1).
 
-      The length of the timeout doesn't matter here, and the odds only tell you how often you'll do damage. That's why two-phase commit (2PC) is a *blocking protocol*. A better guess doesn't help. P needs
+      The length of the timeout doesn't matter here, and the odds only tell you how often you'll do damage. That's why two-phase commit (2PC) is a *blocking protocol*. A better guess doesn't help. Flights needs
       more information, for example from a replicated decision.
     references:
       - "Bernstein, Hadzilacos and Goodman 1987, section 7.3"
@@ -158,17 +157,17 @@ questions:
       To keep its table small, a coordinator forgets a committed transaction as soon as *one* participant has acknowledged it: "We sent the others the same message." Describe a run with two
       participants in which that goes wrong. Which rule of presumed abort does it break?
     rubric:
-      - P acknowledges the commit, and the coordinator forgets the transaction.
-      - The commit message to Q is lost, or Q is down when it arrives.
-      - Q is in doubt and asks, after a timeout or a restart, but the coordinator no longer knows the transaction.
-      - Under presumed abort, Q is told to abort, although P has committed. That breaks agreement.
+      - Flights acknowledges the commit, and the coordinator forgets the transaction.
+      - The commit message to Hotels is lost, or Hotels is down when it arrives.
+      - Hotels is in doubt and asks, after a timeout or a restart, but the coordinator no longer knows the transaction.
+      - Under presumed abort, Hotels is told to abort, although Flights has committed. That breaks agreement.
       - States that forgetting is an answer, namely abort, so the coordinator may forget a commit only when nobody will ask again.
     solution: |
-      1. Both participants vote yes. The coordinator forces its commit record and sends commit to P and Q.
-      2. P commits and acknowledges. The message to Q is lost.
+      1. Both participants vote yes. The coordinator forces its commit record and sends commit to Flights and Hotels.
+      2. Flights commits and acknowledges. The message to Hotels is lost.
       3. The coordinator forgets the transaction.
-      4. Q is still in doubt and asks. The coordinator has no record, so it follows the rule and answers *abort*.
-      5. Q aborts, although P has committed.
+      4. Hotels is still in doubt and asks. The coordinator has no record, so it follows the rule and answers *abort*.
+      5. Hotels aborts, although Flights has committed.
 
       With presumed abort, having no record *is* an answer. So a coordinator may forget an abort immediately, but a commit only when every participant has acknowledged
       that its commit record is on disk. Until then, it keeps sending the commit.
@@ -207,9 +206,9 @@ questions:
     kind: choice
     difficulty: intermediate
     prompt: |
-      The power fails, and all machines go down at once. When they are back, their logs say this about transactions T1 to T4, in which P and Q take part. The protocol is presumed abort.
+      The power fails, and all machines go down at once. When they are back, their logs say this about transactions T1 to T4, in which Flights and Hotels take part. The protocol is presumed abort.
 
-      | | coordinator | P | Q |
+      | | coordinator | Flights | Hotels |
       | --- | --- | --- | --- |
       | T1 | nothing | prepare | prepare |
       | T2 | commit | prepare, commit | prepare |
@@ -220,17 +219,17 @@ questions:
     options:
       - text: T1 commits, because both participants have voted yes.
         note: Votes alone don't decide. The coordinator has no record of T1, so it answers that T1 was aborted.
-      - text: T2 aborts at Q, because Q has no commit record.
-        note: Q is in doubt and learns from the coordinator that T2 was committed. It voted yes, so it can still commit.
-      - text: T4 blocks P until an operator steps in.
-        note: The coordinator is up and has no record of T4, so it tells P to abort as soon as P asks.
+      - text: T2 aborts at Hotels, because Hotels has no commit record.
+        note: Hotels is in doubt and learns from the coordinator that T2 was committed. It voted yes, so it can still commit.
+      - text: T4 blocks Flights until an operator steps in.
+        note: The coordinator is up and has no record of T4, so it tells Flights to abort as soon as Flights asks.
       - text: T1 and T4 abort, T2 commits everywhere, and T3 is finished.
         right: true
         note: No record at the coordinator means abort. A commit record without an end record means that it has to send the commit again.
     solution: |
       Read the coordinator's column. *Nothing* means abort, *commit* means commit, and *end* means that nobody needs to be told anymore.
 
-      P and Q are in doubt about T1, P about T4, and Q about T2. They take their locks again, ask the coordinator, and get an answer. Nobody has to guess, because the
+      Flights and Hotels are in doubt about T1, Flights about T4, and Hotels about T2. They take their locks again, ask the coordinator, and get an answer. Nobody has to guess, because the
       logs determine every outcome.
     references:
       - "Mohan, Lindsay and Obermarck 1986, sections 2 and 3"
@@ -239,23 +238,23 @@ questions:
     kind: choice
     difficulty: advanced
     prompt: |
-      The coordinator is down and P is in doubt. With cooperative termination, P asks Q and R. In which situations does P learn the outcome?
+      The coordinator is down and Flights is in doubt. With cooperative termination, Flights asks Hotels and Cars. In which situations does Flights learn the outcome?
     options:
-      - text: Q has committed, R is in doubt.
+      - text: Hotels has committed, Cars is in doubt.
         right: true
-        note: Q knows the decision and passes it on. P and R commit.
-      - text: Q and R are both in doubt.
+        note: Hotels knows the decision and passes it on. Flights and Cars commit.
+      - text: Hotels and Cars are both in doubt.
         note: Nobody knows the decision, and nobody is free to abort. All three have to wait.
-      - text: Q has not voted, R is in doubt.
+      - text: Hotels has not voted, Cars is in doubt.
         right: true
-        note: Without Q's vote, nobody can have committed. Q aborts, and the others follow.
-      - text: Q is down, R is in doubt.
-        note: Q may have committed, or it may not even have voted. R can't say which.
+        note: Without Hotels' vote, nobody can have committed. Hotels aborts, and the others follow.
+      - text: Hotels is down, Cars is in doubt.
+        note: Hotels may have committed, or it may not even have voted. Cars can't say which.
     solution: |
       It's enough to find one participant that *knows* the decision, or one that *hasn't voted*. Otherwise everyone is blocked, and asking again doesn't help.
 
       A participant that hasn't voted must abort and *force* its abort record before it answers. Otherwise it could crash and forget its answer. A late prepare message could then
-      get a yes vote out of it, and the others would commit what P has aborted.
+      get a yes vote out of it, and the others would commit what Flights has aborted.
     references:
       - "Bernstein, Hadzilacos and Goodman 1987, section 7.4"
 
@@ -342,24 +341,24 @@ questions:
     kind: choice
     difficulty: expert
     prompt: |
-      A transaction reads at P and writes at Q. The protocol R\* lets P answer the prepare message with a *read vote* instead of a yes. What does that save?
+      A transaction reads at Flights and writes at Hotels. The protocol R\* lets Flights answer the prepare message with a *read vote* instead of a yes. What does that save?
     options:
-      - text: The second phase at P, with its messages.
+      - text: The second phase at Flights, with its messages.
         right: true
-        note: P does the same whether the transaction commits or aborts, so nobody needs to tell it.
-      - text: The log records at P, because there is nothing to redo or undo.
+        note: Flights does the same whether the transaction commits or aborts, so nobody needs to tell it.
+      - text: The log records at Flights, because there is nothing to redo or undo.
         right: true
-        note: P writes neither a prepare record nor a commit record.
-      - text: The time in doubt at P, which releases its locks as it votes.
+        note: Flights writes neither a prepare record nor a commit record.
+      - text: The time in doubt at Flights, which releases its locks as it votes.
         right: true
-        note: P has promised nothing, so it doesn't matter to P if the coordinator crashes.
-      - text: The prepare message to P, because the coordinator knows that P only reads.
-        note: The coordinator still has to ask. Only P can say that it changed nothing.
+        note: Flights has promised nothing, so it doesn't matter to Flights if the coordinator crashes.
+      - text: The prepare message to Flights, because the coordinator knows that Flights only reads.
+        note: The coordinator still has to ask. Only Flights can say that it changed nothing.
     solution: |
       A participant that changed nothing ends up the same whether the transaction commits or aborts. So it answers *read*, releases its locks, and is done. It writes no record, skips the second phase, and is never in doubt. If *all* participants
       only read, the coordinator doesn't need a log record or a second phase either.
 
-      There's one catch. When P releases its locks, others can change what it has read. So P may vote only when the transaction won't read or lock anything more, *anywhere*. That holds if the coordinator sends prepare after all the work is
+      There's one catch. When Flights releases its locks, others can change what it has read. So Flights may vote only when the transaction won't read or lock anything more, *anywhere*. That holds if the coordinator sends prepare after all the work is
       done.
     references:
       - "Mohan, Lindsay and Obermarck 1986, section 3"

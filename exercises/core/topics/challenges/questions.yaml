@@ -65,7 +65,7 @@ questions:
     kind: what-happens-next
     difficulty: intermediate
     prompt: |
-      c1 sends `write x 1` to its replica, which is frozen. c1 gives up after a second. Then c1 sends `write x 2` to the same replica, which is still frozen, and gives up again. The replica wakes up. What happens to x?
+      A client asks a frozen server to set x to 1, and gives up after a second. Then it asks the same server to set x to 2, and gives up again. The server wakes up. What happens to x?
     scenario: |
       scenario "Two writes wait for a frozen replica"
       system replicated-store { store last-writer-wins }
@@ -81,17 +81,17 @@ questions:
     outcomes:
       - text: x stays empty. Both writes have failed.
         claim: "finally: no server has x >= 1"
-        note: c1 has given up. The messages haven't.
+        note: The client has given up, but that doesn't cancel its requests.
       - text: x is 1.
         claim: "finally: every server has x = 1"
-        note: Both messages are waiting, and the replica executes the second one last.
-      - text: x is 2, although c1 was never told that anything was written.
+        note: Both messages are waiting, and the server executes the second one last.
+      - text: x is 2, although the client was never told that anything was written.
         claim: "finally: every server has x = 2"
-        note: The replica finds two requests in its queue and does what they say.
+        note: The server finds two requests in its queue and does what they say.
     solution: |
-      The replica works through what has piled up while it was frozen, in order: first 1, then 2. Nobody is waiting for the answers anymore.
+      The server works through what has piled up while it was frozen, in order: first 1, then 2. Nobody is waiting for the answers anymore.
 
-      That's harmless here. It isn't if c1 has meanwhile told the user that it failed, or has written x = 3 through another server. A request that may arrive late should carry a deadline, a version or a key, so that the server can recognize it as out of date.
+      That's harmless here. It isn't if the client has meanwhile told the user that it failed, or has written x = 3 through another server. A request that may arrive late should carry a deadline, a version or a key, so that the server can recognize it as out of date.
 
   - id: double-charge
     kind: order

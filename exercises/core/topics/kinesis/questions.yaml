@@ -32,12 +32,12 @@ questions:
       Moves need their order, so the key has to stay. Collect the moves of 50 ms into one record. That makes 20 records a second, and the order is kept within each. The Kinesis Producer Library does something similar.
 
       And look at how the producer handles `FailedRecordCount`. Throttled moves should have been retried, not lost.
-    references: ["Facts K1 and K7: Kinesis Data Streams Developer Guide, Quotas and limits"]
+    references: ["Kinesis Data Streams Developer Guide, Quotas and limits"]
   - id: how-many-shards
     kind: number
     difficulty: beginner
     prompt: |
-      Sensors send 3,500 records a second of 1 KiB each, evenly spread over many keys. Four applications poll the stream, and each needs all records. All pollers of a shard together get 2 MiB a second. How many shards do you need at least?
+      A shop writes 3,500 records a second of 1 KiB each, evenly spread over many keys. Four consumers read the stream without enhanced fan-out, and each needs all records. How many shards do you need at least?
     answer: 7
     unit: shards
     tolerance: 0
@@ -49,11 +49,11 @@ questions:
     solution: |
       Writing: 3,500 records need 4 shards, and 3.4 MiB a second need 4 as well.
 
-      Reading: 4 × 3.4 = 13.7 MiB a second, and a shard gives 2 MiB to all pollers together: 6.8, so 7 shards.
+      Reading: 4 × 3.4 = 13.7 MiB a second, and a shard gives 2 MiB to all consumers together: 6.8, so 7 shards.
 
       With enhanced fan-out, 4 would do. In practice you add headroom for catching up after an outage.
     followUps: [One of the applications is down for an hour. How long does it need to catch up?]
-    references: ["Facts K1 and K3: Kinesis Data Streams Developer Guide, Quotas and limits"]
+    references: ["Kinesis Data Streams Developer Guide, Quotas and limits"]
   - id: day-of-loss
     kind: number
     difficulty: intermediate
@@ -79,7 +79,7 @@ questions:
       The consumer is 2.5 hours behind at 10:00, and each hour adds 15 minutes. Until it is 24 hours behind, 21.5 / 0.25 = 86 hours pass: Thursday night.
 
       So you have time to fix it properly. Find out whether the consumer is slow or the shard is shared by too many. A longer retention buys you more time, but doesn't solve the problem.
-    references: ["Fact K5: Kinesis Data Streams Developer Guide, Changing the data retention period"]
+    references: ["Kinesis Data Streams Developer Guide, Changing the data retention period"]
   - id: merged-to-save-money
     kind: what-happens-next
     difficulty: beginner
@@ -152,7 +152,7 @@ questions:
       w1 had sent the emails and paused before it could write the next checkpoint. w2 did the right thing and picked up after 4711.
 
       There is always a gap between doing something and recording it. Checkpoints and leases only make it smaller. So the duplicate has to be detected where the email goes out. If your email service can't do that, you have to choose between a rare second email and a rare missing one.
-    references: ["Facts K11 and K12: Kinesis Data Streams Developer Guide, DynamoDB metadata tables"]
+    references: ["Kinesis Data Streams Developer Guide, DynamoDB metadata tables"]
   - id: older-balance
     kind: short-answer
     difficulty: advanced
@@ -178,4 +178,4 @@ questions:
 
       The simplest fix is a version number in each record: consumers ignore a balance that is older than the one they have. If consumers can't do that, put only one record of each account into a request, and send the next one when the first is accepted.
     followUps: [Would one PutRecord after the other keep the order?]
-    references: ["Fact K12: API_PutRecords"]
+    references: ["API_PutRecords"]

@@ -33,7 +33,7 @@ questions:
       The concurrency fits: 10,000 × 0.04 s = 400. That's far below the quota, so nobody suspects it.
     followUps:
       - Would it help to check three tokens in one request?
-    references: ["Facts L1 and L4: AWS Lambda Developer Guide, Understanding Lambda function scaling"]
+    references: ["AWS Lambda Developer Guide, Understanding Lambda function scaling"]
   - id: end-of-throttling
     kind: number
     difficulty: advanced
@@ -60,7 +60,7 @@ questions:
 
       1,000 come at once and 100 more each second: (4,000 − 1,000) / 100 = 30 s.
     followUps: [The next commercial is tomorrow. What do you prepare, and what does it cost?]
-    references: ["Facts L2 and L3: AWS Lambda Developer Guide, Lambda scaling behavior"]
+    references: ["AWS Lambda Developer Guide, Lambda scaling behavior"]
   - id: mixed-durations
     kind: number
     difficulty: beginner
@@ -121,7 +121,7 @@ questions:
       Each of the 200 requests needs an environment of its own, because they come at the same time. Only provisioned concurrency avoids the cold starts. A schedule can turn it off again at 9:15.
 
       If that's too expensive, make the initialization shorter: load less code, and open fewer connections before the first request.
-    references: ["Fact L9: AWS Lambda Developer Guide, Configuring reserved concurrency for a function"]
+    references: ["AWS Lambda Developer Guide, Configuring reserved concurrency for a function"]
   - id: connections-after-deployment
     kind: choice
     difficulty: advanced

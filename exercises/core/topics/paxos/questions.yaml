@@ -3,20 +3,20 @@ questions:
     kind: choice
     difficulty: beginner
     prompt: |
-      Three acceptors, one proposer, one learner, and no failures. The proposer proposes x in ballot 1. When exactly is x chosen?
+      There are three acceptors, and nothing fails. Ana proposes pizza in ballot 1. When exactly is pizza chosen?
     options:
       - text: When a second acceptor promises ballot 1.
-        note: A promise only rules out lower ballots. The acceptors haven't even heard of x yet.
-      - text: When a second acceptor accepts x in ballot 1.
+        note: A promise only rules out lower ballots. The acceptors haven't even heard of pizza yet.
+      - text: When a second acceptor accepts pizza in ballot 1.
         right: true
         note: A majority has now accepted the same proposal. That's what "chosen" means, whether or not anyone knows it yet.
-      - text: When the proposer hears that two acceptors accepted x.
-        note: That's when the proposer finds out. If it had crashed just before, x would still be chosen.
-      - text: When the learner has counted two acceptances of x.
+      - text: When Ana hears that two acceptors accepted pizza.
+        note: That's when Ana finds out. If she had crashed just before, pizza would still be chosen.
+      - text: When a learner has counted two acceptances of pizza.
         note: The learner finds out about a choice that was made earlier.
     solution: |
       Whether a value is chosen depends only on what the acceptors have written down. One write at one acceptor completes the majority, and at that
-      moment nobody knows it yet. Everything afterward (the proposer finds out, the learner finds out, a later ballot proposes x again) only spreads the news.
+      moment nobody knows it yet. Everything afterward (the proposer finds out, the learner finds out, a later ballot proposes pizza again) only spreads the news.
 
       The distinction matters whenever something fails. Even if everyone who knew has crashed, the value is still chosen, and any later ballot finds it.
     references:
@@ -46,30 +46,30 @@ questions:
     kind: choice
     difficulty: intermediate
     prompt: |
-      Five acceptors. A proposer wants to propose w. It prepares ballot 9 and gets these three promises:
+      There are five acceptors, and Ana wants salad. She prepares ballot 9 and gets these three promises:
 
       | acceptor | has accepted |
       | --- | --- |
-      | a1 | x in ballot 3 |
-      | a2 | y in ballot 5 |
-      | a4 | nothing |
+      | Acceptor 1 | pizza in ballot 3 |
+      | Acceptor 2 | sushi in ballot 5 |
+      | Acceptor 4 | nothing |
 
-      What may it propose in ballot 9?
+      What may she propose in ballot 9?
     options:
-      - text: w, because neither x nor y has a majority.
-        note: The two silent acceptors may have accepted y in ballot 5 too. With a2 that makes three, so y may already be chosen.
-      - text: x, because it was accepted first and the earliest value wins.
-        note: The highest ballot wins, not the earliest. If x had been chosen in ballot 3, ballot 5 would have proposed x again.
-      - text: y, because ballot 5 is the highest one reported.
+      - text: Salad, because neither pizza nor sushi has a majority.
+        note: The two silent acceptors may have accepted sushi in ballot 5 too. With Acceptor 2 that makes three, so sushi may already be chosen.
+      - text: Pizza, because it was accepted first and the earliest value wins.
+        note: The highest ballot wins, not the earliest. If pizza had been chosen in ballot 3, ballot 5 would have proposed pizza again.
+      - text: Sushi, because ballot 5 is the highest one reported.
         right: true
-        note: y is the only value that may already be chosen, so it's the only safe one.
-      - text: Either x or y, because they are tied at one acceptor each.
+        note: Sushi is the only value that may already be chosen, so it's the only safe one.
+      - text: Either pizza or sushi, because they are tied at one acceptor each.
         note: The number of acceptors doesn't matter here. Only the value from the highest ballot is safe.
     solution: |
-      What may already be chosen? Not x in ballot 3, or ballot 5 would have proposed x. But y may be chosen in ballot 5, by a2, a3 and a5, and the proposer has heard
-      from only one of them. So y is the only safe value.
+      What may already be chosen? Not pizza in ballot 3, or ballot 5 would have proposed pizza. But sushi may be chosen in ballot 5, by Acceptors 2, 3 and 5, and Ana has heard
+      from only one of them. So sushi is the only safe value.
 
-      The proposer doesn't have to work any of this out. The rule "take the value of the highest ballot reported" covers every case.
+      Ana doesn't have to work any of this out. The rule "take the value of the highest ballot reported" covers every case.
     references:
       - "Lamport 2001, section 2.2 (P2c)"
 
@@ -81,27 +81,27 @@ questions:
 
       | acceptor | accepted |
       | --- | --- |
-      | a1 | x in ballot 1 |
-      | a2 | y in ballot 2 |
-      | a3 | x in ballot 3 |
+      | Acceptor 1 | pizza in ballot 1 |
+      | Acceptor 2 | sushi in ballot 2 |
+      | Acceptor 3 | pizza in ballot 3 |
 
       Which statements are true?
     options:
-      - text: x is chosen, because two of the three acceptors have accepted it.
+      - text: Pizza is chosen, because two of the three acceptors have accepted it.
         note: They accepted it in different ballots. A majority has to accept the same proposal.
       - text: No value has been chosen yet.
         right: true
         note: No proposal has been accepted by two acceptors.
       - text: Somebody must have broken the rules to get here.
-        note: Nobody did. Ballot 2 heard from a2 and a3 before a3 had accepted anything, and ballot 3 heard from a1 and a3.
-      - text: If ballot 4 hears from a1 and a2, it has to propose y.
+        note: Nobody did. Ballot 2 heard from Acceptors 2 and 3 before Acceptor 3 had accepted anything, and ballot 3 heard from Acceptors 1 and 3.
+      - text: If ballot 4 hears from Acceptors 1 and 2, it has to propose sushi.
         right: true
-        note: a1 reports ballot 1 and a2 reports ballot 2. The higher one counts, and its value is y.
+        note: Acceptor 1 reports ballot 1 and Acceptor 2 reports ballot 2. The higher one counts, and its value is sushi.
     solution: |
-      Here is how it happens. In ballot 1, only a1 accepts x. Ballot 2 gets promises from a2 and a3, which have nothing to report. It proposes y, and only a2 accepts.
-      Ballot 3 gets promises from a1 and a3, hears of x in ballot 1, and proposes x again. Only a3 accepts.
+      Here is how it happens. In ballot 1, only Acceptor 1 accepts pizza. Ballot 2 gets promises from Acceptors 2 and 3, which have nothing to report. It proposes sushi, and only Acceptor 2 accepts.
+      Ballot 3 gets promises from Acceptors 1 and 3, hears of pizza in ballot 1, and proposes pizza again. Only Acceptor 3 accepts.
 
-      A learner that counts acceptors per *value* would now conclude that x is chosen. Then ballot 4 hears from a1 and a2, correctly proposes y, and y is chosen. The
+      A learner that counts acceptors per *value* would now conclude that pizza is chosen. Then ballot 4 hears from Acceptors 1 and 2, correctly proposes sushi, and sushi is chosen. The
       learner was wrong. It has to count acceptors per *proposal*, which is a ballot with its value.
     references:
       - "Lamport 2001, section 2.2 and 2.3"
@@ -110,7 +110,7 @@ questions:
     kind: choice
     difficulty: intermediate
     prompt: |
-      To save a disk write, an acceptor forces what it accepts to disk, but not what it promises. After a crash, it assumes that the last ballot it accepted is also the last one it promised.
+      To avoid a disk write, an acceptor saves what it accepts to disk, but not what it promises. After a crash, it assumes that the last ballot it accepted is also the last one it promised.
       What can go wrong with three acceptors and two proposers?
     options:
       - text: Nothing, because a promise matters only once a value is accepted.
@@ -121,15 +121,15 @@ questions:
         note: It's the other way around. The acceptor accepts a proposal that it should have refused.
       - text: The acceptor accepts a lower ballot, and two values are chosen.
         right: true
-        note: It promises ballot 2, reports nothing, crashes, and then accepts x in ballot 1. That can complete a majority for x, while ballot 2 goes on to choose y.
+        note: It promises ballot 2, reports nothing, crashes, and then accepts pizza in ballot 1. That can complete a majority for pizza, while ballot 2 goes on to choose sushi.
     solution: |
-      Say a1 and a2 promise ballot 1, and then a1 and a3 promise ballot 2. Nobody has accepted anything, so both proposers are free to choose: p1 proposes x in ballot 1, and p2 proposes y in
-      ballot 2. That's safe as long as a1 and a3 refuse ballot 1.
+      Say Acceptors 1 and 2 promise ballot 1, and then Acceptors 1 and 3 promise ballot 2. Nobody has accepted anything, so both proposers are free to choose: Ana proposes pizza in ballot 1, and Ben proposes sushi in
+      ballot 2. That's safe as long as Acceptors 1 and 3 refuse ballot 1.
 
-      But a3 crashes, forgets its promise, and accepts x in ballot 1. So does a2, which never promised anything higher. Now x is chosen. Then a1 and a2 accept y in ballot 2, as they may, and y is chosen as
+      But Acceptor 3 crashes, forgets its promise, and accepts pizza in ballot 1. So does Acceptor 2, which never promised anything higher. Now pizza is chosen. Then Acceptors 1 and 2 accept sushi in ballot 2, as they may, and sushi is chosen as
       well.
 
-      The simulation can search for the shortest run in which this happens. It has 14 events. So an acceptor has to force each promise to disk before it answers.
+      The simulation can search for the shortest run in which this happens. It has 14 events. So an acceptor has to save each promise to disk before it answers.
     references:
       - "Lamport 2001, section 2.5"
 
@@ -154,13 +154,13 @@ questions:
       - Lets a later ballot hear from that acceptor and adopt the wrong value, which is then chosen as well.
       - Fixes it by raising the promised ballot to the ballot of every accepted proposal, in the same write.
     solution: |
-      1. Ballot 2: a1 and a3 promise, and report nothing. p2 may propose its own value and sends *accept y in 2*. These messages are slow.
-      2. Ballot 3: a2 and a3 promise, and report nothing. p1 sends *accept x in 3* to everyone. a1 has promised only ballot 2, so it accepts x, but it doesn't raise
-         `promised`. Then a2 accepts too, and **x is chosen**. The request to a3 is slow.
-      3. Now *accept y in 2* arrives at a1. 2 isn't below 2, so a1 accepts y and overwrites x.
-      4. Ballot 4: a1 and a3 promise. The only proposal they report is y in ballot 2. p2 proposes y, and a1 and a3 accept it. **y is chosen** as well.
+      1. Ballot 2: Acceptors 1 and 3 promise, and report nothing. Ben may propose his own value and sends *accept sushi in 2*. These messages are slow.
+      2. Ballot 3: Acceptors 2 and 3 promise, and report nothing. Ana sends *accept pizza in 3* to everyone. Acceptor 1 has promised only ballot 2, so it accepts pizza, but it doesn't raise
+         `promised`. Then Acceptor 2 accepts too, and **pizza is chosen**. The request to Acceptor 3 is slow.
+      3. Now *accept sushi in 2* arrives at Acceptor 1. 2 isn't below 2, so Acceptor 1 accepts sushi and overwrites pizza.
+      4. Ballot 4: Acceptors 1 and 3 promise. The only proposal they report is sushi in ballot 2. Ben proposes sushi, and Acceptors 1 and 3 accept it. **Sushi is chosen** as well.
 
-      An acceptor that accepts a proposal also promises its ballot, so `promised = request.ballot` belongs in the same write. Then a1 refuses ballot 2 in step 3.
+      An acceptor that accepts a proposal also promises its ballot, so `promised = request.ballot` belongs in the same write. Then Acceptor 1 refuses ballot 2 in step 3.
     references:
       - "Lamport 2001, section 2.2"
       - "van Renesse and Altinbuken 2015, section 2"
@@ -178,16 +178,16 @@ questions:
       - Concludes that the highest ballot reported lies between the two, and by induction has the chosen value.
       - Uses the fact that a ballot belongs to one proposer, which proposes only one value in it.
     solution: |
-      Suppose v is chosen in ballot b. Suppose also that some higher ballot proposes a different value, and let c be the *smallest* such ballot. Its proposer had promises
-      from a majority. That majority shares an acceptor, a, with the majority that accepted v in ballot b.
+      Suppose pizza is chosen in ballot b. Suppose also that some higher ballot proposes a different value, and let c be the *smallest* such ballot. Its proposer had promises
+      from a majority. That majority shares an acceptor with the majority that accepted pizza in ballot b.
 
-      Acceptor a accepted v in b before it promised c, because afterward it would have refused b. So with its promise, it reported ballot b or a higher one that it had
+      That acceptor accepted pizza in b before it promised c, because afterward it would have refused b. So with its promise, it reported ballot b or a higher one that it had
       accepted since, and in any case one below c. Let d be the highest ballot reported to c's proposer. Then b ≤ d < c.
 
-      Which value does d have? If d = b, it's v, because a ballot has only one proposer, which proposes only one value. If d > b, it's also v, because c is the smallest
-      ballot with a different value. So the proposer of c had to adopt v. That's a contradiction.
+      Which value does d have? If d = b, it's pizza, because a ballot has only one proposer, which proposes only one value. If d > b, it's also pizza, because c is the smallest
+      ballot with a different value. So the proposer of c had to adopt pizza. That's a contradiction.
 
-      So every ballot above b that proposes anything proposes v, and a ballot can choose only what it proposes. If two ballots both choose a value, one of them is higher,
+      So every ballot above b that proposes anything proposes pizza, and a ballot can choose only what it proposes. If two ballots both choose a value, one of them is higher,
       so it chose the same value as the lower one.
     references:
       - "Lamport 2001, section 2.2 (P2b, P2c)"
@@ -197,22 +197,22 @@ questions:
     kind: choice
     difficulty: advanced
     prompt: |
-      Three acceptors follow the rules, and a1 is down. A learner asks the other two. a2 last accepted x in ballot 1, and a3 last accepted y in ballot 2. Which statement is true?
+      Three acceptors follow the rules, and Acceptor 1 is down. A learner asks the other two. Acceptor 2 last accepted pizza in ballot 1, and Acceptor 3 last accepted sushi in ballot 2. Which statement is true?
     options:
-      - text: y may already be chosen, by a1 and a3 in ballot 2.
+      - text: Sushi may already be chosen, by Acceptors 1 and 3 in ballot 2.
         right: true
-        note: a1 may have accepted y before it went down. Neither of the others can tell.
-      - text: x may already be chosen, by a1 and a2 in ballot 1.
-        note: Then ballot 2 would have heard of x from a1 or a2, and would have proposed x again. It proposed y.
-      - text: Once a1 is back and answers, the learner is sure to know.
-        note: Not always. Acceptors report only what they accepted last. If a1 says "y in ballot 3", no ballot has two acceptors on record, although a1 and a3 may have chosen y in ballot 2.
-      - text: Nobody can find out what is chosen until a1 is back.
-        note: A proposer can run a new ballot with a2 and a3. They report y as the highest, so it proposes y and gets it chosen, and the learner hears of it.
+        note: Acceptor 1 may have accepted sushi before it went down. Neither of the others can tell.
+      - text: Pizza may already be chosen, by Acceptors 1 and 2 in ballot 1.
+        note: Then ballot 2 would have heard of pizza from Acceptor 1 or Acceptor 2, and would have proposed pizza again. It proposed sushi.
+      - text: Once Acceptor 1 is back and answers, the learner is sure to know.
+        note: Not always. Acceptors report only what they accepted last. If Acceptor 1 says "sushi in ballot 3", no ballot has two acceptors on record, although Acceptors 1 and 3 may have chosen sushi in ballot 2.
+      - text: Nobody can find out what is chosen until Acceptor 1 is back.
+        note: A proposer can run a new ballot with Acceptors 2 and 3. They report sushi as the highest, so it proposes sushi and gets it chosen, and the learner hears of it.
     solution: |
-      A proposal tells you something about every lower ballot. Because y was proposed in ballot 2, x was not chosen in ballot 1 and never will be: a majority
-      promised ballot 2 without reporting x.
+      A proposal tells you something about every lower ballot. Because sushi was proposed in ballot 2, pizza was not chosen in ballot 1 and never will be: a majority
+      promised ballot 2 without reporting pizza.
 
-      Whether y is already chosen depends on a1, and even a1's answer may not settle it. But nobody has to wait for a1. A new ballot needs only a majority. It has to propose y, and it gets y chosen if it wasn't
+      Whether sushi is already chosen depends on Acceptor 1, and even Acceptor 1's answer may not settle it. But nobody has to wait for Acceptor 1. A new ballot needs only a majority. It has to propose sushi, and it gets sushi chosen if it wasn't
       already. That's what section 2.3 recommends to learners.
     references:
       - "Lamport 2001, section 2.3"
@@ -262,8 +262,8 @@ questions:
         right: true
         note: It relies on each ballot having a single value, and that's no longer true.
     solution: |
-      Every argument about Paxos speaks of *the* proposal of a ballot. If two proposers share ballot 4, a1 and a2 can accept x in ballot 4, and then a2 and a3 can
-      accept y in ballot 4. a2 has seen no ballot above 4, so it refuses neither.
+      Every argument about Paxos speaks of *the* proposal of a ballot. If two proposers share ballot 4, Acceptors 1 and 2 can accept pizza in ballot 4, and then Acceptors 2 and 3 can
+      accept sushi in ballot 4. Acceptor 2 has seen no ballot above 4, so it refuses neither.
 
       So each proposer needs ballots of its own. One gets 1, 3, 5 and the other 2, 4, 6, or a ballot is a pair of a counter and the proposer's name, compared in that order.
       A proposer must not reuse a ballot after a crash either, so it writes the number to disk before it sends anything.
@@ -312,7 +312,7 @@ questions:
       - text: Propose its value in ballot 7, because a majority may have promised.
         note: It doesn't know whether a majority promised, or whether they reported a value that it has to adopt.
     solution: |
-      A proposer doesn't have to remember how far it got. It only has to make sure that it never proposes two values in one ballot. That's why it forces
+      A proposer doesn't have to remember how far it got. It only has to make sure that it never proposes two values in one ballot. That's why it saves
       the ballot number to disk before it sends the first message.
 
       The new ballot treats the proposer's own past like anyone else's. If an acceptor reports the value from ballot 7, the proposer adopts it, whether or not it's the one it wanted.
@@ -323,18 +323,18 @@ questions:
     kind: order
     difficulty: intermediate
     prompt: |
-      A learner was cut off while a1 and a2, two of three acceptors, chose x in ballot 1. a3 has accepted nothing. Put the events in order.
+      A learner was cut off while Acceptors 1 and 2, two of three acceptors, chose pizza in ballot 1. Acceptor 3 has accepted nothing. Put the events in order.
     items:
-      - a1 and a2 tell the learner that they have accepted x, and both messages are lost.
+      - Acceptors 1 and 2 tell the learner that they have accepted pizza, and both messages are lost.
       - The link to the learner works again.
       - Over the repaired link, the learner asks all acceptors what they have accepted.
-      - One acceptor answers that it accepted x in ballot 1, but that doesn't prove anything yet.
-      - A second acceptor gives the same answer, and the learner knows that x is chosen.
+      - One acceptor answers that it accepted pizza in ballot 1, but that doesn't prove anything yet.
+      - A second acceptor gives the same answer, and the learner knows that pizza is chosen.
     solution: |
       Acceptors tell learners once and don't repeat it, so a learner that wants to be sure has to ask. Each answer speaks for one acceptor.
-      After the first, x may still be a value that got no further. The second completes a majority for one proposal.
+      After the first, pizza may still be a value that got no further. The second completes a majority for one proposal.
 
-      a3 has nothing to report, and that's fine. But if a2 were down for good, a1 and a3 alone couldn't tell the learner that x is chosen. A new
+      Acceptor 3 has nothing to report, and that's fine. But if Acceptor 2 were down for good, Acceptors 1 and 3 alone couldn't tell the learner that pizza is chosen. A new
       ballot would settle it.
     references:
       - "Lamport 2001, section 2.3"
@@ -380,8 +380,8 @@ questions:
       - Lets it learn chosen values meanwhile, by catching up from the others or from a snapshot.
       - Counts it as down until then, so the group survives only one more failure, not two.
     solution: |
-      **What goes wrong.** a1, a2 and a3 chose x in ballot 1. Then a3's disk is replaced. A proposer prepares ballot 2 and hears from a3, a4 and a5. None of them reports
-      anything, so it proposes y, and all three accept. Now two values are chosen. If a3 had crashed *without* losing its disk, nothing would have gone wrong. Paxos
+      **What goes wrong.** Acceptors 1, 2 and 3 chose pizza in ballot 1. Then Acceptor 3's disk is replaced. A proposer prepares ballot 2 and hears from Acceptors 3, 4 and 5. None of them reports
+      anything, so it proposes sushi, and all three accept. Now two values are chosen. If Acceptor 3 had crashed *without* losing its disk, nothing would have gone wrong. Paxos
       tolerates acceptors that are silent, but not acceptors that forget.
 
       **Procedure.**
@@ -390,8 +390,8 @@ questions:
          the acceptor refuses to start normally.
       2. *Keep it silent.* It takes part in no ballot: no promises, no acceptances. It counts as down, so only one more of the five may fail.
       3. *Let it catch up.* It may still learn. It fetches a snapshot from the others, and the values chosen after that.
-      4. *Add it as a new member.* The group agrees, through Paxos, to replace a3 with a6. From a certain instance on, a majority means three of a1, a2, a4, a5 and a6.
-         Nobody has to work out what a3 once promised.
+      4. *Add it as a new member.* The group agrees, through Paxos, to replace Acceptor 3 with Acceptor 6. From a certain instance on, a majority means three of Acceptors 1, 2, 4, 5 and 6.
+         Nobody has to work out what Acceptor 3 once promised.
 
       **A tempting shortcut.** Google's engineers described another way: the machine watches until one instance that began after its return is complete, and then votes
       again. Alagappan and others showed in 2018 that this can violate safety. A promise isn't tied to one instance, because a leader prepares all future ones at once. The

@@ -1,14 +1,92 @@
 questions:
+  - id: six-servers
+    kind: number
+    difficulty: beginner
+    prompt: A team grows its Raft cluster from five servers to six. How many of the six can be down while the cluster still commits commands?
+    answer: 2
+    unit: servers
+    tolerance: 0
+    mistakes:
+      - answer: "3"
+        why: That leaves three of six, which is half and not a majority.
+    solution: |
+      A majority of six is four, so two can be down. Five servers tolerate two as well. The sixth only makes each commit wait for one more copy.
+
+  - id: timed-out-write
+    kind: choice
+    difficulty: intermediate
+    prompt: Ana sends `set x 2` to the leader of five servers. The leader crashes before it answers her, and she doesn't retry. What happens to her command?
+    options:
+      - text: It is discarded, because the leader never answered her.
+        note: The followers don't know whether Ana got an answer. If the next leader has her entry, it keeps it.
+      - text: It may or may not take effect, depending on the next leader's log.
+        right: true
+        note: If the next leader has the entry, it gets committed. If not, it gets overwritten.
+      - text: It takes effect as soon as the old leader restarts with it on disk.
+        note: The old leader comes back as a follower, and replaces whatever conflicts with the new leader's log.
+      - text: It takes effect on the servers that stored it, but not on the rest.
+        note: A server applies only committed entries, and all servers agree on those.
+    solution: |
+      Raft promises that a command with an OK is never lost. Without an answer, the outcome is unknown, as after any timeout. But it's the same outcome on all five servers.
+
+  - id: who-gets-the-vote
+    kind: choice
+    difficulty: intermediate
+    prompt: |
+      n1's log has 4 entries, and the last is from term 3. n1 hasn't voted in term 5 yet. Which of these candidates for term 5 would get its vote by asking first?
+    options:
+      - text: n2, with 6 entries, the last from term 2.
+        note: The last term counts before the length. Term 2 is behind term 3, however long the log is.
+      - text: n3, with 3 entries, the last from term 3.
+        note: The last terms are equal, so the length decides, and n3's log is shorter.
+      - text: n4, with 4 entries, the last from term 3.
+        right: true
+        note: The two logs are equal. A candidate only has to not be behind.
+      - text: n5, with 3 entries, the last from term 4.
+        right: true
+        note: Its log is shorter, but ends in a higher term, so it is ahead.
+    solution: |
+      Compare the terms of the last entries, and only if they are equal, the lengths. A long log may be full of entries that a cut-off leader never committed, so length alone proves nothing.
+    references:
+      - "Raft, extended paper, section 5.4.1"
+
+  - id: after-the-repair
+    kind: choice
+    difficulty: intermediate
+    prompt: |
+      n1 rejoins the cluster, and n5 is the leader. Their logs have entries from these terms:
+
+      | server | index 1 | index 2 | index 3 | index 4 |
+      | --- | --- | --- | --- | --- |
+      | n5 | 1 | 1 | 3 | |
+      | n1 | 1 | 1 | 2 | 2 |
+
+      Which terms does n1's log have once n5 has repaired it?
+    options:
+      - text: Terms 1, 1, 2, 2. The longer log stays as it is.
+        note: n1's log is longer, but a follower takes the leader's entries, never the other way around.
+      - text: Terms 1, 1, 3, 2. One entry is replaced.
+        note: A follower deletes the conflicting entry and everything after it.
+      - text: Terms 1, 1, 2, 2, 3. The leader's entry is added.
+        note: An entry has the same index on every server. n5's entry from term 3 belongs at index 3.
+      - text: Terms 1, 1, 3. Two entries are replaced by one.
+        right: true
+        note: The logs match through index 2, and n1 replaces the rest with the leader's entry.
+    solution: |
+      The first conflict is at index 3, so n1 deletes both entries from term 2. Neither was committed: otherwise n5 couldn't have won an election without them.
+    references:
+      - "Raft, extended paper, section 5.3"
+
   - id: forgotten-vote
     kind: choice
     difficulty: intermediate
     prompt: |
-      To save disk writes, an implementation keeps `currentTerm` and the log on disk, but `votedFor` only in memory. What can go wrong
+      To save disk writes, an implementation keeps each server's term and log on disk, but its vote only in memory. What can go wrong
       in a cluster of five?
     options:
       - text: A server votes twice in the same term, and two leaders are elected.
         right: true
-        note: It votes for A in term 7, crashes, restarts in term 7 and votes for B. Now each candidate can have three of the five votes.
+        note: It votes for n1 in term 7, crashes, restarts in term 7 and votes for n5. Now each candidate can have three of the five votes.
       - text: Nothing, because the term is on disk and a vote is valid for one term only.
         note: The term tells the server which election it is in, but not whether it has already voted.
       - text: The restarted server can't vote, so elections may fail to find a leader.
@@ -16,12 +94,12 @@ questions:
       - text: The restarted server truncates its log, and committed entries are lost.
         note: The log is on disk, and a restart doesn't truncate it. Entries can get lost later, when one term has two leaders.
     solution: |
-      Election Safety rests on two facts: any two majorities overlap, and a server votes only once per term. Forgetting a vote breaks the second one. Say servers 1 and 2
-      vote for A, and servers 4 and 5 vote for B. Server 3 votes for A, crashes, and then votes for B. Now term 7 has two leaders.
+      A term has at most one leader because of two facts: any two majorities overlap, and a server votes only once per term. Forgetting a vote breaks the second one. Say n1 and n2
+      vote for n1, and n4 and n5 vote for n5. n3 votes for n1, crashes, and then votes for n5. Now term 7 has two leaders.
 
-      From then on, Log Matching is gone too. Two different entries can have the same index and term, and the consistency check can't tell them apart.
+      From then on, Log Matching is gone too. Two different entries can have the same index and term, and followers can't tell them apart.
 
-      That's why Figure 2 lists `votedFor` as persistent state, which a server writes *before* it answers. If it wrote its vote after the answer, a crash in between would
+      That's why a server writes its vote to disk *before* it answers. If it wrote its vote after the answer, a crash in between would
       cause the same problem.
     references:
       - "Raft, extended paper, section 5.2 and Figure 2"
@@ -36,7 +114,7 @@ questions:
       - The leader sends AppendEntries with the entry to its followers.
       - Followers find that the preceding entry matches, append the entry, and write it to disk.
       - The leader has heard from a majority, itself included, and advances its commit index.
-      - The leader applies the command to its state machine and answers the client.
+      - The leader applies the command and answers the client.
       - A later AppendEntries tells the followers the new commit index, and they apply the command.
     solution: |
       The leader answers the client as soon as it has committed and applied the entry. The followers learn that it is committed only from the leader's next message, so
@@ -51,38 +129,36 @@ questions:
     kind: choice
     difficulty: advanced
     prompt: |
-      Five servers; entries are written as *index:term*. S1 led term 2, S5 led term 3, and now S1 leads term 4. It has just copied its old
-      entry `2:2` to S3.
+      All five servers have committed `set x 1`. Then n1 led term 2, n5 led term 3, and now n1 leads term 4. It has just copied Ana's entry from
+      term 2 to n3.
 
-      | server | log |
+      | server | entries after `set x 1` |
       | --- | --- |
-      | S1 | `1:1` `2:2` `3:4` |
-      | S2 | `1:1` `2:2` |
-      | S3 | `1:1` `2:2` |
-      | S4 | `1:1` |
-      | S5 | `1:1` `2:3` |
+      | n1 | Ana's `set x 2` (term 2), a no-op (term 4) |
+      | n2 | Ana's `set x 2` (term 2) |
+      | n3 | Ana's `set x 2` (term 2) |
+      | n4 | none |
+      | n5 | Ben's `set y 3` (term 3) |
 
-      S1 then crashes. Which statements are true?
+      n1 then crashes. Which statements are true?
     options:
-      - text: Entry `2:2` was committed, because S1, S2 and S3 have it.
+      - text: Ana's entry was committed, because n1, n2 and n3 have it.
         note: A majority has it, but it's from an earlier term. A leader doesn't commit such entries by counting copies.
-      - text: S5 can win an election with the votes of S2, S3 and S4.
+      - text: n5 can win an election with the votes of n2, n3 and n4.
         right: true
-        note: S5's last entry is from term 3. The logs of S2, S3 and S4 end in terms 2, 2 and 1, so all three consider S5 up to date.
-      - text: If S5 wins, entry `2:2` disappears from S2 and S3.
+        note: n5's last entry is from term 3. The logs of n2, n3 and n4 end in earlier terms, so none of them is ahead of n5.
+      - text: If n5 wins, Ana's entry disappears from n2 and n3.
         right: true
-        note: S5 has a different entry at index 2, and followers delete what conflicts with the leader's log.
-      - text: If S1 had copied entry `3:4` to S2 and S3 before the crash, S5 could no longer win.
+        note: n5 has Ben's entry at that index, and followers delete what conflicts with the leader's log.
+      - text: If n1 had copied its no-op to n2 and n3 before the crash, n5 could no longer win.
         right: true
-        note: Then three servers would have logs that end in term 4, and they would refuse S5. It could get only two votes, its own and S4's.
+        note: Then three servers would have logs that end in term 4, and they would refuse n5. It could get only two votes, its own and n4's.
     solution: |
-      This is Figure 8 of the paper. Entry `2:2` is on a majority and still isn't safe, because S5's log counts as more up to date than those of S2 and S3. Raft compares
-      the last term before the length, and S5's last term is higher.
+      This is Figure 8 of the paper. Ana's entry is on a majority and still isn't safe, because n5's log counts as ahead of those of n2 and n3. Raft compares
+      the last term before the length, and n5's last term is higher.
 
-      That's why a leader counts copies only for entries *from its own term*. Once `3:4` is on a majority, each of those servers has a log that ends in term 4. S5 can no
-      longer get a majority, and by Log Matching, the entries before `3:4` are committed along with it.
-
-      Many people answer "a majority has it, so it's committed". That's right for entries from the current term, but not for older ones.
+      That's why a leader counts copies only for entries *from its own term*. Once the no-op is on a majority, each of those servers has a log that ends in term 4. n5 can no
+      longer get a majority, and Ana's entry is committed along with the no-op.
     references:
       - "Raft, extended paper, section 5.4.2 and Figure 8"
 
@@ -137,12 +213,12 @@ questions:
       - If the leader or another server with the entries then crashes, a server without them can win an election.
       - The correct rule is to delete only from the first entry whose term differs from the leader's entry at that index, and to append what is missing.
     solution: |
-      Take three servers, with S1 as leader of term 1.
+      Take three servers, with n1 as leader of term 1.
 
-      1. S1 sends S2 a message M1 with entry 1. It has no answer yet when it sends M2, so M2 carries entries 1 and 2. S3 is slow.
-      2. M2 arrives first. S2 stores both entries and acknowledges them. Together with S1's own copy that's a majority, so S1 commits entry 2 and answers the client.
-      3. M1 arrives late. Its previous index is 0, so the check passes. The code truncates the whole log and appends entry 1. Entry 2 is gone from S2.
-      4. S1 crashes, and S3 votes for S2, which no longer has entry 2. A committed entry is lost, which violates Leader Completeness.
+      1. n1 sends n2 a message M1 with entry 1. It has no answer yet when it sends M2, so M2 carries entries 1 and 2. n3 is slow.
+      2. M2 arrives first. n2 stores both entries and acknowledges them. Together with n1's own copy that's a majority, so n1 commits entry 2 and answers the client.
+      3. M1 arrives late. Its previous index is 0, so the check passes. The code truncates the whole log and appends entry 1. Entry 2 is gone from n2.
+      4. n1 crashes, and n3 votes for n2, which no longer has entry 2. A committed entry is lost, which violates Leader Completeness.
 
       The rule in Figure 2 is narrower. If an *existing entry conflicts* with a new one (same index, different term), delete it and everything after it. Skip entries that
       match, and keep the ones after the end of the message. A heartbeat has no entries, so it never deletes anything.

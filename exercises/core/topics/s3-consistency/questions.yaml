@@ -82,18 +82,18 @@ questions:
       - text: Both get 412, since each is in the other's way.
         claim: "finally: every application has last-status = 412"
         note: A condition only fails if there really is an object.
-    solution: The index puts the two writes in order, and checks the condition of each when its turn comes. The second one may get 409 first, because the outcome of the first isn't known yet. Its retry then gets 412.
+    solution: The index puts the two writes in order, and checks the condition of each when its turn comes. The second one may get 409 Conflict first, because the outcome of the first isn't known yet. Its retry then gets 412.
   - id: read-path
     kind: order
     difficulty: intermediate
-    prompt: A front end has cached where an object's shards are, and the object has been overwritten since. Put the steps of the next GET in order, as Amazon has described them since 2021.
+    prompt: An S3 server has cached where an object's data is, and the object has been overwritten since. Put the steps of the next GET in order, as Amazon has described them since 2021.
     items:
-      - The front end finds an entry for the key in the cache.
+      - The server finds an entry for the key in the cache.
       - The witness says that this entry is stale.
-      - The front end asks the index for the current entry.
-      - Enough shards arrive from the disks to compute the content.
+      - The server asks the index for the current entry.
+      - The server fetches the object's data from the disks.
     solution: |
-      The cache is still there, and most reads are served with its help. But now the front end asks the witness before it uses a cached entry.
+      The cache is still there, and most reads are served with its help. But now the server asks the witness before it uses a cached entry.
 
       A common mistake is to say that S3 became consistent by dropping the cache or by reading from a majority of replicas.
     references: ["Vogels 2021"]

@@ -110,7 +110,10 @@ function* lostSalesIn(notes: Notes, customers: ReadonlyMap<OrderId, string>): Ge
 
 function statusOf({ id, disk }: Node<SagaMessage>, items: number): Wording {
   const ledger = readable<LedgerEntry>(disk.log);
-  if (id === STOCK) return `${countItems(ledger, items).free} in stock`;
+  if (id === STOCK) {
+    const { free, onHold } = countItems(ledger, items);
+    return onHold > 0 ? `${free} free, ${onHold} reserved` : `${free} in stock`;
+  }
   if (id === SHIPPING) return counted(countOf(ledger, 'ship'), 'parcel');
   if (id !== PAYMENT) return undefined;
   const charges = counted(countOf(ledger, 'charge'), 'charge');
