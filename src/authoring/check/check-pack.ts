@@ -22,6 +22,7 @@ import { parseYaml } from '../../course/pack/yaml-document.ts';
 import { LARGEST_FILE } from '../../course/grader/exercise-files.ts';
 import { createGrader } from '../../course/grader/grader.ts';
 import { languages as allLanguages, type Language } from '../../course/grader/languages/language.ts';
+import { ON_SLOW_MACHINE } from '../../course/grader/limits.ts';
 import { forEachInParallel } from '../../course/grader/parallel.ts';
 import { createPoolFor } from '../../programs/own-code/worker-pool.ts';
 import { registerPacks } from '../../programs/own-code/packs.ts';
@@ -63,6 +64,8 @@ export interface CheckOptions {
   readonly jobs?: number;
   /** Multiplies the time limits of exercises, for slow machines. */
   readonly timeLimitFactor?: number;
+  /** Advice for users whose machine is too slow for them. By default, it names the editor's setting. */
+  readonly onSlowMachine?: string;
   /** The most seeds to try per scenario. Ten by default; `dsim run` takes them all. */
   readonly mostSeeds?: number;
   /** Picks the mutants of an exercise to try. All of them by default. */
@@ -125,6 +128,7 @@ async function run(
     scripts,
     jobs = availableParallelism(),
     timeLimitFactor = 1,
+    onSlowMachine = ON_SLOW_MACHINE,
     mostSeeds = 10,
     chooseMutants = (mutants) => mutants,
     chooseAlternatives = (exercises) => exercises,
@@ -148,7 +152,7 @@ async function run(
   const designs = chooseDesigns(lessons.flatMap((lesson) => lesson.designs));
   const designPool = createPool({ script: scripts.scenarios, scenes: [], size: jobs });
   // All programs of a pack are its author's.
-  const grader = createGrader({ childScript: scripts.grading, reuse: true });
+  const grader = createGrader({ childScript: scripts.grading, reuse: true, onSlowMachine });
   const exercises = topics.flatMap((topic) => topic.exercises);
   const alternatives = new Set(chooseAlternatives(exercises.filter(({ hasAlternative }) => hasAlternative)));
   const inventory = await takeInventory(files);

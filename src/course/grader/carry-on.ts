@@ -28,7 +28,7 @@ export async function runIsolated(
     const builder = new VerdictBuilder([id], handleEvent);
     const outcome = await run(id, builder);
     if (outcome.kind !== 'completed') {
-      if (outcome.kind === 'cancelled' || progress.running === undefined) return outcome;
+      if (outcome.kind === 'cancelled' || outcome.kind === 'starved' || progress.running === undefined) return outcome;
       first ??= outcome;
     }
     const [result] = builder.finish(outcome).cases;
@@ -72,6 +72,22 @@ export async function runEveryCase(request: GradeRequest, sink: EventSink, run: 
   return first ?? { kind: 'completed' };
 }
 
+/**
+ * Runs cases, and if the machine was too busy for them, runs the open ones once more.
+ * @param run is told whether it is the second try
+ */
+export async function runWithSecondTry(
+  cases: readonly string[],
+  sink: EventSink,
+  run: (cases: readonly string[], sink: EventSink, isSecond: boolean) => Promise<GradingOutcome>,
+): Promise<GradingOutcome> {
+  const progress = new Progress(sink);
+  const outcome = await run(cases, progress.ofNextProcess(), false);
+  if (outcome.kind !== 'starved') return outcome;
+  const open = cases.filter((id) => !progress.ended.has(id));
+  return run(open, progress.ofNextProcess(), true);
+}
+
 function isInterruption(outcome: GradingOutcome): outcome is Interruption {
   return outcome.kind === 'timed-out' || outcome.kind === 'out-of-memory' || outcome.kind === 'crashed';
 }
@@ -79,6 +95,7 @@ function isInterruption(outcome: GradingOutcome): outcome is Interruption {
 /** Passes on the events of one process after another, and knows which case is running. */
 class Progress {
   running: { readonly id: string; readonly since: number } | undefined;
+  readonly ended = new Set<string>();
   private readonly sink: EventSink;
   private hasLoaded = false;
 
@@ -96,7 +113,10 @@ class Progress {
         if (event.kind === 'case-started') {
           isRepeating = false;
           this.running = { id: event.id, since: performance.now() };
-        } else if (event.kind === 'case-ended') this.running = undefined;
+        } else if (event.kind === 'case-ended') {
+          this.running = undefined;
+          this.ended.add(event.result.id);
+        }
         if (!isRepeating) this.sink.handleEvent(event);
       },
     };

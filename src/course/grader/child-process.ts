@@ -4,7 +4,7 @@ import { realpathSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { ProcessGroup } from '../../shared/os/process-group.ts';
 import type { ChildMessage, Job } from './messages.ts';
-import { processorTime, watchTime } from './time-limit.ts';
+import { isAsleep, processorTime, watchTime } from './time-limit.ts';
 import type { DebugAddress } from './verdict.ts';
 
 export interface LabChildOptions {
@@ -37,6 +37,9 @@ const WAKE_MS = 200;
 
 /** Processor time that a waiting process may use all the same. */
 const IDLE_SECONDS = 0.02;
+
+/** A child and its program take turns, so a single look could find each of them waiting for the other. */
+const LOOKS = 9;
 
 /** Runs one of our scripts and exchanges messages with it. By default, these are the ones of grading. */
 export class LabChild<Order = Job, Message = ChildMessage> {
@@ -132,6 +135,18 @@ export class LabChild<Order = Job, Message = ChildMessage> {
       return all - before;
     };
     return pid === undefined ? () => undefined : watchTime(pid, seconds, onOver, used);
+  }
+
+  /** Whether its program is blocked, as in a deadlock. On a busy machine, it would be waiting for a processor instead. */
+  async isBlocked(): Promise<boolean> {
+    const { pid } = this.process;
+    // TypeScript runs in the child itself, where nothing can block.
+    if (pid === undefined || this.programs.length === 0) return false;
+    for (let look = 0; look < LOOKS; look++) {
+      const asleep = await Promise.all([pid, ...this.programs].map((each) => isAsleep(each).catch(() => false)));
+      if (asleep.includes(false)) return false;
+    }
+    return true;
   }
 
   /** The end of what the learner's program wrote to stderr. */

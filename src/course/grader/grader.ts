@@ -1,15 +1,16 @@
 /** Grades exercises, each in a new child process. Another one is kept ready for the next run. */
 import { dirname, join } from 'node:path';
-import { runEveryCase, runIsolated } from './carry-on.ts';
+import { runEveryCase, runIsolated, runWithSecondTry } from './carry-on.ts';
 import { errorIn, LabChild, type Exit } from './child-process.ts';
 import { lastWordsIn } from './last-words.ts';
 import { ProgramBuilder } from './languages/program-builder.ts';
-import { ON_SLOW_MACHINE, outOfMemory, timedOut, type Crash } from './limits.ts';
+import { ON_SLOW_MACHINE, outOfMemory, starved, timedOut, type Crash } from './limits.ts';
 import { canSplit, runInTwoProcesses, type EventSink } from './two-processes.ts';
-import type { ChildMessage, Job, Openings } from './messages.ts';
+import { OUT_OF_MEMORY, type ChildMessage, type Job, type Openings } from './messages.ts';
 import { watchMemory } from './memory-limit.ts';
 import { prepare } from './prepare.ts';
-import { longestRun } from './time-limit.ts';
+import { isMeasured, longestRun, PATIENCE } from './time-limit.ts';
+import { Turns } from './turns.ts';
 import { unlessAborted } from './unless-aborted.ts';
 import { VerdictBuilder } from './verdict-builder.ts';
 import type { DebugOptions, GradeOptions, Grader, GradeRequest, GradingOutcome, Verdict } from './verdict.ts';
@@ -35,6 +36,11 @@ export interface GraderOptions {
 
 /** The memory that the runtime of another language may need for itself, in megabytes. */
 const RUNTIME_MEMORY = 150;
+/**
+ * The RAM at which a child is ended, in megabytes. The child measures its memory exactly, but only between events, so
+ * this stops a single event that never ends. It leaves room for Node and for garbage.
+ */
+const mostRam = (limit: number): number => 2 * limit + 300;
 /** How long a child may take to start. */
 const START_SECONDS = 60;
 /** An interrupted child reports which method didn't return. If it hasn't after this time, it is killed. */
@@ -56,6 +62,8 @@ interface Supervision {
   readonly debug: DebugOptions | undefined;
   /** Undefined for none. */
   readonly limits: GradeRequest['limits'] | undefined;
+  /** How many times the time limit it may take in real time. */
+  readonly patience: number;
 }
 
 /** A child that is ready for a job. */
@@ -73,6 +81,7 @@ class ProcessGrader implements Grader {
   private readonly options: GraderOptions;
   private readonly programBuilder: ProgramBuilder;
   private readonly children = new Set<LabChild>();
+  private readonly turns = new Turns();
   private spares: readonly Spare[] = [];
   private disposed = false;
   private warned = false;
@@ -118,11 +127,18 @@ class ProcessGrader implements Grader {
     }
     if ('outcome' in prepared) return this.disposed ? { kind: 'cancelled' } : prepared.outcome;
     const { job } = prepared;
+    const runCases = (cases: readonly string[], sink: EventSink): Promise<GradingOutcome> =>
+      runWithSecondTry(cases, sink, (open, events, isSecond) => {
+        const patience = isSecond ? PATIENCE.alone : PATIENCE.usual;
+        const work = (): Promise<GradingOutcome> =>
+          this.runJob({ ...job, cases: open }, request, { ...options, patience }, events);
+        // A debugger may pause for hours, and nothing should wait for that.
+        if (debug) return work();
+        return isSecond ? this.turns.alone(work) : this.turns.together(work);
+      });
     try {
-      if (!request.isolated) return await this.runJob(job, request, options, builder);
-      return await runIsolated(request, builder, (id, sink) =>
-        this.runJob({ ...job, cases: [id] }, request, options, sink),
-      );
+      if (!request.isolated) return await runCases(job.cases, builder);
+      return await runIsolated(request, builder, (id, sink) => runCases([id], sink));
     } finally {
       if (job.program) await this.programBuilder.release(job.program);
     }
@@ -131,7 +147,7 @@ class ProcessGrader implements Grader {
   private async runJob(
     job: Job,
     request: GradeRequest,
-    { signal, debug }: GradeOptions,
+    { signal, debug, patience }: GradeOptions & Pick<Supervision, 'patience'>,
     builder: EventSink,
   ): Promise<GradingOutcome> {
     const limits = debug ? undefined : request.limits;
@@ -139,7 +155,7 @@ class ProcessGrader implements Grader {
     const kind: ChildKind = { memory: limits?.memory ?? null, startsPrograms: job.program !== null };
     const { child, runs } = debug ? { child: this.spawn(kind, !job.program), runs: 0 } : this.take(kind);
     if (debug && !job.program) child.onListening(debug.onListening);
-    const ended = await this.supervise(child, job, { limits, signal, debug }, builder);
+    const ended = await this.supervise(child, job, { limits, signal, debug, patience }, builder);
     const outcome =
       job.program && ended.kind === 'crashed' ? await withReason(ended, child, job.program.folder, request) : ended;
     if (!debug && this.options.reuse && runs + 1 < MAX_RUNS && isOver(outcome)) {
@@ -157,14 +173,16 @@ class ProcessGrader implements Grader {
   private supervise(
     child: LabChild,
     job: Job,
-    { limits, signal, debug }: Supervision,
+    { limits, signal, debug, patience }: Supervision,
     builder: EventSink,
   ): Promise<GradingOutcome> {
     return new Promise((resolve) => {
       let timer: NodeJS.Timeout | undefined;
       const watches: (() => void)[] = [];
+      let hasEnded = false;
       let exceededMemory: number | undefined;
       const end = (outcome: GradingOutcome): void => {
+        hasEnded = true;
         clearTimeout(timer);
         for (const stop of watches) stop();
         signal?.removeEventListener('abort', cancel);
@@ -174,25 +192,37 @@ class ProcessGrader implements Grader {
         );
       };
       const cancel = (): void => end({ kind: 'cancelled' });
-      const endAfter = (seconds: number, outcome: GradingOutcome): void => {
+      const after = (seconds: number, act: () => void): void => {
         clearTimeout(timer);
-        timer = setTimeout(() => end(outcome), seconds * 1_000);
+        timer = setTimeout(act, seconds * 1_000);
+      };
+      const watchLimits = ({ seconds, memory }: GradeRequest['limits']): void => {
+        const endAtLimit = (): void => end(timedOut(seconds));
+        let isInterrupted = false;
+        const interrupt = (): void => {
+          isInterrupted = true;
+          child.interrupt();
+          after(GRACE_SECONDS, endAtLimit);
+        };
+        const onLate = async (): Promise<void> => {
+          const isBlocked = await child.isBlocked();
+          if (hasEnded || isInterrupted) return;
+          if (isBlocked) interrupt();
+          else end(starved(job.onSlowMachine));
+        };
+        // Where only real time is known, the child ends the run itself.
+        if (isMeasured) after(longestRun(seconds, patience), () => void onLate());
+        else after(seconds + GRACE_SECONDS, endAtLimit);
+        watches.push(child.watchTime(seconds, interrupt));
+        if (!job.program && child.pid !== undefined)
+          watches.push(watchMemory(child.pid, mostRam(memory), () => end(outOfMemory(memory))));
       };
       const handleMessage = (message: ChildMessage): void => {
         switch (message.kind) {
           case 'ready':
             this.warnOf(message.openings);
             clearTimeout(timer);
-            if (limits) {
-              const { seconds } = limits;
-              const endSoonAfter = (most: number): void => endAfter(most + GRACE_SECONDS, timedOut(seconds));
-              endSoonAfter(longestRun(seconds));
-              const onOver = (): void => {
-                child.interrupt();
-                endSoonAfter(0);
-              };
-              watches.push(child.watchTime(seconds, onOver));
-            }
+            if (limits) watchLimits(limits);
             child.start(job);
             return;
           case 'program':
@@ -216,11 +246,7 @@ class ProcessGrader implements Grader {
         }
       };
       signal?.addEventListener('abort', cancel);
-      if (limits)
-        endAfter(START_SECONDS, {
-          kind: 'crashed',
-          message: `The process that runs your code did not start within ${START_SECONDS} s.`,
-        });
+      if (limits) after(START_SECONDS, () => end(starved(job.onSlowMachine)));
       child.idle(false);
       void child.ended.then((exit) => end(this.disposed ? { kind: 'cancelled' } : outcomeOf(exit, limits)));
       child.listen(handleMessage);
@@ -296,7 +322,8 @@ async function withReason(
 function outcomeOf({ code, signal, stderr, failure }: Exit, limits: Supervision['limits']): GradingOutcome {
   if (failure !== undefined)
     return { kind: 'crashed', message: `The process that runs your code could not be started: ${failure}.` };
-  if (/heap out of memory|Allocation failed/i.test(stderr)) return outOfMemory(limits?.memory);
+  if (code === OUT_OF_MEMORY || /heap out of memory|Allocation failed/i.test(stderr))
+    return outOfMemory(limits?.memory);
   // That was our interruption. Node has no handler for it in the instant in which a case begins or ends.
   if (signal === 'SIGINT' && limits) return timedOut(limits.seconds);
   const reason = errorIn(stderr) ?? '';

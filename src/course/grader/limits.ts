@@ -13,6 +13,13 @@ export function timedOut(seconds: number): GradingOutcome {
   };
 }
 
+export function starved(onSlowMachine: string): GradingOutcome {
+  return {
+    kind: 'starved',
+    message: `This couldn't be graded, because the machine was too busy to run it. That says nothing about the code. Try again when the machine has less to do, or ${onSlowMachine}.`,
+  };
+}
+
 export function outOfMemory(
   memory: number | undefined,
   { method = 'Your code', location }: Partial<Crash> = {},

@@ -1,5 +1,5 @@
 /**
- * The memory limit of programs in other languages, whose runtimes don't keep to one themselves. It counts a process's
+ * A memory limit for a whole process: runtimes keep only their heap to a limit, if anything. It counts the process's
  * peak use of RAM. Windows can't report that quickly enough, so there is no limit there.
  */
 import { execFile } from 'node:child_process';

@@ -6,6 +6,9 @@ import type { GradeEvent, GradeRequest, GradingOutcome, RecordOrder, SourceFile 
 /** Path of the tests' entry, relative to the exercise folder. */
 export const TESTS_ENTRY = 'tests/index.ts';
 
+/** The exit code of a child whose buffers exceed the memory limit. Node uses it for nothing else. */
+export const OUT_OF_MEMORY = 90;
+
 /** How to start a program. */
 export interface ProgramCommand {
   readonly file: string;
@@ -35,6 +38,8 @@ export interface Job {
   readonly replay: GradeRequest['replay'] | null;
   /** Processor time for all cases together, in seconds; null for no limit. */
   readonly seconds: number | null;
+  /** In megabytes; null for no limit. */
+  readonly memory: number | null;
   /** Advice for users whose machine is too slow for the time limit, such as "raise the setting x". */
   readonly onSlowMachine: string;
   /** The folder where a debugger finds the learner's files; null without a debugger. */

@@ -1,6 +1,7 @@
 /** Compiles or builds the learner's code and the tests, and makes the child's job of them. */
 import { compile } from './compile.ts';
 import type { ProgramBuilder } from './languages/program-builder.ts';
+import { starved } from './limits.ts';
 import { TESTS_ENTRY, type Job } from './messages.ts';
 import type { DebugOptions, GradeRequest, GradingOutcome } from './verdict.ts';
 
@@ -32,6 +33,8 @@ export async function prepare(
       : compile(request.sources, request.entry),
     compile(request.tests, TESTS_ENTRY),
   ]);
+  // Compilers take seconds, unless the machine is very busy.
+  if ('isTimedOut' in code) return { outcome: starved(onSlowMachine) };
   if (code.kind === 'unable') return { outcome: { kind: 'crashed', message: code.message } };
   if (code.kind === 'failed')
     return { outcome: { kind: 'compile-error', message: code.message, location: code.location } };
@@ -57,6 +60,7 @@ export async function prepare(
     record: request.record ?? null,
     replay: request.replay ?? null,
     seconds: debug ? null : request.limits.seconds,
+    memory: debug ? null : request.limits.memory,
     onSlowMachine,
     root: debug?.root ?? null,
   };

@@ -3,19 +3,19 @@
  * machine is busy with something else. Where processor time can't be read, as on Windows, real time counts.
  */
 import { execFile } from 'node:child_process';
-import { readFile } from 'node:fs/promises';
+import { readdir, readFile } from 'node:fs/promises';
 import { promisify } from 'node:util';
 
-/** A child is ended after this many times its limit, however little processor time it got. */
-const PATIENCE = 5;
+/** How many times its limit a run may take in real time, however little processor time it got. */
+export const PATIENCE = { usual: 5, alone: 20 } as const;
 /** Linux reports processor time in these ticks, on every platform. */
 const TICKS_PER_SECOND = 100;
 
-const isMeasured = process.platform === 'linux' || process.platform === 'darwin';
+export const isMeasured = process.platform === 'linux' || process.platform === 'darwin';
 
 /** The longest real time of a run with this limit, in seconds. */
-export function longestRun(seconds: number): number {
-  return isMeasured ? seconds * PATIENCE : seconds;
+export function longestRun(seconds: number, patience: number = PATIENCE.usual): number {
+  return isMeasured ? seconds * patience : seconds;
 }
 
 /**
@@ -47,9 +47,7 @@ export function watchTime(pid: number, seconds: number, onOver: () => void, time
 /** The processor time that a process has used, in seconds. */
 export async function processorTime(pid: number): Promise<number> {
   if (process.platform === 'linux') {
-    const text = await readFile(`/proc/${pid}/stat`, 'utf8');
-    // The second field is the program's name in brackets, which may contain anything.
-    const fields = text.slice(text.lastIndexOf(')') + 2).split(' ');
+    const fields = await fieldsOf(`/proc/${pid}/stat`);
     return (Number(fields[11]) + Number(fields[12])) / TICKS_PER_SECOND;
   }
   const { stdout } = await promisify(execFile)('ps', ['-o', 'time=', '-p', String(pid)]);
@@ -58,4 +56,22 @@ export async function processorTime(pid: number): Promise<number> {
     .trim()
     .split(':')
     .reduce((sum, part) => sum * 60 + Number(part), 0);
+}
+
+/** Whether all threads of a process wait for something other than a processor or the disk. */
+export async function isAsleep(pid: number): Promise<boolean> {
+  if (process.platform === 'linux') {
+    const threads = await readdir(`/proc/${pid}/task`);
+    const stats = await Promise.all(threads.map((thread) => fieldsOf(`/proc/${pid}/task/${thread}/stat`)));
+    return stats.every(([state]) => state === 'S');
+  }
+  const { stdout } = await promisify(execFile)('ps', ['-o', 'state=', '-p', String(pid)]);
+  // macOS calls a process idle after 20 seconds of sleep.
+  return /^[SI]/.test(stdout.trim());
+}
+
+/** The fields of a `stat` file after the second, which is the program's name in brackets and may contain anything. */
+async function fieldsOf(file: string): Promise<readonly string[]> {
+  const text = await readFile(file, 'utf8');
+  return text.slice(text.lastIndexOf(')') + 2).split(' ');
 }

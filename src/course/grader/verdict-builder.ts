@@ -1,3 +1,4 @@
+import { shortened, withShortTexts } from './shortened.ts';
 import type { CaseResult, GradeEvent, GradingOutcome, Verdict } from './verdict.ts';
 
 /** Collects the results of the cases, and gives every case a result in the end. */
@@ -21,21 +22,25 @@ export class VerdictBuilder {
       this.startedAt = performance.now();
     } else if (event.kind === 'case-ended') {
       if (!this.isOpen(event.result.id)) return;
-      this.results.set(event.result.id, event.result);
       this.running = undefined;
+      return this.end(event.result);
     }
     this.emit(event);
   }
 
   /** Makes the verdict after the run. Cases without a result get one that says how the run ended. */
   finish(outcome: GradingOutcome): Verdict {
-    for (const id of this.cases) {
-      if (!this.isOpen(id)) continue;
-      const result = this.unfinished(id, outcome);
-      this.results.set(id, result);
-      this.emit({ kind: 'case-ended', result });
-    }
-    return { outcome, cases: this.cases.flatMap((id) => this.results.get(id) ?? []) };
+    for (const id of this.cases) if (this.isOpen(id)) this.end(this.unfinished(id, outcome));
+    return {
+      outcome: 'message' in outcome ? { ...outcome, message: shortened(outcome.message) } : outcome,
+      cases: this.cases.flatMap((id) => this.results.get(id) ?? []),
+    };
+  }
+
+  private end(whole: CaseResult): void {
+    const result = withShortTexts(whole);
+    this.results.set(result.id, result);
+    this.emit({ kind: 'case-ended', result });
   }
 
   private isOpen(id: string): boolean {
@@ -49,6 +54,8 @@ export class VerdictBuilder {
         return { id, state: 'errored', message: 'The case was not run.', durationMs };
       case 'cancelled':
         return { id, state: 'skipped', message: 'The run was cancelled.', durationMs };
+      case 'starved':
+        return { id, state: 'skipped', message: outcome.message, durationMs };
       case 'compile-error':
       case 'missing-export':
         return { id, state: 'errored', message: outcome.message, location: outcome.location, durationMs };

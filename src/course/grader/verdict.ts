@@ -77,6 +77,8 @@ export type GradingOutcome =
       readonly actual?: string | undefined;
     }
   | Interruption
+  /** The real time ran out before the processor time did. The open cases are skipped, because nobody is to blame. */
+  | { readonly kind: 'starved'; readonly message: string }
   | { readonly kind: 'cancelled' };
 
 /** Ends the process. It fails the case that was running, or all cases if the code was still loading. */

@@ -1,13 +1,16 @@
 /** The files of a zip or tar archive, read in memory: nothing is unpacked to the disk. */
-import { gunzipSync } from 'node:zlib';
+import { ReadableStream } from 'node:stream/web';
+import { createGunzip } from 'node:zlib';
 import { unzipSync } from 'fflate';
-import { unpackTar, type ParsedTarEntryWithData } from 'modern-tar';
+import { unpackTar, type ParsedTarEntryWithData, type TarHeader } from 'modern-tar';
 import { UserError } from '../../shared/util/user-error.ts';
 import { FileTooLarge, type Entry, type PackFiles } from '../../course/pack/files.ts';
 
 const MEGABYTE = 1024 * 1024;
-/** The most that an archive may hold, packed and unpacked. */
+/** The most that an archive may unpack to in memory. */
 export const LARGEST_ARCHIVE = 500 * MEGABYTE;
+/** The largest archive of a class on disk. Node reads at most 2 GB at once. */
+export const LARGEST_DOWNLOAD = 2_000 * MEGABYTE;
 
 const ZIP = /\.zip$/i;
 const TAR = /\.(tar|tar\.gz|tgz)$/i;
@@ -35,6 +38,18 @@ export function withoutArchiveEnding(name: string): string {
 export async function archiveFiles(name: string, bytes: Uint8Array, most = LARGEST_ARCHIVE): Promise<PackFiles> {
   return TAR.test(name) ? filesOf(name, await tarMembers(name, bytes, most), most) : zipFiles(name, bytes, most);
 }
+
+/**
+ * Opens the archive of a whole class, which one student's large file must not spoil. The files of a zip archive are
+ * unpacked only when they are read. A tar archive is unpacked at once, without the files that nobody will read.
+ * @param isNeeded whether a file of this name and size may be read
+ */
+export async function classFiles(name: string, bytes: Uint8Array, isNeeded: IsNeeded): Promise<PackFiles> {
+  const members = TAR.test(name) ? await tarMembers(name, bytes, LARGEST_ARCHIVE, isNeeded) : undefined;
+  return members ? filesOf(name, members, Infinity) : zipFiles(name, bytes, Infinity);
+}
+
+type IsNeeded = (file: { readonly name: string; readonly size: number }) => boolean;
 
 export function zipFiles(name: string, bytes: Uint8Array, most = LARGEST_ARCHIVE): PackFiles {
   const members: Member[] = [];
@@ -99,27 +114,50 @@ const TAR_KINDS: Readonly<Record<string, Entry['kind']>> = {
   symlink: 'outside',
 };
 
-async function tarMembers(name: string, bytes: Uint8Array, most: number): Promise<readonly Member[]> {
-  const contents = new Map<string, Uint8Array>();
-  return (await untarred(name, bytes, most)).map(
-    ({ header: { name: storedAs, type = 'file', linkname = '' }, data }) => {
-      // A hard link has the content of an earlier entry.
-      const content = (type === 'link' ? contents.get(linkname) : data) ?? new Uint8Array();
-      contents.set(storedAs, content);
-      return { storedAs, kind: TAR_KINDS[type] ?? 'other', size: content.length, read: () => content };
-    },
-  );
+async function tarMembers(
+  name: string,
+  bytes: Uint8Array,
+  most: number,
+  isNeeded: IsNeeded = () => true,
+): Promise<readonly Member[]> {
+  const headers: TarHeader[] = [];
+  let size = 0;
+  const entries = await untarred(name, bytes, (header) => {
+    headers.push(header);
+    if (!isNeeded(header)) return false;
+    size += header.size;
+    if (size > most) throw tooLarge(name, most);
+    return true;
+  });
+  const contents = new Map(entries.map(({ header, data }) => [header.name, data]));
+  const sizes = new Map(headers.map((header) => [header.name, header.size]));
+  return headers.map(({ name: storedAs, type = 'file', linkname = '' }) => {
+    // A hard link has the content of an earlier entry.
+    const source = type === 'link' ? linkname : storedAs;
+    const read = (): Uint8Array => {
+      if (sizes.has(source) && !contents.has(source))
+        throw new UserError(`"${storedAs}" is too large.`, 'Hand in only the solution.');
+      return contents.get(source) ?? new Uint8Array();
+    };
+    return { storedAs, kind: TAR_KINDS[type] ?? 'other', size: sizes.get(source) ?? 0, read };
+  });
 }
 
-async function untarred(name: string, bytes: Uint8Array, most: number): Promise<readonly ParsedTarEntryWithData[]> {
+/** As a stream, so that the entries that `filter` leaves out are never in memory as a whole. */
+async function untarred(
+  name: string,
+  bytes: Uint8Array,
+  filter: (header: TarHeader) => boolean,
+): Promise<readonly ParsedTarEntryWithData[]> {
   // Browsers sometimes decompress a download and keep its name.
   const isCompressed = bytes[0] === 0x1f && bytes[1] === 0x8b;
+  const source = isCompressed
+    ? ReadableStream.from<Uint8Array>(createGunzip({ chunkSize: MEGABYTE }).end(bytes))
+    : bytes;
   try {
-    return await unpackTar(isCompressed ? gunzipSync(bytes, { maxOutputLength: most }) : bytes, { strict: true });
+    return await unpackTar(source, { strict: true, filter });
   } catch (error) {
-    throw (error as NodeJS.ErrnoException).code === 'ERR_BUFFER_TOO_LARGE'
-      ? tooLarge(name, most)
-      : damaged(name, error);
+    throw error instanceof UserError ? error : damaged(name, error);
   }
 }
 

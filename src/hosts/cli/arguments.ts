@@ -47,3 +47,6 @@ export function timeLimitFactorOf(text: string): number {
     throw new UsageError(`--time-limit-factor takes a number above 0 and up to 100, not "${text}".`);
   return factor;
 }
+
+/** The advice of all commands for users whose machine is too slow for the time limit. */
+export const ON_SLOW_MACHINE = 'raise --time-limit-factor';

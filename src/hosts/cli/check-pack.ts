@@ -4,7 +4,7 @@ import path from 'node:path';
 import { checkPack } from '../../authoring/check/check-pack.ts';
 import { findPackFolders, nodeFiles } from '../../course/pack/node-files.ts';
 import { loadBuiltIn } from '../../course/pack/pack-index.ts';
-import { GRADING_OPTIONS, GRADING_USAGE, jobsOf, parsed, timeLimitFactorOf } from './arguments.ts';
+import { GRADING_OPTIONS, GRADING_USAGE, jobsOf, ON_SLOW_MACHINE, parsed, timeLimitFactorOf } from './arguments.ts';
 import { INTERRUPTED, type CommandContext } from './command-context.ts';
 import { complainOfSlow } from './slow-loading.ts';
 import { UsageError } from './usage-error.ts';
@@ -59,6 +59,7 @@ export async function checkPacks(args: readonly string[], context: CommandContex
       builtIn: () => loadBuiltIn(context.builtInPack),
       jobs,
       timeLimitFactor,
+      onSlowMachine: ON_SLOW_MACHINE,
       signal: stopping.signal,
       onProgress,
       onSlowLoading: complainOfSlow(`the pack in ${root}`, context),

@@ -34,3 +34,6 @@ export interface CommandContext {
   /** @param listener called once, when the user interrupts. @returns removes the listener */
   onInterrupt(listener: () => void): () => void;
 }
+
+/** The exit code if the machine was too busy to grade something. */
+export const NOT_GRADED = 3;

@@ -1,5 +1,6 @@
 /** `dsim`: the command line for instructors and build servers. Each command is loaded when it is called. */
 import { userMessageOf, isBug } from '../../shared/contract/errors.ts';
+import { PRODUCT_VERSION } from '../../shared/util/version.ts';
 import type { CommandContext } from './command-context.ts';
 import { UsageError } from './usage-error.ts';
 
@@ -48,7 +49,7 @@ export const OVERVIEW = `usage: dsim COMMAND …
   maelstrom PROGRAM            runs a program written for Maelstrom, and checks its history
   mcp                          starts an MCP server with scenarios, histories and the course
 
-"dsim COMMAND --help" lists a command's options.`;
+"dsim COMMAND --help" lists a command's options, and "dsim --version" prints the version.`;
 
 /**
  * Runs the `dsim` command that the first argument names.
@@ -58,6 +59,10 @@ export async function dsim([name, ...args]: readonly string[], context: CommandC
   try {
     if (name === undefined || name === '--help' || name === '-h') {
       context.print(OVERVIEW);
+      return 0;
+    }
+    if (name === '--version') {
+      context.print(PRODUCT_VERSION);
       return 0;
     }
     const command = Object.hasOwn(COMMANDS, name) ? COMMANDS[name] : undefined;

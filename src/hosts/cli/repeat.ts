@@ -11,10 +11,10 @@ import { OWN_LANGUAGE_FILE, parseOwnLanguage } from '../../course/grader/languag
 import { instructionWording } from '../../course/grader/languages/instructions.ts';
 import { failureText } from '../../course/grader/story.ts';
 import type { CaseResult, GradeEvent } from '../../course/grader/verdict.ts';
-import { parsed, timeLimitFactorOf } from './arguments.ts';
+import { ON_SLOW_MACHINE, parsed, timeLimitFactorOf } from './arguments.ts';
 import { findExercise, type Exercise } from './grade/exercise.ts';
 import { readCopy, type Code } from './grade/submissions.ts';
-import { INTERRUPTED, type CommandContext } from './command-context.ts';
+import { INTERRUPTED, NOT_GRADED, type CommandContext } from './command-context.ts';
 import { complainOfSlow } from './slow-loading.ts';
 import { UsageError } from './usage-error.ts';
 
@@ -28,7 +28,7 @@ const REPEAT_USAGE = `usage: dsim repeat EXERCISE FOLDER CASE [options]
                    multiplies the exercise's time limit
   --help           prints this help
 
-exit code: 0 the test passes, 1 it fails, 2 invalid input, 130 interrupted`;
+exit code: 0 the test passes, 1 it fails, 2 invalid input, 3 the machine was too busy, 130 interrupted`;
 
 /**
  * Runs `dsim repeat`.
@@ -67,7 +67,7 @@ export async function repeat(args: readonly string[], context: CommandContext): 
   const forget = context.onInterrupt(() => stopping.abort());
   const grader = createGrader({
     childScript: context.scripts.grading,
-    onSlowMachine: 'raise --time-limit-factor',
+    onSlowMachine: ON_SLOW_MACHINE,
     warn: context.complain,
     warm: false,
   });
@@ -75,7 +75,7 @@ export async function repeat(args: readonly string[], context: CommandContext): 
     if (event.kind === 'output') context.print(event.text);
   };
   try {
-    const { cases: results } = await grader.grade(
+    const { outcome, cases: results } = await grader.grade(
       {
         ...request,
         ...code,
@@ -90,7 +90,7 @@ export async function repeat(args: readonly string[], context: CommandContext): 
     context.print(`${capitalized(result.state)}: ${chosen.title}`);
     if (result.state === 'passed') return 0;
     context.print(`\n${failureText(result, chosen, instructionWording(code.language, request.entry, code.sources))}`);
-    return 1;
+    return outcome.kind === 'starved' ? NOT_GRADED : 1;
   } finally {
     forget();
     grader.dispose();

@@ -52,7 +52,7 @@ async function played(input: string): Promise<string[]> {
     held += 3;
     return (children[id - 1] = child);
   }
-  const close = (child: EventEmitter, signal: string | null) => child.emit('close', 3, signal);
+  const close = (child: EventEmitter, signal: string | null, code = 3) => child.emit('close', code, signal);
   mock.method(childProcess, 'spawn', puppet);
   mock.method(process, 'kill', (pid: number, signal: string) =>
     log.push(`${signal} to ${pid === PIDS['program'] ? 'program' : pid}`),
@@ -94,8 +94,14 @@ async function played(input: string): Promise<string[]> {
     write: (...words) => child().stderr.emit('data', words.join(' ').replace('…', ' '.repeat(19_995))),
     emit: (event) => child().emit(event, new Error()),
     close: (signal) => close(child(), signal ?? null),
+    exit: (code) => close(child(), null, Number(code)),
     use: (who, ticks) => proc.set(`/proc/${PIDS[who]}/stat`, `1 (a) ${'0 '.repeat(12)}${ticks}`),
-    hold: (megabytes) => proc.set(`/proc/${PIDS['program']}/status`, `VmHWM: ${Number(megabytes) * 1024} kB`),
+    hold: (megabytes, who = 'program') =>
+      proc.set(`/proc/${PIDS[who]}/status`, `VmHWM: ${Number(megabytes) * 1024} kB`),
+    state: (who, ...threads) => {
+      proc.set(`/proc/${PIDS[who]}/task`, [...threads.keys()].join(' '));
+      for (const [id, state] of threads.entries()) proc.set(`/proc/${PIDS[who]}/task/${id}/stat`, `1 (a) ${state} 0`);
+    },
     watch: () => (idle.mock.calls[0]!.this as LabChild).watchAnswer(1, () => log.push('no answer')),
     count: () => log.push(`${held} handles`, `${getEventListeners(abort.signal, 'abort').length} listeners`),
   });
@@ -111,11 +117,11 @@ describe('the children of the grader', () => {
   if (process.platform !== 'win32') examples(new URL('./child-process-cpu-time.txt', import.meta.url), played);
 
   it("are reused for 50 runs, even if the code doesn't compile or lacks an export", async () => {
-    const outcomes = ['completed', 'compile-error', 'missing-export'];
+    const outcomes = ['completed', 'compile-error Wrong.', 'missing-export Missing.'];
     const runs = Array.from({ length: 50 }, (_, run) => `grade\nready\nreport ${outcomes[run % outcomes.length]}`);
     const lines = await played(['options reuse', ...runs].join('\n'));
     const startsAndEnds = lines.filter((line) => /(start|end) child/.test(line));
-    assert.deepEqual(startsAndEnds, ['grade → start child 1', 'report compile-error → end child 1, compile-error']);
+    assert.deepEqual(startsAndEnds, ['grade → start child 1', 'report compile-error Wrong. → end child 1, Wrong.']);
     assert.equal(lines.at(-1), startsAndEnds.at(-1));
     assert.equal(lines.filter((line) => line.endsWith('send job to child 1')).length, 50);
   });

@@ -102,6 +102,21 @@ describe('the grader', () => {
       assert.deepEqual(await childProcesses(), []);
     });
 
+    it('out of memory in typed arrays, which V8 leaves out of its heap', async () => {
+      const keeps =
+        'const all = []; export const run = () => { while (all.length < 7) all.push(new Uint8Array(1e7)); };';
+      const verdict = await grade(keeps, three, LONG);
+      assert.deepEqual([verdict.outcome.kind, ...states(verdict)], ['out-of-memory', 'passed', 'errored', 'passed']);
+    });
+
+    it('but not for typed arrays that are garbage, or within the limit', async () => {
+      const churns = `let kept; export const run = () => { for (let i = 0; i < 7; i++) kept = new Uint8Array(3e7); return typeof gc; };`;
+      const calls =
+        "a: (t) => { for (let i = 0; i < 3; i++) t.expect.equal(t.learner.call('run'), 'undefined', 'gc'); },";
+      const verdict = await grade(churns, `${calls}\n${calls.replace('a', 'b')}`, LONG);
+      assert.deepEqual(states(verdict), ['passed', 'passed']);
+    });
+
     it('a stack overflow as a failure like any other', async () => {
       const result = resultOf(await grade('export const run = (): number => run() + 1;', three), 'it');
       assert.deepEqual(

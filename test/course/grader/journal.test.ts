@@ -38,6 +38,15 @@ describe('the story of a failure', () => {
     assert.deepEqual(journal.tell()?.steps.slice(0, 3), first);
   });
 
+  it('tells a moment once, although a test that fails twice notes it twice', () => {
+    const journal = new Journal();
+    for (const at of [1, 2, 1, 2]) journal.note('Ann starts.', { node: 0, at });
+    assert.deepEqual(
+      journal.moments().map(({ at }) => at),
+      [1, 2],
+    );
+  });
+
   it('is whole if it consists of moments, which keep their values', () => {
     const journal = new Journal();
     journal.watch({ now: 2, events: [{ kind: 'crash', node: 0 }], inspect: () => 0, sent: () => 0 }, ['ann']);

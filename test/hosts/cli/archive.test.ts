@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { gzipSync } from 'node:zlib';
 import { strToU8, zipSync } from 'fflate';
 import { packTar, type TarHeader } from 'modern-tar';
-import { archiveFiles, zipFiles } from '../../../src/hosts/cli/archive.ts';
+import { archiveFiles, classFiles, zipFiles } from '../../../src/hosts/cli/archive.ts';
 
 const listed = async (files: ReturnType<typeof zipFiles>, folder = ''): Promise<string> =>
   (await files.list(folder)).map(({ kind, name }) => `${kind} ${name}`).join(', ');
@@ -42,6 +42,14 @@ describe('a zip archive', () => {
     assert.throws(() => zipFiles('a.zip', bytes), {
       message: 'a.zip unpacks to more than 500 MB. It was not unpacked.',
     });
+  });
+
+  it('of a class may hold a file that is too large, which alone is refused', async () => {
+    const bytes = Buffer.from(zipSync({ 'Ana/log': strToU8('x'), 'Ben/a.ts': strToU8('b') }, { level: 0 }));
+    bytes.writeUInt32LE(3_000_000_000, bytes.indexOf('PK\x01\x02') + 24);
+    const files = await classFiles('a.zip', bytes, () => true);
+    await assert.rejects(files.read('Ana/log', 1_024), /is larger than 1 KB/);
+    assert.equal((await files.read('Ben/a.ts', 1_024)).length, 1);
   });
 
   it('never unpacks to more than it declares', async () => {
@@ -92,6 +100,16 @@ describe('a tar archive', () => {
       await assert.rejects(archiveFiles('a.tgz', gzipSync(await tar(file, second)), 2 ** 20), {
         message: 'a.tgz unpacks to more than 1 MB. It was not unpacked.',
       });
+  });
+
+  it("of a class keeps only the files that are needed, so that another one's size doesn't matter", async () => {
+    const packed = gzipSync(
+      await tar({ name: 'Ana/log', body: 'x'.repeat(3_000_000) }, { name: 'Ben/a.ts', body: 'b' }),
+    );
+    const files = await classFiles('a.tgz', packed, ({ size }) => size < 100);
+    assert.deepEqual(await files.list('Ana'), [{ name: 'log', kind: 'file' }]);
+    await assert.rejects(files.read('Ana/log', Infinity), /"Ana\/log" is too large/);
+    assert.deepEqual([...(await files.read('Ben/a.ts', 100))], [...strToU8('b')]);
   });
 
   it('is refused if it is cut off, or no archive', async () => {

@@ -1,11 +1,12 @@
 /** The sandbox of a child process: `vm` contexts for TypeScript, or a program in another language. */
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import type { Sandbox } from '../job/sandbox.ts';
-import type { Job } from '../messages.ts';
+import { OUT_OF_MEMORY, type Job } from '../messages.ts';
 import { compileModule } from '../realm/context-runtime.ts';
 import { Realm } from '../realm/realm.ts';
 import { TimeUp } from '../realm/time-up.ts';
-import { longestRun } from '../time-limit.ts';
+import { longestRun, PATIENCE } from '../time-limit.ts';
+import { withBuffersCounted } from './buffers.ts';
 import { withDeadline } from './deadline.ts';
 import { openProgram } from './open-program.ts';
 import { checkRepeats } from './repeat-check.ts';
@@ -17,8 +18,12 @@ import { checkRepeats } from './repeat-check.ts';
  */
 export function openSandbox(job: Job, onProgram: (pid: number, debugPort: number | undefined) => void): Sandbox {
   // The grader interrupts the child at the limit. If the grader is gone, the child ends the run itself.
-  const end = job.seconds === null ? null : performance.now() + longestRun(job.seconds) * 1_000;
-  const { program, pid, debugPort, repeated, close } = openProgram(job);
+  const end = job.seconds === null ? null : performance.now() + longestRun(job.seconds, 2 * PATIENCE.alone) * 1_000;
+  const { program: opened, pid, debugPort, repeated, close } = openProgram(job);
+  const program =
+    job.program || job.memory === null
+      ? opened
+      : withBuffersCounted(opened, job.memory, () => process.exit(OUT_OF_MEMORY));
   let isOver = false;
   // Without this, an interruption between two cases would end the process.
   const interrupt = (): void => void (isOver = true);

@@ -172,7 +172,7 @@ export class Journal {
         entry.kind === 'crashed' && entry.of && matters(entry.of) ? [[entry.of.node, entry]] : [],
       ),
     );
-    return this.entries
+    const all = this.entries
       .flatMap((entry) => {
         if (entry.kind === 'noted') return entry.moment ? [{ ...entry.moment, text: entry.text }] : [];
         if (entry.kind !== 'crashed' || !entry.of || crashes.get(entry.of.node) !== entry) return [];
@@ -180,6 +180,8 @@ export class Journal {
         return [{ ...moment, text: `${capitalized(name)} crashes.${losing(entry.lost, placeOf)}` }];
       })
       .toSorted((one, other) => one.at - other.at);
+    // Learner code may catch a failure. The test then fails again, and notes the same moments again.
+    return [...new Map(all.map((moment) => [`${moment.at} ${moment.node} ${moment.text}`, moment])).values()];
   }
 
   /**

@@ -3,6 +3,7 @@ import { FailingRun } from '../grading/failing-run.ts';
 import type { ToldMoment } from '../grading/journal.ts';
 import { Tester } from '../grading/tester.ts';
 import type { Realm } from '../realm/realm.ts';
+import { shortened } from '../shortened.ts';
 import { summaryOf } from '../story.ts';
 import type { CaseResult, GradeEvent, RecordOrder, Story } from '../verdict.ts';
 import { describeFailure } from './case-result.ts';
@@ -79,7 +80,7 @@ function failingRun(
     (failure) => {
       const described = describeFailure(failure, sources, lastCalled);
       const { message, expected = '', actual = '' } = described;
-      return { message: summaryOf(described), about: [message, `${expected}\n${actual}`], moments };
+      return { message: shortened(summaryOf(described)), about: [message, `${expected}\n${actual}`], moments };
     },
     sources,
   );

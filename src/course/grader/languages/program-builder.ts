@@ -13,7 +13,7 @@ import { findInstallation, type Installation } from './toolchain.ts';
 
 type Built =
   | { readonly kind: 'built'; readonly command: ProgramCommand }
-  | { readonly kind: 'failed'; readonly message: string; readonly location: Location }
+  | { readonly kind: 'failed'; readonly message: string; readonly location: Location; readonly isTimedOut?: true }
   /** Nothing can be run: the toolchain is missing or can't work. */
   | { readonly kind: 'unable'; readonly message: string };
 
@@ -206,7 +206,12 @@ function failureOf(
   if (unable && new RegExp(unable.pattern, 'm').test(stderr)) return { kind: 'unable', message: unable.message };
   const message = isTimedOut ? `The compiler did not end within ${BUILD_MS / 60_000} minutes.` : failure;
   const error = firstError(`${stderr}\n${stdout}`, sources, message, language.entry);
-  return { kind: 'failed', ...error, message: explainImport(language, error.message) };
+  return {
+    kind: 'failed',
+    ...error,
+    message: explainImport(language, error.message),
+    ...(isTimedOut && { isTimedOut }),
+  };
 }
 
 /** Only if a command names the entry. Go, for example, builds all files of the folder. */

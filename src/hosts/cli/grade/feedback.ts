@@ -5,6 +5,7 @@
 import { storyText } from '../../../course/grader/story.ts';
 import type { CaseResult } from '../../../course/grader/verdict.ts';
 import { capitalized } from '../../../shared/util/text.ts';
+import { PRODUCT_VERSION } from '../../../shared/util/version.ts';
 import { escapeXml } from '../../../shared/util/xml.ts';
 import type { Exercise } from './exercise.ts';
 import { descriptionOf, hasPoints, pointsOf, reasonOf, worthOf, type Grade } from './grades.ts';
@@ -86,8 +87,19 @@ function pageOf(exercise: Exercise, grade: Grade, release: Release, runOf: (fail
     hasPoints(exercise)
       ? `${pointsOf(cases, grade)} of ${pointsOf(cases)} points`
       : `${pointsOf(cases, grade)} of ${cases.length} cases`;
+  const title = `${exercise.title}: ${grade.learner}`;
+  if (grade.isPending)
+    return {
+      title,
+      parts: [
+        {
+          kind: 'text',
+          text: 'Your submission has no grade yet, because the machine was too busy to run it. That says nothing about your code.',
+        },
+      ],
+    };
   return {
-    title: `${exercise.title}: ${grade.learner}`,
+    title,
     parts: [
       { kind: 'text', text: `${score(exercise.cases)}.` },
       ...(grade.problem === null
@@ -114,6 +126,7 @@ function pageOf(exercise: Exercise, grade: Grade, release: Release, runOf: (fail
             { kind: 'heading', text: 'Further cases' },
             { kind: 'text', text: `Your instructor keeps these cases hidden: ${score(hidden)}.` },
           ] as const)),
+      { kind: 'text', text: `Graded with dsim ${PRODUCT_VERSION}.` },
     ],
   };
 }

@@ -6,15 +6,14 @@ import { createGrader } from '../../../course/grader/grader.ts';
 import { instructionWording } from '../../../course/grader/languages/instructions.ts';
 import { forEachInParallel } from '../../../course/grader/parallel.ts';
 import type { Grader, GradeRequest, Verdict } from '../../../course/grader/verdict.ts';
-import { GRADING_OPTIONS, GRADING_USAGE, jobsOf, parsed, timeLimitFactorOf } from '../arguments.ts';
-import { INTERRUPTED, type CommandContext } from '../command-context.ts';
+import { GRADING_OPTIONS, GRADING_USAGE, jobsOf, ON_SLOW_MACHINE, parsed, timeLimitFactorOf } from '../arguments.ts';
+import { INTERRUPTED, NOT_GRADED, type CommandContext } from '../command-context.ts';
 import { complainOfSlow } from '../slow-loading.ts';
 import { UsageError } from '../usage-error.ts';
-import type { Sheet } from './csv.ts';
 import { findExercise, type Exercise } from './exercise.ts';
 import { failedInRuns, recordRun } from './failing-runs.ts';
 import { feedbackOf, pageNamesOf, runFileOf } from './feedback.ts';
-import { enterGrades, openGradebook } from './gradebook.ts';
+import { enterGrades, openGradebook, type Gradebook } from './gradebook.ts';
 import { gradescopeOf } from './gradescope.ts';
 import { isPassed, type Grade, type Grades } from './grades.ts';
 import { firstFailureOf, jsonOf, junitOf, tableOf } from './outputs.ts';
@@ -47,7 +46,8 @@ const GRADE_USAGE = `usage: dsim grade EXERCISE SUBMISSIONS [options]
   --junit FILE     writes them as JUnit XML, with a suite for each learner
 ${GRADING_USAGE}
 
-exit code: 0 all submissions passed, 1 some failed, 2 invalid input, 130 interrupted`;
+exit code: 0 all submissions passed, 1 some failed, 2 invalid input, 3 the machine was too busy for some,
+           130 interrupted`;
 
 /**
  * Runs `dsim grade`.
@@ -111,7 +111,7 @@ export async function grade(args: readonly string[], context: CommandContext): P
   const forget = context.onInterrupt(() => stopping.abort());
   const grader = createGrader({
     childScript: context.scripts.grading,
-    onSlowMachine: 'raise --time-limit-factor',
+    onSlowMachine: ON_SLOW_MACHINE,
     warn: context.complain,
   });
   const work: Work = { exercise, grader, jobs, timeLimitFactor, release, signal: stopping.signal, context };
@@ -132,6 +132,7 @@ export async function grade(args: readonly string[], context: CommandContext): P
       const notice = noticeOfUnreleased(exercise, release);
       if (notice !== undefined) context.complain(notice);
     }
+    if (grades.some(({ isPending }) => isPending)) return NOT_GRADED;
     return grades.every(isPassed) ? 0 : 1;
   } finally {
     forget();
@@ -172,14 +173,15 @@ interface Outputs extends Readonly<Partial<Record<'json' | 'csv' | 'junit' | 'gr
  * Prints first, because a file may not be writable, for example while it is open in a spreadsheet.
  * @param earlier the content of the CSV file, if it has any
  */
-function report(grades: Grades, outputs: Outputs, earlier: Sheet | undefined, context: CommandContext): void {
+function report(grades: Grades, outputs: Outputs, earlier: Gradebook | undefined, context: CommandContext): void {
   context.print(tableOf(grades));
   const failure = outputs.single && firstFailureOf(grades);
   if (failure) context.print(`\n${failure}`);
   for (const [file, write] of [
     [outputs.json, jsonOf],
     [outputs.junit, junitOf],
-    [outputs.gradescope, gradescopeOf],
+    // Any results would count as a grade.
+    [grades.grades[0]?.isPending ? undefined : outputs.gradescope, gradescopeOf],
   ] as const) {
     if (file !== undefined) context.writeFile(file, write(grades));
   }
@@ -189,6 +191,8 @@ function report(grades: Grades, outputs: Outputs, earlier: Sheet | undefined, co
   const sheet = semicolons ? { ...earlier, separator: ';' } : earlier;
   const { text, added, absent, kept } = enterGrades(sheet, grades, isUpdate);
   context.writeFile(csv, text, { isEdit: true });
+  if (earlier.prefix !== '')
+    context.print(`${csv} also has another exercise's grades, so these are in the columns "${earlier.prefix}…".`);
   if (added.length > 0) context.print(`New in ${csv}: ${listed(added)}.`);
   if (absent > 0) context.print(`Students in ${csv} without a submission: ${absent}.`);
   if (kept > 0) context.print(`Students in ${csv} who keep an earlier grade: ${kept}.`);
@@ -231,6 +235,8 @@ async function forEach<Item>(
 async function gradeOne({ code, ...learner }: Submission, work: Work): Promise<Grade> {
   if (typeof code === 'string') return { ...learner, problem: code, cases: [] };
   const verdict = await work.grader.grade(requestFor(code, work), { signal: work.signal });
+  if (verdict.outcome.kind === 'starved')
+    return { ...learner, problem: verdict.outcome.message, cases: [], isPending: true };
   const problem = problemOf(verdict);
   const wording = instructionWording(code.language, work.exercise.request.entry, code.sources);
   return { ...learner, problem, cases: problem === null ? verdict.cases : [], wording };

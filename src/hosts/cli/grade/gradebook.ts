@@ -9,6 +9,17 @@ import type { Grades } from './grades.ts';
 import { findRows, namesStudents, studentsIn } from './roster.ts';
 import { columnsOfCase, sheetOf, SUMMARY_COLUMNS } from './spreadsheet.ts';
 
+/** A file with room for one exercise's grades. */
+export interface Gradebook extends Sheet {
+  /** What the names of that exercise's columns begin with. The first exercise in a file has none. */
+  readonly prefix: string;
+}
+
+/** The columns that all exercises in a file share. */
+const OF_LEARNER = ['learner', 'id'];
+/** Ends a prefix. No id has it. */
+const SLASH = '/';
+
 export interface Entered {
   readonly text: string;
   /** The learners who had no row. */
@@ -23,59 +34,89 @@ export interface Entered {
  * The file's content; undefined if it has none yet.
  * @param isUpdate whether only a part of the class is graded @throws UsageError
  */
-export function openGradebook(file: string, exercise: Exercise, isUpdate: boolean): Sheet | undefined {
+export function openGradebook(file: string, exercise: Exercise, isUpdate: boolean): Gradebook | undefined {
   if (!existsSync(file) && isUpdate) throw new UsageError(`${file} can't be updated: there is no such file.`);
   if (!existsSync(file) || !statSync(file).isFile() || streamTo(file)) return undefined;
   const text = decodeLeniently(readFileSync(file));
   return text.trim() === '' ? undefined : readSheet(text, file, exercise, isUpdate);
 }
 
-/** The table in a text, without results of other cases than today's. @throws UsageError if the grades don't fit in */
-export function readSheet(text: string, file: string, exercise: Exercise, isUpdate: boolean): Sheet {
-  const sheet = parseCsv(text);
-  const { head, rows } = sheet;
-  if (!namesStudents(sheet))
+/**
+ * The table in a text, without this exercise's results of other cases than today's.
+ * @throws UsageError if the grades don't fit in
+ */
+export function readSheet(text: string, file: string, exercise: Exercise, isUpdate: boolean): Gradebook {
+  const whole = parseCsv(text);
+  if (!namesStudents(whole))
     throw new UsageError(
       `${file} isn't a roster: its first line has no column such as "Name" or "ID". Add one and save it as CSV, or name another file.`,
     );
+  const sheet = { ...whole, prefix: prefixFor(exercise, whole) };
+  const { head, rows, prefix } = sheet;
   const ids = exercise.cases.map(({ id }) => id);
-  const graded = head.filter((name) => ids.includes(name) || head.includes(`${name}: message`));
-  if (!head.includes('learner') || (graded.length === 0 && !head.includes('passed'))) {
-    const taken = [...SUMMARY_COLUMNS, 'late', ...ids].find((name) => rows.some((row) => row[head.indexOf(name)]));
-    if (taken === undefined) return sheet;
-    throw new UsageError(`${file} has a column "${taken}", which the grades would replace. Rename it.`);
+  const graded = casesIn(head, prefix, ids);
+  if (!head.includes('learner') || (graded.length === 0 && !head.includes(`${prefix}passed`))) {
+    const names = [...SUMMARY_COLUMNS, 'late', ...ids].map((name) => prefix + name);
+    const taken = names.find((name) => rows.some((row) => row[head.indexOf(name)]));
+    if (taken !== undefined)
+      throw new UsageError(`${file} has a column "${taken}", which the grades would replace. Rename it.`);
+    if (prefix === '') return sheet;
   }
   const missing = ids.find((id) => !graded.includes(id));
   if (missing !== undefined && isUpdate)
     throw new UsageError(
-      `${file} has no column "${missing}", so it doesn't hold the grades of "${exercise.title}" with today's cases. Name another file, or grade the whole class again.`,
+      `${file} has no column "${prefix}${missing}", so it doesn't hold the grades of "${exercise.title}" with today's cases. Name another file, or grade the whole class again.`,
     );
-  const isCurrent = isUpdate || (missing === undefined && graded.length === ids.length);
-  return isCurrent ? sheet : withoutColumns(sheet, [...SUMMARY_COLUMNS, ...graded.flatMap(columnsOfCase)]);
+  if (isUpdate || (missing === undefined && graded.length === ids.length)) return sheet;
+  const outdated = [...SUMMARY_COLUMNS, ...graded.flatMap(columnsOfCase)].map((name) => prefix + name);
+  return { ...withoutColumns(sheet, outdated), prefix };
+}
+
+/** None, unless the columns without one belong to another exercise. */
+function prefixFor({ id, cases }: Exercise, { head, rows }: Sheet): string {
+  const prefix = id + SLASH;
+  if (head.includes(`${prefix}passed`)) return prefix;
+  if (!head.includes('learner')) return '';
+  const named = rows.flatMap((row) => String(row[head.indexOf('exercise id')] ?? '') || []);
+  if (named.length > 0) return named.includes(id) ? '' : prefix;
+  // Before version 0.2.0, a file didn't name its exercise.
+  const ids = cases.map((each) => each.id);
+  const graded = casesIn(head, '', ids);
+  const shared = graded.filter((each) => ids.includes(each));
+  return graded.length === 0 || 2 * shared.length > graded.length ? '' : prefix;
+}
+
+/** The ids of the cases that have columns with this prefix. @param ids of today's cases, whose details may be gone */
+function casesIn(head: Sheet['head'], prefix: string, ids: readonly string[]): readonly string[] {
+  const own = head.filter((name) => name.startsWith(prefix)).map((name) => name.slice(prefix.length));
+  return own.filter((name) => !name.includes(SLASH) && (ids.includes(name) || own.includes(`${name}: message`)));
 }
 
 /** Replaces the results of these learners, and adds those who are new. Unless it is an update, marks the absent. */
-export function enterGrades(earlier: Sheet, grades: Grades, isUpdate: boolean): Entered {
+export function enterGrades(earlier: Gradebook, grades: Grades, isUpdate: boolean): Entered {
   const now = sheetOf(grades);
-  const head = [...earlier.head, ...now.head.filter((name) => !earlier.head.includes(name))];
+  const inFile = (name: string): string => (OF_LEARNER.includes(name) ? name : earlier.prefix + name);
+  const head = [...earlier.head, ...now.head.map(inFile).filter((name) => !earlier.head.includes(name))];
+  const columnOf = (name: string): number => head.indexOf(inFile(name));
   const rows = earlier.rows.map((row) => head.map((_, column) => row[column] ?? ''));
   const places = findRows(earlier, grades.grades);
   for (const [index, grade] of grades.grades.entries()) {
     if (!places.has(grade)) rows.push(head.map(() => ''));
     const row = rows.at(places.get(grade) ?? -1)!;
-    if (row[head.indexOf('late')] === 'late') row[head.indexOf('late')] = '';
+    if (grade.isPending && row[columnOf('passed')] !== '') continue;
+    if (row[columnOf('late')] === 'late') row[columnOf('late')] = '';
     for (const [column, cell] of now.rows[index]!.entries()) {
       const name = now.head[column]!;
-      const before = String(row[head.indexOf(name)]);
+      const before = String(row[columnOf(name)]);
       // An instructor may have columns of these names, too.
       const isTheirs = ['id', 'late'].includes(name) && before !== '' && before !== cell;
-      if (!isTheirs) row[head.indexOf(name)] = cell;
+      if (!isTheirs) row[columnOf(name)] = cell;
     }
   }
   const present = new Set(places.values());
   const others = isUpdate ? [] : studentsIn(earlier).filter(({ row }) => !present.has(row));
-  const absent = others.filter(({ row }) => rows[row]![head.indexOf('passed')] === '');
-  for (const { row } of absent) rows[row]![head.indexOf('remark')] ||= 'no submission';
+  const absent = others.filter(({ row }) => rows[row]![columnOf('passed')] === '');
+  for (const { row } of absent) rows[row]![columnOf('remark')] ||= 'no submission';
   return {
     text: formatCsv({ ...earlier, head, rows }),
     added: grades.grades.filter((grade) => !places.has(grade)).map(({ learner }) => learner),

@@ -10,6 +10,8 @@ import type { Similarities } from './similar.ts';
 export interface Grade extends Learner {
   /** The reason why nothing could be graded; null if it could. */
   readonly problem: string | null;
+  /** Whether that reason is a busy machine. Then the submission has no grade yet, not even zero. */
+  readonly isPending?: boolean;
   /** Every case in the exercise's order; empty if there is a problem. */
   readonly cases: readonly CaseResult[];
   /** Writes the exercise's texts for the submission's language. Missing if there was no code to grade. */

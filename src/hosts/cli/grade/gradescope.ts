@@ -1,5 +1,6 @@
 /** The results of one submission for Gradescope: https://gradescope-autograders.readthedocs.io/en/latest/specs/ */
 import { detailsOf } from '../../../course/grader/story.ts';
+import { PRODUCT_VERSION } from '../../../shared/util/version.ts';
 import { descriptionOf, reasonOf, worthOf, type Grades } from './grades.ts';
 
 /**
@@ -24,5 +25,5 @@ export function gradescopeOf({ exercise, grades: [grade] }: Grades): string {
     };
   });
   // Gradescope shows this as HTML unless the format says otherwise.
-  return `${JSON.stringify({ output: grade?.problem ?? '', output_format: 'text', tests }, null, 2)}\n`;
+  return `${JSON.stringify({ output: grade?.problem ?? '', output_format: 'text', extra_data: { dsim: PRODUCT_VERSION }, tests }, null, 2)}\n`;
 }

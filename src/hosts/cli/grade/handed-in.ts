@@ -6,8 +6,17 @@ import path from 'node:path';
 import { UserError } from '../../../shared/util/user-error.ts';
 import { decode, joinPath, type Entry, type PackFiles } from '../../../course/pack/files.ts';
 import { nodeFiles } from '../../../course/pack/node-files.ts';
+import { LARGEST_FILE } from '../../../course/grader/exercise-files.ts';
 import { isCode, MAX_FILES, SKIPPED } from '../../../course/grader/learner-files.ts';
-import { archiveFiles, isArchive, isOtherArchive, LARGEST_ARCHIVE, withoutArchiveEnding } from '../archive.ts';
+import {
+  archiveFiles,
+  classFiles,
+  isArchive,
+  isOtherArchive,
+  LARGEST_ARCHIVE,
+  LARGEST_DOWNLOAD,
+  withoutArchiveEnding,
+} from '../archive.ts';
 import { GRADESCOPE_NAMES, gradescopeNames, ownerOf, withoutAssignment } from './platforms.ts';
 
 export interface HandedFile {
@@ -102,9 +111,17 @@ async function filesAt(place: string): Promise<PackFiles> {
       `${name} is neither a folder nor a .zip, .tar or .tar.gz archive.`,
       'Name the folder that holds the code.',
     );
-  if (stats.size > LARGEST_ARCHIVE)
+  if (stats.size > LARGEST_DOWNLOAD)
     throw new UserError(`${place} is too large: unpack it, and name the folder instead.`);
-  return archiveFiles(place, await readFile(place));
+  return classFiles(place, await readFile(place), mayBeRead);
+}
+
+/** The largest archive of a single student within a tar archive of the class, which is in memory all at once. */
+const LARGEST_SHARE = LARGEST_ARCHIVE / 5;
+
+function mayBeRead({ name, size }: { readonly name: string; readonly size: number }): boolean {
+  if (isCode(withPlainEnding(name))) return size <= LARGEST_FILE;
+  return (isArchive(name) || name.endsWith(GRADESCOPE_NAMES)) && size <= LARGEST_SHARE;
 }
 
 async function listed(files: PackFiles, folder: string): Promise<readonly Entry[]> {

@@ -3,6 +3,7 @@
  * the same files.
  */
 import { listed } from '../../../shared/util/text.ts';
+import { PRODUCT_VERSION } from '../../../shared/util/version.ts';
 import { detailsOf, failureText } from '../../../course/grader/story.ts';
 import type { CaseResult } from '../../../course/grader/verdict.ts';
 import { escapeXml } from '../../../shared/util/xml.ts';
@@ -28,13 +29,15 @@ export function tableOf({ exercise, grades, similarities }: Grades): string {
   const of = exercise.cases.length;
   const most = pointsOf(exercise.cases);
   const names = aligned(grades.map(({ learner }) => inLine(learner)));
-  const points = aligned(grades.map((grade) => `${pointsOf(exercise.cases, grade)} of ${most} points`));
+  const points = aligned(
+    grades.map((grade) => `${grade.isPending ? '?' : pointsOf(exercise.cases, grade)} of ${most} points`),
+  );
   const rows = grades.map((grade, index) => {
     const [first = '', ...others] = remarksOf(grade);
     const more = others.length > 0 ? ` (and ${others.length} more)` : '';
     const parts = [
       names[index],
-      `${passedOf(grade)}/${of}`.padStart(5),
+      `${grade.isPending ? '?' : passedOf(grade)}/${of}`.padStart(5),
       hasPoints(exercise) && points[index],
       grade.isLate && 'late',
       first !== '' && `${shortened(inLine(first))}${more}`,
@@ -50,6 +53,7 @@ export function tableOf({ exercise, grades, similarities }: Grades): string {
     return count === 0 ? [] : [`  ${String(count).padStart(3)}  ${id}: ${title}`];
   });
   const summary = `${grades.filter(isPassed).length} of ${grades.length} submissions pass.`;
+  const pending = grades.filter(({ isPending }) => isPending).map(({ learner }) => inLine(learner));
   return [
     `${exercise.title}, ${of} cases`,
     '',
@@ -58,6 +62,9 @@ export function tableOf({ exercise, grades, similarities }: Grades): string {
     ...(failing.length > 0 ? ['Failures by test case:', ...failing, ''] : []),
     ...(similarities.pairs.length > 0 ? [...similarOf(similarities.pairs), ''] : []),
     summary,
+    ...(pending.length > 0
+      ? [`Not graded, because the machine was too busy: ${listed(pending)}. Grade them again.`]
+      : []),
   ].join('\n');
 }
 
@@ -120,8 +127,8 @@ export function jsonOf({ exercise, grades, similarities }: Grades): string {
     learner: grade.learner,
     id: grade.id ?? null,
     isLate: grade.isLate ?? false,
-    passed: passedOf(grade),
-    points: pointsOf(exercise.cases, grade),
+    passed: grade.isPending ? null : passedOf(grade),
+    points: grade.isPending ? null : pointsOf(exercise.cases, grade),
     problem: grade.problem,
     isPublishedSolution: isPublished(similarities, grade),
     cases: grade.cases.map(({ id, state, message, location, expected, actual, seed, story }) => ({
@@ -136,7 +143,7 @@ export function jsonOf({ exercise, grades, similarities }: Grades): string {
       story: story?.steps ?? [],
     })),
   }));
-  return `${JSON.stringify({ format: GRADES_FORMAT, version: 1, exercise: exercise.id, points: pointsOf(exercise.cases), cases: exercise.cases.map(({ id, title }) => ({ id, title })), submissions, similar: similarities.pairs }, null, 2)}\n`;
+  return `${JSON.stringify({ format: GRADES_FORMAT, version: 1, dsim: PRODUCT_VERSION, exercise: exercise.id, points: pointsOf(exercise.cases), cases: exercise.cases.map(({ id, title }) => ({ id, title })), submissions, similar: similarities.pairs }, null, 2)}\n`;
 }
 
 export function junitOf({ exercise, grades }: Grades): string {
@@ -178,6 +185,7 @@ function suiteOf({ learner }: Grade, cases: readonly CaseResult[]): readonly str
   });
   return [
     `  <testsuite name="${name}" tests="${cases.length}" failures="${cases.filter(isFailed).length}" errors="${cases.filter(isErrored).length}">`,
+    `    <properties><property name="dsim" value="${PRODUCT_VERSION}"/></properties>`,
     ...lines,
     '  </testsuite>',
   ];

@@ -1,5 +1,7 @@
 /** A class's results as a table for spreadsheets. */
+import { LONGEST_VALUE, shortened } from '../../../course/grader/shortened.ts';
 import type { CaseResult } from '../../../course/grader/verdict.ts';
+import { PRODUCT_VERSION } from '../../../shared/util/version.ts';
 import { formatCsv, type Cell, type Sheet } from './csv.ts';
 import { hasPoints, pointsOf, type Grades } from './grades.ts';
 import { passedOf, remarksOf } from './outputs.ts';
@@ -22,7 +24,7 @@ export function csvOf(grades: Grades, withSemicolons = false): string {
 }
 
 /** The columns that sum up a learner's results. */
-export const SUMMARY_COLUMNS = ['points', 'of points', 'passed', 'of', 'remark'];
+export const SUMMARY_COLUMNS = ['points', 'of points', 'passed', 'of', 'remark', 'exercise id', 'dsim version'];
 
 /** The columns with the result of one case. */
 export function columnsOfCase(id: string): readonly string[] {
@@ -45,6 +47,8 @@ export function sheetOf({ exercise, grades }: Grades): Omit<Sheet, 'separator'> 
     'remark',
     ...ids,
     ...ids.flatMap((id) => details.map(([name]) => `${id}: ${name}`)),
+    'exercise id',
+    'dsim version',
     ...(withLate ? ['late'] : []),
   ];
   const rows = grades.map((grade) => {
@@ -52,12 +56,14 @@ export function sheetOf({ exercise, grades }: Grades): Omit<Sheet, 'separator'> 
     return [
       grade.learner,
       ...(withIds ? [grade.id ?? ''] : []),
-      ...(withPoints ? [pointsOf(exercise.cases, grade), pointsOf(exercise.cases)] : []),
-      passedOf(grade),
+      ...(withPoints ? [grade.isPending ? '' : pointsOf(exercise.cases, grade), pointsOf(exercise.cases)] : []),
+      grade.isPending ? '' : passedOf(grade),
       exercise.cases.length,
-      remarksOf(grade).join('; '),
+      shortened(remarksOf(grade).join('; '), LONGEST_VALUE),
       ...results.map((result) => result?.state ?? ''),
       ...results.flatMap((result) => details.map(([, detail]) => (result && detail(result)) ?? '')),
+      exercise.id,
+      PRODUCT_VERSION,
       ...(withLate ? [grade.isLate ? 'late' : ''] : []),
     ];
   });

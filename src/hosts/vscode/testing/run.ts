@@ -131,7 +131,8 @@ async function grade(
     );
     log.info(`Graded "${exerciseItem.label}": ${verdict.cases.map(({ id, state }) => `${id} ${state}`).join(', ')}.`);
     if (only) return;
-    if (verdict.outcome.kind === 'cancelled') return status.cancel(exercise.title);
+    if (verdict.outcome.kind === 'cancelled' || verdict.outcome.kind === 'starved')
+      return status.cancel(exercise.title);
     status.end(
       exercise.title,
       verdict.cases.map((result) => {

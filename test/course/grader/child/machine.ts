@@ -14,13 +14,16 @@ export const jobOf = async (cases: string): Promise<Job> =>
 
 /** @param answer the content of a file in /proc, or the output of a command. Undefined if the process has ended */
 export function pretend(platform: string, answer: (asked: string) => string | undefined = () => undefined): void {
-  const [{ readFile }, ask] = [files, async (asked: string) => answer(asked) ?? assert.fail('It has ended.')];
+  const [{ readFile, readdir }, ask] = [files, async (asked: string) => answer(asked) ?? assert.fail('It has ended.')];
   const execFile = (file: string, args: string[], done: (error: unknown, output?: object) => void) =>
     void ask([file, ...args].join(' ')).then((stdout) => done(null, { stdout }), done);
   mock.timers.enable({ apis: ['setTimeout'] });
   mock.property(process, 'platform', platform);
   mock.property(childProcess, 'execFile', execFile);
   mock.method(files, 'readFile', (at: string, as: 'utf8') => (/^\/proc\//.test(at) ? ask(at) : readFile(at, as)));
+  mock.method(files, 'readdir', async (at: string, ...rest: []) =>
+    /^\/proc\//.test(at) ? (await ask(at)).split(' ') : readdir(at, ...rest),
+  );
   syncBuiltinESMExports();
 }
 

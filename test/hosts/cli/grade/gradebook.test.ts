@@ -53,6 +53,55 @@ describe('grades in a roster', () => {
     assert.ok(!changed.head.includes('counts'));
   });
 
+  describe('of a second exercise', () => {
+    const QUEUE = { ...EXERCISE, id: 'queue' };
+    const LOG = { ...EXERCISE, id: 'log', cases: [{ id: 'appends' }, { id: 'counts' }] };
+    const week1 = () => enter('Name\nAna\nBen', [{ learner: 'Ana', problem: 'week 1' }]);
+
+    it('get columns of their own, even with the same cases, and each exercise can be graded again', () => {
+      const both = enter(week1().written, [{ learner: 'Ben', problem: 'week 2' }], QUEUE);
+      assert.deepEqual(['remark', 'queue/remark'].map(both.column), [
+        ['week 1', 'no submission'],
+        ['no submission', 'week 2'],
+      ]);
+      assert.equal(enter(both.written, [{ learner: 'Ben', problem: 'week 2' }], QUEUE).written, both.written);
+      assert.equal(enter(both.written, [{ learner: 'Ana', problem: 'week 1' }]).written, both.written);
+    });
+
+    it("leave the other's columns alone when their cases change", () => {
+      const both = enter(week1().written, [{ learner: 'Ben' }], QUEUE);
+      for (const [exercise, gone] of [
+        [EXERCISE, 'counts'],
+        [QUEUE, 'queue/counts'],
+      ]) {
+        const { head } = enter(both.written, [], { ...exercise, cases: EXERCISE.cases.slice(1) });
+        assert.deepEqual(
+          both.head.filter((name) => !head.includes(name) && !name.includes(':')),
+          [gone],
+        );
+      }
+    });
+
+    it("are told by their cases in a file of version 0.1.0, which doesn't name its exercise", () => {
+      const earlier = 'learner,passed,counts,starts,counts: message,starts: message\nAna,2,passed,passed,,';
+      assert.deepEqual(['passed', 'log/passed'].flatMap(enter(earlier, [{ learner: 'Ana' }], LOG).column), [2, 0]);
+      assert.deepEqual(enter(earlier, [{ learner: 'Ana' }]).column('passed'), [0]);
+    });
+  });
+
+  it('are neither zero nor replaced if the machine was too busy', () => {
+    const { written } = enter('Name\nAna\nBen', [{ learner: 'Ana' }]);
+    const { column } = enter(
+      written,
+      ['Ana', 'Ben'].map((learner) => ({ learner, problem: 'busy', isPending: true })),
+    );
+    assert.deepEqual(['points', 'passed', 'remark'].map(column), [
+      [0, ''],
+      [0, ''],
+      ['graded', 'busy'],
+    ]);
+  });
+
   it('are refused by a file that names no students, or has points of its own', () => {
     assert.throws(() => enter('Dear diary', []), /a\.csv isn't a roster/);
     assert.throws(() => enter('Name,points\nAna,3', []), /has a column "points"/);

@@ -1,0 +1,48 @@
+/** Counts typed arrays and other buffers against the memory limit. V8's own limit covers only its heap. */
+import { setFlagsFromString } from 'node:v8';
+import { runInNewContext } from 'node:vm';
+import type { Program } from '../realm/runtime.ts';
+
+const MEGABYTE = 1024 * 1024;
+/**
+ * Measuring takes as long as an event, so after this many events, it happens only once in as many. Going by the clock
+ * would make a grade depend on the machine.
+ */
+const EVENTS = 100;
+/** With fewer buffers than this share of the limit, V8's own limit decides. */
+const NEGLIGIBLE = 1 / 10;
+
+/** Calls `onOver` if heap and buffers together exceed the limit after an event. @param limit in megabytes */
+export function withBuffersCounted(program: Program, limit: number, onOver: () => void): Program {
+  const isOver = (): boolean => {
+    const { heapUsed, arrayBuffers } = process.memoryUsage();
+    return arrayBuffers > NEGLIGIBLE * limit * MEGABYTE && heapUsed + arrayBuffers > limit * MEGABYTE;
+  };
+  let events = 0;
+  return {
+    ...program,
+    start(host) {
+      const runtime = program.start(host);
+      return {
+        ...runtime,
+        drain() {
+          runtime.drain();
+          events++;
+          if ((events > EVENTS && events % EVENTS !== 0) || !isOver()) return;
+          collectGarbage();
+          if (isOver()) onOver();
+        },
+      };
+    },
+  };
+}
+
+function collectGarbage(): void {
+  // Only for a moment, or learners' code would get the function too.
+  setFlagsFromString('--expose-gc');
+  const collect = runInNewContext('gc') as () => void;
+  setFlagsFromString('--no-expose-gc');
+  // Buffers are freed in the background, and the second collection waits for that.
+  collect();
+  collect();
+}

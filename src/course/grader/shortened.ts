@@ -1,0 +1,29 @@
+/** Learners' code can put megabytes into an error or a value. No editor, page or spreadsheet can show that. */
+import type { CaseResult } from './verdict.ts';
+
+const LONGEST_MESSAGE = 2_000;
+/** Leaves room for a useful diff, and fits into a cell of Excel, which holds 32,767 characters. */
+export const LONGEST_VALUE = 20_000;
+
+/** Keeps both ends, because a message ends with its circumstances. */
+export function shortened(text: string, longest = LONGEST_MESSAGE): string {
+  if (text.length <= longest) return text;
+  // Leaves room for the gap, so that a shortened text isn't shortened again.
+  const kept = Math.floor(longest * 0.45);
+  const start = text.slice(0, kept).replace(/[\ud800-\udbff]$/, '');
+  const end = text.slice(-kept).replace(/^[\udc00-\udfff]/, '');
+  const missing = (text.length - start.length - end.length).toLocaleString('en-US');
+  return `${start}… [${missing} more characters] …${end}`;
+}
+
+export function withShortTexts(result: CaseResult): CaseResult {
+  const { message, expected, actual, story, calls } = result;
+  return {
+    ...result,
+    message: shortened(message),
+    ...(expected !== undefined && { expected: shortened(expected, LONGEST_VALUE) }),
+    ...(actual !== undefined && { actual: shortened(actual, LONGEST_VALUE) }),
+    ...(story && { story: { ...story, steps: story.steps.map((step) => shortened(step)) } }),
+    ...(calls && { calls: calls.map((call) => ({ ...call, text: shortened(call.text) })) }),
+  };
+}
