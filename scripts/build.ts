@@ -17,6 +17,7 @@ import { checkBudgets } from './build/budgets.ts';
 import { NOTICES, writeNotices } from './build/notices.ts';
 import { missingEntryPoints, partNames, parts, shippedParts, type PartName } from './build/parts.ts';
 import { BuildRecords } from './build/records.ts';
+import { writeNpmIgnore } from './build/shipped.ts';
 import { bundlePart, indexCourse } from './build/steps.ts';
 import { cacheFolder, inProject, root } from './lib/project.ts';
 
@@ -57,6 +58,7 @@ async function buildOnce(names: readonly PartName[]): Promise<void> {
   // Building a single part keeps the output of the others.
   if (isWhole(names)) {
     await writeNotices(outputs);
+    writeNpmIgnore();
     removeAllBut([NOTICES, ...[course, ...bundles].flatMap((step) => step.outputs)]);
   }
   if (flags.production) checkBudgets(outputs);

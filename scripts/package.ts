@@ -41,7 +41,7 @@ const manifest = JSON.parse(readFileSync(inProject('package.json'), 'utf8')) as 
 function checkFiles(): readonly string[] {
   // vsce's own list would match every pattern against every file of the downloaded editors, which takes a minute.
   const files = packagedFiles();
-  const starts = [...shipped, ...filesOfManifest(manifest)].map((pattern) => pattern.replace(/\*.*/, ''));
+  const starts = [...shipped, ...filesOfManifest(manifest)].map((pattern) => pattern.replace(/[*{].*/, ''));
   const missing = [...new Set(starts)].filter((start) => !files.some((file) => file.startsWith(start)));
   if (missing.length > 0) throw new Error(`These files would be missing from the package:\n  ${missing.join('\n  ')}`);
   return files;
@@ -85,7 +85,6 @@ function pack(folder: string, name: string, target?: 'web'): Promise<void> {
     ...(target && { target }),
     dependencies: false,
     readmePath: MARKETPLACE_PAGE,
-    allowUnusedFilesPattern: true,
     allowMissingRepository: true,
     rewriteRelativeLinks: 'repository' in manifest,
   });
@@ -102,7 +101,7 @@ try {
   if (!flags.check) {
     const desktop = path.join(cacheFolder, 'desktop-package');
     rmSync(desktop, { recursive: true, force: true });
-    for (const file of files) cpSync(inProject(file), path.join(desktop, file));
+    for (const file of [...files, '.vscodeignore']) cpSync(inProject(file), path.join(desktop, file));
     await pack(desktop, 'distributed-systems-mastery.vsix');
     const web = path.join(cacheFolder, 'web-package');
     await layOutForWeb(web);

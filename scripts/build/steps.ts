@@ -56,5 +56,5 @@ export async function indexCourse(): Promise<Work<null>> {
     await writeFile(inProject(COURSE), index);
     await writeFile(inProject(WEB_COURSE), webCourse(index));
   }
-  return { inputs: [...TOOLS, 'src', 'exercises/core'], outputs: [COURSE, WEB_COURSE], result: null };
+  return { inputs: [...TOOLS, 'src', 'exercises/core', '.vscodeignore'], outputs: [COURSE, WEB_COURSE], result: null };
 }

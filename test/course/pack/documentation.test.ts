@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { existsSync, globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import { shipped } from '../../../scripts/build/shipped.ts';
+import { packagedFiles } from '../../../scripts/build/shipped.ts';
 import { inProject, root } from '../../../scripts/lib/project.ts';
 import { loadPack } from '../../../src/course/pack/load-pack.ts';
 import { AUTHORS_GUIDE, pageFor, pagePath } from '../../../src/hosts/vscode/course/documentation.ts';
@@ -137,19 +137,22 @@ describe('the documentation', () => {
     file.replaceAll('\\', '/'),
   );
 
-  it('has working links, and pages that ship only link to others that ship', () => {
-    const shippedPages = shipped.filter((file) => /^docs\/.*\.md$/.test(file));
-    assert.ok(shippedPages.length >= 6 && shippedPages.every((file) => pages.includes(file)));
+  const shipped = packagedFiles();
+
+  it('has working links and pictures, and pages that ship only link to files that ship', () => {
+    // npm adds the README to its package.
+    const shippedPages = ['README.md', ...shipped.filter((file) => pages.includes(file))];
+    assert.ok(shippedPages.length >= 6);
     for (const file of pages) {
       const prose = page(file)
         .replace(/^(`{3,})\w*\n.*?^\1$/gms, '')
         .replace(/`[^`\n]*`/g, '');
-      for (const [, target = ''] of prose.matchAll(/\]\(([^)\s]+)\)/g)) {
+      for (const [, target = ''] of prose.matchAll(/(?:\]\(|<img src=")([^)"\s]+)[)"]/g)) {
         if (/^https?:/.test(target)) continue;
         const [to = '', heading] = target.split('#');
         const goal = to === '' ? file : path.posix.join(path.posix.dirname(file), to);
         assert.ok(
-          shippedPages.includes(file) ? shippedPages.includes(goal) : existsSync(inProject(goal)),
+          shippedPages.includes(file) ? [file, ...shipped].includes(goal) : existsSync(inProject(goal)),
           `${file} links to ${target}, which is not there.`,
         );
         if (heading !== undefined)
