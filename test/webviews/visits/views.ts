@@ -146,6 +146,10 @@ const cluster = {
   ],
   dividers: [2],
   sides: ['majority', 'minority'],
+  quorums: [
+    { name: 'write quorum', columns: [0, 1] },
+    { name: 'read quorum', columns: [1, 2] },
+  ],
   wires: [
     {
       label: 'vote',
@@ -171,6 +175,22 @@ const cluster = {
       ],
     },
   ],
+};
+
+const ring = {
+  kind: 'ring',
+  servers: [
+    { node: 0, name: 'n1', holds: '750 keys', load: 1.5, remark: words('busy', 'warning') },
+    { node: 1, name: 'n2', holds: '250 keys', load: 0.5, remark: null },
+  ],
+  arcs: [
+    { from: 0.5, length: 0.75, owner: 0, formerOwner: null },
+    { from: 0.25, length: 0.25, owner: 1, formerOwner: 0 },
+  ],
+  tokens: [{ at: 0.25, owner: 0 }],
+  headline: '250 keys moved',
+  detail: 'all to n2',
+  legend: 'Keys go clockwise.',
 };
 
 const insets = [
@@ -212,6 +232,7 @@ export const views = simulation(
       ['then it is a log', { main: log }],
       ['then it is traffic', { main: traffic('closed') }],
       ['then the breaker opens', { main: traffic('open') }],
+      ['then it is a ring', { main: ring }],
       ['then it is a cluster', { main: cluster }],
       'click .main-picture [data-node="1"]; click Crash n2',
     ],

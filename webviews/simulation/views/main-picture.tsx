@@ -4,6 +4,7 @@ import type { MainView } from '../../../src/shared/contract/views/main-view.ts';
 import { Menu, type MenuItem } from '../../kit/menu.tsx';
 import { Cluster } from './cluster/cluster.tsx';
 import { Log } from './log/log.tsx';
+import { Ring } from './ring/ring.tsx';
 import { Sequence } from './sequence/sequence.tsx';
 import { Traffic } from './traffic/traffic.tsx';
 import type { ViewProps } from './props.ts';
@@ -57,6 +58,8 @@ function Drawing({ view, time }: ViewProps<MainView>) {
       return <Cluster view={view} time={time} />;
     case 'log':
       return <Log view={view} time={time} />;
+    case 'ring':
+      return <Ring view={view} />;
     case 'sequence':
       return <Sequence view={view} time={time} />;
     case 'traffic':

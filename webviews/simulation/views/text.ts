@@ -1,6 +1,7 @@
 import type { MainView } from '../../../src/shared/contract/views/main-view.ts';
 import { describeCluster } from './cluster/text.ts';
 import { describeLog } from './log/text.ts';
+import { describeRing } from './ring/text.ts';
 import { describeSequence } from './sequence/text.ts';
 import { describeTraffic } from './traffic/text.ts';
 
@@ -11,6 +12,8 @@ export function describeView(view: MainView): readonly string[] {
       return describeCluster(view);
     case 'log':
       return describeLog(view);
+    case 'ring':
+      return describeRing(view);
     case 'sequence':
       return describeSequence(view);
     case 'traffic':

@@ -9,7 +9,7 @@ import { isNewer } from './leaderless.ts';
 import type { OperationId, Version } from './messages.ts';
 import { MultiLeaderReplica } from './multi-leader.ts';
 
-interface Written extends Dot, OperationId {
+export interface Written extends Dot, OperationId {
   readonly value: number;
   /** Microseconds on the clock of the replica that accepted it. */
   readonly version: Version;

@@ -13,7 +13,7 @@ const dividers = v.array(column);
 const span = { from: v.number(), until: v.number() };
 
 /** A few words. The tone only stresses what they say. */
-const Remark = v.object({ text: v.string(), tone: v.picklist(['plain', 'active', 'good', 'warning', 'bad']) });
+export const Remark = v.object({ text: v.string(), tone: v.picklist(['plain', 'active', 'good', 'warning', 'bad']) });
 export type Remark = v.InferOutput<typeof Remark>;
 
 /** A piece of data on a server, such as "price = 10". */
@@ -62,6 +62,10 @@ const EventRow = v.object({ kind: v.literal('event'), column: v.nullable(column)
 const HistoryRow = v.variant('kind', [RequestRow, EventRow]);
 export type HistoryRow = v.InferOutput<typeof HistoryRow>;
 
+/** The servers that took part in a request. */
+const Quorum = v.object({ name: v.string(), columns: v.array(column) });
+export type Quorum = v.InferOutput<typeof Quorum>;
+
 /** How many wires a picture has room for. */
 export const MAX_WIRES = 2;
 
@@ -72,6 +76,8 @@ export const ClusterView = v.object({
   /** A heading for each side of the partition, from left to right. Empty without one. */
   sides: v.array(v.string()),
   wires: v.pipe(v.array(Wire), v.maxLength(MAX_WIRES)),
+  /** Quorums to compare: that of a write, and that of a later read. */
+  quorums: v.exactOptional(v.pipe(v.array(Quorum), v.maxLength(2))),
   /** Oldest first. */
   history: v.array(HistoryRow),
 });

@@ -2,8 +2,9 @@
 import * as v from 'valibot';
 import { ClusterView } from './cluster.ts';
 import { LogView } from './log.ts';
+import { RingView } from './ring.ts';
 import { SequenceView } from './sequence.ts';
 import { TrafficView } from './traffic.ts';
 
-export const MainView = v.variant('kind', [SequenceView, LogView, TrafficView, ClusterView]);
+export const MainView = v.variant('kind', [SequenceView, LogView, TrafficView, ClusterView, RingView]);
 export type MainView = v.InferOutput<typeof MainView>;

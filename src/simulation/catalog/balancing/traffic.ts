@@ -15,6 +15,7 @@ import { whole } from '../kit/format.ts';
 import { failedIn, together } from '../kit/tallies.ts';
 import { chartOf, eventsOf } from '../kit/views/traffic-chart.ts';
 import { branches, formatRate, outcome, stationOf, status, wire } from '../kit/views/traffic.ts';
+import { balancingParameters } from './parameters.ts';
 
 type Moment = PicturedMoment<BalancingMessage>;
 
@@ -81,7 +82,11 @@ function sharesOf(servers: readonly Branch[], balancers: readonly Balancer[]): B
   return branches('equal share', shares, 'active');
 }
 
-function serverOf({ nameOf }: Moment, { id, life }: Node<BalancingMessage>, balancers: readonly Balancer[]): Branch {
+function serverOf(
+  { nameOf, values }: Moment,
+  { id, life }: Node<BalancingMessage>,
+  balancers: readonly Balancer[],
+): Branch {
   const requests = countAt(id, balancers, 'requests');
   const errors = countAt(id, balancers, 'errors');
   const gets = `gets ${formatRate(requests)}`;
@@ -92,10 +97,12 @@ function serverOf({ nameOf }: Moment, { id, life }: Node<BalancingMessage>, bala
   if (requests === 0 && balancers.some(({ health }) => health.troubleOf(id)))
     return { ...server, load, status: status('warning', 'out of rotation') };
   const isFailing = 2 * errors > requests;
-  const words = [gets];
+  const isSlow = life.state.options.serviceTime > balancingParameters(values).serviceTime;
+  const words = isSlow ? ['slow', gets] : [gets];
   if (waiting.length > 0) words.push(`${whole(waiting.length)} queued`);
   if (errors > 0) words.push(errors >= requests ? 'all fail' : `${whole(errors)} fail`);
-  return { ...server, load, isFailing, status: status(errors > 0 ? 'bad' : 'plain', words.join(', ')) };
+  const tone = isSlow ? 'warning' : 'plain';
+  return { ...server, load, isFailing, status: status(errors > 0 ? 'bad' : tone, words.join(', ')) };
 }
 
 function chartOfResults(seconds: readonly Second[]): Chart {

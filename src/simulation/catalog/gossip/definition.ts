@@ -16,7 +16,7 @@ import { fieldsOf } from '../kit/fields.ts';
 import { NETWORK_PARAMETERS, networkOf } from '../kit/network-parameters.ts';
 import { number } from '../kit/vocabulary.ts';
 import { watchedFor } from '../kit/watching.ts';
-import { insetsOfGossip } from './insets.ts';
+import { roundsOfGossip } from './log.ts';
 
 const EPIDEMICS = { source: 'Demers et al. 1987', section: 'section 1.4' };
 const ofNode = fieldsOf(Gossiper);
@@ -71,7 +71,7 @@ export const gossipSimulation = defineSimulation<Rumor>({
   build: (values) => gossipSystem(values['nodes'] ?? 0, values['fanout'] ?? 0, networkOf(values)),
   schedule: (values) => drawFaults(values, nodesOf(values), []),
   commandForm: () => ({ verb: 'Tell', label: 'The rumor', suggestion: 'rumor' }),
-  insets: insetsOfGossip,
+  views: { rounds: roundsOfGossip },
   describeNode: ({ life }) => ({
     role: knows(life) ? 'spreading' : 'unaware',
     badge: knows(life) ? '●' : '○',

@@ -13,9 +13,9 @@ import { MILLISECOND, SECOND } from '../../../engine/sim/time.ts';
 import { defineSimulation, type RunMoment } from '../kit/definition.ts';
 import { drawFaults } from '../kit/fault-level.ts';
 import { ringElements } from './elements.ts';
-import { insetsOfRing } from './insets.ts';
 import { logOfRing } from './log.ts';
 import { RING_PARAMETERS, ringParameters } from './parameters.ts';
+import { ringOf } from './ring.ts';
 import { copies, describeNode } from './view.ts';
 import { RING_WORDS } from './words.ts';
 
@@ -32,8 +32,7 @@ export const hashRingSimulation = defineSimulation<RingMessage>({
   monitor: () => new RingSafety(),
   elements: ringElements,
   icons: { n: 'database' },
-  insets: insetsOfRing,
-  views: { log: logOfRing },
+  views: { ring: ringOf, log: logOfRing },
   describeNode,
   standing,
   leavesOut: [

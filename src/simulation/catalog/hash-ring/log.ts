@@ -1,34 +1,21 @@
 /** Draws a few keys in the rows of their first owners, with an arrow for each key that has moved since the start. */
 import type { LogArrow, LogRecord, LogView } from '../../../shared/contract/views/log.ts';
 import type { RingMessage } from '../../../engine/protocols/hash-ring/messages.ts';
-import { madeRing, RingOperator } from '../../../engine/protocols/hash-ring/operator.ts';
-import { KEYS, ownersOf } from '../../../engine/protocols/hash-ring/ring.ts';
-import { membersAtFirst } from '../../../engine/protocols/hash-ring/system.ts';
+import { KEYS } from '../../../engine/protocols/hash-ring/ring.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { whole } from '../kit/format.ts';
 import { logLabel, logView, nodeRow } from '../kit/views/log.ts';
 import { ringParameters } from './parameters.ts';
+import { placementsOf, ringsOf, type Placed } from './placement.ts';
 
 const SHOWN_KEYS = 12;
 
-/** A key's first owner at the start, and now. */
-interface Placed {
-  readonly key: number;
-  readonly from: NodeId;
-  readonly to: NodeId;
-}
-
 export function logOfRing(moment: PicturedMoment<RingMessage>): LogView {
   const { nodes } = moment.simulator;
-  const { members, ...placement } = ringParameters(moment.values);
-  const first = madeRing(placement, membersAtFirst(members));
-  const current = nodes.map(({ life }) => life).find((life) => life instanceof RingOperator)?.stored.current ?? first;
-  const placed = Array.from({ length: KEYS }, (_, key): Placed => ({
-    key,
-    from: ownersOf(first.ring, key)[0]!,
-    to: ownersOf(current.ring, key)[0]!,
-  }));
+  const { members } = ringParameters(moment.values);
+  const { first, current } = ringsOf(moment);
+  const placed = placementsOf(first.ring, current.ring);
   const moved = placed.filter(({ from, to }) => from !== to);
   const rows = nodes.slice(0, members + 1).map((node) => {
     const role = node.id < members ? 'member' : 'just added';

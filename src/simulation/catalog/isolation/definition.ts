@@ -9,6 +9,7 @@ import { defineSimulation } from '../kit/definition.ts';
 import { elementsOfIsolation } from './elements.ts';
 import { ISOLATION_PARAMETERS, isolationParameters } from './parameters.ts';
 import { ISOLATION_PREVENTION } from './prevention.ts';
+import { sequenceOfIsolation } from './sequence.ts';
 import { describeIsolationNode, standingOfIsolation } from './view.ts';
 import { ISOLATION_WORDS } from './words.ts';
 
@@ -28,6 +29,7 @@ export const isolationSimulation = defineSimulation<IsolationMessage>({
   describeNode: describeIsolationNode,
   standing: standingOfIsolation,
   elements: elementsOfIsolation,
+  views: { sequence: sequenceOfIsolation },
   leavesOut: [
     'SQL: rows have a key and a number. A sum stands for any query that looks for rows, and a write that adds a row stands for an insert.',
     'Deletes, and indexes: a real database locks ranges of an index. InnoDB takes gap locks between rows, and without a suitable index, locks, the whole table.',

@@ -17,7 +17,6 @@ import { fieldsOf, rowsOf } from '../kit/fields.ts';
 import { NETWORK_PARAMETERS, networkOf } from '../kit/network-parameters.ts';
 import { sequenceOf } from '../kit/views/sequence.ts';
 import { number } from '../kit/vocabulary.ts';
-import { insetsOfClocks } from './insets.ts';
 
 const FIELDS = [
   fieldsOf(LamportProcess)
@@ -113,7 +112,6 @@ export const lamportSimulation = defineSimulation<Stamped>({
     suggestion: `send p${((node + 1) % nodes.length) + 1}`,
   }),
   checkCommand: ({ node, command }, { nodes }) => void receiverOf(command, node, nodes.length),
-  insets: insetsOfClocks,
   views: {
     sequence: (moment) =>
       sequenceOf<Stamped, StampedEvent>(moment, {

@@ -6,8 +6,8 @@ import type { Schedule } from '../../../engine/sim/schedule.ts';
 import { MINUTE, SECOND } from '../../../engine/sim/time.ts';
 import { defineSimulation, type Values } from '../kit/definition.ts';
 import { elementsOfOutage } from './elements.ts';
-import { insetsOfOutage } from './insets.ts';
 import { OUTAGE_PARAMETERS, outageParameters } from './parameters.ts';
+import { enactorsOfOutage } from './sequence.ts';
 import { leasesOfOutage, trafficOfOutage } from './traffic.ts';
 import { describeOutageNode } from './view.ts';
 import { OUTAGE_WORDS } from './words.ts';
@@ -32,8 +32,7 @@ export const outageSimulation = defineSimulation<OutageMessage>({
   build: (values) => outageSystem(outageParameters(values)),
   schedule: stall,
   icons: { planner: 'worker', enactor: 'worker', dynamodb: 'database', balancer: 'balancer' },
-  views: { traffic: trafficOfOutage, leases: leasesOfOutage },
-  insets: insetsOfOutage,
+  views: { traffic: trafficOfOutage, leases: leasesOfOutage, enactors: enactorsOfOutage },
   describeNode: describeOutageNode,
   elements: elementsOfOutage,
   leavesOut: LEAVES_OUT,

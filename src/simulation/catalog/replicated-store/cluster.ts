@@ -27,8 +27,8 @@ const DAMAGE: Partial<Record<Problem, Remark>> = {
   wrong: { text: 'stale read', tone: 'bad' },
 };
 
-/** The cluster view of a store. */
-export function storeCluster(moment: Moment): ClusterView {
+/** The cluster view of a store. @param detailOf what to say of a completed request; its latency by default */
+export function storeCluster(moment: Moment, detailOf?: (round: Round) => string | undefined): ClusterView {
   const { nameOf, label } = moment;
   const replicas = moment.simulator.nodes.length / 2;
   const rounds = roundsUntil(moment);
@@ -45,7 +45,7 @@ export function storeCluster(moment: Moment): ClusterView {
         event: round.event,
         node: round.client - replicas,
         text: `${nameOf(round.client)} ${sayCommand(round.command, label, 's')}`,
-        result: resultOf(round, moment),
+        result: resultOf(round, detailOf?.(round), moment),
         damage: (problem && DAMAGE[problem]) ?? null,
         answers: answersTo(round, moment),
       };
@@ -109,12 +109,12 @@ function staleCacheOf(replica: Replica, { label }: Moment): Remark[] {
   });
 }
 
-function resultOf({ command, invoked, outcome }: Round, { label }: Moment): Remark {
+function resultOf({ command, invoked, outcome }: Round, detail: string | undefined, { label }: Moment): Remark {
   if (!outcome) return { text: 'waiting…', tone: 'active' };
   if (outcome.kind === 'failed')
     return { text: ERRORS[outcome.why], tone: outcome.why === 'no-answer' ? 'warning' : 'bad' };
   const told = command.op === 'read' ? `gets ${sayValue(command.key, outcome.value, label)}` : 'OK';
-  return { text: `${told} (${Math.ceil((outcome.at - invoked) / MILLISECOND)} ms)`, tone: 'good' };
+  return { text: `${told} (${detail ?? `${Math.ceil((outcome.at - invoked) / MILLISECOND)} ms`})`, tone: 'good' };
 }
 
 function answersTo({ command, outcome, asked, answered }: Round, { label }: Moment): Answer[] {

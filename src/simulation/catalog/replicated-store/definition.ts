@@ -23,6 +23,9 @@ import { storeCluster } from './cluster.ts';
 import { storeElements } from './elements.ts';
 import { storeParameters, STORE_PARAMETERS, storeOf } from './parameters.ts';
 import { STORE_PREVENTION } from './prevention.ts';
+import { storeQuorums } from './quorums.ts';
+import { storeVectors } from './vectors.ts';
+import { storeVersions } from './versions.ts';
 import { requestSequence, storeSequence } from './sequence.ts';
 import { describeNode } from './view.ts';
 import { STORE_WORDS } from './words.ts';
@@ -54,7 +57,14 @@ export const replicatedStoreSimulation = defineSimulation<StoreMessage>({
   logWords: { mark: 'Value', settled: 'On disk' },
   icons: { s: 'database' },
   insets: () => [card('operations')],
-  views: { cluster: storeCluster, sequence: storeSequence, requests: requestSequence },
+  views: {
+    cluster: storeCluster,
+    quorums: storeQuorums,
+    versions: storeVersions,
+    vectors: storeVectors,
+    sequence: storeSequence,
+    requests: requestSequence,
+  },
   describeNode,
   commandForm: (node, system, told) => {
     if (system.nodes[node]?.kind === 'client')

@@ -1,6 +1,7 @@
 /** Finds out from the trace which replicas took part in each operation before its client was answered. */
 import type { StoreCommand, Value } from '../../../engine/protocols/replicated-store/commands.ts';
 import type { StoreMessage, StoreNote } from '../../../engine/protocols/replicated-store/messages.ts';
+import type { Written } from '../../../engine/protocols/replicated-store/multi-leader-registers.ts';
 import { withNote, type StoreOperation } from '../../../engine/protocols/replicated-store/operations.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
 import { emptyRow, EVENT_CODES, type EventId } from '../../../engine/sim/trace.ts';
@@ -17,6 +18,8 @@ interface Progress {
   readonly answered: Map<NodeId, Value | undefined>;
   /** A write's position in the leader's log. */
   position?: number;
+  /** In a register with several leaders: the version that a write created. */
+  written?: Written;
 }
 
 /** An operation with the replicas that took part. */
@@ -61,6 +64,12 @@ function recordSending(open: Map<string, Progress>, message: StoreMessage, to: N
         progress.position = message.position + offset;
       }
       return;
+    case 'merge':
+      for (const entry of Object.values(message.states).flatMap(versionsIn)) {
+        const progress = open.get(keyOf(entry));
+        if (progress) progress.written = entry;
+      }
+      return;
     case 'query':
     case 'claim':
     case 'store':
@@ -70,6 +79,12 @@ function recordSending(open: Map<string, Progress>, message: StoreMessage, to: N
       return;
     default:
   }
+}
+
+/** Counters and sets have none. */
+function versionsIn(state: unknown): Written[] {
+  const { entries = [] } = state as { readonly entries?: readonly object[] };
+  return entries.filter((entry): entry is Written => 'knew' in entry);
 }
 
 function recordArrival(open: ReadonlyMap<string, Progress>, message: StoreMessage, from: NodeId): void {

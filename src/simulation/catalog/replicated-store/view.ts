@@ -7,6 +7,7 @@ import type { StoreMessage } from '../../../engine/protocols/replicated-store/me
 import {
   LastWriterWinsReplica,
   SiblingsReplica,
+  type Written,
 } from '../../../engine/protocols/replicated-store/multi-leader-registers.ts';
 import { CachedReads } from '../../../engine/protocols/replicated-store/object-store.ts';
 import { QuorumReplica } from '../../../engine/protocols/replicated-store/quorum.ts';
@@ -65,15 +66,16 @@ function formatVector(counts: Readonly<Record<number, number>>, length: number):
 /** A replica's values, each with what decides between two writes: its timestamp, or its version vector. */
 export function stampedValuesOf(replica: SiblingsReplica): { key: string; value: number; stamp: string }[] {
   return Object.entries(replica.registers).flatMap(([key, { entries }]) =>
-    entries.map(({ value, version, knew, replica: origin, count }) => ({
-      key,
-      value,
-      stamp:
-        replica instanceof LastWriterWinsReplica
-          ? `${(version.counter / SECOND).toFixed(1)} s`
-          : formatVector({ ...knew, [origin]: count }, replica.replicas),
-    })),
+    entries.map((written) => ({ key, value: written.value, stamp: stampOf(written, replica) })),
   );
+}
+
+export const formatTimestamp = (time: number): string => `${(time / SECOND).toFixed(1)} s`;
+
+export function stampOf({ version, knew, replica: origin, count }: Written, replica: SiblingsReplica): string {
+  return replica instanceof LastWriterWinsReplica
+    ? formatTimestamp(version.counter)
+    : formatVector({ ...knew, [origin]: count }, replica.replicas);
 }
 
 function timekeepingOf(replica: SiblingsReplica): Timekeeping {

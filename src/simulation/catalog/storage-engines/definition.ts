@@ -10,6 +10,7 @@ import { MINUTE, SECOND } from '../../../engine/sim/time.ts';
 import { defineSimulation } from '../kit/definition.ts';
 import { elementsOfStorage } from './elements.ts';
 import { levelsOf, throughputOf, writeAheadLogOf } from './log.ts';
+import { pagesOf } from './pages.ts';
 import { STORAGE_PARAMETERS, storageParameters } from './parameters.ts';
 import { STORAGE_PREVENTION } from './prevention.ts';
 import { describeStorageNode } from './view.ts';
@@ -27,7 +28,7 @@ export const storageSimulation = defineSimulation<StorageMessage>({
   monitor: () => new StorageSafety(),
   prevention: STORAGE_PREVENTION,
   icons: { lsm: 'database', btree: 'database' },
-  views: { throughput: throughputOf, levels: levelsOf, log: writeAheadLogOf },
+  views: { throughput: throughputOf, pages: pagesOf, levels: levelsOf, log: writeAheadLogOf },
   describeNode: describeStorageNode,
   elements: elementsOfStorage,
   leavesOut: [

@@ -2,13 +2,14 @@
 import type { LogClient, LogLabel, LogRow, LogView } from '../../../shared/contract/views/log.ts';
 import { BTreeEngine } from '../../../engine/models/storage-engines/btree.ts';
 import { StorageClients } from '../../../engine/models/storage-engines/clients.ts';
+import { sizeOf, type Run } from '../../../engine/models/storage-engines/lsm-tree.ts';
 import { LsmEngine } from '../../../engine/models/storage-engines/lsm.ts';
 import type { StorageMessage, Write } from '../../../engine/models/storage-engines/messages.ts';
 import { ROWS_PER_PAGE } from '../../../engine/models/storage-engines/settings.ts';
 import { itemsOf } from '../../../engine/protocols/past.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { deliveriesUntil } from '../kit/deliveries.ts';
-import { formatDuration, whole } from '../kit/format.ts';
+import { counted, formatDuration, whole } from '../kit/format.ts';
 import { bracket, inOrder, logLabel, logView, nodeRow, type Box } from '../kit/views/log.ts';
 import { writeAmplification } from './amplification.ts';
 import { versionText } from './view.ts';
@@ -16,7 +17,9 @@ import { versionText } from './view.ts';
 type Moment = PicturedMoment<StorageMessage>;
 
 const [APP, FIRST_ENGINE] = [0, 1];
-const COLUMNS = { seconds: 16, files: 12, writes: 3 } as const;
+const COLUMNS = { seconds: 16, boxes: 50, writes: 3 } as const;
+/** A file that is flushed from memory fits in one box. */
+const MIN_BOX_PAGES = 4;
 /** Writes arrive at random, so an engine only counts as behind below this share of the load. */
 const MIN_SHARE = 0.7;
 
@@ -68,13 +71,27 @@ export function throughputOf(moment: Moment): LogView {
 export function levelsOf(moment: Moment): LogView {
   const { life } = moment.simulator.nodes[FIRST_ENGINE]!;
   const tree = life instanceof LsmEngine ? life : undefined;
-  const rows = (tree?.levels ?? []).map((runs, level): LogRow => {
+  const levels = tree?.levels ?? [];
+  const pagesIn = (runs: readonly Run[]): number => Math.ceil(sizeOf(runs) / ROWS_PER_PAGE);
+  const boxPages = Math.max(MIN_BOX_PAGES, Math.ceil(Math.max(0, ...levels.map(pagesIn)) / COLUMNS.boxes));
+  const merge = tree?.state.compacting?.merge;
+  const rows = levels.map((runs, level): LogRow => {
     const isFull = level === 0 && tree?.isStalled;
-    const files = runs.map(({ keys }) =>
-      logLabel(String(Math.ceil(keys.length / ROWS_PER_PAGE)), isFull ? 'bad' : 'active'),
+    const boxes = runs.flatMap((run, file) =>
+      Array.from({ length: Math.ceil(pagesIn([run]) / boxPages) }, () => ({
+        ...logLabel('', isFull ? 'bad' : 'plain'),
+        hue: 1 + (file % 2),
+      })),
     );
-    const markers = isFull ? bracket(0, runs.length, '✗ full, waiting for compaction', 'bad') : [];
-    return { name: `Level ${level}`, node: FIRST_ENGINE, records: inOrder(files), markers };
+    const merging = merge?.level === level ? `compaction merges it into level ${merge.into}` : '';
+    const text = isFull ? '✗ full: writes wait for compaction' : merging;
+    return {
+      name: `Level ${level}`,
+      node: FIRST_ENGINE,
+      status: logLabel(runs.length === 0 ? 'empty' : `${counted(runs.length, 'file')}, ${pagesIn(runs)} pages`),
+      records: inOrder(boxes),
+      markers: text === '' ? [] : bracket(0, boxes.length, text, isFull ? 'bad' : 'active'),
+    };
   });
   const longest = Math.max(0, ...secondsOf(moment, 0).map((second) => second.longest));
   const outcome = tree?.isStalled
@@ -82,9 +99,9 @@ export function levelsOf(moment: Moment): LogView {
     : logLabel(formatDuration(longest), 'plain', 'longest wait');
   return logView({
     clients: appWith(moment, [sending(moment), outcome]),
-    width: Math.max(COLUMNS.files, ...rows.map(({ records }) => records.length)),
+    width: Math.max(COLUMNS.boxes, ...rows.map(({ records }) => records.length)),
     rows,
-    legend: 'A box is a file, with its number of pages.',
+    legend: `New files arrive in level 0, and compaction moves their rows down. A box is up to ${boxPages} pages.`,
   });
 }
 

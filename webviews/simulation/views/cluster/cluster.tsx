@@ -8,6 +8,7 @@ import { useSize } from '../size.ts';
 import { History } from './history.tsx';
 import { progressOf } from './layout.ts';
 import { Dividers, Toned } from './parts.tsx';
+import { Quorums } from './quorums.tsx';
 import { Wires } from './wires.tsx';
 
 /** Longer values would wrap in large type. */
@@ -54,6 +55,7 @@ export function Cluster({ view, time }: ViewProps<ClusterView>) {
             </div>
           ))}
         </div>
+        {view.quorums && <Quorums quorums={view.quorums} />}
       </div>
       <History view={view} />
     </div>

@@ -1,5 +1,5 @@
 /** The geometry of the cluster view: the way of a message, and which rows of the history fit. */
-import type { HistoryRow, Hop, Wire } from '../../../../src/shared/contract/views/cluster.ts';
+import type { HistoryRow, Hop, Quorum, Wire } from '../../../../src/shared/contract/views/cluster.ts';
 
 /** The places in a column at which a message can end, as shares of its width. */
 const IN_COLUMN = { left: 0.2, center: 0.5, right: 0.8 };
@@ -23,6 +23,11 @@ export function labelSideOf({ hub, hops }: Wire, dividers: readonly number[]): n
   });
   if (reaches.some((reach) => reach >= 1)) return 1;
   return reaches.some((reach) => reach <= -1) ? -1 : 0;
+}
+
+/** The columns that are in both quorums; undefined until there are two. */
+export function overlapOf([one, other]: readonly Quorum[]): number[] | undefined {
+  return other && one?.columns.filter((column) => other.columns.includes(column));
 }
 
 /** How much of a span has passed, from 0 to 1. */

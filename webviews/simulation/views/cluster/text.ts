@@ -1,8 +1,9 @@
 /** The cluster view in words. */
 import type { ClusterServer, ClusterView, HistoryRow } from '../../../../src/shared/contract/views/cluster.ts';
+import { overlapOf } from './layout.ts';
 
 /** A line for each server, for the partition, for each lost message and for each row of the history. */
-export function describeCluster({ servers, dividers, wires, history }: ClusterView): readonly string[] {
+export function describeCluster({ servers, dividers, wires, quorums = [], history }: ClusterView): readonly string[] {
   const names = servers.map(({ name }) => name);
   const sides = [0, ...dividers].map((first, side) => names.slice(first, dividers[side]).join(', '));
   const losses = wires.flatMap(({ label, hops }) => {
@@ -10,10 +11,14 @@ export function describeCluster({ servers, dividers, wires, history }: ClusterVi
     const ways = lost.map(({ sender, receiver }) => `${names[sender]} to ${names[receiver]}`);
     return ways.length > 0 ? [`Lost “${label}”: ${ways.join(', ')}`] : [];
   });
+  const namesIn = (columns: readonly number[]): string => columns.map((column) => names[column]).join(', ');
+  const overlap = overlapOf(quorums);
   return [
     ...servers.map(describeServer),
     ...(dividers.length > 0 ? [`A partition separates ${sides.join(' from ')}`] : []),
     ...losses,
+    ...quorums.map(({ name, columns }) => `In the ${name}: ${namesIn(columns)}`),
+    ...(overlap ? [`In both quorums: ${namesIn(overlap) || 'no replica'}`] : []),
     ...history.map((row) => describeRow(row, names)),
   ];
 }

@@ -1,0 +1,42 @@
+/** Where the keys were at the start of a run, and where they are now. */
+import type { RingMessage } from '../../../engine/protocols/hash-ring/messages.ts';
+import { madeRing, type RingOperator } from '../../../engine/protocols/hash-ring/operator.ts';
+import { KEYS, ownersOf, type Ring } from '../../../engine/protocols/hash-ring/ring.ts';
+import { membersAtFirst } from '../../../engine/protocols/hash-ring/system.ts';
+import type { NodeId } from '../../../engine/sim/process.ts';
+import type { RunMoment } from '../kit/definition.ts';
+import { ringParameters } from './parameters.ts';
+
+type Made = ReturnType<typeof madeRing>;
+
+export interface Rings {
+  readonly first: Made;
+  readonly current: Made;
+  /** The one that the servers are copying keys for. */
+  readonly next: Made | null;
+}
+
+export function ringsOf({ simulator, values }: RunMoment<RingMessage>): Rings {
+  const { members, ...placement } = ringParameters(values);
+  const first = madeRing(placement, membersAtFirst(members));
+  // The operator's disk also has them while it is down.
+  const stored = simulator.nodes.find(({ name }) => name === 'admin')!.disk.get('state') as
+    | RingOperator['stored']
+    | undefined;
+  return { first, current: stored?.current ?? first, next: stored?.next ?? null };
+}
+
+/** A key's first owner in two rings. */
+export interface Placed {
+  readonly key: number;
+  readonly from: NodeId;
+  readonly to: NodeId;
+}
+
+export function placementsOf(before: Ring, after: Ring): Placed[] {
+  return Array.from({ length: KEYS }, (_, key) => ({
+    key,
+    from: ownersOf(before, key)[0]!,
+    to: ownersOf(after, key)[0]!,
+  }));
+}

@@ -1,0 +1,100 @@
+/** Draws the transactions side by side, with the database between them, and marks the commit that breaks the order. */
+import type { SequenceView } from '../../../shared/contract/views/sequence.ts';
+import { judge } from '../../../engine/protocols/isolation/anomalies.ts';
+import { Application } from '../../../engine/protocols/isolation/application.ts';
+import { rowsOn } from '../../../engine/protocols/isolation/database.ts';
+import { withNote, type Steps } from '../../../engine/protocols/isolation/history.ts';
+import type { FoundRow, IsolationMessage, IsolationNote } from '../../../engine/protocols/isolation/messages.ts';
+import { isOfDatabase, titleOf } from '../../../engine/protocols/isolation/properties.ts';
+import type { Node } from '../../../engine/sim/node.ts';
+import type { EventId } from '../../../engine/sim/trace.ts';
+import type { PicturedMoment } from '../kit/definition.ts';
+import { inWords } from '../kit/format.ts';
+import { notesUntil, type Noted } from '../kit/notes.ts';
+import { sequenceOf, type Wording } from '../kit/views/sequence.ts';
+import { isolationParameters } from './parameters.ts';
+
+type Moment = PicturedMoment<IsolationMessage>;
+type Notes = readonly Noted<IsolationNote>[];
+
+const ABORTS = {
+  changed: 'aborted: the row has changed',
+  deadlock: 'aborted: deadlock',
+  circle: 'aborted: not serializable',
+  forgotten: 'aborted: the database restarted',
+} as const;
+
+const ANOMALIES = {
+  'lost-update': 'read the same version, and one overwrote the other’s write',
+  'read-skew': 'overlapped, and one saw only part of the other’s changes',
+  'write-skew': 'each changed a row that the other had relied on',
+  phantom: 'each missed a row that the other added',
+} as const;
+
+export function sequenceOfIsolation(moment: Moment): SequenceView {
+  const { nodes } = moment.simulator;
+  const database = nodes.length - 1;
+  const notes = notesUntil<IsolationNote>(moment);
+  const anomalies = anomaliesAt(notes, moment);
+  return sequenceOf<IsolationMessage, IsolationNote>(moment, {
+    lanes: [0, database, ...nodes.slice(1, -1).map(({ id }) => id)],
+    // A statement takes one row: a read is drawn as its answer, and a write as its request.
+    messages: {
+      write: ({ key, value, isRelative }) =>
+        isRelative ? `adds ${value} to ${moment.label(key)}` : `writes ${moment.label(key)} = ${value}`,
+      end: ({ commits }) => (commits ? 'commits' : undefined),
+      done(_, { event }) {
+        const cause = notes.findLast((each) => each.event < event);
+        if (cause?.note.note !== 'reads' || moment.trace.stepOf(cause.event) !== moment.trace.stepOf(event))
+          return undefined;
+        return `${cause.note.isForUpdate ? 'locks and reads' : 'reads'} ${sayRows(cause.note.rows, moment)}`;
+      },
+      refused: ({ why }) => ({ text: ABORTS[why], tone: 'warning' }),
+    },
+    notes: {
+      waits: ({ client }) => ({ text: `${moment.nameOf(client)} waits for a lock`, tone: 'warning' }),
+      commits({ transaction }, { event }) {
+        const written = notes.flatMap(({ note }) =>
+          note.note === 'writes' && note.transaction === transaction ? note : [],
+        );
+        const text = written.length > 0 ? sayRows(written, moment) : 'committed';
+        const anomaly = anomalies.get(event);
+        return anomaly ? { text, tone: 'bad', remark: { text: anomaly, tone: 'bad' } } : { text, tone: 'good' };
+      },
+      'gives-up': () => 'check fails: rolls back',
+      retries: () => ({ text: 'retries', tone: 'active' }),
+    },
+    status: (node) => statusOf(node, database, moment),
+  });
+}
+
+function sayRows(rows: readonly Pick<FoundRow, 'key' | 'value'>[], { label }: Moment): string {
+  return rows.map(({ key, value }) => `${label(key)} = ${value ?? 'nothing'}`).join(', ') || 'no rows';
+}
+
+/** The anomalies in words, each at the commit that completes it. */
+function anomaliesAt(notes: Notes, { values, nameOf }: Moment): Map<EventId, string> {
+  const ofDatabase = notes.flatMap(({ note, ...rest }) => (isOfDatabase(note) ? { ...rest, note } : []));
+  const steps = ofDatabase.reduce<Steps>((before, { at, note }) => withNote(before, at, note), []);
+  const commits = ofDatabase.flatMap(({ event, note }) => (note.note === 'commits' ? { event, ...note } : []));
+  const anomalies = new Map<EventId, string>();
+  for (const { phenomenon, transactions } of judge(steps, isolationParameters(values).example.rows).findings) {
+    const involved = commits.filter(({ transaction }) => transactions.includes(transaction));
+    const names = inWords([...new Set(involved.map(({ client }) => nameOf(client)))], 'and');
+    const last = involved.at(-1);
+    if (last && !anomalies.has(last.event))
+      anomalies.set(last.event, `${titleOf(phenomenon)}: ${names} ${ANOMALIES[phenomenon]}`);
+  }
+  return anomalies;
+}
+
+function statusOf({ id, life, disk }: Node<IsolationMessage>, database: number, moment: Moment): Wording {
+  if (id === database) {
+    const rows = Object.entries(rowsOn(disk)).map(([key, versions]) => ({ key, value: versions.at(-1)!.value }));
+    return sayRows(rows, moment);
+  }
+  if (!(life instanceof Application)) return undefined;
+  const { transaction, outcome } = life.state;
+  if (transaction !== null) return { text: 'in a transaction', tone: 'active' };
+  return outcome === 'none' ? undefined : outcome.replace('refused', 'aborted');
+}

@@ -1,0 +1,60 @@
+/** Draws the race between two enactors, on either side of DNS. */
+import type { SequenceView } from '../../../shared/contract/views/sequence.ts';
+import { KEPT_PLANS } from '../../../engine/protocols/regional-outage/enactor.ts';
+import type { OutageMessage, OutageNote } from '../../../engine/protocols/regional-outage/messages.ts';
+import { NameService } from '../../../engine/protocols/regional-outage/name-service.ts';
+import { PARTS } from '../../../engine/protocols/regional-outage/system.ts';
+import type { PicturedMoment } from '../kit/definition.ts';
+import { notesUntil } from '../kit/notes.ts';
+import { sequenceOf, type Wording } from '../kit/views/sequence.ts';
+
+type Moment = PicturedMoment<OutageMessage>;
+
+const [STALLING, OTHER] = PARTS.enactors;
+
+/** Enactors do the same every minute. So only the first one's latest plan is drawn, and the other's that it meets. */
+export function enactorsOfOutage(moment: Moment): SequenceView {
+  const notes = notesUntil<OutageNote>(moment);
+  const starts = notes.flatMap(({ event, node, note }) => (note.note === 'started' ? { event, node, ...note } : []));
+  const own = starts.findLast(({ node }) => node === STALLING);
+  const other = starts.findLast(({ node, event }) => node === OTHER && event > (own?.event ?? 0));
+  const isDrawn = (plan: number, node: number): boolean => plan === (node === STALLING ? own : other)?.plan;
+  const since = (event: number, wording: Wording): Wording => (event >= (own?.event ?? 0) ? wording : undefined);
+  const overwritten = notes.flatMap(({ event, note }) =>
+    note.note === 'applied' && note.plan < note.before ? event : [],
+  );
+  return sequenceOf<OutageMessage, OutageNote>(moment, {
+    lanes: [STALLING, PARTS.names, OTHER],
+    messages(message, { node }) {
+      if (message.type === 'apply') return isDrawn(message.plan, node) ? `apply plan ${message.plan}` : undefined;
+      if (message.type !== 'clean-up' || node !== OTHER || message.upTo <= 0) return undefined;
+      return isDrawn(message.upTo + KEPT_PLANS, node) ? `delete plans up to ${message.upTo}` : undefined;
+    },
+    notes: {
+      started: ({ plan, current }, { event }) =>
+        event === own?.event ? `checks: plan ${plan} is newer than ${current}` : undefined,
+      applied({ plan, before }, { event }) {
+        if (!overwritten.includes(event))
+          return plan === other?.plan || (!other && plan === own?.plan) ? `plan ${plan} in use` : undefined;
+        const text = `The check is out of date: old plan ${plan} overwrites plan ${before}`;
+        return { text: `plan ${plan} in use`, tone: 'warning', remark: { text, tone: 'warning' } };
+      },
+      refused: ({ plan, reason }, { event }) =>
+        since(event, { text: `rejects plan ${plan}`, tone: reason === 'nothing-to-replace' ? 'bad' : 'good' }),
+      emptied: ({ plan }) => ({
+        text: 'no addresses',
+        tone: 'bad',
+        remark: {
+          text: `The cleanup deleted plan ${plan} while it was in use, so DynamoDB is unreachable`,
+          tone: 'bad',
+        },
+      }),
+      restored: ({ plan }, { event }) => since(event, { text: `plan ${plan} restored by hand`, tone: 'good' }),
+    },
+    status({ life }) {
+      if (!(life instanceof NameService)) return undefined;
+      const { plan, isEmpty } = life.endpoint;
+      return isEmpty ? { text: 'no addresses', tone: 'bad' } : `addresses of plan ${plan}`;
+    },
+  });
+}

@@ -1,0 +1,98 @@
+/** What the main views claim about a run. The transcripts of the topics have them at every moment of every scene. */
+import assert from 'node:assert/strict';
+import * as v from 'valibot';
+import { MainView } from '../../../src/shared/contract/views/main-view.ts';
+import { sceneOf } from '../../../src/simulation/scenario/compile/compile.ts';
+import { sessionOf } from '../../../src/simulation/scenario/session.ts';
+import { carryOut } from '../../../src/simulation/scenario/trial.ts';
+import { describeView } from '../../../webviews/simulation/views/text.ts';
+import { restoreSession } from '../../harness/sessions.ts';
+
+async function viewAfter(text: string) {
+  const scene = sceneOf(`scenario "a test" ${text}`);
+  const played = carryOut(scene, 1);
+  const { main } = await restoreSession(sessionOf(scene, 1, played)).seek({ step: played.run.steps });
+  return v.parse(MainView, main);
+}
+
+const wordsAfter = async (text: string) => describeView(await viewAfter(text)).join('\n');
+
+describe('the ring view', () => {
+  const grown = (parameters: string) =>
+    viewAfter(`system hash-ring { replicas 1, ${parameters} } until 6s view ring at 1ms { admin does "add n6" }`);
+  const lengthOf = (arcs) => arcs.reduce((sum, { length }) => sum + length, 0);
+  const takersIn = ({ arcs }) => new Set(arcs.filter((arc) => arc.formerOwner !== null).map((arc) => arc.owner));
+
+  it('covers the circle once, and marks only the arcs of a new server as moved', async () => {
+    const view = await grown('tokens 4');
+    assert.equal(lengthOf(view.arcs), 1);
+    assert.deepEqual([...takersIn(view)], [5]);
+    assert.equal(view.headline, `${parseInt(view.servers[5].holds)} of 1,000 keys moved`);
+  });
+
+  it('marks five sixths of the circle with modulo hashing', async () => {
+    const { arcs } = await grown('strategy hash-modulo-number-of-nodes');
+    assert.equal(lengthOf(arcs.filter(({ formerOwner }) => formerOwner !== null)).toFixed(3), '0.833');
+  });
+
+  it('keeps the ring while the operator is down', async () => {
+    const text =
+      'system hash-ring { replicas 1 } until 6s view ring at 1ms { admin does "add n6" wait 5s crash admin }';
+    assert.match(await wordsAfter(text), /keys moved all to n6/);
+  });
+});
+
+describe('the quorums of a store', () => {
+  const after = (read: number, write: number, actions = 'c1 does "write x 1" wait 500ms c3 does "read x"') =>
+    wordsAfter(`system replicated-store { store quorum, read-quorum ${read}, write-quorum ${write} }
+      until 2s view quorums at 100ms { ${actions} }`);
+
+  it('overlap if R + W > N', async () => assert.match(await after(1, 3), /In both quorums: s3$/m));
+  it('can miss each other if R + W = N', async () => assert.match(await after(1, 2), /In both quorums: no replica/));
+  it('aren’t compared if the read came first', async () =>
+    assert.doesNotMatch(await after(1, 1, 'c3 does "read x" wait 500ms c1 does "write x 1"'), /In both/));
+});
+
+describe('the version vectors of two writes', () => {
+  const standingsWith = async (gap: string) => {
+    const { rows } = await viewAfter(`system replicated-store { store version-vectors } until 2s view vectors
+      at 100ms { c1 does "write x 1" wait ${gap} c3 does "write x 2" }`);
+    return rows.map(({ records, result }) => `${records.map(({ text }) => text)} ${result.text}`);
+  };
+
+  it('are concurrent if the second replica hasn’t seen the first write', async () =>
+    assert.deepEqual(await standingsWith('1ms'), ['1,0,0 ⚠ concurrent', '0,0,1 ⚠ concurrent']));
+  it('are ordered if it has', async () =>
+    assert.deepEqual(await standingsWith('500ms'), ['1,0,0 replaced', '1,0,1 ✓ newest']));
+});
+
+describe('two transactions side by side', () => {
+  const CASES = [
+    ['two-withdrawals', 'Lost update', 'read-committed', 'snapshot'],
+    ['a-report', 'Read skew', 'read-committed', 'snapshot'],
+    ['doctors-on-call', 'Write skew', 'snapshot', 'serializable-snapshot'],
+    ['one-voucher', 'Phantom', 'row-locks', 'range-locks'],
+  ];
+  for (const [example, anomaly, weak, strong] of CASES)
+    it(`are marked with “${anomaly}” at ${weak}, but not at ${strong}`, async () => {
+      const marksAt = async (level: string) => {
+        const { rows } = await viewAfter(
+          `system isolation { example ${example}, isolation ${level} } until 2s view sequence`,
+        );
+        return rows.flatMap(({ remark }) => (remark?.tone === 'bad' ? remark.text.split(':')[0] : []));
+      };
+      assert.deepEqual([await marksAt(weak), await marksAt(strong)], [[anomaly], []]);
+    });
+});
+
+describe('the race of the enactors', () => {
+  const endWith = (guard: string) => wordsAfter(`system regional-outage { guard ${guard} } until 1256s view enactors`);
+
+  it('ends without addresses if only the enactor checks', async () =>
+    assert.match(await endWith('a-check-at-the-start'), /overwrites plan 21[^]*deleted plan 11/));
+  it('ends with a rejection if DNS checks', async () => {
+    const words = await endWith('a-check-at-the-write');
+    assert.match(words, /rejects plan 11/);
+    assert.doesNotMatch(words, /overwrites|no addresses/);
+  });
+});
