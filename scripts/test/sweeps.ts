@@ -23,7 +23,7 @@ const ALL_CONTENT = [
   'simulation/catalog/{narration,sweeps,kit/predictions,kit/vocabulary}',
   'simulation/scenario/{library,print,recorded,reference}',
   'tooling/pages',
-  'transcripts/{bugs,explorations,first-failures,simulations,topics}',
+  'transcripts/{assessments,bugs,explorations,first-failures,simulations,topics}',
   'webviews/shapes',
 ];
 

@@ -13,7 +13,7 @@ import type { Place, QuestionSource } from './question-sources.ts';
 import type { Report } from './report.ts';
 
 /** What people draw for any question. */
-const STOCK_DRAWING = `flowchart LR
+export const STOCK_DRAWING = `flowchart LR
   users[Users] --> lb[Load balancer] --> api[API]
   api --> redis[(Redis)] & db[(PostgreSQL)]
   api --> kafka[[Kafka]] --> worker[Worker] --> db & redis

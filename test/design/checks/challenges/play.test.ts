@@ -73,6 +73,9 @@ describe('a load on a hot key', () => {
     assertOutcome('held', hotRow({ split: 9 }), salted, { answers: { 'split db': '8' } });
   });
 
+  it('blames the last saturated box, and not the service whose threads wait for it', () =>
+    assert.match(play({ ...hotRow({}), threads: 20 }, PLAIN).fact, /^The hot key in PostgreSQL was at its limit\./));
+
   it('blames the box where it fills up before its hot key', () => {
     const row = stake('row', ['database'], { keyRate: 10, rate: 10, servers: 1 });
     assert.match(
