@@ -15,7 +15,7 @@ const ALL_CONTENT = [
   'course/pack/{first-screen,schema,symptoms}',
   'course/practice/{cards,learners}',
   'course/progress/built-in-path',
-  'design/checks/judge/drawings',
+  'design/checks/paths/drawings',
   'engine/protocols/checkpoints',
   'hosts/language-server/{completion,formatting}',
   'compat/guides/{samples,translate}',

@@ -7,7 +7,7 @@ import { promisify } from 'node:util';
 import { overviewOf } from '../../src/design/report/overview.ts';
 import { whatBreaks } from '../../src/design/report/what-breaks.ts';
 import { capacityReportOf } from '../../src/design/report/capacity/report.ts';
-import { designIn } from '../../src/design/checks/conditions.ts';
+import { designIn } from '../../src/design/drawing/reading/read-design.ts';
 import { costRow, type Row } from './lib/rows.ts';
 
 const STORES_FOR_EACH = 9;

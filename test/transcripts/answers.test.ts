@@ -2,7 +2,7 @@
 import { FAILURES, type Conditions } from '../../src/shared/contract/conditions.ts';
 import { compare } from '../../src/design/report/comparison.ts';
 import { overviewOf } from '../../src/design/report/overview.ts';
-import { tryOut } from '../../src/design/report/tryout.ts';
+import { tryOut } from '../../src/design/checks/tryout.ts';
 import { whatBreaks } from '../../src/design/report/what-breaks.ts';
 import { generalConditions } from '../../src/design/checks/general-conditions.ts';
 import { drawn, opened, told, watched } from '../design/report/told.ts';

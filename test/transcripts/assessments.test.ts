@@ -1,7 +1,7 @@
 /** The verdicts on the drawings of every built-in scenario, through each entry point. */
 import { trialOfRace, trialOfRun } from '../../src/course/interview/challenges/trials.ts';
 import { entryFor } from '../../src/course/interview/entry.ts';
-import { verdictOn } from '../../src/design/checks/judge/verdict.ts';
+import { verdictOn } from '../../src/design/checks/paths/verdict.ts';
 import { parseAndInterpret } from '../../src/design/drawing/reading/read-design.ts';
 import { examineTask } from '../../src/design/flow/examine.ts';
 import { overviewOf } from '../../src/design/report/overview.ts';

@@ -1,11 +1,11 @@
 /** Runs the designs of questions: a solution has to meet its conditions, and a mistake to miss the goal that it names. */
 import { NOTHING_CONFIRMED, counts } from '../../shared/contract/judgment.ts';
-import { judgeDesign } from '../../design/checks/judge/judge.ts';
+import { judgeDesign } from '../../design/checks/paths/judge.ts';
 import type { Conditions } from '../../shared/contract/conditions.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import { conditionsOf, designsOf, type QuestionDesign } from '../../course/pack/design-questions.ts';
 import { missesOf, type Miss } from '../../design/report/answers.ts';
-import { checkGoals } from '../../design/report/tryout.ts';
+import { checkGoals } from '../../design/checks/tryout.ts';
 import { underConditions } from '../../design/checks/conditions.ts';
 import { readDesign } from '../../design/drawing/reading/read-design.ts';
 import type { DesignPool } from '../../simulation/workers/worker-pool.ts';

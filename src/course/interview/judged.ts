@@ -3,7 +3,7 @@ import type { Conditions } from '../../shared/contract/conditions.ts';
 import { NOTHING_CONFIRMED, type Judgment } from '../../shared/contract/judgment.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import { ownConditions } from '../../design/checks/general-conditions.ts';
-import { judgeModel } from '../../design/checks/judge/judge.ts';
+import { judgeModel } from '../../design/checks/paths/judge.ts';
 import { runnable } from '../../design/drawing/model/model.ts';
 import { readModel } from '../../design/drawing/model/read-model.ts';
 

@@ -10,7 +10,6 @@ import { finishRun } from './challenges/attempts.ts';
 import { addReading, advance, idOfStep, makeMove, promptOfReading } from './challenges/round.ts';
 import { agendaOf } from './challenges/scenario.ts';
 import { answerOf } from './conversation.ts';
-import { withPoints } from './earlier-decision.ts';
 import type { Effect, InterviewEvent } from './events.ts';
 import { Interview } from './interview.ts';
 import { isWritten } from './material.ts';
@@ -20,6 +19,7 @@ import { metPoints } from './review.ts';
 import { turnsIn } from './stages/timetable.ts';
 import type { Context, State } from './state.ts';
 import { CONVERSATION_STEPS, stagedSteps, WRITTEN_STEPS, type Step } from './steps.ts';
+import { withPoints } from './score.ts';
 
 /** Returns undefined for an event that its phase doesn't take. It adds to `effects`. */
 type Handler = (interview: Interview, event: InterviewEvent, effects: Effect[]) => Interview | undefined;

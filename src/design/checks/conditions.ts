@@ -9,7 +9,6 @@ import { runnable, type Operation, type RunnableModel, type SettingChange } from
 import { readModel } from '../drawing/model/read-model.ts';
 import { writeMermaid } from '../drawing/model/write-mermaid.ts';
 import { kindNamed, LEFT_OUT, parseGoal } from '../drawing/reading/comments.ts';
-import { readDesign } from '../drawing/reading/read-design.ts';
 import { distinctGoals } from '../drawing/reading/requests.ts';
 import { settingsUsedBy } from '../drawing/reading/statements.ts';
 import { parsePhrase } from '../drawing/reading/values.ts';
@@ -17,16 +16,6 @@ import { parsePhrase } from '../drawing/reading/values.ts';
 /** `withConditions`, from text to text. @throws UserError like it, or that says why the text is no design */
 export function underConditions(text: string, conditions: Conditions): string {
   return writeMermaid(withConditions(runnable(readModel(text)), conditions));
-}
-
-/**
- * Reads the design in a text.
- * @throws UserError that says why the text is no design
- */
-export function designIn(text: string): Design {
-  const reading = readDesign(text);
-  if (!reading.isDesign) throw new UserError(reading.why);
-  return reading.design;
 }
 
 /**

@@ -2,7 +2,7 @@
 import { formatNumber } from '../../shared/util/numbers.ts';
 import { counts, type DesignQuestion, type Finding, type WalkedOperation } from '../../shared/contract/judgment.ts';
 import { isAnswerTo, type PlayedChallenge } from '../../design/checks/challenges/unattended.ts';
-import { verdictOn, type Verdict } from '../../design/checks/judge/verdict.ts';
+import { verdictOn, type Verdict } from '../../design/checks/paths/verdict.ts';
 import { checksIn } from '../../design/drawing/reading/checks.ts';
 import { parseAndInterpret } from '../../design/drawing/reading/read-design.ts';
 import type { Reading } from '../../design/drawing/reading/reading.ts';

@@ -3,7 +3,7 @@ import { SECOND } from '../../engine/sim/time.ts';
 import { consequenceOf, type Replay } from '../../design/report/answers.ts';
 import { findCaveats, headlineOf } from '../../design/report/caveats.ts';
 import { capacityReportOf } from '../../design/report/capacity/report.ts';
-import { designIn } from '../../design/checks/conditions.ts';
+import { designIn } from '../../design/drawing/reading/read-design.ts';
 import type { OnProgress } from '../workers/tasks.ts';
 import type { DesignPool } from '../workers/worker-pool.ts';
 import type { SavedSession } from '../catalog/saved.ts';

@@ -3,7 +3,7 @@ import { serializeError } from '../../shared/util/user-error.ts';
 import { compare } from '../../design/report/comparison.ts';
 import { overviewOf } from '../../design/report/overview.ts';
 import { playChallenge } from '../../design/checks/challenges/play.ts';
-import { tryOut } from '../../design/report/tryout.ts';
+import { tryOut } from '../../design/checks/tryout.ts';
 import { whatBreaks } from '../../design/report/what-breaks.ts';
 import type { Scene } from '../../engine/scene/scene.ts';
 import { examineTask } from '../../design/flow/examine.ts';

@@ -1,4 +1,4 @@
-import { tryOut } from '../../../src/design/report/tryout.ts';
+import { tryOut } from '../../../src/design/checks/tryout.ts';
 import { playbackOf } from '../../../src/design/report/live/playback.ts';
 import { examineTask } from '../../../src/design/flow/examine.ts';
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import type { Conditions } from '../../../src/shared/contract/conditions.ts';
 import { missesOf } from '../../../src/design/report/answers.ts';
-import { tryOut } from '../../../src/design/report/tryout.ts';
+import { tryOut } from '../../../src/design/checks/tryout.ts';
 import { underConditions } from '../../../src/design/checks/conditions.ts';
 import { generalConditions } from '../../../src/design/checks/general-conditions.ts';
 import { chart } from '../drawings.ts';

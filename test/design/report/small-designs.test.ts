@@ -1,7 +1,7 @@
 /** Whole answers about designs that are small and quiet enough to take a moment. */
 import { compare } from '../../../src/design/report/comparison.ts';
 import { failuresOf, scheduleOf } from '../../../src/design/report/failures.ts';
-import { tryOut } from '../../../src/design/report/tryout.ts';
+import { tryOut } from '../../../src/design/checks/tryout.ts';
 import { whatBreaks } from '../../../src/design/report/what-breaks.ts';
 import { generalConditions } from '../../../src/design/checks/general-conditions.ts';
 import { planOf } from '../../../src/design/run/plan.ts';

@@ -1,7 +1,7 @@
 /** The agenda of an interview, from its scenario and its format. */
 import type { PosedQuestion } from '../../../shared/contract/any-question.ts';
 import { incidentsIn } from '../../../design/checks/challenges/incidents.ts';
-import { withoutReplaced } from '../../../design/checks/judge/verdict.ts';
+import { withoutReplaced } from '../../../design/checks/paths/verdict.ts';
 import { checkEstimates, type Quantity } from '../../practice/estimates.ts';
 import { readGoals } from '../any-question.ts';
 import { rolesIn } from '../deep-dives/claims.ts';
@@ -9,7 +9,7 @@ import type { Interview } from '../interview.ts';
 import type { Stages } from '../stages/stages.ts';
 import { roomIn } from '../stages/timetable.ts';
 import type { Agenda, Planned } from './agenda.ts';
-import { withPartitioning } from './partitioning.ts';
+import { withPartitioning } from '../../../compat/conditions/partitioning.ts';
 import { challengeOfDive, RACE } from './record.ts';
 import { trialOfBoxes, trialOfRace, trialOfRun } from './trials.ts';
 

@@ -1,9 +1,9 @@
 /** A finished interview as the list of past ones shows it. */
 import { scenarioName } from '../../practice/interview.ts';
 import { nameOfQuestion } from '../any-question.ts';
-import { scoreOf } from '../earlier-decision.ts';
 import type { Interview } from '../interview.ts';
 import type { PastInterview } from '../past.ts';
+import { scoreOf } from '../score.ts';
 import { topicOf } from './next-practice.ts';
 
 export function summaryOf(interview: Interview): Omit<PastInterview, 'panel'> {

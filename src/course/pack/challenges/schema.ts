@@ -47,7 +47,7 @@ const Need = v.strictObject({
   unless: words('Terms in a name that rule a box out.'),
 });
 
-const Stake = v.strictObject({
+const Target = v.strictObject({
   id: slug('Names the box within the challenge.'),
   ask: text('Such as "Which box holds the stock count?"', 150),
   by: list(v.picklist(ROLES), 'The kinds of boxes that it can be.', 1, ROLES.length),
@@ -142,7 +142,7 @@ const Run = v.strictObject({
   ),
   seconds: v.optional(wholeNumber(20, 300, 'How long the run lasts.'), 60),
   threads: optional(Amount, 'Of each service that users wait for. By default, unlimited.'),
-  boxes: list(Stake, 'The boxes at stake, which the candidate names.', 1, 3),
+  boxes: list(Target, 'The target boxes, which the candidate names.', 1, 3),
   choices: v.optional(list(Choice, 'Decisions that a drawing may not show, such as a key.', 0, 2), []),
   traffic: list(Traffic, 'The operations, the most urgent first.', 1, 3),
   incident: optional(Incident, 'What fails.'),

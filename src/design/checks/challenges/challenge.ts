@@ -43,7 +43,7 @@ export interface RunChallenge extends Heading, Coaching {
   readonly seconds: number;
   /** Of each service that users wait for. */
   readonly threads?: Amount;
-  readonly boxes: readonly Stake[];
+  readonly boxes: readonly Target[];
   readonly choices: readonly Choice[];
   /** The most urgent first. */
   readonly traffic: readonly Traffic[];
@@ -53,8 +53,8 @@ export interface RunChallenge extends Heading, Coaching {
   readonly proofs?: { readonly tempting: Proof; readonly alternative: Proof };
 }
 
-/** A box at stake, which the candidate names in their drawing. */
-export interface Stake {
+/** A target box, which the candidate names in their drawing. */
+export interface Target {
   readonly id: string;
   readonly ask: string;
   readonly by: readonly Role[];
@@ -96,7 +96,7 @@ export interface Option {
   readonly id: string;
   readonly label: string;
   readonly words: readonly string[];
-  /** What the boxes have to be for it, by the id of a stake. */
+  /** What the boxes have to be for it, by the id of a target. */
   readonly needs?: Readonly<Record<string, Need>>;
   readonly numbers: Readonly<Record<string, Amount>>;
   /** What follows from it. The result says so. */

@@ -3,7 +3,7 @@ import { formatNumber } from '../../../shared/util/numbers.ts';
 import type { Role } from '../../../shared/contract/conditions.ts';
 import type { Component } from '../../drawing/model/model.ts';
 import { readModel } from '../../drawing/model/read-model.ts';
-import type { RunChallenge, Stake } from './challenge.ts';
+import type { RunChallenge, Target } from './challenge.ts';
 import { roleIn } from './roles.ts';
 
 export interface StatedGoals {
@@ -31,7 +31,7 @@ export function incidentsIn(text: string, goals: StatedGoals): readonly RunChall
   ];
 }
 
-function stakeFor(box: Component): Stake {
+function targetFor(box: Component): Target {
   return {
     id: 'struck',
     box: box.id,
@@ -55,7 +55,7 @@ function failoverOf(box: Component, { load }: StatedGoals): RunChallenge {
     subject: 'Failover',
     dive: 'replication',
     situation: `At ${formatNumber(load)} req/s, a database node that takes writes dies for good. A failover takes 20 s.`,
-    boxes: [stakeFor(box)],
+    boxes: [targetFor(box)],
     traffic: writes(load, { errors: 0.01, kept: true }),
     incident: { box: 'struck', fault: 'failover', seconds: 20 },
     hint: 'Which machines have a write at the moment when you confirm it?',
@@ -72,7 +72,7 @@ function slownessOf(box: Component, { load, p99 }: StatedGoals): RunChallenge {
     dive: 'side-effects',
     situation: 'Your outside service starts to take 20 s for each call. Your users still need an answer in time.',
     boxes: [
-      { ...stakeFor(box), takes: { seconds: Math.min(0.2, Math.max(0.02, p99 / 4)) }, allows: { fallback: true } },
+      { ...targetFor(box), takes: { seconds: Math.min(0.2, Math.max(0.02, p99 / 4)) }, allows: { fallback: true } },
     ],
     traffic: writes(load, { errors: 0.01, p99 }),
     incident: { box: 'struck', fault: 'slow', seconds: 20 },
@@ -89,7 +89,7 @@ function outageOf(box: Component, { load }: StatedGoals): RunChallenge {
     subject: 'Durable messaging',
     dive: 'backpressure',
     situation: 'A bad deployment takes your consumer down for 20 s. Whatever you accept meanwhile has to be processed.',
-    boxes: [stakeFor(box)],
+    boxes: [targetFor(box)],
     traffic: writes(load, { errors: 0.01, kept: true }),
     incident: { box: 'struck', fault: 'down', seconds: 20 },
     hint: 'Where is a message kept while no consumer is listening?',

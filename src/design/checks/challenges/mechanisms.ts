@@ -19,8 +19,8 @@ export interface Use {
 interface Mechanism {
   readonly label: string;
   readonly where: string;
-  /** A box at stake, the calls to one, or any box on a path. */
-  readonly target: 'stake' | 'call' | 'path';
+  /** A target box, the calls to one, or any box on a path. */
+  readonly target: 'target' | 'call' | 'path';
   readonly unit?: string;
   /** How a label names it, if it is no setting. */
   readonly words?: readonly string[];
@@ -37,14 +37,14 @@ export const MECHANISMS: Readonly<Record<MechanismId, Mechanism>> = {
   servers: {
     label: 'Scale out',
     where: 'At',
-    target: 'stake',
+    target: 'target',
     unit: 'servers or shards',
     cost: 'You pay for the servers between peaks too.',
   },
   split: {
     label: 'Split or copy the hot key',
     where: 'In',
-    target: 'stake',
+    target: 'target',
     unit: 'keys',
     words: ['split', 'salt', 'salted', 'bucket', 'suffix', 'sharded counter'],
     cost: 'Whatever needs the whole value has to visit every key.',

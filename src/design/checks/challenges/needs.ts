@@ -1,7 +1,7 @@
 /** Checks that the boxes which a candidate names can do what their answers claim. */
 import { affirms } from '../../drawing/model/mentions.ts';
 import type { Component } from '../../drawing/model/model.ts';
-import type { Need, Option, Stake } from './challenge.ts';
+import type { Need, Option, Target } from './challenge.ts';
 import { roleIn } from './roles.ts';
 
 /** Whether a box can be what is needed. A kind that we only guessed rules nothing out. */
@@ -10,11 +10,11 @@ export function meets(box: Component, { by, words, unless }: Need): boolean {
   return box.kindOrigin === 'assumed' || by.includes(roleIn(box)) || affirms(box.words, words);
 }
 
-/** Why a box can't be its stake, or can't do a chosen option. Undefined if it can. */
-export function mismatchOf(box: Component, stake: Stake, chosen: readonly Option[]): string | undefined {
+/** Why a box can't be its target, or can't do a chosen option. Undefined if it can. */
+export function mismatchOf(box: Component, target: Target, chosen: readonly Option[]): string | undefined {
   const claims = [
-    ...chosen.map(({ label, needs }) => ({ claim: `You chose “${label}”.`, need: needs?.[stake.id] })),
-    { claim: `We asked “${stake.ask}”`, need: stake.needs },
+    ...chosen.map(({ label, needs }) => ({ claim: `You chose “${label}”.`, need: needs?.[target.id] })),
+    { claim: `We asked “${target.ask}”`, need: target.needs },
   ];
   for (const { claim, need } of claims) {
     if (need && !meets(box, need))

@@ -4,12 +4,12 @@ import { listed } from '../../../shared/util/text.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
 import { SATURATED, Trial } from '../../report/trial.ts';
 import { about, duration, percent } from '../../report/words.ts';
-import { Arrangement } from './arrangement.ts';
+import { Binding } from './binding.ts';
 import type { ChallengeInput } from './challenge.ts';
 import { measure, measureGrowth, type Measurement } from './goals.ts';
 import { MECHANISMS } from './mechanisms.ts';
 import { playbackOf, tellIncident } from './playback.ts';
-import { Rig, usersId } from './rig.ts';
+import { Testbed, usersId } from './testbed.ts';
 import { obstacleIn } from './setup.ts';
 import { scheduleOf, spanOf } from './timeline.ts';
 
@@ -19,32 +19,32 @@ const REQUESTS = 12_000;
 const TRACKED_RATE = 20;
 
 export function playChallenge(input: ChallengeInput): ChallengeResult {
-  const arrangement = new Arrangement(input);
-  const answered = (value: string) => arrangement.questions.find(({ answer }) => answer?.value === value);
+  const binding = new Binding(input);
+  const answered = (value: string) => binding.questions.find(({ answer }) => answer?.value === value);
   if (answered(SOMETHING_ELSE)) return withoutRun('unchecked', 'We can’t run this approach.');
   const gap = answered(NO_BOX);
   if (gap) return withoutRun('broke', `You had no box for this: “${gap.text}”`);
-  const obstacle = obstacleIn(arrangement, input.approach);
+  const obstacle = obstacleIn(binding, input.approach);
   if (obstacle !== undefined) return withoutRun('unchecked', obstacle);
-  return arrangement.mismatch === undefined ? run(arrangement) : withoutRun('broke', arrangement.mismatch);
+  return binding.mismatch === undefined ? run(binding) : withoutRun('broke', binding.mismatch);
 }
 
 function withoutRun(outcome: ChallengeResult['outcome'], fact: string): ChallengeResult {
   return { outcome, fact, notes: [], costs: [] };
 }
 
-function run(arrangement: Arrangement): ChallengeResult {
-  const { challenge, numbers, notes, uses, replication } = arrangement;
+function run(binding: Binding): ChallengeResult {
+  const { challenge, numbers, notes, uses, replication } = binding;
   const counts = challenge.traffic.map(
     ({ rate, seconds }) => numbers.of(rate) * numbers.of(seconds ?? challenge.seconds),
   );
   const scale = Math.max(1, counts.reduce((sum, count) => sum + count, 0) / REQUESTS);
-  const rig = new Rig(arrangement);
-  const trial = new Trial(rig.design, scale, scheduleOf(arrangement, rig)).runUntil(challenge.seconds);
+  const testbed = new Testbed(binding);
+  const trial = new Trial(testbed.design, scale, scheduleOf(binding, testbed)).runUntil(challenge.seconds);
   const measurements = [
-    ...checkGuards(arrangement),
-    ...challenge.traffic.flatMap((traffic) => measure(traffic, numbers, trial, spanOf(traffic, arrangement))),
-    ...trackWrites(arrangement),
+    ...checkGuards(binding),
+    ...challenge.traffic.flatMap((traffic) => measure(traffic, numbers, trial, spanOf(traffic, binding))),
+    ...trackWrites(binding),
   ];
   const isEndless = !challenge.incident && challenge.traffic.every(({ seconds }) => seconds === undefined);
   if (isEndless && measurements.every(({ isMet }) => isMet))
@@ -52,15 +52,15 @@ function run(arrangement: Arrangement): ChallengeResult {
   const missed = measurements.filter(({ isMet }) => !isMet);
   const held = missed.length === 0;
   const fact = [
-    tellIncident(arrangement),
+    tellIncident(binding),
     ...(held && replication ? ['We measured once its replicas had taken over.'] : []),
-    ...(held ? [] : tellBottleneck(arrangement, rig, trial)),
+    ...(held ? [] : tellBottleneck(binding, testbed, trial)),
     ...(held ? measurements : missed).map(({ sentence }) => sentence),
-    ...(held ? [tellBasis(arrangement)] : []),
+    ...(held ? [tellBasis(binding)] : []),
   ]
     .join(' ')
     .trim();
-  const cached = rig.design.requests.flatMap(({ name, way }) => {
+  const cached = testbed.design.requests.flatMap(({ name, way }) => {
     const missRate = Math.min(...way.map(({ share = 1 }) => share));
     return missRate < 1 ? `We assumed a cache hit rate of ${percent(1 - missRate)} for “${name}”.` : [];
   });
@@ -69,20 +69,20 @@ function run(arrangement: Arrangement): ChallengeResult {
     fact,
     notes: [...notes, ...cached],
     costs: [...new Set(uses.map(({ mechanism }) => MECHANISMS[mechanism].cost))],
-    playback: playbackOf(arrangement, rig, trial, fact),
+    playback: playbackOf(binding, testbed, trial, fact),
   };
 }
 
 /** A run that holds says nothing beyond what it ran. */
-function tellBasis({ stakes }: Arrangement): string {
-  const boxes = listed([...new Set(stakes.values())].map(({ name }) => name));
+function tellBasis({ targets }: Binding): string {
+  const boxes = listed([...new Set(targets.values())].map(({ name }) => name));
   return `We ran only the paths to ${boxes}, with the stated limits.`;
 }
 
 /** Never calling a dependency would contain any failure of it, so a guard has to let a normal day's calls through. */
-function checkGuards(arrangement: Arrangement): readonly Measurement[] {
-  const { struck, routes, numbers } = arrangement;
-  const seconds = struck && arrangement.capacityOf(struck).seconds;
+function checkGuards(binding: Binding): readonly Measurement[] {
+  const { struck, routes, numbers } = binding;
+  const seconds = struck && binding.capacityOf(struck).seconds;
   if (!struck || seconds === undefined) return [];
   const callers = routes.filter(({ stops }) => stops.some(({ box }) => box === struck));
   const rate = callers.reduce(
@@ -90,37 +90,37 @@ function checkGuards(arrangement: Arrangement): readonly Measurement[] {
     0,
   );
   const problems = [
-    (arrangement.valueOf('timeout', struck) ?? Infinity) <= seconds * SECOND &&
+    (binding.valueOf('timeout', struck) ?? Infinity) <= seconds * SECOND &&
       `Your timeout also cuts off healthy calls, which take ${duration(seconds * SECOND)}.`,
-    (arrangement.valueOf('bulkhead', struck) ?? Infinity) < rate * seconds &&
+    (binding.valueOf('bulkhead', struck) ?? Infinity) < rate * seconds &&
       `Your bulkhead also rejects healthy calls: a normal day has ${about(rate * seconds)} in flight.`,
   ];
   return problems.flatMap((sentence) => (sentence ? { isMet: false, sentence } : []));
 }
 
 /** Single writes can only be followed in an exact run, so this one has a trickle of them. */
-function trackWrites(arrangement: Arrangement): readonly Measurement[] {
-  const tracked = new Set(arrangement.routes.filter(({ traffic }) => traffic.goals.kept).map(usersId));
+function trackWrites(binding: Binding): readonly Measurement[] {
+  const tracked = new Set(binding.routes.filter(({ traffic }) => traffic.goals.kept).map(usersId));
   if (tracked.size === 0) return [];
-  if (arrangement.replication === 'none') return [{ isMet: false, sentence: 'It had no replica to take over.' }];
-  const rig = new Rig(arrangement, true);
-  const boxes = rig.design.boxes.map((box) => ({
+  if (binding.replication === 'none') return [{ isMet: false, sentence: 'It had no replica to take over.' }];
+  const testbed = new Testbed(binding, true);
+  const boxes = testbed.design.boxes.map((box) => ({
     ...box,
     settings: { ...box.settings, rate: tracked.has(box.id) ? TRACKED_RATE : 0 },
   }));
-  const trial = new Trial({ ...rig.design, boxes }, 1, scheduleOf(arrangement, rig));
-  const isMet = trial.runUntil(arrangement.challenge.seconds).breaches.size === 0;
+  const trial = new Trial({ ...testbed.design, boxes }, 1, scheduleOf(binding, testbed));
+  const isMet = trial.runUntil(binding.challenge.seconds).breaches.size === 0;
   return [{ isMet, sentence: isMet ? 'No confirmed write was lost in this run.' : 'A confirmed write was lost.' }];
 }
 
 /** The last box on the way that was saturated for a while: those before it were only waiting. */
-function tellBottleneck(arrangement: Arrangement, rig: Rig, trial: Trial): readonly string[] {
-  const sentences = arrangement.boxes.flatMap((box) => {
-    const part = trial.plan.parts[rig.nodeOf(box.id)]!;
+function tellBottleneck(binding: Binding, testbed: Testbed, trial: Trial): readonly string[] {
+  const sentences = binding.boxes.flatMap((box) => {
+    const part = trial.plan.parts[testbed.nodeOf(box.id)]!;
     const seconds = trial.seconds(part, [0, trial.now]);
     if (seconds.filter(({ busy }) => busy >= SATURATED).length < seconds.length / 4) return [];
     if (part.settings.blocking) return `${box.name} ran out of threads.`;
-    return rig.isLimitedByKey(box) ? `The hot key in ${box.name} was at its limit.` : `${box.name} was at its limit.`;
+    return testbed.isLimitedByKey(box) ? `The hot key in ${box.name} was at its limit.` : `${box.name} was at its limit.`;
   });
   return sentences.slice(-1);
 }

@@ -7,23 +7,23 @@ import type { Trial } from '../../report/trial.ts';
 import { measuredSnapshot } from '../../report/live/measured.ts';
 import { loadText } from '../../report/live/words.ts';
 import { duration } from '../../report/words.ts';
-import type { Arrangement } from './arrangement.ts';
-import type { Rig } from './rig.ts';
+import type { Binding } from './binding.ts';
+import type { Testbed } from './testbed.ts';
 import { ONSET } from './timeline.ts';
 
-export function playbackOf(arrangement: Arrangement, rig: Rig, trial: Trial, fact: string): Playback {
-  const { challenge, struck, stakes } = arrangement;
-  const seconds = Array.from({ length: trial.now }, (_, second) => snapshotAt(second, arrangement, rig, trial));
+export function playbackOf(binding: Binding, testbed: Testbed, trial: Trial, fact: string): Playback {
+  const { challenge, struck, targets } = binding;
+  const seconds = Array.from({ length: trial.now }, (_, second) => snapshotAt(second, binding, testbed, trial));
   const troubleAt = (second: number): number => seconds[second]!.boxes.filter(({ trouble }) => trouble).length;
   const cause = struck
-    ? { text: tellIncident(arrangement), boxes: [struck.id], second: ONSET }
-    : { text: challenge.title, boxes: [...stakes.values()].map(({ id }) => id), second: 0 };
+    ? { text: tellIncident(binding), boxes: [struck.id], second: ONSET }
+    : { text: challenge.title, boxes: [...targets.values()].map(({ id }) => id), second: 0 };
   const worst = greatest([...seconds.keys()].toReversed(), troubleAt)!;
   return { chain: [cause, { text: fact, boxes: [], second: worst }], note: '', seconds };
 }
 
 /** What the incident did, as a sentence. Empty for a load. */
-export function tellIncident({ challenge: { incident }, struck, numbers }: Arrangement): string {
+export function tellIncident({ challenge: { incident }, struck, numbers }: Binding): string {
   if (!incident || !struck) return '';
   const time = duration(numbers.of(incident.seconds) * SECOND);
   const what = {
@@ -34,10 +34,10 @@ export function tellIncident({ challenge: { incident }, struck, numbers }: Arran
   return `${struck.name} ${what[incident.fault]}.`;
 }
 
-function snapshotAt(at: number, arrangement: Arrangement, { hosts }: Rig, trial: Trial): Snapshot {
+function snapshotAt(at: number, binding: Binding, { hosts }: Testbed, trial: Trial): Snapshot {
   const states = trial.plan.parts.map((part) => ({
     second: trial.seconds(part, [at, at + 1])[0],
-    fault: part.box.id === arrangement.struck?.id ? faultAt(at, arrangement) : '',
+    fault: part.box.id === binding.struck?.id ? faultAt(at, binding) : '',
   }));
   const { boxes, flows, caption } = measuredSnapshot(trial.plan, trial.scale, states);
   const drawnId = (id: string): string => hosts.get(id) ?? id;
@@ -62,7 +62,7 @@ function snapshotAt(at: number, arrangement: Arrangement, { hosts }: Rig, trial:
   return { boxes: drawn, flows: merged, caption };
 }
 
-function faultAt(second: number, { challenge, numbers, replication }: Arrangement): string {
+function faultAt(second: number, { challenge, numbers, replication }: Binding): string {
   const { fault, seconds } = challenge.incident!;
   if (second < ONSET) return '';
   if (fault === 'slow') return 'slow';

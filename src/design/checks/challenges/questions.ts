@@ -11,7 +11,7 @@ import {
 import { KINDS, settingsOf } from '../../run/kinds.ts';
 import { affirms } from '../../drawing/model/mentions.ts';
 import { titleOf, type Component, type DesignModel } from '../../drawing/model/model.ts';
-import type { Choice, Option, Stake } from './challenge.ts';
+import type { Choice, Option, Target } from './challenge.ts';
 import { MECHANISMS, parseAmount, type Use } from './mechanisms.ts';
 import { meets } from './needs.ts';
 import { roleIn } from './roles.ts';
@@ -46,7 +46,7 @@ export class Questions {
     this.answers = new Map(Object.entries(answers));
   }
 
-  askBox({ id, ask, by, words, box, needs }: Stake): Component | undefined {
+  askBox({ id, ask, by, words, box, needs }: Target): Component | undefined {
     const { model } = this;
     const pinned = box === undefined ? undefined : model.components.get(box);
     if (pinned) return pinned;

@@ -1,7 +1,7 @@
-/** The way of each operation to the boxes at stake: the one that the candidate walked, or else the one we propose. */
+/** The way of each operation to the target boxes: the one that the candidate walked, or else the one we propose. */
 import type { Approach } from '../../../shared/contract/challenge.ts';
 import type { Link } from '../../../shared/util/legs.ts';
-import { linksIn, PathFinder } from '../judge/paths.ts';
+import { linksIn, PathFinder } from '../paths/paths.ts';
 import { affirms } from '../../drawing/model/mentions.ts';
 import { holdsData, type Component, type DesignModel } from '../../drawing/model/model.ts';
 import type { Traffic } from './challenge.ts';
@@ -11,7 +11,7 @@ export interface Route {
   readonly traffic: Traffic;
   /** Each comes after its caller. */
   readonly stops: readonly Stop[];
-  /** A box at stake that it doesn't reach. */
+  /** A target box that it doesn't reach. */
   readonly missed: Component | undefined;
 }
 
@@ -26,12 +26,12 @@ export interface Stop {
 export function routeOf(
   traffic: Traffic,
   all: readonly Traffic[],
-  stakes: ReadonlyMap<string, Component>,
+  targets: ReadonlyMap<string, Component>,
   model: DesignModel,
   { paths }: Approach,
 ): Route {
-  const goals = traffic.reaches.map((id) => stakes.get(id)!);
-  const start = traffic.from === undefined ? undefined : stakes.get(traffic.from);
+  const goals = traffic.reaches.map((id) => targets.get(id)!);
+  const start = traffic.from === undefined ? undefined : targets.get(traffic.from);
   const walked = Object.hasOwn(paths, traffic.name)
     ? paths[traffic.name]!.filter((id) => model.components.has(id))
     : [];

@@ -12,16 +12,16 @@ import { listed } from '../../../shared/util/text.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
 import type { Component } from '../../drawing/model/model.ts';
 import { duration } from '../../report/words.ts';
-import { Arrangement } from './arrangement.ts';
+import { Binding } from './binding.ts';
 import type { ChallengeInput } from './challenge.ts';
 import { tellGoals } from './goals.ts';
 import { MECHANISMS, parseAmount, tellUse } from './mechanisms.ts';
 import { optionFor } from './questions.ts';
 
 export function setUpChallenge(input: ChallengeInput): ChallengeSetup {
-  const arrangement = new Arrangement(input);
-  const { challenge, numbers, questions, routes, boxes, uses } = arrangement;
-  const obstacle = obstacleIn(arrangement, input.approach);
+  const binding = new Binding(input);
+  const { challenge, numbers, questions, routes, boxes, uses } = binding;
+  const obstacle = obstacleIn(binding, input.approach);
   return {
     situation: numbers.fill(challenge.situation),
     goals: challenge.traffic.flatMap((traffic) => tellGoals(traffic, numbers)),
@@ -35,20 +35,20 @@ export function setUpChallenge(input: ChallengeInput): ChallengeSetup {
       ),
     })),
     givens: [
-      ...boxes.flatMap((box) => tellCapacity(box, arrangement)),
+      ...boxes.flatMap((box) => tellCapacity(box, binding)),
       ...(challenge.threads === undefined
         ? []
         : [`Each service has ${formatNumber(numbers.of(challenge.threads))} threads in total.`]),
       ...uses.map((use) => `${tellUse(use)}.`),
       ...(boxes.length > 0 ? ['Nothing else limits this run.'] : []),
     ],
-    mechanisms: offersIn(arrangement),
+    mechanisms: offersIn(binding),
     ...(obstacle !== undefined && { obstacle }),
   };
 }
 
 /** Why a challenge has no result yet. "Something else" and "no box" need no further answers. */
-export function obstacleIn({ questions, routes }: Arrangement, { mechanisms }: Approach): string | undefined {
+export function obstacleIn({ questions, routes }: Binding, { mechanisms }: Approach): string | undefined {
   if (questions.some(({ answer }) => answer?.value === SOMETHING_ELSE || answer?.value === NO_BOX)) return undefined;
   const cut = routes.find(({ missed }) => missed);
   if (cut) return `“${cut.traffic.name}” doesn’t reach ${cut.missed!.name}. Draw the arrows, or correct its path.`;
@@ -61,16 +61,16 @@ export function obstacleIn({ questions, routes }: Arrangement, { mechanisms }: A
   );
 }
 
-function offersIn(arrangement: Arrangement): readonly MechanismOffer[] {
+function offersIn(binding: Binding): readonly MechanismOffer[] {
   return MECHANISM_IDS.flatMap((id) => {
     const { label, where, unit } = MECHANISMS[id];
-    const boxes = arrangement.placesFor(id).map((box) => optionFor(box, arrangement.model));
+    const boxes = binding.placesFor(id).map((box) => optionFor(box, binding.model));
     return boxes.length === 0 ? [] : { id, label, where, boxes, ...(unit !== undefined && { unit }) };
   });
 }
 
-function tellCapacity(box: Component, arrangement: Arrangement): readonly string[] {
-  const { unit, servers, rate, concurrency, seconds, keyRate, quota } = arrangement.capacityOf(box);
+function tellCapacity(box: Component, binding: Binding): readonly string[] {
+  const { unit, servers, rate, concurrency, seconds, keyRate, quota } = binding.capacityOf(box);
   const each = servers === 1 ? '' : ' per server or shard';
   const facts = [
     servers !== undefined && servers > 1 && `has ${formatNumber(servers)} servers`,

@@ -1,5 +1,6 @@
 /** Reads a Mermaid flowchart as a design, and says how it read each part. */
 import { groupBy } from '../../../shared/util/group-by.ts';
+import { UserError } from '../../../shared/util/user-error.ts';
 import type { Arrow, Box, Design } from '../../run/design.ts';
 import { KINDS, type Kind } from '../../run/kinds.ts';
 import type { SettingName } from '../../run/settings.ts';
@@ -37,6 +38,16 @@ export interface Interpretation {
 
 export function readDesign(text: string): Reading {
   return parseAndInterpret(text).reading;
+}
+
+/**
+ * Reads the design in a text.
+ * @throws UserError that says why the text is no design
+ */
+export function designIn(text: string): Design {
+  const reading = readDesign(text);
+  if (!reading.isDesign) throw new UserError(reading.why);
+  return reading.design;
 }
 
 /** The reading of a text, with the source that it was made from. */

@@ -4,10 +4,9 @@ import { UserError } from '../../../shared/util/user-error.ts';
 import { requestsOf, type Design } from '../../run/design.ts';
 import type { Plan } from '../../run/plan.ts';
 import { flowsOf } from '../capacity/traffic.ts';
-import { designIn } from '../../checks/conditions.ts';
 import { commentsOf, stopsOf } from '../../drawing/reading/comments.ts';
 import { parseFlowchart } from '../../drawing/reading/parser.ts';
-import { withUsersDrawn } from '../../drawing/reading/read-design.ts';
+import { designIn, withUsersDrawn } from '../../drawing/reading/read-design.ts';
 import { applied, itemsReplaced, lineAfter } from '../../drawing/editing/text-edits.ts';
 import { about, duration, percent } from '../words.ts';
 

@@ -14,7 +14,7 @@ import { capacityReportOf, type CapacityReport } from '../../../design/report/ca
 import { withSizes } from '../../../design/report/capacity/sizing.ts';
 import { snapshotAt } from '../../../design/report/live/snapshot.ts';
 import { tracesOf } from '../../../design/report/live/traces.ts';
-import { readDesign } from '../../../design/drawing/reading/read-design.ts';
+import { designIn, readDesign } from '../../../design/drawing/reading/read-design.ts';
 import { cacheRecent } from '../../../design/drawing/reading/recent.ts';
 import { viewOfFlow } from '../../../design/flow/flow-view.ts';
 import { withPlainLabels } from '../../../design/report/words.ts';
@@ -234,7 +234,7 @@ class DesignContent implements PanelContent<DesignContract> {
 
   private findBreaks(): void {
     const { text } = this.followed.drawing;
-    const design = designOf(text);
+    const design = designIn(text);
     this.milestones.push(text);
     const report = this.reporter();
     this.searching.start(
@@ -249,7 +249,7 @@ class DesignContent implements PanelContent<DesignContract> {
 
   private async compare(): Promise<void> {
     const { file, drawing } = this.followed;
-    const design = designOf(drawing.text);
+    const design = designIn(drawing.text);
     const earlier = this.milestones.findLast((text) => readDesign(text).isDesign && !this.isCurrent(text));
     const rival = await chosenRival(this.services.vscode, file, drawing, earlier);
     if (!rival) return;
@@ -260,7 +260,7 @@ class DesignContent implements PanelContent<DesignContract> {
     ];
     const report = this.reporter();
     this.searching.start(
-      (pool) => pool.compare(design, designOf(rival.drawing.text), report),
+      (pool) => pool.compare(design, designIn(rival.drawing.text), report),
       (comparison) => (this.findings.comparison = v.parse(FoundComparison, { sides, ...comparison })),
     );
     this.progressed.trigger();
@@ -333,11 +333,4 @@ class DesignContent implements PanelContent<DesignContract> {
 function fingerprintOf(text: string): string {
   const reading = readDesign(text);
   return reading.isDesign ? JSON.stringify(reading.design) : '';
-}
-
-/** @throws UserError that says why the text is no design */
-function designOf(text: string): Design {
-  const reading = readDesign(text);
-  if (!reading.isDesign) throw new UserError(reading.why);
-  return reading.design;
 }

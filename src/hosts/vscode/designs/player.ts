@@ -1,8 +1,8 @@
 /** Plays runs for the whiteboard, one at a time, and remembers the latest so that it can be opened in full. */
 import type { Playback } from '../../../shared/contract/live.ts';
 import type { Experiment, Story } from '../../../design/report/live/playback.ts';
-import { designIn } from '../../../design/checks/conditions.ts';
 import type { WorkerPool } from '../../../simulation/workers/worker-pool.ts';
+import { designIn } from '../../../design/drawing/reading/read-design.ts';
 import type { Disposable } from '../disposables.ts';
 import type { RowRun } from './findings.ts';
 import type { DesignServices } from './services.ts';

@@ -3,7 +3,6 @@ import * as v from 'valibot';
 import { capitalized, listed } from '../../../shared/util/text.ts';
 import type { Conditions } from '../../../shared/contract/conditions.ts';
 import type { Entry } from '../../../course/interview/entry.ts';
-import { Flaw } from '../../../course/interview/earlier-decision.ts';
 import {
   consequenceOf,
   type Progress,
@@ -14,10 +13,10 @@ import {
 import { greatest } from '../../../shared/util/greatest.ts';
 import { capacityReportOf } from '../../../design/report/capacity/report.ts';
 import { requestRate } from '../../../design/report/words.ts';
-import { designIn } from '../../../design/checks/conditions.ts';
 import { generalConditions } from '../../../design/checks/general-conditions.ts';
 import { SETTINGS } from '../../../design/run/settings.ts';
 import type { DesignPool } from '../../../simulation/workers/worker-pool.ts';
+import { designIn } from '../../../design/drawing/reading/read-design.ts';
 import { Replay } from './findings.ts';
 
 const Result = v.object({
@@ -38,7 +37,7 @@ export const Tried = v.object({
   summary: v.string(),
   results: v.array(Result),
   /** The verdicts of earlier versions rest on these. */
-  flaws: v.optional(v.array(Flaw)),
+  flaws: v.optional(v.array(v.unknown())),
 });
 export type Tried = v.InferOutput<typeof Tried>;
 

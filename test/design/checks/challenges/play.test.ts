@@ -4,7 +4,7 @@ import { incidentsIn } from '../../../../src/design/checks/challenges/incidents.
 import { playChallenge } from '../../../../src/design/checks/challenges/play.ts';
 import { setUpChallenge } from '../../../../src/design/checks/challenges/setup.ts';
 
-const stake = (id, by, takes = {}, allows = {}) => ({
+const target = (id, by, takes = {}, allows = {}) => ({
   id,
   ask: `Which box is the ${id}?`,
   by,
@@ -51,7 +51,7 @@ const PLAIN = 'u[Users] --> api[API] --> db[(PostgreSQL)]';
 
 describe('a load on a hot key', () => {
   const hotRow = (allows) =>
-    challengeOf([stake('row', ['database'], { keyRate: 10 }, allows)], [traffic('order', 40, ['row'], { hot: 1 })], {
+    challengeOf([target('row', ['database'], { keyRate: 10 }, allows)], [traffic('order', 40, ['row'], { hot: 1 })], {
       because: { batch: 'It would oversell.' },
     });
 
@@ -77,7 +77,7 @@ describe('a load on a hot key', () => {
     assert.match(play({ ...hotRow({}), threads: 20 }, PLAIN).fact, /^The hot key in PostgreSQL was at its limit\./));
 
   it('blames the box where it fills up before its hot key', () => {
-    const row = stake('row', ['database'], { keyRate: 10, rate: 10, servers: 1 });
+    const row = target('row', ['database'], { keyRate: 10, rate: 10, servers: 1 });
     assert.match(
       play(challengeOf([row], [traffic('order', 40, ['row'], { hot: 0.1 })]), PLAIN).fact,
       /^PostgreSQL was at/,
@@ -123,7 +123,7 @@ describe('a load on a hot key', () => {
 
 describe('what a box has to be', () => {
   const needs = { what: 'a store', by: ['database'], words: ['memory'], unless: ['mysql'] };
-  const lists = { ...stake('lists', ['database', 'server']), words: ['list'] };
+  const lists = { ...target('lists', ['database', 'server']), words: ['list'] };
   const views = [traffic('view', 5, ['lists'])];
   const option = { id: 'kept', label: 'It keeps them', words: [], numbers: {}, means: '', needs: { lists: needs } };
   const byOption = challengeOf([lists], views, { choices: [{ id: 'how', ask: 'How?', options: [option] }] });
@@ -153,13 +153,13 @@ describe('what a box has to be', () => {
 });
 
 describe('the numbers of a challenge', () => {
-  const store = stake('store', ['database'], { rate: 10 });
+  const store = target('store', ['database'], { rate: 10 });
   const shards = (count) => ({ answers: { 'servers db': count } });
 
   it('include no capacity that we assume', () => {
     assertOutcome(
       'held',
-      challengeOf([stake('store', ['database'])], [traffic('order', 1e6, ['store'], { hot: 1 })]),
+      challengeOf([target('store', ['database'])], [traffic('order', 1e6, ['store'], { hot: 1 })]),
       PLAIN,
     );
   });
@@ -209,7 +209,7 @@ describe('the numbers of a challenge', () => {
 
 describe('urgent work beside a backlog', () => {
   const challenge = challengeOf(
-    [stake('provider', ['outside service'], { quota: 30 })],
+    [target('provider', ['outside service'], { quota: 30 })],
     [traffic('code', 4, ['provider']), traffic('bulk', 60, ['provider'], { mayWait: true, goals: { rate: 10 } })],
   );
   const shared = 'u[Users] --> api[API] --> q[[SQS]] --> w[Worker] --> p[SendGrid]';
@@ -253,7 +253,7 @@ describe('urgent work beside a backlog', () => {
 
 describe('a slow provider', () => {
   const challenge = challengeOf(
-    [stake('provider', ['outside service'], { seconds: 0.5 }), stake('shop', ['server'])],
+    [target('provider', ['outside service'], { seconds: 0.5 }), target('shop', ['server'])],
     [
       traffic('browse', 10, ['shop'], { does: 'reads', goals: { p99: 0.5 } }),
       traffic('pay', 10, ['provider'], { goals: {} }),

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { affirms, clausesOf, denies } from '../../../../src/design/drawing/model/mentions.ts';
-import { periodIn } from '../../../../src/design/checks/judge/periods.ts';
+import { periodIn } from '../../../../src/design/checks/paths/periods.ts';
 
 const says = (label, ...words) => affirms(clausesOf(label), words);
 

@@ -2,14 +2,15 @@ import assert from 'node:assert/strict';
 import { Session } from 'node:inspector/promises';
 import type { Conditions } from '../../../../src/shared/contract/conditions.ts';
 import { NOTHING_CONFIRMED } from '../../../../src/shared/contract/judgment.ts';
-import { designIn, withConditions } from '../../../../src/design/checks/conditions.ts';
-import { judgeDesign } from '../../../../src/design/checks/judge/judge.ts';
+import { withConditions } from '../../../../src/design/checks/conditions.ts';
+import { judgeDesign } from '../../../../src/design/checks/paths/judge.ts';
 import { withChanges } from '../../../../src/design/drawing/model/changes.ts';
 import { runnable } from '../../../../src/design/drawing/model/model.ts';
 import { readModel } from '../../../../src/design/drawing/model/read-model.ts';
 import { writeMermaid } from '../../../../src/design/drawing/model/write-mermaid.ts';
+import { designIn } from '../../../../src/design/drawing/reading/read-design.ts';
 import { chart } from '../../drawings.ts';
-import { questions } from '../../checks/judge/questions.ts';
+import { questions } from '../../checks/paths/questions.ts';
 
 const CONDITIONS: Conditions = {
   load: 500_000,

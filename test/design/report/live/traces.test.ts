@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { planOf } from '../../../../src/design/run/plan.ts';
-import { designIn } from '../../../../src/design/checks/conditions.ts';
 import { tracesOf, withPath } from '../../../../src/design/report/live/traces.ts';
+import { designIn } from '../../../../src/design/drawing/reading/read-design.ts';
 import { chart } from '../../drawings.ts';
 
 describe('correcting the path of a request', () => {

@@ -6,7 +6,7 @@ import type { Asked } from '../../../../course/interview/answers.ts';
 import type { Effect, InterviewEvent } from '../../../../course/interview/events.ts';
 import { Interview } from '../../../../course/interview/interview.ts';
 import { isWritten } from '../../../../course/interview/material.ts';
-import { migrate } from '../../../../course/interview/migrate.ts';
+import { migrate } from '../../../../compat/interviews/migrate.ts';
 import { writtenInterview } from '../../../../course/interview/past.ts';
 import { step } from '../../../../course/interview/reducer.ts';
 import { reviewPrompt, type ReviewRequest } from '../../../../course/interview/review.ts';

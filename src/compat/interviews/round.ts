@@ -1,16 +1,16 @@
 /** Reads the walkthroughs, the flow and the deep dives that versions without challenges stored. */
 import * as v from 'valibot';
-import { AS_DRAWN } from '../../../shared/contract/challenge.ts';
-import { DiveOutcome } from '../../../shared/contract/dives.ts';
-import { FlowReport } from '../../../shared/contract/flow-report.ts';
-import { Confirmations } from '../../../shared/contract/judgment.ts';
-import { askNext } from '../deep-dives/probes.ts';
-import { DiveState, probeOf, said } from '../deep-dives/state.ts';
-import { challengeFor, type Agenda } from './agenda.ts';
-import { recordOfTrial, startTrial, type TrialState } from './attempts.ts';
-import { BOXES, challengeOfDive, RACE, recordOfDive, type ChallengeRecord, type Heading } from './record.ts';
-import type { Round } from './round.ts';
-import { resultOfSearch } from './trials.ts';
+import { AS_DRAWN } from '../../shared/contract/challenge.ts';
+import { DiveOutcome } from '../../shared/contract/dives.ts';
+import { FlowReport } from '../../shared/contract/flow-report.ts';
+import { Confirmations } from '../../shared/contract/judgment.ts';
+import { askNext } from '../../course/interview/deep-dives/probes.ts';
+import { DiveState, probeOf, said } from '../../course/interview/deep-dives/state.ts';
+import { challengeFor, type Agenda } from '../../course/interview/challenges/agenda.ts';
+import { recordOfTrial, startTrial, type TrialState } from '../../course/interview/challenges/attempts.ts';
+import { BOXES, challengeOfDive, RACE, recordOfDive, type ChallengeRecord, type Heading } from '../../course/interview/challenges/record.ts';
+import type { Round } from '../../course/interview/challenges/round.ts';
+import { resultOfSearch } from '../../course/interview/challenges/trials.ts';
 
 /** The stored walkthroughs, by the id of the question or the change. */
 export const Walkthroughs = v.record(

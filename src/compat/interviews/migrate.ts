@@ -2,14 +2,14 @@
 import * as v from 'valibot';
 import { Level, type Decision } from '../../shared/contract/questions.ts';
 import { Stage } from '../../shared/contract/stages.ts';
-import { Probing, roundFrom, Walkthroughs } from './challenges/earlier.ts';
-import { agendaOf } from './challenges/scenario.ts';
-import { earlierDecision, Flaw } from './earlier-decision.ts';
-import { Interview } from './interview.ts';
-import { SavedReview } from './model-review.ts';
-import { SavedStages } from './stages/stages.ts';
-import { INITIAL_STATE, State, VERSION, type Context } from './state.ts';
-import { CONVERSATION_STEPS, stagedSteps, WRITTEN_STEPS, type Step } from './steps.ts';
+import { Probing, roundFrom, Walkthroughs } from './round.ts';
+import { agendaOf } from '../../course/interview/challenges/scenario.ts';
+import { earlierDecision, Flaw } from './decision.ts';
+import { Interview } from '../../course/interview/interview.ts';
+import { SavedReview } from '../../course/interview/model-review.ts';
+import { SavedStages } from '../../course/interview/stages/stages.ts';
+import { INITIAL_STATE, State, VERSION, type Context } from '../../course/interview/state.ts';
+import { CONVERSATION_STEPS, stagedSteps, WRITTEN_STEPS, type Step } from '../../course/interview/steps.ts';
 
 /** The first versions with language models kept the verdict in the model's review. */
 const ModelDecision = v.object({

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { NOTHING_CONFIRMED } from '../../../../src/shared/contract/judgment.ts';
-import { verdictOn, withoutReplaced } from '../../../../src/design/checks/judge/verdict.ts';
+import { verdictOn, withoutReplaced } from '../../../../src/design/checks/paths/verdict.ts';
 import { parseAndInterpret } from '../../../../src/design/drawing/reading/read-design.ts';
 
 const ONE_HOLDER = {

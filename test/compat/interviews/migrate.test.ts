@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import { migrate } from '../../../src/course/interview/migrate.ts';
-import { boxOffice, DESIGN, open, TEXT } from './box-office.ts';
+import { migrate } from '../../../src/compat/interviews/migrate.ts';
+import { boxOffice, DESIGN, open, TEXT } from '../../course/interview/box-office.ts';
 
 const text = { kind: 'text', text: TEXT, numbers: [] };
 const first = { seats: text };

@@ -1,7 +1,7 @@
 /** Through format 0.1.11, long words that find a label were prefixes. A pack that admits such a format keeps this meaning. */
 import { asPrefix } from '../../shared/util/words.ts';
-import type { Question } from './model.ts';
-import { satisfies } from './semver.ts';
+import type { Question } from '../../course/pack/model.ts';
+import { satisfies } from '../../course/pack/semver.ts';
 
 /** The length from which a word matches as a prefix: in questions.yaml, and in the folder of a design. */
 export function prefixLengthsFor(engine: string): { readonly questions: number; readonly designs: number } {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { NOTHING_CONFIRMED } from '../../../../src/shared/contract/judgment.ts';
-import { canTake, hasImpossibleClaim, suits } from '../../../../src/design/checks/judge/abilities.ts';
-import { judgeDesign } from '../../../../src/design/checks/judge/judge.ts';
+import { canTake, hasImpossibleClaim, suits } from '../../../../src/design/checks/paths/abilities.ts';
+import { judgeDesign } from '../../../../src/design/checks/paths/judge.ts';
 import { box, GUESSED, model } from './models.ts';
 import { duty } from './shop.ts';
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { designIn } from '../../../../src/design/checks/conditions.ts';
-import { judgeDesign } from '../../../../src/design/checks/judge/judge.ts';
+import { judgeDesign } from '../../../../src/design/checks/paths/judge.ts';
 import { duty, flawsIn, judge, KEEP, ONCE, openIn, pathOf, PLAIN, SHOP } from './shop.ts';
 
 describe('judging a drawing', () => {

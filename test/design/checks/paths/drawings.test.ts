@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { counts, NOTHING_CONFIRMED } from '../../../../src/shared/contract/judgment.ts';
-import { judgeDesign } from '../../../../src/design/checks/judge/judge.ts';
+import { judgeDesign } from '../../../../src/design/checks/paths/judge.ts';
 import { examples } from '../../../harness/expected.ts';
 import { questions } from './questions.ts';
 

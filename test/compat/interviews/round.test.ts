@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
-import { roundFrom } from '../../../../src/course/interview/challenges/earlier.ts';
-import { viewOfChallenge } from '../../../../src/course/interview/challenges/view.ts';
-import { startDive } from '../../../../src/course/interview/deep-dives/conversation.ts';
-import { DIVE, sampleDive } from '../../pack/deep-dives/sample.ts';
-import { agendaWith, playMock } from '../deep-dives/mocks.ts';
+import { roundFrom } from '../../../src/compat/interviews/round.ts';
+import { viewOfChallenge } from '../../../src/course/interview/challenges/view.ts';
+import { startDive } from '../../../src/course/interview/deep-dives/conversation.ts';
+import { DIVE, sampleDive } from '../../course/pack/deep-dives/sample.ts';
+import { agendaWith, playMock } from '../../course/interview/deep-dives/mocks.ts';
 
 describe("an older pack's dive about the flow", () => {
   const approaches = DIVE.approaches.slice(1);

@@ -1,7 +1,7 @@
 /** The partition keys that the check of the boxes offers. */
-import type { Conditions, PartitionKey } from '../../../shared/contract/conditions.ts';
-import { affirms, clausesOf } from '../../../design/drawing/model/mentions.ts';
-import type { InterviewGuide } from '../../pack/model.ts';
+import type { Conditions, PartitionKey } from '../../shared/contract/conditions.ts';
+import { affirms, clausesOf } from '../../design/drawing/model/mentions.ts';
+import type { InterviewGuide } from '../../course/pack/model.ts';
 
 /** These make a hot partition in any system. */
 const POOR_KEYS: readonly PartitionKey[] = [

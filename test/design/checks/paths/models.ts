@@ -1,5 +1,5 @@
 /** Models that don't pass through the reader, so that none of its guesses can hide a rule of the judge. */
-import { PathFinder } from '../../../../src/design/checks/judge/paths.ts';
+import { PathFinder } from '../../../../src/design/checks/paths/paths.ts';
 import { clausesOf } from '../../../../src/design/drawing/model/mentions.ts';
 import { roleOf } from '../../../../src/design/drawing/model/read-model.ts';
 import { SHOP } from './shop.ts';

@@ -3,7 +3,7 @@ import type { Approach, ChallengeQuestion, MechanismId } from '../../../shared/c
 import { formatNumber } from '../../../shared/util/numbers.ts';
 import type { Component, DesignModel } from '../../drawing/model/model.ts';
 import { readModel } from '../../drawing/model/read-model.ts';
-import type { Capacity, ChallengeInput, RunChallenge, Stake } from './challenge.ts';
+import type { Capacity, ChallengeInput, RunChallenge, Target } from './challenge.ts';
 import { drawnUses, MECHANISMS, parseAmount, tellUse, type Use } from './mechanisms.ts';
 import { mismatchOf } from './needs.ts';
 import { Numbers } from './numbers.ts';
@@ -12,12 +12,12 @@ import { roleIn } from './roles.ts';
 import { chainTo, routeOf, type Route, type Stop } from './routes.ts';
 
 /** A challenge as it applies to one drawing and its author's answers. */
-export class Arrangement {
+export class Binding {
   readonly challenge: RunChallenge;
   readonly model: DesignModel;
   readonly numbers: Numbers;
-  /** The boxes at stake, by the id of a stake. */
-  readonly stakes = new Map<string, Component>();
+  /** The target boxes, by the id of a target. */
+  readonly targets = new Map<string, Component>();
   /** The route of each operation. Empty while a box or a choice is open. */
   readonly routes: readonly Route[] = [];
   /** How the box that fails over replicates. */
@@ -36,18 +36,18 @@ export class Arrangement {
     this.model = withoutCounts(readModel(text));
     this.numbers = new Numbers(challenge, variant);
     this.asking = new Questions(this.model, approach.answers);
-    for (const stake of boxes) {
-      const box = this.asking.askBox(stake);
-      if (box) this.stakes.set(stake.id, box);
+    for (const target of boxes) {
+      const box = this.asking.askBox(target);
+      if (box) this.targets.set(target.id, box);
     }
     const chosen = choices.flatMap((choice) => this.asking.askChoice(choice) ?? []);
-    if (this.stakes.size < boxes.length || chosen.length < choices.length) return;
-    this.mismatch = boxes.map((stake) => mismatchOf(this.stakes.get(stake.id)!, stake, chosen)).find(Boolean);
+    if (this.targets.size < boxes.length || chosen.length < choices.length) return;
+    this.mismatch = boxes.map((target) => mismatchOf(this.targets.get(target.id)!, target, chosen)).find(Boolean);
     for (const { label, numbers, means } of chosen) {
       this.numbers.define(numbers);
       this.notes.push(`You chose “${label}”. ${this.numbers.fill(means)}`);
     }
-    this.routes = traffic.map((each) => routeOf(each, traffic, this.stakes, this.model, approach));
+    this.routes = traffic.map((each) => routeOf(each, traffic, this.targets, this.model, approach));
     if (incident?.fault === 'failover') this.replication = this.asking.askReplication(this.struck!);
     if (this.replication) this.notes.push(tellReplication(this.replication));
     this.useMechanisms(approach);
@@ -73,7 +73,7 @@ export class Arrangement {
 
   /** The box that the incident strikes. */
   get struck(): Component | undefined {
-    return this.challenge.incident && this.stakes.get(this.challenge.incident.box);
+    return this.challenge.incident && this.targets.get(this.challenge.incident.box);
   }
 
   /** The number of a mechanism at a box. Undefined if the box doesn't have it. */
@@ -81,9 +81,9 @@ export class Arrangement {
     return this.used.get(`${mechanism} ${id}`)?.value;
   }
 
-  /** What the interviewer states about a box. If it is at stake twice, the first stake decides. */
+  /** What the interviewer states about a box. If it is the target twice, the first target decides. */
   capacityOf(box: Component): Capacity<number> {
-    const stated = this.stakesAt(box).map(({ takes, inMemory }) => (roleIn(box) === 'cache' && inMemory) || takes);
+    const stated = this.targetsAt(box).map(({ takes, inMemory }) => (roleIn(box) === 'cache' && inMemory) || takes);
     const { unit = 'requests', ...amounts } = stated.reduce((first, next) => ({ ...next, ...first }), {});
     return {
       unit,
@@ -91,13 +91,13 @@ export class Arrangement {
     };
   }
 
-  stakesAt(box: Component): readonly Stake[] {
-    return this.challenge.boxes.filter(({ id }) => this.stakes.get(id) === box);
+  targetsAt(box: Component): readonly Target[] {
+    return this.challenge.boxes.filter(({ id }) => this.targets.get(id) === box);
   }
 
   /** Where a candidate can put a mechanism, whether or not it helps. */
   placesFor(mechanism: MechanismId): readonly Component[] {
-    if (MECHANISMS[mechanism].target !== 'path') return this.boxes.filter((box) => this.stakesAt(box).length > 0);
+    if (MECHANISMS[mechanism].target !== 'path') return this.boxes.filter((box) => this.targetsAt(box).length > 0);
     const needsCode = mechanism === 'local-copy' || mechanism === 'non-blocking';
     return this.boxes.filter(({ role }) =>
       needsCode ? ['client', 'gateway', 'server'].includes(role) : role !== 'client',
@@ -140,7 +140,7 @@ export class Arrangement {
   /** 0 if it doesn't apply. A mechanism that changes the answers only applies where the challenge allows it. */
   private maxOf({ mechanism, box }: Use): number {
     if (!this.placesFor(mechanism).includes(box)) return 0;
-    const allows = this.stakesAt(box)[0]?.allows ?? {};
+    const allows = this.targetsAt(box)[0]?.allows ?? {};
     switch (mechanism) {
       case 'servers':
         return this.scalesOut(box) ? this.numbers.of(allows.servers ?? Infinity) : 0;

@@ -7,7 +7,7 @@ import type { Kind } from '../../run/kinds.ts';
 import { SETTINGS, type Settings } from '../../run/settings.ts';
 import { MILLISECOND, SECOND, type Micros } from '../../../engine/sim/time.ts';
 import type { Component } from '../../drawing/model/model.ts';
-import { drawnConcurrency, mayCopyLocally, type Arrangement } from './arrangement.ts';
+import { drawnConcurrency, mayCopyLocally, type Binding } from './binding.ts';
 import type { Traffic } from './challenge.ts';
 import { counterId, patienceOf } from './goals.ts';
 import { roleIn } from './roles.ts';
@@ -36,24 +36,24 @@ const UNLIMITED: Partial<Settings> = {
   timeout: NEVER,
 };
 
-export class Rig {
+export class Testbed {
   readonly design: Design;
   /** By the id of a box that isn't drawn, such as a rate limiter: the drawn box that it is part of. */
   readonly hosts = new Map<string, string>();
   private readonly boxes = new Map<string, Box>();
   private readonly arrows = new Map<string, Arrow>();
-  private readonly arrangement: Arrangement;
+  private readonly binding: Binding;
   private readonly tracksLoss: boolean;
 
   /**
    * @param tracksLoss whether dotted arrows and Pub/Sub drop messages. In a run that only measures times, dropped work
    * would count as done, so they deliver everything
    */
-  constructor(arrangement: Arrangement, tracksLoss = false) {
-    this.arrangement = arrangement;
+  constructor(binding: Binding, tracksLoss = false) {
+    this.binding = binding;
     this.tracksLoss = tracksLoss;
-    for (const box of arrangement.boxes) this.boxes.set(box.id, this.boxFor(box));
-    const requests = arrangement.routes.map((route) => this.addRoute(route));
+    for (const box of binding.boxes) this.boxes.set(box.id, this.boxFor(box));
+    const requests = binding.routes.map((route) => this.addRoute(route));
     this.design = {
       boxes: [...this.boxes.values()],
       arrows: [...this.arrows.values()],
@@ -68,9 +68,9 @@ export class Rig {
 
   /** Whether a box's hot key reaches its limit before the box as a whole does. */
   isLimitedByKey(box: Component): boolean {
-    const { arrangement } = this;
-    const { numbers, routes } = arrangement;
-    const { keyRate = Infinity, rate = Infinity } = arrangement.capacityOf(box);
+    const { binding } = this;
+    const { numbers, routes } = binding;
+    const { keyRate = Infinity, rate = Infinity } = binding.capacityOf(box);
     let [load, hotLoad] = [0, 0];
     for (const route of routes) {
       const { traffic, stops } = route;
@@ -81,18 +81,18 @@ export class Rig {
       load += work;
       hotLoad += work * numbers.of(traffic.hot ?? 0);
     }
-    const keys = arrangement.valueOf('split', box) ?? 1;
+    const keys = binding.valueOf('split', box) ?? 1;
     const keyUtilization = hotLoad / (keyRate * keys);
     return keyUtilization > 0 && keyUtilization >= load / (rate * this.serversOf(box));
   }
 
   private serversOf(box: Component): number {
-    return this.arrangement.capacityOf(box).servers ?? this.arrangement.valueOf('servers', box) ?? 1;
+    return this.binding.capacityOf(box).servers ?? this.binding.valueOf('servers', box) ?? 1;
   }
 
   private boxFor(box: Component): Box {
-    const { arrangement } = this;
-    const { rate, keyRate } = arrangement.capacityOf(box);
+    const { binding } = this;
+    const { rate, keyRate } = binding.capacityOf(box);
     const kind = this.kindOf(box);
     return {
       id: box.id,
@@ -101,13 +101,13 @@ export class Rig {
       settings: { ...this.unlimited(kind), ...this.threadsOf(box), ...this.limitsOf(box), ...this.standbyOf(box) },
       // Work beyond a rate waits in the caller's line, which it can reorder even for an outside service.
       prioritizes: this.hasPriority && (box.role !== 'outside service' || rate !== undefined),
-      ...(keyRate !== undefined && { keyLimit: { rate: keyRate, parts: arrangement.valueOf('split', box) ?? 1 } }),
+      ...(keyRate !== undefined && { keyLimit: { rate: keyRate, parts: binding.valueOf('split', box) ?? 1 } }),
     };
   }
 
   /** A box that only passes requests on runs as a service, whatever it is. */
   private kindOf(box: Component): Kind {
-    const { routes, stops, struck, replication } = this.arrangement;
+    const { routes, stops, struck, replication } = this.binding;
     if (box === struck && replication) return 'database';
     if (stops.some(({ caller, buffer }) => caller?.box === box && buffer !== box)) return 'service';
     if (box.role === 'outside service') return 'outside-service';
@@ -126,17 +126,17 @@ export class Rig {
   }
 
   private threadsOf(box: Component): Partial<Settings> {
-    const { arrangement } = this;
-    const { threads } = arrangement.challenge;
-    const stops = arrangement.stops.filter((stop) => stop.box === box);
-    const isAwaited = box.role === 'server' && box !== arrangement.struck && stops.some(({ buffer }) => !buffer);
-    const workers = isAwaited && threads !== undefined ? arrangement.numbers.of(threads) : drawnConcurrency(stops[0]!);
-    return workers === undefined ? {} : { servers: 1, workers, blocking: !arrangement.valueOf('non-blocking', box) };
+    const { binding } = this;
+    const { threads } = binding.challenge;
+    const stops = binding.stops.filter((stop) => stop.box === box);
+    const isAwaited = box.role === 'server' && box !== binding.struck && stops.some(({ buffer }) => !buffer);
+    const workers = isAwaited && threads !== undefined ? binding.numbers.of(threads) : drawnConcurrency(stops[0]!);
+    return workers === undefined ? {} : { servers: 1, workers, blocking: !binding.valueOf('non-blocking', box) };
   }
 
   /** All servers of a box share one line, so they run as one large server. */
   private limitsOf(box: Component): Partial<Settings> {
-    const { rate, concurrency, seconds, quota } = this.arrangement.capacityOf(box);
+    const { rate, concurrency, seconds, quota } = this.binding.capacityOf(box);
     const servers = this.serversOf(box);
     // A queue's window is for each server, so a consumer keeps its count.
     const count = this.kindOf(box) === 'service' && rate === undefined ? Math.min(servers, SETTINGS.servers.most) : 1;
@@ -149,7 +149,7 @@ export class Rig {
   }
 
   private meanWorkAt(box: Component): number {
-    const { routes, numbers } = this.arrangement;
+    const { routes, numbers } = this.binding;
     const passing = routes.filter(({ stops }) => stops.some((stop) => stop.box === box)).map(({ traffic }) => traffic);
     const requests = passing.reduce((sum, { rate }) => sum + numbers.of(rate), 0);
     return passing.reduce((sum, traffic) => sum + numbers.of(traffic.rate) * this.workAt(box, traffic), 0) / requests;
@@ -157,11 +157,11 @@ export class Rig {
 
   /** The units of work that one request causes at a box. */
   private workAt(box: Component, { work = {} }: Traffic): number {
-    const { arrangement } = this;
-    const factors = arrangement.stakesAt(box).map(({ id }) => work[id] ?? 1);
+    const { binding } = this;
+    const factors = binding.targetsAt(box).map(({ id }) => work[id] ?? 1);
     return (
-      factors.reduce<number>((product, factor) => product * arrangement.numbers.of(factor), 1) /
-      (arrangement.valueOf('batch', box) ?? 1)
+      factors.reduce<number>((product, factor) => product * binding.numbers.of(factor), 1) /
+      (binding.valueOf('batch', box) ?? 1)
     );
   }
 
@@ -172,33 +172,33 @@ export class Rig {
   }
 
   private standbyOf(box: Component): Partial<Settings> {
-    const { struck, replication, challenge, numbers } = this.arrangement;
+    const { struck, replication, challenge, numbers } = this.binding;
     if (box !== struck || !replication || replication === 'none') return {};
     const failover = numbers.of(challenge.incident!.seconds) * SECOND;
     return { replicas: 1, replicaReads: false, synchronous: replication === 'synchronous', lag: SECOND, failover };
   }
 
   private get hasPriority(): boolean {
-    return this.arrangement.uses.some(({ mechanism }) => mechanism === 'priority');
+    return this.binding.uses.some(({ mechanism }) => mechanism === 'priority');
   }
 
   /** In seconds, while nothing is broken. */
   private get slowestCall(): number {
-    return Math.max(...this.arrangement.boxes.map((box) => this.arrangement.capacityOf(box).seconds ?? 0));
+    return Math.max(...this.binding.boxes.map((box) => this.binding.capacityOf(box).seconds ?? 0));
   }
 
   /** Where no delivery can fail, one that merely waits isn't repeated. */
   private get redelivery(): Micros {
-    const { arrangement } = this;
-    const { incident } = arrangement.challenge;
-    const hasQuota = arrangement.boxes.some((box) => arrangement.capacityOf(box).quota !== undefined);
-    const slowest = incident?.fault === 'slow' ? arrangement.numbers.of(incident.seconds) : this.slowestCall;
+    const { binding } = this;
+    const { incident } = binding.challenge;
+    const hasQuota = binding.boxes.some((box) => binding.capacityOf(box).quota !== undefined);
+    const slowest = incident?.fault === 'slow' ? binding.numbers.of(incident.seconds) : this.slowestCall;
     return incident || hasQuota ? Math.min(NEVER, REDELIVERY + 3 * slowest * SECOND) : NEVER;
   }
 
   /** Each operation has users of its own, with their own rate and skew. */
   private addRoute(route: Route): RequestKind {
-    const { numbers, stakes } = this.arrangement;
+    const { numbers, targets } = this.binding;
     const { traffic, stops } = route;
     const users = this.addHidden(usersId(route), stops[0]!.box, 'users', {
       rate: numbers.of(traffic.rate),
@@ -221,7 +221,7 @@ export class Rig {
       });
     });
     if (traffic.does === 'writes' && traffic.goals.rate !== undefined) {
-      const last = stakes.get(traffic.reaches.at(-1)!)!;
+      const last = targets.get(traffic.reaches.at(-1)!)!;
       way.push({ from: last.id, to: this.addHidden(counterId(traffic), last, 'service', {}) });
     }
     const work = new Map(stops.map(({ box }) => [box.id, this.workAt(box, traffic)]));
@@ -233,7 +233,7 @@ export class Rig {
   /** Adds what stands between a stop and its caller: the backlog of a polled table, and rate limiters. */
   private addBefore(stop: Stop, { traffic, stops }: Route): readonly string[] {
     const { box, buffer, caller } = stop;
-    const limitOf = (each: Component): number | undefined => this.arrangement.valueOf('rate-limit', each);
+    const limitOf = (each: Component): number | undefined => this.binding.valueOf('rate-limit', each);
     if (!buffer) {
       const rateLimit = this.isExempt(traffic) || stops.some((each) => each.buffer === box) ? undefined : limitOf(box);
       return rateLimit === undefined ? [] : [this.addHidden(`limiter ${box.id}`, box, 'service', { rateLimit })];
@@ -255,39 +255,39 @@ export class Rig {
 
   /** Whether limits are meant for another operation. */
   private isExempt({ mayWait }: Traffic): boolean {
-    return !mayWait && this.arrangement.challenge.traffic.some((other) => other.mayWait);
+    return !mayWait && this.binding.challenge.traffic.some((other) => other.mayWait);
   }
 
   private callTo({ box, caller, buffer }: Stop, traffic: Traffic): Partial<Arrow> {
-    const { arrangement } = this;
+    const { binding } = this;
     if (!caller) return {};
-    const isDotted = arrangement.model.connections.some(
+    const isDotted = binding.model.connections.some(
       ({ from, to, waits }) => from === caller.box.id && to === box.id && !waits,
     );
-    const timeout = arrangement.valueOf('timeout', box) ?? (buffer ? this.redelivery : NEVER);
+    const timeout = binding.valueOf('timeout', box) ?? (buffer ? this.redelivery : NEVER);
     return {
       waits: !(isDotted && this.tracksLoss),
-      settings: { timeout, breaker: arrangement.valueOf('breaker', box) !== undefined },
+      settings: { timeout, breaker: binding.valueOf('breaker', box) !== undefined },
       containment: {
-        bulkhead: this.isExempt(traffic) ? Infinity : (arrangement.valueOf('bulkhead', box) ?? Infinity),
-        hasFallback: arrangement.valueOf('fallback', box) !== undefined,
+        bulkhead: this.isExempt(traffic) ? Infinity : (binding.valueOf('bulkhead', box) ?? Infinity),
+        hasFallback: binding.valueOf('fallback', box) !== undefined,
       },
     };
   }
 
   /** Only the first cache on a route has hits: what it misses is what can't be cached. */
   private missRateBefore(stop: Stop, route: Route): number {
-    const { arrangement } = this;
+    const { binding } = this;
     const { traffic, stops } = route;
-    const isCache = ({ box }: Stop): boolean => isCacheFor(traffic, box) && arrangement.stakesAt(box).length === 0;
+    const isCache = ({ box }: Stop): boolean => isCacheFor(traffic, box) && binding.targetsAt(box).length === 0;
     const isLookup = (each: Stop): boolean => isCache(each) && !stops.some(({ caller }) => caller === each);
     const hasCopy = ({ box }: Stop): boolean =>
-      mayCopyLocally(route) && arrangement.valueOf('local-copy', box) !== undefined;
+      mayCopyLocally(route) && binding.valueOf('local-copy', box) !== undefined;
     const answers = (each: Stop): boolean =>
       isCache(each) || hasCopy(each) || stops.some((other) => other.caller === each && isLookup(other));
     const first = chainTo(stop).find(answers);
     const isBehind = first !== undefined && first === stop.caller && (hasCopy(first) || !isLookup(stop));
-    return isBehind ? 1 - arrangement.numbers.of(traffic.hitRate!) : 1;
+    return isBehind ? 1 - binding.numbers.of(traffic.hitRate!) : 1;
   }
 
   private addHidden(id: string, host: Component, kind: Kind, settings: Partial<Settings>): string {

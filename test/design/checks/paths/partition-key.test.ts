@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { designIn } from '../../../../src/design/checks/conditions.ts';
-import { judgeDesign } from '../../../../src/design/checks/judge/judge.ts';
-import { withPartitionKey } from '../../../../src/design/checks/judge/partition-key.ts';
+import { judgeDesign } from '../../../../src/design/checks/paths/judge.ts';
+import { withPartitionKey } from '../../../../src/design/checks/paths/partition-key.ts';
 import { readModel } from '../../../../src/design/drawing/model/read-model.ts';
 import { chart } from '../../drawings.ts';
 

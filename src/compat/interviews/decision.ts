@@ -4,8 +4,9 @@
  */
 import * as v from 'valibot';
 import { GRADES, type CheckedEstimate, type Decision, type Level } from '../../shared/contract/questions.ts';
-import type { ScoredPoint } from './answers.ts';
-import type { Opinion } from './review.ts';
+import type { ScoredPoint } from '../../course/interview/answers.ts';
+import type { Opinion } from '../../course/interview/review.ts';
+import { scoreOf } from '../../course/interview/score.ts';
 
 interface Performance {
   readonly level: Level;
@@ -61,16 +62,6 @@ export function earlierDecision(
         ];
   const grade = GRADES[Math.min(best, earned, doubts.length > 0 ? BORDERLINE : HIRE)]!;
   return { ...counts, grade, points: score, reasons: [...reasons, ...doubts] };
-}
-
-/** The number of points that are met. A point that is partly met counts half. */
-export function scoreOf(points: readonly ScoredPoint[]): number {
-  return points.reduce((sum, { verdict }) => sum + { met: 1, partly: 0.5, missed: 0 }[verdict ?? 'missed'], 0);
-}
-
-/** The same verdict, with the points as they are marked now. */
-export function withPoints(decision: Decision, points: readonly ScoredPoint[]): Decision {
-  return { ...decision, points: points.some(({ verdict }) => verdict === null) ? null : scoreOf(points) };
 }
 
 /** Under a change, only harm to data counted. */

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { affirms, clausesOf } from '../../../src/design/drawing/model/mentions.ts';
-import { packOf } from './loaded.ts';
-import { load, SAMPLE } from './packs.ts';
+import { packOf } from '../../course/pack/loaded.ts';
+import { load, SAMPLE } from '../../course/pack/packs.ts';
 
 const QUESTIONS = 'topics/order/questions.yaml';
 

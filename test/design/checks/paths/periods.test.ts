@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { periodIn } from '../../../../src/design/checks/judge/periods.ts';
+import { periodIn } from '../../../../src/design/checks/paths/periods.ts';
 import { clausesOf } from '../../../../src/design/drawing/model/mentions.ts';
 
 describe('the period of a job', () => {
