@@ -16,6 +16,8 @@ export const COMPAT = {
     // Guides
     'src/authoring/check/guides.ts',
     'src/hosts/vscode/scenario/guides.ts',
+    // Stored interviews
+    'src/hosts/vscode/panels/interview/session.ts',
   ],
 } as const;
 

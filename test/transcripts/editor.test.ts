@@ -52,8 +52,8 @@ function lendModel({ window }: Editor, ...replies: (string | object)[]): void {
 /** Does something that a language model answers or that runs a design, and tells only how it ends. */
 async function* waitsFor(editor: Editor, method: string, params: unknown = null): AsyncIterable<string> {
   yield* editor.asks(method, params, {
-    isOver: ({ reader, conversation, runs }: QuestionsState) =>
-      !reader?.isReading && !conversation?.isAnswering && !runs?.progress,
+    isOver: ({ reader, conversation, runs, findings }: QuestionsState) =>
+      !reader?.isReading && !conversation?.isAnswering && !runs?.progress && !findings?.isChecking,
   });
 }
 

@@ -1,5 +1,5 @@
 /** What is wrong with the learner's design, and what it did when it ran. */
-import type { QuestionsState, TryoutsState, TryoutView } from '../../src/shared/contract/questions.ts';
+import type { DrawingFindings, TryoutsState, TryoutView } from '../../src/shared/contract/questions.ts';
 import { Button } from '../kit/button.tsx';
 import type { AnsweringPanel } from './answering.ts';
 
@@ -8,7 +8,8 @@ interface RunsProps {
   readonly runs: TryoutsState;
 }
 
-export function Findings({ findings: { problems, questions } }: Required<Pick<QuestionsState, 'findings'>>) {
+export function Findings({ findings }: { readonly findings: DrawingFindings }) {
+  const { verdict, problems, challenges, questions, notChecked } = findings;
   const section = (heading: string, lines: readonly string[]) =>
     lines.length > 0 && (
       <>
@@ -22,8 +23,12 @@ export function Findings({ findings: { problems, questions } }: Required<Pick<Qu
     );
   return (
     <>
+      <h3>The verdict on your drawing</h3>
+      <p role="status">{verdict}</p>
       {section('Problems in your drawing that make the answer incorrect', problems)}
+      {section('Challenges', challenges)}
       {section('What an interviewer would ask about your drawing', questions)}
+      {section('Not checked', notChecked)}
     </>
   );
 }

@@ -1,5 +1,5 @@
 /** Grades a scenario's loads and incidents as we grade exercises: wrong answers have to break, and right ones to hold. */
-import { AS_DRAWN, NO_LIMIT, type ChallengeResult } from '../../shared/contract/challenge.ts';
+import { AS_DRAWN, NO_LIMIT } from '../../shared/contract/challenge.ts';
 import {
   isRunChallenge,
   variantsOf,
@@ -9,6 +9,7 @@ import {
 } from '../../design/checks/challenges/challenge.ts';
 import { setUpChallenge } from '../../design/checks/challenges/setup.ts';
 import type { DesignPool } from '../../simulation/workers/worker-pool.ts';
+import type { Conclusion } from '../../design/checks/check.ts';
 import type { Place, QuestionSource } from './question-sources.ts';
 import type { Report } from './report.ts';
 
@@ -23,7 +24,7 @@ export interface ChallengeCase {
   /** Such as "The solution". */
   readonly name: string;
   readonly input: ChallengeInput;
-  readonly expected: readonly ChallengeResult['outcome'][];
+  readonly expected: readonly Conclusion['outcome'][];
 }
 
 export interface PackChallenge extends Place {
@@ -44,7 +45,7 @@ export function challengesIn({ question, placeOf }: QuestionSource): readonly Pa
 export function casesOf(challenge: RunChallenge, solution: string | undefined): readonly ChallengeCase[] {
   const { tempting, alternative } = challenge.proofs ?? {};
   const designs: readonly (readonly [string, Proof | undefined, ChallengeCase['expected']])[] = [
-    ['The stock answer', stockAnswer(challenge), ['broke', 'unchecked']],
+    ['The stock answer', stockAnswer(challenge), ['broke', 'open']],
     ['The tempting design', tempting, ['broke']],
     ['The solution', solution === undefined ? undefined : { ...AS_DRAWN, drawing: solution }, ['held']],
     ['The alternative', alternative, ['held']],
@@ -76,17 +77,19 @@ function stockAnswer(challenge: RunChallenge): Proof {
 
 export async function checkChallenge(
   { cases, file, at }: PackChallenge,
-  pool: Pick<DesignPool, 'playChallenge'>,
+  pool: Pick<DesignPool, 'assess'>,
   report: Report,
 ): Promise<void> {
   for (const { name, input, expected } of cases) {
-    const result = await pool.playChallenge(input);
+    const { text, challenge, variant, approach } = input;
+    const submission = { text, variant, approaches: { [challenge.id]: approach }, isConfirmed: true };
+    const [result] = (await pool.assess(submission, [challenge]))?.results ?? [];
     if (!result) return;
     if (expected.includes(result.outcome)) continue;
     report(
       file,
       at,
-      `${name} should ${expected.includes('held') ? 'hold' : 'break'} in "${input.challenge.id}", variant ${input.variant + 1}. ${result.fact}`,
+      `${name} should ${expected.includes('held') ? 'hold' : 'break'} in "${challenge.id}", variant ${variant + 1}. ${result.fact}`,
       'Correct the design, or the numbers and goals of the challenge.',
     );
   }

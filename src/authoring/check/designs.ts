@@ -1,14 +1,15 @@
 /** Runs the designs of questions: a solution has to meet its conditions, and a mistake to miss the goal that it names. */
-import { NOTHING_CONFIRMED, counts } from '../../shared/contract/judgment.ts';
-import { judgeDesign } from '../../design/checks/paths/judge.ts';
+import { counts, type Finding } from '../../shared/contract/judgment.ts';
 import type { Conditions } from '../../shared/contract/conditions.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import { conditionsOf, designsOf, type QuestionDesign } from '../../course/pack/design-questions.ts';
 import { missesOf, type Miss } from '../../design/report/answers.ts';
-import { checkGoals } from '../../design/checks/tryout.ts';
+import { requireReadableGoals } from '../../design/checks/tryout.ts';
 import { underConditions } from '../../design/checks/conditions.ts';
 import { readDesign } from '../../design/drawing/reading/read-design.ts';
 import type { DesignPool } from '../../simulation/workers/worker-pool.ts';
+import { assess } from '../../design/checks/assess.ts';
+import { PATHS, TRYOUT } from '../../design/checks/check.ts';
 import { challengesIn, checkChallenge, type PackChallenge } from './challenges.ts';
 import type { Place, QuestionSource } from './question-sources.ts';
 import type { Report } from './report.ts';
@@ -41,7 +42,7 @@ export function designsIn({ question, placeOf }: QuestionSource, report: Report)
   if (!solution || !isReadable(solution.text, conditions, solution)) return [];
   // With responsibilities, the author has said what a design has to do.
   if (conditions.responsibilities)
-    for (const { statement } of judgeDesign(solution.text, conditions, NOTHING_CONFIRMED).findings.filter(counts))
+    for (const { statement } of flawsInPathsOf(solution))
       report(
         solution.file,
         solution.at,
@@ -52,12 +53,16 @@ export function designsIn({ question, placeOf }: QuestionSource, report: Report)
   return [{ ...solution, challenges }, ...mistakes.filter((mistake) => isReadable(mistake.text, conditions, mistake))];
 }
 
+function flawsInPathsOf({ text, conditions }: PackDesign): readonly Finding[] {
+  return assess({ text }, [{ ...PATHS, conditions }]).results[0].judgment.findings.filter(counts);
+}
+
 /** What is wrong with this one under some conditions is wrong with the conditions. */
 const ANY_DESIGN = 'flowchart LR\n  users --> api --> db\n';
 
 function flawsOf(text: string, conditions: Conditions): readonly string[] {
   try {
-    checkGoals(conditions);
+    requireReadableGoals(conditions);
     return readDesign(underConditions(text, conditions)).problems.map(({ message }) => message);
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
@@ -72,8 +77,11 @@ export async function checkDesign(
 ): Promise<void> {
   for (const challenge of challenges) await checkChallenge(challenge, pool, report);
   const failures = conditions.failures.filter(({ when }) => !mistake || when === mistake.when);
-  const tryout = await pool.tryOut(text, { ...conditions, failures });
-  if (!tryout) return;
+  const [result] =
+    (await pool.assess({ text }, [{ ...TRYOUT, conditions: { ...conditions, failures } }]))?.results ?? [];
+  if (!result) return;
+  const { tryout, fact } = result;
+  if (!tryout) return report(file, at, fact, 'Correct the design or the conditions.');
   const missed = missesOf(tryout);
   if (!mistake) {
     for (const miss of missed)

@@ -1,10 +1,12 @@
 /** Searches the flows of questions: a solution's has to pass, and a mistake's has to fail. */
-import { passes } from '../../shared/contract/flow-report.ts';
+import { passes, type FlowReport } from '../../shared/contract/flow-report.ts';
 import { withMistakeFlow } from '../../course/pack/design-questions.ts';
 import type { Drill } from '../../course/pack/drills.ts';
 import { comesTrue, isScheduled, predictionsFor, startOf } from '../../course/practice/drills.ts';
 import { withSteps } from '../../design/drawing/reading/flow-blocks.ts';
 import { examineTask } from '../../design/flow/examine.ts';
+import { assess } from '../../design/checks/assess.ts';
+import { FLOWS } from '../../design/checks/check.ts';
 import type { QuestionSource } from './question-sources.ts';
 import type { Report } from './report.ts';
 
@@ -13,14 +15,15 @@ export function checkFlows({ question, placeOf }: QuestionSource, report: Report
   if (!('turns' in question) || !question.conditions?.flow || question.design === undefined) return;
   const { design, mistakes } = question;
   const task = question.conditions.flow;
-  const solution = examineTask(design, task);
+  const search = (text: string): FlowReport => assess({ text }, [{ ...FLOWS, task }]).results[0].report;
+  const solution = search(design);
   if (!passes(solution)) {
     const { file, at } = placeOf('design');
     const remedy = 'Write steps that pass between "%% flow" and "%% end flow", or ask for less in "conditions.flow".';
     report(file, at, `The solution's flow is ${solution.verdict}. ${solution.summary}`, remedy);
   }
   for (const [index, { flow }] of mistakes.entries()) {
-    const mistake = flow && examineTask(withMistakeFlow(design, flow), task);
+    const mistake = flow && search(withMistakeFlow(design, flow));
     if (!mistake || mistake.verdict === 'unsafe') continue;
     const { file, at } = placeOf('mistakes', index, 'flow');
     const message = `The mistake's flow should be unsafe, but is ${mistake.verdict}. ${mistake.summary}`;
@@ -28,7 +31,7 @@ export function checkFlows({ question, placeOf }: QuestionSource, report: Report
   }
   for (const expected of ['fail', 'pass'] as const)
     for (const [index, steps] of task.tests?.[expected].entries() ?? []) {
-      const result = examineTask(withSteps(design, steps), task);
+      const result = search(withSteps(design, steps));
       if (expected === 'pass' ? passes(result) : result.verdict === 'unsafe') continue;
       const { file, at } = placeOf('conditions', 'flow', 'tests', expected, index);
       const message = `This flow should ${expected}, but is ${result.verdict}. ${result.summary}`;

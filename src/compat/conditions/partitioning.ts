@@ -1,4 +1,4 @@
-/** The partition keys that the check of the boxes offers. */
+/** Before a load could test a hot key, an interview asked for the partition key, and calculated what it does. */
 import type { Conditions, PartitionKey } from '../../shared/contract/conditions.ts';
 import { affirms, clausesOf } from '../../design/drawing/model/mentions.ts';
 import type { InterviewGuide } from '../../course/pack/model.ts';

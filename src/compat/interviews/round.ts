@@ -2,15 +2,22 @@
 import * as v from 'valibot';
 import { AS_DRAWN } from '../../shared/contract/challenge.ts';
 import { DiveOutcome } from '../../shared/contract/dives.ts';
-import { FlowReport } from '../../shared/contract/flow-report.ts';
+import { FlowReport, passes } from '../../shared/contract/flow-report.ts';
 import { Confirmations } from '../../shared/contract/judgment.ts';
 import { askNext } from '../../course/interview/deep-dives/probes.ts';
 import { DiveState, probeOf, said } from '../../course/interview/deep-dives/state.ts';
 import { challengeFor, type Agenda } from '../../course/interview/challenges/agenda.ts';
 import { recordOfTrial, startTrial, type TrialState } from '../../course/interview/challenges/attempts.ts';
-import { BOXES, challengeOfDive, RACE, recordOfDive, type ChallengeRecord, type Heading } from '../../course/interview/challenges/record.ts';
+import {
+  BOXES,
+  challengeOfDive,
+  recordOfDive,
+  type ChallengeRecord,
+  type Heading,
+} from '../../course/interview/challenges/record.ts';
 import type { Round } from '../../course/interview/challenges/round.ts';
-import { resultOfSearch } from '../../course/interview/challenges/trials.ts';
+import type { TrialResult } from '../../shared/contract/challenge-step.ts';
+import { IMPLIED_RACE } from '../conditions/races.ts';
 
 /** The stored walkthroughs, by the id of the question or the change. */
 export const Walkthroughs = v.record(
@@ -57,7 +64,7 @@ export function roundFrom(agenda: Agenda, walkthroughs: Walkthroughs, probing: P
     return { design: '', challenges: walked, dives: [], open };
   }
   const { design, flow, isAtFlow, open, done } = probing;
-  const race = agenda.challenges.find(({ kind }) => kind === 'race') ?? RACE;
+  const race = agenda.challenges.find(({ kind }) => kind === 'race') ?? IMPLIED_RACE;
   const trial = flow && trialOfFlow(race, flow, design);
   const raced = trial && !isAtFlow ? [recordOfTrial(race, trial)] : [];
   const dived = done.map(({ outcome }) => {
@@ -100,4 +107,9 @@ function trialOfFlow({ id }: Heading, { help, report, mistake }: Flow, text: str
     results.unshift({ outcome: 'broke', fact: mistake, notes: [], costs: [] });
   const attempts = results.map((result) => ({ text, approach: AS_DRAWN, result }));
   return { ...startTrial(id, 0), attempts, isHinted: help === 'counterexample' };
+}
+
+function resultOfSearch(report: FlowReport): TrialResult {
+  const outcome = passes(report) ? 'held' : report.failure ? 'broke' : 'unchecked';
+  return { outcome, fact: report.summary, notes: [], costs: [], report };
 }

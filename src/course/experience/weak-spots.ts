@@ -3,16 +3,15 @@ import { KINDS } from '../../design/run/kinds.ts';
 import { MILLISECOND } from '../../engine/sim/time.ts';
 import { BLANK_QUESTION, type PosedQuestion } from '../../shared/contract/any-question.ts';
 import type { Conditions } from '../../shared/contract/conditions.ts';
-import { NOTHING_CONFIRMED, standingOf, type Finding } from '../../shared/contract/judgment.ts';
+import { counts, type Finding } from '../../shared/contract/judgment.ts';
 import { formatNumber } from '../../shared/util/numbers.ts';
 import { capitalized, listed } from '../../shared/util/text.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import { consequenceOf, sentenceOf, type Harm, type Row } from '../../design/report/answers.ts';
-import { checkGoals } from '../../design/checks/tryout.ts';
+import { requireReadableGoals } from '../../design/checks/tryout.ts';
 import { countsFor, type Count } from '../../design/report/capacity/sizing.ts';
 import { withConditions } from '../../design/checks/conditions.ts';
 import { generalConditions } from '../../design/checks/general-conditions.ts';
-import { judgeModel } from '../../design/checks/paths/judge.ts';
 import { withChanges } from '../../design/drawing/model/changes.ts';
 import { runnable, type RunnableModel } from '../../design/drawing/model/model.ts';
 import { readModel } from '../../design/drawing/model/read-model.ts';
@@ -20,6 +19,9 @@ import { writeMermaid } from '../../design/drawing/model/write-mermaid.ts';
 import { parseGoal } from '../../design/drawing/reading/comments.ts';
 import type { DesignPool } from '../../simulation/workers/worker-pool.ts';
 import { designIn } from '../../design/drawing/reading/read-design.ts';
+import { assess } from '../../design/checks/assess.ts';
+import { GOALS, PATHS } from '../../design/checks/check.ts';
+import { isFlaw } from '../../design/checks/verdict.ts';
 import { readLoad } from '../practice/read-load.ts';
 import { MAX_SPOTS, nameOf, PROJECT_STORY, spotField } from './project.ts';
 import { textOf, type Probed, type Project, type WeakSpot } from './work.ts';
@@ -31,7 +33,7 @@ export interface Targets {
   readonly goals: string;
 }
 
-type Pool = Pick<DesignPool, 'overview' | 'whatBreaks'>;
+type Pool = Pick<DesignPool, 'assess' | 'whatBreaks'>;
 
 const ASKS: Readonly<Record<Harm, string>> = {
   wrong: 'How did you keep the data correct, or how would you repair it?',
@@ -86,7 +88,7 @@ export function conditionsOf(project: Project): Conditions {
     'Write one goal in each line, such as "p99 below 200 ms", "errors below 1%" or "no accepted write lost".';
   if (goals.length === 0) throw new UserError('There is no goal.', examples);
   try {
-    checkGoals(conditions);
+    requireReadableGoals(conditions);
   } catch (error) {
     throw error instanceof UserError ? new UserError(error.message, examples) : error;
   }
@@ -117,14 +119,12 @@ export async function probe(
   const model = runnable(readModel(drawing));
   const sized = withOpenCountsSized(withConditions(model, conditions));
   const text = writeMermaid(sized);
-  const overview = await pool.overview(sized.design);
+  const overview = (await pool.assess({ text }, [GOALS]))?.results[0].overview;
   const breaks = overview && (await pool.whatBreaks(sized.design, onProgress));
   if (!overview || !breaks) return undefined;
 
-  // Nobody has confirmed the judge's paths, so only what the drawing itself states counts.
-  const stated = judgeModel(model, conditions, NOTHING_CONFIRMED).findings.filter(
-    (finding) => standingOf(finding, 'proposed') === 'flaw',
-  );
+  const [paths] = assess({ text: drawing }, [{ ...PATHS, conditions }]).results;
+  const stated = isFlaw(paths) ? paths.judgment.findings.filter(counts) : [];
   const others = onePerBox([
     ...stated.map((finding) => ({ boxes: finding.boxes, spot: spotOfFinding(finding, breaks.failures, text) })),
     ...breaks.failures.map((row) => ({ boxes: row.boxes, spot: spotOf(row, text) })),

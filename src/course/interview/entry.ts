@@ -14,10 +14,6 @@ export interface Entry {
   readonly design: string;
   /** Undefined if the question has none. */
   readonly conditions: Conditions | undefined;
-  /** The titles of the question's defining challenges, which the conditions leave out. */
-  readonly hardParts?: readonly string[];
-  /** The design with its paths and our sizes written into it, once it has been judged. */
-  readonly sized?: string | undefined;
 }
 
 /**
@@ -29,7 +25,6 @@ export function entryFor(id: string, drawing: string, question: Question, turn?:
   if (question.kind !== 'design') return undefined;
   const conditions = conditionsOf(question, turn);
   const design = isBlank(drawing) ? '' : drawing;
-  const hardParts = question.challenges?.filter(({ defining }) => defining).map(({ title }) => title);
-  if (turn === undefined) return { id, design, change: '', conditions, ...(hardParts && { hardParts }) };
+  if (turn === undefined) return { id, design, change: '', conditions };
   return conditions && { id, design, change: question.turns[turn]!.prompt.trim(), conditions };
 }

@@ -10,11 +10,12 @@ import { viewOfDrawing } from '../../design/drawing/board/view.ts';
 import { runnable } from '../../design/drawing/model/model.ts';
 import { readModel } from '../../design/drawing/model/read-model.ts';
 import type { WorkerPool } from '../../simulation/workers/worker-pool.ts';
+import { FLOWS, TRYOUT } from '../../design/checks/check.ts';
 import { conditionsOf, designsOf, tellMiss, type QuestionDesign } from '../pack/design-questions.ts';
 import type { Question } from '../pack/model.ts';
 import { chainsBefore, parsePicture, type PictureSubject } from '../pack/solution-pictures.ts';
 
-type Pool = Pick<WorkerPool, 'examineFlow' | 'tryOut' | 'playback'>;
+type Pool = Pick<WorkerPool, 'assess' | 'playback'>;
 
 /**
  * One picture of the question's solution.
@@ -40,7 +41,8 @@ export async function makePicture(
 
   const pool = await openPool();
   if (mistake?.misses === undefined) {
-    const report = finished(await pool.examineFlow(text, conditions.flow));
+    const race = { ...FLOWS, ...(conditions.flow && { task: conditions.flow }) };
+    const [{ report }] = finished(await pool.assess({ text }, [race])).results;
     return { kind: 'flow', title: mistake?.answer ?? "The solution's flow", report };
   }
   const drawing = viewOfDrawing(text);
@@ -56,7 +58,9 @@ export async function makePicture(
 
 async function playMistake({ text, mistake }: QuestionDesign, conditions: Conditions, pool: Pool): Promise<Playback> {
   const failures = conditions.failures.filter(({ when }) => when === mistake?.when);
-  const tryout = finished(await pool.tryOut(text, { ...conditions, failures }));
+  const check = { ...TRYOUT, conditions: { ...conditions, failures } };
+  const [{ tryout, fact }] = finished(await pool.assess({ text }, [check])).results;
+  if (!tryout) throw new UserError(fact);
   const miss = missesOf(tryout).find(({ goal }) => goal === mistake?.misses);
   if (!miss) throw new UserError("The run didn't miss the goal that this mistake names.", "Tell the pack's author.");
   const story = {

@@ -13,7 +13,7 @@ import { runnable } from '../drawing/model/model.ts';
 import { readModel } from '../drawing/model/read-model.ts';
 import { writeMermaid } from '../drawing/model/write-mermaid.ts';
 import { parseGoal } from '../drawing/reading/comments.ts';
-import type { Miss, Progress, TriedFailure, Tryout } from '../report/answers.ts';
+import { missesOf, type Miss, type Progress, type TriedFailure, type Tryout } from '../report/answers.ts';
 import { effectOf, type Effect } from '../report/effect.ts';
 import { failuresOf, outageOf, type Failure } from '../report/failures.ts';
 import { baselineOf, incidentOf, type Incident } from '../report/incident.ts';
@@ -23,6 +23,8 @@ import { checkUp, tellCheckup, type Checkup } from '../report/overview.ts';
 import { requestGoalsOf } from '../report/trial.ts';
 import { announcer, bearableLoad, tellIncident } from '../report/what-breaks.ts';
 import { withPlainLabels } from '../report/words.ts';
+import type { Context, Found, TryoutCheck } from './check.ts';
+import { generalConditions } from './general-conditions.ts';
 
 /** Seconds after a repair in which the last requests that it hit time out. */
 const AFTERMATH = 5;
@@ -46,6 +48,25 @@ const STRIKES: Readonly<Record<FailureName, readonly [string, (part: Part) => bo
   'a zone is gone': ['zone', () => true],
   'a region is gone': ['region', () => true],
 };
+
+/** After a check of the paths, it runs the drawing with those paths, and with servers for the load. */
+export function checkTryout({ conditions }: TryoutCheck, { text, earlier, onProgress }: Context): Found<'tryout'> {
+  const [sized = text] = earlier.flatMap(({ result }) => (result.kind === 'paths' && result.judgment.text) || []);
+  try {
+    const tryout = tryOut(sized, conditions ?? generalConditions(text), onProgress);
+    const outcome = missesOf(tryout).length === 0 ? 'held' : 'broke';
+    return { outcome, basis: 'assumed', fact: tellTryout(tryout), tryout };
+  } catch (error) {
+    if (!(error instanceof UserError)) throw error;
+    return { outcome: 'unchecked', basis: 'assumed', fact: error.message };
+  }
+}
+
+function tellTryout({ overview, failures }: Tryout): string {
+  const harmful = failures.filter(({ missed }) => missed.length > 0).length;
+  const inFailures = `It misses a goal in ${harmful} of ${failures.length} failure tests.`;
+  return harmful > 0 ? `${overview.summary} ${inFailures}` : overview.summary;
+}
 
 /**
  * Runs a drawing under the conditions of a question.
@@ -113,7 +134,7 @@ function fateOfData({ trial, breaches }: Incident, checkup: Checkup): TriedFailu
  * Checks that all goals of the conditions can be read.
  * @throws UserError that names a goal that can't be read
  */
-export function checkGoals(conditions: Conditions): void {
+export function requireReadableGoals(conditions: Conditions): void {
   for (const goals of [conditions.goals, ...conditions.failures.map(({ meanwhile }) => meanwhile)])
     statedGoals(goals, conditions);
 }

@@ -1,6 +1,11 @@
-/** Explains to a model how to run an architecture. */
+/** What a model is told about a design that it runs. */
 import { referenceOf } from '../../simulation/scenario/reference.ts';
 import { DESIGN } from '../../simulation/catalog/saved.ts';
+import { FLOWS } from '../../design/checks/check.ts';
+import { flowBlocksIn } from '../../design/drawing/reading/flow-blocks.ts';
+import type { Scene } from '../../engine/scene/scene.ts';
+import type { DesignPool } from '../../simulation/workers/worker-pool.ts';
+import { tellFlow } from '../cli/flow-report.ts';
 
 export const EXAMPLE_DESIGN = `flowchart LR
   users[Users] --> lb[Load balancer] --> api[API x4]
@@ -33,4 +38,17 @@ export function describeDesigns(): string {
     'The words for this design. Nodes, parameters and properties depend on the text.',
     ...referenceOf(DESIGN, EXAMPLE_DESIGN).slice(1),
   ].join('\n\n');
+}
+
+/** A run doesn't follow the steps of a flow, so they get a search of their own. Empty for a scene without a flow. */
+export async function flowLines({ system: { design } }: Scene, pool: DesignPool): Promise<readonly string[]> {
+  if (design === undefined || flowBlocksIn(design).length === 0) return [];
+  const [race] = (await pool.assess({ text: design }, [FLOWS]))?.results ?? [];
+  if (!race) return ["The drawing's flow wasn't checked, because the time was up."];
+  const verdict = { held: 'passes', broke: 'is UNSAFE', open: 'is undecided', unchecked: 'is undecided' }[race.outcome];
+  return [
+    `The drawing's flow ${verdict}. Runs don't check that, so it was searched for races:`,
+    tellFlow(race.report),
+    '',
+  ];
 }

@@ -10,6 +10,7 @@ import type { WorkerPool } from '../../simulation/workers/worker-pool.ts';
 import { counted, formatCount } from '../../simulation/catalog/kit/format.ts';
 import { DesignText, linkLines, read, ScenarioText, storyLine, TIME_IS_UP, withPool } from './scenarios.ts';
 import { defineTool } from './tool.ts';
+import { flowLines } from './designs.ts';
 
 const MAX_SEEDS = 2_000;
 const SEEDS = 300;
@@ -50,17 +51,22 @@ Finding nothing is evidence, and no proof. Say how many runs were tried.`,
     if (scene.sweeps.length > 0)
       throw new UserError('A search takes one system.', 'Leave out "sweep", and set the parameter.');
     return withPool(means, [scene], signal, async (pool, isTimeUp) => {
+      const flow = await flowLines(scene, pool);
       const { tried, trial } = await search(pool, scene, { first: 1, last: seeds }, means.threads * BATCH);
       const position = trial?.failures.findIndex((failure) => isMeant(failure, scene)) ?? -1;
       const failure = trial?.failures[position];
       if (!trial || !failure)
-        return `No run of "${scene.title}" fails: ${scene.claims.length > 0 ? 'its claims' : 'the properties of the simulation'} held in ${counted(tried, 'run')} with different seeds.${isTimeUp() ? ` ${TIME_IS_UP}` : ''} That isn’t a proof. More faults, more clients or a longer run may still find one.`;
+        return [
+          ...flow,
+          `No run of "${scene.title}" fails: ${scene.claims.length > 0 ? 'its claims' : 'the properties of the simulation'} held in ${counted(tried, 'run')} with different seeds.${isTimeUp() ? ` ${TIME_IS_UP}` : ''} That isn’t a proof. More faults, more clients or a longer run may still find one.`,
+        ].join('\n');
       const ref = { scene: 0, seed: trial.seed, position };
       // There may not be enough time for shrinking.
       const [found] = (await Promise.all([pool.counterexample(ref, true), pool.counterexample(ref, false)])).filter(
         (each) => each !== undefined,
       );
       return [
+        ...flow,
         `"${scene.title}" fails with seed ${trial.seed}, found after ${counted(tried, 'run')}.`,
         withReason(failure.what, reasonFor(failure)),
         ...(found

@@ -13,6 +13,7 @@ import { pointsOf } from '../../simulation/scenario/sweep.ts';
 import { counted, formatCount, formatDuration } from '../../simulation/catalog/kit/format.ts';
 import { DesignText, linkLines, read, ScenarioText, storyLine, TIME_IS_UP, withPool } from './scenarios.ts';
 import { defineTool, type Means } from './tool.ts';
+import { flowLines } from './designs.ts';
 
 const MAX_RUNS = 500;
 
@@ -59,6 +60,7 @@ To try the user's own architecture ("What do users notice when Redis dies?"), wr
         const first = firstToTell(tallies, scene);
         const account = await pool.account(first.point, first.seed);
         return [
+          ...(await flowLines(scene, pool)),
           ...headLines(scene, tallies, runs),
           ...claimLines(scene, tallies),
           ...measuredLines(scene, tallies),

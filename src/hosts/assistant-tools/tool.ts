@@ -6,6 +6,7 @@ import { userMessageOf } from '../../shared/contract/errors.ts';
 import type { SearchIndex } from '../../course/pack/search.ts';
 import type { Scene } from '../../engine/scene/scene.ts';
 import type { WorkerPool } from '../../simulation/workers/worker-pool.ts';
+import type { DistributedSystemsTopic } from '../../course/pack/model.ts';
 
 export interface Tool {
   readonly name: string;
@@ -35,6 +36,7 @@ export interface Means {
   /** The beginning of links to runs, such as `vscode://publisher.name`. */
   readonly linkBase: string;
   course(): Promise<SearchIndex>;
+  topics(): Promise<readonly DistributedSystemsTopic[]>;
 }
 
 interface Definition<Schema extends v.GenericSchema> extends Pick<

@@ -1,6 +1,6 @@
 /** `dsim design FILE [FILE]`: runs a Mermaid flowchart as a design, or compares two. */
 import { messageOf } from '../../shared/contract/errors.ts';
-import type { Progress } from '../../design/report/answers.ts';
+import type { Overview, Progress } from '../../design/report/answers.ts';
 import { findCaveats } from '../../design/report/caveats.ts';
 import { versionsIn, withVersion } from '../../design/drawing/board/versions.ts';
 import { capacityReportOf } from '../../design/report/capacity/report.ts';
@@ -10,8 +10,8 @@ import { flowchartsIn, type FencedFlowchart } from '../../design/drawing/reading
 import { whyOtherDiagram } from '../../design/drawing/reading/parser.ts';
 import { readDesign } from '../../design/drawing/reading/read-design.ts';
 import type { DesignReading, Reading } from '../../design/drawing/reading/reading.ts';
-import { examineFlows } from '../../design/flow/examine.ts';
 import type { WorkerPool } from '../../simulation/workers/worker-pool.ts';
+import { FLOWS, OWN_CHECKS, type Result } from '../../design/checks/check.ts';
 import { parsed } from './arguments.ts';
 import { INTERRUPTED, type CommandContext } from './command-context.ts';
 import { comparisonAsJson, reportAsJson } from './design-json.ts';
@@ -25,7 +25,7 @@ const USAGE = `usage: dsim design FILE [FILE] [options]
               FILE:LINE takes the flowchart at that line, and - reads standard input.
               Of a drawing with several versions, FILE:2 takes the second.
               With two files, both designs get the load and the goals of the first, and the same failures
-  --quick     leaves out "What breaks first?"
+  --quick     leaves out "What breaks first?", and with --question the runs at our typical numbers
   --size      first writes the servers that the load needs into FILE; for -, prints that drawing instead of a report
   --json      prints the report as JSON
   --sources   says where each assumed number comes from
@@ -117,10 +117,22 @@ export async function runDesign(args: readonly string[], context: CommandContext
   const forget = context.onInterrupt(() => pool.stop());
   try {
     const [one, other] = found as [Found, Found?];
-    const isMet = await (other ? compare(one, other, values, pool, context) : examine(one, values, pool, context));
+    const assessments = [];
+    // A comparison puts both designs under the goals of the first.
+    for (const { text } of found) assessments.push(await pool.assess({ text }, other ? [FLOWS] : OWN_CHECKS));
+    if (assessments.includes(undefined)) return INTERRUPTED;
+    const results = assessments.map((assessment): readonly Result[] => assessment!.results);
+    const goals = results[0]!.find((result) => result.kind === 'goals');
+    const isMet = await (goals
+      ? examine(one, goals.overview, values, pool, context)
+      : compare(one, other!, values, pool, context));
     if (isMet === undefined) return INTERRUPTED;
-    const flows = found.flatMap(({ text, file, offset }) =>
-      examineFlows(text).map(({ line, report }) => ({ file, offset, line, report })),
+    const flows = found.flatMap(({ file, offset }, side) =>
+      results[side]!.flatMap((result) => (result.kind === 'race' ? result.flows : [])).map((flow) => ({
+        ...flow,
+        file,
+        offset,
+      })),
     );
     const print = (text: string): void => (values.json ? context.complain(text) : context.print(`\n${text}`));
     printFlows(flows, { print, complain: (text) => context.complain(text) });
@@ -148,10 +160,14 @@ function size(found: Found, context: CommandContext): Found {
 }
 
 /** @returns whether it meets its goals; undefined if it was interrupted */
-async function examine(found: Found, { quick, json }: Options, pool: WorkerPool, context: CommandContext) {
+async function examine(
+  found: Found,
+  overview: Overview,
+  { quick, json }: Options,
+  pool: WorkerPool,
+  context: CommandContext,
+) {
   const { design } = found.reading;
-  const overview = await pool.overview(design);
-  if (!overview) return undefined;
   const capacity = capacityReportOf(design);
   if (!json) context.print(`\n${tellOverview(overview, capacity, findCaveats(found.text))}`);
   const breaks = quick ? undefined : await pool.whatBreaks(design, progressIn(context));

@@ -11,6 +11,7 @@ import { loadBuiltIn } from '../../course/pack/pack-index.ts';
 import { entriesOf, SearchIndex } from '../../course/pack/search.ts';
 import { watchLoading } from '../../course/pack/slow-loading.ts';
 import { ownSimulations } from '../../simulation/catalog/own-simulations.ts';
+import type { Pack } from '../../course/pack/model.ts';
 import { parsed } from './arguments.ts';
 import { registerPacksOf } from './packs.ts';
 import type { CommandContext } from './command-context.ts';
@@ -19,9 +20,10 @@ import { UsageError } from './usage-error.ts';
 
 const USAGE = `usage: dsim mcp [options] [PACK…]
 
-Lets an assistant run scenarios, find failing runs, judge histories and search the course. The assistant starts it, and
-speaks the Model Context Protocol with it over standard input and output. With the folders of packs, it can also run
-their simulations, which are programs that run with your permissions. It can't start any other program.
+Lets an assistant run scenarios, find failing runs, assess designs, judge histories and search the course. The
+assistant starts it, and speaks the Model Context Protocol with it over standard input and output. With the folders of
+packs, it can also run their simulations, which are programs that run with your permissions. It can't start any other
+program.
 
   --editor NAME    where links to runs open: vscode (the default), vscode-insiders, or the link scheme of another editor
   --help           prints this help`;
@@ -57,11 +59,13 @@ export async function serveTools(args: readonly string[], context: CommandContex
   // Both in a checkout and in a package, the project is two folders above the built-in pack.
   const project = path.join(context.builtInPack, '..', '..');
   const { publisher, name, version } = JSON.parse(context.readFile(path.join(project, 'package.json'))) as Manifest;
+  const pack = lazily(() => packIn(context.builtInPack));
   const means: Means = {
     pool: (scenes, size) => context.pool(scenes, size),
     threads: context.cores,
     linkBase: `${values.editor}://${publisher}.${name}`,
-    course: lazily(() => watchLoading(indexOf(context.builtInPack), complainOfSlow('the course', context))),
+    course: lazily(() => watchLoading(indexOf(pack(), context.builtInPack), complainOfSlow('the course', context))),
+    topics: async () => (await pack()).modules.flatMap(({ topics }) => topics),
   };
   const server = serverOf(means, version);
   const closed = new Promise<void>((resolve) => {
@@ -109,8 +113,12 @@ function lazily<Result>(make: () => Promise<Result>): () => Promise<Result> {
   return () => (made ??= make());
 }
 
-async function indexOf(pack: string): Promise<SearchIndex> {
-  const loaded = await loadBuiltIn(pack);
+async function packIn(folder: string): Promise<Pack> {
+  const loaded = await loadBuiltIn(folder);
   if (loaded.kind === 'faulty') throw new UserError("The course can't be read.", 'Install the extension again.');
-  return SearchIndex.of(await entriesOf(loaded.pack, nodeFiles(pack)));
+  return loaded.pack;
+}
+
+async function indexOf(pack: Promise<Pack>, folder: string): Promise<SearchIndex> {
+  return SearchIndex.of(await entriesOf(await pack, nodeFiles(folder)));
 }

@@ -63,7 +63,7 @@ export interface Finding {
   /** Such as `gap` or `overload`. */
   readonly kind: string;
   readonly area: Area;
-  /** What the drawing states, our reading of it, or numbers that we assume. */
+  /** What the drawing states, what the candidate has answered about it, or numbers that we assume. */
   readonly restsOn: 'drawing' | 'reading' | 'assumptions';
   /** What is wrong, in one sentence. */
   readonly headline: string;
@@ -79,14 +79,5 @@ export interface Finding {
   readonly shownBy?: 'load' | FailureName;
 }
 
-/**
- * The one rule for what a finding means. A `flaw` counts against the design. What rests on our reading is a `doubt`
- * until the candidate has confirmed that reading, and what rests on our assumptions is only a `remark`.
- */
-export function standingOf({ restsOn }: Finding, reading: 'confirmed' | 'proposed'): 'flaw' | 'doubt' | 'remark' {
-  if (restsOn === 'assumptions') return 'remark';
-  return restsOn === 'drawing' || reading === 'confirmed' ? 'flaw' : 'doubt';
-}
-
-/** Whether it is a flaw after a walkthrough. */
-export const counts = (finding: Finding): boolean => standingOf(finding, 'confirmed') === 'flaw';
+/** Whether it is a flaw. What rests on our assumptions is only a remark. */
+export const counts = ({ restsOn }: Finding): boolean => restsOn !== 'assumptions';

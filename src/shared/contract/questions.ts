@@ -175,6 +175,20 @@ export const Reviewed = v.object({
 });
 export type Reviewed = v.InferOutput<typeof Reviewed>;
 
+/** The assessment of the drawing beside an answer, a sentence or two for each item. */
+export const DrawingFindings = v.object({
+  verdict: v.string(),
+  isChecking: v.exactOptional(v.boolean()),
+  /** They make the answer incorrect. */
+  problems: v.array(v.string()),
+  /** What an interviewer would ask. */
+  questions: v.array(v.string()),
+  /** How each load, incident and race went. */
+  challenges: v.array(v.string()),
+  notChecked: v.array(v.string()),
+});
+export type DrawingFindings = v.InferOutput<typeof DrawingFindings>;
+
 /** One thing that a design did when it ran. */
 const Result = v.object({ isFine: v.boolean(), headline: v.string(), details: v.string(), hasRun: v.boolean() });
 
@@ -334,7 +348,7 @@ export const QuestionsState = v.object({
    */
   assessment: v.nullable(v.object({ isOver: v.boolean(), results: v.array(v.number()) })),
   /** What is wrong with the drawing whatever we assume, and what it leaves open. */
-  findings: v.exactOptional(v.object({ problems: v.array(v.string()), questions: v.array(v.string()) })),
+  findings: v.exactOptional(DrawingFindings),
   /** Whether the current question is about a run, which a figure with the question's id can show. */
   hasFigure: v.exactOptional(v.literal(true)),
   /** When the current question comes back, once its answer is graded. */

@@ -4,6 +4,8 @@ import { consequenceOf, type Replay } from '../../design/report/answers.ts';
 import { findCaveats, headlineOf } from '../../design/report/caveats.ts';
 import { capacityReportOf } from '../../design/report/capacity/report.ts';
 import { designIn } from '../../design/drawing/reading/read-design.ts';
+import { OWN_CHECKS } from '../../design/checks/check.ts';
+import { passes } from '../../shared/contract/flow-report.ts';
 import type { OnProgress } from '../workers/tasks.ts';
 import type { DesignPool } from '../workers/worker-pool.ts';
 import type { SavedSession } from '../catalog/saved.ts';
@@ -24,7 +26,7 @@ export async function pageOfDesign(
   onProgress: OnProgress,
 ): Promise<PageContent | undefined> {
   const design = designIn(text);
-  const overview = await pool.overview(design);
+  const [{ overview } = {}, race] = (await pool.assess({ text }, OWN_CHECKS))?.results ?? [];
   const breaks = await pool.whatBreaks(design, onProgress);
   const first = await pool.replay(text, AT_WORK);
   if (!overview || !breaks || !first) return undefined;
@@ -40,6 +42,8 @@ export async function pageOfDesign(
   const goals = [];
   for (const { title, seen, isMet, replay } of overview.goals)
     goals.push({ ...(await finding(title, seen, replay)), isMet });
+  for (const { report } of race?.flows ?? [])
+    goals.push({ headline: 'The flow', details: report.summary, isMet: passes(report) });
   const rows = [];
   for (const row of [breaks.limit, ...breaks.failures])
     rows.push({ ...(await finding(row.cause, consequenceOf(row), row.replay)), check: row.check });

@@ -1,9 +1,6 @@
 /** Carries out the tasks of a thread or process that runs scenarios. */
 import { serializeError } from '../../shared/util/user-error.ts';
 import { compare } from '../../design/report/comparison.ts';
-import { overviewOf } from '../../design/report/overview.ts';
-import { playChallenge } from '../../design/checks/challenges/play.ts';
-import { tryOut } from '../../design/checks/tryout.ts';
 import { whatBreaks } from '../../design/report/what-breaks.ts';
 import type { Scene } from '../../engine/scene/scene.ts';
 import { examineTask } from '../../design/flow/examine.ts';
@@ -16,6 +13,7 @@ import { sessionOf } from '../scenario/session.ts';
 import { carryOut } from '../scenario/trial.ts';
 import { withCounts } from '../../design/report/capacity/sizing.ts';
 import { playbackOf, storyOf } from '../../design/report/live/playback.ts';
+import { assess } from '../../design/checks/assess.ts';
 import { savedDesign } from '../catalog/design/saved.ts';
 import type { OnProgress, Reply, Task } from './tasks.ts';
 
@@ -42,16 +40,12 @@ export function perform(task: Task, scenes: readonly Scene[], onProgress?: OnPro
       }
       case 'flow':
         return { kind: 'flow', report: examineTask(task.text, task.effect) };
-      case 'overview':
-        return { kind: 'overview', overview: overviewOf(task.design) };
       case 'breaks':
         return { kind: 'breaks', breaks: whatBreaks(task.design, onProgress) };
       case 'comparison':
         return { kind: 'comparison', comparison: compare(...task.designs, onProgress) };
-      case 'challenge':
-        return { kind: 'challenge', result: playChallenge(task.input) };
-      case 'tryout':
-        return { kind: 'tryout', tryout: tryOut(task.text, task.conditions, onProgress) };
+      case 'assessment':
+        return { kind: 'assessment', assessment: assess(task.submission, task.checks, onProgress) };
       case 'playback': {
         const story = 'fault' in task.of ? storyOf(task.design, task.of) : task.of;
         return { kind: 'playback', playback: playbackOf(task.design, story), replay: story.replay };

@@ -1,16 +1,15 @@
 /** The messages between threads that run scenarios and designs and judge histories, and their owner. */
-import type { Conditions } from '../../shared/contract/conditions.ts';
 import type { FlowReport } from '../../shared/contract/flow-report.ts';
 import type { IntendedEffect } from '../../shared/contract/flow.ts';
 import type { Playback } from '../../shared/contract/live.ts';
 import type { SceneView } from '../../shared/contract/simulation.ts';
 import type { SerializedError } from '../../shared/util/user-error.ts';
-import type { ChallengeResult } from '../../shared/contract/challenge.ts';
-import type { ChallengeInput } from '../../design/checks/challenges/challenge.ts';
-import type { Breaks, Comparison, Overview, Progress, Replay, Tryout } from '../../design/report/answers.ts';
+import type { Breaks, Comparison, Progress, Replay } from '../../design/report/answers.ts';
 import type { Experiment, Story } from '../../design/report/live/playback.ts';
 import type { Design } from '../../design/run/design.ts';
 import type { Scene } from '../../engine/scene/scene.ts';
+import type { Assessment } from '../../design/checks/assess.ts';
+import type { Check, Submission } from '../../design/checks/check.ts';
 import type { HistoryVerdict } from '../histories/finding.ts';
 import type { Judged, JudgeOptions } from '../histories/judge.ts';
 import type { Account } from '../scenario/account.ts';
@@ -32,10 +31,9 @@ export type Task =
   | { readonly kind: 'play'; readonly scene: number; readonly seed: number }
   | { readonly kind: 'history'; readonly text: string; readonly options: JudgeOptions }
   | { readonly kind: 'flow'; readonly text: string; readonly effect: IntendedEffect | undefined }
-  | { readonly kind: 'overview' | 'breaks'; readonly design: Design }
+  | { readonly kind: 'breaks'; readonly design: Design }
   | { readonly kind: 'comparison'; readonly designs: readonly [Design, Design] }
-  | { readonly kind: 'challenge'; readonly input: ChallengeInput }
-  | { readonly kind: 'tryout'; readonly text: string; readonly conditions: Conditions }
+  | { readonly kind: 'assessment'; readonly submission: Submission; readonly checks: readonly Check[] }
   | { readonly kind: 'playback'; readonly design: Design; readonly of: Story | Experiment }
   | { readonly kind: 'replay'; readonly text: string; readonly replay: Replay };
 
@@ -69,11 +67,9 @@ export type Reply =
   | { readonly kind: 'play'; readonly played: Played }
   | { readonly kind: 'history'; readonly judged: JudgedHistory }
   | { readonly kind: 'flow'; readonly report: FlowReport }
-  | { readonly kind: 'overview'; readonly overview: Overview }
   | { readonly kind: 'breaks'; readonly breaks: Breaks }
   | { readonly kind: 'comparison'; readonly comparison: Comparison }
-  | { readonly kind: 'challenge'; readonly result: ChallengeResult }
-  | { readonly kind: 'tryout'; readonly tryout: Tryout }
+  | { readonly kind: 'assessment'; readonly assessment: Assessment }
   | ({ readonly kind: 'playback' } & PlayedDesign)
   | { readonly kind: 'replay'; readonly session: SavedSession }
   | { readonly kind: 'failed'; readonly error: SerializedError };

@@ -1,16 +1,15 @@
 /** Distributes the runs of scenarios over several threads, and judges histories and designs there. */
-import type { Conditions } from '../../shared/contract/conditions.ts';
 import type { FlowReport } from '../../shared/contract/flow-report.ts';
 import type { IntendedEffect } from '../../shared/contract/flow.ts';
-import type { ChallengeResult } from '../../shared/contract/challenge.ts';
-import type { ChallengeInput } from '../../design/checks/challenges/challenge.ts';
-import type { Breaks, Comparison, Overview, Replay, Tryout } from '../../design/report/answers.ts';
+import type { Breaks, Comparison, Replay } from '../../design/report/answers.ts';
 import type { Experiment, Story } from '../../design/report/live/playback.ts';
 import { IN_PARTS } from '../../engine/check/import/events.ts';
 import type { Design } from '../../design/run/design.ts';
 import type { Scene } from '../../engine/scene/scene.ts';
 import { startThread, type Thread } from '../../shared/os/thread.ts';
 import { UserError, deserializeError } from '../../shared/util/user-error.ts';
+import type { Assessment } from '../../design/checks/assess.ts';
+import type { Check, Submission } from '../../design/checks/check.ts';
 import type { Batch, BatchResult } from '../scenario/batch.ts';
 import type { Counterexample, FailureRef } from '../scenario/failing/counterexample.ts';
 import type { JudgeOptions } from '../histories/judge.ts';
@@ -29,12 +28,13 @@ import type {
 
 /** Answers questions about designs. Each gives undefined if the pool was stopped, and throws if a design can't run. */
 export interface DesignPool {
-  overview(design: Design): Promise<Overview | undefined>;
+  assess<const Checks extends readonly Check[]>(
+    submission: Submission,
+    checks: Checks,
+    onProgress?: OnProgress,
+  ): Promise<Assessment<Checks> | undefined>;
   whatBreaks(design: Design, onProgress?: OnProgress): Promise<Breaks | undefined>;
   compare(one: Design, other: Design, onProgress?: OnProgress): Promise<Comparison | undefined>;
-  /** @param text of any flowchart */
-  tryOut(text: string, conditions: Conditions, onProgress?: OnProgress): Promise<Tryout | undefined>;
-  playChallenge(input: ChallengeInput): Promise<ChallengeResult | undefined>;
   playback(design: Design, of: Story | Experiment): Promise<PlayedDesign | undefined>;
   /** The run behind an answer, to open in a panel. @param text of the design */
   replay(text: string, replay: Replay): Promise<SavedSession | undefined>;
@@ -155,9 +155,13 @@ class Pool implements WorkerPool {
     return reply?.kind === 'flow' ? reply.report : undefined;
   }
 
-  async overview(design: Design): Promise<Overview | undefined> {
-    const reply = await this.do({ kind: 'overview', design });
-    return reply?.kind === 'overview' ? reply.overview : undefined;
+  async assess<const Checks extends readonly Check[]>(
+    submission: Submission,
+    checks: Checks,
+    onProgress?: OnProgress,
+  ): Promise<Assessment<Checks> | undefined> {
+    const reply = await this.do({ kind: 'assessment', submission, checks }, onProgress);
+    return reply?.kind === 'assessment' ? (reply.assessment as Assessment<Checks>) : undefined;
   }
 
   async whatBreaks(design: Design, onProgress?: OnProgress): Promise<Breaks | undefined> {
@@ -168,16 +172,6 @@ class Pool implements WorkerPool {
   async compare(one: Design, other: Design, onProgress?: OnProgress): Promise<Comparison | undefined> {
     const reply = await this.do({ kind: 'comparison', designs: [one, other] }, onProgress);
     return reply?.kind === 'comparison' ? reply.comparison : undefined;
-  }
-
-  async playChallenge(input: ChallengeInput): Promise<ChallengeResult | undefined> {
-    const reply = await this.do({ kind: 'challenge', input });
-    return reply?.kind === 'challenge' ? reply.result : undefined;
-  }
-
-  async tryOut(text: string, conditions: Conditions, onProgress?: OnProgress): Promise<Tryout | undefined> {
-    const reply = await this.do({ kind: 'tryout', text, conditions }, onProgress);
-    return reply?.kind === 'tryout' ? reply.tryout : undefined;
   }
 
   async playback(design: Design, of: Story | Experiment): Promise<PlayedDesign | undefined> {
@@ -270,11 +264,9 @@ function describeTask(task: Task): string {
       return 'The history';
     case 'flow':
       return 'The flow';
-    case 'overview':
+    case 'assessment':
     case 'breaks':
     case 'comparison':
-    case 'tryout':
-    case 'challenge':
     case 'playback':
     case 'replay':
       return 'The design';
@@ -287,7 +279,8 @@ function describeTask(task: Task): string {
 
 function remedyFor(task: Task): string {
   if (task.kind === 'history') return `shorten it. ${IN_PARTS}`;
-  if (task.kind === 'flow') return "leave out steps that don't decide the result.";
-  const isDesign = 'design' in task || 'designs' in task || 'conditions' in task || 'replay' in task;
+  const isSearch = task.kind === 'assessment' && task.checks.every(({ kind }) => kind === 'race');
+  if (task.kind === 'flow' || isSearch) return "leave out steps that don't decide the result.";
+  const isDesign = 'design' in task || 'designs' in task || 'submission' in task || 'replay' in task;
   return isDesign ? 'give it fewer boxes or fewer retries.' : 'let less happen in the scenario, or end it sooner.';
 }

@@ -4,7 +4,7 @@ import * as v from 'valibot';
 import { parse } from 'yaml';
 import { casesOf, checkChallenge } from '../../../src/authoring/check/challenges.ts';
 import { ChallengesFile } from '../../../src/course/pack/challenges/schema.ts';
-import { playChallenge } from '../../../src/design/checks/challenges/play.ts';
+import { localPool } from '../../harness/local-pool.ts';
 
 const page = readFileSync(new URL('../../../docs/teaching/challenges.md', import.meta.url), 'utf8');
 const [EXAMPLE] = v.parse(ChallengesFile, parse(/```yaml\r?\n(.*?)```/s.exec(page)[1])).challenges;
@@ -12,7 +12,7 @@ const [EXAMPLE] = v.parse(ChallengesFile, parse(/```yaml\r?\n(.*?)```/s.exec(pag
 async function problemsOf(challenge, rows) {
   const solution = `flowchart LR\n  users --> api --> db[(PostgreSQL, split into ${rows} rows)]`;
   const problems = [];
-  await checkChallenge({ cases: casesOf(challenge, solution) }, { playChallenge }, (_file, _at, message) =>
+  await checkChallenge({ cases: casesOf(challenge, solution) }, localPool(), (_file, _at, message) =>
     problems.push(message.split('.')[0]),
   );
   return problems;

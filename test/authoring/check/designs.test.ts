@@ -15,12 +15,12 @@ describe('checking a design', () => {
   ] as const)
     it(expected[1] ?? 'accepts a mistake that misses its goal', async () => {
       const log: string[] = [];
-      const tryOut: DesignPool['tryOut'] = async (_, { failures }) => {
-        log.push(failures.map(({ when }) => when).join());
-        return { missed, failures: [] };
+      const assess = async (_, [{ conditions }]) => {
+        log.push(conditions.failures.map(({ when }) => when).join());
+        return { results: [{ tryout: { missed, failures: [] } }] };
       };
       const design = { mistake, conditions: { failures: [{ when: 'a' }, { when: 'b' }] } } as unknown as PackDesign;
-      await checkDesign(design, { tryOut } as DesignPool, (_file, _at, message) => log.push(message));
+      await checkDesign(design, { assess } as DesignPool, (_file, _at, message) => log.push(message));
       assert.deepEqual(log, expected);
     });
 });

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { migrate } from '../../../src/compat/interviews/migrate.ts';
 import { openTrial } from '../../../src/course/interview/challenges/round.ts';
 import { agendaOf } from '../../../src/course/interview/challenges/scenario.ts';
-import { examineTask } from '../../../src/design/flow/examine.ts';
+import { localPool } from '../../harness/local-pool.ts';
 import { boxOffice, DESIGN, open, TEXT } from './box-office.ts';
 import { moveOf } from './interviewee.ts';
 
@@ -21,7 +21,7 @@ async function nextEvent({ interview, view }) {
   const { phase, state } = interview();
   if (state.open?.running) {
     const { trial } = openTrial(agendaOf(interview()), state);
-    return { kind: 'ran', result: await trial.play(state.open.running, { examineFlow: examineTask }) };
+    return { kind: 'ran', result: await trial.play(state.open.running, localPool()) };
   }
   if (phase.kind === 'challenges') return { kind: 'move', ...moveOf(view().challenge) };
   if (phase.kind === 'questions') return { kind: 'answer', answer: { kind: 'text', text: TEXT, numbers: [] } };

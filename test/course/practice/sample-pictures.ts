@@ -1,14 +1,6 @@
-import { tryOut } from '../../../src/design/checks/tryout.ts';
-import { playbackOf } from '../../../src/design/report/live/playback.ts';
-import { examineTask } from '../../../src/design/flow/examine.ts';
+import { localPool } from '../../harness/local-pool.ts';
 
-/** A pool that works without threads. */
-export const openPool = async () => ({
-  examineFlow: async (text, effect) => examineTask(text, effect),
-  tryOut: async (text, conditions) => tryOut(text, conditions),
-  playback: async (design, story) => ({ playback: playbackOf(design, story) }),
-  stop() {},
-});
+export const openPool = async () => localPool();
 
 /** A small design question whose solution has the given pictures. */
 export function illustrated(...pictures) {

@@ -4,6 +4,7 @@ import type { Answer, Means } from '../../../src/hosts/assistant-tools/tool.ts';
 import { tools } from '../../../src/hosts/assistant-tools/tools.ts';
 import { SearchIndex } from '../../../src/course/pack/search.ts';
 import { createPool } from '../../../src/simulation/workers/worker-pool.ts';
+import { corePack } from '../../course/pack/loaded.ts';
 
 const script = scenarioWorker();
 const FENCING = { kind: 'lesson', packId: 'core', topicId: 'leases', itemId: 'fencing', title: 'Fencing' } as const;
@@ -13,6 +14,7 @@ export const means: Means = {
   threads: 2,
   linkBase: 'vscode://publisher.name',
   course: () => SearchIndex.of([{ ...FENCING, topic: 'Locks', text: 'The resource rejects old tokens.' }]),
+  topics: async () => (await corePack()).modules.flatMap(({ topics }) => topics),
 };
 
 export function call(

@@ -1,7 +1,4 @@
 import assert from 'node:assert/strict';
-import { overviewOf } from '../../../src/design/report/overview.ts';
-import { whatBreaks } from '../../../src/design/report/what-breaks.ts';
-import { compare } from '../../../src/design/report/comparison.ts';
 import { showing } from '../../../src/design/drawing/board/versions.ts';
 import { expectText } from '../../harness/expected.ts';
 import { runDsim } from './support.ts';
@@ -13,7 +10,7 @@ describe('dsim design', () => {
     const steps: string[] = [];
     let interrupt = (): void => undefined;
     const ask = () => Promise.resolve(interrupt());
-    const pool = { overview: ask, whatBreaks: ask, compare: ask, stop: () => steps.push('stop') };
+    const pool = { assess: ask, whatBreaks: ask, compare: ask, stop: () => steps.push('stop') };
     const { exitCode, printed, complaints } = await runDsim(line.split(' '), {
       readFile: () => text,
       pool: () => pool,
@@ -52,8 +49,7 @@ describe('dsim design', () => {
 const BLOG = 'flowchart LR\n  users[5 requests/s] --> api[API x1] --> db[(MySQL)]\n';
 
 function design(line: string, text = BLOG, context = {}) {
-  const pool = { overview: overviewOf, whatBreaks, compare, stop: () => undefined };
-  return runDsim(['design', ...line.split(' ')], { readFile: () => text, pool: () => pool, ...context });
+  return runDsim(['design', ...line.split(' ')], { readFile: () => text, ...context });
 }
 
 describe('dsim design on a drawing with several versions', () => {

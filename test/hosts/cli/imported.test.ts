@@ -27,7 +27,12 @@ describe('dsim design with an imported drawing', () => {
   });
 
   it('judges it against a question, and lists what to check', async () => {
-    const { printed } = await design(file('shop.excalidraw', excalidraw(SHOP)), '--question', 'url-shortener');
+    const { printed } = await design(
+      file('shop.excalidraw', excalidraw(SHOP)),
+      '--question',
+      'url-shortener',
+      '--quick',
+    );
     assert.match(printed, /To check in the drawing\n {2}This is our reading/);
     assert.match(printed, /Users → Café API → PostgreSQL/);
   });

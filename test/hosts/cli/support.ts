@@ -1,6 +1,7 @@
 import { inProject } from '../../../scripts/lib/project.ts';
 import type { CommandContext } from '../../../src/hosts/cli/command-context.ts';
 import { dsim } from '../../../src/hosts/cli/dsim.ts';
+import { localPool } from '../../harness/local-pool.ts';
 
 /** Runs `dsim` in this process, and collects what it prints and writes. */
 export async function runDsim(args: readonly string[], context: Partial<CommandContext>) {
@@ -12,6 +13,7 @@ export async function runDsim(args: readonly string[], context: Partial<CommandC
     writeFile: (file, text) => void (result.written[file] = text),
     print: (text) => void (result.printed += text),
     complain: (text) => void (result.complaints += text),
+    pool: localPool,
     cores: 3,
     isWatched: true,
     progress: (..._) => undefined,

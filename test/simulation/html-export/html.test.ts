@@ -87,7 +87,12 @@ describe('the file of a page', () => {
       { title: 'Nothing <lost>', seen: '1 lost', isMet: false, replay: 'loss' },
     ];
     const answers = {
-      overview: async () => ({ summary: 'A & B', goals, cost: { summary: '$1.' } }),
+      assess: async () => ({
+        results: [
+          { overview: { summary: 'A & B', goals, cost: { summary: '$1.' } } },
+          { flows: [{ report: { verdict: 'unsafe', summary: 'Sold twice.' } }] },
+        ],
+      }),
       whatBreaks: async () => ({
         sizing: 'Sized <up>.',
         limit: row('Load'),
@@ -107,6 +112,7 @@ describe('the file of a page', () => {
         '<p><a href="#run-0">A &#38; B The load is our assumption.</a></p>',
         '<li>✓ Met: Fast. 9 ms</li>',
         '<li>✗ Missed: <a href="#run-1">Nothing &#60;lost&#62;</a>. 1 lost</li>',
+        '<li>✗ Missed: The flow. Sold twice.</li>',
         '<p>Sized &#60;up&#62;.</p>',
         '<li><a href="#run-2">Load</a> → errors &#60;5%</li>',
         '<li><a href="#run-3">Crash</a> → errors &#60;5% <small>Exact: 4%</small></li>',
@@ -124,7 +130,7 @@ describe('the file of a page', () => {
 
     it("isn't made if any of its runs was stopped", async () => {
       const stopsOnce = (text: string, label: string) => (label === 'loss' ? undefined : answers.replay(text, label));
-      const stops = [{ overview: () => undefined }, { whatBreaks: () => undefined }, { replay: stopsOnce }];
+      const stops = [{ assess: () => undefined }, { whatBreaks: () => undefined }, { replay: stopsOnce }];
       assert.deepEqual(await Promise.all(stops.map(pageWith)), [undefined, undefined, undefined]);
     });
   });

@@ -14,6 +14,7 @@ import {
 } from '../../../src/simulation/scenario/batch.ts';
 import { sceneOf } from '../../../src/simulation/scenario/compile/compile.ts';
 import { counterexampleOf } from '../../../src/simulation/scenario/failing/counterexample.ts';
+import { FLOWS, GOALS } from '../../../src/design/checks/check.ts';
 
 const WORKER = scenarioWorker();
 const FLAKY = sceneOf(
@@ -70,10 +71,10 @@ describe('a pool whose threads fail', () => {
     [(pool) => pool.account(0, 6), 'The run with seed 6', SHORTER],
     [(pool) => pool.play(0, 7), 'The run with seed 7', SHORTER],
     [(pool) => pool.judge(text, {}), 'The history', `shorten it. ${IN_PARTS}`],
-    [(pool) => pool.overview(design), 'The design', SMALLER],
+    [(pool) => pool.assess({ text }, [GOALS]), 'The design', SMALLER],
     [(pool) => pool.whatBreaks(design), 'The design', SMALLER],
     [(pool) => pool.compare(design, design), 'The design', SMALLER],
-    [(pool) => pool.tryOut(text, {}), 'The design', SMALLER],
+    [(pool) => pool.assess({ text }, [FLOWS]), 'The design', "leave out steps that don't decide the result."],
     [(pool) => pool.replay(text, {}), 'The design', SMALLER],
   ];
   const poolThat = (code: string, secondsPerTask = 60): WorkerPool => {
@@ -91,7 +92,7 @@ describe('a pool whose threads fail', () => {
 
   it('passes on the error of a thread that has crashed', async () => {
     const pool = poolThat('throw new Error("no luck")');
-    await assert.rejects(pool.overview(design), { message: 'no luck' });
+    await assert.rejects(pool.assess({ text }, [GOALS]), { message: 'no luck' });
     await assert.rejects(pool.judge(text, {}), { message: 'no luck' });
   });
 

@@ -4,6 +4,7 @@ import threads from 'node:worker_threads';
 import { scenarioWorker } from '../../../scripts/lib/scenario-worker.ts';
 import { createPool } from '../../../src/simulation/workers/worker-pool.ts';
 import { savedDesign } from '../../../src/simulation/catalog/design/saved.ts';
+import { GOALS, TRYOUT } from '../../../src/design/checks/check.ts';
 import { chart, designOf } from '../../design/drawings.ts';
 import { noting, standIns } from '../../shared/os/stand-ins.ts';
 
@@ -19,7 +20,7 @@ describe('a thread for designs', () => {
     assert.deepEqual(await pool.replay(text, { ...values, ...moment }), savedDesign(text, { values, ...moment }));
     const heard: string[] = [];
     const conditions = { load: 1, requests: [], given: {}, goals: ['p99 below 1 s'], failures: [] };
-    await pool.tryOut(text, conditions, ({ doing }) => heard.push(doing));
+    await pool.assess({ text }, [{ ...TRYOUT, conditions }], ({ doing }) => heard.push(doing));
     await pool.compare(design, design, ({ doing }) => heard.push(doing) && pool.stop());
     assert.deepEqual(heard.slice(0, 2), ['Running it with the load', 'Raising the load']);
   });
@@ -35,7 +36,7 @@ describe('a thread for designs', () => {
 
   it('has a limit on memory, and no longer keeps the process alive after reaching it', async () => {
     const { pool, worker, did } = poolWithStandIn();
-    const overview = pool.overview(design);
+    const overview = pool.assess({ text }, [GOALS]);
     assert.equal(did.at(-1), 'ref');
     worker.emit('error', Object.assign(new Error('Full.'), { code: 'ERR_WORKER_OUT_OF_MEMORY' }));
     await assert.rejects(overview, { message: `The design uses up its memory of 2048 MB: ${REMEDY}` });
@@ -44,7 +45,7 @@ describe('a thread for designs', () => {
 
   it('is terminated after five minutes', async () => {
     const { pool, did } = poolWithStandIn();
-    const overview = pool.overview(design);
+    const overview = pool.assess({ text }, [GOALS]);
     mock.timers.tick(300_000);
     await assert.rejects(overview, { message: `The design takes longer than 300 s: ${REMEDY}` });
     assert.deepEqual(did.slice(-2), ['terminate', 'unref']);

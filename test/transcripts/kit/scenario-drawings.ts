@@ -5,7 +5,9 @@ import { corePack } from '../../course/pack/loaded.ts';
 
 const questions = (await corePack()).modules.flatMap(({ topics }) => topics).flatMap((topic) => topic.questions);
 
-export const scenarios = new Map(questions.filter(({ challenges }) => challenges).map((each) => [each.questionId, each]));
+export const scenarios = new Map(
+  questions.filter(({ challenges }) => challenges).map((each) => [each.questionId, each]),
+);
 
 /** By name. A scenario with a flow also has a drawing whose flow is unsafe. */
 export function drawingsOf(question): [string, string][] {

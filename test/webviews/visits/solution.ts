@@ -60,7 +60,13 @@ export const solution: typeof questions = {
       {
         answer: { kind: 'text', text: 'A cache.', numbers: ['5', '7'], design: 'bad+' },
         feedback: graded,
-        findings: { problems: ['No store.'], questions: ['Why a cache?'] },
+        findings: {
+          verdict: 'Flawed.',
+          problems: ['No store.'],
+          challenges: ['The rush: held.'],
+          questions: ['Why a cache?'],
+          notChecked: ['The flow.'],
+        },
         runs: { ...runs, progress: { done: 1, total: 4, doing: 'Crash' } },
       },
     ],

@@ -3,6 +3,7 @@ import * as v from 'valibot';
 import { Approach, STANDINGS, type Standing } from '../../../shared/contract/challenge.ts';
 import { DiveOutcome } from '../../../shared/contract/dives.ts';
 import { FlowReport } from '../../../shared/contract/flow-report.ts';
+import { PATHS } from '../../../design/checks/check.ts';
 import { SOLID } from '../deep-dives/outcome.ts';
 
 export const ChallengeRecord = v.object({
@@ -33,19 +34,12 @@ export type ChallengeRecord = v.InferOutput<typeof ChallengeRecord>;
 /** What names a challenge of any kind. */
 export type Heading = Readonly<Pick<ChallengeRecord, 'id' | 'kind' | 'title' | 'subject' | 'defining'>>;
 
-/** The headings of the two challenges that a scenario without any gets, from its responsibilities and its flow. */
+/** The heading of the check of the paths. */
 export const BOXES = {
-  id: 'the boxes',
+  id: PATHS.id,
   kind: 'boxes',
-  title: 'Who does what',
+  title: PATHS.title,
   subject: 'Architecture',
-  defining: false,
-} as const;
-export const RACE = {
-  id: 'the flow',
-  kind: 'race',
-  title: 'The critical write',
-  subject: 'Races',
   defining: false,
 } as const;
 

@@ -1,16 +1,19 @@
 /** The agenda of an interview, from its scenario and its format. */
 import type { PosedQuestion } from '../../../shared/contract/any-question.ts';
 import { incidentsIn } from '../../../design/checks/challenges/incidents.ts';
-import { withoutReplaced } from '../../../design/checks/paths/verdict.ts';
+import { assess } from '../../../design/checks/assess.ts';
+import { memoized } from '../../../shared/util/memoized.ts';
+import { cacheRecent } from '../../../design/drawing/reading/recent.ts';
 import { checkEstimates, type Quantity } from '../../practice/estimates.ts';
+import { challengesOf, walkthroughOf } from '../../pack/design-checks.ts';
 import { readGoals } from '../any-question.ts';
 import { rolesIn } from '../deep-dives/claims.ts';
 import type { Interview } from '../interview.ts';
 import type { Stages } from '../stages/stages.ts';
 import { roomIn } from '../stages/timetable.ts';
+import type { WrittenQuestion } from '../material.ts';
 import type { Agenda, Planned } from './agenda.ts';
-import { withPartitioning } from '../../../compat/conditions/partitioning.ts';
-import { challengeOfDive, RACE } from './record.ts';
+import { challengeOfDive } from './record.ts';
 import { trialOfBoxes, trialOfRace, trialOfRun } from './trials.ts';
 
 /** A candidate's own question gets all of its challenges, and no others. */
@@ -18,10 +21,13 @@ const ROOM_FOR_CHOSEN = { challenges: Infinity, dives: 0 };
 
 export function agendaOf(interview: Interview): Agenda {
   const { set, state, context, stages, isSpoken } = interview;
+  const challenges = set.posed ? chosenChallenges(set.posed, interview) : plannedChallenges(interview);
+  const room = set.posed ? ROOM_FOR_CHOSEN : roomIn(stages?.format);
+  const flaw = set.posed ? [] : challengeOfFlaw(interview);
   return {
-    challenges: set.posed ? chosenChallenges(set.posed, interview) : challengesOf(interview),
+    challenges: [...flaw, ...challenges],
     dives: set.dives,
-    room: set.posed ? ROOM_FOR_CHOSEN : roomIn(stages?.format),
+    room: { ...room, challenges: room.challenges + flaw.length },
     mistakes: set.mistakes,
     faced: set.faced,
     wanted: state.conversation?.probed,
@@ -31,20 +37,28 @@ export function agendaOf(interview: Interview): Agenda {
   };
 }
 
-function challengesOf({ scenario: { question }, entries, set }: Interview): Planned[] {
-  if (question.kind !== 'design') return [];
-  const { challenges = [], conditions } = question;
-  const flow = conditions?.flow;
-  if (challenges.length > 0)
-    return challenges.flatMap((challenge): Planned | [] => {
-      if (challenge.kind === 'dive') return set.dives.some(({ id }) => id === challenge.dive) ? challenge : [];
-      if (challenge.kind === 'race') return flow ? trialOfRace(challenge, flow) : [];
-      return trialOfRun(challenge);
-    });
-  if (!entries[0]?.design) return [];
-  const boxes = trialOfBoxes(conditions && withoutReplaced(withPartitioning(conditions, question.interview)));
-  return flow ? [boxes, trialOfRace(RACE, flow)] : [boxes];
+function plannedChallenges({ scenario: { question }, entries, set }: Interview): Planned[] {
+  if (question.kind !== 'design' || !(question.challenges ?? entries[0]?.design)) return [];
+  const flow = question.conditions?.flow;
+  const challenges = challengesOf(question).flatMap((challenge): Planned | [] => {
+    if (challenge.kind === 'dive') return set.dives.some(({ id }) => id === challenge.dive) ? challenge : [];
+    if (challenge.kind === 'race') return flow ? trialOfRace(challenge, flow) : [];
+    return trialOfRun(challenge);
+  });
+  return question.challenges ? challenges : [trialOfBoxes(walkthroughOf(question)), ...challenges];
 }
+
+/** Beside a scenario's challenges, the boxes only come up if the drawing that was handed in shows a flaw. */
+function challengeOfFlaw({ scenario: { question }, entries }: Interview): Planned[] {
+  const design = entries[0]?.design;
+  if (question.kind !== 'design' || !question.challenges || !design) return [];
+  return flawFinderFor(question)(design) ? [trialOfBoxes(walkthroughOf(question))] : [];
+}
+
+/** The agenda is made again for every event and view. */
+const flawFinderFor = memoized((question: WrittenQuestion) =>
+  cacheRecent((text) => assess({ text }, [walkthroughOf(question)]).outcome === 'flawed'),
+);
 
 /** The incidents come from the drawing as it was handed in, so that no fix makes one disappear. */
 function chosenChallenges(posed: PosedQuestion, { entries, set }: Interview): Planned[] {

@@ -1,15 +1,14 @@
-/** The challenges that code decides, behind one interface: loads and incidents, races, and the check of the boxes. */
+/** The checks as an interview asks them: one at a time, each with a screen on which the candidate confirms our reading. */
 import type { TrialResult, TrialView } from '../../../shared/contract/challenge-step.ts';
 import type { Approach, ChallengeQuestion, ChallengeSetup } from '../../../shared/contract/challenge.ts';
-import type { Conditions } from '../../../shared/contract/conditions.ts';
-import { passes, type FlowReport } from '../../../shared/contract/flow-report.ts';
 import type { FlowTask } from '../../../shared/contract/flow.ts';
 import { counts, type DesignQuestion } from '../../../shared/contract/judgment.ts';
 import type { Playback } from '../../../shared/contract/live.ts';
-import { variantsOf, type RunChallenge } from '../../../design/checks/challenges/challenge.ts';
+import { variantsOf, type RaceChallenge, type RunChallenge } from '../../../design/checks/challenges/challenge.ts';
 import { setUpChallenge } from '../../../design/checks/challenges/setup.ts';
 import type { WorkerPool } from '../../../simulation/workers/worker-pool.ts';
-import { judgeDrawing } from '../judged.ts';
+import { assess } from '../../../design/checks/assess.ts';
+import type { Check, PathsCheck, Result, Submission } from '../../../design/checks/check.ts';
 import { BOXES, type Heading } from './record.ts';
 
 export interface TrialInput {
@@ -18,7 +17,7 @@ export interface TrialInput {
   readonly approach: Approach;
 }
 
-export type TrialPool = Pick<WorkerPool, 'playChallenge' | 'examineFlow'>;
+export type TrialPool = Pick<WorkerPool, 'assess'>;
 export type PlayedTrial = TrialResult & { readonly playback?: Playback };
 
 export interface Trial extends Heading {
@@ -41,41 +40,28 @@ export function trialOfRun(challenge: RunChallenge): Trial {
     ...challenge,
     variants: variantsOf(challenge),
     setUp: (input) => setUpChallenge({ ...input, challenge }),
-    play: (input, pool) => pool.playChallenge({ ...input, challenge }),
+    play: (input, pool) => play(challenge, input, pool),
   };
 }
 
-export function trialOfRace(race: Heading & Pick<Trial, 'hint' | 'cost'>, task: FlowTask): Trial {
+export function trialOfRace(race: RaceChallenge, task: FlowTask): Trial {
   return {
     ...race,
-    kind: 'race',
     variants: 1,
     setUp: () => ({ ...NOTHING_TO_SET, situation: task.ask }),
-    async play({ text }, pool) {
-      const report = await pool.examineFlow(text, task);
-      return report && resultOfSearch(report);
-    },
+    play: (input, pool) => play({ ...race, task }, input, pool),
   };
 }
 
-export function resultOfSearch(report: FlowReport): TrialResult {
-  const outcome = passes(report) ? 'held' : report.failure ? 'broke' : 'unchecked';
-  return { outcome, fact: report.summary, notes: [], costs: [], report };
-}
-
-/**
- * "Which box does it?", for a scenario without challenges. It rests on the candidate's word, so it can break but never hold.
- * @param conditions undefined if the drawing states its own load and goals
- */
-export function trialOfBoxes(conditions: Conditions | undefined): Trial {
+/** "Which box does it?" */
+export function trialOfBoxes(check: PathsCheck): Trial {
   const setup = { ...NOTHING_TO_SET, situation: 'Walk me through your design. Which box does what?' };
   return {
     ...BOXES,
     variants: 1,
-    setUp({ text, approach }) {
-      const judged = judgeDrawing(text, conditions, approach);
-      if (!judged.judgment) return { ...setup, obstacle: judged.why };
-      const { questions, operations, sizes, outcome, reason } = judged.judgment;
+    setUp(input) {
+      const [{ judgment }] = assess(submissionFor(check, input), [check]).results;
+      const { questions, operations, sizes, outcome, reason } = judgment;
       return {
         ...setup,
         questions: questions.map(asChallengeQuestion),
@@ -90,13 +76,36 @@ export function trialOfBoxes(conditions: Conditions | undefined): Trial {
         ...(questions.some(({ answer }) => !answer) && { obstacle: 'Answer the questions first.' }),
       };
     },
-    async play({ text, approach }) {
-      const findings = judgeDrawing(text, conditions, approach).judgment?.findings ?? [];
-      const [flaw, ...notes] = findings.filter(counts).map(({ statement }) => statement);
-      const fact = flaw ?? "We took your word for what each box does, and didn't run the design.";
-      return { outcome: flaw ? 'broke' : 'unchecked', fact, notes, costs: [] };
-    },
+    play: (input, pool) => play(check, input, pool),
   };
+}
+
+/** Starting a run confirms what its screen shows. */
+function submissionFor({ id }: Check, { text, variant, approach }: TrialInput): Submission {
+  return { text, variant, approaches: { [id]: approach }, isConfirmed: true };
+}
+
+async function play(check: Check, input: TrialInput, pool: TrialPool): Promise<PlayedTrial | undefined> {
+  const [result] = (await pool.assess(submissionFor(check, input), [check]))?.results ?? [];
+  if (!result) return undefined;
+  const outcome = result.outcome === 'open' ? 'unchecked' : result.outcome;
+  return { outcome, fact: result.fact, notes: [], costs: [], ...detailsOf(result) };
+}
+
+function detailsOf(result: Result): Partial<PlayedTrial> {
+  switch (result.kind) {
+    case 'load':
+    case 'incident':
+      return { notes: result.notes, costs: result.costs, ...(result.playback && { playback: result.playback }) };
+    case 'race':
+      return { report: result.report };
+    case 'paths': {
+      const flaws = result.judgment.findings.filter(counts).map(({ statement }) => statement);
+      return { notes: flaws.filter((flaw) => flaw !== result.fact) };
+    }
+    default:
+      return {};
+  }
 }
 
 function asChallengeQuestion({ id, text, options, answer }: DesignQuestion): ChallengeQuestion {

@@ -3,11 +3,13 @@ import type { CheckedEstimate } from '../../../shared/contract/questions.ts';
 import type { Observation, ReviewArea } from '../../../shared/contract/scorecard.ts';
 import type { Stage, StageFeedback } from '../../../shared/contract/stages.ts';
 import { counts } from '../../../shared/contract/judgment.ts';
+import { assess } from '../../../design/checks/assess.ts';
+import { PATHS } from '../../../design/checks/check.ts';
+import { isFlaw } from '../../../design/checks/verdict.ts';
 import { renderSolution, sectionOf } from '../../pack/markdown.ts';
 import { ARCHITECTURE_SECTION, DEEP_DIVES_SECTION } from '../../pack/solution-sections.ts';
 import { checkEstimates } from '../../practice/estimates.ts';
 import { wrongNumbers } from '../arithmetic.ts';
-import { judgeDrawing } from '../judged.ts';
 import { pointsOf } from '../material.ts';
 import type { Stages } from './stages.ts';
 
@@ -92,13 +94,14 @@ function ofText(text: string | undefined, name: string): Observation[] {
 
 /** Nobody has confirmed our reading, so only what the drawing states is a miss. */
 function ofDrawing(stages: Stages): Observation[] {
-  const result = judgeDrawing(stages.workOf('design')?.design ?? '', stages.question.conditions);
-  if (!result.judgment) return [{ text: result.why, outcome: 'unchecked' }];
-  const { findings, questions } = result.judgment;
+  const drawing = stages.workOf('design')?.design ?? '';
+  const [result] = assess({ text: drawing }, [{ ...PATHS, conditions: stages.question.conditions }]).results;
+  const { findings, questions, operations } = result.judgment;
+  if (questions.length + operations.length === 0) return [{ text: result.fact, outcome: 'unchecked' }];
   const flaws = findings.filter(counts).map(({ statement, remedy }) => `${statement} ${remedy}`);
   const open = questions.flatMap(({ text, answer }) => (answer ? [] : `An interviewer would ask: ${text}`));
   return [
-    ...flaws.map((text): Observation => ({ text, outcome: 'missed' })),
+    ...flaws.map((text): Observation => ({ text, outcome: isFlaw(result) ? 'missed' : 'unchecked' })),
     ...open.map((text): Observation => ({ text, outcome: 'unchecked' })),
     { text: "A drill doesn't run your drawing. Take a mock to see whether it holds.", outcome: 'unchecked' },
   ];

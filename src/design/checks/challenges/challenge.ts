@@ -18,8 +18,13 @@ interface Coaching {
   readonly cost: string;
 }
 
+interface Replacing {
+  /** The ids of the responsibilities that it tests, so that no label has to. */
+  readonly replaces?: readonly string[];
+}
+
 /** A challenge that searches the scenario's flow. */
-export interface RaceChallenge extends Heading, Coaching {
+export interface RaceChallenge extends Heading, Partial<Coaching>, Replacing {
   readonly kind: 'race';
 }
 
@@ -33,7 +38,7 @@ export type Amount = Factor | { readonly times: readonly Factor[]; readonly over
 type Factor = number | string;
 
 /** A load or an incident, which runs on the drawing. */
-export interface RunChallenge extends Heading, Coaching {
+export interface RunChallenge extends Heading, Coaching, Replacing {
   readonly kind: 'load' | 'incident';
   readonly situation: string;
   /** Where "Something else" leads. */

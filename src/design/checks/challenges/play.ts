@@ -120,7 +120,9 @@ function tellBottleneck(binding: Binding, testbed: Testbed, trial: Trial): reado
     const seconds = trial.seconds(part, [0, trial.now]);
     if (seconds.filter(({ busy }) => busy >= SATURATED).length < seconds.length / 4) return [];
     if (part.settings.blocking) return `${box.name} ran out of threads.`;
-    return testbed.isLimitedByKey(box) ? `The hot key in ${box.name} was at its limit.` : `${box.name} was at its limit.`;
+    return testbed.isLimitedByKey(box)
+      ? `The hot key in ${box.name} was at its limit.`
+      : `${box.name} was at its limit.`;
   });
   return sentences.slice(-1);
 }

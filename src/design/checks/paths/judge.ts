@@ -10,7 +10,7 @@ import {
 import { UserError } from '../../../shared/util/user-error.ts';
 import { withConditions } from '../conditions.ts';
 import { runnable, type DesignModel } from '../../drawing/model/model.ts';
-import { readModel, withLoadSources } from '../../drawing/model/read-model.ts';
+import { withLoadSources } from '../../drawing/model/read-model.ts';
 import { writeMermaid } from '../../drawing/model/write-mermaid.ts';
 import { CHECKS } from './checks.ts';
 import { wordFinding } from './findings.ts';
@@ -20,10 +20,6 @@ import { PathFinder } from './paths.ts';
 import { assignResponsibilities } from './responsibilities.ts';
 import { scaleOf, tellSize, type Scale } from './scale.ts';
 import type { Walkthrough } from './walkthrough.ts';
-
-export function judgeDesign(text: string, conditions: Conditions, confirmed: Confirmations): Judgment {
-  return judgeModel(readModel(text), conditions, confirmed);
-}
 
 export function judgeModel(model: DesignModel, conditions: Conditions, confirmed: Confirmations): Judgment {
   if (!model.design && model.components.size === 0)

@@ -15,6 +15,7 @@ export const TOOL_NAMES = [
   'dsim_describe_simulation',
   'dsim_judge_history',
   'dsim_search_course',
+  'dsim_assess_design',
 ] as const;
 type ToolName = (typeof TOOL_NAMES)[number];
 
@@ -55,6 +56,7 @@ export class AssistantTools implements Disposable {
       // These links are clicked in this window, which opens its own scheme even in a browser.
       linkBase: `${vscode.env.uriScheme}://${extensionId}`,
       course: () => index.get(),
+      topics: async () => (await course.catalog()).topics.map(({ topic }) => topic),
     };
   }
 
@@ -79,6 +81,11 @@ export class AssistantTools implements Disposable {
         return {
           invocationMessage: l10n.t('Judging a history'),
           confirmationMessages: { title: l10n.t('Check a history of operations?'), message: nothingWritten },
+        };
+      case 'dsim_assess_design':
+        return {
+          invocationMessage: l10n.t('Assessing a design'),
+          confirmationMessages: { title: l10n.t('Assess a design?'), message: nothingWritten },
         };
       default:
         return { invocationMessage: l10n.t('Reading the course') };

@@ -21,6 +21,7 @@ import { withPlainLabels } from '../../../design/report/words.ts';
 import type { Design } from '../../../design/run/design.ts';
 import { KINDS } from '../../../design/run/kinds.ts';
 import { planOf, type Plan } from '../../../design/run/plan.ts';
+import { GOALS } from '../../../design/checks/check.ts';
 import type { TopicRef } from '../course/refs.ts';
 import { Disposables } from '../disposables.ts';
 import { inBackground } from '../errors.ts';
@@ -169,7 +170,7 @@ class DesignContent implements PanelContent<DesignContract> {
       caveats: findCaveats(drawing.text),
       kinds,
       ...(reading.isDesign && { flow: viewOfFlow(drawing.text, reading) }),
-      flowReport: this.flowCheck.reportOn(drawing.text, reading),
+      flowReport: this.flowCheck.reportOn(drawing.text),
       capacity: calculated ? viewOfCapacity(calculated.capacity, waits) : null,
       snapshot: calculated?.snapshot ?? null,
       traces: [...(calculated?.traces ?? [])],
@@ -227,8 +228,8 @@ class DesignContent implements PanelContent<DesignContract> {
     const { text } = drawing;
     this.measured = text;
     this.measuring.start(
-      (pool) => pool.overview(reading.design),
-      (overview) => (this.findings.overview = { ...overview, text }),
+      (pool) => pool.assess({ text }, [GOALS]),
+      ({ results: [{ overview }] }) => (this.findings.overview = { ...overview, text }),
     );
   }
 

@@ -1,13 +1,13 @@
-/** Keeps the report on a drawing's flow up to date with each edit. */
+/** Keeps the report on a drawing's flows up to date with each edit. */
 import type { FlowReport } from '../../../shared/contract/flow-report.ts';
 import { FLOW_LIMITS } from '../../../design/flow/engine/check.ts';
-import type { Reading } from '../../../design/drawing/reading/reading.ts';
-import { examineTask } from '../../../design/flow/examine.ts';
+import { assess, type Assessment } from '../../../design/checks/assess.ts';
+import { FLOWS, type RaceCheck } from '../../../design/checks/check.ts';
 import type { Disposable } from '../disposables.ts';
 import type { Job } from './job.ts';
 
 /** Most flows are decided within these states, in less time than a thread takes to start. */
-const WITHOUT_A_THREAD = { ...FLOW_LIMITS, states: 5_000 };
+const WITHOUT_A_THREAD = { ...FLOWS, limits: { ...FLOW_LIMITS, states: 5_000 } };
 
 export class FlowCheck implements Disposable {
   private readonly job: Job;
@@ -23,16 +23,16 @@ export class FlowCheck implements Disposable {
   }
 
   /** Null until a long search has ended. */
-  reportOn(text: string, reading: Reading): FlowReport | null {
+  reportOn(text: string): FlowReport | null {
     if (text === this.text) return this.report;
     this.job.stop();
-    const quick = examineTask(text, undefined, reading, WITHOUT_A_THREAD);
+    const quick = reportOf(assess({ text }, [WITHOUT_A_THREAD]));
     this.text = text;
     this.report = quick.verdict === 'undecided' ? null : quick;
     if (!this.report)
       this.job.start(
-        (pool) => pool.examineFlow(text),
-        (report) => (this.report = report),
+        (pool) => pool.assess({ text }, [FLOWS]),
+        (assessment) => (this.report = reportOf(assessment)),
       );
     return this.report;
   }
@@ -40,4 +40,12 @@ export class FlowCheck implements Disposable {
   dispose(): void {
     this.job.dispose();
   }
+}
+
+/** The panel edits the first flow, so a report on another says which one it is about. */
+function reportOf({ results: [{ flows, report }] }: Assessment<readonly [RaceCheck]>): FlowReport {
+  const other = flows.slice(1).find((flow) => flow.report === report);
+  return other
+    ? { ...report, summary: `In flow ${flows.indexOf(other) + 1} of ${flows.length}: ${report.summary}` }
+    : report;
 }

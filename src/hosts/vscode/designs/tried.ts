@@ -17,6 +17,8 @@ import { generalConditions } from '../../../design/checks/general-conditions.ts'
 import { SETTINGS } from '../../../design/run/settings.ts';
 import type { DesignPool } from '../../../simulation/workers/worker-pool.ts';
 import { designIn } from '../../../design/drawing/reading/read-design.ts';
+import { PATHS, TRYOUT } from '../../../design/checks/check.ts';
+import { UserError } from '../../../shared/util/user-error.ts';
 import { Replay } from './findings.ts';
 
 const Result = v.object({
@@ -46,22 +48,32 @@ const GROWTH = 10;
 /** Undefined if the pool was stopped. @throws Error that says why the design can't run */
 export async function tried(
   pool: DesignPool,
-  { design, sized = design, change, hardParts = [], conditions = generalConditions(design) }: Entry,
+  { design, change, conditions = generalConditions(design) }: Entry,
   onProgress: (progress: Progress) => void,
 ): Promise<Tried | undefined> {
-  const whole = await pool.tryOut(sized, conditions, onProgress);
+  // The servers stay those for the usual load.
+  const tryOutWith = async (changes: Partial<Conditions>, report?: typeof onProgress): Promise<Tryout | undefined> => {
+    const checks = [
+      { ...PATHS, conditions },
+      { ...TRYOUT, conditions: { ...conditions, ...changes } },
+    ] as const;
+    const [, result] = (await pool.assess({ text: design }, checks, report))?.results ?? [];
+    if (result && !result.tryout) throw new UserError(result.fact);
+    return result?.tryout;
+  };
+  const whole = await tryOutWith({}, onProgress);
   if (!whole) return undefined;
   const tryout = telling(whole);
   const found = {
     design,
     texts: [tryout.text],
-    summary: tellLeftOut(hardParts) + summaryOf(tryout),
+    summary: summaryOf(tryout),
     results: [...goalsIn(tryout, conditions), ...failuresIn(tryout)],
   };
   if (change !== '') return found;
   const load = Math.min(GROWTH * conditions.load, SETTINGS.rate.most);
   onProgress({ done: 0, total: 0, doing: `Running it with ${requestRate(load)}` });
-  const grown = await pool.tryOut(sized, { ...conditions, load, failures: [] });
+  const grown = await tryOutWith({ load, failures: [] });
   if (!grown) return undefined;
   const headline = load === GROWTH * conditions.load ? 'Ten times the load' : 'The most load that we can run';
   const growth = { headline, ...growthIn(grown, tryout) };
@@ -82,12 +94,6 @@ const isSurvived = ({ missed, users, data, recovers }: TriedFailure): boolean =>
 
 const USERS = { served: 'yes', delayed: 'slowly', failed: 'not all' };
 const DATA = { kept: 'none seen', lost: 'yes', unchecked: 'not checked' };
-
-function tellLeftOut(hardParts: readonly string[]): string {
-  if (hardParts.length === 0) return '';
-  const titles = listed(hardParts.map((title) => `“${title}”`));
-  return `This run leaves out the scenario's hard part, ${titles}. A mock interview tests that. `;
-}
 
 function summaryOf({ overview, failures }: Tryout): string {
   if (failures.length === 0) return overview.summary;

@@ -3,6 +3,7 @@ import type * as vscode from 'vscode';
 import * as v from 'valibot';
 import {
   Answer,
+  DrawingFindings,
   EditedField,
   Reviewed,
   type ComingBack,
@@ -19,10 +20,11 @@ import { metPoints, reviewPrompt, type ReviewRequest } from '../../../course/int
 import { conditionsOf } from '../../../course/pack/design-questions.ts';
 import { answered, idOf, questionKey, rated, reviewsOf, started } from '../../../course/progress/progress.ts';
 import { entryFor, type Entry } from '../../../course/interview/entry.ts';
-import { drawn, judgedAsDrawn } from '../designs/beside-answers.ts';
+import { drawn } from '../designs/beside-answers.ts';
 import { SavedTryouts, Tryouts } from '../designs/tryouts.ts';
 import { Disposables } from '../disposables.ts';
 import { Reader } from '../language-model/reader.ts';
+import { AnswerAssessments } from '../designs/answer-assessments.ts';
 import type { PanelContent } from './content.ts';
 import { checkedDrill } from './drill.ts';
 import { FieldEditor } from './edited-field.ts';
@@ -38,6 +40,7 @@ const Saved = v.object({
   questionId: v.string(),
   answer: v.nullable(Answer),
   review: v.optional(Reviewed),
+  findings: v.optional(DrawingFindings),
   tryouts: v.optional(SavedTryouts),
   set: v.optional(SavedSet),
   edited: v.optional(EditedField),
@@ -124,13 +127,12 @@ class QuestionsContent implements PanelContent<QuestionsContract> {
   private feedback: Feedback | null = null;
   private isJudged = false;
   private readonly reader: Reader;
+  private readonly assessments: AnswerAssessments;
   private readonly tryouts: Tryouts;
   private readonly editor: FieldEditor;
   private review: Reviewed | undefined;
   /** The answers shown for the other questions, by question id. They reappear when the learner goes back. */
   private readonly earlier = new Map<string, ShownAnswer>();
-  /** By answer, so that each drawing is judged once. */
-  private readonly designs = new WeakMap<Answer, ReturnType<typeof judgedAsDrawn>>();
 
   /** @param compose creates the next set */
   constructor(
@@ -155,6 +157,8 @@ class QuestionsContent implements PanelContent<QuestionsContract> {
     this.changed = this.disposables.add(new vscode.EventEmitter<void>());
     this.onDidChange = this.changed.event;
     this.reader = this.disposables.add(new Reader(vscode, services.models, () => this.changed.fire()));
+    this.assessments = this.disposables.add(new AnswerAssessments(services.runService, () => this.changed.fire()));
+    if (this.given && saved?.findings) this.assessments.restore(this.given, saved.findings);
     this.tryouts = this.disposables.add(new Tryouts(services, () => this.changed.fire(), saved?.tryouts));
     this.editor = this.disposables.add(new FieldEditor(vscode, () => this.changed.fire(), saved?.edited));
     this.review = this.given ? saved?.review : undefined;
@@ -211,7 +215,7 @@ class QuestionsContent implements PanelContent<QuestionsContract> {
     });
     const { topic } = this.shown;
     const reader = this.written().length > 0 && this.reader.state;
-    const { design } = this;
+    const { findings, entries } = this;
     return {
       topicId: topic.topicId,
       title,
@@ -221,7 +225,8 @@ class QuestionsContent implements PanelContent<QuestionsContract> {
       current: questions.indexOf(this.shown),
       answer: this.given,
       feedback: this.feedback,
-      ...(design && { findings: design.findings, runs: this.tryouts.state([design.entry]) }),
+      ...(findings && { findings }),
+      ...(entries.length > 0 && { runs: this.tryouts.state(entries) }),
       ...(reader && { reader }),
       ...(this.review && { review: this.review }),
       ...this.editor.state,
@@ -265,10 +270,12 @@ class QuestionsContent implements PanelContent<QuestionsContract> {
   /** A finished set isn't restored; the next one replaces it. */
   restoreData(): Saved | undefined {
     const { since, questions } = this.set;
+    const { findings } = this;
     const shown = {
       questionId: this.shown.id,
       answer: this.given,
       ...(this.review && { review: this.review }),
+      ...(findings && !findings.isChecking && { findings }),
       ...(this.entries.length > 0 && { tryouts: this.tryouts.saved }),
       ...this.editor.state,
     };
@@ -317,17 +324,16 @@ class QuestionsContent implements PanelContent<QuestionsContract> {
     this.disposables.dispose();
   }
 
-  /** The design of the answer that is shown, if it is one to a design question. */
-  private get design(): ReturnType<typeof judgedAsDrawn> | undefined {
-    const { given, shown } = this;
-    if (given?.kind !== 'text') return undefined;
-    const entry = entryFor(shown.id, given.design ?? '', shown.question);
-    if (entry && !this.designs.has(given)) this.designs.set(given, judgedAsDrawn(entry));
-    return this.designs.get(given);
+  /** On the drawing of the answer that is shown. */
+  private get findings(): DrawingFindings | undefined {
+    return this.given ? this.assessments.current(this.given, this.shown.question) : undefined;
   }
 
+  /** The design of the answer that is shown, if it is one to a design question. */
   private get entries(): readonly Entry[] {
-    return this.design ? [this.design.entry] : [];
+    const { given, shown } = this;
+    const entry = given?.kind === 'text' && entryFor(shown.id, given.design ?? '', shown.question);
+    return entry ? [entry] : [];
   }
 
   private async more(): Promise<QuestionsState> {
@@ -378,7 +384,8 @@ class QuestionsContent implements PanelContent<QuestionsContract> {
   /** @param covered the points of the rubric that the answer covers */
   private async recordCovered(covered: readonly number[]): Promise<void> {
     const { topic, question } = this.shown;
-    const right = this.judgment.isCovered(question, covered) && !this.design?.findings.problems.length;
+    const findings = this.given && (await this.assessments.final(this.given, question));
+    const right = this.judgment.isCovered(question, covered) && !findings?.problems.length;
     await this.services.progress.update((before, now) => answered(before, questionKey(topic, question), right, now));
     if (this.shown.question === question) this.isJudged = true;
   }
@@ -405,14 +412,14 @@ class QuestionsContent implements PanelContent<QuestionsContract> {
     const { question } = this.shown;
     if (!isWritten(question) || this.given?.kind !== 'text' || !this.feedback) return [];
     const { wrongNumbers } = this.feedback;
-    const { entry, findings } = this.design ?? {};
+    const { findings, entries } = this;
     return [
       {
         question,
         answer: this.given.text,
         numbers: [],
         wrongNumbers,
-        ...(entry?.design && { design: entry.design }),
+        ...(entries[0]?.design && { design: entries[0].design }),
         ...(findings?.problems.length && { happened: findings.problems.join('\n') }),
       },
     ];

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { NOTHING_CONFIRMED } from '../../../../src/shared/contract/judgment.ts';
 import { canTake, hasImpossibleClaim, suits } from '../../../../src/design/checks/paths/abilities.ts';
-import { judgeDesign } from '../../../../src/design/checks/paths/judge.ts';
 import { box, GUESSED, model } from './models.ts';
 import { duty } from './shop.ts';
+import { judgeDesign } from './judged.ts';
 
 const conditions = {
   load: 40,

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { counts, NOTHING_CONFIRMED } from '../../../../src/shared/contract/judgment.ts';
-import { judgeDesign } from '../../../../src/design/checks/paths/judge.ts';
 import { examples } from '../../../harness/expected.ts';
 import { questions } from './questions.ts';
+import { judgeDesign } from './judged.ts';
 
 describe("drawings for the course's design questions", () => {
   examples(new URL('./drawings.txt', import.meta.url), function* (drawing, title) {

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import { designIn } from '../../../../src/design/checks/conditions.ts';
-import { judgeDesign } from '../../../../src/design/checks/paths/judge.ts';
+import { designIn } from '../../../../src/design/drawing/reading/read-design.ts';
 import { duty, flawsIn, judge, KEEP, ONCE, openIn, pathOf, PLAIN, SHOP } from './shop.ts';
+import { judgeDesign } from './judged.ts';
 
 describe('judging a drawing', () => {
   describe('responsibilities', () => {

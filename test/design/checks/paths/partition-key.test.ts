@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
-import { designIn } from '../../../../src/design/checks/conditions.ts';
-import { judgeDesign } from '../../../../src/design/checks/paths/judge.ts';
 import { withPartitionKey } from '../../../../src/design/checks/paths/partition-key.ts';
 import { readModel } from '../../../../src/design/drawing/model/read-model.ts';
+import { designIn } from '../../../../src/design/drawing/reading/read-design.ts';
 import { chart } from '../../drawings.ts';
+import { judgeDesign } from './judged.ts';
 
 const duty = { id: 'keep', does: 'keeps them', otherwise: '', remedy: '', area: 'failures', operations: ['send'] };
 const keys = [

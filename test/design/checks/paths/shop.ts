@@ -1,6 +1,6 @@
 /** A small design question, and short ways to judge a drawing for it. */
 import { counts } from '../../../../src/shared/contract/judgment.ts';
-import { judgeDesign } from '../../../../src/design/checks/paths/judge.ts';
+import { judgeDesign } from './judged.ts';
 
 export const duty = (id, does, rest) => ({
   id,

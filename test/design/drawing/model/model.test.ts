@@ -3,7 +3,6 @@ import { Session } from 'node:inspector/promises';
 import type { Conditions } from '../../../../src/shared/contract/conditions.ts';
 import { NOTHING_CONFIRMED } from '../../../../src/shared/contract/judgment.ts';
 import { withConditions } from '../../../../src/design/checks/conditions.ts';
-import { judgeDesign } from '../../../../src/design/checks/paths/judge.ts';
 import { withChanges } from '../../../../src/design/drawing/model/changes.ts';
 import { runnable } from '../../../../src/design/drawing/model/model.ts';
 import { readModel } from '../../../../src/design/drawing/model/read-model.ts';
@@ -11,6 +10,7 @@ import { writeMermaid } from '../../../../src/design/drawing/model/write-mermaid
 import { designIn } from '../../../../src/design/drawing/reading/read-design.ts';
 import { chart } from '../../drawings.ts';
 import { questions } from '../../checks/paths/questions.ts';
+import { judgeDesign } from '../../checks/paths/judged.ts';
 
 const CONDITIONS: Conditions = {
   load: 500_000,

@@ -26,6 +26,8 @@ const COMPARISON = {
   notes: [],
 };
 
+const ASSESSED = { results: [{ overview: OVERVIEW }] };
+
 describe('the design panel', () => {
   const contents = [];
   afterEach(() => contents.splice(0).forEach((content) => content.dispose()));
@@ -33,7 +35,7 @@ describe('the design panel', () => {
   /** @param answers replace those of the pool, which answers at once */
   async function open(answers = {}, saved?: unknown) {
     const pool = {
-      overview: async () => OVERVIEW,
+      assess: async () => ASSESSED,
       whatBreaks: async () => BREAKS,
       compare: async () => COMPARISON,
       replay: async (text, { seed }) => ({ text, seed }),
@@ -54,7 +56,7 @@ describe('the design panel', () => {
 
   it('measures a design once, and not again when a box is only moved', async () => {
     let runs = 0;
-    const { state, changeTo } = await open({ overview: async () => (runs++, OVERVIEW) });
+    const { state, changeTo } = await open({ assess: async () => (runs++, ASSESSED) });
     await state();
     assert.equal((await changeTo(`${SHOP}  %% at 10,10 api\n`)).overview.isOutdated, false);
     await state();

@@ -3,7 +3,7 @@ import { tried } from '../../../../src/hosts/vscode/designs/tried.ts';
 
 describe('what is told of the runs of a design', () => {
   const sized = 'flowchart LR\n  users[50 users] --> api[API] --> db[(DynamoDB)]\n  %% api: 1 at a time';
-  const entry = { id: '', change: '', design: 'drawn', sized, conditions: { load: 5, goals: [] } };
+  const entry = { id: '', change: '', design: 'drawn', conditions: { load: 5, goals: [] } };
   const miss = (kind: string) => ({ kind, goal: `goal ${kind}`, seen: 'Seen.', replay: 1 });
   const failure = (cause: string, ...kinds: string[]) => ({
     users: 'failed',
@@ -14,28 +14,23 @@ describe('what is told of the runs of a design', () => {
   });
 
   /** With a pool whose every run gives this. */
-  async function told({ missed = [], failures = [], hardParts = [] }) {
-    const ran: [string, number][] = [];
-    const tryOut = async (text: string, { load }: { load: number }) => {
-      ran.push([text, load]);
-      return { text, overview: { summary: 'It runs.', goals: [] }, missed, failures };
+  async function told({ missed = [], failures = [] }) {
+    const ran: [number, number][] = [];
+    const assess = async (_, [paths, { conditions }]) => {
+      ran.push([paths.conditions.load, conditions.load]);
+      return {
+        results: [{}, { tryout: { text: sized, overview: { summary: 'It runs.', goals: [] }, missed, failures } }],
+      };
     };
-    const { results, summary } = await tried({ tryOut }, { ...entry, hardParts }, () => undefined);
+    const { results, summary } = await tried({ assess }, entry, () => undefined);
     return { ran, results, summary, lines: results.map(({ headline, details }) => `${headline}: ${details}`) };
   }
 
-  it('comes from the design as we sized it, at the load and at ten times the load', async () => {
+  it('comes from the design as we sized it for its load, at that load and at ten times the load', async () => {
     assert.deepEqual((await told({})).ran, [
-      [sized, 5],
-      [sized, 50],
+      [5, 5],
+      [5, 50],
     ]);
-  });
-
-  it('begins with the hard part that it leaves out', async () => {
-    assert.match(
-      (await told({ hardParts: ['The hot row'] })).summary,
-      /^This run leaves out .*“The hot row”.* It runs\.$/,
-    );
   });
 
   it('names the part that fills first', async () => {

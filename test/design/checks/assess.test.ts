@@ -1,7 +1,9 @@
 import assert from 'node:assert/strict';
-import { NOTHING_CONFIRMED } from '../../../../src/shared/contract/judgment.ts';
-import { verdictOn, withoutReplaced } from '../../../../src/design/checks/paths/verdict.ts';
-import { parseAndInterpret } from '../../../../src/design/drawing/reading/read-design.ts';
+import { checksOf, checksWithTryoutOf, walkthroughOf } from '../../../src/course/pack/design-checks.ts';
+import { approachesFrom, refuseStrayAnswers } from '../../../src/design/checks/answers.ts';
+import { assess } from '../../../src/design/checks/assess.ts';
+import { FLOWS, OWN_CHECKS } from '../../../src/design/checks/check.ts';
+import { AS_DRAWN } from '../../../src/shared/contract/challenge.ts';
 
 const ONE_HOLDER = {
   id: 'one-holder',
@@ -39,9 +41,13 @@ const flow = (...steps) => ['flow', ...steps, 'reply', 'end flow'].map((line) =>
 const SAFE = flow('update seat in db');
 const RACY = flow('read seat from db', 'check seat', 'write seat to db');
 
-function verdict(lines, requireFlows = false, conditions = BOOKING) {
-  const text = ['flowchart LR', ...lines].join('\n');
-  return verdictOn(text, parseAndInterpret(text), conditions, { confirmed: NOTHING_CONFIRMED, requireFlows });
+const drawn = (...lines) => ['flowchart LR', ...lines].join('\n');
+
+function verdict(lines, isRequired = false, conditions = BOOKING) {
+  const checks = checksOf({ conditions }).map((check) => (check.kind === 'race' ? { ...check, isRequired } : check));
+  const assessment = assess({ text: drawn(...lines) }, checks);
+  const [{ judgment }, { report }] = assessment.results;
+  return { ...assessment, findings: judgment.findings, flow: report };
 }
 
 describe('the verdict on a drawing and its flow', () => {
@@ -123,7 +129,7 @@ describe('the verdict on a drawing and its flow', () => {
 
   it('requires no flow if the question asks for none, and lists races as not checked', () => {
     const judged = verdict([LABELED], true, { ...BOOKING, flow: undefined });
-    assert.deepEqual([judged.outcome, 'flow' in judged], ['sound', false]);
+    assert.deepEqual([judged.outcome, judged.flow.verdict], ['sound', 'missing']);
     assert.match(judged.notChecked.join('\n'), /^Whether each box .*\nWhat happens when requests race/);
   });
 
@@ -137,19 +143,65 @@ describe('the verdict on a drawing and its flow', () => {
   });
 });
 
-describe('a decided flow', () => {
+describe('a flow in an interview', () => {
+  const askedWith = (changes) => walkthroughOf({ conditions: { ...BOOKING, ...changes } }).conditions.responsibilities;
+
   it('replaces only the responsibilities that it names', () => {
     const other = { ...ONE_HOLDER, id: 'other' };
-    assert.deepEqual(withoutReplaced({ ...BOOKING, responsibilities: [ONE_HOLDER, other] }).responsibilities, [other]);
+    assert.deepEqual(askedWith({ responsibilities: [ONE_HOLDER, other] }), [other]);
   });
 
-  it('replaces nothing if the question asks for none', () => {
-    assert.deepEqual(withoutReplaced({ ...BOOKING, flow: undefined }).responsibilities, [ONE_HOLDER]);
+  it('replaces nothing if the question asks for none', () =>
+    assert.deepEqual(askedWith({ flow: undefined }), [ONE_HOLDER]));
+
+  it('leaves a question without a list of responsibilities to its goals', () =>
+    assert.equal(askedWith({ responsibilities: undefined }), undefined));
+});
+
+describe('what a result rests on', () => {
+  it("never fails a candidate if it's a number that we assumed", () => {
+    const conditions = { ...BOOKING, goals: ['p99 below 1 ms'] };
+    const { outcome, results } = assess({ text: drawn(LABELED) }, checksWithTryoutOf({ conditions }));
+    assert.deepEqual([outcome, results.at(-1).outcome, results.at(-1).basis], ['sound', 'broke', 'assumed']);
   });
 
-  it('leaves a question without a list of responsibilities to its goals', () => {
-    assert.equal(withoutReplaced({ ...BOOKING, responsibilities: undefined }).responsibilities, undefined);
+  it("leaves the verdict open if it's our reading of a drawing that can't run, until that is confirmed", () => {
+    const text = drawn('start[Start] --> think{Decide} --> stop[End]');
+    const outcomeOf = (isConfirmed) => assess({ text, isConfirmed }, checksOf({ conditions: BOOKING })).outcome;
+    assert.deepEqual([false, true].map(outcomeOf), ['open', 'flawed']);
   });
+
+  it('is the drawing once its author has confirmed an import', () => {
+    const text = drawn(PLAIN, '%% to check: We guessed the ends.');
+    assert.equal(assess({ text, isConfirmed: true }, checksOf({ conditions: BOOKING })).outcome, 'flawed');
+  });
+});
+
+describe('what a drawing states', () => {
+  const own = (steps) => steps.toSpliced(1, 0, '%% record seat: one holder', '%% faults: race');
+
+  it('is checked in all of its flows, if it answers no question', () => {
+    const { outcome, results } = assess({ text: drawn(PLAIN, ...own(SAFE), ...own(RACY)) }, [FLOWS]);
+    assert.deepEqual([outcome, ...results[0].flows.map(({ report }) => report.verdict)], ['flawed', 'safe', 'unsafe']);
+  });
+
+  it("is named if a question's checks leave it out", () => {
+    const { notChecked } = verdict([PLAIN, '%% goal: p99 below 9 ms', '%% db: purple', ...SAFE, ...own(RACY)]);
+    assert.deepEqual(
+      notChecked.slice(1).map((line) => line.split(' as a setting')[0]),
+      [
+        'The flow in line 9. The question takes only the first.',
+        'The drawing\'s own goals: "p99 below 9 ms".',
+        'Line 4. Can\'t read "purple"',
+      ],
+    );
+  });
+
+  it("isn't named if its own checks cover it", () =>
+    assert.deepEqual(
+      assess({ text: drawn(PLAIN, '%% goal: p99 below 1 s', ...own(SAFE)) }, OWN_CHECKS).notChecked,
+      [],
+    ));
 });
 
 describe('the verdict on a drawing and a challenge', () => {
@@ -165,11 +217,24 @@ describe('the verdict on a drawing and a challenge', () => {
     boxes: [{ id: 'row', ask: 'Which?', by: ['database'], words: [], takes: { keyRate: 5 }, allows: { split: 10 } }],
     traffic: [{ name: 'book', does: 'writes', words: [], rate: 20, hot: 1, reaches: ['row'], goals: { done: 3 } }],
   };
-  const outcomeAfter = (answers) => {
-    const text = `flowchart LR\n${LABELED}`;
-    return verdictOn(text, parseAndInterpret(text), BOOKING, { confirmed: { paths: {}, answers }, challenges: [rush] })
-      .outcome;
+  const outcomeAfter = (answers, challenge = rush, drawing = LABELED) => {
+    const checks = checksOf({ conditions: BOOKING, challenges: [challenge] });
+    const { outcome, results } = assess({ text: drawn(drawing), approaches: approachesFrom(answers, checks) }, checks);
+    refuseStrayAnswers(answers, checks, results);
+    return outcome;
   };
+
+  it('is flawed if our reading breaks in an interview, where starting the run confirms it', () =>
+    assert.equal(
+      assess({ text: drawn(PLAIN), approaches: { rush: AS_DRAWN }, isConfirmed: true }, [rush]).outcome,
+      'flawed',
+    ));
+
+  it('needs no label for what the challenge replaces, and still takes an answer about that', () => {
+    const replacing = { ...rush, replaces: ['one-holder', 'retired'] };
+    assert.equal(outcomeAfter({ 'rush.split db': '8', retired: 'db' }, replacing, PLAIN), 'sound');
+    assert.throws(() => outcomeAfter({ retired: 'db' }), /There is no question "retired"/);
+  });
 
   it('is open if our reading breaks, and flawed once that is confirmed', () =>
     assert.deepEqual([outcomeAfter({}), outcomeAfter({ 'rush.row': 'db' })], ['open', 'flawed']));

@@ -1,0 +1,38 @@
+/** The checks of a design question. Every entry point takes them from here. */
+import type { Conditions } from '../../shared/contract/conditions.ts';
+import { withPartitioning } from '../../compat/conditions/partitioning.ts';
+import { withRaceFor } from '../../compat/conditions/races.ts';
+import type { Challenge } from '../../design/checks/challenges/challenge.ts';
+import { FLOWS, PATHS, TRYOUT, type Check, type PathsCheck } from '../../design/checks/check.ts';
+import { withoutReplaced } from '../../design/checks/paths/check.ts';
+import type { InterviewGuide } from './model.ts';
+
+interface DesignQuestion {
+  readonly conditions?: Conditions | undefined;
+  readonly challenges?: readonly Challenge[] | undefined;
+  readonly interview?: InterviewGuide | undefined;
+}
+
+/** All that decide the verdict on a drawing. */
+export function checksOf(question: DesignQuestion): readonly Check[] {
+  const { conditions } = question;
+  const task = conditions?.flow;
+  const challenges = challengesOf(question).map((each) => (each.kind === 'race' && task ? { ...each, task } : each));
+  return [{ ...PATHS, conditions }, ...challenges, ...(task ? [] : [FLOWS])];
+}
+
+/** The same, and the runs at our typical numbers, which take seconds and never count. */
+export function checksWithTryoutOf(question: DesignQuestion): readonly Check[] {
+  return [...checksOf(question), { ...TRYOUT, conditions: question.conditions }];
+}
+
+export function challengesOf({ conditions, challenges = [] }: DesignQuestion): readonly Challenge[] {
+  return withRaceFor(conditions?.flow, challenges);
+}
+
+/** The check of the paths in an interview, which goes on to ask every challenge. */
+export function walkthroughOf(question: DesignQuestion): PathsCheck {
+  const { conditions, challenges, interview } = question;
+  const asked = conditions && !challenges ? withPartitioning(conditions, interview) : conditions;
+  return withoutReplaced({ ...PATHS, conditions: asked }, challengesOf(question));
+}

@@ -1,0 +1,29 @@
+/** A scenario's loads, incidents and deep dives as checks. */
+import { NO_BOX } from '../../../shared/contract/challenge.ts';
+import type { Context, Found } from '../check.ts';
+import type { DiveChallenge, RunChallenge } from './challenge.ts';
+import { playChallenge } from './play.ts';
+import { setUpChallenge } from './setup.ts';
+
+export function checkChallenge(challenge: RunChallenge, context: Context): Found<'load' | 'incident'> {
+  const { text, variant, approach, isConfirmed } = context;
+  const input = { text, challenge, variant, approach };
+  const setup = setUpChallenge(input);
+  const { outcome, ...played } = playChallenge(input);
+  // A drawing may have an answer that we can't read, so a run only counts once its author has named the boxes.
+  const answers = setup.questions.map(({ answer }) => answer);
+  const isAnswered =
+    answers.every((answer) => answer?.source === 'candidate') || answers.some((answer) => answer?.value === NO_BOX);
+  const basis = isConfirmed || isAnswered ? 'stated' : 'read';
+  if (outcome === 'held') return { ...played, setup, basis, outcome };
+  const reason =
+    outcome === 'broke' && basis === 'stated'
+      ? `It breaks in the challenge "${challenge.title}".`
+      : `The drawing shows no answer to the challenge "${challenge.title}".`;
+  return { ...played, setup, basis, reason, outcome: outcome === 'broke' ? outcome : 'open' };
+}
+
+export function checkDive({ title }: DiveChallenge): Found<'dive'> {
+  const notChecked = [`The deep dive "${title}", which needs an interview.`];
+  return { outcome: 'unchecked', basis: 'stated', fact: 'It needs an interview.', notChecked };
+}

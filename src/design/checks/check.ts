@@ -1,0 +1,120 @@
+/** What a drawing can be checked for, and what comes of each check. Both are plain data, which crosses threads. */
+import type { Approach, ChallengeResult, ChallengeSetup } from '../../shared/contract/challenge.ts';
+import type { Conditions } from '../../shared/contract/conditions.ts';
+import type { IntendedEffect } from '../../shared/contract/flow.ts';
+import type { Judgment } from '../../shared/contract/judgment.ts';
+import type { FlowLimits } from '../flow/engine/check.ts';
+import type { ExaminedFlow } from '../flow/examine.ts';
+import type { Overview, Progress, Tryout } from '../report/answers.ts';
+import type { DiveChallenge, RunChallenge } from './challenges/challenge.ts';
+
+/** By kind: the check, and what its result has besides a `Conclusion`. */
+interface Kinds {
+  paths: [PathsCheck, { readonly judgment: Judgment }];
+  load: [RunChallenge, Played];
+  incident: [RunChallenge, Played];
+  race: [RaceCheck, Searched];
+  dive: [DiveChallenge, unknown];
+  goals: [GoalsCheck, { readonly overview: Overview }];
+  /** It has no run if the drawing can't take the question's load. */
+  tryout: [TryoutCheck, { readonly tryout?: Tryout }];
+}
+
+export type CheckKind = keyof Kinds;
+export type Check<Kind extends CheckKind = CheckKind> = Kinds[Kind][0];
+/** What the code of a kind of check returns. */
+export type Found<Kind extends CheckKind> = Conclusion & Kinds[Kind][1];
+export type Result<Kind extends CheckKind = CheckKind> = {
+  [Each in Kind]: Pick<Heading, 'id' | 'title'> & { readonly kind: Each } & Found<Each>;
+}[Kind];
+
+interface Heading {
+  /** The author's answers are given under it. */
+  readonly id: string;
+  readonly title: string;
+}
+
+/** Whether each responsibility has a box and each operation a path, and whether the stated sizes can carry the load. */
+export interface PathsCheck extends Heading {
+  readonly kind: 'paths';
+  /** Missing if the drawing states its own load and goals. */
+  readonly conditions?: Conditions | undefined;
+}
+
+/** An exhaustive search of the drawing's flow. */
+export interface RaceCheck extends Heading {
+  readonly kind: 'race';
+  /** What a question asks of the first flow. Without it, each flow has to achieve what it states itself. */
+  readonly task?: IntendedEffect & { readonly ask?: string };
+  /** The ids of the responsibilities that it tests, so that no label has to. */
+  readonly replaces?: readonly string[];
+  /** Whether the verdict stays open until the drawing has a flow. */
+  readonly isRequired?: boolean;
+  readonly limits?: FlowLimits;
+}
+
+/** A run at the load that the drawing states, against the goals that it states. */
+export interface GoalsCheck extends Heading {
+  readonly kind: 'goals';
+}
+
+/** Runs at a question's load and through its failures, with our typical numbers wherever the drawing has none. */
+export interface TryoutCheck extends Heading {
+  readonly kind: 'tryout';
+  /** Missing if the drawing states its own load and goals. */
+  readonly conditions?: Conditions | undefined;
+}
+
+interface Played extends Pick<ChallengeResult, 'notes' | 'costs' | 'playback'> {
+  readonly setup: ChallengeSetup;
+}
+
+interface Searched {
+  /** Those that were searched. */
+  readonly flows: readonly ExaminedFlow[];
+  /** Of the flow that decides the outcome. */
+  readonly report: ExaminedFlow['report'];
+}
+
+export interface Conclusion {
+  /** It is `open` until the author answers or corrects something, and `unchecked` if there was nothing to test. */
+  readonly outcome: 'held' | 'broke' | 'open' | 'unchecked';
+  /**
+   * What the outcome rests on: what the question, the drawing or its author has `stated`, what we have `read` into the
+   * drawing and nobody has confirmed, or numbers that we have `assumed`.
+   */
+  readonly basis: 'stated' | 'read' | 'assumed';
+  /** What was found, or why nothing was. It claims no more than that. */
+  readonly fact: string;
+  /** The sentence that it gives the verdict, if it decides that. */
+  readonly reason?: string;
+  /** What it leaves out, one sentence each. */
+  readonly notChecked?: readonly string[];
+}
+
+/** A drawing, with what its author has said about it. */
+export interface Submission {
+  readonly text: string;
+  /** By the id of a check. */
+  readonly approaches?: Readonly<Record<string, Approach>>;
+  /** Which of its sets of numbers a load or an incident takes. 0, the default, has those of the prompt. */
+  readonly variant?: number;
+  /** Whether the author has seen how we read the drawing, and accepted that. */
+  readonly isConfirmed?: boolean;
+}
+
+/** What the code of a check gets besides the check. */
+export interface Context extends Required<Omit<Submission, 'approaches'>> {
+  readonly approach: Approach;
+  /** The results so far. */
+  readonly earlier: readonly { readonly check: Check; readonly result: Result }[];
+  readonly onProgress: (progress: Progress) => void;
+}
+
+export const PATHS: PathsCheck = { kind: 'paths', id: 'the boxes', title: 'Who does what' };
+export const FLOWS: RaceCheck = { kind: 'race', id: 'the flow', title: 'The flow' };
+export const GOALS: GoalsCheck = { kind: 'goals', id: 'the goals', title: 'Its own load and goals' };
+export const TRYOUT: TryoutCheck = { kind: 'tryout', id: 'the tryout', title: 'At our typical numbers' };
+
+/** The checks of a drawing that answers no question. */
+export const OWN_CHECKS = [GOALS, FLOWS] as const;

@@ -1,0 +1,53 @@
+/** The judge's findings as the result of a check. They rest on labels and answers, so it can break but never hold. */
+import type { Conditions } from '../../../shared/contract/conditions.ts';
+import { counts, type Finding, type Judgment } from '../../../shared/contract/judgment.ts';
+import { UserError } from '../../../shared/util/user-error.ts';
+import { runnable } from '../../drawing/model/model.ts';
+import { readModel } from '../../drawing/model/read-model.ts';
+import type { Check, Context, Found, PathsCheck } from '../check.ts';
+import { ownConditions } from '../general-conditions.ts';
+import { judgeModel } from './judge.ts';
+
+const TAKEN_ON_TRUST = 'Whether each box really does what its label or your answer says.';
+
+export function checkPaths(check: PathsCheck, context: Context): Found<'paths'> {
+  const decided = context.earlier.filter(({ result: { outcome } }) => outcome === 'held' || outcome === 'broke');
+  const replacing = decided.map((each) => each.check);
+  const judgment = judge(withoutReplaced(check, replacing).conditions, context);
+  const { outcome, reason, findings } = judgment;
+  const common = { reason, notChecked: [TAKEN_ON_TRUST], judgment };
+  if (outcome === 'open') return { ...common, outcome, basis: 'read', fact: reason };
+  if (outcome === 'sound')
+    return { ...common, outcome: 'unchecked', basis: 'read', fact: 'We took your word for what each box does.' };
+  // If the drawing can't run, we may not have understood its boxes.
+  const isStated = ({ kind, restsOn }: Finding): boolean =>
+    context.isConfirmed || judgment.text !== undefined || kind === 'path' || restsOn === 'reading';
+  const flaws = findings.filter(counts);
+  const flaw = flaws.find(isStated) ?? flaws[0]!;
+  const basis = isStated(flaw) ? 'stated' : 'read';
+  return { ...common, outcome: 'broke', basis, fact: flaw.statement, reason: flaw.headline };
+}
+
+/** The check without the responsibilities that these others test, so that no label can earn or lose them. */
+export function withoutReplaced(check: PathsCheck, others: readonly Check[]): PathsCheck {
+  const { conditions } = check;
+  if (!conditions?.responsibilities) return check;
+  const replaced = replacedBy(others);
+  const responsibilities = conditions.responsibilities.filter(({ id }) => !replaced.includes(id));
+  return { ...check, conditions: { ...conditions, responsibilities } };
+}
+
+/** The ids of the responsibilities that these checks test. */
+export function replacedBy(checks: readonly Check[]): readonly string[] {
+  return checks.flatMap((check) => ('replaces' in check && check.replaces) || []);
+}
+
+function judge(conditions: Conditions | undefined, { text, approach }: Context): Judgment {
+  const model = readModel(text);
+  try {
+    return judgeModel(model, conditions ?? ownConditions(runnable(model)), approach);
+  } catch (error) {
+    if (!(error instanceof UserError)) throw error;
+    return { outcome: 'open', reason: error.message, operations: [], questions: [], findings: [], sizes: [] };
+  }
+}

@@ -1,0 +1,56 @@
+/** Searches a drawing's flows for a run that breaks them. */
+import { passes, type FlowReport } from '../../shared/contract/flow-report.ts';
+import type { IntendedEffect } from '../../shared/contract/flow.ts';
+import { flowBlocksIn } from '../drawing/reading/flow-blocks.ts';
+import { examineFlows, examineTask, runnablesIn } from '../flow/examine.ts';
+import type { Conclusion, Context, Found, RaceCheck } from './check.ts';
+
+export function checkRace(check: RaceCheck, { text }: Context): Found<'race'> {
+  const { task, limits } = check;
+  const [first, ...others] = flowBlocksIn(text);
+  const flows =
+    task && first
+      ? [{ line: first.firstLine, report: examineHandedIn(text, task, limits) }]
+      : examineFlows(text, limits);
+  const reports = flows.map(({ report }) => report);
+  const report =
+    reports.find(({ verdict }) => verdict === 'unsafe') ??
+    reports.find((each) => !passes(each)) ??
+    reports[0] ??
+    examineTask(text);
+  const isDecided = passes(report) || report.verdict === 'unsafe';
+  const subject = task?.ask
+    ? `The flow that the question asks for: "${task.ask.trim()}"`
+    : 'What happens when requests race, crash or are retried.';
+  const ignored = task
+    ? others.map(({ firstLine }) => `The flow in line ${firstLine + 1}. The question takes only the first.`)
+    : [];
+  return {
+    ...outcomeOf(report, check),
+    basis: 'stated',
+    fact: report.summary,
+    notChecked: [...(isDecided ? [] : [subject]), ...ignored],
+    flows,
+    report,
+  };
+}
+
+function outcomeOf(report: FlowReport, { task, isRequired }: RaceCheck): Pick<Conclusion, 'outcome' | 'reason'> {
+  if (passes(report)) return { outcome: 'held' };
+  if (report.verdict === 'unsafe') return { outcome: 'broke', reason: `The flow is unsafe. ${report.summary}` };
+  if (report.verdict !== 'missing') return { outcome: 'open', reason: "We couldn't check the flow." };
+  if (!task) return { outcome: 'unchecked' };
+  return isRequired
+    ? { outcome: 'open', reason: 'The drawing has no flow. Add its steps between "%% flow" and "%% end flow".' }
+    : { outcome: 'unchecked', reason: "Without a flow, we can't tell whether it survives races and retries." };
+}
+
+/** A drawing may be older than its question's tables. Its shorthand can't pass, but can still break the records' rules. */
+function examineHandedIn(text: string, task: IntendedEffect, limits: RaceCheck['limits']): FlowReport {
+  const report = examineTask(text, task, undefined, limits);
+  if (report.verdict !== 'invalid' || task.given === undefined) return report;
+  const { given: _, ...rules } = task;
+  const isShorthand = runnablesIn(text, rules).some(({ origins }) => origins.size > 0);
+  const byRules = isShorthand ? examineTask(text, rules, undefined, limits) : report;
+  return byRules.verdict === 'unsafe' ? byRules : report;
+}

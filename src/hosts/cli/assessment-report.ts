@@ -1,0 +1,134 @@
+/** An assessment as text and as JSON, for the command line and for assistants. */
+import { counts, type Finding, type Judgment, type WalkedOperation } from '../../shared/contract/judgment.ts';
+import { formatNumber } from '../../shared/util/numbers.ts';
+import { optionsOf } from '../../design/checks/answers.ts';
+import type { Assessment } from '../../design/checks/assess.ts';
+import type { Result } from '../../design/checks/check.ts';
+import { checksIn } from '../../design/drawing/reading/checks.ts';
+import { readDesign } from '../../design/drawing/reading/read-design.ts';
+import { tellFlow } from './flow-report.ts';
+
+type Played = Result<'load' | 'incident'>;
+
+const HEADLINES = { sound: 'Complete', flawed: 'Flawed', open: 'Undecided' } as const;
+
+export function judgmentIn({ results }: Assessment): Judgment | undefined {
+  return results.find((result) => result.kind === 'paths')?.judgment;
+}
+
+function playedIn({ results }: Assessment): readonly Played[] {
+  return results.filter((result) => result.kind === 'load' || result.kind === 'incident');
+}
+
+function flowsIn({ results }: Assessment) {
+  const races = results.filter((result) => result.kind === 'race');
+  return races.map(({ report }) => report).filter(({ verdict }) => verdict !== 'missing');
+}
+
+/** Released versions have all fields but `results`. */
+export function assessmentAsJson(assessment: Assessment): object {
+  const { outcome, reason, results, notChecked } = assessment;
+  const challenges = playedIn(assessment).map(({ id, title, outcome: ending, fact, notes, setup, basis }) => {
+    const { questions, paths, givens } = setup;
+    const told = ending === 'open' ? 'unchecked' : ending;
+    return { id, title, outcome: told, fact, notes, questions, paths, givens, isConfirmed: basis === 'stated' };
+  });
+  return {
+    ...judgmentIn(assessment),
+    outcome,
+    reason,
+    flow: flowsIn(assessment)[0],
+    ...(challenges.length > 0 && { challenges }),
+    notChecked,
+    results: results.map((result) => {
+      const { id, kind, title, basis, fact } = result;
+      return { id, kind, title, outcome: result.outcome, basis, fact };
+    }),
+  };
+}
+
+export function tellAssessment(text: string, assessment: Assessment): string {
+  const { outcome, reason, results, notChecked } = assessment;
+  const { operations = [], questions = [], findings = [], sizes = [] } = judgmentIn(assessment) ?? {};
+  const labels = new Map(readDesign(text).boxes.map(({ id, label }) => [id, label]));
+  const runs = results.filter(({ basis }) => basis === 'assumed').flatMap(tellRun);
+  const headline = outcome === 'sound' && !judgmentIn(assessment) ? 'No flaw found' : HEADLINES[outcome];
+  const paths = operations.map(
+    (operation) =>
+      `${operation.name}, ${formatNumber(operation.rate, operation.rate < 10 ? 1 : 0)} req/s: ${
+        chainsOf(operation.hops)
+          .map((chain) => chain.map((id) => labels.get(id)).join(' → '))
+          .join('; ') || 'no path'
+      }`,
+  );
+  const settled = questions.flatMap(({ text: asked, options, answer }) =>
+    answer ? `${asked} ${options.find(({ id }) => id === answer.option)!.label}.` : [],
+  );
+  const open = questions
+    .filter(({ answer }) => !answer)
+    .map((each) => `${each.text}\n    --answer "${each.id}=…", one of: ${optionsOf(each)}`);
+  const tell = ({ statement, remedy }: Finding): string => `${statement}\n    ${remedy}`;
+  return [
+    `${headline}. ${reason}`,
+    ...section('To check in the drawing', checksIn(text)),
+    ...section('Findings', findings.filter(counts).map(tell)),
+    ...section('Challenges', playedIn(assessment).map(tellChallenge)),
+    ...section(
+      'Flow',
+      flowsIn(assessment).flatMap((flow) => tellFlow(flow).split('\n').filter(Boolean)),
+    ),
+    ...section('Open questions', open),
+    ...section('Paths, as we read the drawing', paths),
+    ...section('Responsibilities', settled),
+    ...section('Sizes', sizes),
+    ...section("Remarks, which don't count", findings.filter((finding) => !counts(finding)).map(tell)),
+    ...section("At our typical numbers, which doesn't count", runs),
+    ...section('Not checked', notChecked),
+  ].join('\n');
+}
+
+function tellRun(result: Result): readonly string[] {
+  const goals = result.kind === 'goals' ? result.overview.goals : [];
+  return [result.fact, ...goals.map(({ title, isMet, seen }) => `${isMet ? '✓' : '✗'} ${title}. ${seen}`)];
+}
+
+function tellChallenge({ id, title, outcome, fact, notes, setup }: Played): string {
+  const { questions, paths, givens } = setup;
+  const unconfirmed = questions.filter(({ answer }) => answer?.source !== 'candidate');
+  const asked = unconfirmed.map((question) => {
+    const { text, answer, unit } = question;
+    const reading = answer ? ` We read: ${answer.value}.` : '';
+    const values = unit === undefined ? `one of: ${optionsOf(question)}` : `in ${unit}`;
+    return outcome === 'held'
+      ? text + reading
+      : `${text}${reading}\n      --answer "${id}.${question.id}=…", ${values}`;
+  });
+  const isOpen = questions.some(({ answer }) => !answer) && outcome === 'open';
+  return [
+    `${title}: ${outcome === 'open' ? 'not checked' : outcome}.${isOpen ? '' : ` ${fact}`}`,
+    ...notes,
+    ...paths.map(
+      ({ operation, hops }) =>
+        `${operation}: ${chainsOf(hops)
+          .map((chain) => chain.join(' → '))
+          .join('; ')}`,
+    ),
+    ...givens,
+    ...asked,
+  ].join('\n    ');
+}
+
+/** A path branches where a box makes several calls. Each branch begins with that box again. */
+function chainsOf(hops: WalkedOperation['hops']): readonly (readonly string[])[] {
+  const chains: string[][] = [];
+  for (const { from, to } of hops) {
+    const chain = chains.find((each) => each.at(-1) === from);
+    if (chain) chain.push(to);
+    else chains.push([from, to]);
+  }
+  return chains;
+}
+
+function section(title: string, lines: readonly string[]): readonly string[] {
+  return lines.length > 0 ? ['', title, ...lines.map((line) => `  ${line}`)] : [];
+}
