@@ -65,3 +65,7 @@ probes:
     unit: minutes
     hint: Only the spare capacity drains the backlog.
     because: The store gains only 100,000 samples a second, so it needs {answer} minutes. The recovery lasts longer than the incident.
+
+references:
+  - title: "Apache Kafka documentation: Design, on the offsets of consumer groups"
+    url: https://kafka.apache.org/documentation/#design

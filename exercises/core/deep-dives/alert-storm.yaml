@@ -84,3 +84,7 @@ probes:
         note: A new problem then takes longer to show.
     hint: Does the alert have to resolve as quickly as it fires?
     because: The alert fires quickly and resolves slowly, which is called hysteresis. It pages once, and stays open until the problem is really gone.
+
+references:
+  - title: "Prometheus documentation: Alertmanager, on grouping and inhibition"
+    url: https://prometheus.io/docs/alerting/latest/alertmanager/

@@ -214,3 +214,7 @@ probes:
         note: The noisy sender takes most of the tokens.
     hint: Which of the senders should have to wait?
     because: With fair queuing, small senders get all that they ask for, and the large one gets the rest.
+
+references:
+  - title: "Netflix: concurrency-limits, on Little's law and shares for classes of traffic"
+    url: https://github.com/Netflix/concurrency-limits

@@ -142,3 +142,7 @@ probes:
     unit: s
     hint: The follower keeps answering while it waits for heartbeats, and while it reloads.
     because: Noticing takes {staleSeconds * 0.4} seconds, and with the reload it's {answer}. That's within your {staleSeconds}, as long as the source survives all followers reloading at once.
+
+references:
+  - title: "Redis documentation: Client-side caching, on invalidation races, lost connections and TTLs"
+    url: https://redis.io/docs/latest/develop/reference/client-side-caching/

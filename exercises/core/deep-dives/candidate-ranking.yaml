@@ -109,3 +109,7 @@ probes:
         note: The page has to show something useful.
     hint: What's the best answer that needs no ranker?
     because: The candidates were picked for this shopper, so they're useful even unranked. Generic best sellers are the last resort.
+
+references:
+  - title: "TensorFlow Recommenders: the retrieval tutorial, on the two stages of a recommender"
+    url: https://www.tensorflow.org/recommenders/examples/basic_retrieval

@@ -93,3 +93,7 @@ probes:
         note: Uneven keys make some nodes busier, but they don't cause misses.
     hint: How often is the millionth most popular product viewed?
     because: Most products are viewed less than once in 30 seconds, so their entries expire unused. A short TTL helps only popular keys.
+
+references:
+  - title: "Redis documentation: Client-side caching, on invalidation races, lost connections and TTLs"
+    url: https://redis.io/docs/latest/develop/reference/client-side-caching/

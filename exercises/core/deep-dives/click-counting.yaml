@@ -92,3 +92,7 @@ probes:
         note: Neither day knows about the other's tap, so neither would defer.
     hint: Which records are compared with each other?
     because: Each day sees its tap as the first. So deduplicate over the impression's whole lifetime, and assign the click to a day afterward.
+
+references:
+  - title: "Kafka Streams documentation: Core Concepts, on event time, out-of-order records and exactly-once processing"
+    url: https://kafka.apache.org/documentation/streams/core-concepts

@@ -97,3 +97,7 @@ probes:
         note: How does the replay find one minute of one stream?
     hint: Writes in the same second have to spread out.
     because: The suffixes spread the writes over a few partitions. The replay reads each of them, and merges the comments by time.
+
+references:
+  - title: "Centrifugo: Scaling WebSocket in Go and beyond, on pub/sub between servers and mass reconnects"
+    url: https://centrifugal.dev/blog/2020/11/12/scaling-websocket

@@ -91,3 +91,7 @@ probes:
         note: A tolerant reader skips unknown fields. This is a known field with a value that doesn't fit.
     hint: The client will send that value back to you.
     because: The client will send the value back, so you have to be able to map it to the real one, or else fail clearly. Aliases can be per user, so a small range is enough.
+
+references:
+  - title: "Google API Improvement Proposal 180: Backwards compatibility"
+    url: https://google.aip.dev/180

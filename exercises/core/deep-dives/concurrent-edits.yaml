@@ -167,3 +167,7 @@ probes:
         note: The server accepted every save, so that alert stays quiet.
     hint: Neither device sees an error.
     because: Only the contents differ, so you have to compare the contents. On a mismatch, save the local copy and reload from the server.
+
+references:
+  - title: "ProseMirror Guide: Collaborative editing, on a central order and rebasing"
+    url: https://prosemirror.net/docs/guide/#collab

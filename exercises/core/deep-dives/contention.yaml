@@ -208,3 +208,9 @@ probes:
         note: The commit and the message can each succeed without the other.
     hint: The message has to go out if the commit succeeds, even after a crash, and never otherwise.
     because: A record that's saved in the same transaction exists exactly when the change does. That's the transactional outbox.
+
+references:
+  - title: "PostgreSQL documentation: Transaction Isolation, on conditional updates at read committed"
+    url: https://www.postgresql.org/docs/15/transaction-iso.html
+  - title: "PostgreSQL documentation: Explicit Locking, on row locks and deadlocks"
+    url: https://www.postgresql.org/docs/15/explicit-locking.html

@@ -92,3 +92,7 @@ probes:
         note: You've then made the forbidden request.
     hint: The rules can change, and fetching them is a request too.
     because: Cache the rules for each host for up to a day, and check each URL as it leaves the queue.
+
+references:
+  - title: "Heritrix documentation: Configuring Crawl Jobs, on politeness and robots.txt"
+    url: https://heritrix.readthedocs.io/en/latest/configuring-jobs.html

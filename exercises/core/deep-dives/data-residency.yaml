@@ -95,3 +95,9 @@ probes:
         note: The login page is the same for everyone.
     hint: What does a server write down about each request, even if it only forwards it?
     because: Logs and traces record addresses and request bodies unless you stop them. Residency rules cover those too, so redact before anything is written.
+
+references:
+  - title: "OWASP: Multifactor Authentication Cheat Sheet, on single-use codes and limits on attempts"
+    url: https://cheatsheetseries.owasp.org/cheatsheets/Multifactor_Authentication_Cheat_Sheet.html
+  - title: "OWASP: Logging Cheat Sheet, on keeping personal data out of logs"
+    url: https://cheatsheetseries.owasp.org/cheatsheets/Logging_Cheat_Sheet.html

@@ -78,3 +78,7 @@ probes:
         note: Then no two versions share a chunk.
     hint: Equal contents need equal names.
     because: The same contents then get the same name, whichever compressor a client uses. Check the transfer with a separate checksum.
+
+references:
+  - title: "restic: Design, on content-defined chunking and the order of writes"
+    url: https://github.com/restic/restic/blob/master/doc/design.rst

@@ -79,3 +79,9 @@ probes:
         note: That's 300,000 reports a second, times each restaurant.
     hint: Use the cheap measure to limit the costly one.
     because: Straight-line distance is cheap, so use it to find a few candidates. Then pay for routing calls only for those.
+
+references:
+  - title: "Redis documentation: GEOADD, on searching a cell and its eight neighbors"
+    url: https://redis.io/docs/latest/commands/geoadd/
+  - title: "PostgreSQL documentation: Transaction Isolation, on conditional updates at read committed"
+    url: https://www.postgresql.org/docs/15/transaction-iso.html

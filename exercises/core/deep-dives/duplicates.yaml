@@ -160,3 +160,9 @@ probes:
         note: A lookup tests the same number of bits, however full the filter is.
     hint: Which of the filter's answers can be wrong?
     because: A Bloom filter sometimes says "seen" for a new ID. So trust it when it says "new", and check an exact store when it says "seen".
+
+references:
+  - title: "Google API Improvement Proposal 155: Request identification"
+    url: https://google.aip.dev/155
+  - title: "Brandur Leach: Implementing Stripe-like Idempotency Keys in Postgres. 2017"
+    url: https://brandur.org/idempotency-keys

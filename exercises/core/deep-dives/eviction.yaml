@@ -80,3 +80,7 @@ probes:
         note: A get only compares the clock with one number in the entry.
     hint: What happens to an entry that is never read again?
     because: An expired entry that is never read again keeps its memory. Add a background sweep that samples entries and removes the expired ones.
+
+references:
+  - title: "Redis documentation: Key eviction, on sampled LRU and LFU"
+    url: https://redis.io/docs/latest/develop/reference/eviction/

@@ -98,3 +98,7 @@ probes:
         note: You'd still have to walk along millions of leaves to count them.
     hint: An ordinary index finds a player's entry quickly too. What would it need to know to give the rank?
     because: Each link stores how many players it skips, and you add up those numbers on the way to a player. An update changes only the counts along its own path.
+
+references:
+  - title: "Redis documentation: Sorted sets, on leaderboards and the cost of updates"
+    url: https://redis.io/docs/latest/develop/data-types/sorted-sets/

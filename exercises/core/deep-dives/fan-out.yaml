@@ -157,3 +157,7 @@ probes:
         note: The {item} isn't in any list yet, because its job is still in the queue.
     hint: Which reader is the only one who knows that the {item} exists?
     because: Only the author can notice the delay, so only the author needs to read their own writes. Everyone else can wait for the fan-out.
+
+references:
+  - title: "The System Design Primer: Design the Twitter timeline, on fan-out and accounts with many followers"
+    url: https://github.com/donnemartin/system-design-primer/blob/master/solutions/system_design/twitter/README.md

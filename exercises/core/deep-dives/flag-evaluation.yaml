@@ -92,3 +92,9 @@ probes:
         note: A good hash hides the order of the IDs.
     hint: Which customers get two different flags that are both at 5%?
     because: Every flag picks the customers with the lowest hashes first. Hash the flag's name together with the ID, so that each rollout picks different ones.
+
+references:
+  - title: "flagd documentation: Architecture, on evaluating flags in the process"
+    url: https://flagd.dev/architecture/
+  - title: "flagd documentation: Fractional Operation, on rollouts by a hash of the flag and the user"
+    url: https://flagd.dev/reference/custom-operations/fractional-operation/

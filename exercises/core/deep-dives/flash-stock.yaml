@@ -115,3 +115,9 @@ probes:
         note: If more of them pay than you expect, you've sold consoles that you don't have.
     hint: Does it do harm if "sold out" is a few seconds out of date?
     because: A slightly outdated "sold out" can't oversell, so it's safe to cache. It has to expire, so that buyers can get the consoles that come back unpaid.
+
+references:
+  - title: "Redis documentation: Programmability, on atomic scripts"
+    url: https://redis.io/docs/latest/develop/programmability/
+  - title: "Redis documentation: Replication, on writes that a failover loses"
+    url: https://redis.io/docs/latest/operate/oss_and_stack/management/replication/

@@ -91,3 +91,7 @@ probes:
         note: The GPU still has to process just as many tokens.
     hint: The prompt and the answers compete for one GPU.
     because: The GPU alternates between a piece of the long prompt and the other answers' next tokens, so they keep flowing. That's chunked prefill.
+
+references:
+  - title: "vLLM documentation: Performance and Tuning, on the KV cache and chunked prefill"
+    url: https://github.com/vllm-project/vllm/blob/01d06efbf7e8719f0e25d0e101b617b7c4268ce0/docs/source/models/performance.rst

@@ -162,3 +162,7 @@ probes:
         note: The other reads would then wait for the lock instead.
     hint: Does the old copy have to be gone first?
     because: Reads keep getting the old copy while the new one loads, so none has to wait. A hot value will certainly be read again, so the reload isn't wasted.
+
+references:
+  - title: "groupcache, on coalescing loads and copying hot keys"
+    url: https://github.com/golang/groupcache

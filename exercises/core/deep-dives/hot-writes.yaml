@@ -175,3 +175,7 @@ probes:
         note: All of these writes have one key, so they go to one cache node.
     hint: What does a write-through cache do before it confirms a write?
     because: A write-through cache updates the record for every write, so it only saves reads. To relieve a hot record, you have to combine the writes or spread them.
+
+references:
+  - title: "Amazon DynamoDB Developer Guide: Write sharding, on random and calculated suffixes"
+    url: https://docs.aws.amazon.com/amazondynamodb/latest/developerguide/bp-partition-key-sharding.html

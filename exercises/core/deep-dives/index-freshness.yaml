@@ -175,3 +175,7 @@ probes:
         note: After the restart, the job would get stuck on the same record again.
     hint: Will another attempt ever succeed?
     because: Retrying can't fix a malformed record, so move it out of the way. After you've fixed the cause, index that record's current state.
+
+references:
+  - title: "Debezium documentation: Outbox Event Router"
+    url: https://debezium.io/documentation/reference/stable/transformations/outbox-event-router.html

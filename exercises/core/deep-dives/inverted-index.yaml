@@ -93,3 +93,9 @@ probes:
         note: The retry is just as likely to meet a paused shard.
     hint: It's a different shard each time.
     because: Two replicas rarely pause at the same moment, so one of them answers quickly. These hedged requests add only a few percent of load.
+
+references:
+  - title: "Vespa documentation: the guide to sizing, on sending each query to all nodes"
+    url: https://docs.vespa.ai/en/performance/sizing-search.html
+  - title: "Vespa documentation: Partial updates, on changing a field in place"
+    url: https://docs.vespa.ai/en/writing/partial-updates.html

@@ -106,3 +106,7 @@ probes:
         note: What keeps all three of a key's machines from being in that zone?
     hint: Does the hash know about zones?
     because: The hash ignores zones, so about one key in 27 has all three copies in the failed one. You have to place the copies in different zones on purpose.
+
+references:
+  - title: "Redis Cluster specification, on hash slots and redirecting stale clients"
+    url: https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/

@@ -1,4 +1,3 @@
-# Parts of an unfinished upload stay until it's aborted: https://docs.aws.amazon.com/AmazonS3/latest/API/API_AbortIncompleteMultipartUpload.html
 
 title: Large uploads
 topic: files-and-edge
@@ -149,3 +148,7 @@ probes:
         note: This upload needs many minutes, so 30 seconds won't do.
     hint: What does the next server need?
     because: Any server can continue the upload if the bytes and the offset aren't on the old one. So store each piece durably before you acknowledge it.
+
+references:
+  - title: "tus: the resumable upload protocol, on asking the server for its offset"
+    url: https://tus.io/protocols/resumable-upload

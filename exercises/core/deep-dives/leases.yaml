@@ -156,3 +156,7 @@ probes:
         note: Each claim has its own deadline.
     hint: When does each claim's time begin?
     because: All ten claims start to run out at once, so the nine that wait are handed to others. Claim only what you can start, or renew everything that you hold.
+
+references:
+  - title: "Amazon SQS Developer Guide: Visibility timeout"
+    url: https://docs.aws.amazon.com/AWSSimpleQueueService/latest/SQSDeveloperGuide/sqs-visibility-timeout.html

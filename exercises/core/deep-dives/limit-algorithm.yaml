@@ -76,3 +76,7 @@ probes:
         note: They could reconnect to get a fresh allowance.
     hint: What do you assume when the key is missing?
     because: You treat a missing key as a full allowance, so deleting a full one changes nothing. A short TTL that each request renews does that for you.
+
+references:
+  - title: "Redis documentation: Rate limiter, on fixed windows, sliding windows and token buckets"
+    url: https://redis.io/docs/latest/develop/use-cases/rate-limiter/

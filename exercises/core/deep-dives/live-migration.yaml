@@ -155,3 +155,7 @@ probes:
         note: That cursor was closed when the crash ended its connection.
     hint: Rows have been added and deleted in those two days. Which position is still valid?
     because: A primary key marks the same place however the table changes, and an index finds it at once. The last batch has to be safe to repeat.
+
+references:
+  - title: "GitHub: gh-ost, on following the binary log and throttling the copy"
+    url: https://github.com/github/gh-ost

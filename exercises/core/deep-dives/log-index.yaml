@@ -92,3 +92,7 @@ probes:
         note: A log keeps the order of arrival, not that of timestamps.
     hint: The search has to know which files to open.
     because: The 5:00 file records that it has lines from 2:00, so a search for 2:00 opens it too. You don't have to rewrite any older file.
+
+references:
+  - title: "Grafana Loki documentation: Overview, on indexing only labels"
+    url: https://grafana.com/docs/loki/latest/get-started/overview/

@@ -110,3 +110,9 @@ probes:
         note: A single no aborts the transaction.
     hint: What did the shard promise by preparing?
     because: By preparing, the shard promised to follow the coordinator's decision, so it has to wait for it. Replicating the coordinator keeps that wait short.
+
+references:
+  - title: "Azure Architecture Center: Saga pattern, on compensation, orchestration and the lack of isolation"
+    url: https://learn.microsoft.com/en-us/azure/architecture/patterns/saga
+  - title: "PostgreSQL documentation: Transaction Isolation, on conditional updates at read committed"
+    url: https://www.postgresql.org/docs/15/transaction-iso.html

@@ -170,3 +170,7 @@ probes:
         note: How many votes does a commit need?
     hint: Count the votes that are left.
     because: A majority of four is three, and losing a region leaves two. You need a third location, even if it only holds a witness that votes.
+
+references:
+  - title: "Amazon DynamoDB Developer Guide: How global tables work, on conflicts and an isolated region"
+    url: https://docs.aws.amazon.com/amazondynamodb/latest/developerguide/V2globaltables_HowItWorks.html

@@ -92,3 +92,7 @@ probes:
         note: The clock was off by a different amount before the reboot.
     hint: What survives a reboot and never goes back?
     because: A counter on disk keeps rising across reboots, so it gives the true order. It also reveals missing and repeated events.
+
+references:
+  - title: "NIST Special Publication 800-63B, revision 3, section 5, on single-use secrets and limiting guesses"
+    url: https://pages.nist.gov/800-63-3/sp800-63b.html

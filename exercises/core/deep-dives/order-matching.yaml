@@ -97,3 +97,7 @@ probes:
         note: Then thread timing decides who trades first.
     hint: Which part of the work really has to be serial?
     because: Only the matching has to run on one thread. Other threads can prepare the orders before it, and publish the results after it.
+
+references:
+  - title: "exchange-core, a deterministic matching engine with a journal, snapshots and a pipeline"
+    url: https://github.com/exchange-core/exchange-core

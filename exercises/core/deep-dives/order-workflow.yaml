@@ -94,3 +94,7 @@ probes:
         note: An authorization can time out like any other call.
     hint: Which step is cheap to undo?
     because: If the restaurant refuses, you only release a hold instead of refunding a charge. Put steps that are hard to undo after those that are likely to fail.
+
+references:
+  - title: "Azure Architecture Center: Saga pattern, on compensation, orchestration and the lack of isolation"
+    url: https://learn.microsoft.com/en-us/azure/architecture/patterns/saga

@@ -182,3 +182,7 @@ probes:
         note: A sender may really want to send the same contents twice.
     hint: Does a sequence number identify a retry?
     because: The sequence number is assigned on arrival, so it can't identify a retry. An ID that the sender chose is the same on both attempts.
+
+references:
+  - title: "Apache Kafka documentation: Introduction, on keys and the order within a partition"
+    url: https://kafka.apache.org/documentation/#introduction

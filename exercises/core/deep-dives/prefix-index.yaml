@@ -105,3 +105,7 @@ probes:
         note: Requests on one HTTP/2 connection can still finish in any order.
     hint: Two requests were in flight together.
     because: The reply for "ca" arrived after the one for "car". So the client has to check that each reply is for the text that's in the box now.
+
+references:
+  - title: "Redis documentation: Autocomplete, on suggestions from a trie"
+    url: https://redis.io/docs/latest/develop/ai/search-and-query/advanced-concepts/autocomplete/

@@ -155,3 +155,7 @@ probes:
         note: Most users aren't near the center of their city.
     hint: No two users stand on the same spot.
     because: Users in the same small area can share one list of candidates. You then compute the exact distances for each user.
+
+references:
+  - title: "Redis documentation: GEOADD, on searching a cell and its eight neighbors"
+    url: https://redis.io/docs/latest/commands/geoadd/

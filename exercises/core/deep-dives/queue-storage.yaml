@@ -97,3 +97,7 @@ probes:
         note: The message was sent only once. It's the delivery that repeats.
     hint: Only the consumer knows that it's still working.
     because: A consumer that's still working keeps extending its lease, and one that has crashed doesn't. So the timeout can be short even if the work is long.
+
+references:
+  - title: "Amazon SQS Developer Guide: Visibility timeout"
+    url: https://docs.aws.amazon.com/AWSSimpleQueueService/latest/SQSDeveloperGuide/sqs-visibility-timeout.html

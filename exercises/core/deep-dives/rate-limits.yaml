@@ -146,3 +146,7 @@ probes:
     number: servers * batchTokens
     hint: The bucket refills even though the servers still hold tokens from it.
     because: A burst can exceed the bucket by {answer}, the tokens that the servers hold. Keep batches small, and route each {client} to only a few servers.
+
+references:
+  - title: "Gubernator: Architecture, on one owner for each limit"
+    url: https://github.com/gubernator-io/gubernator/blob/master/docs/architecture.md

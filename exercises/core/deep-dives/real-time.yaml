@@ -1,4 +1,3 @@
-# Pub/sub doesn't keep messages for a disconnected subscriber: https://support.huaweicloud.com/intl/en-us/dcs_faq/dcs-faq-0427017.html
 
 title: Real-time delivery
 topic: real-time-delivery
@@ -203,3 +202,9 @@ probes:
         note: An open connection never looks up the DNS name again.
     hint: When does a load balancer make its choice?
     because: A load balancer chooses a server only when a connection opens. So clients have to reconnect before the new servers get any, and doing that gradually avoids a storm.
+
+references:
+  - title: "Centrifugo: Scaling WebSocket in Go and beyond, on pub/sub between servers and mass reconnects"
+    url: https://centrifugal.dev/blog/2020/11/12/scaling-websocket
+  - title: "Centrifugo documentation: History and recovery, on catching up after a disconnect"
+    url: https://centrifugal.dev/docs/server/history_and_recovery

@@ -92,3 +92,7 @@ probes:
         note: The two evaluators measure slightly different values.
     hint: What's the same in both evaluators' reports?
     because: Both evaluators report the same rule with the same labels. Anything that depends on who saw the problem, or when, would differ.
+
+references:
+  - title: "Alertmanager documentation: High Availability, on preferring a duplicate page to a missed one"
+    url: https://github.com/prometheus/alertmanager/blob/main/docs/high_availability.md

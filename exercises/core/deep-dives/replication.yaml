@@ -193,3 +193,7 @@ probes:
         note: All of the machines agree that the data is gone.
     hint: To the replicas, it was a valid write.
     because: Replication copies a mistake as faithfully as any other write. To undo one, you need backups, old versions or delayed deletion.
+
+references:
+  - title: "Apache Kafka documentation: Replication, on majorities and on waiting for all in-sync replicas"
+    url: https://kafka.apache.org/documentation/#replication

@@ -169,3 +169,9 @@ probes:
         note: Neither request waits for the other.
     hint: Which step decides who gets the {item}?
     because: The conditional write checks the real state, so the second {holder} is just told that it's taken. That's why the view may be stale.
+
+references:
+  - title: "Redis documentation: Distributed Locks, on releasing only your own lock and on failover"
+    url: https://redis.io/docs/latest/develop/clients/patterns/distributed-locks/
+  - title: "PostgreSQL documentation: Transaction Isolation, on conditional updates at read committed"
+    url: https://www.postgresql.org/docs/15/transaction-iso.html

@@ -93,3 +93,9 @@ probes:
         note: Other bookings keep the counts above zero, so that check passes.
     hint: What does the job see when it looks at that hold again?
     because: The hold still looks overdue, so the job releases its rooms a second time. Mark the hold and lower the counts in one transaction.
+
+references:
+  - title: "PostgreSQL documentation: Transaction Isolation, on conditional updates at read committed"
+    url: https://www.postgresql.org/docs/15/transaction-iso.html
+  - title: "PostgreSQL documentation: Explicit Locking, on row locks and deadlocks"
+    url: https://www.postgresql.org/docs/15/explicit-locking.html

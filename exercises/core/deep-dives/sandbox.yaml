@@ -110,3 +110,7 @@ probes:
         note: The processes would multiply more slowly, but still fill the process table.
     hint: Each child is small and short-lived.
     because: A control group's cap counts all of the submission's processes together, so further forks fail. Destroy the whole sandbox afterward.
+
+references:
+  - title: "Firecracker: Design, on containing hostile code"
+    url: https://github.com/firecracker-microvm/firecracker/blob/main/docs/design.md

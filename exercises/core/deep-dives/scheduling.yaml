@@ -1,4 +1,3 @@
-# SKIP LOCKED: https://postgresql.org/about/featurematrix/detail/268
 
 title: Running things on time
 topic: leases-and-fencing
@@ -178,3 +177,7 @@ probes:
         note: Each of the two starts would create its own UUID.
     hint: What do both schedulers agree on?
     because: Both schedulers see the same ID and scheduled time. The next occurrence has a different time, so it isn't mistaken for a duplicate.
+
+references:
+  - title: "PostgreSQL documentation: SELECT, on SKIP LOCKED for tables that work as queues"
+    url: https://www.postgresql.org/docs/15/sql-select.html

@@ -78,3 +78,7 @@ probes:
         note: The copies are on different sites, so their URLs differ.
     hint: You need similar inputs to give similar results.
     because: A SimHash changes in only a few bits when the text changes a little, so near copies have nearly equal fingerprints.
+
+references:
+  - title: "Redis documentation: Bloom filter, on false positives and bits for each item"
+    url: https://redis.io/docs/latest/develop/data-types/probabilistic/bloom-filter/

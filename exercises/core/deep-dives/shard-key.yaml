@@ -79,3 +79,7 @@ probes:
         note: The isolation level applies only within one shard's database.
     hint: What can one shard's index see?
     because: Each shard's index sees only its own rows, so two shards can accept the same reference. For global uniqueness, keep a table that's sharded by that reference.
+
+references:
+  - title: "Citus documentation: Choosing Distribution Column"
+    url: https://docs.citusdata.com/en/stable/sharding/data_modeling.html

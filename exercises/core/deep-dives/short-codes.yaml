@@ -135,3 +135,7 @@ probes:
         note: That's only about a billion pairs.
     hint: Count pairs of codes.
     because: Any two codes can collide, so duplicates start at about the square root of 3.5 trillion. That's the birthday bound, and you could reach it on your first day.
+
+references:
+  - title: "The System Design Primer: Design Pastebin.com (or Bit.ly), on base62 codes and checking for duplicates"
+    url: https://github.com/donnemartin/system-design-primer/blob/master/solutions/system_design/pastebin/README.md

@@ -1,4 +1,3 @@
-# Providers keep idempotency keys for a limited time: https://docs.stripe.com/idempotency
 
 title: Calls to outside systems
 topic: idempotency
@@ -179,3 +178,7 @@ probes:
         note: Both calls would go to the same dead service.
     hint: Is anything wrong with the individual calls?
     because: Nothing is wrong with the individual calls, so don't use up their attempts. A circuit breaker pauses all of them, and sends a few trial calls to learn when the {provider} is back.
+
+references:
+  - title: "Brandur Leach: Implementing Stripe-like Idempotency Keys in Postgres. 2017"
+    url: https://brandur.org/idempotency-keys

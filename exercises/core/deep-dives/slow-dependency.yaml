@@ -92,3 +92,7 @@ probes:
         note: The provider may finish the charge anyway.
     hint: What does a timeout say about the charge?
     because: The first provider may still charge the card, and the customer would pay twice. Send only new payments to the second provider.
+
+references:
+  - title: "Polly documentation: Circuit breaker, on the failure ratio and the half-open state"
+    url: https://www.pollydocs.org/strategies/circuit-breaker.html

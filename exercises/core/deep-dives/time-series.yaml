@@ -93,3 +93,9 @@ probes:
         note: Every shard would then hold a few samples of every series, which compress badly.
     hint: Compression works on consecutive samples of one series.
     because: All samples of a series then land on one shard, where they compress well. Millions of series spread evenly, although a query has to ask all shards.
+
+references:
+  - title: "Prometheus documentation: Histograms and summaries, on why percentiles can't be averaged"
+    url: https://prometheus.io/docs/practices/histograms/
+  - title: "Prometheus documentation: Metric and label naming, on cardinality"
+    url: https://prometheus.io/docs/practices/naming/

@@ -103,3 +103,7 @@ probes:
         note: A forger would simply put their own key into the token.
     hint: Ireland can't answer anymore.
     because: Virginia can then verify Ireland's tokens by itself. Distribute keys before they're used, so that a failover needs nothing from the failed region.
+
+references:
+  - title: "OWASP: JSON Web Token Cheat Sheet, on deny lists"
+    url: https://github.com/OWASP/CheatSheetSeries/blob/master/cheatsheets/JSON_Web_Token_Cheat_Sheet.md

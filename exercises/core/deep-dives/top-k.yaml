@@ -193,3 +193,9 @@ probes:
         note: The slow worker gets the lock second, and still overwrites the newer list.
     hint: What does the store have to compare?
     because: The store compares the time that each list covers, and refuses an older one. That makes late and repeated writes harmless.
+
+references:
+  - title: "Redis documentation: Count-min sketch, on counts that drown in the sketch's error"
+    url: https://redis.io/docs/latest/develop/data-types/probabilistic/count-min-sketch/
+  - title: "Redis documentation: Top-K, on a sketch with a heap"
+    url: https://redis.io/docs/latest/develop/data-types/probabilistic/top-k/

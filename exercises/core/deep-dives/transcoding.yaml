@@ -94,3 +94,7 @@ probes:
         note: That delays the moment when anything can play.
     hint: What's the least that a player needs?
     because: One low rendition is cheap, and is enough to play the video. You add the others to the manifest when the spike is over.
+
+references:
+  - title: "Av1an, which encodes chunks of a video in parallel and resumes after an interruption"
+    url: https://github.com/rust-av/Av1an

@@ -98,3 +98,7 @@ probes:
         note: The codes have expired, so sending them later helps no one.
     hint: What is a late code worth?
     because: An expired code is useless, and sending it delays a valid one. Give each message a deadline, and offer another channel during an outage.
+
+references:
+  - title: "Azure Architecture Center: Priority Queue pattern, on separate queues and workers"
+    url: https://learn.microsoft.com/en-us/azure/architecture/patterns/priority-queue

@@ -78,3 +78,7 @@ probes:
         note: Each edge would still have its own mix of old and new segments.
     hint: Caches and players still hold the old version.
     because: Old and new segments never share a URL, so no player gets a mix of them. Segments can be cached forever, and only the manifest needs a short lifetime.
+
+references:
+  - title: "Video.js HTTP Streaming: how the player chooses a bitrate for each segment"
+    url: https://github.com/videojs/http-streaming/blob/main/docs/bitrate-switching.md

@@ -61,3 +61,14 @@ export function list<Item extends v.GenericSchema>(item: Item, description: stri
     v.description(description),
   );
 }
+
+export const Reference = v.strictObject({
+  title: text('Author, title, year, and the sections that matter here.'),
+  url: v.optional(
+    v.pipe(
+      v.string(),
+      v.regex(/^https:\/\/\S+$/, 'Write an address that starts with https://.'),
+      v.description('Where it can be read: an https address.'),
+    ),
+  ),
+});

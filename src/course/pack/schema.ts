@@ -14,14 +14,14 @@ import { SUBJECTS, type Subject } from '../interview/stages/subjects.ts';
 import { ChallengesFile } from './challenges/schema.ts';
 import { DeepDiveFile, DeepDiveUses, DeepDiveUsesFile } from './deep-dives/schema.ts';
 import { FlowTask, IntendedEffect, MistakeFlow, steps } from './flow-schema.ts';
-import { list, markdown, relativePath, slug, text, wholeNumber } from './schema-parts.ts';
+import { list, markdown, Reference, relativePath, slug, text, wholeNumber } from './schema-parts.ts';
 
 /**
  * The version of these formats, which a pack's `engine` range must include. It is independent of the versions of the
  * extension and the simulation engine. Raise the last number when packs can contain something new. It must stay below
  * 0.2.0, because everything written for ^0.1.0 has to load forever.
  */
-export const FORMAT_VERSION = '0.1.12';
+export const FORMAT_VERSION = '0.1.13';
 
 const difficulty = v.pipe(
   v.picklist(['beginner', 'intermediate', 'advanced', 'expert']),
@@ -322,17 +322,6 @@ export const SimulationFile = v.pipe(
   v.description('simulation.json: says of a program, which lies beside it, what makes it a simulation.'),
 );
 export type SimulationFile = v.InferOutput<typeof SimulationFile>;
-
-const Reference = v.strictObject({
-  title: text('Author, title, year, and the sections that matter here.'),
-  url: v.optional(
-    v.pipe(
-      v.string(),
-      v.regex(/^https:\/\/\S+$/, 'Write an address that starts with https://.'),
-      v.description('Where it can be read: an https address.'),
-    ),
-  ),
-});
 
 const TopicCore = v.pipe(
   v.strictObject({

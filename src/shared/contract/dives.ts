@@ -85,5 +85,9 @@ export const DiveOutcome = v.object({
       isChosen: v.boolean(),
     }),
   ),
+  /** Sources for the dive's answers. */
+  references: v.optional(
+    v.array(v.object({ title: v.string(), url: v.optional(v.pipe(v.string(), v.startsWith('https://'))) })),
+  ),
 });
 export type DiveOutcome = v.InferOutput<typeof DiveOutcome>;

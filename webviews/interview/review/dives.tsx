@@ -6,7 +6,7 @@ import { ExerciseLink, type PanelProps } from './exercise-link.tsx';
 const OUTCOMES = { unaided: 'met', hinted: 'partly', missed: 'missed' } as const;
 
 export function DiveReview({ panel, dive }: PanelProps & { readonly dive: DiveOutcome }) {
-  const { topic, ownWords, mistake, answers, hints, comparison } = dive;
+  const { topic, ownWords, mistake, answers, hints, comparison, references } = dive;
   return (
     <div class="review-dive">
       {ownWords !== '' && <p>In your words, which weren't checked: “{ownWords}”</p>}
@@ -29,6 +29,9 @@ export function DiveReview({ panel, dive }: PanelProps & { readonly dive: DiveOu
           </li>
         ))}
       </ul>
+      {references?.map(({ title, url }) => (
+        <p key={title}>Source: {url === undefined ? title : <a href={url}>{title}</a>}</p>
+      ))}
       <p>
         {mistake} <ExerciseLink panel={panel} exercise={{ kind: 'lesson', topicId: topic }} />
       </p>

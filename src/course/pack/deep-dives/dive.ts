@@ -18,6 +18,7 @@ export interface Dive {
   readonly opening: string;
   readonly hint: string;
   readonly approaches: readonly Approach[];
+  readonly references: DeepDiveTemplate['references'];
   /** Its numbers that the candidate has estimated earlier in the interview. */
   readonly estimates: readonly SharedEstimate[];
   /** Whether it's the problem that the scenario is about. */
@@ -147,6 +148,7 @@ export function filledDive(template: DeepDiveTemplate, use: Use, estimates: Esti
     opening: fill(use.opening ?? template.opening, blanks),
     hint: fill(template.hint, blanks),
     approaches,
+    references: template.references,
     estimates: shared,
     isDefining: use.defining ?? false,
     isRetired: use.retired ?? false,

@@ -105,7 +105,7 @@ function* unknownRivals({ approaches }: DeepDiveFile, files: ReadonlyMap<string,
 }
 
 /** Finds names that aren't declared and formulas that can't be read, before any scenario fills them in. */
-function* flawsOfBlanks({ blanks, defaults, ...dive }: DeepDiveFile): Iterable<Flaw> {
+function* flawsOfBlanks({ blanks, defaults, references: _, ...dive }: DeepDiveFile): Iterable<Flaw> {
   const declared = [...Object.keys(blanks), ...Object.keys(defaults)];
   for (const name of Object.keys(dive.vary ?? {}))
     if (typeof defaults[name] !== 'number')

@@ -1,7 +1,7 @@
 /** The format of deep-dives/<id>.yaml, and of the place where a design question names its deep dives. */
 import * as v from 'valibot';
 import { ROLES } from '../../../shared/contract/conditions.ts';
-import { list, slug, text } from '../schema-parts.ts';
+import { list, Reference, slug, text } from '../schema-parts.ts';
 
 function named<Value extends v.GenericSchema>(value: Value, description: string) {
   return v.pipe(v.record(v.string(), value), v.description(description));
@@ -81,6 +81,7 @@ export const DeepDiveFile = v.pipe(
     hint: text('What the interviewer says to a candidate who has no approach.'),
     approaches: list(Approach, 'What candidates propose.', 2, 6),
     probes: list(Probe, 'The follow-ups. Several approaches may share one.', 1, 40),
+    references: v.exactOptional(list(Reference, 'Sources for its answers. The review links to them.', 1, 10)),
   }),
   v.description('deep-dives/<id>.yaml: a hard problem that recurs in design interviews, and the follow-ups on it.'),
 );

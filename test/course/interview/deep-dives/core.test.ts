@@ -76,6 +76,14 @@ describe("the built-in course's deep dives", () => {
     }
   });
 
+  it('all link to a source', () => {
+    const dives = scenarios.flatMap((scenario) => scenario.dives);
+    assert.deepEqual(
+      dives.filter(({ references }) => !references?.some(({ url }) => url)).map(({ id }) => id),
+      [],
+    );
+  });
+
   it('all have numbers that change in a retake', () => {
     for (const { id, dives } of scenarios)
       for (const dive of dives.filter(({ isRetired }) => !isRetired))

@@ -76,6 +76,11 @@ describe('the outcome of a deep dive', () => {
     ]);
   });
 
+  it("passes on the dive's sources, for the review", () => {
+    const references = [{ title: 'Queues', url: 'https://example.com/queues' }];
+    assert.deepEqual(outcomeWith({}, sampleDive({}, { references })).references, references);
+  });
+
   it("doesn't mark the approach that the interviewer assigned", () =>
     assert.equal(outcomeWith({ isAssigned: true }).comparison[0].isChosen, false));
 });
