@@ -108,7 +108,7 @@ probes:
       - text: An error, which makes the page back off.
         note: The page has to show something useful.
     hint: What's the best answer that needs no ranker?
-    because: The candidates were picked for this shopper, so they're useful even unranked. Generic best sellers are the last resort.
+    because: The candidates were picked for this shopper, so they're useful even without ranking. Generic best sellers are the last resort.
 
 references:
   - title: "TensorFlow Recommenders: the retrieval tutorial, on the two stages of a recommender"

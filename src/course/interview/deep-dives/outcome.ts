@@ -28,7 +28,7 @@ export function outcomeOf(dive: Dive, state: DiveState): DiveOutcome {
       topic,
       isChosen: state.rejected.includes(id) || (id === state.approach && !state.isAssigned),
     })),
-    ...(dive.references && { references: dive.references }),
+    ...(dive.references && { references: [...dive.references] }),
   };
 }
 
