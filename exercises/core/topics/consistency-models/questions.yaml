@@ -7,10 +7,10 @@ questions:
 
       | client | operation | from | to |
       | --- | --- | --- | --- |
-      | c1 | write x = 1 | 0 | 10 |
-      | c1 | write x = 2 | 20 | 30 |
-      | c2 | read x → 2 | 40 | 45 |
-      | c3 | read x → 1 | 50 | 55 |
+      | Ana | write x = 1 | 0 | 10 |
+      | Ana | write x = 2 | 20 | 30 |
+      | Ben | read x → 2 | 40 | 45 |
+      | Cleo | read x → 1 | 50 | 55 |
     options:
       - text: Eventual
         note: Too pessimistic. No client contradicts itself, and a single order explains what everybody saw.
@@ -18,18 +18,18 @@ questions:
         note: It is causal as well, but there's a stronger one. Try to put all four operations into one order.
       - text: Sequential
         right: true
-        note: "One order explains it: write 1, c3 reads 1, write 2, c2 reads 2. Each client's own order is kept, the clock's isn't."
+        note: "One order explains it: write 1, Cleo reads 1, write 2, Ben reads 2. Each client's own order is kept, the clock's isn't."
       - text: Linearizable
-        note: c3's read begins 20 ms after the write of 2 has ended, and still returns 1.
+        note: Cleo's read begins 20 ms after the write of 2 has ended, and still returns 1.
     mistakes:
       - answer: Causal
-        why: “c2 saw 2 before c3 saw 1” sounds like two clients that disagree. They would only disagree if each of them had seen both values.
+        why: “Ben saw 2 before Cleo saw 1” sounds like two clients that disagree. They would only disagree if each of them had seen both values.
     solution: |
-      The stale read rules out linearizable: c1's write of 2 had ended before c3 asked.
+      The stale read rules out linearizable: Ana's write of 2 had ended before Cleo asked.
 
-      For sequential consistency you may move operations of *different* clients past each other. Put c3's read between the two writes, and everything fits. So the strongest model is sequential.
+      For sequential consistency you may move operations of *different* clients past each other. Put Cleo's read between the two writes, and everything fits. So the strongest model is sequential.
     followUps:
-      - What would c3 have to read next to rule out sequential consistency?
+      - What would Cleo have to read next to rule out sequential consistency?
 
   - id: flickering-avatar
     kind: choice

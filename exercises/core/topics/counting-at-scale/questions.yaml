@@ -37,7 +37,7 @@ questions:
       - text: Add up the seven daily estimates.
         note: That counts a daily visitor seven times.
       - text: Add up the registers at each position, and then estimate.
-        note: A register holds a bit position, so a sum inflates the estimate enormously.
+        note: A register holds the length of a run of zeros, so a sum inflates the estimate enormously.
       - text: Take the largest of the seven daily estimates.
         note: That misses everybody who only came on other days.
       - text: Take the maximum of each register, and then estimate.

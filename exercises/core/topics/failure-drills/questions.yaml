@@ -119,19 +119,19 @@ questions:
     kind: order
     difficulty: intermediate
     prompt: |
-      **The late write.** Two clients share a lock, and c1 was paused for a while. The store, the lock service and the clients have logged these lines. Their clocks differ, so timestamps don't help. Put the lines in the order in which things happened.
+      **The late write.** Two clients share a lock, and Ana was paused for a while. The store, the lock service and the clients have logged these lines. Their clocks differ, so timestamps don't help. Put the lines in the order in which things happened.
     items:
-      - "lock service: lease granted to c1, token 1"
-      - "lock service: lease of c1 expired"
-      - "c2: have the lock, token 2"
+      - "lock service: lease granted to Ana, token 1"
+      - "lock service: lease of Ana expired"
+      - "Ben: have the lock, token 2"
       - "store: written, token 2"
       - "store: refused, token 1"
     solution: |
-      The tokens tell the order. The lock service can grant the lock to c2 only after c1's lease has expired. c2 writes with token 2. Then c1's write arrives with token 1, and the store refuses it *because* it has seen a higher one. So the refusal must be the last line.
+      The tokens tell the order. The lock service can grant the lock to Ben only after Ana's lease has expired. Ben writes with token 2. Then Ana's write arrives with token 1, and the store refuses it *because* it has seen a higher one. So the refusal must be the last line.
 
-      **Cause.** c1 was paused, woke up after its lease had expired, and went on as if nothing had happened. **Evidence.** The refusal carries a token that is older than the last write. **Mitigation.** There's nothing to do tonight: the store has rejected the write. Look for other things that c1 does under the lock, and whether they check the token too.
+      **Cause.** Ana was paused, woke up after her lease had expired, and went on as if nothing had happened. **Evidence.** The refusal carries a token that is older than the last write. **Mitigation.** There's nothing to do tonight: the store has rejected the write. Look for other things that Ana does under the lock, and whether they check the token too.
     mistakes:
-      - answer: The refusal comes before c2's write.
+      - answer: The refusal comes before Ben's write.
         why: Until the store has seen token 2, it has no reason to refuse token 1.
     followUps: ["The store can't check tokens. What do you do?"]
     references: ["Scene: A frozen holder meets a fencing token (Locks, leases and fencing)"]
@@ -144,31 +144,31 @@ questions:
       **The vanished booking.** A customer has a confirmation, but the booking, x = 2, isn't in the database. The store has one leader and two followers. These are the logs, with exact clocks for once:
 
       ```
-      1.501 c1 is told that x = 2 is written
-      2.441 s2 loses contact with the leader
-      2.503 c2 gets an error: write x 3
-      3.868 s3 takes over as leader of epoch 3
-      4.567 s1 restarts
-      4.622 s1 learns that it was replaced
-      4.731 s1 drops x = 2
+      1.501 Ana is told that x = 2 is written
+      2.441 Oregon loses contact with the leader
+      2.503 Ben gets an error: write x 3
+      3.868 Ireland takes over as leader of epoch 3
+      4.567 Virginia restarts
+      4.622 Virginia learns that it was replaced
+      4.731 Virginia drops x = 2
       ```
 
       A colleague claims: "The customer never got a real confirmation." Which two lines prove that a confirmed write was lost?
     options:
-      - text: "1.501 c1 is told that x = 2 is written"
+      - text: "1.501 Ana is told that x = 2 is written"
         right: true
         note: The write was confirmed. Without this line, nobody was promised anything.
-      - text: "2.503 c2 gets an error: write x 3"
+      - text: "2.503 Ben gets an error: write x 3"
         note: That's another write, and its client got an error. Nobody promised that client anything.
-      - text: "3.868 s3 takes over as leader of epoch 3"
+      - text: "3.868 Ireland takes over as leader of epoch 3"
         note: A takeover is harmless if the new leader has everything that was confirmed.
-      - text: "4.731 s1 drops x = 2"
+      - text: "4.731 Virginia drops x = 2"
         right: true
         note: The only copy is gone.
     solution: |
       **Evidence.** A write that was confirmed at 1.501 is dropped at 4.731. The other lines explain how it came about, but you'd see the same lines in a failover that loses nothing.
 
-      **Cause.** The leader confirmed the write when it was on its own disk only, and crashed before a follower had it. **Mitigation.** Use semi-synchronous replication, which confirms a write when one more server has it. Each write then waits for a round trip. For this booking: s1's log may still be in a backup or an archive, so save its disk before anybody cleans up.
+      **Cause.** The leader confirmed the write when it was on its own disk only, and crashed before a follower had it. **Mitigation.** Use semi-synchronous replication, which confirms a write when one more server has it. Each write then waits for a round trip. For this booking: Virginia's log may still be in a backup or an archive, so save its disk before anybody cleans up.
     mistakes:
       - answer: The failover is to blame.
         why: It did its job, and writes worked again within 2.4 seconds. The loss was possible from the moment of the early confirmation.
@@ -184,13 +184,13 @@ questions:
 
       ```
       0.120 producer publishes A1
-      0.130 queue    hands A1 to c1
+      0.130 queue    hands A1 to Consumer 1
       0.170 database card charged for A1
-      0.185 queue    hands A1 to c1 again
-      0.190 queue    receives c1's acknowledgement of A1
+      0.185 queue    hands A1 to Consumer 1 again
+      0.190 queue    receives Consumer 1's acknowledgement of A1
       0.225 database card charged for A1
-      0.235 queue    hands A1 to c1 again
-      0.245 queue    receives c1's acknowledgement of A1
+      0.235 queue    hands A1 to Consumer 1 again
+      0.245 queue    receives Consumer 1's acknowledgement of A1
       ```
 
       What's the cause?

@@ -3,22 +3,22 @@ questions:
     kind: choice
     difficulty: beginner
     prompt: |
-      A lock service grants a lock for a term of 10 s, and clients release it when they are done. What is the term for?
+      A lock service grants a lock for a TTL of 10 s, and clients release it when they are done. What is the TTL for?
     options:
       - text: If the holder falls silent, the service can grant the lock to another client.
         right: true
-        note: The service can't tell whether the holder has crashed, is paused or is cut off. With a term, it doesn't have to.
+        note: The service can't tell whether the holder has crashed, is paused or is cut off. With a TTL, it doesn't have to.
       - text: It keeps a client from holding the lock longer than its work takes.
-        note: A client that is done releases the lock, so the term makes no difference then.
+        note: A client that is done releases the lock, so the TTL makes no difference then.
       - text: It guarantees that the old holder has stopped before the next one starts.
         note: The holder could know that it should stop, but a paused holder doesn't notice. And a write that it has already sent can still arrive.
       - text: It makes sure that every client that waits gets its turn.
         note: Nothing here says who is next. The same client may get the lock again and again.
     solution: |
-      The hard case is a holder that falls silent. Without a term, the service would have to find out whether the holder has crashed, and it can't: an answer that doesn't
-      arrive may be lost, late or never sent. With a term, it only has to wait.
+      The hard case is a holder that falls silent. Without a TTL, the service would have to find out whether the holder has crashed, and it can't: an answer that doesn't
+      arrive may be lost, late or never sent. With a TTL, it only has to wait.
 
-      The tempting answer is the third. You'd like a lease to guarantee that, but it can't. The term ends by two clocks, while the holder's writes take effect
+      The tempting answer is the third. You'd like a lease to guarantee that, but it can't. The TTL ends by two clocks, while the holder's writes take effect
       somewhere else, at some other time.
     references:
       - "Gray and Cheriton 1989, section 2"
@@ -33,7 +33,7 @@ questions:
       - text: 12:00:30.8
         note: That counts from the arrival of the grant. The service started counting when it sent the grant, up to 0.8 s earlier.
       - text: 12:00:30.0
-        note: That allows for the delay, but not for the drift. If the client's clock is 1% slow and the service's is 1% fast, the term is over 0.6 s earlier.
+        note: That allows for the delay, but not for the drift. If the client's clock is 1% slow and the service's is 1% fast, the TTL is over 0.6 s earlier.
       - text: 12:00:29.7
         note: That allows for one wrong clock. Both may be wrong, in opposite directions.
       - text: 12:00:29.4
@@ -43,7 +43,7 @@ questions:
       In the worst case, the service's clock is fast, so its 30 s are over after 30 / 1.01 = 29.703 s of real time. The service may have granted the lease as early as the moment when the client sent its
       request. The client's clock is slow and advances by only 29.703 · 0.99 = 29.406 s in that time.
 
-      So the client may rely on the lease for `term · (1 − d) / (1 + d)`, counted from its own reading at the *request*. It doesn't matter how far apart the two clocks are,
+      So the client may rely on the lease for `TTL · (1 − d) / (1 + d)`, counted from its own reading at the *request*. It doesn't matter how far apart the two clocks are,
       because each side only compares its own readings.
     references:
       - "Gray and Cheriton 1989, sections 3.1 and 5"
@@ -55,7 +55,7 @@ questions:
     options:
       - text: The service's clock runs too fast.
         right: true
-        note: The service ends the term early and grants the lock again, while the holder still relies on it.
+        note: The service ends the TTL early and grants the lock again, while the holder still relies on it.
       - text: The service's clock runs too slowly.
         note: The service waits longer than it has to. Nobody can get the lock for a while, but that only costs time.
       - text: The holder's clock runs too fast.
@@ -79,17 +79,17 @@ questions:
     sequences: [[1, 2, 3, 4, 6], [2, 5, 6]]
     prompt: A client is paused in the middle of its work, and the store checks fencing tokens. Put the events in order.
     items:
-      - Client A gets the lock with token 7 and reads from the store.
-      - Client A is paused, and its lease expires.
-      - Client B gets the lock with token 8.
-      - Client B reads from the store, which remembers token 8.
-      - Client A resumes and sends its write with token 7.
+      - Ana gets the lock with token 7 and reads from the store.
+      - Ana is paused, and her lease expires.
+      - Ben gets the lock with token 8.
+      - Ben reads from the store, which remembers token 8.
+      - Ana resumes and sends her write with token 7.
       - The store compares 7 with 8 and rejects the write.
     solution: |
-      What counts is when the store learns of token 8. If A's write had arrived after B got the lock but before B's read, the store would have accepted it, and rightly so. B would
-      have read what A wrote, and nothing would be lost.
+      What counts is when the store learns of token 8. If Ana's write had arrived after Ben got the lock but before Ben's read, the store would have accepted it, and rightly so. Ben would
+      have read what Ana wrote, and nothing would be lost.
 
-      Notice what is *not* in the list. Nobody tells the store that A's lease is over, and the store doesn't look at a clock.
+      Notice what is *not* in the list. Nobody tells the store that Ana's lease is over, and the store doesn't look at a clock.
     references:
       - "Kleppmann 2016, Making the lock safe with fencing"
 
@@ -116,10 +116,10 @@ questions:
       - To close it, the storage has to check when it applies the write, with a fencing token or a compare-and-set on the version that was read.
     solution: |
       **A pause.** Right after the check, the process stops for a minute, because of garbage collection, a suspended machine or swapped-out memory. The lease expires, and
-      B reads, writes and releases the lock. Then A resumes with the next statement, which is the write.
+      Ben reads, writes and releases the lock. Then Ana resumes with the next statement, which is the write.
 
       **A slow message.** The check passes and the request leaves immediately. But then it sits in a full queue, or the HTTP client times out and sends it again. It
-      arrives when B is done.
+      arrives when Ben is done.
 
       With a margin of a second, both are rarer, but not impossible. At a thousand invoices a second, rare things happen every day. The check is still useful: a client
       that knows it's late doesn't have to bother anyone.
@@ -136,21 +136,21 @@ questions:
       counter, under a lock with leases. Describe a run in which one addition is lost, although every check passes and the writes arrive in the order of their tokens. What
       has to change?
     rubric:
-      - A reads 0 under token 1, and its lease ends before its write arrives.
-      - B gets token 2 and reads 0 before A's write arrives.
-      - A's write with token 1 arrives and is accepted, because no write with a higher token has been seen.
-      - B writes 1 with token 2, which is accepted too, and A's addition is gone.
-      - Reads have to carry the token and raise the fence, so that A's write is refused after B's read. A compare-and-set on the version counts too.
+      - Ana reads 0 under token 1, and her lease ends before her write arrives.
+      - Ben gets token 2 and reads 0 before Ana's write arrives.
+      - Ana's write with token 1 arrives and is accepted, because no write with a higher token has been seen.
+      - Ben writes 1 with token 2, which is accepted too, and Ana's addition is gone.
+      - Reads have to carry the token and raise the fence, so that Ana's write is refused after Ben's read. A compare-and-set on the version counts too.
     solution: |
-      1. A gets token 1 and reads 0. Its write of 1 is delayed for a long time.
-      2. The lease expires. B gets token 2 and reads 0.
-      3. A's write arrives with token 1 and value 1. The store hasn't seen any write yet, so it accepts this one and confirms it to A.
-      4. B's write arrives with token 2 and value 1. Its token is higher, so the store accepts it too.
+      1. Ana gets token 1 and reads 0. Her write of 1 is delayed for a long time.
+      2. The lease expires. Ben gets token 2 and reads 0.
+      3. Ana's write arrives with token 1 and value 1. The store hasn't seen any write yet, so it accepts this one and confirms it to Ana.
+      4. Ben's write arrives with token 2 and value 1. His token is higher, so the store accepts it too.
 
-      There were two additions, but the counter is 1. The writes arrived in the right order. The problem is that B computed its value from a state that was already out of date.
+      There were two additions, but the counter is 1. The writes arrived in the right order. The problem is that Ben computed his value from a state that was already out of date.
 
-      If B's read in step 2 raises the fence to 2, the store rejects A's write in step 3. The simulation calls this broken rule "a read does not raise the fence", and a
-      search finds the run above in 13 steps. A compare-and-set on the version would work as well. Step 4 would fail, because B read version 0 and the store is at version
+      If Ben's read in step 2 raises the fence to 2, the store rejects Ana's write in step 3. The simulation calls this broken rule "a read does not raise the fence", and a
+      search finds the run above in 13 steps. A compare-and-set on the version would work as well. Step 4 would fail, because Ben read version 0 and the store is at version
       1.
 
   - id: random-tokens
@@ -183,15 +183,15 @@ questions:
     kind: choice
     difficulty: advanced
     prompt: |
-      A lock service keeps its last token only in memory, so after a crash it starts again at 1. After a restart, it waits for a whole term before it grants anything. The store keeps its fence on disk and has seen
-      token 1 from client A. A has finished, and B is the first to get the lock after the restart. Which statements are true?
+      A lock service keeps its last token only in memory, so after a crash it starts again at 1. After a restart, it waits for a whole TTL before it grants anything. The store keeps its fence on disk and has seen
+      token 1 from Ana. Ana has finished, and Ben is the first to get the lock after the restart. Which statements are true?
     options:
       - text: Nothing can go wrong, because the service waited until all old leases were over.
         note: The wait takes care of old holders. It doesn't change which tokens the store has seen.
-      - text: B gets token 1 too, and the store can't tell its requests from A's.
+      - text: Ben gets token 1 too, and the store can't tell his requests from Ana's.
         right: true
-        note: A late copy of A's write passes for B's. And if the store treats a second write with the same token as a retry, it drops B's write and confirms it.
-      - text: If the store had seen token 5, it would refuse B until the tokens have caught up.
+        note: A late copy of Ana's write passes for Ben's. And if the store treats a second write with the same token as a retry, it drops Ben's write and confirms it.
+      - text: If the store had seen token 5, it would refuse Ben until the tokens have caught up.
         right: true
         note: Until then, each grant is useless. That's the harmless half of the same mistake.
       - text: The store notices that the lock service has restarted, and lowers its fence.
@@ -214,7 +214,7 @@ questions:
       two ways to fix it.
     rubric:
       - The renewal shows that the process is alive, or only that a background thread is. It doesn't show that the work is making progress.
-      - The term was there to free the others from a holder that is stuck. If the library renews unconditionally, the term no longer does that.
+      - The TTL was there to free the others from a holder that is stuck. If the library renews unconditionally, the TTL no longer does that.
       - Gives two fixes, such as renewing only on progress, limiting the total time, or timing out a request and repeating it safely.
       - Points out that taking a lease from a client that may still be working is safe only if the resource is fenced.
     solution: |
@@ -234,17 +234,17 @@ questions:
     difficulty: intermediate
     prompt: |
       Each job holds a lock for about 60 s, and about one job in 500 crashes. A renewal takes one message to the lock service and one
-      back. Compare a term of 120 s without renewals to a term of 12 s that is renewed after every third of it. After a crash, how long do others wait, on
-      average and at most? How many messages does a job cost? What else speaks for or against the short term?
+      back. Compare a TTL of 120 s without renewals to a TTL of 12 s that is renewed after every third of it. After a crash, how long do others wait, on
+      average and at most? How many messages does a job cost? What else speaks for or against the short TTL?
     rubric:
-      - Without renewals, a crash leaves between 60 and 120 s of the term, or about 90 s on average if it can happen at any moment of the job.
+      - Without renewals, a crash leaves between 60 and 120 s of the TTL, or about 90 s on average if it can happen at any moment of the job.
       - With renewals, a crash leaves between 8 and 12 s, or about 10 s on average.
       - A 60 s job that renews every 4 s needs about 15 renewals, which is 30 messages.
-      - With the short term, a holder that is cut off or paused for more than 8 to 12 s loses its lease, so work is wasted more often.
-      - With the short term, an outage of the lock service must end within seconds, or all holders lose their leases together.
-      - Neither term prevents late writes, so both need fencing.
+      - With the short TTL, a holder that is cut off or paused for more than 8 to 12 s loses its lease, so work is wasted more often.
+      - With the short TTL, an outage of the lock service must end within seconds, or all holders lose their leases together.
+      - Neither TTL prevents late writes, so both need fencing.
     solution: |
-      **Waiting.** Without renewals, a crash during the 60 s of work leaves 60 to 120 s of the term, or 90 s on average. With renewals, the last one was 0 to 4 s ago, so 8
+      **Waiting.** Without renewals, a crash during the 60 s of work leaves 60 to 120 s of the TTL, or 90 s on average. With renewals, the last one was 0 to 4 s ago, so 8
       to 12 s are left, or about 10 s on average.
 
       **Messages.** 60 / 4 = 15 renewals with their answers make 30 messages per job, compared with none. One job in 500 crashes, so you send 15,000 messages to save 80 s
@@ -272,10 +272,10 @@ questions:
         right: true
         note: It granted the last lease before the crash. It doesn't need to know who held it.
       - text: As soon as every client has confirmed that it doesn't hold the lock.
-        note: A crashed client never confirms anything. The term is there so that the service doesn't have to ask.
+        note: A crashed client never confirms anything. The TTL is there so that the service doesn't have to ask.
     solution: |
-      The service only has to remember the longest term, not the leases. After a restart, it assumes that it granted a lease to somebody just before the crash. That
-      delays the first grant by one term, and saves a disk write for every grant and renewal.
+      The service only has to remember the longest TTL, not the leases. After a restart, it assumes that it granted a lease to somebody just before the crash. That
+      delays the first grant by one TTL, and saves a disk write for every grant and renewal.
 
       The first option isn't absurd. If a fence checks every access, a broken lease costs work but doesn't corrupt data, and some systems accept that on purpose.
     references:
@@ -289,11 +289,11 @@ questions:
       over HTTP for each one, and marks the invoice as paid. A run takes two hours. The machines are virtual and are sometimes migrated, which pauses them for up to 40 s.
       Nobody may be charged twice.
 
-      Design the locking: the term, the renewals, the tokens, and what the database and the provider each do with them. Say what happens if a machine is paused between
+      Design the locking: the TTL, the renewals, the tokens, and what the database and the provider each do with them. Say what happens if a machine is paused between
       calling the provider and marking the invoice.
     rubric:
       - Says that the lock alone can't guarantee that nobody is charged twice, and keeps it for efficiency, so six machines don't do the same work.
-      - Chooses a term well below two hours, gives a reason for making it longer or shorter than the 40 s pause, and renews it as the work progresses.
+      - Chooses a TTL well below two hours, gives a reason for making it longer or shorter than the 40 s pause, and renews it as the work progresses.
       - Gets a token that only goes up, from the lock service or from a counter that the database raises in a transaction.
       - Has the database reject marks with a lower token, in the same transaction as the mark.
       - Sees that the provider can't check tokens, and gives each invoice an idempotency key that doesn't depend on who runs the job, so the provider recognizes a repeated charge.
@@ -302,7 +302,7 @@ questions:
       - Mentions how long the provider remembers keys, or what to do about charges in doubt that are older.
     solution: |
       **What the lock is for.** Even with a lock, two runs may overlap and send the same charge twice, so something else has to protect the customers. The lock is there
-      for efficiency. That makes everything else easier, because the term can be short.
+      for efficiency. That makes everything else easier, because the TTL can be short.
 
       **Term.** With 30 s, renewed after each batch of invoices, a crash delays the job by half a minute. A machine that is paused for 40 s loses the lock, and another one
       takes over. That's fine, because the design allows for it. With 2 minutes, nobody notices a migration, but a crash costs more time. You can defend either. Two hours
@@ -322,7 +322,7 @@ questions:
       **What's left.** Providers forget keys after a while. If an invoice has been in *charging* for longer than that, don't just retry it. Ask the provider for its record
       of the charge, or hand it to a person.
 
-      If you rely on the lock to prevent double charges and only make the term longer, you have the same bug. It just shows up less often.
+      If you rely on the lock to prevent double charges and only make the TTL longer, you have the same bug. It just shows up less often.
     references:
       - "Kleppmann 2016, What are you using that lock for?"
       - "Burrows 2006, section 2.4"

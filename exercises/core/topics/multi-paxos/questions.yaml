@@ -42,16 +42,16 @@ questions:
     kind: choice
     difficulty: intermediate
     prompt: |
-      Three servers. s3 becomes leader in ballot 6. It knows that slots 1 to 3 are chosen, and asks about every slot from 4 on. Only s2 has answered so far. This is what the two of them have accepted:
+      Three servers. Server 3 becomes leader in ballot 6. It knows that slots 1 to 3 are chosen, and asks about every slot from 4 on. Only Server 2 has answered so far. This is what the two of them have accepted:
 
-      | slot | s3 | s2 |
+      | slot | Server 3 | Server 2 |
       | --- | --- | --- |
       | 4 | nothing | nothing |
       | 5 | `add x 1`, accepted in ballot 2 | `add y 1`, accepted in ballot 4 |
       | 6 | nothing | nothing |
       | 7 | nothing | `set z 3`, accepted in ballot 1 |
 
-      What does s3 propose?
+      What does Server 3 propose?
     options:
       - text: A no-op in 4 and 6, add y 1 in 5, set z 3 in 7.
         right: true
@@ -61,10 +61,10 @@ questions:
       - text: Nothing in 4 and 6, add y 1 in 5, set z 3 in 7.
         note: Servers execute slots in order. With a hole in slot 4, they would never get to slots 5 and 7.
       - text: A no-op in each of 4 to 7, because no value has a majority.
-        note: s1 may have accepted add y 1 as well. Then it's already chosen, and a no-op would be a second value in slot 5.
+        note: Server 1 may have accepted add y 1 as well. Then it's already chosen, and a no-op would be a second value in slot 5.
     solution: |
-      In slot 5, `add x 1` from ballot 2 can't be chosen, or ballot 4 would have proposed it again. But s1 and s2 may have chosen `add y 1` in ballot 4. In slot 7, the same two may have
-      chosen `set z 3`. In slots 4 and 6, nothing is chosen: s2 and s3 are a majority, they have accepted nothing there, and they have promised not to accept anything
+      In slot 5, `add x 1` from ballot 2 can't be chosen, or ballot 4 would have proposed it again. But Server 1 and Server 2 may have chosen `add y 1` in ballot 4. In slot 7, the same two may have
+      chosen `set z 3`. In slots 4 and 6, nothing is chosen: Server 2 and Server 3 are a majority, they have accepted nothing there, and they have promised not to accept anything
       in a lower ballot.
     references:
       - "Lamport 2001, sections 2.2 and 3"
@@ -82,7 +82,7 @@ questions:
       - Notes that the promises of a majority report every chosen slot, so the new leader has a value to propose in each.
       - Names the cost, which is one command per round trip for the whole service.
     solution: |
-      *A single server* can still have gaps. Say s1 and s2 chose slot 4, and s3 missed it and then accepts slot 5. But the leader proposed slot 5 only because slot 4 *is*
+      *A single server* can still have gaps. Say Server 1 and Server 2 chose slot 4, and Server 3 missed it and then accepts slot 5. But the leader proposed slot 5 only because slot 4 *is*
       chosen. Any two majorities overlap, so whichever majority promises to a new leader, one of them reports the value of slot 4. The new leader adopts it. It never finds
       an empty slot below the last one reported, so it needs no no-ops.
 

@@ -25,20 +25,20 @@ questions:
     kind: choice
     difficulty: intermediate
     prompt: |
-      Three-phase commit with four participants. The coordinator and p4 are down. p1 leads the termination protocol and learns that p2 is precommitted, while p3 is uncertain, as p1 is itself. No message is late.
-      What does p1 do?
+      Three-phase commit books a trip with four services: Flights, Hotels, Cars and Tours. The coordinator and Tours are down. Flights leads the termination protocol and learns that Hotels is precommitted, while Cars is uncertain, as Flights is itself. No message is late.
+      What does Flights do?
     options:
-      - text: Precommit together with p3, and commit once p3 has acknowledged.
+      - text: Precommit together with Cars, and commit once Cars has acknowledged.
         right: true
         note: The participant that stands in for the coordinator follows the same rule. Nobody commits while anyone who is up is uncertain.
       - text: Abort, because two of the three that are left are uncertain.
-        note: The majority doesn't decide here. p2 shows that everyone voted yes, and p4 may have committed before it crashed.
+        note: The majority doesn't decide here. Hotels shows that everyone voted yes, and Tours may have committed before it crashed.
       - text: Commit at once and tell the others, because everyone has voted yes.
-        note: Commit is the right outcome, but it's too early. If p1 and p2 crashed now, p3 would be alone and uncertain, and it would abort.
-      - text: Wait until p4 is back, because it may have committed.
-        note: If it has, p1 will agree with it by committing. Nobody needs to wait for p4.
+        note: Commit is the right outcome, but it's too early. If Flights and Hotels crashed now, Cars would be alone and uncertain, and it would abort.
+      - text: Wait until Tours is back, because it may have committed.
+        note: If it has, Flights will agree with it by committing. Nobody needs to wait for Tours.
     solution: |
-      Could the coordinator or p4 have aborted? No. The coordinator sends a precommit only when everyone has voted yes, and after that nobody aborts while somebody who knows of it is up. Could they have committed? Perhaps, if the coordinator took p1 and p3 for
+      Could the coordinator or Tours have aborted? No. The coordinator sends a precommit only when everyone has voted yes, and after that nobody aborts while somebody who knows of it is up. Could they have committed? Perhaps, if the coordinator took Flights and Cars for
       crashed. Either way, commit is the right outcome, and everyone who is up has to know that before anyone commits.
     references:
       - "Bernstein, Hadzilacos and Goodman 1987, section 7.5"
@@ -52,10 +52,10 @@ questions:
     items:
       - All participants vote yes.
       - The coordinator forces its precommit record and sends a precommit to everyone.
-      - The network splits. p1 has received its precommit, but p2 and p3 haven't.
-      - After one round trip without an answer, the coordinator assumes that p2 and p3 have crashed, and commits with p1.
-      - p2 has waited even longer without hearing anything, and starts the termination protocol.
-      - p2 and p3 are uncertain, assume that the others have crashed, and abort.
+      - The network splits. Flights has received its precommit, but Hotels and Cars haven't.
+      - After one round trip without an answer, the coordinator assumes that Hotels and Cars have crashed, and commits with Flights.
+      - Hotels has waited even longer without hearing anything, and starts the termination protocol.
+      - Hotels and Cars are uncertain, assume that the others have crashed, and abort.
     solution: |
       Each side does what would be right if the other had crashed. A timer can't tell a crash from a broken link.
 
@@ -88,22 +88,22 @@ questions:
     kind: short-answer
     difficulty: advanced
     prompt: |
-      Paxos Commit with three acceptors and two resource managers. A server begins ballot 4 and gets two promises. They report *prepared in ballot 0* for r1, and nothing
-      for r2. So the server proposes prepared for r1 and aborted for r2. Only then does r2's vote, prepared in ballot 0, reach the three acceptors.
+      Paxos Commit with three acceptors and two resource managers, Flights and Hotels. A server begins ballot 4 and gets two promises. They report *prepared in ballot 0* for Flights, and nothing
+      for Hotels. So the server proposes prepared for Flights and aborted for Hotels. Only then does the vote of Hotels, prepared in ballot 0, reach the three acceptors.
 
-      What happens? And why would it be wrong to propose prepared for r2 "because it hasn't said no"?
+      What happens? And why would it be wrong to propose prepared for Hotels "because it hasn't said no"?
     rubric:
-      - The two acceptors that promised ballot 4 refuse r2's vote in ballot 0.
+      - The two acceptors that promised ballot 4 refuse the vote of Hotels in ballot 0.
       - The third acceptor may accept the vote, but one acceptor isn't a majority.
-      - So ballot 4 chooses aborted for r2, and the transaction aborts although both had prepared.
+      - So ballot 4 chooses aborted for Hotels, and the transaction aborts although both had prepared.
       - That is safe, because aborting is allowed as long as nobody has committed.
-      - Proposing prepared could commit a transaction that r2 never voted for, or has already aborted.
-      - r2 may have crashed with nothing on its disk, and would restart without the transaction.
+      - Proposing prepared could commit a transaction that Hotels never voted for, or has already aborted.
+      - Hotels may have crashed with nothing on its disk, and would restart without the transaction.
     solution: |
-      Two of the three acceptors have promised ballot 4, so they refuse r2's vote in ballot 0. The third may accept it, but a single acceptor can't choose anything. Ballot
-      4 chooses aborted for r2. r2 is in doubt, asks, learns the outcome, and aborts. The transaction could have committed, but no rule is violated.
+      Two of the three acceptors have promised ballot 4, so they refuse the vote of Hotels in ballot 0. The third may accept it, but a single acceptor can't choose anything. Ballot
+      4 chooses aborted for Hotels. Hotels is in doubt, asks, learns the outcome, and aborts. The transaction could have committed, but no rule is violated.
 
-      "Prepared" is a statement about r2's disk, and only r2 can make it. Suppose r2 crashed before it prepared. Then r1 would commit a transaction that r2 has never heard
+      "Prepared" is a statement about the disk of Hotels, and only Hotels can make it. Suppose Hotels crashed before it prepared. Then Flights would commit a transaction that Hotels has never heard
       of, which breaks validity. If you remove this rule, the simulation's search finds such a run in eight steps.
     references:
       - "Gray and Lamport 2006, section 4"
