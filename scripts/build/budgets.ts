@@ -8,6 +8,7 @@ const kilobyte = 1024;
 const PANELS = [
   'home',
   'simulation',
+  'simulators',
   'lesson',
   'questions',
   'interview',

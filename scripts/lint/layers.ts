@@ -104,6 +104,7 @@ export const restrictions: readonly Restriction[] = [
   ]),
   webview('project', ['webviews/drawing', 'webviews/experience']),
   webview('home', []),
+  webview('simulators', ['webviews/simulation/views']),
   webview('flows', ['webviews/drawing']),
   webview('design', ['webviews/drawing', 'webviews/flows']),
   webview('solution', ['webviews/whiteboard', 'webviews/flows']),

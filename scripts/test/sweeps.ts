@@ -22,6 +22,7 @@ const ALL_CONTENT = [
   'simulation/catalog/{answers,checkpoints,contract,faults,flaws,impossible-commands,known-searches}',
   'simulation/catalog/{narration,sweeps,kit/predictions,kit/vocabulary}',
   'simulation/scenario/{library,print,recorded,reference}',
+  'simulation/simulators/simulators',
   'tooling/pages',
   'transcripts/{assessments,bugs,explorations,first-failures,simulations,topics}',
   'webviews/shapes',

@@ -1,65 +1,99 @@
 /**
- * The course's figures in Chromium: milliseconds from a change of a control to its picture, and milliseconds of script
- * for a frame of each main view. The floors are the goals, so a ratio above 1 meets them.
+ * The simulators in Chromium: milliseconds from an action or a change of a setting to its picture, and milliseconds of
+ * script for a frame of each main view. The floors are the goals, so a ratio above 1 meets them.
  */
-import { globSync, readFileSync } from 'node:fs';
-import type { Page } from 'playwright-core';
+import type { Browser, Locator } from 'playwright-core';
 import type { LeaveOut } from '../../scripts/bench.ts';
 import { chromiumProblem, launchChromium } from '../../scripts/lib/chromium.ts';
-import { inProject } from '../../scripts/lib/project.ts';
-import { lessonOf } from '../webviews/figure-lesson.ts';
-import { openPanel } from '../webviews/panel-page.ts';
+import { simulationContract } from '../../src/shared/contract/simulation.ts';
+import { Playground } from '../../src/simulation/playground/playground.ts';
+import { liveScriptOf } from '../../src/simulation/simulators/scripts.ts';
+import { createSession } from '../harness/sessions.ts';
+import { openPanel, type PanelPage } from '../webviews/panel-page.ts';
+import { modelOf } from '../webviews/simulation-model.ts';
 import { scriptPerFrame, steadyFrames } from './lib/frames.ts';
 import { build, costRow, type Row } from './lib/rows.ts';
 
-const CONTROL_MS = 100;
+const ACTION_MS = 100;
 const FRAME_MS = 8;
-const CHANGES = 5;
+const TRIES = 5;
+const MIN_FRAMES = 500;
+/** A simulator that has nothing left to draw can't reach that many. */
+const MAX_ROUNDS = 12;
+const ROUND_MS = 3_000;
+
+/** A simulator for each kind of main view, and one that shows two runs. */
+const SIMULATORS = {
+  raft: 'cluster',
+  cap: 'cluster, twice',
+  saga: 'sequence',
+  'event-sourcing': 'log',
+  lambda: 'traffic',
+  'hash-ring': 'ring',
+};
 
 export default async function* bench(leaveOut: LeaveOut): AsyncIterable<Row> {
   const problem = chromiumProblem();
-  if (problem !== undefined) return leaveOut('controls and views', problem);
+  if (problem !== undefined) return leaveOut('actions and views', problem);
   build('webviews');
   const browser = await launchChromium();
-  const played = new Set<string>();
   try {
-    for (const file of globSync(inProject('exercises/core/topics/*/scenarios/*.dsim')).sort()) {
-      const text = readFileSync(file, 'utf8');
-      if (!/^\s*(?:slider|switch) "/m.test(text)) continue;
-      const lesson = await lessonOf(text);
-      const { kind } = (await lesson.run.play(null)).frame.panes[0].view;
-      const { page, button, close } = await openPanel(browser, lesson);
-      const name = /^scenario "(.*)"/m.exec(text)?.[1];
-      const times: number[] = [];
-      while (times.length < CHANGES) times.push(await changeControl(page));
-      yield costRow(`Control: ${name}`, times, CONTROL_MS);
-      if (!played.has(kind)) {
-        played.add(kind);
-        await steadyFrames(page);
-        await button('Replay').click();
-        const frames = await scriptPerFrame(browser, page, () => page.waitForTimeout(7_000));
-        const p99 = frames.toSorted((one, other) => one - other)[Math.floor(0.99 * frames.length)];
-        yield costRow(`Frame of the ${kind} view: 99th percentile of ${frames.length}`, [p99], FRAME_MS);
+    for (const [id, kind] of Object.entries(SIMULATORS)) {
+      const panel = await open(browser, id);
+      const actions: number[] = [];
+      const frames: number[] = [];
+      await steadyFrames(panel.page);
+      for (let round = 0; round < TRIES || (frames.length < MIN_FRAMES && round < MAX_ROUNDS); round++) {
+        actions.push(await act(panel));
+        frames.push(...(await scriptPerFrame(browser, panel.page, () => panel.page.waitForTimeout(ROUND_MS))));
       }
-      await close();
+      yield costRow(`An action in ${id}`, actions, ACTION_MS);
+      const p99 = frames.toSorted((one, other) => one - other)[Math.floor(0.99 * frames.length)];
+      yield costRow(`Frame of ${id} (${kind}): 99th percentile of ${frames.length}`, [p99], FRAME_MS);
+      const setting = panel.page.locator('.setting [aria-pressed=false], .setting input').first();
+      const changes: number[] = [];
+      while (changes.length < TRIES) changes.push(await timeOf(setting, 'choose'));
+      yield costRow(`A setting in ${id}, which repeats the actions`, changes, ACTION_MS);
+      await panel.close();
     }
   } finally {
     await browser.close();
   }
 }
 
-/** Moves the first control on by one, and waits for the frame after the extension's answer. */
-function changeControl(page: Page): Promise<number> {
-  const first = page.locator('.figure-setting :is(input, [aria-pressed=false])').first();
-  return first.evaluate(async (control: HTMLElement) => {
+async function open(browser: Browser, id: string): Promise<PanelPage> {
+  const script = liveScriptOf(id);
+  const session = createSession(script.presets[0].system.type);
+  const model = modelOf(session, { playground: await Playground.open(session, script, async () => {}) });
+  return openPanel(browser, { panel: 'simulation', contract: simulationContract, model, width: 930, height: 700 });
+}
+
+/** Takes the first offer of a client, or else of the first node. */
+async function act({ page, button }: PanelPage): Promise<number> {
+  await button('Ana').or(page.locator('.targets button').first()).last().press('Enter');
+  return timeOf(page.getByRole('menuitem').first(), 'act');
+}
+
+/** Uses a control, and waits for the frame after the answer to its request. */
+function timeOf(control: Locator, method: string): Promise<number> {
+  return control.evaluate(async (element: HTMLElement, wanted) => {
+    const send = window.sendToExtension;
     const began = performance.now();
-    const answered = new Promise((resolve) => window.addEventListener('message', resolve, { once: true }));
-    if (control instanceof HTMLInputElement) {
-      control.valueAsNumber = (control.valueAsNumber + 1) % (Number(control.max) + 1);
-      control.dispatchEvent(new Event('input'));
-    } else control.click();
+    const answered = new Promise<void>((resolve) => {
+      window.sendToExtension = (text) => {
+        const request = JSON.parse(text);
+        if (request.method === wanted)
+          window.addEventListener('message', ({ data }) => data.id === request.id && resolve());
+        return send(text);
+      };
+    });
+    if (element instanceof HTMLInputElement) {
+      element.valueAsNumber = (element.valueAsNumber + 1) % (Number(element.max) + 1);
+      element.dispatchEvent(new Event('input'));
+    } else element.click();
     await answered;
     await new Promise(requestAnimationFrame);
+    window.sendToExtension = send;
     return performance.now() - began;
-  });
+  }, method);
 }

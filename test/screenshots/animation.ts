@@ -1,40 +1,30 @@
-/** The story of the animation on the front pages: a puzzle is solved, and its moves are replayed on the fixed system. */
-import type { Locator } from 'playwright-core';
+/** The story of the animation on the front pages: the same three actions give a stale read and a refusal. */
 import type { Workbench } from '../harness/workbench.ts';
-import { choose, drawn } from '../host/ui/learner.ts';
+import { openFreePlay } from '../host/ui/learner.ts';
 import { closeSideBar } from './side-bar.ts';
 
-const ATTACK = ['Cut off Virginia', 'Ana writes in Virginia', 'Wait 3 seconds', 'Heal the network'];
-const STEP = 1_800;
-const TO_READ = 4_000;
+const STEP = 1_500;
+const TO_READ = 4_500;
 
 /** Goes from frame to frame in the window, and yields the milliseconds for which each one is shown. */
-export async function* story(workbench: Workbench): AsyncGenerator<number, void> {
-  const puzzle = await openPuzzle(workbench);
-  for (const move of ATTACK) {
-    yield STEP;
-    await press(puzzle, move);
-  }
-  yield TO_READ;
-  await press(puzzle, 'Replay on the fixed system');
-  yield TO_READ;
-}
-
-async function openPuzzle(workbench: Workbench): Promise<Locator> {
+export async function* playCap(workbench: Workbench): AsyncGenerator<number, void> {
   await closeSideBar(workbench);
-  await choose(workbench, 'Open Lesson', 'CAP and PACELC');
-  const puzzle = (await drawn(workbench, 'CAP and PACELC')).getByRole('figure', { name: /^Puzzle/ });
-  await puzzle.scrollIntoViewIfNeeded();
-  await puzzle.getByRole('group', { name: 'Moves' }).waitFor();
-  await puzzle.evaluate((figure) => figure.scrollIntoView({ behavior: 'instant' }));
-  return puzzle;
-}
-
-/** Presses a button of the puzzle, and waits until its effect has played. */
-async function press(puzzle: Locator, name: string): Promise<void> {
-  const status = puzzle.getByRole('status');
-  const before = await status.innerText();
-  await puzzle.getByRole('button', { name }).click();
-  while ((await status.innerText()) === before) await puzzle.page().waitForTimeout(50);
-  await puzzle.getByRole('button', { name: 'Replay', exact: true }).waitFor();
+  const frame = await openFreePlay(workbench, 'CAP');
+  const available = frame.getByRole('group', { name: /^AP/ });
+  const consistent = frame.getByRole('group', { name: /^CP/ });
+  yield STEP;
+  await available.locator('[data-gap]').last().click();
+  await consistent.getByText('Cut off: 1 of 3').waitFor();
+  yield STEP;
+  for (const [client, request, outcome] of [
+    ['Ana', 'Set price to 11', '2 served'],
+    ['Cleo', 'Read price', '1 refused'],
+  ] as const) {
+    await available.locator('.cluster-client', { hasText: client }).click();
+    await frame.getByRole('menuitem', { name: request }).hover();
+    yield STEP;
+    await frame.getByRole('menuitem', { name: request }).click();
+    await consistent.getByText(outcome).waitFor();
+    yield client === 'Cleo' ? TO_READ : STEP;
+  }
 }

@@ -17,6 +17,7 @@ import {
   title,
   treeItem,
 } from '../host/ui/learner.ts';
+import { playCap } from './animation.ts';
 import { showBrokenDesign, showVerdict } from './design.ts';
 import { showDoubleSale } from './flow.ts';
 import { closeSideBar, hideSideBar } from './side-bar.ts';
@@ -32,7 +33,8 @@ export const screenshotScenarios: readonly ScreenshotScenario[] = [
   { name: 'topics', prepare: showCourse },
   { name: 'lesson', prepare: showSceneOfLesson },
   { name: 'raft', prepare: (workbench) => showScene(workbench, 'A leader on the smaller side', 2) },
-  { name: 'cap', prepare: (workbench) => showScene(workbench, 'A failover during a partition', 4) },
+  { name: 'simulators', prepare: showGallery },
+  { name: 'cap', prepare: showCap },
   { name: 'saga', prepare: (workbench) => showScene(workbench, 'The orchestrator crashes mid-order', 3) },
   { name: 'dynamodb', prepare: (workbench) => showScene(workbench, 'Split for heat', 3) },
   { name: 'space-time', prepare: showSpaceTime },
@@ -46,6 +48,11 @@ export const screenshotScenarios: readonly ScreenshotScenario[] = [
   { name: 'verdict', prepare: showVerdict },
   { name: 'walkthrough', prepare: showWalkthrough },
 ];
+
+async function showCap(workbench: Workbench): Promise<void> {
+  const story = playCap(workbench);
+  while (!(await story.next()).done);
+}
 
 /** A course in progress: what is done, what comes next, and the parts of a topic. */
 async function showCourse(workbench: Workbench): Promise<void> {
@@ -64,29 +71,36 @@ async function showSceneOfLesson(workbench: Workbench): Promise<void> {
   await choose(workbench, 'Open Lesson', 'CAP and PACELC');
   const lesson = await drawn(workbench, 'CAP and PACELC');
   await lesson.getByRole('button', { name: 'Open in the simulator' }).first().click();
-  await goToMoment(await drawn(workbench, 'A failover during a partition'), 4);
+  await goToPage(await drawn(workbench, 'A failover during a partition'), 4);
 }
 
-async function showScene(workbench: Workbench, scene: string, moment: number): Promise<Frame> {
+async function showScene(workbench: Workbench, scene: string, page: number): Promise<Frame> {
   await closeSideBar(workbench);
   const frame = await openSimulation(workbench, scene);
-  await goToMoment(frame, moment);
+  await goToPage(frame, page);
   return frame;
 }
 
-/** Continues to one of the moments that a scene explains; the first is 1. */
-async function goToMoment(frame: Frame, moment: number): Promise<void> {
-  for (let told = 2; told <= moment; told++) {
-    await frame.getByRole('button', { name: 'Next', exact: true }).click();
-    await frame.getByText(`Scene · ${told} of`).waitFor();
+/** Continues to a page of the scene's story, past its questions; the first is 1. */
+async function goToPage(frame: Frame, page: number): Promise<void> {
+  for (let shown = 2; shown <= page; shown++) {
+    const skip = frame.getByRole('button', { name: 'Skip the question' });
+    await ((await skip.isVisible()) ? skip : frame.getByRole('button', { name: 'Next', exact: true })).click();
+    await frame.getByText(new RegExp(`^(?:${shown} of \\d+|You’ve seen this scene\\.)$`)).waitFor();
   }
+}
+
+async function showGallery(workbench: Workbench): Promise<void> {
+  await closeSideBar(workbench);
+  await workbench.command(title('Simulators'));
+  await (await drawn(workbench, 'Simulators')).locator('.simulator:nth-child(8) .main-picture').first().waitFor();
 }
 
 /** A close look at an election, and what could have caused it. */
 async function showSpaceTime(workbench: Workbench): Promise<void> {
   await closeSideBar(workbench);
   const frame = await openSimulation(workbench, 'Leader election from a cold start');
-  await goToMoment(frame, 3);
+  await goToPage(frame, 3);
   await frame.getByRole('button', { name: 'Tools', exact: true }).click();
   await frame.getByRole('button', { name: 'Space-time', exact: true }).click();
   const diagram = frame.getByLabel(/^Space-time diagram, \d+ events/);

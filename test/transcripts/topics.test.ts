@@ -1,13 +1,13 @@
 /** Every scene of the course: what its text says, and below that what the panel shows at that moment. */
 import { globSync, readdirSync, readFileSync } from 'node:fs';
-import type { SceneView, Told } from '../../src/shared/contract/simulation.ts';
+import type { Told } from '../../src/shared/contract/simulation.ts';
 import type { Scene } from '../../src/engine/scene/scene.ts';
-import { Playground } from '../../src/simulation/playground/playground.ts';
 import { describeView } from '../../webviews/simulation/views/text.ts';
 import { sceneView } from '../../src/simulation/scenario/moments.ts';
 import { sessionOf } from '../../src/simulation/scenario/session.ts';
 import { carryOut } from '../../src/simulation/scenario/trial.ts';
 import { simulationOf, simulations } from '../../src/simulation/catalog/registry.ts';
+import { played } from '../simulation/playground/played.ts';
 import { restoreSession } from '../harness/sessions.ts';
 import { momentOf, Panel } from './kit/panel.ts';
 import { sightsOfAdvice, sightsOfEvents, sightsOfNodes } from './kit/sights.ts';
@@ -62,18 +62,22 @@ async function* playScene(topic: string, { id, title, description, cards }: List
   yield `\n### The end: ${momentOf(end)}`;
   yield* panel.show(end);
   for (const { text, held } of claims) yield `Claim ${held === null ? 'undecided' : held ? 'held' : 'BROKEN'}: ${text}`;
-  yield* solvePuzzle(scene, story);
+  yield* solvePuzzle(scene);
 }
 
 /** The pictures after a puzzle's solution, without and with its fix. */
-async function* solvePuzzle(scene: Scene, story: SceneView): AsyncIterable<string> {
+async function* solvePuzzle(scene: Scene): AsyncIterable<string> {
   if (!scene.puzzle) return;
   const { moves, solution } = scene.puzzle;
-  const { puzzle, frame } = await new Playground(scene, story).play({ choices: [...solution], withFix: true });
+  const { choose, seek } = await played(scene);
+  const { horizon } = await choose({ choices: [...solution], isPaired: true });
+  const { play, main, twin, cursor, violations: own } = await seek({ time: horizon });
+  const { puzzle, sides } = play;
+  const broken = own.filter(({ step }) => step <= cursor.step).map(({ title }) => title);
   yield `\n### The solution: ${solution.map((move) => moves[move]!.label).join(' → ')}`;
   yield `Moves: ${moves.map(({ label }) => label).join(' | ')}`;
-  for (const { label, view, violations } of frame.panes) {
-    yield `${label || 'The run'}:`;
+  for (const [side, { main: view, broken: violations }] of [{ main, broken }, ...(twin ? [twin] : [])].entries()) {
+    yield `${sides[side] ?? 'Your run'}:`;
     yield* describeView(view).map((line) => `  ${line}`);
     yield* violations.map((title) => `  VIOLATED ${title}`);
   }

@@ -11,10 +11,7 @@ export async function lessonOf(scene: string) {
     things: async () => [],
     explain: async () => [],
     openFigure: () => run.show(),
-    seekFigure: ({ to }) => run.seek(to),
-    figureWaypoints: ({ until }) => run.waypoints(until),
-    playFigure: ({ input }) => run.play(input),
-    figureFrame: async ({ time }) => run.frameAt(time),
+    askFigure: ({ method, params }) => run.ask(method, params),
   };
   const state = async () => ({ ...lesson.state, html, scenarios: [], figures });
   return { panel: 'lesson', contract: lessonContract, model: { state, restoreData: () => ({}), methods }, run };

@@ -22,11 +22,9 @@ describe('a figure in a lesson', () => {
       things: async () => [],
       open: async (link) => (asked.push(link), null),
       openFigure: ({ target }) => ready.then(() => runs.open(target)),
-      seekFigure: async ({ target, to }) => (asked.push('seek'), (await runs.opened(target)).seek(to)),
-      answerFigure: async ({ target, notebook }) => (await runs.opened(target)).answer(notebook),
-      figureWaypoints: async ({ target, until }) => (
-        asked.push('waypoints'),
-        (await runs.opened(target)).waypoints(until)
+      askFigure: async ({ target, method, params }) => (
+        asked.push(method),
+        (await runs.opened(target)).ask(method, params)
       ),
       explain: async ({ texts }) =>
         texts.map((each) =>
@@ -37,7 +35,12 @@ describe('a figure in a lesson', () => {
     const model = { state, restoreData: () => ({}), methods };
     const panel = await open({ panel: 'lesson', contract: lessonContract, model, ...view });
     const figure = panel.page.getByRole('figure', { name: 'The vote' });
-    return { ...panel, figure, asked, says: (words: string) => figure.getByRole('status').getByText(words).waitFor() };
+    return {
+      ...panel,
+      figure,
+      asked,
+      says: (words: string) => figure.getByRole('status').getByText(words).first().waitFor(),
+    };
   }
 
   it('follows the first link to its scene, and loads when it comes into view', async () => {
@@ -61,7 +64,7 @@ describe('a figure in a lesson', () => {
     const placeOfText = () => page.getByText('The end').boundingBox();
     const atFirst = await placeOfText();
     scene.resolve();
-    await button('Play').click();
+    await button('Next').click();
     await says('Timers run.');
     assert.deepEqual(await placeOfText(), atFirst);
     await button('As text').click();
@@ -71,7 +74,7 @@ describe('a figure in a lesson', () => {
 
   async function atQuestion(view = {}) {
     const shown = await show(view);
-    await shown.button('Play').press('Enter');
+    await shown.button('Next').press('Enter');
     await shown.says('Timers run.');
     await shown.press('Enter');
     await shown.figure.getByRole('group', { name: 'Does it win?' }).waitFor();
@@ -87,22 +90,21 @@ describe('a figure in a lesson', () => {
       await says('It has no rival.');
       assert.match(
         await figure.getByRole('status').innerText(),
-        /^It has won\.\s+Does it win\?\s+✓ Correct\s+You chose: Yes\./,
+        /^Does it win\?\s+✓ Right: Yes\. It has no rival\.\s+It has won\./,
       );
       await figure.getByText('1 of 1 right.', { exact: true }).waitFor();
-      await button('Start over').press('Enter');
+      await button('Watch again').press('Enter');
       await says('Nobody leads.');
     });
   }
 
-  it('needs an answer, strikes out a wrong one, and keeps it on the way back', async () => {
+  it('needs an answer, names a wrong one calmly, and keeps it on the way back', async () => {
     const { figure, button, says, expectAccessible } = await atQuestion();
     await button('Answer').press('Enter');
     await figure.getByLabel('No.').check();
     await button('Answer').click();
-    await says('Not correct');
-    await says('Right answer: Yes.');
-    assert.equal(await figure.locator('s').innerText(), 'No.');
+    await says('You chose: No.');
+    await says('The answer: Yes.');
     await figure.getByText('0 of 1 right. What you missed returns in Practice.').waitFor();
     await expectAccessible();
     await button('Back').click();
@@ -119,7 +121,7 @@ describe('a figure in a lesson', () => {
     const { page, figure, says, asked } = await show();
     await says('Nobody leads.');
     await page.getByRole('link', { name: 'the vote again' }).click();
-    await figure.locator('.figure-forward:focus').waitFor();
+    await figure.locator('.story-forward:focus').waitFor();
     await frames(page, 10);
     assert.deepEqual(asked, []);
   });

@@ -6,22 +6,19 @@ import { panelOpener } from './panels.ts';
 describe('a figure’s playground', () => {
   const open = panelOpener();
 
-  it('offers controls after the story, which work by keyboard and by a click on a node', async () => {
+  it('has its controls from the start, and they work by keyboard', async () => {
     const { page, button, press, sees, audit } = await open(await lessonOf(WITH_CONTROLS));
-    await button('Play').press('Enter');
-    await button('Try it yourself').press('Enter');
-    await page.locator('.figure-choice:focus').waitFor();
-    const violation = page.getByRole('group', { name: 'Careful' }).locator('.figure-violation');
-    await page.locator('[data-node="0"]').first().click();
-    await page.getByRole('menuitem', { name: 'Cut off: Virginia' }).click();
+    await button('Both').press('Enter');
+    const violation = page.getByRole('group', { name: 'Careful' }).locator('.pane-violation');
+    await page.getByRole('group', { name: 'Cut off' }).getByRole('button', { name: 'Virginia' }).press('Enter');
     await violation.waitFor();
     await audit();
     await page.getByRole('slider', { name: 'Wait' }).focus();
-    await press('Enter ArrowLeft');
+    await press('ArrowLeft');
     await sees('Briefly');
     await violation.waitFor({ state: 'detached' });
-    await button('Back').click();
-    await sees('After.');
+    await button('Back to the story').click();
+    await sees('Before.');
   });
 
   for (const reducedMotion of [false, true])
@@ -41,7 +38,10 @@ describe('a figure’s playground', () => {
       await press('Tab Enter');
       await sees('The fix stops your moves. Majorities overlap.');
       await button('As text').press('Enter');
-      assert.match(await page.getByRole('group', { name: 'Fixed' }).innerText(), /Virginia/);
+      assert.match(
+        await page.getByRole('region', { name: 'The picture as text' }).innerText(),
+        /Fixed, at the same time:\s+Virginia/,
+      );
       await expectAccessible();
     });
 });

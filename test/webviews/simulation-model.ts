@@ -3,6 +3,7 @@ import type { Notebook, simulationContract, SimulationView } from '../../src/sha
 import type { Picture } from '../../src/shared/contract/space-time.ts';
 import { counterpartsOf } from '../../src/simulation/sessions/counterparts.ts';
 import { explorationOf } from '../../src/simulation/experiments/exploration/registry.ts';
+import type { Playground } from '../../src/simulation/playground/playground.ts';
 import type { Session } from '../../src/simulation/sessions/session.ts';
 import type { PanelModel } from '../../src/shared/contract/channel.ts';
 import { PanelExploration } from '../../src/hosts/vscode/panels/exploration.ts';
@@ -19,6 +20,7 @@ const explorations = new Map(
 export interface ModelOptions extends Partial<Pick<SimulationView, Added>> {
   /** To a scene's questions, as in the notebook. */
   readonly answers?: Notebook['answers'];
+  readonly playground?: Playground;
   readonly search?: PanelSearch;
   readonly exploration?: PanelExploration;
   /** Takes the runs that are opened or exported. */
@@ -35,6 +37,7 @@ export function modelOf(session: Session, options: ModelOptions = {}): Model {
   const { type } = session.searched;
   const {
     answers = {},
+    playground,
     search = new PanelSearch(SEARCH_WORKER, () => undefined),
     exploration = new PanelExploration(MEASURING_WORKER, type, explorations.get(type), () => undefined),
     opened = [],
@@ -43,10 +46,18 @@ export function modelOf(session: Session, options: ModelOptions = {}): Model {
   } = options;
   let notebook: Notebook = { answers, predictions: {}, bookmarks: [] };
   const named = async (view = session.snapshot()): Promise<SimulationView> => {
-    return { ...(await view), ...added, notebook, search: search.job, exploration: exploration.job };
+    const shown = await view;
+    return {
+      ...((await playground?.complete(shown)) ?? shown),
+      ...added,
+      notebook,
+      search: search.job,
+      exploration: exploration.job,
+    };
   };
   const methods: Partial<Model['methods']> = {
     ...sessionMethods(session, search, exploration, named),
+    ...playground?.methods(named),
     setDown: (next) => {
       notebook = next;
       return named();

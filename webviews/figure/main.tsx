@@ -1,42 +1,41 @@
-/** A scene that plays inside a lesson or a question, with the simulation panel's picture and player. */
+/** The player inside a lesson or a question. */
 import './figure.css';
 import { render } from 'preact';
+import { useLayoutEffect, useState } from 'preact/hooks';
+import { ErrorBanner } from '../kit/banner.tsx';
 import { SimulationModel } from '../simulation/model.ts';
-import { connectFigure, connectPlayground } from './connection.ts';
-import { Narrator } from './narrator.ts';
-import { PlayModel } from './playground/model.ts';
-import { Puzzle } from './playground/puzzle.tsx';
-import { ScenePlayer } from './scene-player.tsx';
+import { Player } from '../simulation/player/player.tsx';
+import { Turn } from '../simulation/player/turn.tsx';
+import type { NextStep } from './api.ts';
+import { connectFigure } from './connection.ts';
 import { tellerOf } from './terms.tsx';
 
 globalThis.mountFigure = async (element, props, signal) => {
   const panel = await connectFigure(props, signal);
-  const { scene } = panel.state.value;
   const tell = await tellerOf(panel.state.value, props.explain);
-  const model = new SimulationModel(panel);
-  const play = new PlayModel(connectPlayground(props, signal), model.calm);
-  const isPuzzle = scene?.playground === 'puzzle';
-  if (isPuzzle) await play.open();
   signal.throwIfAborted();
-  if (play.failure.value !== null) throw new Error(play.failure.value);
+  const model = new SimulationModel(panel, props.isStill ? 'still' : 'figure');
   render(
-    isPuzzle ? (
-      <Puzzle play={play} scene={scene} next={props.next} />
-    ) : (
-      <ScenePlayer
-        model={model}
-        narrator={new Narrator(model)}
-        play={play}
-        failure={panel.failure}
-        tell={tell}
-        isStill={props.isStill ?? false}
-      />
-    ),
+    <Player
+      model={model}
+      tell={tell}
+      next={(isPrimary) => props.next && <NextButton next={props.next} isPrimary={isPrimary} />}
+      notices={<ErrorBanner failure={panel.failure} />}
+    />,
     element,
   );
+  // A run that the reader has scrolled past needn't go on.
+  const sight = new IntersectionObserver(([entry]) => entry?.isIntersecting === false && model.playback.pause());
+  sight.observe(element);
   signal.addEventListener('abort', () => {
-    model.player.stop();
-    play.stop();
+    sight.disconnect();
+    model.playback.stop();
     render(null, element);
   });
 };
+
+function NextButton({ next, isPrimary }: { readonly next: NextStep; readonly isPrimary: boolean }) {
+  const [title, setTitle] = useState<string | null>(null);
+  useLayoutEffect(() => next.subscribe(setTitle), [next]);
+  return title === null ? null : <Turn label={`Next: ${title}`} isPrimary={isPrimary} onClick={() => next.open()} />;
+}

@@ -1,15 +1,12 @@
 /** A scene may use a term before its lesson introduces it, so a figure explains terms as the lesson's text does. */
-import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import type { TermInText } from '../../src/shared/contract/lesson.ts';
 import { askedIn, narrationOf } from '../../src/shared/contract/scene-questions.ts';
 import type { SimulationView } from '../../src/shared/contract/simulation.ts';
 import { WithCode } from '../kit/with-code.tsx';
 import { momentsOf } from '../simulation/moments.ts';
+import type { Tell } from '../simulation/player/question.tsx';
 import type { FigureProps } from './api.ts';
-
-/** Renders a text of the scene. */
-export type Tell = (text: string) => ComponentChildren;
 
 export async function tellerOf(view: SimulationView, explain: FigureProps['explain']): Promise<Tell> {
   const moments = momentsOf(view);

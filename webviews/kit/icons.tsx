@@ -52,6 +52,11 @@ export const RestartIcon = () => (
     <path d="M8 2.5a5.5 5.5 0 1 1-5.3 4l1.4.4A4 4 0 1 0 8 4v2.6L4.2 3.3 8 0z" />
   </Icon>
 );
+export const UndoIcon = () => (
+  <Icon>
+    <path d="M6 2v3h3.5a4.5 4.5 0 0 1 0 9H6v-1.5h3.5a3 3 0 0 0 0-6H6v3L1.5 5.75z" />
+  </Icon>
+);
 export const CloseIcon = () => (
   <Icon>
     <path d="M3.7 3 8 7.3 12.3 3l.7.7L8.7 8l4.3 4.3-.7.7L8 8.7 3.7 13l-.7-.7L7.3 8 3 3.7z" />

@@ -12,6 +12,8 @@ export interface MenuItem {
 
 interface MenuProps {
   readonly label: string;
+  /** Shown above the items, for a target that the pointer may have missed. */
+  readonly heading?: string;
   readonly items: readonly MenuItem[];
   /**
    * The position of its corner, in pixels within the positioned parent element. It is moved if necessary to stay
@@ -24,7 +26,7 @@ interface MenuProps {
 /** How the menu closed: with a choice by mouse or by keyboard, without one, or because the focus moved elsewhere. */
 export type MenuEnd = 'clicked' | 'chosen' | 'dismissed' | 'left';
 
-export function Menu({ label, items, at, onClose }: MenuProps) {
+export function Menu({ label, heading, items, at, onClose }: MenuProps) {
   const menu = useRef<HTMLDivElement>(null);
   const buttons = (): HTMLElement[] => [...(menu.current?.querySelectorAll<HTMLElement>('[role=menuitem]') ?? [])];
 
@@ -59,6 +61,11 @@ export function Menu({ label, items, at, onClose }: MenuProps) {
         onClose('left');
       }}
     >
+      {heading !== undefined && (
+        <div class="menu-heading" aria-hidden="true">
+          {heading}
+        </div>
+      )}
       {items.map(({ label: text, run }) => (
         <button
           key={text}

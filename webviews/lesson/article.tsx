@@ -127,7 +127,7 @@ function figureOf({ kind, target }: LessonLink): HTMLElement | null {
 
 function goToFigure(figure: HTMLElement): void {
   figure.scrollIntoView({ block: 'start' });
-  (figure.querySelector<HTMLElement>('.figure-forward') ?? figure).focus({ preventScroll: true });
+  (figure.querySelector<HTMLElement>('.story-forward') ?? figure).focus({ preventScroll: true });
 }
 
 /** Goes to a figure, by the target of a link to it, or else to a heading. */

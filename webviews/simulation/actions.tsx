@@ -1,56 +1,52 @@
 /** Actions on the whole system: partition the network, heal it, send a command to a node. */
 import { useComputed } from '@preact/signals';
-import { useEffect, useId, useMemo, useRef } from 'preact/hooks';
+import { useEffect, useId, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import type { NodeView } from '../../src/shared/contract/simulation.ts';
 import { Button } from '../kit/button.tsx';
 import { derived } from '../kit/parts.ts';
 import { Toolbar } from '../kit/toolbar.tsx';
-import { LinkDialog, PartitionDialog } from './network-dialogs.tsx';
 import type { SimulationModel } from './model.ts';
 
-interface ActionsProps {
-  readonly model: SimulationModel;
-  readonly drawing: boolean;
-  readonly onDraw: (drawing: boolean) => void;
-}
-
-export function Actions({ model, drawing, onDraw }: ActionsProps) {
+export function Actions({ model }: { readonly model: SimulationModel }) {
   const isWhole = model.view.value.cuts.length === 0;
-  const tools = model.look.tools.value;
-  const dialog = model.cutting.value;
+  const drawing = model.isDrawing.value;
   // On a whiteboard, a drag pans.
   const takesLine = useComputed(() => model.view.value.elements.design === undefined).value;
-  const close = (): void => void (model.cutting.value = null);
+  const draw = (): void => {
+    // Cuts are drawn on the network, so it must be visible.
+    if (!drawing && model.look.picture.value === 'space-time') model.look.picture.value = 'both';
+    model.isDrawing.value = !drawing;
+  };
+  useLayoutEffect(() => {
+    if (!drawing) return undefined;
+    // After a click, nothing in the panel has the focus.
+    const listening = new AbortController();
+    document.addEventListener('keydown', ({ key }) => key === 'Escape' && listening.abort(), listening);
+    listening.signal.addEventListener('abort', () => (model.isDrawing.value = false));
+    return () => listening.abort();
+  }, [drawing]);
   return (
     <div class="actions">
       <Toolbar label="Network">
-        {tools ? (
-          <Button appearance="secondary" onClick={() => model.openCut('partition')}>
-            Partition…
-          </Button>
-        ) : null}
+        <Button appearance="secondary" onClick={() => model.openCut('partition')}>
+          Partition…
+        </Button>
         <Button
           appearance={drawing ? 'primary' : 'secondary'}
           title={takesLine ? 'Draw a line between the nodes you want to separate' : undefined}
           // Keyboard users can't draw a line, so they choose the sides in a dialog.
-          onClick={(event) =>
-            (event.detail === 0 || !takesLine) && !drawing ? model.openCut('partition') : onDraw(!drawing)
-          }
+          onClick={(event) => ((event.detail === 0 || !takesLine) && !drawing ? model.openCut('partition') : draw())}
         >
           {drawing ? 'Stop drawing' : 'Cut'}
         </Button>
-        {tools ? (
-          <Button appearance="secondary" onClick={() => model.openCut('link')}>
-            One link…
-          </Button>
-        ) : null}
+        <Button appearance="secondary" onClick={() => model.openCut('link')}>
+          One link…
+        </Button>
         <Button appearance="secondary" aria-disabled={isWhole} onClick={() => model.heal()}>
           Heal
         </Button>
       </Toolbar>
       <CommandForm model={model} />
-      {dialog === 'partition' ? <PartitionDialog model={model} onClose={close} /> : null}
-      {dialog === 'link' ? <LinkDialog model={model} onClose={close} /> : null}
     </div>
   );
 }

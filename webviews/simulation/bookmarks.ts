@@ -9,7 +9,7 @@ export function bookmarksOf({ notebook, branch }: SimulationView): Bookmark[] {
 
 /** Adds one at the current moment, unless there is one already. */
 export function addBookmark(model: SimulationModel): void {
-  model.player.pause();
+  model.playback.pause();
   let said = '';
   const added = model.amend((view) => {
     const { notebook, branch, cursor } = view;

@@ -16,7 +16,7 @@ export function CounterpartsButton({ model }: { readonly model: SimulationModel 
         title="Run the same faults and commands in another simulation, side by side"
         onClick={() => {
           // The run must not grow while the dialog is open.
-          model.player.pause();
+          model.playback.pause();
           setOpen(true);
         }}
       >

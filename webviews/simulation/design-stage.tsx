@@ -7,7 +7,7 @@ import { derived } from '../kit/parts.ts';
 import { progress } from './layout.ts';
 import type { SimulationModel } from './model.ts';
 import { describeChanges, describeCuts } from './stage/legend.tsx';
-import { nodeMenu } from './stage/menus.ts';
+import { nodeMenu } from './menus.ts';
 import { markedNodes } from './story.tsx';
 
 /** Any faster, and a single message is gone before the eye finds it. */
@@ -39,9 +39,9 @@ export function DesignStage({ model, design, insets }: DesignStageProps) {
 }
 
 function Board({ model, design: { drawing, snapshot, nodes } }: DesignStageProps) {
-  const { player, view } = model;
+  const { playback, view } = model;
   const boxOf = (node: number): string => view.peek().elements.design!.nodes[node]!.box;
-  const showsFlows = player.playing.value && player.speed.value > FASTEST_WITH_DOTS;
+  const showsFlows = playback.playing.value && playback.speed.value > FASTEST_WITH_DOTS;
   const parts = useMemo(
     () => ({
       cuts: derived(() => view.value.cuts.map(({ from, to }) => ({ from: boxOf(from), to: boxOf(to) }))),
@@ -83,5 +83,5 @@ function actionsOf(model: SimulationModel, id: string): readonly Action[] {
     label,
     run: () => void model.act({ kind: 'command', node, command }),
   }));
-  return [...commands, ...nodeMenu(model, { ...nodes[node]!, name })];
+  return model.isStill ? [] : [...commands, ...nodeMenu(model, { ...nodes[node]!, name, requests: [] })];
 }

@@ -50,7 +50,7 @@ export function EventList({ model }: { readonly model: SimulationModel }) {
   // Rows that scroll out of view are reused for those that scroll into view.
   const slots = Math.ceil(scroll.height / ROW) + 2 * SPARE + 2;
   // While the list grows, its size is reported as unknown; otherwise every row would have to render again.
-  const size = model.player.playing.value ? UNKNOWN : length;
+  const size = model.playback.playing.value ? UNKNOWN : length;
 
   if (model.events.failed.value)
     return (

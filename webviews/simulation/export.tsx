@@ -46,7 +46,7 @@ export function ExportButton({ model }: { readonly model: SimulationModel }) {
         aria-haspopup="dialog"
         onClick={() => {
           // The choices must not change while the dialog is open.
-          model.player.pause();
+          model.playback.pause();
           setOpen(true);
         }}
       >

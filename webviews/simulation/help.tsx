@@ -11,6 +11,7 @@ const KEYS: readonly (readonly [keys: readonly string[], meaning: string])[] = [
   [['Home'], 'Go to the start'],
   [['End'], 'Go to the latest step'],
   [['N', 'P'], 'Go to the next or previous step of the scene'],
+  [['U'], 'Undo your last action'],
   [['C', 'H'], 'Cut the network, or heal it'],
   [['S'], 'Write a command. Enter sends it, Escape leaves the field'],
   [['T'], 'Go to a time'],
@@ -19,7 +20,7 @@ const KEYS: readonly (readonly [keys: readonly string[], meaning: string])[] = [
   [['['], 'Slower'],
   [[']'], 'Faster'],
   [['?'], 'Show this help'],
-  [['Tab', 'arrow keys'], 'Move into the picture, then between nodes and messages'],
+  [['Tab', 'arrow keys'], 'Move into the picture, then between nodes, gaps and messages'],
   [['Enter'], 'On a node or message: show its actions. In the event list: go to the event'],
   ...DIAGRAM_KEYS,
 ];

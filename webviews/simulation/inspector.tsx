@@ -5,7 +5,7 @@ import type { FieldView, LogWords, NodeView } from '../../src/shared/contract/si
 import { Button } from '../kit/button.tsx';
 import { useClock } from './stage/clock.ts';
 import { conditionsOf } from './conditions.ts';
-import { statusActions } from './stage/menus.ts';
+import { statusActions } from './menus.ts';
 import { describeFields, type SimulationModel } from './model.ts';
 import { reveal } from './reveal.ts';
 import { formatMoment, formatSpan } from './time.ts';

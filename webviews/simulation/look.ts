@@ -9,7 +9,7 @@ const Look = v.object({
   /** Whether all tools are visible, or only those for beginners. */
   tools: v.optional(v.boolean(), false),
   /** Which picture is visible: the scene's view, the network at one moment, the run over time, or the last two. */
-  picture: v.optional(v.picklist(['main', 'network', 'space-time', 'both']), 'network'),
+  picture: v.optional(v.picklist(['main', 'network', 'space-time', 'both']), 'main'),
   /** Whether the picture is also shown as text. */
   asText: v.optional(v.boolean(), false),
   /** The direction of time in the diagram; `auto` depends on the available space. */
@@ -26,8 +26,9 @@ const Look = v.object({
   node: v.optional(index, 0),
   /** The selected event among those of its step; null for the step's own event. */
   event: v.optional(v.nullable(index), null),
-  /** Only kept, for a released version that opens the same stored panel. */
+  /** These two are only kept, for a released version that opens the same stored panel. */
   guideStep: v.optional(index, 0),
+  stopsAtMoments: v.optional(v.boolean(), true),
   /** When the learner clicked the mention in a lesson at which the panel pointed last. */
   pointedAt: v.optional(v.number(), 0),
   /** The types of messages in the order in which they were first seen, which determines their marks. */
@@ -44,8 +45,8 @@ const Look = v.object({
   prevention: v.optional(v.nullable(v.object({ property: v.nullable(v.string()) })), null),
   /** Text that was typed but not sent, by form and field. */
   drafts: v.optional(v.record(v.string(), v.record(v.string(), v.string())), {}),
-  /** Whether playing stops at a scenario's explanations. */
-  stopsAtMoments: v.optional(v.boolean(), true),
+  /** Whether a scene's comparison has been opened side by side, which a wide panel does once. */
+  hasPaired: v.optional(v.boolean(), false),
   /** The step from which on the learner makes predictions; null if that is off. */
   foreseesFrom: v.optional(v.nullable(index), null),
 });
@@ -55,5 +56,9 @@ export type Look = v.InferOutput<typeof Look>;
 export type LookSignals = MemorySignals<Look>;
 
 export function lookOf(memory: Memory): LookSignals {
-  return remembered(Look, memory);
+  const look = remembered(Look, memory);
+  // Released versions stored the network for the scene's view, which they showed until the tools were open.
+  const isReleased = !Object.hasOwn(memory.look ?? {}, 'hasPaired');
+  if (isReleased && look.picture.value === 'network' && !look.tools.value) look.picture.value = 'main';
+  return look;
 }

@@ -1,5 +1,5 @@
 /** Shared by all parts of the panel: the state from the extension, the layout, and the learner's actions. */
-import { computed, effect, signal, untracked, type ReadonlySignal, type Signal } from '@preact/signals';
+import { batch, computed, effect, signal, untracked, type ReadonlySignal, type Signal } from '@preact/signals';
 import { messageOf } from '../../src/shared/contract/errors.ts';
 import {
   type Action,
@@ -12,7 +12,6 @@ import {
   type EventSought,
   type ExportRequest,
   type FieldView,
-  type MessageView,
   type NodeView,
   type Notebook,
   type PredictionView,
@@ -22,6 +21,7 @@ import {
 } from '../../src/shared/contract/simulation.ts';
 import { withOwnCards } from '../../src/shared/contract/cards.ts';
 import type { ArrangedOperation } from '../../src/shared/contract/elements.ts';
+import type { PlayInput } from '../../src/shared/contract/playground.ts';
 import type { SearchOrder } from '../../src/shared/contract/search.ts';
 import { reducedMotion } from '../kit/motion.ts';
 import type { Panel } from '../kit/panel.tsx';
@@ -31,16 +31,22 @@ import { Draft } from './drafts.ts';
 import { EventPages } from './event-pages.ts';
 import { Finder } from './finder.ts';
 import { lookOf, type Look, type LookSignals } from './look.ts';
-import { momentsOf, nextMoment, placeIn } from './moments.ts';
-import { earlier, Player, type Stop } from './player.ts';
+import { momentsOf, nextMoment } from './moments.ts';
+import { earlier, Playback, type Stop } from './playback.ts';
+import { Narrator } from './player/narrator.ts';
 import { RequestQueue } from './requests.ts';
-import { hasTwoColumns, isCramped } from './room.ts';
+import { isWide } from './room.ts';
 import { HistorySource } from './space-time/source.ts';
 import type { Micros } from './time.ts';
 import { TimingModel } from './timing/model.ts';
 import { Marks } from './vocabulary.ts';
 
+/** Where the player is. A figure has no tools, and a still one belongs to a question that is open. */
+export type Place = 'panel' | 'figure' | 'still';
+
 export class SimulationModel {
+  readonly isFigure: boolean;
+  readonly isStill: boolean;
   /** Until the learner opens the tools, it has only the cards that belong to the point of the scene. */
   readonly view: Parts<SimulationView>;
   /** The nodes' identities, which stay the same while their states change. */
@@ -70,22 +76,37 @@ export class SimulationModel {
   /** Whether the answer to what would have prevented a failure should get the focus. */
   readonly wantsPrevention: Signal<boolean> = signal(false);
   readonly calm = reducedMotion();
-  readonly isWide = hasTwoColumns();
-  readonly isCramped = isCramped();
-  /** The scene's view, if it is on screen. The network, where single messages can be picked, is one of the tools. */
-  readonly showsMain = computed(() => {
-    const { picture, tools } = this.look;
-    return (
-      this.view.value.main !== undefined && (picture.value === 'main' || (picture.value === 'network' && !tools.value))
-    );
+  readonly isWide = isWide();
+  /** Whether the next drag on the network draws a cut. */
+  readonly isDrawing = signal(false);
+  /** Whether a main view is on screen, rather than the network or the run over time. */
+  readonly showsMain = computed(
+    () => this.view.value.main !== undefined && this.look.picture.value === 'main' && !this.isDrawing.value,
+  );
+  /** Whether the cards matter more than the nodes. */
+  readonly areCardsThePicture = computed(() => {
+    const { arrangement, comesFirst } = this.view.value.elements;
+    return !this.showsMain.value && (arrangement !== null || comesFirst === true);
   });
+  /** Whether it's a simulator, which runs by itself. */
+  readonly isLive = computed(() => typeof this.view.value.play?.tip === 'string');
+  /** Two pictures, a design and a simulator need the whole width, unless the tools take a column anyway. */
+  readonly isTextBeside = computed(() => {
+    const { twin, elements } = this.view.value;
+    const needsWidth = twin !== undefined || elements.design !== undefined || this.isLive.value;
+    return !this.isFigure && this.isWide.value && (this.look.tools.value || !needsWidth);
+  });
+  /** How many requests for another run are under way. */
+  private readonly reruns = signal(0);
+  readonly isChoosing = computed(() => this.reruns.value > 0);
   /** Whether the learner makes predictions. */
   readonly predicting = computed(() => this.look.foreseesFrom.value !== null);
   /** The next question, or the one just answered; null if there is none. */
   readonly prediction: Signal<PredictionView | null> = signal(null);
   /** Its key in the notebook. */
   readonly predictionId = computed(() => `${this.view.value.branch}.${this.prediction.value?.step ?? 0}`);
-  readonly player: Player;
+  readonly playback: Playback;
+  readonly narrator: Narrator;
   readonly events: EventPages;
   /** Goes to the next event of a kind or node. */
   readonly finder: Finder;
@@ -106,9 +127,13 @@ export class SimulationModel {
   private readonly panel: Panel<SimulationContract>;
   private readonly queue = new RequestQueue();
   private scrubTo: Micros | null = null;
+  /** Whether the learner has stopped the time, to arrange something at leisure. */
+  private isHeld = false;
 
-  constructor(panel: Panel<SimulationContract>) {
+  constructor(panel: Panel<SimulationContract>, place: Place = 'panel') {
     this.panel = panel;
+    this.isFigure = place !== 'panel';
+    this.isStill = place === 'still';
     this.look = lookOf(panel);
     this.view = partsOf(
       computed(() => (this.look.tools.value ? panel.state.value : withOwnCards(panel.state.value))),
@@ -125,15 +150,17 @@ export class SimulationModel {
       const picked = now.find(({ id }) => id === this.look.event.value);
       return (picked ?? now[0])?.id ?? null;
     });
-    this.player = new Player({
+    this.playback = new Playback({
       view: this.view,
       clock: this.clock,
       calm: this.calm,
       speed: this.look.speed,
       isBusy: () => this.queue.busy,
+      isPaced: () => this.isPaced,
+      attention,
       nextStop: () =>
         earlier(
-          earlier(this.look.stopsAtMoments.value ? nextMoment(this.view.value) : undefined, this.nextOfPrediction()),
+          earlier(nextMoment(this.view.value), this.nextOfPrediction()),
           this.violationAfter(this.view.value.cursor.step),
         ),
       passed: (step) => this.violationAfter(step),
@@ -142,7 +169,13 @@ export class SimulationModel {
       seek: (target) => this.playOn(target),
     });
     effect(() => {
-      if (this.player.playing.value) untracked(() => this.lead());
+      if (this.playback.playing.value) untracked(() => this.lead());
+    });
+    this.narrator = new Narrator({
+      view: this.view,
+      playback: this.playback,
+      goToMoment: (moment) => this.goToSceneMoment(moment),
+      amend: (change) => this.amend(change),
     });
     this.finder = new Finder({
       choice: this.look.soughtKind,
@@ -164,6 +197,20 @@ export class SimulationModel {
     if (from !== null) this.lookAhead(from);
   }
 
+  /** Called once the player is on the page. */
+  begin(): void {
+    const { play, undoes } = this.view.value;
+    if (this.isLive.value) return this.playback.play();
+    if (this.isFigure || !this.isWide.value || this.look.hasPaired.value || !play?.sides.length || play.puzzle) return;
+    this.look.hasPaired.value = true;
+    if (undoes === undefined && play.input.side !== null) this.showSide('both');
+  }
+
+  /** Whether the time runs by itself. The tools are for taking one step at a time. */
+  private get isPaced(): boolean {
+    return this.isLive.value || !this.look.tools.value;
+  }
+
   /** New states arrive as answers, and without a request while a job is running. */
   private follow(before: SimulationView, after: SimulationView): void {
     const isSameMoment =
@@ -171,12 +218,12 @@ export class SimulationModel {
       after.cursor.step === before.cursor.step &&
       after.cursor.time === before.cursor.time;
     // Between two steps, the picture is ahead of the cursor.
-    if (!isSameMoment || !this.player.playing.value) this.clock.value = after.cursor.time;
+    if (!isSameMoment || !this.playback.playing.value) this.clock.value = after.cursor.time;
     if (after.branch !== before.branch) this.forgetEvents();
     if (after.nodes[this.look.node.value] === undefined) this.look.node.value = 0;
     if (after.branch !== before.branch) this.foreseeAnew();
-    if (before.companions?.leads && !after.companions?.leads) this.player.stop();
-    if (before.job?.state === 'running' && after.job?.state !== 'running') this.player.stop();
+    if (before.companions?.leads && !after.companions?.leads) this.playback.stop();
+    if (before.job?.state === 'running' && after.job?.state !== 'running') this.playback.stop();
   }
 
   /** With all cards, even those that are kept among the tools. */
@@ -198,52 +245,48 @@ export class SimulationModel {
     return id === null ? 'the network' : (this.members.value[id]?.name ?? `node ${id}`);
   }
 
+  togglePlaying(): void {
+    this.isHeld = this.playback.playing.value;
+    this.playback.toggle();
+  }
+
   stepForward(): void {
-    this.player.arrive();
-    this.player.stop();
+    this.isHeld = true;
+    this.playback.arrive();
+    this.playback.stop();
     void this.seek(() => ({ step: this.view.value.cursor.step + 1 }));
   }
 
   stepBack(): void {
-    this.player.arrive();
-    this.player.stop();
+    this.isHeld = true;
+    this.playback.arrive();
+    this.playback.stop();
     void this.seek(() => ({ step: Math.max(0, this.view.value.cursor.step - 1) }));
   }
 
   goTo(target: SeekTarget): void {
-    this.player.stop();
+    this.playback.stop();
     void this.seek(() => target);
   }
 
-  /** Goes one step on or back in the scene. On the way to the next one, it skips the rest of that way. */
-  turn(by: 1 | -1): void {
-    const view = this.view.value;
-    if (this.player.traveling.value && by === 1) this.player.arrive();
-    else {
-      // From the way to the next step, Back leads to the one whose text is still shown.
-      const move = this.player.traveling.value ? 0 : by;
-      this.goToSceneMoment(placeIn(view).at + move, move === 1);
-    }
-  }
-
-  /** @param plays whether the learner sees what leads there */
-  goToSceneMoment(at: number, plays = false): void {
-    const moment = momentsOf(this.view.value)[at];
-    if (moment === undefined) return;
-    const { branch = 0, target } = moment;
-    if (plays && this.view.value.branch === branch) this.player.travel(moment);
-    else this.goToMoment(branch, target);
+  /** Goes to a moment of the scene's own run, whichever run is shown. */
+  private goToSceneMoment(at: number): void {
+    const { branch = 0, target = { step: 0 } } = momentsOf(this.view.value)[at] ?? {};
+    const { play, undoes } = this.view.value;
+    if (play && (undoes !== undefined || this.narrator.place.value.hasLeft))
+      this.rerun(() => this.panel.attempt('restart', null));
+    this.goToMoment(branch, target);
   }
 
   /** Goes to an event and selects it within its step. False if that failed. */
   pick(event: number): Promise<boolean> {
-    this.player.stop();
+    this.playback.stop();
     this.look.event.value = event;
     return this.seek(() => ({ event }));
   }
 
   private findEvent(sought: () => EventSought): Promise<EventFound | null> {
-    this.player.stop();
+    this.playback.stop();
     return this.queue.add(async () => {
       const found = await this.panel.attempt('findEvent', sought());
       if (found === null || 'none' in found) return found;
@@ -272,13 +315,13 @@ export class SimulationModel {
   }
 
   goToHead(): void {
-    this.player.stop();
+    this.playback.stop();
     void this.seek(() => ({ step: this.view.value.head.step }));
   }
 
   /** Follows the slider. While a request is in progress, only the latest position is remembered. */
   scrub(time: Micros): void {
-    this.player.stop();
+    this.playback.stop();
     const waits = this.scrubTo !== null;
     this.scrubTo = time;
     if (waits) return;
@@ -290,21 +333,24 @@ export class SimulationModel {
   }
 
   /** Acts at the time of the picture, which may be later than the cursor's. */
-  async act(action: Action): Promise<boolean> {
-    const refusal = await this.tryToAct(action);
+  async act(action: Action, isOnTwin = false): Promise<boolean> {
+    const refusal = await this.tryToAct(action, isOnTwin);
     this.panel.failure.value = refusal;
     return refusal === null;
   }
 
   /** The same for a dialog, which shows the reason for a refusal itself; null if it succeeded. */
-  tryToAct(action: Action): Promise<string | null> {
-    this.player.arrive();
+  tryToAct(action: Action, isOnTwin = false): Promise<string | null> {
+    this.playback.arrive();
     return this.queue.add(async () => {
       const before = this.view.peek();
       try {
         if (this.clock.value !== before.cursor.time) await this.panel.request('seek', { time: this.clock.value });
-        const after = await this.panel.request('act', action);
-        this.notice.value = after.branch !== before.branch ? describeFork(before, after) : null;
+        const after = await this.panel.request(isOnTwin ? 'actOnTwin' : 'act', action);
+        this.notice.value = after.branch !== before.branch && !this.isPaced ? describeFork(before, after) : null;
+        // A request that nobody answers would look like a failure.
+        if (action.kind === 'command') this.isHeld = false;
+        if (this.isPaced && !this.isHeld) this.playback.play();
         this.foreseeAnew();
         return null;
       } catch (error) {
@@ -315,13 +361,13 @@ export class SimulationModel {
 
   /** Opens the dialog with a node's faults. Pauses, so their values don't change in the meantime. */
   openFaults(node: number): void {
-    this.player.pause();
+    this.playback.pause();
     this.faultsOf.value = node;
   }
 
   /** Opens a dialog for faults of the network. Pauses, so the choices don't change in the meantime. */
   openCut(dialog: 'partition' | 'link'): void {
-    this.player.pause();
+    this.playback.pause();
     this.cutting.value = dialog;
   }
 
@@ -331,19 +377,19 @@ export class SimulationModel {
 
   /** Opens the dialog to enter a time. */
   chooseTime(): void {
-    this.player.pause();
+    this.playback.pause();
     this.choosingTime.value = true;
   }
 
   /** Opens the dialog to delay a message. Pauses, so the message doesn't arrive in the meantime. */
   openDelay(message: number): void {
-    this.player.pause();
+    this.playback.pause();
     this.delaying.value = message;
   }
 
   /** Scrolls to a message's content. Pauses, so the message doesn't arrive in the meantime. */
   showMessage(message: number): void {
-    this.player.pause();
+    this.playback.pause();
     this.openPart('messages');
     this.wantedMessage.value = message;
   }
@@ -360,13 +406,13 @@ export class SimulationModel {
   }
 
   selectBranch(branch: number): void {
-    this.player.stop();
+    this.playback.stop();
     void this.queue.add(() => this.showBranch(branch));
   }
 
   /** Goes to a moment on a branch, even if another branch is current. */
   goToMoment(branch: number, target: SeekTarget): void {
-    this.player.stop();
+    this.playback.stop();
     void this.queue.add(async () => {
       if (branch === this.view.value.branch || (await this.showBranch(branch)))
         await this.panel.attempt('seek', target);
@@ -424,6 +470,8 @@ export class SimulationModel {
 
   /** The first violation after a step, as far as the branch has run. */
   private violationAfter(step: number): Stop | undefined {
+    // A simulator is there to be broken, and keeps running.
+    if (this.isLive.value) return undefined;
     const violation = this.view.value.violations.find((each) => each.step > step);
     return violation && { step: violation.step, time: violation.time, target: { step: violation.step } };
   }
@@ -440,12 +488,12 @@ export class SimulationModel {
 
   /** Opens the learner's next step in the course. */
   continueCourse(): void {
-    this.player.stop();
+    this.playback.stop();
     void this.panel.attempt('continue', null);
   }
 
   compareWith(branch: number): void {
-    this.player.stop();
+    this.playback.stop();
     void this.queue.add(async () => {
       const from = this.view.value.branch;
       const comparison = await this.panel.attempt('compare', { branch });
@@ -473,7 +521,7 @@ export class SimulationModel {
 
   /** Opens another simulation with the same faults next to this one. */
   openCounterpart(type: string): void {
-    this.player.pause();
+    this.playback.pause();
     void this.queue.add(() => this.panel.attempt('openCounterpart', { type }));
   }
 
@@ -484,7 +532,7 @@ export class SimulationModel {
 
   /** Asks why a node's field or role has its present value. */
   askWhy(node: number, label: string): void {
-    this.player.stop();
+    this.playback.stop();
     void this.queue.add(async () => {
       this.look.why.value = await this.panel.attempt('why', { node, label });
     });
@@ -495,7 +543,7 @@ export class SimulationModel {
   }
 
   savePage(): void {
-    this.player.pause();
+    this.playback.pause();
     void this.queue.add(() => this.panel.attempt('savePage', null));
   }
 
@@ -532,7 +580,7 @@ export class SimulationModel {
 
   /** Opens a run that was tried as a branch. */
   openCounterfactual(place: CounterfactualPlace): void {
-    this.player.stop();
+    this.playback.stop();
     void this.queue.add(() => this.panel.attempt('openCounterfactual', place));
   }
 
@@ -569,18 +617,79 @@ export class SimulationModel {
   /** Continues a run that was cut short, and plays it. */
   extendRun(): void {
     void this.queue.add(async () => {
-      if ((await this.panel.attempt('extendRun', null)) !== null) this.player.play();
+      if ((await this.panel.attempt('extendRun', null)) !== null) this.playback.play();
     });
   }
 
   /** Starts over. False if the values were refused. */
   configure(values: Readonly<Record<string, number>>): Promise<boolean> {
-    this.player.stop();
+    this.playback.stop();
     return this.queue.add(() => this.beginAnew(values));
   }
 
   startOver(): void {
-    void this.configure({});
+    const { play, scene } = this.view.value;
+    this.isHeld = false;
+    if (play) this.rerun(() => this.panel.attempt('restart', null));
+    if (scene && !play?.puzzle && momentsOf(this.view.value).length > 0) this.narrator.returnTo(0);
+    else if (!play) void this.configure({});
+  }
+
+  /** Takes back the latest action or move. */
+  undo(): void {
+    if (this.view.value.play?.puzzle)
+      return this.choose((input) => ({ ...input, choices: input.choices.slice(0, -1), isPaired: false }));
+    if (this.view.value.undoes !== undefined) this.rerun(() => this.panel.attempt('undo', null));
+  }
+
+  setControl(control: number, position: number): void {
+    this.choose((input) => ({ ...input, choices: input.choices.with(control, position) }));
+  }
+
+  /** Shows one side of the comparison, or both. */
+  showSide(side: number | 'both'): void {
+    const own = this.view.value.play?.initial.side ?? 0;
+    this.choose((input) => ({ ...input, side: side === 'both' ? own : side, isPaired: side === 'both' }));
+  }
+
+  /** A second click may come before the first has had its effect, so the move is checked when its turn comes. */
+  move(move: number): void {
+    this.choose((input) => {
+      const { explanation, moves } = this.view.value.play!.puzzle!;
+      return explanation === null && moves[move]!.isOffered
+        ? { ...input, choices: [...input.choices, move] }
+        : undefined;
+    });
+  }
+
+  /** Runs the scene again with other choices. @param change undefined leaves all as it is */
+  choose(change: (input: PlayInput) => PlayInput | undefined): void {
+    this.rerun(async () => {
+      const input = change(this.view.value.play!.input);
+      if (input) await this.panel.attempt('choose', input);
+    });
+  }
+
+  /** Replaces the run. A simulator then goes on, and a puzzle plays out its last move. */
+  private rerun(request: () => Promise<unknown>): void {
+    this.playback.pause();
+    this.reruns.value += 1;
+    void this.queue.add(async () => {
+      await request();
+      this.forgetEvents();
+      const { play, cursor, horizon } = this.view.value;
+      batch(() => {
+        if (--this.reruns.value > 0) return;
+        if (play?.puzzle && cursor.time < horizon) this.playback.travel({ time: horizon, target: { time: horizon } });
+        else if (this.isLive.value && !this.isHeld) this.playback.play();
+      });
+    });
+  }
+
+  /** Shows one of the simulation's main views. */
+  showView(name: string): void {
+    this.look.picture.value = 'main';
+    void this.queue.add(() => this.panel.attempt('showView', { name }));
   }
 
   private async beginAnew(values: Readonly<Record<string, number>>): Promise<boolean> {
@@ -598,7 +707,7 @@ export class SimulationModel {
 
   /** Replaces the clients' operations. False if that failed. */
   arrange(operations: readonly ArrangedOperation[]): Promise<boolean> {
-    this.player.stop();
+    this.playback.stop();
     return this.queue.add(async () => {
       if ((await this.panel.attempt('arrange', [...operations])) === null) return false;
       this.forgetEvents();
@@ -643,8 +752,10 @@ function describeFork(before: SimulationView, after: SimulationView): string {
   return `You acted in the past, so a new branch begins here: “${label(after)}”. “${label(before)}” is kept under Branches.`;
 }
 
-export function describeMessage(message: MessageView, nameOf: (id: number) => string): string {
-  return `${message.label}, ${nameOf(message.from)} to ${nameOf(message.to)}`;
+/** Only the page knows where the pointer and the focus are. */
+function attention(): 'choosing' | 'pointing' | null {
+  if (document.querySelector('.player .menu, .targets [data-for^="[data-message"]:focus')) return 'choosing';
+  return document.querySelector('[data-message]:hover') ? 'pointing' : null;
 }
 
 export function describeFields(fields: readonly Pick<FieldView, 'label' | 'value'>[]): string {

@@ -1,11 +1,12 @@
 /** Finds the learner's position in a scenario's run. */
+import { isSameRun } from '../../src/shared/contract/playground.ts';
 import { askedIn } from '../../src/shared/contract/scene-questions.ts';
 import type { Moment, SimulationView } from '../../src/shared/contract/simulation.ts';
 
 export interface Place {
   /** The latest moment reached; -1 before the first. */
   readonly at: number;
-  /** Whether the current branch diverged from the scenario's run before the moment. */
+  /** Whether the current branch diverged from the scenario's run before the moment, or has other settings. */
   readonly hasLeft: boolean;
 }
 
@@ -16,6 +17,7 @@ export function momentsOf({ scene, branches }: SimulationView): readonly Moment[
 }
 
 export function placeIn(view: SimulationView): Place {
+  if (view.play && !isSameRun(view.play.input, view.play.initial)) return { at: -1, hasLeft: true };
   const { step, time } = view.cursor;
   const { run, shared } = originOf(view);
   const at = momentsOf(view).findLastIndex(
@@ -26,7 +28,7 @@ export function placeIn(view: SimulationView): Place {
 }
 
 /** Whether the moment has a question that the learner hasn't answered. */
-export function hasOpenQuestion(view: SimulationView, moment: number): boolean {
+function hasOpenQuestion(view: SimulationView, moment: number): boolean {
   return askedIn(momentsOf(view), view.notebook).some((asked) => asked.moment === moment && asked.outcome === 'open');
 }
 

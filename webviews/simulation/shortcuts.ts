@@ -56,17 +56,22 @@ function releaseClicked({ signal }: AbortController): void {
   document.addEventListener('change', release, { signal });
 }
 
-function writeCommand(): void {
-  const field = document.querySelector<HTMLInputElement>('.command input');
-  field?.focus();
-  field?.select();
+function writeCommand({ look }: SimulationModel): void {
+  const select = (): void => {
+    const field = document.querySelector<HTMLInputElement>('.command input');
+    field?.focus();
+    field?.select();
+  };
+  if (look.tools.value) return select();
+  look.tools.value = true;
+  requestAnimationFrame(select);
 }
 
 function commandOf(key: string, model: SimulationModel, openHelp: () => void): (() => void) | null {
   switch (key) {
     case ' ':
     case 'k':
-      return () => model.player.toggle();
+      return () => model.togglePlaying();
     case 'ArrowRight':
     case '.':
       return () => model.stepForward();
@@ -84,21 +89,23 @@ function commandOf(key: string, model: SimulationModel, openHelp: () => void): (
     case 'E':
       return () => void model.finder.find('back');
     case 'n':
-      return () => model.turn(1);
+      return () => void (model.view.value.scene && model.narrator.forward());
     case 'p':
-      return () => model.turn(-1);
+      return () => void (model.view.value.scene && model.narrator.back());
+    case 'u':
+      return () => model.undo();
     case 'c':
       return () => model.openCut('partition');
     case 'h':
       return () => model.heal();
     case 's':
-      return writeCommand;
+      return () => writeCommand(model);
     case 't':
       return () => model.chooseTime();
     case '[':
-      return () => model.player.slower();
+      return () => model.playback.slower();
     case ']':
-      return () => model.player.faster();
+      return () => model.playback.faster();
     case '?':
       return openHelp;
     default:

@@ -1,4 +1,4 @@
-/** Begins a new run with the same parameters. Asks first if that would discard branches or bookmarks. */
+/** Begins the run again, without the learner's actions. Asks first if that would discard branches or bookmarks. */
 import { useState } from 'preact/hooks';
 import { Button } from '../kit/button.tsx';
 import { Dialog } from '../kit/dialog.tsx';
@@ -11,8 +11,10 @@ export function StartOver({ model }: { readonly model: SimulationModel }) {
     setAsks(false);
     model.startOver();
   };
-  const { branches, notebook } = model.view.value;
-  const hasMore = branches.length > 1 || notebook.bookmarks.length > 0;
+  const { branches, notebook, scene, play } = model.view.value;
+  // A scene without controls returns to its own run, and keeps the others. Only the tools show branches.
+  const discards = scene === null || play !== undefined;
+  const hasMore = discards && ((branches.length > 1 && model.look.tools.value) || notebook.bookmarks.length > 0);
   return (
     <>
       <Button

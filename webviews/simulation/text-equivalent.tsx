@@ -13,7 +13,7 @@ import { ViewText } from './views/main-picture.tsx';
 
 export function TextEquivalent({ model, shown }: { readonly model: SimulationModel; readonly shown: boolean }) {
   // While playing, the text would change faster than a screen reader can read it.
-  const view = model.player.playing.value && !shown ? model.view.peek() : model.view.value;
+  const view = model.playback.playing.value && !shown ? model.view.peek() : model.view.value;
   const { logWords } = view;
   const nameOf = (id: number): string => model.nameOf(id);
   return (
@@ -30,6 +30,14 @@ export function TextEquivalent({ model, shown }: { readonly model: SimulationMod
         {` ${describeProperties(view.properties)}`}
       </p>
       {view.main && <ViewText view={view.main} />}
+      {view.twin && (
+        <>
+          <p>
+            <strong>{view.play?.sides[1 - (view.play.input.side ?? 0)]}</strong>, at the same time:
+          </p>
+          <ViewText view={view.twin.main} />
+        </>
+      )}
       <table class="data">
         <caption>Nodes</caption>
         <thead>

@@ -1,38 +1,67 @@
 /** Controls for moving through the run: play and pause, steps, the slider, and the speed. */
 import { useComputed } from '@preact/signals';
+import type { ComponentChildren } from 'preact';
 import { useRef } from 'preact/hooks';
 import { Button } from '../kit/button.tsx';
-import { BookmarkIcon, EndIcon, PauseIcon, PlayIcon, StartIcon, StepBackIcon, StepForwardIcon } from '../kit/icons.tsx';
+import {
+  BookmarkIcon,
+  EndIcon,
+  PauseIcon,
+  PlayIcon,
+  StartIcon,
+  StepBackIcon,
+  StepForwardIcon,
+  UndoIcon,
+} from '../kit/icons.tsx';
 import { Toolbar } from '../kit/toolbar.tsx';
 import { addBookmark, bookmarksOf } from './bookmarks.ts';
-import { FinderBar } from './finder-bar.tsx';
-import { GoToTime } from './go-to-time.tsx';
 import type { SimulationModel } from './model.ts';
 import { useClock } from './stage/clock.ts';
 import { StartOver } from './start-over.tsx';
 import { formatMoment, formatSpan, formatSpeed, SPEEDS } from './time.ts';
 
-export function Transport({ model }: { readonly model: SimulationModel }) {
-  const { player } = model;
+/** @param children what the tools add */
+export function Transport({
+  model,
+  children,
+}: {
+  readonly model: SimulationModel;
+  readonly children?: ComponentChildren;
+}) {
+  const { playback } = model;
   const view = model.view.value;
-  const playing = player.playing.value;
+  const playing = playback.playing.value;
   // The cursor moves with every step, and the buttons rarely change.
   const atStart = useComputed(() => view.cursor.step === 0 && view.cursor.time === 0).value;
   const atHead = useComputed(() => view.cursor.step === view.head.step).value;
   const atEnd = useComputed(() => view.nextTime === null).value;
-  const tools = model.look.tools.value;
+  const undoes = useComputed(
+    () => view.play?.puzzle?.moves[view.play.input.choices.at(-1) ?? -1]?.label ?? view.undoes,
+  ).value;
+  const {
+    tools: { value: tools },
+    asText,
+  } = model.look;
+  const textSwitch = (
+    <button type="button" class="choice" aria-pressed={asText.value} onClick={() => (asText.value = !asText.value)}>
+      As text
+    </button>
+  );
+  if (model.isStill) return <div class="transport">{textSwitch}</div>;
   return (
     <div class="transport">
       <Toolbar label="Playback">
-        <Button
-          appearance="icon"
-          aria-label="Go to the start"
-          title="Go to the start (Home)"
-          aria-disabled={atStart}
-          onClick={() => model.goTo({ step: 0 })}
-        >
-          <StartIcon />
-        </Button>
+        {tools && (
+          <Button
+            appearance="icon"
+            aria-label="Go to the start"
+            title="Go to the start (Home)"
+            aria-disabled={atStart}
+            onClick={() => model.goTo({ step: 0 })}
+          >
+            <StartIcon />
+          </Button>
+        )}
         <Button
           appearance="icon"
           aria-label="Step back"
@@ -48,7 +77,7 @@ export function Transport({ model }: { readonly model: SimulationModel }) {
           aria-label={playing ? 'Pause' : 'Play'}
           title={playing ? 'Pause (Space)' : 'Play (Space)'}
           aria-disabled={atEnd}
-          onClick={() => player.toggle()}
+          onClick={() => model.togglePlaying()}
         >
           {playing ? <PauseIcon /> : <PlayIcon />}
         </Button>
@@ -82,28 +111,35 @@ export function Transport({ model }: { readonly model: SimulationModel }) {
             </Button>
           </>
         ) : null}
+        <Button
+          appearance="icon"
+          aria-label="Undo"
+          title={undoes === undefined ? 'Undo (U)' : `Undo “${undoes}” (U)`}
+          aria-disabled={undoes === undefined}
+          onClick={() => undoes !== undefined && model.undo()}
+        >
+          <UndoIcon />
+        </Button>
         <StartOver model={model} />
       </Toolbar>
       <Scrubber model={model} />
-      {tools ? (
-        <>
-          <label class="speed">
-            <span class="visually-hidden">Speed</span>
-            <select
-              value={String(player.speed.value)}
-              onChange={(event) => (player.speed.value = Number(event.currentTarget.value))}
-            >
-              {SPEEDS.map((speed) => (
-                <option key={speed} value={String(speed)}>
-                  {formatSpeed(speed, view.pace)}
-                </option>
-              ))}
-            </select>
-          </label>
-          <FinderBar model={model} />
-        </>
+      {tools || model.isLive.value ? (
+        <label class="speed">
+          <span class="visually-hidden">Speed</span>
+          <select
+            value={String(playback.speed.value)}
+            onChange={(event) => (playback.speed.value = Number(event.currentTarget.value))}
+          >
+            {SPEEDS.map((speed) => (
+              <option key={speed} value={String(speed)}>
+                {tools ? formatSpeed(speed, view.pace) : `${speed}×`}
+              </option>
+            ))}
+          </select>
+        </label>
       ) : null}
-      <GoToTime model={model} />
+      {textSwitch}
+      {children}
     </div>
   );
 }
@@ -113,6 +149,7 @@ function Scrubber({ model }: { readonly model: SimulationModel }) {
   const readout = useRef<HTMLSpanElement>(null);
   const { head, horizon, cursor, violations } = model.view.value;
   const shareOf = (time: number) => ({ '--share': String(Math.min(1, time / Math.max(1, head.time))) });
+  const tools = model.look.tools.value;
   const marks = bookmarksOf(model.view.value);
 
   useClock(
@@ -126,7 +163,7 @@ function Scrubber({ model }: { readonly model: SimulationModel }) {
       }
       if (readout.current !== null) readout.current.textContent = formatMoment(time);
     },
-    [head.time, cursor.step],
+    [head.time, cursor.step, tools],
   );
 
   return (
@@ -151,19 +188,25 @@ function Scrubber({ model }: { readonly model: SimulationModel }) {
       />
       <div class="scrubber-text small muted">
         <span>
-          <button
-            type="button"
-            class="go-to-time"
-            title="Go to a time (T)"
-            aria-haspopup="dialog"
-            onClick={() => model.chooseTime()}
-          >
+          {tools ? (
+            <button
+              type="button"
+              class="go-to-time"
+              title="Go to a time (T)"
+              aria-haspopup="dialog"
+              onClick={() => model.chooseTime()}
+            >
+              <span ref={readout} class="moment" />
+              <span class="visually-hidden">(go to another time)</span>
+            </button>
+          ) : (
             <span ref={readout} class="moment" />
-            <span class="visually-hidden">(go to another time)</span>
-          </button>{' '}
-          · step {cursor.step} of {head.step}
+          )}{' '}
+          <span class={tools ? undefined : 'visually-hidden'}>
+            · step {cursor.step} of {head.step}
+          </span>
         </span>
-        {model.look.tools.value && (
+        {tools && (
           <span>
             run to {formatMoment(head.time)} of {formatSpan(horizon)}
           </span>

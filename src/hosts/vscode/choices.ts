@@ -66,13 +66,17 @@ export class Choices {
   async simulation(): Promise<ItemRef | FreePlay | undefined> {
     const { l10n } = this.vscode;
     const question = l10n.t('Choose a topic, or type the name of a simulation');
+    const { SIMULATORS } = await import('../../simulation/simulators/simulators.ts');
     const first = await this.ask<TopicRef | 'free-play'>(question, async () => [
-      { label: l10n.t('Free play'), detail: l10n.t('Run any simulation with your own faults'), ref: 'free-play' },
+      { label: l10n.t('Free play'), detail: SIMULATORS.map(({ title }) => title).join(' · '), ref: 'free-play' },
       ...(await this.course.catalog()).topics
         .filter(({ topic }) => topic.examples.length > 0)
         .map((found) => this.topicChoice(found, found.topic.examples.map(({ title }) => title).join(' · '))),
     ]);
-    if (first?.ref === 'free-play') return this.freePlay();
+    if (first?.ref === 'free-play') {
+      const all = SIMULATORS.map(({ id, title, about }) => ({ label: title, detail: about, ref: { freePlay: id } }));
+      return (await this.ask(l10n.t('Choose a simulator'), async () => all, first.typed))?.ref;
+    }
     const chosen = first && (await this.course.catalog()).topic(first.ref);
     if (!chosen) return undefined;
     const second = await this.ask(
@@ -81,14 +85,6 @@ export class Choices {
       first.typed,
     );
     return second?.ref;
-  }
-
-  private async freePlay(): Promise<FreePlay | undefined> {
-    const chosen = await this.ask(this.vscode.l10n.t('Choose a simulation'), async () => {
-      const { simulations } = await import('../../simulation/catalog/registry.ts');
-      return [...simulations.values()].map(({ type, title }) => ({ label: title, ref: { freePlay: type } }));
-    });
-    return chosen?.ref;
   }
 
   /** @param past earlier interviews, the oldest first */

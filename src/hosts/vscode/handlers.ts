@@ -183,6 +183,7 @@ export function commandHandlers({
       if (chosen) await openDrill(chosen);
     },
     openLesson: (ref) => panels.openLesson(ref),
+    showSimulators: () => panels.showSimulators(),
     openSimulation: (ref) => panels.openSimulation(ref),
     openRun: (file) => panels.openRun(file),
     openScenario: (file) => panels.openScenario(file),

@@ -1,18 +1,20 @@
-/** The part of a figure that the reader plays with: a scene's controls, or a puzzle. Times are in microseconds. */
+/** What a scene lets the reader choose: its controls, its comparison, or a puzzle's moves. Times are in microseconds. */
 import * as v from 'valibot';
-import { MainView } from './views/main-view.ts';
 
 const index = v.pipe(v.number(), v.integer(), v.minValue(0));
 
 /** An attempt runs again after every move, so its length is limited. */
 export const MAX_MOVES = 40;
 
-/** All that the reader has chosen. The runs are a function of it, so undo only has to drop a move. */
+/** All that the reader has chosen. The runs are a function of it, so taking a move back only has to drop it. */
 export const PlayInput = v.object({
+  preset: index,
   /** The position of each control, or the puzzle's moves in order. */
   choices: v.pipe(v.array(index), v.maxLength(MAX_MOVES)),
-  /** Whether the moves also run on the fixed system. */
-  withFix: v.boolean(),
+  /** The side of the comparison that is shown; null if the scene's own run is neither. */
+  side: v.nullable(index),
+  /** Whether the other side is shown next to it. In a puzzle, that is the fixed system. */
+  isPaired: v.boolean(),
 });
 export type PlayInput = v.InferOutput<typeof PlayInput>;
 
@@ -40,22 +42,22 @@ export const PuzzleView = v.object({
 });
 export type PuzzleView = v.InferOutput<typeof PuzzleView>;
 
-/** A moment of one run, or of two side by side, with the guarantees that have broken by then. */
-export const Frame = v.object({
-  time: index,
-  panes: v.array(v.object({ label: v.string(), view: MainView, violations: v.array(v.string()) })),
-});
-export type Frame = v.InferOutput<typeof Frame>;
-
-export const PlayState = v.object({
+export const PlayView = v.object({
   input: PlayInput,
+  /** The input of the scene's own run, which is the one that its story tells. */
+  initial: PlayInput,
+  /** The labels of the presets; empty if there is only one. */
+  presets: v.array(v.string()),
   controls: v.array(ControlView),
+  /** The labels of the comparison's two sides; empty without one. */
+  sides: v.array(v.string()),
+  /** Only for a simulator, which runs by itself and has no story: what to try. */
+  tip: v.nullable(v.string()),
   puzzle: v.nullable(PuzzleView),
-  /** The last moment. */
-  frame: Frame,
-  /** The times that are worth a picture, in order, up to the last moment. */
-  beats: v.pipe(v.array(index), v.minLength(1)),
-  /** The time from which the last choice has an effect. */
-  changedAt: index,
 });
-export type PlayState = v.InferOutput<typeof PlayState>;
+export type PlayView = v.InferOutput<typeof PlayView>;
+
+/** Whether two inputs lead to the same run. What is shown next to it doesn't matter. */
+export function isSameRun(one: PlayInput, other: PlayInput): boolean {
+  return one.preset === other.preset && one.side === other.side && String(one.choices) === String(other.choices);
+}

@@ -6,7 +6,7 @@ export type SceneQuestion = Extract<Told, { readonly kind: 'ask' }>;
 interface Asked {
   readonly moment: number;
   readonly question: SceneQuestion;
-  readonly outcome: 'open' | 'right' | 'wrong';
+  readonly outcome: 'open' | 'skipped' | 'right' | 'wrong';
 }
 
 /** The key of an answer in the notebook. @param place of the question within its moment */
@@ -14,6 +14,7 @@ export function answerKey(moment: number, place: number): string {
   return `${moment}.${place}`;
 }
 
+/** @param chosen nothing, for a question that the learner skips */
 export function withAnswer(notebook: Notebook, key: string, chosen: readonly number[]): Notebook {
   return { ...notebook, answers: { ...notebook.answers, [key]: [...chosen] } };
 }
@@ -34,6 +35,7 @@ export function askedIn(moments: readonly Moment[], { answers }: Notebook): read
       if (question.kind !== 'ask') return [];
       const given = answers[answerKey(moment, place)];
       if (given === undefined) return [{ moment, question, outcome: 'open' }];
+      if (given.length === 0) return [{ moment, question, outcome: 'skipped' }];
       return [{ moment, question, outcome: isRightAnswer(question, given) ? 'right' : 'wrong' }];
     }),
   );

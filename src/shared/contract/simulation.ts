@@ -11,7 +11,9 @@ import { CheckedTable, Reference } from './figures.ts';
 import { InsetView } from './insets.ts';
 import { continueMethod, NextStep } from './next-step.ts';
 import { NodeIcon } from './node-icon.ts';
+import { Offers } from './offers.ts';
 import { ParameterView } from './parameters.ts';
+import { PlayInput, PlayView } from './playground.ts';
 import type { PanelContract } from './protocol.ts';
 import { SearchJob, SearchOrder } from './search.ts';
 import { Picture, SpaceTimePage, SpaceTimeRequest } from './space-time.ts';
@@ -177,6 +179,7 @@ export const NodeView = v.object({
   timers: v.array(v.object({ name: v.string(), setAt: micros, firesAt: micros })),
   /** Null for a node that takes no commands. */
   command: v.nullable(CommandFormView),
+  ...Offers.entries,
 });
 export type NodeView = v.InferOutput<typeof NodeView>;
 
@@ -342,8 +345,6 @@ export const SceneView = v.object({
   /** Null if the scenario has no goal. Older stored panels don't have this field. */
   goal: v.optional(v.nullable(v.string()), null),
   moments: v.array(Moment),
-  /** What a lesson's figure lets the reader play with. */
-  playground: v.exactOptional(v.picklist(['controls', 'puzzle'])),
   /** Whether a claim held; null if that is undecided. */
   claims: v.array(v.object({ text: v.string(), held: v.nullable(v.boolean()) })),
 });
@@ -487,6 +488,18 @@ export const StoryEvent = v.object({
 });
 export type StoryEvent = v.InferOutput<typeof StoryEvent>;
 
+/** The other side of a comparison, at the same moment. */
+export const TwinView = v.object({
+  main: MainView,
+  nodes: v.array(NodeView),
+  elements: ElementsView,
+  cuts: v.array(v.object({ from: NodeId, to: NodeId })),
+  /** The titles of its violations so far. */
+  broken: v.array(v.string()),
+  messages: v.array(MessageView),
+});
+export type TwinView = v.InferOutput<typeof TwinView>;
+
 export const SimulationView = v.object({
   simulationId: v.string(),
   title: v.string(),
@@ -495,6 +508,15 @@ export const SimulationView = v.object({
   scene: v.nullable(SceneView),
   /** The picture that the scene has picked; without one, it's the network. */
   main: v.exactOptional(MainView),
+  /** The names of the simulation's main views, and that of `main`. */
+  views: v.exactOptional(v.object({ names: v.array(v.string()), shown: v.nullable(v.string()) })),
+  /** Only for a scene with controls, a comparison or a puzzle, and for a simulator. */
+  play: v.exactOptional(PlayView),
+  twin: v.exactOptional(TwinView),
+  /** The learner's latest action, if it can be undone. */
+  undoes: v.exactOptional(v.string()),
+  /** Set if the subject is load and capacity, so that a click on the picture offers no faults. */
+  isFaultless: v.exactOptional(v.literal(true)),
   insets: v.optional(v.array(InsetView)),
   /** The cards that belong to the point of the scene (cards.ts); all if omitted. */
   cards: v.optional(v.array(v.string())),
@@ -504,8 +526,6 @@ export const SimulationView = v.object({
   hints: v.exactOptional(v.array(v.string())),
   /** The thing that the learner has clicked in a lesson's text, and when, in milliseconds since 1970. */
   pointedAt: v.exactOptional(v.object({ name: v.string(), askedAt: v.number() })),
-  /** In a figure: the reader has left the story for its controls. */
-  isTrying: v.exactOptional(v.literal(true)),
   notebook: Notebook,
   /** Null unless the course offers this simulation. */
   inCourse: v.nullable(v.object({ isDone: v.boolean(), next: NextStep })),
@@ -643,6 +663,16 @@ export const simulationContract = {
     playOn: { params: SeekTarget, result: SimulationView },
     /** Acts at the cursor. If the branch already continues from there, this begins a new branch. */
     act: { params: Action, result: SimulationView },
+    /** The same with the ids of the comparison's other side. Either way, both sides get the action. */
+    actOnTwin: { params: Action, result: SimulationView },
+    /** Takes the latest action back, and returns to its moment. */
+    undo: { params: v.null(), result: SimulationView },
+    /** Runs the scene again with these settings or moves. */
+    choose: { params: PlayInput, result: SimulationView },
+    /** Runs the scene from its beginning, without the learner's actions. */
+    restart: { params: v.null(), result: SimulationView },
+    /** Draws the run in another of the simulation's main views. */
+    showView: { params: v.object({ name: v.string() }), result: SimulationView },
     /** The first question about what will happen, at this step or later; null if the branch has none. */
     predict: { params: v.object({ from: index }), result: v.nullable(PredictionView) },
     /** Saves the learner's notes. */

@@ -1,6 +1,8 @@
-/** Builds the small system that a search explores. */
+/** Builds the systems of a simulation: for a run, for a scene, and the small one that a search explores. */
 import { UserError } from '../../shared/util/user-error.ts';
 import type { SearchProblem } from '../../engine/check/search/goals.ts';
+import type { Scene } from '../../engine/scene/scene.ts';
+import type { Stage } from '../../engine/scene/vocabulary.ts';
 import type { System } from '../../engine/sim/system.ts';
 import type { SimulationDefinition, Values } from './kit/definition.ts';
 import { valuesOf } from './parameters.ts';
@@ -31,4 +33,27 @@ export function buildSystem<Message>(
   if (!bounds) return definition.build(values);
   const { nodes } = searchProblem(definition, values, bounds).model;
   return { nodes, network: definition.build(values).network };
+}
+
+/** The parameter values with which a scene runs. */
+export function valuesIn({ parameters }: SimulationDefinition<unknown>, { system }: Scene, seed: number): Values {
+  return valuesOf(parameters, {
+    ...system.parameters,
+    ...(parameters.some(({ name }) => name === 'seed') && { seed }),
+  });
+}
+
+/** `stageFor` with a definition that is loaded already. A saved page has no registry to look it up in. */
+export function stageOf(definition: SimulationDefinition<unknown>, scene: Scene, seed: number): Stage<unknown> {
+  const { undisturbed, searched } = scene.system;
+  const values = valuesIn(definition, scene, seed);
+  const system = buildSystem(definition, values, searched);
+  return {
+    system,
+    vocabulary: definition.vocabulary,
+    watched: definition.watched(values),
+    monitor: () => definition.monitor(values, system),
+    schedule: undisturbed || searched ? [] : (definition.schedule?.(values) ?? []),
+    checkCommand: (command, told) => definition.checkCommand(command, system, told),
+  };
 }

@@ -8,6 +8,7 @@ import {
 } from '../../shared/contract/simulation.ts';
 import { Throttle } from '../../shared/contract/throttle.ts';
 import { UserError } from '../../shared/util/user-error.ts';
+import { Playground } from '../playground/playground.ts';
 import { methodsOfSession } from '../sessions/methods.ts';
 import { definitionOfRun } from '../sessions/opening.ts';
 import { resumedSession } from '../sessions/session.ts';
@@ -28,9 +29,10 @@ const PROGRESS_MS = 150;
 
 export async function serve(run: PageRun, port: MessagePort, warn: (message: string) => void): Promise<void> {
   const session = resumedSession(await definitionOfRun(run), run.session, yieldToPage);
+  const playground = run.play && (await Playground.open(session, run.play.script, yieldToPage, run.play.saved));
   let notebook: Notebook = { answers: {}, predictions: {}, bookmarks: [...(run.bookmarks ?? [])] };
   const named = async (view: Promise<SimulationView>): Promise<SimulationView> => ({
-    ...(await view),
+    ...(await view.then((shown) => playground?.complete(shown) ?? shown)),
     ...run.setting,
     notebook,
     isPage: true,
@@ -40,6 +42,7 @@ export async function serve(run: PageRun, port: MessagePort, warn: (message: str
   const methods: Methods = {
     ...NEED_THE_EDITOR,
     ...methodsOfSession(session, named),
+    ...playground?.methods(named),
     setDown: (next) => {
       notebook = next;
       return named(session.snapshot());

@@ -1,6 +1,8 @@
 /** What a saved page contains. It's plain data, and the page's own copy of the engine runs it. */
 import type { CapacityReport } from '../../design/report/capacity/report.ts';
 import type { Bookmark, SimulationView } from '../../shared/contract/simulation.ts';
+import type { SavedPlay } from '../playground/saved-play.ts';
+import type { Script } from '../playground/variants.ts';
 import type { StoredRun } from '../sessions/stored-run.ts';
 
 /** What the person who shares it says. */
@@ -13,6 +15,8 @@ export interface Heading {
 /** A run in an exported page, which opens at its session's cursor. */
 export interface PageRun extends Pick<StoredRun, 'session' | 'learner'> {
   readonly setting: Pick<SimulationView, 'title' | 'intro' | 'scene' | 'cards'>;
+  /** Only for a simulator, and for a scene with controls or a puzzle. */
+  readonly play?: { readonly script: Script; readonly saved?: SavedPlay };
   readonly bookmarks?: readonly Bookmark[];
 }
 

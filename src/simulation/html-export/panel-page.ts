@@ -1,6 +1,7 @@
 /** The current branch of a simulation panel as a page. */
 import type { Notebook, SceneView } from '../../shared/contract/simulation.ts';
 import { bookmarksOfBranch } from '../workers/run-link.ts';
+import type { Playground } from '../playground/playground.ts';
 import type { Session } from '../sessions/session.ts';
 import type { PageContent, PageRun } from './page.ts';
 
@@ -8,6 +9,7 @@ export async function pageOfPanel(
   shown: Pick<Session, 'shared' | 'save'>,
   { title, intro, scene, cards }: PageRun['setting'],
   { bookmarks }: Notebook,
+  playground?: Pick<Playground, 'script' | 'save'>,
 ): Promise<PageContent> {
   const { session, learner } = await shown.shared();
   const { branch, cursor } = shown.save();
@@ -16,6 +18,7 @@ export async function pageOfPanel(
     session: { ...session, cursor: cursor.step <= session.branches[0]!.steps ? cursor : session.cursor },
     ...(learner && { learner }),
     setting: { title, scene: scene && onBranch(scene, branch), ...(intro && { intro }), ...(cards && { cards }) },
+    ...(playground && { play: { script: playground.script, saved: playground.save() } }),
     bookmarks: bookmarksOfBranch(bookmarks, branch),
   };
   return { runs: [run] };

@@ -1,11 +1,10 @@
 /** Plays a learner's moves in a puzzle. The run alone decides, so any way to the goal counts. */
 import type { Claim, Move, Puzzle, Scene } from '../../engine/scene/scene.ts';
 import type { Micros } from '../../engine/sim/time.ts';
-import { MAX_MOVES } from '../../shared/contract/playground.ts';
+import { MAX_MOVES, type PuzzleView } from '../../shared/contract/playground.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import { withParameters } from '../scenario/controls.ts';
-import type { YieldToEventLoop } from '../sessions/runner.ts';
-import { PlayedRun } from './played-run.ts';
+import { PlayedRun, type Setup } from './played-run.ts';
 
 export interface Attempt {
   readonly played: PlayedRun;
@@ -28,14 +27,14 @@ export interface Attempt {
 export async function playMoves(
   scene: Scene,
   choices: readonly number[],
-  pause: YieldToEventLoop,
+  setup: Setup,
   fix?: Puzzle['fix'],
 ): Promise<Attempt> {
   const puzzle = scene.puzzle!;
   const moves = choices.map((choice) => findMove(puzzle, choice));
   const changes = Object.fromEntries([...moves, fix].flatMap((each) => Object.entries(each?.parameters ?? {})));
   const watched = withParameters({ ...scene, claims: watchFor(puzzle.win), plots: [] }, changes);
-  const played = new PlayedRun(fix?.label ?? 'Your run', watched, pause);
+  const played = new PlayedRun(watched, setup);
   await played.runTo(puzzle.from);
   let changedAt = puzzle.from;
   let hasTimeLeft = true;
@@ -50,6 +49,19 @@ export async function playMoves(
   const offered = puzzle.moves.filter((move) => canMove && isAvailable(move, played));
   if (puzzle.win.kind === 'finally') await played.runTo(scene.until);
   return { played, isWon: hasWon(puzzle.win, played), offered, objection, changedAt, end: played.time };
+}
+
+/** @param fixed the same moves on the fixed system, if they have run there */
+export function describePuzzle(puzzle: Puzzle, own: Attempt, fixed: Attempt | undefined): PuzzleView {
+  const { moves, solution, hints, explanation, fix } = puzzle;
+  return {
+    moves: moves.map((move) => ({ label: move.label, nodes: [...move.nodes], isOffered: own.offered.includes(move) })),
+    par: solution.length,
+    hints: [...hints],
+    objection: own.objection,
+    explanation: own.isWon ? explanation : null,
+    fix: fix && { explanation: fix.explanation, holds: fixed ? !fixed.isWon : null },
+  };
 }
 
 function findMove({ moves }: Puzzle, choice: number): Move {

@@ -3,12 +3,11 @@ import type { Puzzle, Scene } from '../../engine/scene/scene.ts';
 import { harms } from '../../engine/sim/faults.ts';
 import type { ControlView } from '../../shared/contract/playground.ts';
 import { UserError } from '../../shared/util/user-error.ts';
-import { hasVariations } from '../scenario/controls.ts';
-import { sceneView } from '../scenario/moments.ts';
+import { simulationOf } from '../catalog/registry.ts';
+import { controlsOf, hasVariations, vary } from '../scenario/controls.ts';
 import type { YieldToEventLoop } from '../sessions/runner.ts';
 import { playMoves } from './attempt.ts';
-import { PlayedRun } from './played-run.ts';
-import { Playground } from './playground.ts';
+import { PlayedRun, type Setup } from './played-run.ts';
 
 /**
  * Checks a scene's puzzle or controls.
@@ -19,44 +18,44 @@ export async function checkPlayground(
   pause: YieldToEventLoop = async () => {},
 ): Promise<string | undefined> {
   try {
-    if (scene.puzzle) return await checkPuzzle(scene, scene.puzzle, pause);
-    return hasVariations(scene) ? await checkControls(scene, pause) : undefined;
+    const setup = { definition: simulationOf(scene.system), pause };
+    if (scene.puzzle) return await checkPuzzle(scene, scene.puzzle, setup);
+    return hasVariations(scene) ? await checkControls(scene, setup) : undefined;
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
     return `A control or a move can’t run: ${error.message}`;
   }
 }
 
-async function checkPuzzle(
-  scene: Scene,
-  { moves, solution, fix }: Puzzle,
-  pause: YieldToEventLoop,
-): Promise<string | undefined> {
-  const idle = await playMoves({ ...scene, puzzle: { ...scene.puzzle!, from: scene.until } }, [], pause);
+async function checkPuzzle(scene: Scene, { moves, solution, fix }: Puzzle, setup: Setup): Promise<string | undefined> {
+  const idle = await playMoves({ ...scene, puzzle: { ...scene.puzzle!, from: scene.until } }, [], setup);
   if (idle.isWon) return 'Doing nothing solves the puzzle.';
-  let attempt = await playMoves(scene, [], pause);
+  let attempt = await playMoves(scene, [], setup);
   for (const [made, choice] of solution.entries()) {
     const move = moves[choice]!;
     if (attempt.isWon) return `The puzzle is solved before move ${made + 1} of its solution, so its par is too high.`;
     if (!attempt.offered.includes(move)) return `Move ${made + 1} of the solution, "${move.label}", isn’t offered.`;
-    attempt = await playMoves(scene, solution.slice(0, made + 1), pause);
+    attempt = await playMoves(scene, solution.slice(0, made + 1), setup);
   }
   if (!attempt.isWon) return 'The solution doesn’t solve the puzzle.';
-  if (fix && (await playMoves(scene, solution, pause, fix)).isWon) return 'The fix doesn’t stop the solution.';
+  if (fix && (await playMoves(scene, solution, setup, fix)).isWon) return 'The fix doesn’t stop the solution.';
   return undefined;
 }
 
-async function checkControls(scene: Scene, pause: YieldToEventLoop): Promise<string | undefined> {
-  const own = new PlayedRun('', scene, pause);
+async function checkControls(scene: Scene, setup: Setup): Promise<string | undefined> {
+  const own = new PlayedRun(scene, setup);
   await own.runTo(scene.until);
-  const playground = new Playground(scene, sceneView(scene, own), pause);
-  for (const choices of allPositions(playground.controls)) {
-    const { controls } = await playground.play({ choices, withFix: false });
-    const settings = controls.map(({ title, options, chosen }) => `${title}: ${options[chosen]!.label}`);
+  const controls = controlsOf(scene, own.values);
+  for (const choices of allPositions(controls)) {
+    const runs = vary(scene, choices).map((variant) => new PlayedRun(variant, setup));
+    let end = 0;
+    for (const run of runs) end = Math.max(end, await run.runToRemark(own.remarks.length));
+    for (const run of runs) await run.runTo(end);
+    const settings = controls.map(({ title, options }, control) => `${title}: ${options[choices[control]!]!.label}`);
     const where = settings.length === 0 ? '' : ` (${settings.join(', ')})`;
-    const stuck = playground.runs.flatMap(({ failures }) => failures).find(({ kind }) => kind === 'statement');
+    const stuck = runs.flatMap(({ failures }) => failures).find(({ kind }) => kind === 'statement');
     if (stuck) return `A run gets stuck${where}: ${stuck.why}`;
-    if (new Set(playground.runs.map(listFaults)).size > 1) return `The compared runs get different faults${where}.`;
+    if (new Set(runs.map(listFaults)).size > 1) return `The compared runs get different faults${where}.`;
   }
   return undefined;
 }

@@ -4,40 +4,33 @@ import type { Scene, SceneAction } from '../../engine/scene/scene.ts';
 import type { Scope } from '../../engine/scene/state.ts';
 import type { Action } from '../../engine/sim/schedule.ts';
 import type { Micros } from '../../engine/sim/time.ts';
-import type { Frame } from '../../shared/contract/playground.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import type { SimulationDefinition, Values } from '../catalog/kit/definition.ts';
-import { valuesOf } from '../catalog/parameters.ts';
-import { simulationOf } from '../catalog/registry.ts';
-import type { SavedSession } from '../catalog/saved.ts';
-import { stageFor } from '../catalog/stage.ts';
-import { sessionOf } from '../scenario/session.ts';
-import { drawMainView, momentAt, presented, type PresentedSystem } from '../sessions/picture.ts';
+import { savedRun, simulationName, type SavedSession } from '../catalog/saved.ts';
+import { stageOf, valuesIn } from '../catalog/system.ts';
+import { whereToShow } from '../scenario/moments.ts';
 import { SLICE, type YieldToEventLoop } from '../sessions/runner.ts';
-import { violationsOf } from '../sessions/view.ts';
-import { waypointsIn } from '../sessions/waypoints.ts';
+
+/** What it takes to run the variants of a scene. */
+export interface Setup {
+  readonly definition: SimulationDefinition<unknown>;
+  /** Called between slices of a long run; it may throw to cancel. */
+  readonly pause: YieldToEventLoop;
+}
 
 export class PlayedRun extends SceneRun<unknown> {
-  readonly label: string;
   readonly values: Values;
-  readonly system: PresentedSystem;
   /** Why actions were skipped. */
   readonly objections: string[] = [];
   private readonly source: Scene;
-  private readonly definition: SimulationDefinition<unknown>;
   private readonly pause: YieldToEventLoop;
 
-  /** @param pause called between slices of a long run; it may throw to cancel */
-  constructor(label: string, scene: Scene, pause: YieldToEventLoop) {
+  constructor(scene: Scene, { definition, pause }: Setup) {
     const seed = scene.seeds.first;
-    const stage = stageFor(scene, seed);
-    super(scene, stage, seed);
-    this.label = label;
+    super(scene, stageOf(definition, scene, seed), seed);
     this.source = scene;
     this.pause = pause;
-    this.definition = simulationOf(scene.system);
-    this.values = valuesOf(this.definition.parameters, { ...scene.system.parameters, seed });
-    this.system = presented(stage.system, scene.presentation);
+    this.values = valuesIn(definition, scene, seed);
   }
 
   /** Skips an impossible action, as a schedule does, so that the same moves can run on another system. */
@@ -65,23 +58,24 @@ export class PlayedRun extends SceneRun<unknown> {
     await this.runUntil(() => strand.hasEnded);
   }
 
-  paneAt(time: Micros): Frame['panes'][number] {
-    const { label, definition, values, system, run } = this;
-    const step = run.trace.stepAt(time);
-    const violations = violationsOf(definition.watched(values), run).filter((violation) => violation.step <= step);
-    // The compiler has made sure that the scene has a view.
-    const view = drawMainView(definition, system, momentAt(definition, this, step))!;
-    return { label, view, violations: violations.map(({ title }) => title) };
+  /**
+   * Runs until the scene has said or asked so many things. With other settings, that may take until its end.
+   * @returns the time at which the last of them is shown
+   */
+  async runToRemark(count: number): Promise<Micros> {
+    const isTold = await this.runUntil(() => count > 0 && this.remarks.length >= count);
+    return isTold ? whereToShow(this.remarks[count - 1]!, this.run.trace).time : this.source.until;
   }
 
-  /** The times of the steps worth seeing in a period. */
-  waypoints(from: Micros, to: Micros): readonly Micros[] {
-    const { trace } = this.run;
-    return waypointsIn(trace, this.system, trace.stepAt(from), trace.stepAt(to)).map(({ time }) => time);
-  }
-
-  /** The run as the simulator opens it. */
+  /** The run so far, as a session that opens at this time. */
   save(time: Micros): SavedSession {
-    return { ...sessionOf(this.source, this.run.seed, this), cursor: { step: this.run.trace.stepAt(time), time } };
+    const { title, system, presentation } = this.source;
+    const setting = {
+      ...simulationName(system),
+      values: { ...this.values },
+      ...(system.searched && { bounds: { ...system.searched } }),
+      ...(presentation && { presentation }),
+    };
+    return savedRun(setting, title, this.run, this.run.trace.stepAt(time), time);
   }
 }

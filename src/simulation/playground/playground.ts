@@ -1,102 +1,199 @@
-/** Runs a scene again for each choice of the reader, and pictures the result. */
-import type { Puzzle, Scene } from '../../engine/scene/scene.ts';
+/**
+ * Gives a session the controls of its scene. A choice loads another run into the session. The other side of a
+ * comparison is a second session, the twin, which follows the first in time and gets the same actions.
+ */
+import type { Scene } from '../../engine/scene/scene.ts';
 import type { Micros } from '../../engine/sim/time.ts';
-import type { ControlView, Frame, PlayInput, PlayState } from '../../shared/contract/playground.ts';
-import type { SceneView } from '../../shared/contract/simulation.ts';
-import { controlsOf, vary } from '../scenario/controls.ts';
-import { whereToShow } from '../scenario/moments.ts';
-import { settingOf } from '../scenario/setting.ts';
+import { NO_ELEMENTS } from '../../shared/contract/elements.ts';
+import { isSameRun, type PlayInput, type PlayView } from '../../shared/contract/playground.ts';
+import type { Action, SceneView, SimulationView, TwinView } from '../../shared/contract/simulation.ts';
+import { UserError } from '../../shared/util/user-error.ts';
+import { definitionOf } from '../catalog/definitions.ts';
+import { hasVariations } from '../scenario/controls.ts';
 import type { YieldToEventLoop } from '../sessions/runner.ts';
-import { playMoves } from './attempt.ts';
-import { PlayedRun } from './played-run.ts';
+import { resumedSession, type Session } from '../sessions/session.ts';
+import { record, repeat } from './acted.ts';
+import type { Setup } from './played-run.ts';
+import type { Acted, SavedPlay } from './saved-play.ts';
+import { initialInput, playVariant, type Script, type Variant } from './variants.ts';
 
-/** Pictures at even intervals, which keep charts and queues moving between the notable steps. */
-const EVEN_BEATS = 16;
+/** A simulator plays for at least this long at its usual speed. */
+const LIVE_SECONDS = 1800;
+
+/** The script of a scene with controls, a comparison or a puzzle. A program is never run again without being asked. */
+export function scriptOf(scene: Scene, { moments }: SceneView): Script | undefined {
+  if (scene.system.program !== undefined || !(scene.puzzle || hasVariations(scene))) return undefined;
+  const { length } = moments.flatMap(({ told }) => told).filter(({ kind }) => kind !== 'failure');
+  return { presets: [scene], isLive: false, remarks: length };
+}
 
 export class Playground {
-  /** At their initial positions. */
-  readonly controls: readonly ControlView[];
-  /** The runs of the latest input. */
-  runs: readonly PlayedRun[] = [];
-  private readonly scene: Scene;
-  private readonly story: SceneView;
-  private readonly pause: YieldToEventLoop;
-  private input: PlayInput;
+  readonly script: Script;
+  private readonly session: Session;
+  private readonly setup: Setup;
+  private shown!: PlayView;
+  /** The end of a puzzle's last move. Time passes only with further moves. */
+  private limit = Infinity;
+  private twin: Session | undefined;
+  private acted: readonly Acted[] = [];
+  /** The branch and the parameters that the choices and actions have led to. */
+  private place = '';
+  /** Whether the tools have led to another run since. The session is then on its own, until the next choice. */
+  private isDetached = false;
 
-  /** @param story what the scene's own run tells */
-  constructor(scene: Scene, story: SceneView, pause: YieldToEventLoop = async () => {}) {
-    this.scene = scene;
-    this.story = story;
-    this.pause = pause;
-    this.controls = controlsOf(scene, settingOf(scene.system).values);
-    this.input = { choices: this.controls.map(({ chosen }) => chosen), withFix: false };
+  private constructor(session: Session, script: Script, setup: Setup) {
+    this.session = session;
+    this.script = script;
+    this.setup = setup;
+    this.prolong(session);
   }
 
-  /** @throws UserError for choices that don't exist or don't go together; the runs stay as they were */
-  async play(input = this.input): Promise<PlayState> {
-    const { puzzle } = this.scene;
-    const state = await (puzzle ? this.playPuzzle(puzzle, input) : this.playControls(input));
-    this.input = input;
-    return state;
+  /**
+   * @param saved if the session is a saved one, which then stays as it is
+   * @throws UserError if the scene no longer has the saved choices
+   */
+  static async open(session: Session, script: Script, pause: YieldToEventLoop, saved?: SavedPlay): Promise<Playground> {
+    const scene = script.presets[0]!;
+    const setup = { definition: await definitionOf(scene.system), pause };
+    const playground = new Playground(session, script, setup);
+    if (!saved && (script.isLive || scene.puzzle)) await playground.startOver(initialInput(script, setup));
+    else await playground.resume(saved ?? { input: initialInput(script, setup), acted: [] });
+    return playground;
   }
 
-  frameAt(time: Micros): Frame {
-    return { time, panes: this.runs.map((run) => run.paneAt(time)) };
+  /** Whether the reader has made the run another than the scene's own. */
+  get isChanged(): boolean {
+    return this.isDetached || this.acted.length > 0 || !isSameRun(this.shown.input, this.shown.initial);
   }
 
-  private async playControls(input: PlayInput): Promise<PlayState> {
-    const runs = vary(this.scene, input.choices).map(({ label, scene }) => new PlayedRun(label, scene, this.pause));
-    let end = 0;
-    for (const run of runs) end = Math.max(end, await this.runToLastMoment(run));
-    for (const run of runs) await run.runTo(end);
-    const controls = this.controls.map((control, position) => ({ ...control, chosen: input.choices[position]! }));
-    return { input, controls, puzzle: null, ...this.show(runs, 0, 0, end) };
+  save(): SavedPlay {
+    const { input } = this.shown;
+    return { input: { ...input, isPaired: this.twin !== undefined }, acted: [...this.acted] };
   }
 
-  /** With other settings, the story may end at another time, or only with the scene. */
-  private async runToLastMoment(played: PlayedRun): Promise<Micros> {
-    const { length } = this.story.moments.flatMap(({ told }) => told).filter(({ kind }) => kind !== 'failure');
-    const isTold = await played.runUntil(() => length > 0 && played.remarks.length >= length);
-    return isTold ? whereToShow(played.remarks.at(-1)!, played.run.trace).time : this.scene.until;
+  /** Takes the session's run to be that of these choices and actions. */
+  async resume({ input, acted }: SavedPlay): Promise<void> {
+    await this.adopt(await playVariant(this.script, this.setup, input), acted);
   }
 
-  private async playPuzzle(
-    { from, moves, solution, hints, explanation, fix }: Puzzle,
-    input: PlayInput,
-  ): Promise<PlayState> {
-    const own = await playMoves(this.scene, input.choices, this.pause);
-    const fixed = input.withFix && fix ? await playMoves(this.scene, input.choices, this.pause, fix) : null;
-    const puzzle = {
-      moves: moves.map((move) => ({
-        label: move.label,
-        nodes: [...move.nodes],
-        isOffered: own.offered.includes(move),
-      })),
-      par: solution.length,
-      hints: [...hints],
-      objection: own.objection,
-      explanation: own.isWon ? explanation : null,
-      fix: fix && { explanation: fix.explanation, holds: fixed && !fixed.isWon },
+  /** Adds the controls and the twin to a view of the session. */
+  async complete(view: SimulationView): Promise<SimulationView> {
+    if (this.place !== placeOf(view)) [this.isDetached, this.twin, this.acted] = [true, undefined, []];
+    const { limit } = this;
+    const other = await this.twin?.seek({ time: view.cursor.time });
+    const end = view.cursor.time < limit ? limit : Infinity;
+    const nextTime = Math.min(view.nextTime ?? Infinity, other?.nextTime ?? Infinity, end);
+    const undoes = this.acted.at(-1)?.name;
+    return {
+      ...view,
+      play: { ...this.shown, input: this.save().input },
+      ...(other && { twin: twinOf(other) }),
+      ...(undoes !== undefined && { undoes }),
+      ...(limit < Infinity && { head: { ...view.head, time: limit }, horizon: limit }),
+      nextTime: nextTime < Infinity && nextTime <= limit ? nextTime : null,
     };
-    const shown = fixed
-      ? this.show([own.played, fixed.played], from, from, Math.max(own.end, fixed.end))
-      : this.show([own.played], from, own.changedAt, own.end);
-    return { input, controls: [], puzzle, ...shown };
   }
 
-  private show(
-    runs: readonly PlayedRun[],
-    start: Micros,
-    changedAt: Micros,
-    end: Micros,
-  ): Pick<PlayState, 'frame' | 'beats' | 'changedAt'> {
-    this.runs = runs;
-    const beats = new Set([...this.beatsIn(start, changedAt), ...this.beatsIn(changedAt, end), end]);
-    return { frame: this.frameAt(end), beats: [...beats].sort((one, other) => one - other), changedAt };
+  /** Its methods take the place of the session's. @param named as for `methodsOfSession` */
+  methods(named: (view: Promise<SimulationView>) => Promise<SimulationView>) {
+    const after = (change: Promise<unknown>) => named(change.then(() => this.session.snapshot()));
+    return {
+      act: (action: Action) => after(this.act(action, this.session, this.twin)),
+      actOnTwin: (action: Action) => after(this.act(action, this.twin, this.session)),
+      undo: () => after(this.undo()),
+      choose: (input: PlayInput) => after(this.choose(input)),
+      restart: () => after(this.restart()),
+      showView: ({ name }: { readonly name: string }) =>
+        after(Promise.all([this.session.showView(name), this.twin?.showView(name)])),
+    };
   }
 
-  private beatsIn(from: Micros, to: Micros): readonly Micros[] {
-    const even = Array.from({ length: EVEN_BEATS }, (_, beat) => from + Math.floor(((to - from) * beat) / EVEN_BEATS));
-    return [...even, ...this.runs.flatMap((run) => run.waypoints(from, to))];
+  /**
+   * A simulator repeats the learner's actions with the new settings. A story shows how it ends with them, and a puzzle
+   * goes to where the new move begins.
+   */
+  private async choose(wanted: PlayInput): Promise<void> {
+    const { input: before, puzzle } = this.shown;
+    if (wanted.preset !== before.preset) return this.startOver(initialInput(this.script, this.setup, wanted.preset));
+    const variant = await playVariant(this.script, this.setup, wanted);
+    if (puzzle)
+      return this.load(variant, [], wanted.choices.length < before.choices.length ? variant.to : variant.from);
+    if (isSameRun(wanted, before) && !this.isDetached) return this.adopt(variant, this.acted);
+    const keepsTime = this.script.isLive || String(wanted.choices) === String(before.choices);
+    return keepsTime
+      ? this.load(variant, this.acted, this.session.save().cursor.time)
+      : this.load(variant, [], variant.to);
   }
+
+  /** A simulator keeps its settings, but a story is only true of its own. */
+  async restart(): Promise<void> {
+    const { input } = this.save();
+    const { initial, puzzle } = this.shown;
+    const isPaired = input.isPaired && !puzzle && initial.side !== null;
+    await this.startOver(this.script.isLive ? input : { ...initial, isPaired });
+  }
+
+  private async startOver(input: PlayInput): Promise<void> {
+    const variant = await playVariant(this.script, this.setup, input);
+    await this.load(variant, [], variant.from);
+  }
+
+  /** @throws UserError if the action is impossible in the run that it was meant for */
+  private async act(action: Action, meant: Session | undefined, other: Session | undefined): Promise<void> {
+    if (!meant) throw new UserError('The comparison is no longer shown.');
+    if (this.shown.puzzle) throw new UserError('A puzzle only takes its own moves.');
+    const acted = await record(action, meant);
+    if (this.isDetached) return;
+    if (other) await repeat([acted], other);
+    // An action in the past replaces the ones that followed.
+    this.acted = [...this.acted.filter(({ at }) => at <= acted.at), acted];
+    this.place = placeOf(await this.session.snapshot());
+  }
+
+  private async undo(): Promise<unknown> {
+    const last = this.acted.at(-1);
+    if (!last) return this.session.undo();
+    return this.load(await playVariant(this.script, this.setup, this.save().input), this.acted.slice(0, -1), last.at);
+  }
+
+  private prolong(session: Session): void {
+    if (this.script.isLive) session.extendHorizon(this.setup.definition.pace * LIVE_SECONDS);
+  }
+
+  private async load(variant: Variant, acted: readonly Acted[], time: Micros): Promise<void> {
+    await this.session.load(variant.own.save(0));
+    await repeat(acted, this.session);
+    await this.session.passTo(time);
+    await this.adopt(variant, acted);
+  }
+
+  private async adopt({ view, twin, to }: Variant, acted: readonly Acted[]): Promise<void> {
+    const own = await this.session.snapshot();
+    const other = twin && resumedSession(this.setup.definition, twin.save(0), this.setup.pause);
+    if (other) this.prolong(other);
+    if (other && own.views?.shown) await other.showView(own.views.shown);
+    if (other) await repeat(acted, other);
+    this.shown = view;
+    this.twin = other;
+    this.acted = acted;
+    this.limit = view.puzzle ? to : Infinity;
+    this.place = placeOf(own);
+    this.isDetached = false;
+  }
+}
+
+function placeOf({ branch, parameters }: SimulationView): string {
+  return [branch, ...parameters.map(({ value }) => value)].join();
+}
+
+/** Controls and puzzles need a view, so the twin has one. */
+function twinOf({ main, nodes, elements, cuts, violations, cursor, messages }: SimulationView): TwinView {
+  return {
+    main: main!,
+    nodes,
+    elements: { ...NO_ELEMENTS, groups: elements.groups, operations: elements.operations },
+    cuts,
+    broken: violations.filter(({ step }) => step <= cursor.step).map(({ title }) => title),
+    messages,
+  };
 }

@@ -4,12 +4,6 @@ import type { ControlView } from '../../shared/contract/playground.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import type { Values } from '../catalog/kit/definition.ts';
 
-/** A scene with other settings. Only the two sides of a comparison have a label. */
-export interface Variation {
-  readonly label: string;
-  readonly scene: Scene;
-}
-
 export function hasVariations(scene: Scene): boolean {
   return scene.controls !== undefined || scene.comparison !== undefined || branchingsOf(scene).length > 0;
 }
@@ -36,7 +30,7 @@ export function controlsOf(scene: Scene, values: Values): ControlView[] {
  * scene's own run, so they are left out.
  * @throws UserError for a position that a control doesn't have
  */
-export function vary(scene: Scene, positions: readonly number[]): readonly Variation[] {
+export function vary(scene: Scene, positions: readonly number[]): readonly Scene[] {
   const { controls = [], comparison } = scene;
   const all = [...controls, ...branchingsOf(scene)];
   if (all.some(({ options }, control) => !options[positions[control] ?? -1]))
@@ -49,11 +43,7 @@ export function vary(scene: Scene, positions: readonly number[]): readonly Varia
     ({ parameter, options }, control) => [parameter, options[positions[control]!]!.value] as const,
   );
   const varied = withParameters({ ...scene, strands, claims: [], plots: [] }, Object.fromEntries(changes));
-  if (!comparison) return [{ label: '', scene: varied }];
-  return comparison.options.map(({ label, value }) => ({
-    label,
-    scene: withParameters(varied, { [comparison.parameter]: value }),
-  }));
+  return comparison?.options.map(({ value }) => withParameters(varied, { [comparison.parameter]: value })) ?? [varied];
 }
 
 export function withParameters(scene: Scene, changes: Values): Scene {

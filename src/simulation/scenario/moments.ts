@@ -9,14 +9,13 @@ import type { Remark, SceneRun } from '../../engine/scene/scene-run.ts';
 import type { Scene } from '../../engine/scene/scene.ts';
 import type { Micros } from '../../engine/sim/time.ts';
 import type { TraceView } from '../../engine/sim/trace.ts';
-import { hasVariations } from './controls.ts';
 
 /**
  * What a panel shows of a scene.
  * @param run the finished run of the scene
  */
 export function sceneView(scene: Scene, { remarks, failures, doubts, run: { trace } }: SceneRun<unknown>): SceneView {
-  const { goal, claims, puzzle } = scene;
+  const { goal, claims } = scene;
   const moments: Moment[] = [];
   const placed = [...remarks, ...failures].map((each) => ({ each, ...whereToShow(each, trace) }));
   for (const { each, step, time } of placed.sort((one, other) => one.step - other.step || one.time - other.time)) {
@@ -30,7 +29,6 @@ export function sceneView(scene: Scene, { remarks, failures, doubts, run: { trac
   return {
     goal,
     moments,
-    ...(puzzle ? { playground: 'puzzle' } : hasVariations(scene) && { playground: 'controls' }),
     claims: claims.map(({ text }, position) => ({
       text,
       held: undecided.has(position) ? null : !broken.has(position),

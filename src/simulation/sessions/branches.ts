@@ -5,6 +5,7 @@ import { UserError } from '../../shared/util/user-error.ts';
 import { Run } from '../../engine/sim/run.ts';
 import type { Schedule } from '../../engine/sim/schedule.ts';
 import type { System } from '../../engine/sim/system.ts';
+import type { Micros } from '../../engine/sim/time.ts';
 import type { SimulationDefinition, Values } from '../catalog/kit/definition.ts';
 import { valuesOf } from '../catalog/parameters.ts';
 import type { SavedSession } from '../catalog/saved.ts';
@@ -34,8 +35,10 @@ export class Branches {
   readonly definition: SimulationDefinition<unknown>;
   /** The bounds of the search, if the system is a small one that was searched. */
   readonly bounds: Values | undefined;
-  readonly presentation: Presentation | undefined;
+  presentation: Presentation | undefined;
   readonly runner: Runner;
+  /** The virtual time at which its runs end. */
+  horizon: Micros;
   private branches: Branch[];
   private shown = 0;
 
@@ -51,6 +54,7 @@ export class Branches {
     this.bounds = bounds;
     this.presentation = presentation;
     this.runner = runner;
+    this.horizon = definition.horizon;
     this.branches = [this.trunk(changes)];
   }
 
@@ -91,6 +95,29 @@ export class Branches {
     this.branches = [this.trunk({ ...this.current.values, ...changes })];
     this.shown = 0;
     this.runner.reset();
+  }
+
+  /** Takes the values and labels of a saved session, so that its branches can be restored. */
+  prepareFor({ values, presentation }: SavedSession): void {
+    this.presentation = presentation;
+    this.startOver(values);
+  }
+
+  /**
+   * A fork leaves the run that it came from as it was, so going back repeats nothing.
+   * @returns a function that takes back a fork after this step
+   */
+  beforeFork(step: number): () => void {
+    const { shown, current } = this;
+    const isReplaced = step === current.run.steps;
+    const before = this.branches.with(
+      shown,
+      isReplaced ? { ...current, charts: current.charts.forkedAt(step) } : current,
+    );
+    return () => {
+      this.branches = before;
+      this.shown = shown;
+    };
   }
 
   /** Adds a branch with a new run, and makes it the current one. */

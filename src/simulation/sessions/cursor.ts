@@ -85,6 +85,6 @@ export class Cursor {
   }
 
   private get horizon(): Micros {
-    return this.branches.definition.horizon;
+    return this.branches.horizon;
   }
 }

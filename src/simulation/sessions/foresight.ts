@@ -59,16 +59,16 @@ export class Foresight {
   }
 
   async waypoints(from: number, until: Micros): Promise<Waypoint[]> {
-    const { current, runner, definition } = this.branches;
+    const { current, runner, horizon } = this.branches;
     const run = current.run.nextTime > until ? current.run : this.foreseen();
-    await runner.carryOn(run, ({ nextTime }) => nextTime <= Math.min(until, definition.horizon));
+    await runner.carryOn(run, ({ nextTime }) => nextTime <= Math.min(until, horizon));
     return waypointsIn(run.trace, current.system, from, run.trace.stepAt(until));
   }
 
   /** @returns false if the run ends before that step */
   private async reach(run: Run<unknown>, step: number): Promise<boolean> {
-    const { runner, definition } = this.branches;
-    await runner.carryOn(run, ({ steps, nextTime }) => steps < step && nextTime <= definition.horizon);
+    const { runner, horizon } = this.branches;
+    await runner.carryOn(run, ({ steps, nextTime }) => steps < step && nextTime <= horizon);
     return run.steps >= step;
   }
 

@@ -1,6 +1,7 @@
 /** The methods of a simulation panel that its session answers alone. */
 import type { PanelModel } from '../../shared/contract/channel.ts';
 import type { SimulationContract, SimulationView } from '../../shared/contract/simulation.ts';
+import { UserError } from '../../shared/util/user-error.ts';
 import type { Session } from './session.ts';
 
 /**
@@ -12,6 +13,11 @@ export function methodsOfSession(session: Session, named: (view: Promise<Simulat
     seek: (target) => named(session.seek(target)),
     playOn: (target) => named(session.seek(target)),
     act: (action) => named(session.act(action)),
+    actOnTwin: withoutControls,
+    choose: withoutControls,
+    restart: withoutControls,
+    undo: () => named(session.undo()),
+    showView: ({ name }) => named(session.showView(name)),
     predict: ({ from }) => session.predict(from),
     selectBranch: ({ branch }) => named(session.selectBranch(branch)),
     arrange: (operations) => named(session.arrange(operations)),
@@ -28,4 +34,9 @@ export function methodsOfSession(session: Session, named: (view: Promise<Simulat
     openCounterfactual: (place) => named(session.openCounterfactual(place)),
     endJob: () => named(session.endJob()),
   } satisfies Partial<PanelModel<SimulationContract>['methods']>;
+}
+
+/** A playground answers these, if the run has one. */
+function withoutControls(): Promise<never> {
+  return Promise.reject(new UserError('This run has no controls.'));
 }

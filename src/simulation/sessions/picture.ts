@@ -19,6 +19,13 @@ export function presented(system: System<unknown>, presentation: Presentation | 
   return presentation ? { ...system, presentation } : system;
 }
 
+/** A scene picks its nodes for its own view, so another view chooses for itself. */
+export function inView(system: PresentedSystem, view: string | undefined): PresentedSystem {
+  const { presentation } = system;
+  if (view === undefined || view === presentation?.view) return system;
+  return { ...system, presentation: { view, labels: presentation?.labels ?? {} } };
+}
+
 export function namesOf({ nodes, presentation }: PresentedSystem): NameOf {
   return (node) => (node === null ? 'the network' : labelOf(presentation, nodes[node]?.name ?? `node ${node}`));
 }

@@ -6,23 +6,28 @@ import type { Branches } from './branches.ts';
 import type { Cursor } from './cursor.ts';
 import { eventChoices } from './event-finding.ts';
 import type { Investigations } from './investigations.ts';
+import { inView } from './picture.ts';
 import { describeRun } from './view.ts';
 
-/** Creates a function that describes the session as it is when called. */
+/** Creates a function that describes the session as it is when called, in the main view of that name. */
 export function sessionViewer(
   branches: Branches,
   cursor: Cursor,
   { jobs, preventions }: Investigations,
-): () => SimulationView {
+): (viewName: string | undefined) => SimulationView {
   const { definition, bounds } = branches;
   const checked = checkedAgainst(definition.type);
   const choices = eventChoices(definition.vocabulary.events);
-  return () => {
+  return (viewName) => {
     const { position, nextTime, isCutShort } = cursor;
     const { current } = branches;
     const quietUntil = nextTime === Infinity ? position.time : undefined;
+    const system = inView(current.system, viewName);
+    const shown = system.presentation?.view ?? definition.defaultView ?? null;
     return {
-      ...describeRun(definition, current, position, cursor.told, quietUntil),
+      ...(definition.views && { views: { names: Object.keys(definition.views), shown } }),
+      ...(definition.isFaultless && { isFaultless: true }),
+      ...describeRun(definition, { ...current, system }, position, cursor.told, quietUntil),
       scene: null,
       notebook: { answers: {}, predictions: {}, bookmarks: [] },
       inCourse: null,
@@ -40,7 +45,7 @@ export function sessionViewer(
       nextTime: nextTime === Infinity || isCutShort ? null : nextTime,
       isCutShort,
       pace: definition.pace,
-      horizon: definition.horizon,
+      horizon: branches.horizon,
       checkedAgainst: checked,
       leavesOut: [...(definition.leavesOut ?? [])],
       job: jobs.view,

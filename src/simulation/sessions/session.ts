@@ -42,6 +42,7 @@ import { sessionViewer } from './session-view.ts';
 import { spaceTimePage } from './space-time.ts';
 import type { StoredRun } from './stored-run.ts';
 import { namesOf } from './picture.ts';
+import { UndoHistory } from './undo.ts';
 import { describeEvent, describeMessageOf } from './view.ts';
 import { whyIsIt } from './why.ts';
 
@@ -99,7 +100,10 @@ export class Session {
   private readonly cursor: Cursor;
   private readonly foresight: Foresight;
   private readonly investigations: Investigations;
-  private readonly view: () => SimulationView;
+  private readonly describe: ReturnType<typeof sessionViewer>;
+  private readonly history: UndoHistory;
+  /** The main view that the learner has picked instead of the scene's. */
+  private viewName: string | undefined;
   private turn: Promise<unknown> = Promise.resolve();
 
   constructor(
@@ -112,7 +116,8 @@ export class Session {
     this.cursor = new Cursor(this.branches);
     this.foresight = new Foresight(this.branches);
     this.investigations = new Investigations(this.branches, this.cursor, (work) => this.inTurn(work));
-    this.view = sessionViewer(this.branches, this.cursor, this.investigations);
+    this.describe = sessionViewer(this.branches, this.cursor, this.investigations);
+    this.history = new UndoHistory(this.branches, this.cursor, this.investigations);
   }
 
   /** Goes to the moment at which a panel opens. Requests wait for that. */
@@ -143,9 +148,43 @@ export class Session {
       const objection = objectionToNew(action, run.at(step), time);
       if (objection !== undefined) throw new UserError(objection);
       const fork = run.fork(step, time, action);
-      await branches.fork(fork, step, `${nameAction(action, namesOf(system))} at ${formatTime(time)}`);
+      const name = nameAction(action, namesOf(system));
+      await this.history.record(name, () => branches.fork(fork, step, `${name} at ${formatTime(time)}`));
       await cursor.seek({ step: step + 1 });
     });
+  }
+
+  /** Takes the latest action back, and returns to its moment. @throws UserError if there is none to take back */
+  async undo(): Promise<SimulationView> {
+    return this.viewAfter(() => this.history.undo());
+  }
+
+  /** @throws UserError if the simulation has no main view of this name */
+  async showView(name: string): Promise<SimulationView> {
+    return this.viewAfter(() => {
+      if (!Object.hasOwn(this.definition.views ?? {}, name)) throw new UserError(`There is no view "${name}".`);
+      this.viewName = name;
+    });
+  }
+
+  /** Replaces all runs with those of a saved session of the same simulation. */
+  async load(saved: SavedSession): Promise<void> {
+    return this.inTurn(async () => {
+      this.branches.prepareFor(saved);
+      this.investigations.startOver();
+      this.restore(saved);
+      await this.repeat(saved);
+    });
+  }
+
+  /** Lets its runs go on until this time, if their simulation would end them earlier. */
+  extendHorizon(time: Micros): void {
+    this.branches.horizon = Math.max(this.branches.horizon, time);
+  }
+
+  /** Goes to a time without describing it. */
+  async passTo(time: Micros): Promise<void> {
+    return this.inTurn(() => this.cursor.seek({ time }));
   }
 
   async selectBranch(branch: number): Promise<SimulationView> {
@@ -328,11 +367,7 @@ export class Session {
   resume(saved: SavedSession): void {
     this.restore(saved);
     // Requests wait until the run has been repeated.
-    void this.inTurn(async () => {
-      await this.branches.caughtUp();
-      if (saved.engine === ENGINE_VERSION) this.cursor.moveTo(saved.cursor);
-      else await this.cursor.seek({ time: saved.cursor.time });
-    });
+    void this.inTurn(() => this.repeat(saved));
   }
 
   /** Repeats every branch up to its stored end. @returns how one differs; null if none does */
@@ -348,6 +383,17 @@ export class Session {
   private restore(saved: SavedSession): void {
     this.branches.restore(saved);
     this.investigations.preventions.restore(saved.preventions ?? [], saved.branches.length);
+  }
+
+  private async repeat({ engine, cursor }: SavedSession): Promise<void> {
+    await this.branches.caughtUp();
+    if (engine === ENGINE_VERSION) this.cursor.moveTo(cursor);
+    else await this.cursor.seek({ time: cursor.time });
+  }
+
+  private view(): SimulationView {
+    const undoes = this.history.latest;
+    return { ...this.describe(this.viewName), ...(undoes !== undefined && { undoes }) };
   }
 
   private async begin(): Promise<void> {

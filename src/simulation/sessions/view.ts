@@ -1,5 +1,6 @@
 /** Describes one moment of a run for the panel. */
 import type { ElementsView } from '../../shared/contract/elements.ts';
+import type { Offer, Offers } from '../../shared/contract/offers.ts';
 import type {
   CommandFormView,
   EventDetails,
@@ -16,7 +17,13 @@ import type { Run } from '../../engine/sim/run.ts';
 import type { Micros } from '../../engine/sim/time.ts';
 import type { System } from '../../engine/sim/system.ts';
 import { isOfMessage, type Envelope, type EventId, type TraceEvent, type TraceView } from '../../engine/sim/trace.ts';
-import type { Field, NodeDescription, RunMoment, SimulationDefinition } from '../catalog/kit/definition.ts';
+import type {
+  Field,
+  NodeDescription,
+  PicturedMoment,
+  RunMoment,
+  SimulationDefinition,
+} from '../catalog/kit/definition.ts';
 import { NOT_STARTED } from '../catalog/kit/fields.ts';
 import { formatTime } from '../catalog/kit/format.ts';
 import type { Branch } from './branches.ts';
@@ -90,6 +97,7 @@ export function describeRun(
         before?.[id],
         definition.commandForm(id, system, told),
       ),
+      ...offersAt(definition, node, moment, system, told),
       name: nameOf(id),
       ...iconOf(definition, node.name),
       timers: node
@@ -190,6 +198,24 @@ function viewNode(
     log: [...log],
     command: command ?? null,
   };
+}
+
+function offersAt(
+  definition: SimulationDefinition<unknown>,
+  node: Node<unknown>,
+  moment: PicturedMoment<unknown>,
+  system: System<unknown>,
+  told: readonly Command[],
+): Offers {
+  const form = definition.commandForm(node.id, system, told);
+  if (!form || node.status === 'crashed') return {};
+  const suggested = [form.suggestion, ...(form.others ?? [])].filter((command) => command !== '');
+  const { requests = [], dials }: Offers = definition.offers?.(node, moment, told) ?? {
+    requests: suggested.map((command) => ({ label: `${form.verb}: ${command}`, command })),
+  };
+  const isPossible = ({ command }: Offer): boolean =>
+    moment.simulator.objectionToCommand(node.id, command) === undefined;
+  return { requests: requests.filter(isPossible), ...(dials && { dials }) };
 }
 
 function iconOf({ icons = {} }: SimulationDefinition<unknown>, name: string): Pick<NodeView, 'icon' | 'noun'> {

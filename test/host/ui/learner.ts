@@ -48,14 +48,16 @@ export async function openSimulation(workbench: Window, name: string): Promise<F
   return drawn(workbench, name);
 }
 
-/** Opens a built-in simulation without a scene. */
+/** Opens a simulator, and stops its time. */
 export async function openFreePlay(workbench: Window, name: string): Promise<Frame> {
   await insist(`Opening "${name}"`, async () => {
     await workbench.command(title('Open Simulation'));
     await answer(workbench, 'Choose a topic', 'Free play');
-    await answer(workbench, 'Choose a simulation', name);
+    await answer(workbench, 'Choose a simulator', name);
   });
-  return drawn(workbench, `Free play: ${name}`);
+  const frame = await drawn(workbench, name);
+  await frame.getByRole('button', { name: 'Pause', exact: true }).click();
+  return frame;
 }
 
 /** Opens a file of the workspace in an editor. */

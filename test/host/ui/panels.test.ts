@@ -104,7 +104,7 @@ describe('panels in a window', () => {
     const scene = await drawn(workbench, 'Somebody leads');
     await scene.getByLabel('Two of three.').check();
     await scene.getByRole('button', { name: 'Answer', exact: true }).click();
-    await scene.getByText('1 of 1 question answered right.').waitFor();
+    await scene.getByText('1 of 1 right.').waitFor();
     await inTree(workbench, /^Play: Somebody leads, scene, done/);
     await workbench.reload();
     const again = await drawn(workbench, 'Somebody leads');

@@ -64,7 +64,7 @@ describe('the extension in a browser, without Node', () => {
     const lesson = await drawn(window, 'Partial failures, networks and clocks');
     await lesson.locator('img[src^="data:image/svg"]').first().waitFor();
     const figure = lesson.locator('.figure').first();
-    await figure.locator('.figure-forward').click();
+    await figure.locator('.story-forward').click();
     await figure.getByText(/^2 of \d+$/).waitFor();
   });
 

@@ -1,9 +1,11 @@
 import assert from 'node:assert/strict';
+import { simulationOfType } from '../../../src/simulation/catalog/registry.ts';
 import { sceneOf } from '../../../src/simulation/scenario/compile/compile.ts';
 import { playMoves } from '../../../src/simulation/playground/attempt.ts';
 import { ATTACK, CUT, DROP, HEAL, MAJORITY, puzzle, WAIT, WRITE } from './scenes.ts';
 
-const play = (moves, options?) => playMoves(sceneOf(puzzle(options)), moves, async () => {});
+const setup = { definition: simulationOfType('replicated-store'), pause: async () => {} };
+const play = (moves, options?) => playMoves(sceneOf(puzzle(options)), moves, setup);
 const offered = async (moves) => (await play(moves)).offered.map(({ label }) => label).join(' ');
 
 describe('an attempt at a puzzle', () => {

@@ -3,22 +3,26 @@ import { methodsOfSession } from '../../../src/simulation/sessions/methods.ts';
 import type { Session } from '../../../src/simulation/sessions/session.ts';
 
 describe('the methods of a panel that its session answers', () => {
-  it('pass on what the session needs, and let the panel add to every view', () => {
+  it('pass on what the session needs, and let the panel add to every view', async () => {
     const call =
       (name: string) =>
       (...given: unknown[]) =>
         `${name}(${given.map((each) => (each === request ? 'request' : each)).join(', ')})`;
     const request = Object.fromEntries(
-      ['from', 'count', 'branch', 'until', 'event', 'node', 'label', 'property'].map((key) => [key, key]),
+      ['from', 'count', 'branch', 'until', 'event', 'node', 'label', 'property', 'name'].map((key) => [key, key]),
     );
-    const methods = methodsOfSession(new Proxy({} as Session, { get: (_, name: string) => call(name) }), call('named'));
+    const { actOnTwin, choose, restart, ...methods } = methodsOfSession(
+      new Proxy({} as Session, { get: (_, name: string) => call(name) }),
+      call('named'),
+    );
     const told = Object.entries(methods).map(([name, method]) => `${name}: ${method(request) as unknown as string}`);
     const expected = `seek: named(seek(request)); playOn: named(seek(request)); act: named(act(request));
-      predict: predict(from); selectBranch: named(selectBranch(branch)); arrange: named(arrange(request));
+      undo: named(undo()); showView: named(showView(name)); predict: predict(from); selectBranch: named(selectBranch(branch)); arrange: named(arrange(request));
       extendRun: named(extendRun()); events: events(from, count); findEvent: findEvent(request);
       waypoints: waypoints(until); inspectEvent: inspectEvent(event); spaceTime: spaceTime(request);
       why: why(node, label); compare: compare(branch); shrink: named(shrink(property));
       prevent: named(prevent(property)); openCounterfactual: named(openCounterfactual(request)); endJob: named(endJob())`;
     assert.deepEqual(told, expected.split(/;\s+/));
+    for (const ofPlayground of [actOnTwin, choose, restart]) await assert.rejects(ofPlayground(), /has no controls/);
   });
 });

@@ -74,7 +74,7 @@ describe('a scene for a newcomer', () => {
   it('has the focus when it opens, and announces its texts and a violation in regions that were there before', async () => {
     const panel = await showScene(scenarioOf('raft', 'lost-vote'));
     await panel.page.locator('[aria-label=Scene]:focus').waitFor();
-    const regions = await panel.page.evaluateHandle(() => [...document.querySelectorAll('[aria-live]')]);
+    const regions = await panel.page.evaluateHandle(() => [...document.querySelectorAll('[aria-live], [role=status]')]);
     const heard = () => regions.evaluate((all) => all.map(({ textContent }) => textContent).join('\n'));
     await panel.page.evaluate('performance.now = () => 0');
     while (!(await panel.page.getByRole('region', { name: 'Violation' }).isVisible())) {

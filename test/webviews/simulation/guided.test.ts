@@ -1,3 +1,4 @@
+import { narrationOf } from '../../../src/shared/contract/scene-questions.ts';
 import { sampleScene } from '../../compat/guides/samples.ts';
 import { simulationPanels } from './panel.ts';
 
@@ -8,10 +9,11 @@ describe('the scene of a guide', () => {
     const { session, scene } = await sampleScene('first-version');
     const at = scene.moments.findIndex(({ branch }) => branch === 1);
     await session.seek(scene.moments[at - 1].target);
+    const [before, after] = [at - 1, at].map((moment) => narrationOf([scene.moments[moment]]).replaceAll('`', ''));
     const { button, sees } = await show(session, { kept: { look: { tools: false } } }, { scene });
     await button('Next').click();
-    await sees(`Scene · ${at + 1} of`);
+    await sees(after);
     await button('Back').click();
-    await sees(`Scene · ${at} of`);
+    await sees(before);
   });
 });

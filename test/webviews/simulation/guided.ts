@@ -14,13 +14,12 @@ export async function expectToBeShown(panel: Panel, when: string): Promise<void>
     await page.setViewportSize({ width, height: HEIGHT });
     await expectNothingOverlaps(page, `${when}, at ${width} pixels`);
     const hidden = await page.evaluate(() => {
-      const bar = document.querySelector('.going')!.getBoundingClientRect();
       return [...document.querySelectorAll<HTMLElement>('.mention')].flatMap((mention) => {
         const before = new Set(document.getAnimations());
         mention.click();
         const shown = document.getAnimations().find((animation) => !before.has(animation))?.effect;
         const place = shown instanceof KeyframeEffect ? shown.target?.getBoundingClientRect() : undefined;
-        const isSeen = place !== undefined && place.width > 0 && place.bottom > 0 && place.top < bar.top;
+        const isSeen = place !== undefined && place.width > 0 && place.bottom > 0 && place.top < innerHeight;
         return isSeen ? [] : [mention.textContent];
       });
     });

@@ -26,13 +26,13 @@ function playing(results = {}, look = {}) {
     return method in results ? results[method] : state.value;
   };
   const model = new SimulationModel({ state, look, attempt, request: attempt, failure: signal(null), remember() {} });
-  model.player.play();
+  model.playback.play();
   model.clock.value = NOW;
   return {
     model,
     change: (changes) => void (state.value = { ...state.value, ...changes }),
     /** The requests since the last call, and whether the run still plays. */
-    outcome: () => setImmediate().then(() => ({ asks: asked.splice(0), plays: model.player.playing.value })),
+    outcome: () => setImmediate().then(() => ({ asks: asked.splice(0), plays: model.playback.playing.value })),
   };
 }
 
@@ -136,7 +136,7 @@ describe('the model of the simulation panel', () => {
 
     it("doesn't play a run that wasn't extended", async () => {
       const { model, outcome } = refusing('extendRun');
-      model.player.stop();
+      model.playback.stop();
       model.extendRun();
       assert.deepEqual(await outcome(), { asks: ['extendRun'], plays: false });
     });
@@ -235,7 +235,7 @@ describe('the model of the simulation panel', () => {
 
   it('plays again when a run that has stopped is extended', async () => {
     const { model, outcome } = playing();
-    model.player.stop();
+    model.playback.stop();
     model.extendRun();
     assert.deepEqual(await outcome(), { asks: ['extendRun'], plays: true });
   });
@@ -256,7 +256,7 @@ describe('the model of the simulation panel', () => {
       const { model, change, outcome } = playing();
       change(leading(true));
       change(leading(false));
-      model.player.play();
+      model.playback.play();
       assert.deepEqual(await outcome(), { asks: [`seek ${NOW}`], plays: true });
     });
   });

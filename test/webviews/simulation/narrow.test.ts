@@ -8,13 +8,15 @@ describe('the simulation panel in a window zoomed to 200 %', () => {
   const { show } = simulationPanels();
 
   for (const width of [590, 295, 215]) {
-    it(`doesn't cover anything, and keeps Send in reach, at ${width} pixels`, async () => {
+    it(`doesn't cover anything, and keeps a request in reach, at ${width} pixels`, async () => {
       const { session } = await sampleScene('lose-a-write');
       const panel = await show(session, { width, height: 300, kept: { look: { tools: false } } });
       await expectNothingOverlaps(panel.page, 'before the request');
       await panel.opened.expectNoSidewaysScroll();
-      await panel.button('Send').click();
-      await panel.untilNow(/^c1 is told: /);
+      await panel.node('c1').click();
+      await panel.page.getByRole('menuitem', { name: 'Read x' }).click();
+      await panel.page.getByRole('button', { name: 'Undo', disabled: false }).waitFor();
+      await panel.button('Pause').click();
       await expectNothingOverlaps(panel.page, 'after the request');
       await panel.page.keyboard.press('c');
       const names = await panel.dialog

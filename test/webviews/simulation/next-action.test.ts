@@ -5,7 +5,8 @@ const ASKS = `scenario "A question"
 system raft { nodes 3 }
 until 1s
 at 400ms { ask "Does a server lead?" { right "Yes." wrong "No." because "It has won the election." } }
-at 800ms { say "It still leads." }`;
+at 800ms { say "It still leads." }
+at 900ms { say "And so on." }`;
 
 describe('the simulation panel: the next action', () => {
   const { showLeader, showScene } = simulationPanels();

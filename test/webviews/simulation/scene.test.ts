@@ -41,30 +41,33 @@ describe('the simulation panel: scenes', () => {
       finally "Somebody still leads.": some server is leader`;
 
     it('stops playing at an explanation, and shows it', async () => {
-      const { region, press, sees, play, button, untilNow } = await showScene(TEXT);
+      const { region, press, play, button, untilNow, untilStep, untilText } = await showScene(TEXT);
       await press('Home');
-      await sees('Press Play, or go to the first moment.');
+      await untilStep(0);
       for (const text of ['Nobody leads.', 'By which majority?']) {
         await play(1);
+        if (text === 'Nobody leads.') await untilText('At 0.001 s');
         await region('Scene').getByText(text).waitFor();
         await button('Play').waitFor();
       }
       await untilNow(/becomes leader/);
     });
 
-    it('keeps an answer that is given while the previous one is still being sent', async () => {
+    it('asks one question after the other, and takes an answer once, however often it is submitted', async () => {
       const asks = ['One', 'Two'].map((it) => `ask "Which?" { wrong "No." right "${it}." because "It is ${it}!" }`);
       const { session, scene } = played(`scenario "Two questions" system raft until 1s at 1ms { ${asks.join(' ')} }`);
       const model = modelOf(session, { scene });
       const { promise: busy, resolve: answer } = Promise.withResolvers<void>();
       const setDown: typeof model.methods.setDown = (...request) => busy.then(() => model.methods.setDown(...request));
       const { region, button, sees } = await showModel({ ...model, methods: { ...model.methods, setDown } });
-      for (const [place, right] of ['One.', 'Two.'].entries()) {
-        await region('Scene').getByLabel(right).click();
-        await button('Answer').nth(place).click();
-      }
+      await region('Scene').getByLabel('One.').click();
+      await button('Answer').dblclick();
       answer();
-      for (const text of ['It is Two!', 'It is One!']) await sees(text);
+      await sees('It is One!');
+      await button('Next').click();
+      await button('Skip the question').click();
+      await sees('The answer: Two.');
+      await sees('1 of 1 right.');
     });
 
     describe('with shuffled answers', () => {
@@ -100,8 +103,8 @@ describe('the simulation panel: scenes', () => {
           bookmarks: [],
         });
         const { region, sees } = await showModel(model);
-        await sees('1 of 1 question answered right.');
-        await region('Scene').getByText('You chose: The log.').waitFor();
+        await sees('1 of 1 right.');
+        await region('Scene').getByText('✓ Right: The log.').waitFor();
       });
     });
 
@@ -112,10 +115,11 @@ describe('the simulation panel: scenes', () => {
       await audit();
       assert.equal(await region('Scene').getByText('Somebody still leads.').count(), 0);
       await useByKeyboard(button('Answer'));
-      await sees('1 of 1 question answered right.');
-      assert.ok(await isFocused(button('Next')));
+      await sees('1 of 1 right.');
+      assert.ok(await isFocused(button('Watch again')));
       await sees('Somebody still leads. True in this run.');
       await stepBy(1);
+      await button('Back').click();
       await button('Back').click();
       await region('Scene').getByText('Nobody leads.').waitFor();
     });

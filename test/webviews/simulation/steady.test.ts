@@ -22,9 +22,9 @@ describe('the picture of a scene', () => {
 
   for (const [where, width] of Object.entries(WIDTHS)) {
     it(`keeps its place and size through questions, a violation and the ending: ${where}`, async () => {
-      const { page, region } = await open('challenges', 'from-the-future', width);
+      const { page } = await open('challenges', 'from-the-future', width);
       await expectSteadyPicture(page, '.main-picture');
-      await region('Violation').waitFor();
+      await page.locator('.pane-violation').first().waitFor();
     });
 
     it(`does so on a ring of nodes, whose legend grows: ${where}`, async () => {

@@ -137,7 +137,7 @@ const PROBLEMS = (['wrong', 'weak', 'refused', 'unknown'] as const).map((kind, i
 );
 
 export const cards = simulation(
-  {},
+  { hasCards: true },
   {
     width: 600,
     kept: { look: { tools: false } },

@@ -18,12 +18,9 @@ async function lessonWith(scene: string, steps: LessonScript['steps'], changes =
       things: () => [],
       explain: ({ texts }) =>
         texts.map((text) => [text === 'Replicas.' ? { text, meaning: 'Copies of the data.' } : text]),
-      figureWaypoints: () => [],
       openFigure: async ({ target }) => ({ ...(await runs.open(target)), ...changes }),
-      seekFigure: async ({ target, to }) => (await runs.opened(target)).seek(to),
-      answerFigure: async ({ target, notebook }) => (await runs.opened(target)).answer(notebook),
-      playFigure: async ({ target, input }) => (await runs.opened(target)).play(input),
-      figureFrame: async ({ target, time }) => (await runs.opened(target)).frameAt(time),
+      askFigure: async ({ target, method, params }) =>
+        method === 'waypoints' ? [] : (await runs.opened(target)).ask(method, params),
     },
     steps,
   };
@@ -41,15 +38,15 @@ at 3s { say "All have it." }`;
 /** The clock stands still, so the way to the next text has to be skipped. */
 export const figure = await lessonWith(STORY, [
   'focus Replicas',
-  'enter Play; enter Skip',
+  'enter Next; enter Skip',
   'enter Answer',
   'click No.; press Enter',
   'click Back',
-  'enter Play; enter Skip',
+  'enter Next; enter Skip',
   'enter Next',
-  'click Kept.; click Answer; click Skip',
+  'click Skip the question; click Skip',
   'click As text; click Open in the simulator',
-  'click As picture; click Start over',
+  'click As text; click Watch again',
 ]);
 
 const LOST_WRITE = `${scenes.STORE}
@@ -62,15 +59,14 @@ export const network = await lessonWith(LOST_WRITE, ['click The scene'], {
 });
 
 export const controls = await lessonWith(scenes.WITH_CONTROLS, [
-  'enter Play',
-  'enter Skip; enter Try it yourself',
-  'click .main-picture [data-node="0"]',
-  'click Cut off: Virginia',
+  'click Both',
+  'click Virginia',
   'focus Wait; press ArrowLeft',
-  'click Nothing; focus Time; press Home ArrowRight',
-  'click Play',
-  'click Pause',
-  'click Back',
+  'click Back to the story',
+  'click Fast; click .main-picture [data-node="3"]',
+  'click Read x',
+  'click Undo',
+  'click .main-picture [data-gap]',
 ]);
 
 export const puzzle = await lessonWith(scenes.puzzle(), [
@@ -80,6 +76,7 @@ export const puzzle = await lessonWith(scenes.puzzle(), [
   'click Start over',
   'click .main-picture [data-node="0"]; press Enter; click Write; click Wait',
   'click Heal',
+  'click Skip',
   'click As text; click Replay on the fixed system',
   ['then the lesson itself is the next step', { next: lesson.state.title }],
   ['then the quiz is', { next: 'Questions' }],

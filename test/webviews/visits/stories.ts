@@ -20,7 +20,7 @@ const answered = (answers: Record<string, number[]>) => ({ notebook: { ...VIEW.n
 
 export const scene = simulation(
   {
-    ...at(0),
+    ...at(1),
     inCourse: { isDone: false, next: 'Saga' },
     scene: {
       goal: 'Learn.',
@@ -41,22 +41,25 @@ export const scene = simulation(
     width: 500,
     kept: { look: { tools: false } },
     steps: [
-      'enter Back; click Next',
-      ['click Skip', at(1)],
-      'enter Answer; enter n1',
+      'enter n1',
+      'click Next; enter Answer',
       ['then a lesson points at n2', { pointedAt: { name: 'N2', askedAt: 1 } }],
-      'press n',
-      'click Back; click A0; click A1; click Pause at each moment',
-      ['then it goes on', at(2)],
+      ['click Skip the question', answered({ '0.1': [] })],
+      ['click Skip', at(2)],
       'press p',
       ['then it ends', at(3)],
       ['click B0; click B2; click B1; click B1; click Answer', answered({ '2.0': [0, 2] })],
-      'enter Next; click Go to the question',
+      'click Go to the open question',
       ['then all are answered', answered({ '0.1': [1], '2.0': [0] })],
+      ['click Next', at(2)],
+      ['click Skip', at(2)],
+      ['click Next', at(3)],
+      ['click Skip', at(3)],
+      'click Next',
       ['click Mark as done', { inCourse: { isDone: true, next: 'Saga' } }],
       ['click Next: Saga', { inCourse: { isDone: true, next: null } }],
       ['then a branch leaves it', { branches: BRANCHES, branch: 1 }],
-      'click Back to the scene; click Next',
+      'click Back to the story',
       [
         'then it only has claims',
         { branch: 0, scene: { goal: null, moments: [], claims: [{ text: 'So.', held: true }] } },

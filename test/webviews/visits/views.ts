@@ -234,7 +234,8 @@ export const views = simulation(
       ['then the breaker opens', { main: traffic('open') }],
       ['then it is a ring', { main: ring }],
       ['then it is a cluster', { main: cluster }],
-      'click .main-picture [data-node="1"]; click Crash n2',
+      // An action sets the time going, and a made-up run would never come to rest.
+      ['click .main-picture [data-node="1"]; click Crash n2', { nextTime: null }],
     ],
   },
 );

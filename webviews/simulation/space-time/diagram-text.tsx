@@ -10,7 +10,7 @@ const MAX_LISTED = 12;
 
 export function DiagramText({ model, shown }: { readonly model: SimulationModel; readonly shown: boolean }) {
   // While playing, the text would change constantly, and nobody could read it.
-  const playing = model.player.playing.value;
+  const playing = model.playback.playing.value;
   if (!playing) void [model.history.revision.value, model.selectedEvent.value];
   const { history } = model.history;
   const { columns, spans } = history;

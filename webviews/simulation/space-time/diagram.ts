@@ -96,7 +96,7 @@ export class Diagram {
       effect(() => this.followClock()),
       effect(() => this.rememberStretch()),
       effect(() => {
-        if (this.model.player.playing.value) this.follows = true;
+        if (this.model.playback.playing.value) this.follows = true;
       }),
       effect(() => {
         this.readInputs();
@@ -173,7 +173,7 @@ export class Diagram {
     const known = (event: number | null): number | null => (event !== null && event < columns.length ? event : null);
     const selected = known(model.selectedEvent.value);
     const reach =
-      model.look.causes.value && selected !== null && !model.player.playing.value
+      model.look.causes.value && selected !== null && !model.playback.playing.value
         ? history.causality.reachOf(selected)
         : null;
     return {
@@ -214,7 +214,7 @@ export class Diagram {
     const { cursor } = this.model.view.peek();
     const isNew = cursor !== this.drawnFor;
     this.drawnFor = cursor;
-    if (isNew && !this.leftOut && this.model.player.playing.peek()) {
+    if (isNew && !this.leftOut && this.model.playback.playing.peek()) {
       this.leftOut = true;
       this.frame = requestAnimationFrame(() => this.drawNext(paper, host));
       return;
@@ -239,7 +239,7 @@ export class Diagram {
   private readInputs(): void {
     const { model } = this;
     void [this.view.value, this.hovered.value, this.theme.value, model.history.revision.value, model.clock.value];
-    void [model.selectedEvent.value, model.look.causes.value, model.player.playing.value];
+    void [model.selectedEvent.value, model.look.causes.value, model.playback.playing.value];
     const { nodes, head, branch, notebook, violations } = model.view.value;
     void [nodes, head, branch, notebook, violations];
   }
@@ -318,7 +318,7 @@ export class Diagram {
     const { columns } = this.model.history.history;
     void this.model.history.revision.value;
     untracked(() => {
-      if (this.model.player.playing.value || event === null || event >= columns.length || event === this.shownEvent)
+      if (this.model.playback.playing.value || event === null || event >= columns.length || event === this.shownEvent)
         return;
       this.shownEvent = event;
       this.reveal(columns.timeOf(event));
@@ -329,7 +329,7 @@ export class Diagram {
     const time = this.model.clock.value;
     untracked(() => {
       const view = this.view.value;
-      if (!this.model.player.playing.value || !this.follows || view.width === 0) return;
+      if (!this.model.playback.playing.value || !this.follows || view.width === 0) return;
       const { along, length } = plotOf(view);
       const at = alongOf(view, time);
       if (at > along + length * PLAYING_AT || at < along)
@@ -340,7 +340,7 @@ export class Diagram {
   private rememberStretch(): (() => void) | undefined {
     const { model } = this;
     const view = this.view.value;
-    if (model.player.playing.value || this.placedFor !== model.history.history) return undefined;
+    if (model.playback.playing.value || this.placedFor !== model.history.history) return undefined;
     const rest = setTimeout(() => (model.look.stretch.value = { ...spanOf(view), event: this.shownEvent }), REST_MS);
     return () => clearTimeout(rest);
   }

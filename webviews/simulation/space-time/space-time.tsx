@@ -38,7 +38,7 @@ export function SpaceTime({ model, asText }: SpaceTimeProps) {
         diagram={diagram}
         onSave={() => {
           // The run must not grow while the dialog is open.
-          model.player.pause();
+          model.playback.pause();
           setSaving(true);
         }}
       />
@@ -102,7 +102,7 @@ function Plot({ model, diagram, host }: PlotProps) {
  * stays the same.
  */
 function useSettled(model: SimulationModel): { readonly length: number; readonly selected: number | null } {
-  if (!model.player.playing.value) void [model.history.revision.value, model.selectedEvent.value];
+  if (!model.playback.playing.value) void [model.history.revision.value, model.selectedEvent.value];
   const { length } = model.history.history.columns;
   const selected = model.selectedEvent.peek();
   return { length, selected: selected !== null && selected < length ? selected : null };
@@ -241,7 +241,7 @@ function Selected({ model }: { readonly model: SimulationModel }) {
   void model.history.revision.value;
   const { columns, causality } = model.history.history;
   const selected = model.selectedEvent.value;
-  const playing = model.player.playing.value;
+  const playing = model.playback.playing.value;
   const details = useDetails(model, playing ? null : selected);
   const event = model.view.value.now.find(({ id }) => id === selected);
   const known = selected !== null && selected < columns.length;

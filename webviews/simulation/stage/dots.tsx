@@ -5,7 +5,8 @@
 import { render } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { Point } from '../layout-types.ts';
-import { describeFields, describeMessage, type SimulationModel } from '../model.ts';
+import { describeMessage } from '../menus.ts';
+import { describeFields, type SimulationModel } from '../model.ts';
 import { useClock } from './clock.ts';
 import { MarkShapePath } from './mark.tsx';
 import { wayOf, type Flight } from './messages.tsx';

@@ -40,7 +40,7 @@ export function messageEvents({ model, flights, pointed, onOpen }: MessageEvents
       const flight = flightAt(target);
       if (flight === undefined) return;
       // The message must not arrive while its menu is open.
-      model.player.pause();
+      model.playback.pause();
       pointed.value = flight.message.id;
     },
     focusOut: ({ target }: Event): void => leave(target),

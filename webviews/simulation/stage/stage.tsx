@@ -19,7 +19,7 @@ import { Legend } from './legend.tsx';
 import { DrawnCut, Links } from './links.tsx';
 import { LostMessage } from './lost.tsx';
 import { MajorityLetters, MajorityRegions } from './majorities.tsx';
-import { messageMenu, nodeMenu } from './menus.ts';
+import { messageMenu, nodeMenu } from '../menus.ts';
 import { messageEvents } from './message-events.ts';
 import { flightsOf, MessageCard, wayOf, type Flight } from './messages.tsx';
 import { Node, NodeLabels } from './node.tsx';
@@ -30,9 +30,6 @@ const SHORTEST_CUT = 24;
 
 interface StageProps {
   readonly model: SimulationModel;
-  /** Whether the next drag draws a cut. */
-  readonly drawing: boolean;
-  readonly onDrawn: () => void;
   readonly insets?: ComponentChildren;
 }
 
@@ -49,7 +46,8 @@ interface Line {
   readonly end: Point;
 }
 
-export function Stage({ model, drawing, onDrawn, insets }: StageProps) {
+export function Stage({ model, insets }: StageProps) {
+  const drawing = model.isDrawing.value;
   const frame = useRef<HTMLDivElement>(null);
   const svg = useRef<SVGSVGElement>(null);
   const active = useRef<Element | null>(null);
@@ -73,11 +71,11 @@ export function Stage({ model, drawing, onDrawn, insets }: StageProps) {
   const flights = flightsOf(view.messages, layout, model.calm.value);
   const pointedFlight = flights.find(({ message }) => message.id === pointed.value);
 
-  const items = (): SVGElement[] => [...(svg.current?.querySelectorAll<SVGElement>('[data-stage-item]') ?? [])];
+  const stops = (): SVGElement[] => [...(svg.current?.querySelectorAll<SVGElement>('[data-stage-item]') ?? [])];
   const tabStop = (): SVGElement | null => svg.current?.querySelector<SVGElement>('[tabindex="0"]') ?? null;
   useLayoutEffect(() => {
     // A message that arrives or is dropped takes the tab stop and the focus with it.
-    if (tabStop() === null) setTabStop(items(), active.current);
+    if (tabStop() === null) setTabStop(stops(), active.current);
     if (holdsFocus.current && document.activeElement === document.body) tabStop()?.focus();
   });
   useEffect(() => {
@@ -86,23 +84,27 @@ export function Stage({ model, drawing, onDrawn, insets }: StageProps) {
 
   const openNode = (node: NodeView): void => {
     const place = layout.places[node.id];
-    if (place === undefined) return;
+    const items = nodeMenu(model, node);
+    if (place === undefined || items.length === 0) return;
     model.select(node.id);
+    if (model.playback.traveling.value) model.playback.pause();
     setMenu({
       from: `[data-node="${node.id}"]`,
       label: node.name,
-      items: nodeMenu(model, node),
+      items,
       at: inPixels(layout, { x: place.x + layout.radius, y: place.y + layout.radius }),
     });
   };
   const openMessage = (flight: Flight): void => {
     const { message } = flight;
     const at = wayOf(flight)(model.clock.value);
-    model.player.pause();
+    const items = messageMenu(model, message);
+    if (items.length === 0) return;
+    model.playback.pause();
     setMenu({
       from: `[data-message="${message.id}"]`,
       label: message.label,
-      items: messageMenu(model, message),
+      items,
       at: inPixels(layout, { x: at.x + 10, y: at.y + 10 }),
     });
   };
@@ -121,7 +123,7 @@ export function Stage({ model, drawing, onDrawn, insets }: StageProps) {
     const cut = line.value;
     line.value = null;
     if (cut === null || Math.hypot(cut.end.x - cut.start.x, cut.end.y - cut.start.y) < SHORTEST_CUT) return;
-    onDrawn();
+    model.isDrawing.value = false;
     const [near, beyond] = sidesOf(layout.places, cut.start, cut.end);
     if (near.length > 0 && beyond.length > 0) void model.act({ kind: 'partition', groups: [[...near], [...beyond]] });
     else model.notice.value = 'The line leaves all nodes on one side. Draw it between the nodes you want to separate.';
@@ -146,7 +148,7 @@ export function Stage({ model, drawing, onDrawn, insets }: StageProps) {
             events.focusIn(event);
             holdsFocus.current = event.target !== event.currentTarget;
             active.current = (event.target as Element).closest('[data-stage-item]') ?? active.current;
-            setTabStop(items(), active.current);
+            setTabStop(stops(), active.current);
           }}
           onFocusOut={(event) => {
             const { target } = event;
@@ -155,7 +157,7 @@ export function Stage({ model, drawing, onDrawn, insets }: StageProps) {
           }}
           onKeyDown={(event) => {
             if (!events.keyDown(event) && event.target !== event.currentTarget)
-              focusByKey(event, items(), active.current, 'both');
+              focusByKey(event, stops(), active.current, 'both');
           }}
           onPointerDown={(event) => {
             if (!drawing) return;
@@ -218,7 +220,7 @@ export function Stage({ model, drawing, onDrawn, insets }: StageProps) {
         view={view}
         marks={marks}
         drawing={drawing}
-        isStill={view.scene !== null && !model.player.playing.value}
+        isStill={view.scene !== null && !model.playback.playing.value}
         showsLogs={layout.captions === 'full'}
         nameOf={(id) => model.nameOf(id)}
       />

@@ -1,7 +1,5 @@
-/** Draws a main view. Lessons, puzzles, the panel and saved pages all use it. */
-import { useRef, useState } from 'preact/hooks';
+/** Draws a main view. */
 import type { MainView } from '../../../src/shared/contract/views/main-view.ts';
-import { Menu, type MenuItem } from '../../kit/menu.tsx';
 import { Cluster } from './cluster/cluster.tsx';
 import { Log } from './log/log.tsx';
 import { Ring } from './ring/ring.tsx';
@@ -9,36 +7,13 @@ import { Sequence } from './sequence/sequence.tsx';
 import { Traffic } from './traffic/traffic.tsx';
 import type { ViewProps } from './props.ts';
 import { describeView } from './text.ts';
+import { Touchable, type Touch } from './touch.tsx';
 
-interface MainPictureProps extends ViewProps<MainView> {
-  /** What a click on a node offers. That's a shortcut: the keyboard reaches the same actions outside the picture. */
-  readonly actionsAt?: ((node: number) => readonly MenuItem[]) | undefined;
-}
-
-export function MainPicture({ view, time, actionsAt }: MainPictureProps) {
-  const frame = useRef<HTMLDivElement>(null);
-  const [menu, setMenu] = useState<{ readonly node: number; readonly x: number; readonly y: number } | null>(null);
-  const actionableAt = ({ target }: Event): number | undefined => {
-    const id = (target as Element).closest('[data-node]')?.getAttribute('data-node');
-    return id && actionsAt?.(Number(id)).length ? Number(id) : undefined;
-  };
-  const open = (event: MouseEvent): void => {
-    const node = actionableAt(event);
-    const { left, top } = frame.current!.getBoundingClientRect();
-    if (node !== undefined) setMenu({ node, x: event.clientX - left, y: event.clientY - top });
-  };
+export function MainPicture({ view, time, touch }: ViewProps<MainView> & { readonly touch?: Touch }) {
   return (
-    <div ref={frame} class="main-picture">
-      <div
-        role="img"
-        aria-label={`The ${view.kind} view of the run. “As text” describes it.`}
-        onClick={open}
-        onPointerOver={(event) => event.currentTarget.classList.toggle('actionable', actionableAt(event) !== undefined)}
-      >
-        <Drawing view={view} time={time} />
-      </div>
-      {menu && <Menu label="Actions" items={actionsAt?.(menu.node) ?? []} at={menu} onClose={() => setMenu(null)} />}
-    </div>
+    <Touchable label={`The ${view.kind} view of the run. “As text” describes it.`} touch={touch}>
+      <Drawing view={view} time={time} />
+    </Touchable>
   );
 }
 

@@ -46,6 +46,7 @@ export interface PanelKind<C extends PanelContract, Subject> {
   readonly name:
     | 'home'
     | 'simulation'
+    | 'simulators'
     | 'lesson'
     | 'questions'
     | 'interview'

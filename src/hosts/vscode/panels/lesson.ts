@@ -22,7 +22,7 @@ import type { TopicRef } from '../course/refs.ts';
 import { Disposables } from '../disposables.ts';
 import type { VsCode } from '../host.ts';
 import type { PanelContent, PanelKind } from './content.ts';
-import type { Handover } from './figures/handover.ts';
+import type { ScenePlace } from './figures/handover.ts';
 import { hostFigures } from './figures/methods.ts';
 import type { Mentioned } from './mentioned.ts';
 import { missingSimulations } from './missing-simulations.ts';
@@ -35,8 +35,8 @@ export interface LessonPanelServices {
   readonly progress: ProgressService;
   readonly next: Pick<NextStep, 'title' | 'open'>;
   readonly mentioned: Pick<Mentioned, 'onDidChange' | 'thingsOf' | 'pointAt'>;
-  /** Opens the target of a lesson's link. @param handover from the figure in which it has been playing */
-  follow(link: LessonLink, handover?: Handover): Promise<void>;
+  /** Opens the target of a lesson's link. @param place from the figure in which it has been playing */
+  follow(link: LessonLink, place?: ScenePlace): Promise<void>;
   /** Runs the scenario with this text. @throws UserError with a message for users if it has mistakes */
   runScenario(text: string, packId: string, signal: AbortSignal): Promise<ScenarioReport>;
   /** Opens its run. @throws like `runScenario` */

@@ -9,6 +9,7 @@ import type { InterviewContract } from '../../../shared/contract/interview.ts';
 import type { LessonContract, LessonLink } from '../../../shared/contract/lesson.ts';
 import type { PlotsContract } from '../../../shared/contract/plots.ts';
 import type { QuestionsContract } from '../../../shared/contract/questions.ts';
+import type { SimulatorsContract } from '../../../shared/contract/simulators.ts';
 import type { SimulationContract } from '../../../shared/contract/simulation.ts';
 import { lessonKey } from '../../../course/progress/progress.ts';
 import type { AssistantTools } from '../assistants/assistant-tools.ts';
@@ -37,7 +38,7 @@ import { callsPanel } from '../testing/calls-panel.ts';
 import type { CallsSubject } from '../testing/calls-subject.ts';
 import type { FailingRuns } from '../testing/failing-runs.ts';
 import type { ClosedPanels } from './closed-panels.ts';
-import type { Handover } from './figures/handover.ts';
+import type { ScenePlace } from './figures/handover.ts';
 import { interviewPanel } from './interview/kind.ts';
 import { lessonPanel } from './lesson.ts';
 import { PanelManager } from './manager.ts';
@@ -51,6 +52,7 @@ import { registerRunEditor } from './run-editor.ts';
 import { chooseRunFile } from './run-files.ts';
 import type { SavedWork } from './saved-work.ts';
 import { simulationPanel } from './simulation.ts';
+import { simulatorsPanel } from './simulators.ts';
 
 export interface PanelsServices {
   readonly vscode: VsCode;
@@ -75,6 +77,7 @@ export interface PanelsServices {
 
 export interface Panels extends Disposable {
   readonly home: PanelManager<HomeContract, HomeSubject>;
+  readonly simulators: PanelManager<SimulatorsContract, object>;
   readonly simulation: PanelManager<SimulationContract, Previewable<SimulationSubject>>;
   readonly lesson: PanelManager<LessonContract, Previewable<TopicRef>>;
   readonly questions: PanelManager<QuestionsContract, Previewable<QuestionsSubject>>;
@@ -85,6 +88,7 @@ export interface Panels extends Disposable {
   readonly stories: PanelManager<StoriesContract, object>;
   readonly project: PanelManager<ProjectContract, { at: number }>;
   openHome(): Promise<void>;
+  showSimulators(): Promise<void>;
   /** Each opens the given item, or asks the user. */
   openSimulation(ref?: ItemRef, column?: vscode.ViewColumn): Promise<void>;
   openRun(file?: vscode.Uri): Promise<void>;
@@ -235,7 +239,7 @@ export function createPanels({
    * Links of a lesson open next to it, except for other lessons, which replace it. Whatever opens from a previewed
    * lesson is a preview as well.
    */
-  const follow = async ({ kind, target }: LessonLink, inPreview: boolean, handover?: Handover): Promise<void> => {
+  const follow = async ({ kind, target }: LessonLink, inPreview: boolean, place?: ScenePlace): Promise<void> => {
     const [packId = '', topicId = '', itemId = ''] = target.split('/');
     const topic = { packId, topicId };
     const item = { ...topic, itemId };
@@ -247,8 +251,7 @@ export function createPanels({
       case 'simulation': {
         // Beside the lesson, the simulator would be smaller than the figure.
         const column = lesson.column ?? Active;
-        if (handover && 'place' in handover) return simulation.open(shown(item), column, handover.place);
-        if (handover) return simulation.open(shown(handover), column);
+        if (place) return simulation.open(shown(item), column, place);
         const puzzle = await figureOfPuzzle(item);
         return puzzle ? lesson.open(shown(topic), column, puzzle) : simulation.open(shown(item), lesson.nextColumn);
       }
@@ -294,13 +297,13 @@ export function createPanels({
       previewable(
         lessonPanel({
           ...lessonServices,
-          follow: (link, handover) => follow(link, false, handover),
+          follow: (link, place) => follow(link, false, place),
           mentioned: mentionedIn(simulation),
         }),
         lessonPanel({
           ...lessonServices,
           ...ofPreviews,
-          follow: (link, handover) => follow(link, true, handover),
+          follow: (link, place) => follow(link, true, place),
           mentioned: mentionedIn(onlyPreviews(simulation)),
         }),
       ),
@@ -399,6 +402,14 @@ export function createPanels({
     ),
   );
 
+  const showSimulators = (): Promise<void> => simulators.open({}, Active);
+  const simulators: Panels['simulators'] = disposables.add(
+    new PanelManager(
+      environment,
+      simulatorsPanel({ vscode, open: (freePlay) => simulation.open({ freePlay }, Active), choose: showSimulators }),
+    ),
+  );
+
   const activeItem = (): MarkableRef | undefined => {
     const shown = simulation.activeSubject;
     if (shown) return 'packId' in shown ? { kind: 'simulation', ...shown } : undefined;
@@ -409,6 +420,8 @@ export function createPanels({
   return {
     home,
     openHome,
+    simulators,
+    showSimulators,
     simulation,
     lesson,
     questions,

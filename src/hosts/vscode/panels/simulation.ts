@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { simulationContract, type SimulationContract } from '../../../shared/contract/simulation.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import type { PanelKind } from './content.ts';
-import { InTime } from './in-time.ts';
+import type { InTime } from './in-time.ts';
 import { notebookOf } from './simulation/notebook.ts';
 import type { SimulationPanelServices } from './simulation/services.ts';
 import { SavedPanel, SimulationSubject } from './simulation/subject.ts';
@@ -12,7 +12,7 @@ export type { SimulationPanelServices } from './simulation/services.ts';
 
 export function simulationPanel(services: SimulationPanelServices): PanelKind<SimulationContract, SimulationSubject> {
   const { vscode, choose } = services;
-  const inTime = new InTime(vscode);
+  let inTime: InTime | undefined;
   return {
     name: 'simulation',
     contract: simulationContract,
@@ -25,10 +25,12 @@ export function simulationPanel(services: SimulationPanelServices): PanelKind<Si
         throw new UserError(vscode.l10n.t("This version can't read the panel's stored state."));
       const group =
         restored?.output.group ?? ('carried' in subject ? { id: subject.carried.group, inTime: true } : undefined);
-      const [{ simulationContent }, { openSubject }] = await Promise.all([
+      const [{ simulationContent }, { openSubject }, groups] = await Promise.all([
         import('./simulation/content.ts'),
         import('./simulation/opening.ts'),
+        import('./in-time.ts'),
       ]);
+      inTime ??= new groups.InTime(vscode);
       return simulationContent(
         { ...services, inTime },
         await openSubject(services, subject, restored?.output),

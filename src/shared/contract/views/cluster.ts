@@ -29,13 +29,22 @@ const ClusterServer = v.object({
   isLeader: v.boolean(),
   holds: v.array(Holding),
   remarks: v.array(Remark),
+  /** The end of its log, with the same indexes on every server; null where it has no entry. */
+  log: v.exactOptional(v.array(v.nullable(v.object({ term: v.number(), isCommitted: v.boolean() })))),
   countdown: v.nullable(v.object({ name: v.string(), ...span })),
   /** The clients that talk to it. */
   clients: v.array(v.object(named)),
 });
 export type ClusterServer = v.InferOutput<typeof ClusterServer>;
 
-const Hop = v.object({ sender: column, receiver: column, ...span, fate: v.picklist(['in flight', 'arrived', 'lost']) });
+const Hop = v.object({
+  sender: column,
+  receiver: column,
+  ...span,
+  fate: v.picklist(['in flight', 'arrived', 'lost']),
+  /** Its id, while it is in flight. */
+  message: v.exactOptional(v.number()),
+});
 export type Hop = v.InferOutput<typeof Hop>;
 
 /** Equal messages from one server, or to one server. That server is the hub. */

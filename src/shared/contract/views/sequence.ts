@@ -24,6 +24,8 @@ const Arrow = v.object({
   from: position,
   to: position,
   fate: v.picklist(['in-flight', 'delayed', 'arrived', 'lost']),
+  /** Its id, by which it can be dropped while it hasn't arrived. */
+  message: v.exactOptional(position),
   sentAt: v.number(),
   arrivesAt: v.number(),
   /** For a message that was overtaken: the id of the row in which it left. That row may be gone. */

@@ -11,12 +11,13 @@ import {
 } from '../../../engine/protocols/atomic-commitment/transaction.ts';
 import type { Command } from '../../../engine/scene/vocabulary.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
-import type { System } from '../../../engine/sim/system.ts';
+import type { SimulationDefinition } from '../kit/definition.ts';
 
-type Nodes = Pick<System<never>, 'nodes'>['nodes'];
+type Nodes = readonly { readonly name: string }[];
 
 export interface CommitmentCommands {
   commandForm(node: NodeId, system: { readonly nodes: Nodes }, told: readonly Command[]): CommandFormView;
+  readonly offers: NonNullable<SimulationDefinition<unknown>['offers']>;
   /** @throws UserError for a command that can't be read, or for an unknown participant or a used name */
   checkCommand(command: Command, system: { readonly nodes: Nodes }, told: readonly Command[]): void;
 }
@@ -44,6 +45,12 @@ export function commitmentCommands(letter: string, participant: string): Commitm
             label: `Transaction to abort here, before this ${participant} votes`,
             suggestion: begun.at(-1) ?? freshName(begun),
           };
+    },
+    offers({ id }, { simulator: { nodes } }, told) {
+      const begun = begunBefore(nodes, told);
+      const [next, latest] = [freshName(begun), begun.at(-1)];
+      if (begins(id, nodes)) return { requests: [{ label: `Begin transaction ${next}`, command: next }] };
+      return { requests: latest === undefined ? [] : [{ label: `Abort ${latest} here`, command: latest }] };
     },
     checkCommand({ node, command }, { nodes }, told) {
       if (!begins(node, nodes)) {

@@ -10,6 +10,7 @@ import { MINUTE, SECOND } from '../../../engine/sim/time.ts';
 import { defineSimulation, type Values } from '../kit/definition.ts';
 import { elementsOfCalls } from './elements.ts';
 import { insetsOfCalls } from './insets.ts';
+import { offersOfCalls } from './offers.ts';
 import { WORKERS, CALLS_PARAMETERS, callsParameters } from './parameters.ts';
 import { trafficOfCalls } from './traffic.ts';
 import { describeCallsNode } from './view.ts';
@@ -38,6 +39,7 @@ export const callsSimulation = defineSimulation<CallsMessage>({
     'Cost of rejecting: here, it is free. A real service still has to accept and parse a call to reject it.',
     'Cancellation: some protocols tell the server that a client has given up. Here it never learns.',
   ],
+  offers: offersOfCalls,
   commandForm(node) {
     const [suggestion = '', ...others] = Object.entries(SETTINGS[node] ?? {}).map(
       ([name, { example }]) => `${name} ${example}`,

@@ -9,6 +9,7 @@ import { drawFaults } from '../kit/fault-level.ts';
 import { watchedFor } from '../kit/watching.ts';
 import { elementsOfDynamo } from './elements.ts';
 import { insetsOfDynamo } from './insets.ts';
+import { offersOfDynamo } from './offers.ts';
 import { DYNAMO_PARAMETERS, dynamoParameters } from './parameters.ts';
 import { trafficOfDynamo } from './traffic.ts';
 import { describeDynamoNode, standingOfDynamo } from './view.ts';
@@ -45,6 +46,8 @@ export const dynamoSimulation = defineSimulation<DynamoMessage>({
   standing: standingOfDynamo,
   elements: elementsOfDynamo,
   leavesOut: LEAVES_OUT,
+  offers: offersOfDynamo,
+  isFaultless: true,
   commandForm: (node, { nodes }) =>
     nodes[node]?.kind === 'client'
       ? { verb: 'Change', label: 'Load or keys, such as “load 4000” or “keys one-item”', suggestion: 'load 4000' }

@@ -11,6 +11,7 @@ import { preventionByRules } from '../kit/remedies.ts';
 import { bankElements } from './elements.ts';
 import { insetsOfBank } from './insets.ts';
 import { readSideOf } from './read-side.ts';
+import { offersOfBank } from './offers.ts';
 import { writeSideOf } from './write-side.ts';
 import { BANK_PARAMETERS, BANK_SEARCH, bankFlaw, bankParameters, bankSchedule, nodesOf } from './parameters.ts';
 import { describeBankNode, standingOfBank } from './view.ts';
@@ -52,6 +53,7 @@ export const eventSourcingSimulation = defineSimulation<BankMessage>({
   },
   search: BANK_SEARCH,
   prevention: preventionByRules({ flawOf: bankFlaw, remedies: [() => [ONE_TRANSACTION]] }),
+  offers: offersOfBank,
   commandForm(node, { nodes }) {
     if (node === READ_MODEL)
       return { verb: 'Start', label: 'Rebuild the projection from the log', suggestion: REBUILD };

@@ -13,6 +13,7 @@ import { insetsOfKinesis } from './insets.ts';
 import { orderOf } from './log-order.ts';
 import { workersOf } from './log-workers.ts';
 import { writesOf } from './log-writes.ts';
+import { offersOfKinesis } from './offers.ts';
 import { KINESIS_PARAMETERS, kinesisParameters } from './parameters.ts';
 import { KINESIS_PREVENTION } from './prevention.ts';
 import { describeKinesisNode, standingOfKinesis } from './view.ts';
@@ -48,6 +49,7 @@ export const kinesisSimulation = defineSimulation<KinesisMessage>({
   standing: standingOfKinesis,
   elements: elementsOfKinesis,
   leavesOut: LEAVES_OUT,
+  offers: offersOfKinesis,
   commandForm(node, { nodes }) {
     if (nodes[node]?.name === 'stream')
       return {

@@ -6,6 +6,7 @@
 import type { ArrangedOperation, ElementsView } from '../../../shared/contract/elements.ts';
 import type { InsetView } from '../../../shared/contract/insets.ts';
 import type { NodeIcon } from '../../../shared/contract/node-icon.ts';
+import type { Offers } from '../../../shared/contract/offers.ts';
 import type {
   ChoiceParameterView,
   CommandFormView,
@@ -227,6 +228,10 @@ export interface SimulationDefinition<Message> {
    * @throws UserError for a command that can't be read, or for one with an unknown or a used name
    */
   checkCommand(command: Command, system: System<Message>, told: readonly Command[]): void;
+  /** What a click on a node that takes commands offers; the suggestions of its form by default. */
+  offers?(node: Node<Message>, moment: PicturedMoment<Message>, told: readonly Command[]): Offers;
+  /** Set if crashes and partitions are beside the subject. Only the tools offer them then. */
+  readonly isFaultless?: true;
   /** Null if nodes keep no log. */
   readonly logWords: LogWords | null;
   /**

@@ -143,6 +143,7 @@ class Words {
   orders(orders: Orders): string {
     if (this.history.length > MAX_TOLD || orders.size === 0)
       return orders.has('') ? 'An order of all operations explains every read.' : '';
+    if (orders.get('')?.length === 0) return '';
     return Array.from(orders, ([process, order]) => {
       const operations = order.map((id) => this.operation(id)).join(', ');
       const owner = process === '' ? -1 : this.history.findIndex((operation) => String(operation.process) === process);

@@ -10,6 +10,7 @@ import { defineSimulation } from '../kit/definition.ts';
 import { watchedFor } from '../kit/watching.ts';
 import { elementsOfLambda } from './elements.ts';
 import { insetsOfLambda } from './insets.ts';
+import { offersOfLambda } from './offers.ts';
 import { LAMBDA_PARAMETERS, lambdaParameters } from './parameters.ts';
 import { messagesOfQueue } from './queue-log.ts';
 import { tenantsOfLambda } from './tenants.ts';
@@ -47,6 +48,8 @@ export const lambdaSimulation = defineSimulation<LambdaMessage>({
   standing: standingOfLambda,
   elements: elementsOfLambda,
   leavesOut: LEAVES_OUT,
+  offers: offersOfLambda,
+  isFaultless: true,
   commandForm(node, { nodes }) {
     if (nodes[node]?.kind === 'client')
       return {

@@ -19,6 +19,7 @@ import { drawFaults, faultsStop, whereRepaired } from '../kit/fault-level.ts';
 import { watchedFor } from '../kit/watching.ts';
 import { checkCommand, commandForm } from './commands.ts';
 import { insetsOfPaxos } from './insets.ts';
+import { offersOfPaxos } from './offers.ts';
 import { isTogether, PAXOS_PARAMETERS, paxosFlaw, paxosParameters, TOGETHER } from './parameters.ts';
 import { predictPaxos } from './predictions.ts';
 import { PAXOS_PREVENTION } from './prevention.ts';
@@ -52,6 +53,7 @@ export const paxosSimulation = defineSimulation<PaxosMessage>({
   search: PAXOS_SEARCH,
   shrinking: { ...watched.shrinking, without },
   prevention: PAXOS_PREVENTION,
+  offers: offersOfPaxos,
   commandForm,
   checkCommand,
   logWords: null,

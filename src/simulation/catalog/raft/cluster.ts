@@ -1,4 +1,5 @@
 /** Shows Raft as a cluster: who leads in which term, who voted for whom, and which majority stored a command. */
+import type { LogEntryView } from '../../../shared/contract/simulation.ts';
 import type { ClusterView, Holding, Remark } from '../../../shared/contract/views/cluster.ts';
 import { formatCommand } from '../../../engine/protocols/raft/commands.ts';
 import type { RaftMessage, RaftNote, VoteReason } from '../../../engine/protocols/raft/messages.ts';
@@ -24,6 +25,8 @@ import { termOn } from './view.ts';
 
 type Moment = PicturedMoment<RaftMessage>;
 
+const SHOWN_ENTRIES = 7;
+
 const VOTES: Readonly<Record<VoteReason, string>> = {
   granted: 'vote',
   'stale-term': 'no: old term',
@@ -36,14 +39,25 @@ const VOTES: Readonly<Record<VoteReason, string>> = {
 export function raftCluster(moment: Moment): ClusterView {
   const notes = notesUntil<RaftNote>(moment);
   const attempts = attemptsUntil(moment);
+  const logs = moment.simulator.nodes.map(({ id }) => moment.logOf(id));
   return clusterView(moment, {
-    describeServer: (node) => describeServer(node, moment),
+    describeServer: (node) => ({ ...describeServer(node, moment), log: tailOf(node.id, logs) }),
     // A client that retries asks one server after another, which would make it jump around.
     serverOf: ({ id }) => attempts.findLast(({ client }) => client === id)?.leader,
     describeMessage,
     linger: 60 * MILLISECOND,
     requests: [...electionsOf(notes, moment), ...attempts.map((attempt) => describeAttempt(attempt, moment))],
     events: notes.flatMap(eventsOf),
+  });
+}
+
+/** The last entries of a server's log. All servers show the same indexes, so that their logs can be compared. */
+function tailOf(server: NodeId, logs: readonly (readonly LogEntryView[])[]): NonNullable<ServerLook['log']> {
+  const end = Math.max(SHOWN_ENTRIES, ...logs.map((log) => log.at(-1)?.index ?? 0));
+  const own = logs[server]!;
+  return Array.from({ length: SHOWN_ENTRIES }, (_, place) => {
+    const entry = own.find(({ index }) => index === end - SHOWN_ENTRIES + 1 + place);
+    return entry ? { term: Number(entry.mark), isCommitted: entry.settled } : null;
   });
 }
 

@@ -18,6 +18,7 @@ import { raftCluster } from './cluster.ts';
 import { insetsOfRaft } from './insets.ts';
 import { raftLogs } from './logs.ts';
 import { majoritiesOfRaft } from './majorities.ts';
+import { offersOfRaft } from './offers.ts';
 import { RAFT_PARAMETERS, raftFlaw, raftParameters } from './parameters.ts';
 import { predictRaft } from './predictions.ts';
 import { RAFT_PREVENTION } from './prevention.ts';
@@ -48,6 +49,7 @@ export const raftSimulation = defineSimulation<RaftMessage>({
   search: RAFT_SEARCH,
   shrinking: { ...watched.shrinking, without, renamed: renameRaftCommand },
   prevention: RAFT_PREVENTION,
+  offers: offersOfRaft,
   commandForm: (node, { nodes }) =>
     nodes[node]?.kind === 'client'
       ? { verb: 'Send', label: 'Command for the client', suggestion: 'set x 1' }

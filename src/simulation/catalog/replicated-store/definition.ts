@@ -21,6 +21,7 @@ import { drawFaults } from '../kit/fault-level.ts';
 import { card } from '../kit/insets.ts';
 import { storeCluster } from './cluster.ts';
 import { storeElements } from './elements.ts';
+import { offersOfStore } from './offers.ts';
 import { storeParameters, STORE_PARAMETERS, storeOf } from './parameters.ts';
 import { STORE_PREVENTION } from './prevention.ts';
 import { storeQuorums } from './quorums.ts';
@@ -66,6 +67,7 @@ export const replicatedStoreSimulation = defineSimulation<StoreMessage>({
     requests: requestSequence,
   },
   describeNode,
+  offers: offersOfStore,
   commandForm: (node, system, told) => {
     if (system.nodes[node]?.kind === 'client')
       return { verb: 'Send', label: 'Read or write', suggestion: suggest(node, updatesOf(system)[0]!, told) };

@@ -13,6 +13,7 @@ import { watchedFor } from '../kit/watching.ts';
 import { sequenceOfDisks } from './disk-sequence.ts';
 import { s3Elements } from './elements.ts';
 import { insetsOfS3 } from './insets.ts';
+import { offersOfS3 } from './offers.ts';
 import { S3_PARAMETERS, s3Parameters } from './parameters.ts';
 import { S3_PREVENTION } from './prevention.ts';
 import { sequenceOfS3 } from './sequence.ts';
@@ -59,6 +60,7 @@ export const s3Simulation = defineSimulation<S3Message>({
   standing: standingOfS3,
   elements: s3Elements,
   leavesOut: LEAVES_OUT,
+  offers: offersOfS3,
   commandForm(node, { nodes }) {
     if (nodes[node]?.kind !== 'client') return undefined;
     return nodes[node].name === 'traffic'

@@ -11,6 +11,7 @@ import { watchedFor } from '../kit/watching.ts';
 import { preventionByRules } from '../kit/remedies.ts';
 import { sagaElements } from './elements.ts';
 import { insetsOfSaga } from './insets.ts';
+import { offersOfSaga } from './offers.ts';
 import { nodesOf, SAGA_PARAMETERS, sagaFlaw, sagaParameters, sagaSchedule } from './parameters.ts';
 import { sequenceOfSaga } from './sequence.ts';
 import { describeSagaNode, standingOfSaga } from './view.ts';
@@ -71,6 +72,7 @@ export const sagaSimulation = defineSimulation<SagaMessage>({
     },
   },
   prevention: preventionByRules({ flawOf: sagaFlaw }),
+  offers: offersOfSaga,
   commandForm: (node, { nodes }) =>
     nodes[node]?.kind === 'client' ? { verb: 'Order', label: 'Order of this customer', suggestion: BUY } : undefined,
   checkCommand: ({ command }) => void parseOrder(command),

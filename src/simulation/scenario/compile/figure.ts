@@ -1,4 +1,4 @@
-/** Compiles what a lesson's figure shows and offers: its view, labels, controls and puzzle. */
+/** Compiles what the player shows and offers: its view, labels, controls and puzzle. */
 import type { Alternatives, Scene } from '../../../engine/scene/scene.ts';
 import type { Presentation } from '../../../shared/contract/presentation.ts';
 import type { ParameterDefinition } from '../../catalog/kit/definition.ts';

@@ -71,7 +71,7 @@ SweepValue:
 Plot:
     'plot' text=TEXT? ':' value=Term;
 
-// What a lesson's figure shows and offers
+// What the player shows and offers
 
 View:
     'view' name=Word ('of' nodes=NodeSet)?;

@@ -31,7 +31,7 @@ describe("a lesson's figures", () => {
     const first = await runs.open('pack/topic/vote');
     assert.equal(first.cursor.time, 0);
     const last = first.scene.moments.at(-1);
-    const moved = changed(first, await (await runs.opened('pack/topic/vote')).seek(last.target));
+    const moved = changed(first, await (await runs.opened('pack/topic/vote')).ask('seek', last.target));
     assert.equal(moved.cursor.step, last.step);
     assert.deepEqual(await runs.open('pack/topic/vote'), moved);
   });
@@ -41,11 +41,11 @@ describe("a lesson's figures", () => {
     const state = () => progress.current.items['pack/topic/simulation/vote']?.state;
     const end = (await runs.open('pack/topic/vote')).scene.moments.at(-1).target;
     const run = await runs.opened('pack/topic/vote');
-    await run.seek(end);
+    await run.ask('seek', end);
     assert.equal(state(), undefined, 'not answered');
     await predict(runs, 'Yes.');
     assert.equal(state(), undefined, 'not watched');
-    await run.seek(end);
+    await run.ask('seek', end);
     assert.equal(state(), 'done');
     assert.deepEqual(progress.missed.all, []);
   });
@@ -67,7 +67,7 @@ describe("a lesson's figures", () => {
     const { runs } = await lessonWithFigures('', { vote: ELECTION, deeper: ELECTION });
     await assert.rejects(runs.open('pack/topic/deeper'), /no longer has this scene/);
     await runs.open('pack/topic/vote');
-    await assert.rejects((await runs.opened('pack/topic/vote')).seek({ step: -1 }), { name: 'ValiError' });
+    await assert.rejects((await runs.opened('pack/topic/vote')).ask('seek', { step: -1 }), { name: 'ValiError' });
   });
 
   it('stop running when the lesson is closed', async () => {

@@ -21,8 +21,8 @@ when leader happens { say "It has won." }
 export async function predict(runs: FigureRuns, answer: 'Yes.' | 'No.') {
   const { scene, notebook } = await runs.open('pack/topic/vote');
   const run = await runs.opened('pack/topic/vote');
-  await run.seek(scene.moments[2].target);
-  await run.answer({ ...notebook, answers: { '2.1': [answer === 'Yes.' ? 0 : 1] } });
+  await run.ask('seek', scene.moments[2].target);
+  await run.ask('setDown', { ...notebook, answers: { '2.1': [answer === 'Yes.' ? 0 : 1] } });
   return scene.moments;
 }
 

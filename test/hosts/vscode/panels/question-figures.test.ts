@@ -26,7 +26,7 @@ describe("a question's figure", () => {
   it("doesn't show the outcome to a learner who tries again", async () => {
     const runs = about(WRITE);
     const { cursor, scene } = await runs.open('q');
-    await (await runs.opened('q')).seek(scene.moments[1].target);
+    await (await runs.opened('q')).ask('seek', scene.moments[1].target);
     assert.deepEqual((await runs.open('q')).cursor, cursor);
   });
 

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { openSubject } from '../../../../src/hosts/vscode/panels/simulation/opening.ts';
+import { createSession } from '../../../../src/simulation/sessions/opening.ts';
 import { createFake } from '../fake.ts';
 
 const GUIDED = { packId: 'pack', topicId: 'topic', itemId: 'election' };
@@ -39,9 +40,11 @@ describe('a simulation panel', () => {
     assert.deepEqual([session.origin, setting.title, setting.cards], ['the old run', 'Old', undefined]);
   });
 
-  it('opens a simulation for free play', async () => {
-    const { setting, session } = await open(FREE);
-    assert.deepEqual([session.origin, setting.title, setting.scene], ['raft', 'Free play: Raft', null]);
+  it('opens a simulator with its cast and its tip', async () => {
+    const services = { runService: { begin: createSession } };
+    const { setting, session, playground } = await openSubject(services, { freePlay: 'cap' }, undefined);
+    const { nodes, play } = await playground.complete(await session.snapshot());
+    assert.deepEqual([setting.title, nodes[0].name, typeof play.tip], ['CAP', 'Virginia', 'string']);
   });
 
   it('says that no pack has a simulation', () =>

@@ -3,6 +3,7 @@ import type { ReadonlySignal } from '@preact/signals';
 import { Crown, Database, User } from 'lucide-preact';
 import { useRef } from 'preact/hooks';
 import type { ClusterServer, ClusterView, Remark } from '../../../../src/shared/contract/views/cluster.ts';
+import { Gaps } from '../gaps.tsx';
 import type { ViewProps } from '../props.ts';
 import { useSize } from '../size.ts';
 import { History } from './history.tsx';
@@ -13,6 +14,8 @@ import { Wires } from './wires.tsx';
 
 /** Longer values would wrap in large type. */
 const MAX_LARGE_TEXT = 18;
+
+const HUES = 4;
 
 const OUTAGES: Partial<Record<ClusterServer['status'], Remark>> = {
   crashed: { text: 'crashed', tone: 'bad' },
@@ -26,8 +29,6 @@ export function Cluster({ view, time }: ViewProps<ClusterView>) {
   const { servers, dividers, sides } = view;
   const edges = [0, ...dividers, servers.length];
   const density = densityOf(width / servers.length, height);
-  // The history names the clients too, and needs the room more.
-  const showsClients = density === 'roomy' || view.history.every(({ kind }) => kind === 'event');
   return (
     <div ref={box} class={`cluster-view cluster-${density}`} style={{ '--columns': servers.length }}>
       <div class="cluster-present">
@@ -46,16 +47,16 @@ export function Cluster({ view, time }: ViewProps<ClusterView>) {
           ))}
           {servers.map(({ node, clients }) => (
             <div key={`clients ${node}`} class="cluster-clients cluster-line">
-              {showsClients &&
-                clients.map((client) => (
-                  <span key={client.node} class="cluster-name" data-node={client.node}>
-                    <User size={14} /> {client.name}
-                  </span>
-                ))}
+              {clients.map((client) => (
+                <span key={client.node} class="cluster-name cluster-client" data-node={client.node}>
+                  <User size={14} /> {client.name}
+                </span>
+              ))}
             </div>
           ))}
         </div>
         {view.quorums && <Quorums quorums={view.quorums} />}
+        <Gaps columns={servers.map(({ node, clients }) => [node, ...clients.map((client) => client.node)])} />
       </div>
       <History view={view} />
     </div>
@@ -68,7 +69,7 @@ function densityOf(columnWidth: number, height: number): 'narrow' | 'normal' | '
 }
 
 function Server({ server, time }: { readonly server: ClusterServer; readonly time: ReadonlySignal<number> }) {
-  const { node, name, role, isLeader, holds, remarks, countdown } = server;
+  const { node, name, role, isLeader, holds, remarks, log, countdown } = server;
   const outage = OUTAGES[server.status];
   const Icon = isLeader ? Crown : Database;
   return (
@@ -89,6 +90,15 @@ function Server({ server, time }: { readonly server: ClusterServer; readonly tim
       {remarks.map((remark) => (
         <Toned key={remark.text} remark={remark} />
       ))}
+      {log && (
+        <div class="cluster-log">
+          {log.map((entry, place) => (
+            <b key={place} data-hue={entry ? entry.term % HUES : undefined} data-committed={entry?.isCommitted}>
+              {entry?.term}
+            </b>
+          ))}
+        </div>
+      )}
       {countdown && (
         <div class="cluster-countdown">
           {countdown.name}

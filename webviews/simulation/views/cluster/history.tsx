@@ -34,7 +34,9 @@ function fitRows(box: HTMLElement, history: readonly HistoryRow[]): void {
   box.style.removeProperty('--air');
   const gap = box.querySelector<HTMLElement>('.cluster-gap')!;
   const rows = [...box.querySelectorAll('.cluster-row')];
-  const heights = rows.map((row) => row.getBoundingClientRect().height);
+  // The gallery scales the picture down.
+  const scale = box.getBoundingClientRect().width / box.offsetWidth || 1;
+  const heights = rows.map((row) => row.getBoundingClientRect().height / scale);
   const room = box.clientHeight - gap.parentElement!.offsetHeight;
   const spare = heights.reduce((left, height) => left - height, room);
   const hidden = rowsToHide(history, heights, room);

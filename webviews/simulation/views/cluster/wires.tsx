@@ -25,17 +25,21 @@ export function Wires({ view: { wires, servers, dividers }, width, time }: Wires
         {wires.map(({ hops }, lane) => {
           // Arrows of two lanes would otherwise end in the same point.
           const shift = (lane - (wires.length - 1) / 2) * 14;
-          const lostFirst = hops.toSorted((one, other) => Number(other.fate === 'lost') - Number(one.fate === 'lost'));
-          return lostFirst.map((hop) => (
-            <Arrow
-              key={`${lane} ${hop.sender} ${hop.receiver}`}
-              hop={hop}
-              start={(hop.sender + 0.5) * pitch + shift}
-              end={endOf(hop, dividers) * pitch + (hop.fate === 'lost' ? 0 : shift)}
-              y={laneY(lane)}
-              time={time}
-            />
-          ));
+          // Where arrows share a stretch, a click catches the one that ends there.
+          const depthOf = ({ fate, sender, receiver }: Hop): number =>
+            fate === 'lost' ? servers.length : Math.abs(sender - receiver);
+          return hops
+            .toSorted((one, other) => depthOf(other) - depthOf(one))
+            .map((hop) => (
+              <Arrow
+                key={`${lane} ${hop.sender} ${hop.receiver}`}
+                hop={hop}
+                start={(hop.sender + 0.5) * pitch + shift}
+                end={endOf(hop, dividers) * pitch + (hop.fate === 'lost' ? 0 : shift)}
+                y={laneY(lane)}
+                time={time}
+              />
+            ));
         })}
       </svg>
       {wires.map((wire, lane) => {
@@ -77,10 +81,12 @@ function Arrow({ hop, start, end, y, time }: ArrowProps) {
         <path d={`M${end - 6} ${y - 6}l12 12m0 -12l-12 12`} stroke-width={2.5} />
       </g>
     );
+  const way = `${rise}H${end - bend}q${bend} 0 ${bend} ${BEND}V${HEIGHT - 1}`;
   const isMoving = hop.fate === 'in flight';
   return (
-    <g class={isMoving ? 'cluster-active' : 'cluster-plain'}>
-      <path d={`${rise}H${end - bend}q${bend} 0 ${bend} ${BEND}V${HEIGHT - 1}m-4 -6l4 6l4 -6`} />
+    <g class={isMoving ? 'cluster-active' : 'cluster-plain'} data-message={hop.message}>
+      {isMoving && <path class="catch" d={way} />}
+      <path d={`${way}m-4 -6l4 6l4 -6`} />
       {isMoving && <circle cx={start + (end - bend - start) * progressOf(hop, time.value)} cy={y} r={4.5} />}
     </g>
   );

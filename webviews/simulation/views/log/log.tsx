@@ -147,6 +147,7 @@ function Arrow({ arrow, time }: { readonly arrow: LogArrow; readonly time: ViewP
   return (
     <div
       class={`log-${kind} log-${tone} ${to < from ? 'log-upward' : ''}`}
+      data-message={flight?.message}
       style={{ gridRow: `${start} / ${end}`, '--at': String(column) }}
     >
       {flight && <i style={{ top: `${100 * Math.max(0, Math.min(1, progress))}%` }} />}

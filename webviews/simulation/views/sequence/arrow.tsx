@@ -33,11 +33,14 @@ export function MessageArrow({ arrow, row, layout, time }: MessageArrowProps) {
   const slope = (drop: number): string => `c${ramp / 2} 0 ${ramp / 2} ${drop} ${ramp} ${drop}`;
   const underpass = dip > 0 ? `${slope(dip)}H${end - ramp - direction * HEAD}${slope(-dip)}` : '';
   const detour = departure < 0 ? detourOf({ arrow, row, layout }, start, departure) : '';
+  const way = `M${start} ${departure}${detour}${underpass}H${end}`;
+  const isOnItsWay = fate === 'in-flight' || fate === 'delayed';
   // Only messages in flight read the time, so the others aren't drawn again in each frame.
   const progress = fate === 'in-flight' ? (time.value - sentAt) / Math.max(1, arrivesAt - sentAt) : 0;
   return (
-    <g class="seq-arrow" data-fate={fate}>
-      <path class="seq-shaft" d={`M${start} ${departure}${detour}${underpass}H${end}`} />
+    <g class="seq-arrow" data-fate={fate} data-message={isOnItsWay ? arrow.message : undefined}>
+      {isOnItsWay && <path class="catch" d={way} />}
+      <path class="seq-shaft" d={way} />
       <circle cx={start} cy={departure} r={2.5} />
       {fate === 'lost' ? (
         <path class="seq-cross" d={`M${end - 4} -4l8 8m0 -8l-8 8`} />

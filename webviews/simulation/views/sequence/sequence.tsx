@@ -3,6 +3,7 @@ import type { ReadonlySignal } from '@preact/signals';
 import { useMemo, useRef } from 'preact/hooks';
 import type { SequenceView } from '../../../../src/shared/contract/views/sequence.ts';
 import { FONTS, rulerFor } from '../../../kit/paragraphs.ts';
+import { Gaps } from '../gaps.tsx';
 import type { ViewProps } from '../props.ts';
 import { useSize } from '../size.ts';
 import { MessageArrow } from './arrow.tsx';
@@ -17,6 +18,7 @@ export function Sequence({ view, time }: ViewProps<SequenceView>) {
   return (
     <div class="seq" ref={ref}>
       {layout && <Diagram view={view} layout={layout} time={time} />}
+      {view.lanes.every(({ node }) => node !== null) && <Gaps columns={view.lanes.map(({ node }) => [node!])} />}
     </div>
   );
 }

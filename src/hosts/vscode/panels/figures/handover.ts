@@ -1,12 +1,12 @@
 /** What the simulator takes over from a lesson's figure. */
 import type { Notebook, SeekTarget } from '../../../../shared/contract/simulation.ts';
-import type { PlayedScenario } from '../simulation/subject.ts';
+import type { SavedSession } from '../../../../simulation/catalog/saved.ts';
+import type { SavedPlay } from '../../../../simulation/playground/saved-play.ts';
 
 /** The reader's moment in a scene, and their answers so far. */
 export interface ScenePlace {
   readonly target: SeekTarget;
   readonly answers: Notebook['answers'];
+  /** Only if the reader has changed the run, with controls, moves or actions. */
+  readonly changed?: { readonly session: SavedSession; readonly play: SavedPlay | undefined };
 }
-
-/** A place in the scene's own run, or a run that the reader has made with controls or moves. */
-export type Handover = { readonly place: ScenePlace } | { readonly scenario: PlayedScenario };

@@ -23,11 +23,7 @@ export function hostFigures(
     handOver: async (target) => (await loading)?.handOver(target),
     methods: {
       openFigure: async ({ target }) => (await runs()).open(target),
-      seekFigure: async ({ target, to }) => (await opened(target)).seek(to),
-      answerFigure: async ({ target, notebook }) => (await opened(target)).answer(notebook),
-      figureWaypoints: async ({ target, until }) => (await opened(target)).waypoints(until),
-      playFigure: async ({ target, input }) => (await opened(target)).play(input),
-      figureFrame: async ({ target, time }) => (await opened(target)).frameAt(time),
+      askFigure: async ({ target, method, params }) => (await opened(target)).ask(method, params),
     },
   };
 }

@@ -3,20 +3,22 @@
  * start one.
  */
 import * as v from 'valibot';
-import { changeOf, type Change } from '../../../../shared/contract/changes.ts';
-import { PlayInput, type Frame, type PlayState } from '../../../../shared/contract/playground.ts';
-import { Notebook, SeekTarget, SimulationView, type Waypoint } from '../../../../shared/contract/simulation.ts';
+import { changeOf } from '../../../../shared/contract/changes.ts';
+import type { PlayerMethod } from '../../../../shared/contract/figure-methods.ts';
+import { isSameRun } from '../../../../shared/contract/playground.ts';
+import { simulationContract, SimulationView, type Notebook } from '../../../../shared/contract/simulation.ts';
 import type { Scene } from '../../../../engine/scene/scene.ts';
 import { yieldToEventLoop } from '../../../../shared/os/platform.ts';
 import { UserError } from '../../../../shared/util/user-error.ts';
-import { Playground } from '../../../../simulation/playground/playground.ts';
+import { Playground, scriptOf } from '../../../../simulation/playground/playground.ts';
+import { methodsOfSession } from '../../../../simulation/sessions/methods.ts';
 import { restoreSession } from '../../../../simulation/sessions/opening.ts';
 import type { Session } from '../../../../simulation/sessions/session.ts';
 import type { VsCode } from '../../host.ts';
 import { playHere } from '../../scenario/open.ts';
 import { EMPTY_NOTEBOOK, isAtEnd, newlyMissed } from '../simulation/notebook.ts';
 import type { SimulationRecord } from '../simulation/record.ts';
-import type { Handover } from './handover.ts';
+import type { ScenePlace } from './handover.ts';
 
 export interface Played {
   readonly session: Session;
@@ -45,13 +47,11 @@ export type FindFigure = (target: string) => FigureSource | undefined;
 export async function playedScene({ l10n }: VsCode, scene: Scene, closing: AbortSignal): Promise<Played> {
   if (scene.system.program !== undefined)
     throw new UserError(l10n.t('This scene starts a program, so it only plays in the simulator.'));
-  const { session, ...setting } = await playHere(scene, scene.title, scene.seeds.first, closing);
+  const { session: saved, ...setting } = await playHere(scene, scene.title, scene.seeds.first, closing);
   const pause = (): Promise<void> => yieldToEventLoop().then(() => closing.throwIfAborted());
-  return {
-    session: await restoreSession(session, yieldToEventLoop),
-    setting,
-    ...(setting.scene.playground && { playground: new Playground(scene, setting.scene, pause) }),
-  };
+  const session = await restoreSession(saved, yieldToEventLoop);
+  const script = scriptOf(scene, setting.scene);
+  return { session, setting, ...(script && { playground: await Playground.open(session, script, pause) }) };
 }
 
 export class FigureRuns {
@@ -85,7 +85,7 @@ export class FigureRuns {
   }
 
   /** Undefined if the figure hasn't loaded. */
-  async handOver(target: string): Promise<Handover | undefined> {
+  async handOver(target: string): Promise<ScenePlace | undefined> {
     const run = await this.runs.get(target)?.run.catch(() => undefined);
     return run?.handOver();
   }
@@ -113,99 +113,80 @@ class FigureRun {
   private readonly setting: Played['setting'];
   private readonly playground: Playground | undefined;
   private notebook = EMPTY_NOTEBOOK;
-  /** The time that the playground shows; undefined while the reader follows the story. */
-  private playedTime: number | undefined;
   /** The view that the page has. */
   private shown: SimulationView | undefined;
+  private readonly methods: Readonly<Record<PlayerMethod, (params: never) => Promise<unknown>>>;
 
   constructor(source: FigureSource, { session, setting, playground }: Played) {
     this.source = source;
     this.session = session;
     this.setting = setting;
     this.playground = playground;
+    const named = (view: Promise<SimulationView>): Promise<SimulationView> => this.afterRequest(view);
+    this.methods = {
+      ...methodsOfSession(session, named),
+      ...playground?.methods(named),
+      setDown: (notebook: Notebook) => named(this.answer(notebook)),
+    };
   }
 
   async show(): Promise<SimulationView> {
     const first = this.setting.scene?.moments[0];
-    if (first && this.source.startsOver) await this.session.seek(first.target);
-    return (this.shown = this.viewOf(await this.session.snapshot()));
-  }
-
-  async seek(to: unknown): Promise<Change | null> {
-    this.playedTime = undefined;
-    return this.changeTo(await this.session.seek(v.parse(SeekTarget, to)));
-  }
-
-  async answer(notebook: unknown): Promise<Change | null> {
-    const before = this.notebook;
-    this.notebook = v.parse(Notebook, notebook);
-    for (const asked of newlyMissed(before, this.notebook, this.setting.scene, null))
-      await this.source.record?.missed(asked, this.session.save());
-    return this.changeTo(await this.session.snapshot());
-  }
-
-  waypoints(until: number): Promise<readonly Waypoint[]> {
-    return this.session.waypoints(until);
-  }
-
-  /** Solving a puzzle finishes it. @param input null for the latest */
-  async play(input: unknown): Promise<PlayState | null> {
-    if (!this.playground) return null;
-    const { record } = this.source;
-    const state = await this.playground.play(input === null ? undefined : v.parse(PlayInput, input));
-    this.playedTime = state.frame.time;
-    const isSolved = input !== null && state.puzzle !== null && state.puzzle.explanation !== null;
-    if (isSolved && !record?.isDone()) await record?.markDone();
-    return state;
-  }
-
-  frameAt(time: number): Frame | null {
-    this.playedTime = time;
-    return this.playground?.frameAt(time) ?? null;
-  }
-
-  /** Of two runs side by side, the simulator gets the first. */
-  handOver(): Handover {
-    const { playedTime, setting, session, notebook } = this;
-    const played = this.playground?.runs[0];
-    if (played && playedTime !== undefined) {
-      const scene = { goal: null, moments: [], claims: [] };
-      return { scenario: { title: setting.title, scene, session: played.save(playedTime) } };
+    if (first && this.source.startsOver) {
+      await this.session.selectBranch(0);
+      await this.session.seek(first.target);
     }
-    const { step, time } = session.save().cursor;
-    return { place: { target: { step, until: time }, answers: notebook.answers } };
+    return (this.shown = await this.viewOf(await this.session.snapshot()));
+  }
+
+  /** Answers as the simulation panel does, except that a view is given as its change since the last one. */
+  async ask(method: PlayerMethod, params: unknown): Promise<unknown> {
+    const schemas = simulationContract.methods[method];
+    const result = await this.methods[method](v.parse(schemas.params, params) as never);
+    if (schemas.result !== SimulationView) return result;
+    const change = changeOf(this.shown, result);
+    this.shown = result as SimulationView;
+    return change;
+  }
+
+  handOver(): ScenePlace {
+    const session = this.session.save();
+    const { step, time } = session.cursor;
+    const { undoes, play } = this.shown ?? {};
+    const isChanged = undoes !== undefined || (play && (!isSameRun(play.input, play.initial) || play.input.isPaired));
+    return {
+      target: { step, until: time },
+      answers: this.notebook.answers,
+      ...(isChanged && { changed: { session, play: this.playground?.save() } }),
+    };
   }
 
   close(): void {
     this.session.close();
   }
 
+  private async answer(notebook: Notebook): Promise<SimulationView> {
+    const missed = newlyMissed(this.notebook, notebook, this.setting.scene, null);
+    this.notebook = notebook;
+    for (const asked of missed) await this.source.record?.missed(asked, this.session.save());
+    return this.session.snapshot();
+  }
+
   /** Only what the learner does can finish a scene, and loading it can't. */
-  private async changeTo(ofSession: SimulationView): Promise<Change | null> {
+  private async afterRequest(ofSession: Promise<SimulationView>): Promise<SimulationView> {
     const { record } = this.source;
-    let view = this.viewOf(ofSession);
-    if (record && !record.isDone() && isAtEnd(view)) {
-      await record.markDone();
-      view = this.viewOf(ofSession);
-    }
-    const change = changeOf(this.shown, view);
-    this.shown = view;
-    return change;
+    const view = await this.viewOf(await ofSession);
+    if (!record || record.isDone() || !isAtEnd(view)) return view;
+    await record.markDone();
+    return { ...view, inCourse: { isDone: true, next: null } };
   }
 
   /** Properties and later violations would give away how a scene ends, and any violation a question's answer. */
-  private viewOf(ofSession: SimulationView): SimulationView {
+  private async viewOf(ofSession: SimulationView): Promise<SimulationView> {
     const { setting, notebook, source } = this;
     const inCourse = source.record ? { isDone: source.record.isDone(), next: null } : null;
     const violations = source.record ? ofSession.violations.filter(({ step }) => step <= ofSession.cursor.step) : [];
-    return v.parse(SimulationView, {
-      ...ofSession,
-      ...setting,
-      notebook,
-      inCourse,
-      properties: [],
-      violations,
-      ...(this.playedTime !== undefined && { isTrying: true }),
-    });
+    const view = (await this.playground?.complete(ofSession)) ?? ofSession;
+    return v.parse(SimulationView, { ...view, ...setting, notebook, inCourse, properties: [], violations });
   }
 }

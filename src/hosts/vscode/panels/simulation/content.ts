@@ -33,7 +33,7 @@ export async function simulationContent(
   kept: Notebook,
 ): Promise<PanelContent<SimulationContract>> {
   const { vscode, progress: learner, searchScript, measuringScript, runService, open, inTime } = services;
-  const { setting, session, source, text, askedAgain, inCourse, missed } = opened;
+  const { setting, session, playground, source, text, askedAgain, inCourse, missed } = opened;
   const [{ PanelSearch, readSearch }, { PanelExploration, readExploration }, { explorationOf }] = await Promise.all([
     import('../search.ts'),
     import('../exploration.ts'),
@@ -63,11 +63,15 @@ export async function simulationContent(
     if (!dequal(await inCourse.state(), toldInCourse)) changed.fire();
   });
   const named = async (shown: Promise<SimulationView>): Promise<SimulationView> => {
+    const ofSession = await shown;
+    const { undoes, ...run } = (await playground?.complete(ofSession)) ?? ofSession;
     const view = {
-      ...(await shown),
+      ...run,
+      // The panels that are kept in sync have taken the action, too.
+      ...(undoes !== undefined && beside.companions === null && { undoes }),
       ...setting,
       ...(pointedAt && { pointedAt }),
-      notebook,
+      notebook: { ...notebook, bookmarks: notebook.bookmarks.filter(({ branch }) => branch < run.branches.length) },
       companions: beside.companions,
       search: search.job,
       exploration: exploration.job,
@@ -80,6 +84,8 @@ export async function simulationContent(
     toldInCourse = await inCourse.state();
     return { ...view, inCourse: toldInCourse };
   };
+  const besideMethods = beside.methods(named);
+  const playMethods = playground?.methods(named);
   return {
     title: setting.title,
     async isOutdated() {
@@ -95,7 +101,9 @@ export async function simulationContent(
     methods: {
       ...sessionMethods(session, search, exploration, named),
       ...outwardMethods(services, opened, search, exploration, () => notebook),
-      ...beside.methods(named),
+      ...besideMethods,
+      ...playMethods,
+      act: (action) => (playMethods && beside.companions === null ? playMethods : besideMethods).act(action),
       predict: async ({ from }) => (prediction = await session.predict(from)),
       setDown: (next) => {
         for (const asked of newlyMissed(notebook, next, setting.scene, prediction)) missed?.(asked);
@@ -119,9 +127,12 @@ export async function simulationContent(
       pointedAt = { name, askedAt: learner.clock() };
       changed.fire();
     },
-    continueAt: async ({ target, answers }) => {
+    continueAt: async ({ target, answers, changed: run }) => {
       notebook = { ...notebook, answers: { ...notebook.answers, ...answers } };
-      await session.selectBranch(0);
+      if (run) await session.load(run.session);
+      else await session.selectBranch(0);
+      if (run?.play) await playground?.resume(run.play);
+      else if (playground?.isChanged) await playground.restart();
       await session.seek(target);
       changed.fire();
     },
@@ -129,6 +140,7 @@ export async function simulationContent(
       session: session.save(),
       scene: setting.scene,
       notebook,
+      play: playground?.save(),
       search: search.saved,
       exploration: exploration.saved,
       group: beside.group,
@@ -137,7 +149,9 @@ export async function simulationContent(
     }),
     isBusy: () => beside.companions !== null || search.job?.status === 'running' || Boolean(exploration.job?.running),
     isUnderWay: () =>
-      (session.isUnderWay && placeOf(session) !== untouched) ||
+      // A simulator's time passes by itself.
+      (playground?.script.isLive !== true && session.isUnderWay && placeOf(session) !== untouched) ||
+      playground?.isChanged === true ||
       !isEmpty(notebook) ||
       search.saved.job !== null ||
       exploration.saved.measurements.length > 0,

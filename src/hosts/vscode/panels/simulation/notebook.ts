@@ -1,4 +1,5 @@
 /** The learner's answers, predictions and bookmarks in a simulation panel. */
+import { isSameRun } from '../../../../shared/contract/playground.ts';
 import { askedIn, narrationOf } from '../../../../shared/contract/scene-questions.ts';
 import type { Notebook, PredictionView, SceneView, SimulationView } from '../../../../shared/contract/simulation.ts';
 import type { MissedPrediction } from '../../course/missed-predictions.ts';
@@ -55,10 +56,11 @@ export function newlyMissed(
 }
 
 /** Whether the last moment of a scenario is reached and all its questions are answered. A puzzle has to be solved. */
-export function isAtEnd({ scene, cursor, notebook }: SimulationView): boolean {
+export function isAtEnd({ scene, play, cursor, notebook }: SimulationView): boolean {
   const moments = scene?.moments ?? [];
   const last = moments.at(-1);
-  if (scene?.playground === 'puzzle') return false;
+  if (play?.puzzle) return play.puzzle.explanation !== null;
+  if (play && !isSameRun(play.input, play.initial)) return false;
   if (!last || cursor.step < last.step || cursor.time < last.time) return false;
   return askedIn(moments, notebook).every(({ outcome }) => outcome !== 'open');
 }

@@ -2,10 +2,12 @@
 import path from 'node:path';
 import type * as vscode from 'vscode';
 import * as v from 'valibot';
-import type { SimulationView } from '../../../../shared/contract/simulation.ts';
+import type { SceneView, SimulationView } from '../../../../shared/contract/simulation.ts';
 import { UserError } from '../../../../shared/util/user-error.ts';
 import { decode } from '../../../../course/pack/files.ts';
 import type { GuidedSimulation, Pack, SimulationScene } from '../../../../course/pack/model.ts';
+import { yieldToEventLoop } from '../../../../shared/os/platform.ts';
+import type { Playground } from '../../../../simulation/playground/playground.ts';
 import { LEARNER } from '../../../../simulation/sessions/learner/record.ts';
 import type { Session } from '../../../../simulation/sessions/session.ts';
 import { SavedSession } from '../../../../simulation/catalog/saved.ts';
@@ -27,6 +29,8 @@ const NODES_OF_PROGRAM = 5;
 export interface Opened {
   readonly setting: Pick<SimulationView, 'simulationId' | 'title' | 'intro' | 'scene' | 'cards' | 'hints'>;
   readonly session: Session;
+  /** Only for a simulator, and for a scene with controls or a puzzle. */
+  readonly playground?: Playground | undefined;
   /** The scenario's file. */
   readonly source?: vscode.Uri;
   /** What the scenario said when it was run. */
@@ -96,14 +100,43 @@ async function openRetiredGuide({ runService }: Services, scene: SimulationScene
   };
 }
 
-async function openFreePlay({ vscode, runService }: Services, type: string, saved: Saved): Promise<Opened> {
-  const { definitionOfType } = await import('../../../../simulation/catalog/definitions.ts');
-  const definition = await definitionOfType(type);
-  const title = vscode.l10n.t('Free play: {0}', definition.title);
-  const session = await (saved ? runService.restore(saved.session) : runService.begin(type, {}));
-  // Before the first steps, all nodes are down.
-  if (!saved) await session.seek({ time: definition.opensAt ?? 0 });
-  return { setting: { simulationId: type, title, scene: null }, session };
+async function openFreePlay({ runService }: Services, id: string, saved: Saved): Promise<Opened> {
+  const [{ liveScriptOf }, { simulatorOf }, { Playground }] = await Promise.all([
+    import('../../../../simulation/simulators/scripts.ts'),
+    import('../../../../simulation/simulators/simulators.ts'),
+    import('../../../../simulation/playground/playground.ts'),
+  ]);
+  const script = liveScriptOf(id);
+  const setting = { simulationId: id, title: simulatorOf(id).title, scene: null };
+  const session = await (saved
+    ? runService.restore(saved.session)
+    : runService.begin(script.presets[0]!.system.type, {}));
+  // A released version's free play has its own parameters and actions, and no cast.
+  if (saved && !saved.play) return { setting, session };
+  const playground = await Playground.open(session, script, yieldToEventLoop, saved?.play).catch(withoutControls);
+  return { setting, session, playground };
+}
+
+/** The controls of a scenario's text, if it has any. A saved run only gets them if it's a run of the same text. */
+async function playgroundOf(
+  { vscode }: Services,
+  { text, source, session }: Pick<Opened, 'text' | 'source' | 'session'>,
+  story: SceneView | null,
+  saved: Saved,
+): Promise<Playground | undefined> {
+  if (text === undefined || story === null || (saved && saved.text !== text)) return undefined;
+  const [{ compileAt }, { Playground, scriptOf }] = await Promise.all([
+    import('../../scenario/open.ts'),
+    import('../../../../simulation/playground/playground.ts'),
+  ]);
+  const { scene } = await compileAt(vscode, text, source);
+  const script = scene && scriptOf(scene, story);
+  return script ? Playground.open(session, script, yieldToEventLoop, saved?.play).catch(withoutControls) : undefined;
+}
+
+/** Saved choices may no longer exist. The saved run is still worth showing. */
+function withoutControls(error: unknown): undefined {
+  if (!(error instanceof UserError)) throw error;
 }
 
 async function openGuide(services: Services, guide: GuidedSimulation, saved: Saved): Promise<Opened> {
@@ -125,12 +158,14 @@ async function openScene(
   const { vscode, runService } = services;
   const { playScenario } = await import('../../scenario/open.ts');
   const source = inPack(vscode, pack, file);
-  const { scene, session } =
-    saved ?? (await playScenario(services, decode(await vscode.workspace.fs.readFile(source)), source));
+  const text = decode(await vscode.workspace.fs.readFile(source));
+  const played = saved ?? (await playScenario(services, text, source));
+  const run = { session: await runService.restore(played.session), source };
   return {
-    setting: { simulationId, title, scene, ...(cards && { cards: [...cards] }) },
-    session: await runService.restore(session),
-    source,
+    ...run,
+    setting: { simulationId, title, scene: played.scene, ...(cards && { cards: [...cards] }) },
+    text: saved ? saved.text : text,
+    playground: await playgroundOf(services, { ...run, text }, played.scene, saved),
   };
 }
 
@@ -149,11 +184,11 @@ async function openScenarioFile(services: Services, address: string, saved: Save
   if (saved?.text !== undefined && saved.text !== text)
     throw new UserError(vscode.l10n.t('The scenario has changed since.'));
   const { title = nameOf(source), scene, session } = saved ?? (await playScenario(services, text!, source));
+  const run = { session: await runService.restore(session), source, text };
   return {
+    ...run,
     setting: { simulationId: 'scenario', title, scene },
-    session: await runService.restore(session),
-    source,
-    text,
+    playground: await playgroundOf(services, run, scene, saved),
   };
 }
 

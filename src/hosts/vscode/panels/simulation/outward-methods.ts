@@ -12,7 +12,7 @@ import type { SimulationPanelServices } from './services.ts';
 
 export function outwardMethods(
   { vscode, next, linkBase, open, savePage }: SimulationPanelServices,
-  { setting, session, code }: Opened,
+  { setting, session, playground, code }: Opened,
   search: PanelSearch,
   exploration: PanelExploration,
   notebook: () => Notebook,
@@ -68,7 +68,7 @@ export function outwardMethods(
     },
     savePage: async () => {
       const { pageOfPanel } = await import('../../../../simulation/html-export/panel-page.ts');
-      const content = await pageOfPanel(session, setting, notebook());
+      const content = await pageOfPanel(session, setting, notebook(), playground);
       inBackground(vscode, savePage(setting.title, content));
       return null;
     },

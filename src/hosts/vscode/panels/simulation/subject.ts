@@ -1,6 +1,7 @@
 /** What a simulation panel can show, and what it stores to be restored. */
 import * as v from 'valibot';
 import { Notebook, SceneView } from '../../../../shared/contract/simulation.ts';
+import { SavedPlay } from '../../../../simulation/playground/saved-play.ts';
 import { StoredRun } from '../../../../simulation/sessions/stored-run-schema.ts';
 import { SavedSession } from '../../../../simulation/catalog/saved.ts';
 import type { ItemRef } from '../../course/refs.ts';
@@ -22,7 +23,7 @@ export type Found = v.InferOutput<typeof Found>;
 const PlayedScenario = v.object({ title: v.string(), scene: SceneView, session: SavedSession });
 export type PlayedScenario = v.InferOutput<typeof PlayedScenario>;
 
-/** A built-in simulation without a scene, by its type. */
+/** A simulator of the gallery, by its id. Released versions stored the type of its simulation, which is an id, too. */
 const FreePlay = v.object({ freePlay: v.string() });
 export type FreePlay = v.InferOutput<typeof FreePlay>;
 
@@ -38,6 +39,7 @@ export const SavedPanel = v.object({
   session: v.unknown(),
   scene: v.nullable(SceneView),
   notebook: Notebook,
+  play: v.optional(SavedPlay),
   search: v.optional(v.unknown()),
   exploration: v.optional(v.unknown()),
   group: v.optional(SavedGroup),

@@ -39,7 +39,7 @@ export function wiresOf<Message>(
 ): Wire[] {
   const important = new Map<string, Wire>();
   const routine = new Map<string, Wire>();
-  for (const [{ from, to, message, sentAt, arrivesAt }, fate] of latestMessages(moment, look.linger)) {
+  for (const [{ id, from, to, message, sentAt, arrivesAt }, fate] of latestMessages(moment, look.linger)) {
     const [sender, receiver] = [columns.indexOf(from), columns.indexOf(to)];
     const described = sender >= 0 && receiver >= 0 ? look.describeMessage(message) : undefined;
     if (!described) continue;
@@ -49,7 +49,14 @@ export function wiresOf<Message>(
     const wire = wires.get(key) ?? { label: described.label, hub, hops: [] };
     wires.set(key, wire);
     if (!wire.hops.some((hop) => hop.sender === sender && hop.receiver === receiver))
-      wire.hops.push({ sender, receiver, from: sentAt, until: arrivesAt, fate });
+      wire.hops.push({
+        sender,
+        receiver,
+        from: sentAt,
+        until: arrivesAt,
+        fate,
+        ...(fate === 'in flight' && { message: id }),
+      });
   }
   const busy = new Set(Array.from(important.values(), ({ hub }) => hub));
   const fillers = [...routine.values()].filter(({ hub }) => !busy.has(hub));

@@ -40,11 +40,11 @@ export function copiesInFlight<Message>(
   rows: readonly LogRow[],
   columnsOf: (message: Message) => readonly number[],
 ): LogArrow[] {
-  return simulator.messagesInFlight().flatMap(({ message, sentAt, arrivesAt, ...link }) => {
+  return simulator.messagesInFlight().flatMap(({ id, message, sentAt, arrivesAt, ...link }) => {
     const from = rows.findIndex(({ node }) => node === link.from);
     const to = rows.findIndex(({ node }) => node === link.to);
     if (from < 0 || to < 0 || from === to) return [];
-    const flight = { sentAt, arrivesAt };
+    const flight = { message: id, sentAt, arrivesAt };
     return columnsOf(message).map((column): LogArrow => ({ kind: 'copy', from, to, column, tone: 'active', flight }));
   });
 }

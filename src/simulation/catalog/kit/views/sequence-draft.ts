@@ -62,7 +62,7 @@ export class SequenceDraft {
   }
 
   send(message: number, way: Pick<Arrow, 'from' | 'to' | 'arrivesAt'>, caption: Caption): void {
-    const arrow: Arrow = { ...way, fate: 'in-flight', sentAt: this.now };
+    const arrow: Arrow = { ...way, message, fate: 'in-flight', sentAt: this.now };
     const row = this.rowToLeaveIn(arrow, caption) ?? this.addRow();
     row.caption = caption;
     row.arrows.push(arrow);

@@ -1,0 +1,33 @@
+/** Helps a simulation say what a click on its nodes offers. */
+import type { Dial } from '../../../shared/contract/offers.ts';
+import type { Command } from '../../../engine/scene/vocabulary.ts';
+import type { NodeId } from '../../../engine/sim/process.ts';
+import { formatCount } from './format.ts';
+
+/** An amount that a node changes on a command such as `load 4000`. */
+export interface Amount {
+  readonly title: string;
+  readonly verb: string;
+  /** From the least to the most. */
+  readonly steps: readonly number[];
+  readonly unit: string;
+  /** Until the first such command. */
+  readonly initial: number;
+}
+
+/** The dial of an amount. An amount between two steps gets a step of its own, so that the dial never misstates it. */
+export function dialOf({ title, verb, steps, unit, initial }: Amount, node: NodeId, told: readonly Command[]): Dial {
+  const latest = Number(latestOf(verb, node, told) ?? initial);
+  const all = [...new Set([...steps, initial, latest].filter(Number.isFinite))].sort((one, other) => one - other);
+  return {
+    title,
+    steps: all.map((amount) => ({ label: `${formatCount(amount)} ${unit}`, command: `${verb} ${amount}` })),
+    chosen: Math.max(0, all.indexOf(latest)),
+  };
+}
+
+/** The argument of a node's latest command with this verb. */
+export function latestOf(verb: string, node: NodeId, told: readonly Command[]): string | undefined {
+  const words = told.filter((each) => each.node === node).map(({ command }) => command.trim().split(/\s+/));
+  return words.findLast(([first]) => first === verb)?.[1];
+}

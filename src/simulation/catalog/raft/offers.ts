@@ -1,0 +1,15 @@
+/** What a click on a client of Raft offers. */
+import type { Offers } from '../../../shared/contract/offers.ts';
+import type { Command } from '../../../engine/scene/vocabulary.ts';
+import type { Node } from '../../../engine/sim/node.ts';
+import type { PicturedMoment } from '../kit/definition.ts';
+
+export function offersOfRaft(_: Node<unknown>, { label }: PicturedMoment<unknown>, told: readonly Command[]): Offers {
+  const value = told.length + 1;
+  return {
+    requests: [
+      { label: `Set ${label('x')} to ${value}`, command: `set x ${value}` },
+      { label: `Read ${label('x')}`, command: 'get x' },
+    ],
+  };
+}

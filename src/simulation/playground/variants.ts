@@ -1,0 +1,99 @@
+/** Runs a scene with the reader's choices. Playing is running again, from the start. */
+import type { Scene } from '../../engine/scene/scene.ts';
+import type { Micros } from '../../engine/sim/time.ts';
+import { isSameRun, type PlayInput, type PlayView } from '../../shared/contract/playground.ts';
+import { UserError } from '../../shared/util/user-error.ts';
+import { valuesIn } from '../catalog/system.ts';
+import { controlsOf, vary } from '../scenario/controls.ts';
+import { describePuzzle, playMoves } from './attempt.ts';
+import { PlayedRun, type Setup } from './played-run.ts';
+
+/** The scenes that a player can run again. It's plain data, so a saved page can contain it. */
+export interface Script {
+  /** Scenes of the same simulation, of which the reader picks one by its title. */
+  readonly presets: readonly Scene[];
+  /** A simulator's scenes only run until they first say something. From there on, the learner acts. */
+  readonly isLive: boolean;
+  /** How many things the story of a scene says or asks. */
+  readonly remarks: number;
+}
+
+/** The runs for an input. */
+export interface Variant {
+  readonly view: PlayView;
+  readonly own: PlayedRun;
+  /** The other side, if the input asks for it. */
+  readonly twin: PlayedRun | undefined;
+  /** Where the story, the last move or the simulator begins, and where it ends. */
+  readonly from: Micros;
+  readonly to: Micros;
+}
+
+/** @throws UserError for a preset that the script doesn't have */
+export function initialInput(script: Script, { definition }: Setup, preset = 0): PlayInput {
+  const scene = presetOf(script, preset);
+  if (scene.puzzle) return { preset, choices: [], side: 0, isPaired: false };
+  const { comparison, seeds } = scene;
+  const values = valuesIn(definition, scene, seeds.first);
+  const side = comparison?.options.findIndex(({ value }) => value === values[comparison.parameter]) ?? -1;
+  const choices = controlsOf(scene, values).map(({ chosen }) => chosen);
+  return { preset, choices, side: side < 0 ? null : side, isPaired: script.isLive && side >= 0 };
+}
+
+/** @throws UserError for choices that don't exist or don't go together */
+export async function playVariant(script: Script, setup: Setup, input: PlayInput): Promise<Variant> {
+  const scene = presetOf(script, input.preset);
+  const initial = initialInput(script, setup, input.preset);
+  const presets = script.presets.length > 1 ? script.presets.map(({ title }) => title) : [];
+  const view = { input, initial, presets, controls: [], sides: [], tip: null, puzzle: null };
+  return scene.puzzle ? playPuzzle(scene, setup, view) : playControls(scene, script, setup, view);
+}
+
+function presetOf({ presets }: Script, preset: number): Scene {
+  const scene = presets[preset];
+  if (!scene) throw new UserError('The simulator no longer has this preset.', 'Reopen it.');
+  return scene;
+}
+
+async function playControls(scene: Scene, { isLive, remarks }: Script, setup: Setup, view: PlayView): Promise<Variant> {
+  const { input, initial } = view;
+  const { comparison, ...uncompared } = scene;
+  const [first, second] = input.side === null ? vary(uncompared, input.choices) : vary(scene, input.choices);
+  if (input.side !== null && (!second || input.side > 1)) throw new UserError('The scene has no such comparison.');
+  const [shown, other] = input.side === 1 ? [second!, first] : [first!, second];
+  const own = new PlayedRun(shown, setup);
+  const twin = input.isPaired && other ? new PlayedRun(other, setup) : undefined;
+  const runs = twin ? [own, twin] : [own];
+  const from = await own.runToRemark(1);
+  let to = 0;
+  for (const run of runs) to = Math.max(to, await run.runToRemark(isLive ? 1 : remarks));
+  // The story may go on after its last word. What follows a simulator's tip only demonstrates it.
+  if (!isLive) for (const run of runs) await (isSameRun(input, initial) ? run.runUntil(() => false) : run.runTo(to));
+  const [tip] = own.remarks;
+  return {
+    view: {
+      ...view,
+      controls: controlsOf(scene, own.values).map((each, control) => ({ ...each, chosen: input.choices[control]! })),
+      sides: comparison?.options.map(({ label }) => label) ?? [],
+      tip: isLive && tip?.kind === 'say' ? tip.text : null,
+    },
+    own,
+    twin,
+    from: tip ? from : 0,
+    to,
+  };
+}
+
+async function playPuzzle(scene: Scene, setup: Setup, view: PlayView): Promise<Variant> {
+  const puzzle = scene.puzzle!;
+  const { choices, isPaired } = view.input;
+  const own = await playMoves(scene, choices, setup);
+  const fixed = isPaired && puzzle.fix ? await playMoves(scene, choices, setup, puzzle.fix) : undefined;
+  return {
+    view: { ...view, sides: fixed ? ['Your run', puzzle.fix!.label] : [], puzzle: describePuzzle(puzzle, own, fixed) },
+    own: own.played,
+    twin: fixed?.played,
+    from: fixed ? puzzle.from : own.changedAt,
+    to: Math.max(own.end, fixed?.end ?? 0),
+  };
+}

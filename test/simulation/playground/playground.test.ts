@@ -1,0 +1,142 @@
+import assert from 'node:assert/strict';
+import { ATTACK, CUT, puzzle, STORE, WITH_CONTROLS, WRITE } from './scenes.ts';
+import { played } from './played.ts';
+
+const LIVE = `${STORE}
+compare store asynchronous-leader "Fast", majority "Careful"
+switch "Regions" regions 3, 4
+at 1s { say "Try it." wait 10ms crash s1 }`;
+
+const broken = ({ violations, cursor, twin }) => [
+  violations.filter(({ step }) => step <= cursor.step).length,
+  twin?.broken.length,
+];
+const statuses = ({ nodes }) =>
+  nodes.filter(({ status }) => status !== 'up').map(({ name, status }) => `${name} ${status}`);
+
+describe('a scene with controls', () => {
+  it('opens on its own run, and has the other side only when asked', async () => {
+    const { view, choose } = await played(WITH_CONTROLS);
+    assert.deepEqual(
+      [view.play.input, view.twin],
+      [{ preset: 0, choices: [0, 1], side: 0, isPaired: false }, undefined],
+    );
+    const paired = await choose({ isPaired: true });
+    assert.deepEqual([paired.cursor, paired.twin.main.kind], [view.cursor, 'cluster']);
+  });
+
+  it('shows how the story ends on both sides with other settings', async () => {
+    const { choose, seek } = await played(WITH_CONTROLS);
+    assert.equal((await choose({ choices: [1, 0], isPaired: true })).cursor.time, 1_010_000);
+    assert.deepEqual(broken(await choose({ choices: [1, 1] })), [0, 1]);
+    assert.deepEqual(broken(await seek({ time: 1_010_000 })), [0, 0]);
+  });
+
+  it('keeps its run if a choice doesn’t exist', async () => {
+    const { choose, snapshot } = await played(WITH_CONTROLS);
+    await choose({ choices: [1, 0] });
+    for (const wrong of [{ choices: [2, 0] }, { side: 2 }, { preset: 1 }])
+      await assert.rejects(choose(wrong), { name: 'UserError' });
+    assert.deepEqual((await snapshot()).play.input.choices, [1, 0]);
+  });
+
+  it('returns to its story on a restart', async () => {
+    const { view, choose, act, restart } = await played(WITH_CONTROLS);
+    await choose({ choices: [1, 0] });
+    await act({ kind: 'crash', node: 1 });
+    assert.deepEqual(await restart(null), view);
+  });
+
+  it('drops the other side once the tools have led to another run', async () => {
+    const { choose, session, snapshot } = await played(WITH_CONTROLS);
+    await choose({ isPaired: true });
+    await session.configure({ regions: 4 });
+    const { twin, play } = await snapshot();
+    assert.deepEqual([twin, play.input.isPaired], [undefined, false]);
+  });
+});
+
+describe('a simulator', () => {
+  it('opens side by side at its tip, and leaves out what follows', async () => {
+    const { view, seek } = await played(LIVE, true);
+    assert.deepEqual([view.play.tip, view.cursor.time, view.play.input.isPaired], ['Try it.', 1_000_000, true]);
+    assert.deepEqual(statuses(await seek({ time: 2_000_000 })), []);
+  });
+
+  it('gives an action to both sides, whichever was clicked, and undoes it on both', async () => {
+    const { act, actOnTwin, undo } = await played(LIVE, true);
+    await act({ kind: 'crash', node: 0 });
+    const both = await actOnTwin({ kind: 'pause', node: 1 });
+    assert.deepEqual([both, both.twin].map(statuses), Array(2).fill(['Virginia crashed', 's2 paused']));
+    const undone = await undo(null);
+    assert.deepEqual([undone, undone.twin].map(statuses), Array(2).fill(['Virginia crashed']));
+    assert.equal((await undo(null)).undoes, undefined);
+  });
+
+  it('repeats the actions with other settings, on the nodes of the same names', async () => {
+    const { act, choose, seek } = await played(LIVE, true);
+    await act({
+      kind: 'partition',
+      groups: [
+        [0, 3],
+        [1, 2, 4, 5],
+      ],
+    });
+    await act({ kind: 'crash', node: 3 });
+    await seek({ time: 1_500_000 });
+    const view = await choose({ choices: [1] });
+    const cutOff = new Set(view.cuts.filter(({ from }) => from === 1).map(({ to }) => view.nodes[to].name));
+    assert.deepEqual(
+      [statuses(view), [...cutOff], view.cursor.time],
+      [['Ana crashed'], ['Virginia', 'Ana'], 1_500_000],
+    );
+  });
+
+  it('drops the matching message on the other side', async () => {
+    const { act } = await played(LIVE, true);
+    const isRequest = ({ from }) => from === 3;
+    const { messages, twin } = await act({ kind: 'command', node: 3, command: 'read x' });
+    assert.ok(twin.messages.some(isRequest));
+    const after = await act({ kind: 'drop', message: messages.find(isRequest).id });
+    assert.deepEqual(
+      [after, after.twin].map((side) => side.messages.some(isRequest)),
+      [false, false],
+    );
+  });
+
+  it('comes back with its choices, its actions and its other side', async () => {
+    const before = await played(LIVE, true);
+    await before.choose({ choices: [1] });
+    const view = await before.act({ kind: 'crash', node: 0 });
+    const { view: after } = await played(LIVE, true, {
+      session: before.session.save(),
+      play: before.playground.save(),
+    });
+    assert.deepEqual(
+      [after.play, after.main, after.twin.main, after.undoes],
+      [view.play, view.main, view.twin.main, view.undoes],
+    );
+  });
+});
+
+describe('a puzzle', () => {
+  it('shows where the last move begins, and has no time beyond its end', async () => {
+    const { choose, seek } = await played(puzzle());
+    const { cursor, horizon } = await choose({ choices: [CUT, WRITE] });
+    assert.deepEqual([cursor.time, horizon], [1_000_000, 1_200_000]);
+    assert.equal((await seek({ time: horizon })).nextTime, null);
+  });
+
+  it('takes only its own moves', async () => {
+    const { act } = await played(puzzle());
+    await assert.rejects(act({ kind: 'heal' }), /only takes its own moves/);
+  });
+
+  it('says that a fix holds only after it has stopped the learner’s moves', async () => {
+    const holds = async (text, isPaired) =>
+      (await (await played(text)).choose({ choices: ATTACK, isPaired })).play.puzzle.fix.holds;
+    assert.equal(await holds(puzzle(), false), null);
+    assert.equal(await holds(puzzle(), true), true);
+    assert.equal(await holds(puzzle({ fix: 'store asynchronous-leader' }), true), false);
+  });
+});

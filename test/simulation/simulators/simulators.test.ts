@@ -1,0 +1,51 @@
+import assert from 'node:assert/strict';
+import { simulations } from '../../../src/simulation/catalog/registry.ts';
+import { Playground } from '../../../src/simulation/playground/playground.ts';
+import { carryOut } from '../../../src/simulation/scenario/trial.ts';
+import { liveScriptOf, pictureOf } from '../../../src/simulation/simulators/scripts.ts';
+import { SIMULATORS } from '../../../src/simulation/simulators/simulators.ts';
+import { createSession } from '../../harness/sessions.ts';
+
+const pause = async () => {};
+
+describe('the simulators', () => {
+  it('include one for each simulation, under the id that stored panels have', () => {
+    const ids = SIMULATORS.map(({ id }) => id);
+    assert.deepEqual(
+      [...simulations.keys()].filter((type) => !ids.includes(type)),
+      [],
+    );
+  });
+
+  for (const { id, title } of SIMULATORS) {
+    it(`${title}: following the tip leads to what the scenario claims, and to a picture`, async () => {
+      for (const scene of liveScriptOf(id).presets) {
+        const { failures } = carryOut(scene, scene.seeds.first);
+        assert.deepEqual(
+          failures.map(({ what, why }) => `${scene.title}: ${what} ${why}`),
+          [],
+        );
+      }
+      assert.equal((await pictureOf(id, pause)) === null, simulations.get(id)?.views === undefined && id !== 'cap');
+    });
+
+    it(`${title}: opens with a tip, and takes every setting and every offer`, async () => {
+      const script = liveScriptOf(id);
+      const session = createSession(script.presets[0].system.type);
+      const playground = await Playground.open(session, script, pause);
+      const methods = playground.methods(async (view) => playground.complete(await view));
+      for (const preset of script.presets.keys()) {
+        const { play, nodes } = await methods.choose({ ...playground.save().input, preset });
+        assert.ok(play.tip, 'It says what to try.');
+        for (const { id: node, requests = [], dials = [] } of nodes)
+          for (const { command } of [...requests, ...dials.map(({ steps }) => steps.at(-1))]) {
+            await methods.act({ kind: 'command', node, command });
+            await methods.undo();
+          }
+        for (const [control, { options }] of play.controls.entries())
+          for (const option of options.keys())
+            await methods.choose({ ...play.input, choices: play.input.choices.with(control, option) });
+      }
+    });
+  }
+});

@@ -1,0 +1,24 @@
+import assert from 'node:assert/strict';
+import { pagesOf } from '../../../../webviews/simulation/player/pages.ts';
+
+/** @param moments what each tells, as in `say ask` */
+const pages = (...moments: string[]) =>
+  pagesOf(moments.map((kinds) => ({ told: kinds.split(' ').map((kind) => ({ kind })) })))
+    .map(({ kind, moment }) => `${kind} ${moment}`)
+    .join(', ');
+
+describe("a story's pages", () => {
+  it('explain a prediction once the run has reached the next moment', () =>
+    assert.equal(pages('say', 'ask', 'say', 'say'), 'text 0, question 1, explanation 2, text 3'));
+
+  it('explain a question at once if another one follows, or no moment does', () =>
+    assert.equal(
+      pages('say ask ask', 'ask'),
+      'text 0, question 0, explanation 0, question 0, explanation 1, question 1, explanation 1',
+    ));
+
+  it('begin with a question if nothing is said before it', () =>
+    assert.equal(pages('ask'), 'question 0, explanation 0'));
+
+  it('are one for a scene without moments', () => assert.equal(pages(), 'text 0'));
+});

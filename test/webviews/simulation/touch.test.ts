@@ -1,0 +1,77 @@
+/** The picture as the control, in the simulators themselves. */
+import assert from 'node:assert/strict';
+import { Playground } from '../../../src/simulation/playground/playground.ts';
+import { liveScriptOf } from '../../../src/simulation/simulators/scripts.ts';
+import { createSession } from '../../harness/sessions.ts';
+import { frames } from '../panels.ts';
+import { modelOf } from '../simulation-model.ts';
+import { simulationPanels } from './panel.ts';
+
+describe('a simulator’s picture', () => {
+  const { showModel } = simulationPanels();
+
+  async function open(id: string, { reducedMotion = false, speed = 10 } = {}) {
+    const script = liveScriptOf(id);
+    const session = createSession(script.presets[0].system.type);
+    const playground = await Playground.open(session, script, async () => {});
+    const view = { width: 930, height: 700, reducedMotion, kept: { look: { tools: false, speed } } };
+    const panel = await showModel(modelOf(session, { playground }), view);
+    const { page } = panel;
+    const pick = async (target: string, item: string | RegExp) => {
+      await page.locator(`[role=img] ${target}`).first().click();
+      await page.getByRole('menuitem', { name: item }).click();
+    };
+    const pane = (name: string | RegExp) => page.getByRole('group', { name });
+    return { ...panel, pick, pane };
+  }
+
+  it('gives a stale read under AP and a refusal under CP for the same five clicks', async () => {
+    const { page, pick, pane, audit } = await open('cap');
+    await page.locator('[data-gap]').nth(1).click();
+    await pick('[data-node="3"]', 'Set price to 11');
+    await pane(/^CP/).getByText('2 served').waitFor();
+    await pick('[data-node="5"]', 'Read price');
+    await pane(/^AP/).getByText('1 stale').waitFor();
+    await pane(/^CP/).getByText('1 refused').waitFor();
+    await audit();
+  });
+
+  for (const reducedMotion of [false, true])
+    it(`takes a cut, a request and an undo by keyboard, with${reducedMotion ? '' : 'out'} reduced motion`, async () => {
+      const { pane, press, untilText, page } = await open('cap', { reducedMotion });
+      await pane(/^AP/).getByRole('button', { name: 'Virginia', exact: true }).focus();
+      // Three servers and three clients come before the gaps.
+      await press(`${'ArrowRight '.repeat(6)}Enter`);
+      await pane(/^AP/).getByRole('button', { name: 'Heal the network between Virginia and Oregon' }).waitFor();
+      await pane(/^AP/).getByRole('button', { name: 'Ana', exact: true }).press('Enter');
+      await press('Enter');
+      await pane(/^CP/).getByText('1 refused').waitFor();
+      assert.equal(await page.locator(':focus').innerText(), 'Ana');
+      await press('u u');
+      await untilText('No link is cut.');
+    });
+
+  it('holds a message that has the focus, and drops it', async () => {
+    const { page, pick, press, sees, button, time } = await open('two-phase-commit', { speed: 0.1 });
+    await pick('[data-node="0"]', 'Begin transaction T1');
+    await button(/Coordinator to Hotels$/).focus();
+    await frames(page, 3);
+    const held = await time();
+    await frames(page, 30);
+    assert.equal(await time(), held);
+    await press('Enter Enter');
+    await sees('prepare (lost)');
+  });
+
+  it('turns a dial while the traffic runs, and offers no faults that are beside the subject', async () => {
+    const { page, press, sees } = await open('dynamodb');
+    await page.getByRole('slider', { name: 'Load' }).focus();
+    await press('ArrowLeft');
+    await sees('1,000 writes/s');
+    await page.locator('[role=img] [data-node="0"]').click();
+    assert.deepEqual(
+      (await page.getByRole('menuitem').allInnerTexts()).filter((item) => /Crash|Cut|Pause/.test(item)),
+      [],
+    );
+  });
+});

@@ -1,0 +1,115 @@
+/** The panel's header: its title, the choice of picture, and the switch for the tools. */
+import { useComputed } from '@preact/signals';
+import { CounterpartsButton } from './counterparts.tsx';
+import { ExportButton } from './export.tsx';
+import type { Look } from './look.ts';
+import type { SimulationModel } from './model.ts';
+
+interface HeaderProps {
+  readonly model: SimulationModel;
+  readonly onHelp: () => void;
+}
+
+export function Header({ model, onHelp }: HeaderProps) {
+  const { title, branches, branch } = model.view.value;
+  const { tools } = model.look;
+  return (
+    <header class={tools.value ? 'head' : 'head head-slim'}>
+      <h1>{title}</h1>
+      {tools.value && branches.length > 1 && (
+        <button type="button" class="chip chip-branch" onClick={() => model.openPart('branches')}>
+          Branch: {model.branchLabel(branch)}
+        </button>
+      )}
+      <span class="head-tools">
+        <PictureChoice model={model} />
+        {tools.value && <HeadTools model={model} onHelp={onHelp} />}
+        <button
+          type="button"
+          class="chip chip-tools"
+          aria-expanded={tools.value}
+          onClick={() => (tools.value = !tools.value)}
+        >
+          Tools
+        </button>
+      </span>
+    </header>
+  );
+}
+
+function HeadTools({ model, onHelp }: HeaderProps) {
+  const { predicts, isPage, ownCode } = model.view.value;
+  const isPredicting = model.predicting.value;
+  return (
+    <>
+      {predicts && (
+        <button
+          type="button"
+          class="chip"
+          aria-pressed={isPredicting}
+          onClick={() => model.predictFirst(!isPredicting)}
+        >
+          Predict first
+        </button>
+      )}
+      {!isPage && (
+        <button type="button" class="chip" onClick={() => model.savePage()}>
+          Save as a Page…
+        </button>
+      )}
+      {!ownCode && !isPage && (
+        <>
+          <ExportButton model={model} />
+          <CounterpartsButton model={model} />
+        </>
+      )}
+      <button type="button" class="chip" aria-haspopup="dialog" onClick={onHelp}>
+        Keyboard shortcuts and legend
+      </button>
+    </>
+  );
+}
+
+const PICTURES: readonly (readonly [Look['picture'], string, string])[] = [
+  ['network', 'Network', 'The nodes and their messages at one moment'],
+  ['space-time', 'Space-time', 'The run over time: a line for each node, an arrow for each message'],
+  ['both', 'Both', 'The network and the run over time'],
+];
+
+/** The simulation's main views and the network. The tools add the run over time. */
+function PictureChoice({ model }: { readonly model: SimulationModel }) {
+  const { picture, tools } = model.look;
+  const { views } = model.view.value;
+  const showsMain = model.showsMain.value;
+  const other = picture.value === 'main' ? 'network' : picture.value;
+  const others = PICTURES.filter(([id]) => id === 'network' || id === other || tools.value);
+  const isArranged = useComputed(() => model.view.value.elements.arrangement !== null).value;
+  if (!views && (others.length === 1 || isArranged)) return null;
+  return (
+    <span class="picture-choice" role="group" aria-label="Picture">
+      {views?.names.map((name) => (
+        <button
+          key={name}
+          type="button"
+          class="chip"
+          aria-pressed={showsMain && views.shown === name}
+          onClick={() => model.showView(name)}
+        >
+          {name.charAt(0).toUpperCase() + name.slice(1)}
+        </button>
+      ))}
+      {others.map(([id, label, title]) => (
+        <button
+          key={id}
+          type="button"
+          class="chip"
+          title={title}
+          aria-pressed={!showsMain && other === id}
+          onClick={() => (picture.value = id)}
+        >
+          {label}
+        </button>
+      ))}
+    </span>
+  );
+}

@@ -1,0 +1,160 @@
+/** A scene's story: the text or the question for this moment, and the buttons that lead on. */
+import type { ComponentChildren } from 'preact';
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import { askedIn, narrationOf } from '../../../src/shared/contract/scene-questions.ts';
+import type { SimulationView } from '../../../src/shared/contract/simulation.ts';
+import { submitOnEnter } from '../../kit/enter.ts';
+import type { SimulationModel } from '../model.ts';
+import { momentsOf } from '../moments.ts';
+import type { Move } from './narrator.ts';
+import { Choices, Explanation, type Tell } from './question.tsx';
+import { Turn } from './turn.tsx';
+
+const LABELS: Readonly<Record<Move, string>> = {
+  skip: 'Skip',
+  answer: 'Answer',
+  next: 'Next',
+  rest: 'Next',
+  rewind: 'Watch again',
+};
+
+interface NarrationProps {
+  readonly model: SimulationModel;
+  readonly tell: Tell;
+  /** Follows the last page. */
+  readonly ending?: ComponentChildren;
+}
+
+export function Narration({ model, tell, ending }: NarrationProps) {
+  const { narrator } = model;
+  const form = useRef<HTMLFormElement>(null);
+  const focusOn = (selector: string): void => form.current?.querySelector<HTMLElement>(selector)?.focus();
+  // A question makes a figure taller. A learner who has moved on in the meantime is left alone.
+  useLayoutEffect(() => {
+    if (!form.current?.contains(document.activeElement) || !isInView(form.current)) return;
+    form.current.closest('figure')?.scrollIntoView({ block: 'nearest' });
+    if (narrator.move.value === 'answer') focusOn('input');
+  }, [narrator.at.value]);
+  const { hasLeft } = narrator.place.value;
+  const submit = (event: Event): void => {
+    event.preventDefault();
+    // The choices are about to be disabled, and would take the focus with them.
+    if (narrator.draft.value.length > 0) focusOn('.story-forward');
+    if (hasLeft) narrator.returnTo(narrator.at.value);
+    else narrator.forward();
+  };
+  return (
+    <section class="scene" aria-label="Scene" tabIndex={-1} data-first-focus={model.isFigure ? undefined : true}>
+      <form ref={form} class="narration" onKeyDown={submitOnEnter} onSubmit={submit}>
+        <div class="narration-text">
+          {hasLeft ? <Departure view={model.view.value} /> : <Told model={model} tell={tell} ending={ending} />}
+        </div>
+        <div class="narration-turns">
+          {model.isStill ? <span class="muted">Answer to see how the run continues.</span> : <Turns model={model} />}
+        </div>
+      </form>
+    </section>
+  );
+}
+
+function Departure({ view: { twin } }: { readonly view: SimulationView }) {
+  return (
+    <p role="status">
+      This is your own run now, so the story doesn’t describe it.
+      {twin && ' Both sides face the same requests and faults.'}
+    </p>
+  );
+}
+
+function Told({ model, tell, ending }: NarrationProps) {
+  const { narrator } = model;
+  const { draft, given } = narrator;
+  const view = model.view.value;
+  const page = narrator.page.value;
+  const moment = momentsOf(view)[page.moment];
+  const text = moment ? narrationOf([moment]) : '';
+  const goal = view.scene?.goal;
+  // In a lesson, the text before the figure says what to look for.
+  const showsGoal = goal && narrator.at.value === 0 && (!model.isFigure || !moment);
+  const isExplained = page.kind === 'explanation' && view.notebook.answers[page.id] !== undefined;
+  const isLast = narrator.at.value === narrator.pages.value.length - 1;
+  return (
+    <>
+      <div role="status">
+        {showsGoal && (
+          <p class="scene-goal">
+            <strong>Goal:</strong> {goal}
+          </p>
+        )}
+        {isExplained && <Explanation question={page.question} chosen={given.value ?? []} tell={tell} />}
+        {text !== '' && <p class="scene-text">{tell(text)}</p>}
+        {moment?.told.map(
+          (told, place) =>
+            told.kind === 'failure' && (
+              <p key={place} class="scene-text complaint">
+                <span aria-hidden="true">✗</span> Differs from the scenario
+                {told.what === '' ? '' : `: ${told.what.replace(/\.$/, '')}`}. {told.why}
+              </p>
+            ),
+        )}
+      </div>
+      {page.kind === 'question' && (
+        <Choices
+          question={page.question}
+          chosen={given.value ?? draft.value}
+          tell={tell}
+          disabled={given.value !== undefined || model.playback.traveling.value}
+          onChoose={(places) => (draft.value = places)}
+        />
+      )}
+      {/* The ending could give away the answer to an open question. */}
+      {isLast && narrator.firstOpen.value < 0 && ending}
+    </>
+  );
+}
+
+/** The main button keeps its place, and so the focus, whatever its label. */
+function Turns({ model }: { readonly model: SimulationModel }) {
+  const { narrator } = model;
+  const { play, inCourse } = model.view.value;
+  const at = narrator.at.value;
+  const move = narrator.move.value;
+  const count = narrator.pages.value.length;
+  const isLast = at === count - 1;
+  const open = narrator.firstOpen.value;
+  if (narrator.place.value.hasLeft) return <Turn isMain label="Back to the story" />;
+  const showsResult = (inCourse?.isDone === true && at === 0) || (isLast && open < 0 && count > 1);
+  const canCompare = play !== undefined && play.sides.length > 0 && !play.input.isPaired;
+  return (
+    <>
+      <Turn
+        isMain
+        label={LABELS[move]}
+        isPrimary={move !== 'skip' && move !== 'rewind' && !showsResult}
+        isDisabled={move === 'answer' && narrator.draft.value.length === 0}
+      />
+      <Turn label="Back" isDisabled={at === 0 && move !== 'skip'} onClick={() => narrator.back()} />
+      {move === 'answer' && <Turn label="Skip the question" onClick={() => narrator.skipQuestion()} />}
+      {isLast && open >= 0 && (
+        <Turn label="Go to the open question" isPrimary onClick={() => narrator.returnTo(open)} />
+      )}
+      {isLast && canCompare && <Turn label="Compare side by side" onClick={() => model.showSide('both')} />}
+      <span class="muted">{showsResult ? resultOf(model.view.value) : `${at + 1} of ${count}`}</span>
+    </>
+  );
+}
+
+/** Answers from an earlier visit aren't known. */
+function resultOf(view: SimulationView): string {
+  const outcomes = askedIn(momentsOf(view), view.notebook).map(({ outcome }) => outcome);
+  const right = outcomes.filter((outcome) => outcome === 'right').length;
+  const wrong = outcomes.filter((outcome) => outcome === 'wrong').length;
+  if (right + wrong === 0) return 'You’ve seen this scene.';
+  const review = wrong > 0 && view.inCourse ? ' What you missed returns in Practice.' : '';
+  return `${right} of ${right + wrong} right.${review}`;
+}
+
+function isInView(element: Element): boolean {
+  const { top, bottom } = element.getBoundingClientRect();
+  return bottom > 0 && top < window.innerHeight;
+}

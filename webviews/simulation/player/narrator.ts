@@ -1,0 +1,124 @@
+/** Leads through a scene's pages. If the run moves in another way, such as by its slider, the page follows. */
+import { batch, computed, effect, signal, untracked } from '@preact/signals';
+import { withAnswer } from '../../../src/shared/contract/scene-questions.ts';
+import type { Notebook, SimulationView } from '../../../src/shared/contract/simulation.ts';
+import { derived, type Parts } from '../../kit/parts.ts';
+import { momentsOf, placeIn } from '../moments.ts';
+import type { Playback } from '../playback.ts';
+import { pagesOf, type Page } from './pages.ts';
+
+/** What the main button does. `rest` plays a scene that tells nothing after its start. */
+export type Move = 'skip' | 'answer' | 'next' | 'rest' | 'rewind';
+
+interface NarratorOptions {
+  readonly view: Parts<SimulationView>;
+  readonly playback: Playback;
+  /** Goes to a moment in the scene's own run, whichever run is shown. */
+  readonly goToMoment: (moment: number) => void;
+  readonly amend: (change: (view: SimulationView) => Notebook) => Promise<boolean>;
+}
+
+export class Narrator {
+  private readonly options: NarratorOptions;
+  private readonly turnedTo = signal(0);
+  private isAnswering = false;
+  readonly pages = derived(() => pagesOf(momentsOf(this.options.view.value)));
+  readonly place = derived(() => placeIn(this.options.view.value));
+  readonly at = computed(() => Math.min(this.turnedTo.value, this.pages.value.length - 1));
+  readonly page = computed(() => this.pages.value[this.at.value]!);
+  /** What the learner has chosen, but not yet submitted. */
+  readonly draft = signal<readonly number[]>([]);
+  /** The answer to the page's question; undefined if it is open or was skipped. */
+  readonly given = computed(() => {
+    const answer = this.answerOn(this.page.value);
+    return answer?.length ? answer : undefined;
+  });
+  /** The first page with a question that the learner has neither answered nor skipped; -1 if there is none. */
+  readonly firstOpen = computed(() =>
+    this.pages.value.findIndex((page) => page.kind === 'question' && this.answerOn(page) === undefined),
+  );
+  readonly move = computed((): Move => {
+    const { playback, view } = this.options;
+    if (playback.traveling.value) return 'skip';
+    if (this.page.value.kind === 'question' && this.given.value === undefined) return 'answer';
+    if (this.at.value + 1 < this.pages.value.length) return 'next';
+    return momentsOf(view.value).length < 2 && view.value.cursor.step < view.value.head.step ? 'rest' : 'rewind';
+  });
+
+  constructor(options: NarratorOptions) {
+    this.options = options;
+    effect(() => {
+      const { at, hasLeft } = this.place.value;
+      if (!hasLeft && !options.playback.traveling.value) untracked(() => this.follow(Math.max(0, at)));
+    });
+    // A page that was hidden comes back at the end of a story that was read to its end.
+    const last = this.pages.value.length - 1;
+    const isOver = this.page.value.moment === this.pages.value[last]!.moment && this.firstOpen.value < 0;
+    if (isOver) this.turnTo(last);
+  }
+
+  forward(): void {
+    const { playback, view } = this.options;
+    switch (this.move.value) {
+      case 'skip':
+        return playback.arrive();
+      case 'answer':
+        return void (this.draft.value.length > 0 && this.answer(this.draft.value));
+      case 'next':
+        return this.goOn();
+      case 'rest':
+        return playback.travel({ time: view.value.head.time, target: { step: view.value.head.step } });
+      case 'rewind':
+        return this.returnTo(0);
+    }
+  }
+
+  /** Goes on without a prediction. The question can still be answered on the way back. */
+  skipQuestion(): void {
+    void this.answer([]);
+  }
+
+  /** From the way to the next page, it leads to the one that is still shown. */
+  back(): void {
+    this.returnTo(this.options.playback.traveling.value ? this.at.value : Math.max(0, this.at.value - 1));
+  }
+
+  returnTo(page: number): void {
+    this.options.goToMoment(this.pages.value[page]!.moment);
+    this.turnTo(page);
+  }
+
+  private goOn(): void {
+    const { view, playback } = this.options;
+    const next = this.at.value + 1;
+    const { moment } = this.pages.value[next]!;
+    const destination = momentsOf(view.value)[moment]!;
+    if (moment === this.page.value.moment) this.turnTo(next);
+    else if (view.value.branch === (destination.branch ?? 0)) playback.travel(destination, () => this.turnTo(next));
+    else this.returnTo(next);
+  }
+
+  private async answer(chosen: readonly number[]): Promise<void> {
+    const page = this.page.value;
+    if (page.kind !== 'question' || this.isAnswering) return;
+    this.isAnswering = true;
+    const isKept = await this.options.amend(({ notebook }) => withAnswer(notebook, page.id, chosen));
+    this.isAnswering = false;
+    if (isKept && this.page.value === page) this.goOn();
+  }
+
+  private follow(moment: number): void {
+    if (this.page.value.moment !== moment) this.turnTo(this.pages.value.findIndex((page) => page.moment >= moment));
+  }
+
+  private turnTo(page: number): void {
+    batch(() => {
+      this.turnedTo.value = Math.max(0, page);
+      this.draft.value = [];
+    });
+  }
+
+  private answerOn(page: Page): readonly number[] | undefined {
+    return page.kind === 'text' ? undefined : this.options.view.value.notebook.answers[page.id];
+  }
+}

@@ -1,0 +1,31 @@
+/** Splits a scene into what its story shows at a time. */
+import { answerKey, type SceneQuestion } from '../../../src/shared/contract/scene-questions.ts';
+import type { Moment } from '../../../src/shared/contract/simulation.ts';
+
+export type Page = { readonly moment: number } & (
+  | { readonly kind: 'text' }
+  /** `id` is the key of the answer in the notebook. */
+  | { readonly kind: 'question' | 'explanation'; readonly question: SceneQuestion; readonly id: string }
+);
+
+/**
+ * The learner predicts, watches, and then reads why: a moment's last question is explained at the next moment, if there
+ * is one. What the first moment says has a page of its own, so a figure keeps its height until the learner starts it.
+ */
+export function pagesOf(moments: readonly Moment[]): readonly Page[] {
+  const pages: Page[] = moments[0]?.told.every(({ kind }) => kind === 'ask') ? [] : [{ kind: 'text', moment: 0 }];
+  for (const [moment, { told }] of moments.entries()) {
+    const lastAsked = told.findLastIndex(({ kind }) => kind === 'ask');
+    if (lastAsked < 0 && pages.at(-1)!.moment < moment) pages.push({ kind: 'text', moment });
+    for (const [place, question] of told.entries()) {
+      if (question.kind !== 'ask') continue;
+      const id = answerKey(moment, place);
+      const explainedAt = place === lastAsked ? Math.min(moment + 1, moments.length - 1) : moment;
+      pages.push(
+        { kind: 'question', moment, question, id },
+        { kind: 'explanation', moment: explainedAt, question, id },
+      );
+    }
+  }
+  return pages;
+}

@@ -1,0 +1,89 @@
+/** A main view of the run, or of two runs side by side. */
+import type { OperationView } from '../../../src/shared/contract/elements.ts';
+import type { TwinView } from '../../../src/shared/contract/simulation.ts';
+import type { MainView } from '../../../src/shared/contract/views/main-view.ts';
+import { menuOf } from '../menus.ts';
+import type { SimulationModel } from '../model.ts';
+import { isViolationWithheld } from '../moments.ts';
+import { MainPicture } from '../views/main-picture.tsx';
+import { shareScale } from '../views/traffic/plot.ts';
+
+export function Panes({ model, main }: { readonly model: SimulationModel; readonly main: MainView }) {
+  const view = model.view.value;
+  const { nodes, messages, elements, cuts, twin, play } = view;
+  const own: TwinView = { main, nodes, messages, elements, cuts, broken: brokenIn(model) };
+  const runs = twin ? (play?.input.side === 1 ? [twin, own] : [own, twin]) : [own];
+  const scaled = shareScale(runs.map((run) => run.main));
+  const isLive = model.isLive.value;
+  const isTold = view.scene !== null && !play?.puzzle && !model.narrator.place.value.hasLeft;
+  return (
+    <div class="panes">
+      {runs.map((run, position) => {
+        const label = twin && play?.sides[position];
+        const hasTally = isLive && run.main.kind === 'cluster' && run.elements.operations.length > 0;
+        const scope = { run, isTwin: run === twin };
+        return (
+          <div key={run === twin} class="pane" role="group" aria-label={label ?? 'The run'}>
+            {label && (
+              <p class="pane-label">
+                <strong>{label}</strong>
+                {isTold && run === own && <span class="muted"> · the story follows this side</span>}
+              </p>
+            )}
+            <MainPicture
+              view={scaled[position]!}
+              time={model.clock}
+              touch={{
+                menuOf: (target) => menuOf(model, target, scope),
+                // A simulator's clients have to be within reach before they have done anything.
+                cast: isLive ? run.nodes.filter(({ requests }) => requests?.length).map(({ id }) => id) : [],
+                onOpen: () => model.playback.traveling.peek() && model.playback.pause(),
+              }}
+            />
+            {hasTally ? <Tally operations={run.elements.operations} /> : <Broken titles={run.broken} />}
+          </div>
+        );
+      })}
+    </div>
+  );
+}
+
+/** The guarantees that have broken so far. A lost order or a second charge shows nowhere else in the picture. */
+export function brokenIn({ view: { value: view } }: SimulationModel): string[] {
+  if (isViolationWithheld(view)) return [];
+  return view.violations.filter(({ step }) => step <= view.cursor.step).map(({ title }) => title);
+}
+
+export function Broken({ titles }: { readonly titles: readonly string[] }) {
+  return (
+    <div class="pane-foot" aria-live="polite">
+      {titles.map((title) => (
+        <span key={title} class="pane-violation">
+          ✗ {title}
+        </span>
+      ))}
+    </div>
+  );
+}
+
+const OUTCOMES = {
+  served: ({ result, problem }) => result !== null && problem === null,
+  stale: ({ problem }) => problem?.kind === 'wrong' || problem?.kind === 'weak',
+  refused: ({ problem }) => problem?.kind === 'refused' || problem?.kind === 'unknown',
+  lost: ({ problem }) => problem?.kind === 'lost',
+} satisfies Record<string, (operation: OperationView) => boolean>;
+
+function Tally({ operations }: { readonly operations: readonly OperationView[] }) {
+  return (
+    <div class="pane-foot" role="group" aria-label="Requests so far" aria-live="polite">
+      {Object.entries(OUTCOMES).map(([outcome, counts]) => {
+        const { length } = operations.filter(counts);
+        return (
+          <span key={outcome} class="tally" data-outcome={length > 0 ? outcome : undefined}>
+            <strong>{length}</strong> {outcome}
+          </span>
+        );
+      })}
+    </div>
+  );
+}

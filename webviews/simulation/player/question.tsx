@@ -1,0 +1,80 @@
+/** A scene's question, before and after its answer. */
+import type { ComponentChildren } from 'preact';
+import { useId } from 'preact/hooks';
+import { isRightAnswer, type SceneQuestion } from '../../../src/shared/contract/scene-questions.ts';
+import { describeOmissions } from '../../../src/shared/contract/selection.ts';
+import { answerOrder } from '../answer-order.ts';
+
+/** Renders a text of the scene. */
+export type Tell = (text: string) => ComponentChildren;
+
+interface QuestionProps {
+  readonly question: SceneQuestion;
+  /** The positions at which the chosen answers were written, not those at which they are shown. */
+  readonly chosen: readonly number[];
+  readonly tell: Tell;
+}
+
+interface ChoicesProps extends QuestionProps {
+  readonly disabled?: boolean;
+  readonly onChoose: (chosen: readonly number[]) => void;
+}
+
+/** One answer, or several if several are right. */
+export function Choices({ question: { question, answers }, chosen, tell, disabled = false, onChoose }: ChoicesProps) {
+  const group = useId();
+  const isMultiple = answers.filter(({ isRight }) => isRight).length !== 1;
+  const texts = answers.map(({ text }) => text);
+  return (
+    <fieldset class="options" disabled={disabled}>
+      <legend class="scene-question">
+        {tell(question)}
+        {isMultiple ? <span class="muted"> Select all that apply.</span> : null}
+      </legend>
+      {answerOrder(question, texts).map((place) => (
+        <label key={place} class="option option-label">
+          <input
+            type={isMultiple ? 'checkbox' : 'radio'}
+            name={group}
+            checked={chosen.includes(place)}
+            onChange={() => onChoose(isMultiple ? toggled(chosen, place) : [place])}
+          />
+          <span>{texts[place]}</span>
+        </label>
+      ))}
+    </fieldset>
+  );
+}
+
+/** A wrong prediction is how people learn, so it gets a quiet note, and the picture stays the loudest thing. */
+export function Explanation({ question, chosen, tell }: QuestionProps) {
+  const textsOf = (isRight: boolean, places = [...question.answers.keys()]): string =>
+    places
+      .flatMap((place) => (question.answers[place]?.isRight === isRight ? question.answers[place].text : []))
+      .join(' ');
+  const isRight = isRightAnswer(question, chosen);
+  const mistaken = textsOf(false, [...chosen]);
+  const missing =
+    chosen.length > 0 &&
+    describeOmissions(
+      question.answers.map((answer) => answer.isRight),
+      chosen,
+    );
+  return (
+    <div class={isRight ? 'explanation explanation-right' : 'explanation'}>
+      <p class="muted">{tell(question.question)}</p>
+      {mistaken !== '' && <p class="muted">You chose: {mistaken}</p>}
+      {missing && <p class="muted">Partly right: {missing}</p>}
+      <p>
+        <strong>
+          {isRight ? '✓ Right' : 'The answer'}: {textsOf(true)}
+        </strong>{' '}
+        {tell(question.explanation)}
+      </p>
+    </div>
+  );
+}
+
+function toggled(places: readonly number[], place: number): readonly number[] {
+  return places.includes(place) ? places.filter((each) => each !== place) : [...places, place];
+}

@@ -1,0 +1,121 @@
+/** The settings above the picture: presets, the comparison, a scene's controls, and a simulator's dials. */
+import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
+import type { PlayView } from '../../../src/shared/contract/playground.ts';
+import { derived } from '../../kit/parts.ts';
+import type { SimulationModel } from '../model.ts';
+
+export function Settings({ model }: { readonly model: SimulationModel }) {
+  const { play } = model.view.value;
+  if (!play || play.puzzle) return null;
+  const { presets, sides, controls, input, tip } = play;
+  return (
+    <div class="settings">
+      {presets.length > 0 && <Presets model={model} play={play} />}
+      {sides.length > 0 && (
+        <Switch
+          title="Show"
+          options={[...sides, 'Both']}
+          chosen={input.isPaired ? sides.length : (input.side ?? -1)}
+          onChoose={(side) => model.showSide(side < sides.length ? side : 'both')}
+        />
+      )}
+      {controls.map(({ style, title, options, chosen }, position) => {
+        const Control = style === 'slider' ? Slider : Switch;
+        const labels = options.map(({ label }) => label);
+        const choose = (option: number): void => model.setControl(position, option);
+        return <Control key={title} title={title} options={labels} chosen={chosen} onChoose={choose} />;
+      })}
+      {tip !== null && <Dials model={model} />}
+    </div>
+  );
+}
+
+function Presets({ model, play: { presets, input } }: { readonly model: SimulationModel; readonly play: PlayView }) {
+  return (
+    <select
+      aria-label="Preset"
+      value={input.preset}
+      onChange={({ currentTarget: { selectedIndex: preset } }) => model.choose((before) => ({ ...before, preset }))}
+    >
+      {presets.map((title, preset) => (
+        <option key={title} value={preset}>
+          {title}
+        </option>
+      ))}
+    </select>
+  );
+}
+
+/** A dial acts on the run as it goes, so it waits until the thumb is let go. */
+function Dials({ model }: { readonly model: SimulationModel }) {
+  const all = useMemo(
+    () => derived(() => model.view.value.nodes.flatMap(({ id, dials = [] }) => dials.map((dial) => ({ id, ...dial })))),
+    [model],
+  );
+  return (
+    <>
+      {all.value.map(({ id, title, steps, chosen }) => (
+        <Slider
+          key={`${id} ${title}`}
+          title={title}
+          options={steps.map(({ label }) => label)}
+          chosen={chosen}
+          waitsForRelease
+          onChoose={(step) => void model.act({ kind: 'command', node: id, command: steps[step]!.command })}
+        />
+      ))}
+    </>
+  );
+}
+
+interface ControlProps {
+  readonly title: string;
+  readonly options: readonly string[];
+  readonly chosen: number;
+  readonly waitsForRelease?: boolean;
+  readonly onChoose: (option: number) => void;
+}
+
+function Slider({ title, options, chosen, waitsForRelease = false, onChoose }: ControlProps) {
+  // The thumb follows the pointer without waiting for the run.
+  const [position, setPosition] = useState(chosen);
+  useLayoutEffect(() => setPosition(chosen), [chosen]);
+  const label = options[position] ?? '';
+  return (
+    <div class="setting">
+      <strong>{title}</strong>
+      <input
+        type="range"
+        aria-label={title}
+        aria-valuetext={label}
+        max={options.length - 1}
+        value={position}
+        onInput={({ currentTarget: { valueAsNumber } }) => {
+          setPosition(valueAsNumber);
+          if (!waitsForRelease) onChoose(valueAsNumber);
+        }}
+        onChange={({ currentTarget: { valueAsNumber } }) => waitsForRelease && onChoose(valueAsNumber)}
+      />
+      <span class="setting-value">{label}</span>
+    </div>
+  );
+}
+
+function Switch({ title, options, chosen, onChoose }: ControlProps) {
+  return (
+    <div class="setting" role="group" aria-label={title}>
+      <strong>{title}</strong>
+      {options.map((label, option) => (
+        <button
+          key={option}
+          type="button"
+          class="choice"
+          aria-pressed={option === chosen}
+          onClick={() => onChoose(option)}
+        >
+          {label}
+        </button>
+      ))}
+    </div>
+  );
+}

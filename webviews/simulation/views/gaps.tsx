@@ -1,0 +1,23 @@
+import { Scissors } from 'lucide-preact';
+import { gapBefore } from './targets.ts';
+
+/**
+ * The places between equally wide columns at which the network can be cut.
+ * @param columns the nodes that are drawn in each, the server first
+ */
+export function Gaps({ columns }: { readonly columns: readonly (readonly number[])[] }) {
+  return (
+    <>
+      {columns.slice(1).map((_, gap) => (
+        <i
+          key={gap}
+          class="gap"
+          data-gap={gapBefore(gap + 1, columns)}
+          style={{ left: `${(100 * (gap + 1)) / columns.length}%` }}
+        >
+          <Scissors size={13} />
+        </i>
+      ))}
+    </>
+  );
+}

@@ -1,0 +1,40 @@
+/**
+ * What can be clicked in a main view. A view only marks its elements, with `data-node`, `data-message` or `data-gap`,
+ * and knows nothing of what a click does.
+ */
+import type { MenuItem } from '../../kit/menu.tsx';
+import type { Gap } from '../partitions.ts';
+
+export type Target =
+  | { readonly kind: 'node'; readonly id: number }
+  | { readonly kind: 'message'; readonly id: number }
+  | ({ readonly kind: 'gap' } & Gap);
+
+export interface TargetMenu {
+  readonly label: string;
+  readonly items: readonly MenuItem[];
+  /** Its only item runs without a menu, like a switch that is on or off. */
+  readonly actsAtOnce?: boolean;
+  readonly isOn?: boolean;
+}
+
+export const TARGETS = '[data-node], [data-message], [data-gap]';
+
+/** The attribute that marks an element, as a selector. Several elements can stand for the same thing. */
+export function selectorOf(element: Element): string {
+  const name = ['data-node', 'data-message', 'data-gap'].find((each) => element.hasAttribute(each))!;
+  return `[${name}="${element.getAttribute(name)}"]`;
+}
+
+/** @param columns the nodes that are drawn in each column, the server first */
+export function gapBefore(column: number, columns: readonly (readonly number[])[]): string {
+  return [columns.slice(0, column).toReversed(), columns.slice(column)].map((side) => side.flat().join()).join('|');
+}
+
+export function targetOf(element: Element): Target {
+  const { node, message, gap } = (element as HTMLElement | SVGElement).dataset;
+  if (gap === undefined)
+    return node === undefined ? { kind: 'message', id: Number(message) } : { kind: 'node', id: Number(node) };
+  const [near = [], far = []] = gap.split('|').map((side) => side.split(',').map(Number));
+  return { kind: 'gap', left: near[0]!, right: far[0]!, near, far };
+}

@@ -1,0 +1,133 @@
+/** Makes a main view the control: its elements open menus, and a toolbar gives the keyboard the same ones. */
+import type { ComponentChildren } from 'preact';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { Menu, type MenuEnd } from '../../kit/menu.tsx';
+import { Toolbar } from '../../kit/toolbar.tsx';
+import { selectorOf, targetOf, TARGETS, type Target, type TargetMenu } from './targets.ts';
+
+export interface Touch {
+  /** Undefined if a click there offers nothing. */
+  menuOf(target: Target): TargetMenu | undefined;
+  /** Nodes that get a visible button while the view doesn't draw them. */
+  readonly cast: readonly number[];
+  onOpen(): void;
+}
+
+interface Listed {
+  readonly selector: string;
+  readonly target: Target;
+  readonly label: string;
+  readonly isDrawn: boolean;
+}
+
+interface OpenMenu extends TargetMenu {
+  readonly selector: string;
+  readonly at: { readonly x: number; readonly y: number };
+}
+
+interface TouchableProps {
+  readonly label: string;
+  readonly touch: Touch | undefined;
+  readonly children: ComponentChildren;
+}
+
+export function Touchable({ label, touch, children }: TouchableProps) {
+  const frame = useRef<HTMLDivElement>(null);
+  const [menu, setMenu] = useState<OpenMenu | null>(null);
+  const open = (selector: string, target: Target, x: number, y: number): void => {
+    const found = touch?.menuOf(target);
+    if (!found) return;
+    touch?.onOpen();
+    const { left, top } = frame.current!.getBoundingClientRect();
+    if (found.actsAtOnce) found.items[0]!.run();
+    else setMenu({ ...found, selector, at: { x: x - left, y: y - top } });
+  };
+  const close = (how: MenuEnd): void => {
+    const buttons = [...frame.current!.querySelectorAll<HTMLElement>('.targets button')];
+    const opener = buttons.find(({ dataset }) => dataset['for'] === menu?.selector);
+    // A message is about to arrive or disappear, and would hold the time while it has the focus.
+    const isGone = how === 'chosen' && menu?.selector.startsWith('[data-message');
+    if (how === 'chosen' || how === 'dismissed') (isGone ? buttons[0] : opener)?.focus();
+    setMenu(null);
+  };
+  const click = ({ target, clientX, clientY }: MouseEvent): void => {
+    const element = (target as Element).closest(TARGETS);
+    if (element) open(selectorOf(element), targetOf(element), clientX, clientY);
+  };
+  return (
+    <div ref={frame} class="main-picture">
+      <div role="img" aria-label={label} onClick={click}>
+        {children}
+      </div>
+      {touch && <Targets frame={frame} touch={touch} onOpen={open} />}
+      {menu && <Menu label={menu.label} heading={menu.label} items={menu.items} at={menu.at} onClose={close} />}
+    </div>
+  );
+}
+
+interface TargetsProps {
+  readonly frame: { readonly current: HTMLElement | null };
+  readonly touch: Touch;
+  readonly onOpen: (selector: string, target: Target, x: number, y: number) => void;
+}
+
+/** A button for everything that can be clicked. It shows only while it has the focus, and marks its element. */
+function Targets({ frame, touch, onOpen }: TargetsProps) {
+  const [listed, setListed] = useState<readonly Listed[]>([]);
+  const bar = useRef<HTMLDivElement>(null);
+  const drawn = (selector: string): Element | null =>
+    bar.current?.previousElementSibling?.querySelector(selector) ?? null;
+  useLayoutEffect(() => {
+    const found = listTargets(bar.current!.previousElementSibling!, touch);
+    if (JSON.stringify(found) !== JSON.stringify(listed)) setListed(found);
+  });
+  const mark = (selector: string | null): void => {
+    frame.current?.querySelector('[data-focused]')?.removeAttribute('data-focused');
+    if (selector !== null) drawn(selector)?.setAttribute('data-focused', '');
+  };
+  return (
+    <div ref={bar} class="targets">
+      {listed.length > 0 && (
+        <Toolbar label="Act on the picture">
+          {listed.map(({ selector, target, label, isDrawn }) => (
+            <button
+              key={selector}
+              type="button"
+              class={isDrawn ? 'choice target-drawn' : 'choice'}
+              data-for={selector}
+              aria-haspopup={target.kind === 'gap' ? undefined : 'menu'}
+              onFocus={() => mark(selector)}
+              onBlur={() => mark(null)}
+              onClick={({ currentTarget }) => {
+                const { left, width, bottom } = (drawn(selector) ?? currentTarget).getBoundingClientRect();
+                onOpen(selector, target, left + width / 2, bottom);
+              }}
+            >
+              {label}
+            </button>
+          ))}
+        </Toolbar>
+      )}
+    </div>
+  );
+}
+
+/** Also tells each element whether a click does anything, for its looks and its tooltip. Messages come last. */
+function listTargets(picture: Element, { menuOf, cast }: Touch): readonly Listed[] {
+  const listed = new Map<string, Listed>();
+  for (const element of picture.querySelectorAll(TARGETS)) {
+    const [selector, target] = [selectorOf(element), targetOf(element)];
+    const menu = menuOf(target);
+    element.toggleAttribute('data-actionable', menu !== undefined);
+    element.toggleAttribute('data-on', menu?.isOn === true);
+    if (menu?.actsAtOnce) element.setAttribute('title', menu.label);
+    if (menu) listed.set(selector, { selector, target, label: menu.label, isDrawn: true });
+  }
+  for (const id of cast) {
+    const [selector, target] = [`[data-node="${id}"]`, { kind: 'node', id } as const];
+    const menu = listed.has(selector) ? undefined : menuOf(target);
+    if (menu) listed.set(selector, { selector, target, label: menu.label, isDrawn: false });
+  }
+  const kinds = ['node', 'gap', 'message'];
+  return [...listed.values()].sort((one, other) => kinds.indexOf(one.target.kind) - kinds.indexOf(other.target.kind));
+}
