@@ -1,4 +1,5 @@
 /** A process that runs one test file after another, as scripts/test/workers.ts sends them. */
+import { flushCompileCache } from 'node:module';
 import Mocha from 'mocha';
 import { registerSimulations } from '../../src/simulation/catalog/own-simulations.ts';
 import type { Report } from './counts.ts';
@@ -34,6 +35,8 @@ async function runFile({ file, timeout, grep, isVerbose }: FileRun): Promise<Rep
   await mocha.addFile(file).loadFilesAsync();
   const report = await runMocha(mocha);
   mocha.dispose();
+  // Node would write its cache only on exit, so in a fresh clone every worker would strip the same types again.
+  flushCompileCache();
   // Whatever loads a pack registers its simulations for the whole process.
   registerSimulations([]);
   return report;

@@ -1,6 +1,6 @@
 /**
- * Proves the built-in pack as `dsim check-pack exercises/core` does: with all seeds, mutants and designs in the suite
- * `sweeps`, otherwise with a tenth. The second solutions are a campaign.
+ * Proves the built-in pack as `dsim check-pack exercises/core` does: with all seeds and designs in the suite `sweeps`,
+ * otherwise with a tenth. Mutants, second solutions and the proofs that cases can fail are a campaign.
  */
 import assert from 'node:assert/strict';
 import { diagramScript } from '../../../scripts/lib/diagram-script.ts';
@@ -22,9 +22,9 @@ describe('the built-in pack', function () {
       scripts: { grading: childScript, scenarios: scenarioWorker(), programs: '', diagrams: diagramScript() },
       timeLimitFactor: 20,
       mostSeeds: seeds(10),
-      chooseMutants: someOf,
+      chooseMutants: sampleOf,
       chooseAlternatives: sampleOf,
-      chooseCases: (cases) => (seeds(10) === 10 ? cases : []),
+      chooseCases: sampleOf,
       // test/full/languages.test.ts grades these.
       languages: [],
       chooseDesigns: someOf,
