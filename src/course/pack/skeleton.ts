@@ -78,6 +78,11 @@ export function withExercise(text: string, exerciseId: string): string {
   return withItem(text, ['exercises'], exerciseId);
 }
 
+/** Makes a pack.json require this version of the format. */
+export function withFormat(text: string, version: string): string {
+  return changed(text, ['engine'], `^${version}`);
+}
+
 export function withoutExercises(text: string): string {
   return changed(text, ['exercises'], []);
 }

@@ -5,7 +5,16 @@ import { languages } from '../../course/grader/languages/language.ts';
 import { LANGUAGES } from '../../course/pack/exercise-folders.ts';
 import { takeInventory } from '../../course/pack/inventory.ts';
 import { nodeFiles } from '../../course/pack/node-files.ts';
-import { fillIn, idFrom, LONGEST_TITLE, SKELETON, TYPE_FILES } from '../../course/pack/skeleton.ts';
+import { FORMAT_VERSION } from '../../course/pack/schema.ts';
+import {
+  fillIn,
+  idFrom,
+  LONGEST_TITLE,
+  SKELETON,
+  TYPE_FILES,
+  withFormat,
+  withTopic,
+} from '../../course/pack/skeleton.ts';
 import { writeWholeFolder } from '../../shared/os/write-whole.ts';
 import { listed } from '../../shared/util/text.ts';
 import { parsed } from './arguments.ts';
@@ -17,10 +26,14 @@ const NEW_PACK_USAGE = `usage: dsim new-pack TITLE [options]
   TITLE            of the pack and its first topic, such as "Queues"
   --out FOLDER     where the pack goes; by default, a new folder named after the title
   --simulation     adds a simulation of its own
+  --play           adds a topic with controls, a puzzle and a flow drill
   --language ID    adds the exercise in python, java or go, too; repeat it for more
   --help           prints this help
 
 exit code: 0 written, 2 invalid input`;
+
+/** The id of the topic in samples/play. */
+const PLAY = 'lost-writes';
 
 /**
  * Runs `dsim new-pack`.
@@ -33,6 +46,7 @@ export async function newPack(args: readonly string[], context: CommandContext):
     {
       out: { type: 'string' },
       simulation: { type: 'boolean' },
+      play: { type: 'boolean' },
       language: { type: 'string', multiple: true },
       help: { type: 'boolean', short: 'h' },
     },
@@ -45,7 +59,10 @@ export async function newPack(args: readonly string[], context: CommandContext):
   const title = positionals.join(' ').replace(/\s+/g, ' ').trim();
   if (title === '' || title.length > LONGEST_TITLE)
     throw new UsageError(`Give the pack a title of up to ${LONGEST_TITLE} characters.\n\n${NEW_PACK_USAGE}`);
-  const names = { pack: { id: idFrom(title, 'pack', []), title }, topic: { id: idFrom(title, 'topic', []), title } };
+  const names = {
+    pack: { id: idFrom(title, 'pack', []), title },
+    topic: { id: idFrom(title, 'topic', values.play ? [PLAY] : []), title },
+  };
   const { out = names.pack.id } = values;
   if (existsSync(out)) throw new UsageError(`${out} already exists. Name another folder with --out.`);
   const chosen = [...new Set(values.language?.map(languageIdOf))];
@@ -62,9 +79,14 @@ export async function newPack(args: readonly string[], context: CommandContext):
   const copies = await Promise.all([
     copyOf('pack', ''),
     ...chosen.map((id) => copyOf(`${LANGUAGES}/${id}`, `${exercise}/${LANGUAGES}/${id}/`)),
+    values.play ? copyOf('play', `topics/${PLAY}/`) : [],
   ]);
+  const withPlay = ([file, text]: readonly [string, string]): readonly [string, string] => [
+    file,
+    values.play && file === 'pack.json' ? withFormat(withTopic(text, PLAY), FORMAT_VERSION) : text,
+  ];
   writeWholeFolder(out, [
-    ...copies.flat(),
+    ...copies.flat().map(withPlay),
     [TYPE_FILES.dsim, context.readFile(context.types.dsim)],
     [TYPE_FILES.grading, context.readFile(context.types.grading)],
   ]);

@@ -59,6 +59,16 @@ describe('an instructor', function () {
   it('repeats a case with the unchanged starter', () =>
     expectPlayed('starter', (terminal) => terminal.runs(`repeat ${EXERCISE} ${EXERCISE}/starter accepts`)));
 
+  it('gets a new pack with controls, a puzzle and a drill that work', async () => {
+    const shown = await played(async function* (terminal) {
+      yield* terminal.runs('new-pack Queues --play', QUIETLY);
+      yield terminal.disk.read('queues/pack.json');
+      yield* terminal.runs('check-pack queues');
+    });
+    assert.match(shown, /"topics": \["queues", "lost-writes"\]/);
+    assert.match(shown, /queues: no problems found\./, shown);
+  });
+
   describe('with Python', () => {
     before(needs(python));
 
