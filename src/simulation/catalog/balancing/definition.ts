@@ -10,6 +10,7 @@ import { MINUTE, SECOND } from '../../../engine/sim/time.ts';
 import { defineSimulation } from '../kit/definition.ts';
 import { elementsOfBalancing } from './elements.ts';
 import { insetsOfBalancing } from './insets.ts';
+import { offersOfBalancing } from './offers.ts';
 import { BALANCING_PARAMETERS, balancingParameters } from './parameters.ts';
 import { BALANCING_VIEWS } from './traffic.ts';
 import { describeBalancingNode } from './view.ts';
@@ -39,6 +40,7 @@ export const balancingSimulation = defineSimulation<BalancingMessage>({
     'Early return from ejection: in Envoy, a server that passes a health check is no longer ejected. Here, it stays out for the whole ejection time.',
     'Ejection in small fleets: Envoy ejects no server if there are fewer than ten, unless you set always_eject_one_host. Here, one can always be ejected.',
   ],
+  offers: offersOfBalancing,
   commandForm(node, system) {
     const { name = '', kind } = system.nodes[node] ?? {};
     const label = 'A setting and its new value';

@@ -10,6 +10,7 @@ import { MINUTE, SECOND } from '../../../engine/sim/time.ts';
 import { defineSimulation } from '../kit/definition.ts';
 import { elementsOfCaching } from './elements.ts';
 import { insetsOfCaching } from './insets.ts';
+import { offersOfCaching } from './offers.ts';
 import { CACHING_PARAMETERS, cachingParameters } from './parameters.ts';
 import { CACHING_PREVENTION } from './prevention.ts';
 import { sequenceOfCaching } from './sequence.ts';
@@ -39,6 +40,7 @@ export const cachingSimulation = defineSimulation<CachingMessage>({
     'Cache clusters: a large site shards its keys over hundreds of servers, and loses only part of the cache at a time.',
     'Retries: here, users give up when a page takes longer than a second.',
   ],
+  offers: offersOfCaching,
   commandForm(node, { nodes }) {
     const label = 'A setting and its new value';
     if (nodes[node]?.kind === 'client')

@@ -39,6 +39,10 @@ export const commitOverGroupsSimulation = defineSimulation<GroupMessage>({
   sizedAs: ({ servers, clients }) => (clients > 0 ? undefined : { groups: servers, members: 1 }),
   search: GROUP_SEARCH,
   prevention: preventionByRules({ flawOf: groupFlaw, beyond: beyondMajorities(SPANNER) }),
+  offers(_, __, told) {
+    const next = freshName(told.map(({ command }) => nameIn(command)));
+    return { requests: [{ label: `Begin transaction ${next}`, command: next }] };
+  },
   commandForm: (_, __, told) => ({
     verb: 'Begin',
     label: 'New transaction, such as T1, or T1 a b for some groups only',

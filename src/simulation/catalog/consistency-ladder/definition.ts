@@ -8,6 +8,7 @@ import type { ArrangedOperation } from '../../../shared/contract/elements.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import { choice, SEED_PARAMETER } from '../kit/common-parameters.ts';
 import { defineSimulation } from '../kit/definition.ts';
+import { requestsOf } from '../kit/offers.ts';
 import { ladderElements } from './elements.ts';
 import { CLIENTS, EXAMPLES } from './examples.ts';
 import { LADDER_WORDS } from './words.ts';
@@ -44,6 +45,7 @@ export const consistencyLadderSimulation = defineSimulation<NoMessage>({
       log: [],
     };
   },
+  offers: () => requestsOf({ 'Write x = 2': 'write x 2 for 100 ms', 'Read x, and get 1': 'read x 1 for 100 ms' }),
   commandForm: () => ({ verb: 'Do', label: 'What the client does, and the result', suggestion: 'read x 1 for 100 ms' }),
   checkCommand: ({ command }) => void parseScripted(command),
   about: 'Which consistency model allows what some clients read and wrote. You arrange each operation yourself.',

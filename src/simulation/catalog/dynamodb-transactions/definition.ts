@@ -12,6 +12,7 @@ import { drawFaults } from '../kit/fault-level.ts';
 import { linksThrough } from '../kit/links.ts';
 import { watchedFor } from '../kit/watching.ts';
 import { insetsOfItems } from './insets.ts';
+import { offersOfTransactions } from './offers.ts';
 import { TRANSACTION_PARAMETERS, transactionParameters } from './parameters.ts';
 import { describeNode, groupsOf, standingOf } from './view.ts';
 import { TRANSACTION_WORDS } from './words.ts';
@@ -51,6 +52,7 @@ export const transactionsSimulation = defineSimulation<TransactionMessage>({
     'Order: a batch is executed from its beginning, as far as the units last. DynamoDB promises no order.',
     'Also client tokens, deletes, condition checks on other items, and a partition’s throughput limit.',
   ],
+  offers: offersOfTransactions,
   commandForm: (node, { nodes }) =>
     nodes[node]?.kind === 'client'
       ? {

@@ -16,6 +16,7 @@ import { fieldsOf } from '../kit/fields.ts';
 import { NETWORK_PARAMETERS, networkOf } from '../kit/network-parameters.ts';
 import { number } from '../kit/vocabulary.ts';
 import { watchedFor } from '../kit/watching.ts';
+import { requestsOf } from '../kit/offers.ts';
 import { roundsOfGossip } from './log.ts';
 
 const EPIDEMICS = { source: 'Demers et al. 1987', section: 'section 1.4' };
@@ -70,6 +71,7 @@ export const gossipSimulation = defineSimulation<Rumor>({
   pace: 200 * MILLISECOND,
   build: (values) => gossipSystem(values['nodes'] ?? 0, values['fanout'] ?? 0, networkOf(values)),
   schedule: (values) => drawFaults(values, nodesOf(values), []),
+  offers: () => requestsOf({ 'Start a rumor here': 'rumor' }),
   commandForm: () => ({ verb: 'Tell', label: 'The rumor', suggestion: 'rumor' }),
   views: { rounds: roundsOfGossip },
   describeNode: ({ life }) => ({

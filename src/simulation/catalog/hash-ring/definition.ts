@@ -1,4 +1,5 @@
 /** The simulation of a hash ring. It shows which server owns which keys, and the cost when servers join or leave. */
+import type { Offers } from '../../../shared/contract/offers.ts';
 import type { RingMessage } from '../../../engine/protocols/hash-ring/messages.ts';
 import { changedBy, RingOperator } from '../../../engine/protocols/hash-ring/operator.ts';
 import { RING_PROPERTIES, RingSafety } from '../../../engine/protocols/hash-ring/properties.ts';
@@ -41,6 +42,7 @@ export const hashRingSimulation = defineSimulation<RingMessage>({
     'Failure detection: the client keeps trying a server that is down. Dynamo’s clients avoid it for a while.',
     'Hot keys: here, all keys are read equally often. No placement helps when a single key overloads its owners.',
   ],
+  offers: (_, moment, told) => changesOf(moment, told),
   commandForm: (node, system, told) =>
     system.nodes[node]?.name === 'admin'
       ? { verb: 'Change', label: 'Change the ring, such as “add n6” or “remove n2”', suggestion: suggest(system, told) }
@@ -57,13 +59,24 @@ export const hashRingSimulation = defineSimulation<RingMessage>({
   `,
 });
 
-function namesIn({ nodes }: System<RingMessage>): readonly string[] {
+type Nodes = { readonly nodes: readonly unknown[] };
+
+function namesIn({ nodes }: Nodes): readonly string[] {
   return serverNames(nodes.length - 3);
 }
 
-function membersAfter(system: System<RingMessage>, told: readonly Command[]): readonly NodeId[] {
+function membersAfter(system: Nodes, told: readonly Command[]): readonly NodeId[] {
   const names = namesIn(system);
   return told.reduce((members, { command }) => changedBy(command, members, names), membersAtFirst(names.length - 1));
+}
+
+function changesOf({ simulator, nameOf }: RunMoment<RingMessage>, told: readonly Command[]): Offers {
+  const members = membersAfter(simulator, told);
+  const requests = namesIn(simulator).flatMap((name, server) => {
+    if (!members.includes(server)) return { label: `Add ${nameOf(server)}`, command: `add ${name}` };
+    return members.length > 1 ? { label: `Remove ${nameOf(server)}`, command: `remove ${name}` } : [];
+  });
+  return { requests };
 }
 
 /** Suggests adding a server that is on standby, or removing one if there is none. */

@@ -7,6 +7,7 @@ import { isolationSystem, scheduleOf } from '../../../engine/protocols/isolation
 import { MILLISECOND, SECOND } from '../../../engine/sim/time.ts';
 import { defineSimulation } from '../kit/definition.ts';
 import { elementsOfIsolation } from './elements.ts';
+import { offersOfIsolation } from './offers.ts';
 import { ISOLATION_PARAMETERS, isolationParameters } from './parameters.ts';
 import { ISOLATION_PREVENTION } from './prevention.ts';
 import { sequenceOfIsolation } from './sequence.ts';
@@ -36,6 +37,7 @@ export const isolationSimulation = defineSimulation<IsolationMessage>({
     'Early aborts: PostgreSQL may abort a serializable transaction before it commits. It also has false positives, because it tracks pages instead of rows.',
     'Crashed applications: a real database notices that the connection is gone, and rolls back. Here, it does so when the application is back and begins again.',
   ],
+  offers: offersOfIsolation,
   commandForm: (node, { nodes }) =>
     nodes[node]?.kind === 'client'
       ? {

@@ -9,6 +9,7 @@ import { drawFaults } from '../kit/fault-level.ts';
 import { networkOf } from '../kit/network-parameters.ts';
 import { watchedFor } from '../kit/watching.ts';
 import { card } from '../kit/insets.ts';
+import { requestsOf } from '../kit/offers.ts';
 import { replicasOf } from './log.ts';
 import { KAFKA_PARAMETERS, kafkaSettings, recordsToSend, SEND } from './parameters.ts';
 import { KAFKA_PREVENTION } from './prevention.ts';
@@ -38,6 +39,7 @@ export const kafkaSimulation = defineSimulation<KafkaMessage>({
   build: (values) => kafkaSystem(kafkaSettings(values), networkOf(values)),
   schedule: (values) =>
     [...drawFaults(values, BROKERS, BYSTANDERS), ...recordsToSend(values)].sort((one, other) => one.at - other.at),
+  offers: () => requestsOf({ 'Send a record': 'send' }),
   commandForm: (node) =>
     node === PRODUCER ? { verb: 'Send', label: 'Command for the producer', suggestion: SEND } : undefined,
   checkCommand({ command }) {

@@ -1,5 +1,5 @@
 /** Helps a simulation say what a click on its nodes offers. */
-import type { Dial } from '../../../shared/contract/offers.ts';
+import type { Dial, Offers } from '../../../shared/contract/offers.ts';
 import type { Command } from '../../../engine/scene/vocabulary.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
 import { formatCount } from './format.ts';
@@ -30,4 +30,9 @@ export function dialOf({ title, verb, steps, unit, initial }: Amount, node: Node
 export function latestOf(verb: string, node: NodeId, told: readonly Command[]): string | undefined {
   const words = told.filter((each) => each.node === node).map(({ command }) => command.trim().split(/\s+/));
   return words.findLast(([first]) => first === verb)?.[1];
+}
+
+/** Requests by their labels. */
+export function requestsOf(commands: Readonly<Record<string, string>>): Offers {
+  return { requests: Object.entries(commands).map(([label, command]) => ({ label, command })) };
 }

@@ -17,6 +17,7 @@ import { fieldsOf, rowsOf } from '../kit/fields.ts';
 import { NETWORK_PARAMETERS, networkOf } from '../kit/network-parameters.ts';
 import { sequenceOf } from '../kit/views/sequence.ts';
 import { number } from '../kit/vocabulary.ts';
+import { offersOfLamport } from './offers.ts';
 
 const FIELDS = [
   fieldsOf(LamportProcess)
@@ -106,6 +107,7 @@ export const lamportSimulation = defineSimulation<Stamped>({
   horizon: 60 * SECOND,
   build: (values) => lamportSystem(values['processes'] ?? 0, networkOf(values)),
   schedule: (values) => drawFaults(values, processesOf(values), []),
+  offers: offersOfLamport,
   commandForm: (node, { nodes }) => ({
     verb: 'Tell',
     label: '“work”, or “send” and a process',

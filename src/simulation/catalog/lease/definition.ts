@@ -10,6 +10,7 @@ import { SECOND } from '../../../engine/sim/time.ts';
 import { defineSimulation, type Values } from '../kit/definition.ts';
 import { drawFaults, faultsStop } from '../kit/fault-level.ts';
 import { watchedFor } from '../kit/watching.ts';
+import { requestsOf } from '../kit/offers.ts';
 import { insetsOfLease } from './insets.ts';
 import { LEASE_PARAMETERS, LEASE_SEARCH, leaseFlaw, leaseParameters, piecesOfWork } from './parameters.ts';
 import { predictLease } from './predictions.ts';
@@ -48,6 +49,7 @@ export const leaseSimulation = defineSimulation<LeaseMessage>({
       node < FIRST_CLIENT ? undefined : { ...values, clients: leaseParameters(values).clients - 1 },
   },
   prevention: LEASE_PREVENTION,
+  offers: () => requestsOf({ 'Take the lock and add 1 to the count': 'work' }),
   commandForm: (node, { nodes }) =>
     nodes[node]?.kind === 'client' ? { verb: 'Send', label: 'Command for the client', suggestion: WORK } : undefined,
   checkCommand({ command }) {

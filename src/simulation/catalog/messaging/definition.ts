@@ -6,6 +6,7 @@ import { messagingSystem, placesOf, PRODUCER } from '../../../engine/protocols/m
 import { SECOND } from '../../../engine/sim/time.ts';
 import { defineSimulation } from '../kit/definition.ts';
 import { card } from '../kit/insets.ts';
+import { requestsOf } from '../kit/offers.ts';
 import { pipelineOf } from './log.ts';
 import { MESSAGING_PARAMETERS, messagingParameters, messagingSchedule } from './parameters.ts';
 import { MESSAGING_PREVENTION } from './prevention.ts';
@@ -23,6 +24,12 @@ export const messagingSimulation = defineSimulation<MessagingMessage>({
   schedule: messagingSchedule,
   properties: Object.values(MESSAGING_PROPERTIES),
   monitor: (values) => new MessagingSafety(placesOf(messagingParameters(values))),
+  offers: () =>
+    requestsOf({
+      'Order for customer A': 'order A',
+      'Order for customer B': 'order B',
+      'Send an unreadable order': 'order A malformed',
+    }),
   commandForm: (node) =>
     node === PRODUCER
       ? { verb: 'Order', label: 'Order of a customer, such as “order A”', suggestion: 'order A' }

@@ -11,6 +11,7 @@ import type { NodeId } from '../../../engine/sim/process.ts';
 import { MINUTE, SECOND } from '../../../engine/sim/time.ts';
 import { defineSimulation } from '../kit/definition.ts';
 import { elementsOfMigration } from './elements.ts';
+import { offersOfMigration } from './offers.ts';
 import { MIGRATION_PARAMETERS, migrationParameters } from './parameters.ts';
 import { MIGRATION_PREVENTION } from './prevention.ts';
 import { logOfMigration } from './log.ts';
@@ -40,6 +41,7 @@ export const migrationSimulation = defineSimulation<MigrationMessage>({
     'Deployments that take time: a server changes its release at once, without a restart.',
     'Clocks: each change of a row has a number, so any node can tell which one is newer.',
   ],
+  offers: offersOfMigration,
   commandForm(node) {
     if (node === CUSTOMERS)
       return {

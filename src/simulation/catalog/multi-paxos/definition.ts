@@ -14,6 +14,7 @@ import { SECOND } from '../../../engine/sim/time.ts';
 import { defineSimulation, type Values } from '../kit/definition.ts';
 import { drawFaults, whereRepaired } from '../kit/fault-level.ts';
 import { watchedFor } from '../kit/watching.ts';
+import { offersOfRaft } from '../raft/offers.ts';
 import { insetsOfMultiPaxos } from './insets.ts';
 import { MULTI_PAXOS_PARAMETERS, multiPaxosFlaw, multiPaxosParameters } from './parameters.ts';
 import { MULTI_PAXOS_PREVENTION } from './prevention.ts';
@@ -54,6 +55,7 @@ export const multiPaxosSimulation = defineSimulation<MultiPaxosMessage>({
   search: MULTI_PAXOS_SEARCH,
   shrinking: { ...watched.shrinking, without },
   prevention: MULTI_PAXOS_PREVENTION,
+  offers: offersOfRaft,
   commandForm: (node, { nodes }) =>
     nodes[node]?.kind === 'client'
       ? { verb: 'Send', label: 'Command for the client', suggestion: 'set x 1' }

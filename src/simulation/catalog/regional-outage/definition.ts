@@ -6,6 +6,7 @@ import type { Schedule } from '../../../engine/sim/schedule.ts';
 import { MINUTE, SECOND } from '../../../engine/sim/time.ts';
 import { defineSimulation, type Values } from '../kit/definition.ts';
 import { elementsOfOutage } from './elements.ts';
+import { offersOfOutage } from './offers.ts';
 import { OUTAGE_PARAMETERS, outageParameters } from './parameters.ts';
 import { enactorsOfOutage } from './sequence.ts';
 import { leasesOfOutage, trafficOfOutage } from './traffic.ts';
@@ -36,6 +37,7 @@ export const outageSimulation = defineSimulation<OutageMessage>({
   describeNode: describeOutageNode,
   elements: elementsOfOutage,
   leavesOut: LEAVES_OUT,
+  offers: ({ id }) => offersOfOutage(operatedAt(id)!),
   commandForm(node) {
     const part = operatedAt(node);
     if (!part) return undefined;

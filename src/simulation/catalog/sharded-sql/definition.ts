@@ -11,6 +11,7 @@ import { drawFaults } from '../kit/fault-level.ts';
 import { preventionByRules } from '../kit/remedies.ts';
 import { sqlElements } from './elements.ts';
 import { insetsOfSql } from './insets.ts';
+import { offersOfSql } from './offers.ts';
 import { SQL_PARAMETERS, sqlParameters } from './parameters.ts';
 import { sequenceOfSql } from './sequence.ts';
 import { describeNode, standing } from './view.ts';
@@ -37,6 +38,7 @@ export const shardedSqlSimulation = defineSimulation<SqlMessage>({
   views: { sequence: sequenceOfSql },
   describeNode,
   standing,
+  offers: offersOfSql,
   commandForm(node, { nodes }) {
     if (nodes[node]?.name === 'admin')
       return { verb: 'Send', label: 'Move a shard to the spare server', suggestion: 'move A' };

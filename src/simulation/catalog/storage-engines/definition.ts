@@ -10,6 +10,7 @@ import { MINUTE, SECOND } from '../../../engine/sim/time.ts';
 import { defineSimulation } from '../kit/definition.ts';
 import { elementsOfStorage } from './elements.ts';
 import { levelsOf, throughputOf, writeAheadLogOf } from './log.ts';
+import { offersOfStorage } from './offers.ts';
 import { pagesOf } from './pages.ts';
 import { STORAGE_PARAMETERS, storageParameters } from './parameters.ts';
 import { STORAGE_PREVENTION } from './prevention.ts';
@@ -37,6 +38,7 @@ export const storageSimulation = defineSimulation<StorageMessage>({
     'Parallel work: here, compaction merges one group of files at a time. RocksDB can merge several, and only a part of a level.',
     'Compression: files that never change can be packed more tightly than pages.',
   ],
+  offers: offersOfStorage,
   commandForm(node, { nodes }) {
     const verb = 'Change';
     const label = 'A setting and its new value';

@@ -9,6 +9,7 @@ import { MINUTE, SECOND } from '../../../engine/sim/time.ts';
 import { defineSimulation } from '../kit/definition.ts';
 import { elementsOfStream } from './elements.ts';
 import { windowsOf } from './log.ts';
+import { offersOfStream } from './offers.ts';
 import { STREAM_PARAMETERS, streamParameters } from './parameters.ts';
 import { STREAM_PREVENTION } from './prevention.ts';
 import { describeStreamNode, standingOfStream } from './view.ts';
@@ -36,6 +37,7 @@ export const streamSimulation = defineSimulation<StreamMessage>({
     'Several ads: a real job counts each ad by itself.',
     'The second result of a window: it has only the clicks that are new, unless it replaces a row. Flink’s windows repeat all of them, and the reader has to know that.',
   ],
+  offers: offersOfStream,
   commandForm(node) {
     if (node < PHONES) return { verb: 'Tap', label: 'What the user does', suggestion: CLICK };
     return node === JOB
