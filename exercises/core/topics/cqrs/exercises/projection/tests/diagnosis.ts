@@ -154,7 +154,8 @@ function afterRebuild(trace: Trace, rebuild: Rebuild, { entries, actual }: Misma
       message: 'The process has restarted after a rebuild.',
       hint: 'Does the switch save the new totals and their offsets in one sync, where a restart looks for them?',
     };
-  if (previous && !previous.hasReturned && (skipped || entries.every(({ soldAt }) => soldAt < rebuild.at)))
+  const hasLeftovers = actual > 1.5 * expected || entries.every(({ soldAt }) => soldAt < rebuild.at);
+  if (previous && !previous.hasReturned && (skipped || hasLeftovers))
     return {
       message: `An earlier rebuild had crashed${skipped ? `, and this one didn’t recount ${placeOf(skipped)}` : ''}.`,
       hint: 'Does rebuild() pick up what the crashed one left in the store? It has to start with empty totals and offsets of 0, because the release may have changed.',

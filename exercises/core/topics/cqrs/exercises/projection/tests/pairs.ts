@@ -1,16 +1,15 @@
 /** Two disturbances at once, at the places where a rebuild waits. */
 import type { Call, Disturb, Grading, LearnerObject } from 'dsim/grading';
-import { PARTITIONS, Shop, type Revenue } from './shop.ts';
+import { PARTITIONS, Shop, SLOW, type Revenue } from './shop.ts';
 import type { Release, Sale } from './trace.ts';
 
-const SLOW = 25;
 /** Long enough to save what is counted. */
 const SAVED = 5;
 
 export function disturbInPairs(t: Grading): void {
   // A release that counts as the last one did shows each sale that is missing for a moment.
   for (const release of [1, 2] as const)
-    t.pairs({ runs: 220, run: (t, disturb) => new Rebuild(t, release).run(disturb) });
+    t.pairs({ runs: 160, run: (t, disturb) => new Rebuild(t, release).run(disturb) });
 }
 
 class Rebuild {

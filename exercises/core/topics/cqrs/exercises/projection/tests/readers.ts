@@ -1,6 +1,6 @@
 /** Readers with tokens: one example for each decision in `revenue`, the simplest first. */
 import type { Call, Grading, LearnerObject } from 'dsim/grading';
-import { A_WHILE, Shop, type Revenue } from './shop.ts';
+import { Shop, type Revenue } from './shop.ts';
 import type { Token } from './trace.ts';
 
 const NEVER: Token = { partition: 0, offset: 99 };
@@ -28,7 +28,7 @@ function countedSales(t: Grading, readers: Readers): void {
     [shop.sell(1, 'cup', 100), 'That sale is of another product. Go by the partition’s offset, whatever the product.'],
     [shop.sell(0, 'tea', 0), 'That sale is worth 0 cents. Does it still move its partition’s offset?'],
   ] as const;
-  t.advance(A_WHILE);
+  shop.wait();
   for (const [sale, hint] of examples) readers.expectFresh(readers.ask(sale), hint);
   readers.projection = shop.crash();
   for (const [sale] of examples)
@@ -115,7 +115,7 @@ function slowLog(t: Grading, readers: Readers): void {
 function acrossTheSwitch(t: Grading, readers: Readers): void {
   const { shop, projection } = readers;
   shop.sell(0, 'tea', 100);
-  t.advance(A_WHILE);
+  shop.wait();
   const [patient, lucky] = [readers.ask(NEVER), readers.ask({ partition: 1, offset: 1 })];
   t.advance(200);
   shop.finish(shop.rebuild(projection));
@@ -138,7 +138,7 @@ function slowRebuild(t: Grading, readers: Readers): void {
 
 function slowDown(t: Grading, shop: Shop): void {
   shop.sell(0, 'tea', 100);
-  t.advance(A_WHILE);
+  shop.wait();
   shop.delayOfRead = () => 5_000;
   t.note('From now on, each read of the log takes five seconds.');
 }

@@ -10,8 +10,12 @@ export interface Revenue {
 
 export const PARTITIONS = 3;
 /** Sales that are read at a time. */
-const PAGE = 4;
+export const PAGE = 4;
 const READ_TAKES = 3;
+/** The most that a slow read takes longer. */
+export const SLOW = 25;
+/** A projection that has found nothing new for this long has nothing left to do. */
+const IDLE_AFTER = 60;
 /** Long enough to count a few dozen sales. */
 export const A_WHILE = 300;
 
@@ -22,6 +26,11 @@ export class Shop {
   delayOfRead: (partition: number) => number = () => 0;
   /** The last revenue of each product that the running process has returned. */
   private readonly seen = new Map<string, number>();
+  /** When the last slow read ends, and for how long reads will have been slow by then. */
+  private slow = { until: 0, total: 0 };
+  /** When a read last returned a sale, or `wait` began. */
+  private busyAt = 0;
+  private waitsUntil = 0;
   private readonly t: Grading;
   private readonly trace: Trace;
   private readonly overlap: number;
@@ -47,6 +56,35 @@ export class Shop {
     };
     this.overlap = overlap;
     this.clocks = clocks;
+  }
+
+  /** A clock that stands still during a slow read, which a projection can't be blamed for. */
+  get healthyTime(): number {
+    return this.t.now + this.slowFor - this.slow.total;
+  }
+
+  /** How long it takes until no read is slow. */
+  get slowFor(): number {
+    return Math.max(0, this.slow.until - this.t.now);
+  }
+
+  get hasCrashedInRebuild(): boolean {
+    return this.trace.rebuilds.slice(0, -1).some(({ hasReturned }) => !hasReturned);
+  }
+
+  /** Whether the latest rebuild has read the log as it was when it began, so that the switch is near. */
+  get isRecounted(): boolean {
+    const { at } = this.trace.rebuilds.at(-1)!;
+    return this.trace.partitions.every((entries) =>
+      entries.findLast(({ soldAt }) => soldAt < at)?.valuedAt.some((time) => time >= at),
+    );
+  }
+
+  /** Lets time pass without sales. An idle projection gets its empty pages more slowly, which saves most of the calls. */
+  wait(milliseconds = A_WHILE): void {
+    this.busyAt = this.t.now;
+    this.waitsUntil = this.t.now + milliseconds;
+    this.t.advance(milliseconds);
   }
 
   sell(partition: number, product: string, cents: number): Sale {
@@ -76,8 +114,9 @@ export class Shop {
       this.read += page.length;
       trace.cursors.set(partition, { first: trace.cursors.get(partition)?.first ?? after, last: after, at: t.now });
       for (const { reads } of page) reads.push({ after, from: page[0]!.sale.offset, at: t.now });
+      if (page.length > 0) this.busyAt = t.now;
       return t.after(
-        READ_TAKES + this.delayOfRead(partition),
+        this.durationOfRead(partition),
         page.map(({ sale }) => sale),
       );
     };
@@ -165,6 +204,17 @@ export class Shop {
   /** Whether any read has returned this sale. */
   wasRead({ partition, offset }: Token): boolean {
     return Boolean(this.trace.partitions[partition]?.[offset - 1]?.reads.length);
+  }
+
+  private durationOfRead(partition: number): number {
+    const { now } = this.t;
+    const takes = READ_TAKES + this.delayOfRead(partition);
+    if (takes > READ_TAKES && takes > this.slowFor)
+      this.slow = { until: now + takes, total: this.slow.total + takes - this.slowFor };
+    const isIdle =
+      now > this.busyAt + IDLE_AFTER &&
+      this.trace.partitions.every(({ length }, each) => (this.trace.cursors.get(each)?.last ?? 0) >= length);
+    return isIdle ? Math.max(takes, Math.min(SLOW, this.waitsUntil - now)) : takes;
   }
 
   private fail(observed: string, { message, hint, method }: Finding): never {
