@@ -11,6 +11,9 @@ export class Worker {
   private readonly application: Application;
   /** The counters of other workers' leases, and since when they haven't changed. */
   private readonly counters = new Map<string, { readonly counter: number; readonly since: number }>();
+  private shards: readonly Shard[] = [];
+  /** The lease table, as this worker has last scanned or written it. */
+  private readonly table = new Map<string, Lease>();
 
   constructor(name: string, send: Send) {
     this.name = name;
@@ -22,20 +25,26 @@ export class Worker {
   /** Reads records for as long as the worker lives. */
   async run(): Promise<void> {
     for (;;) {
-      await this.tolerate(() => this.readShards());
+      // If that is throttled, the worker goes on with what it knows, so its leases are still renewed.
+      await this.tolerate(() => this.refresh());
+      await this.readShards();
       await sleep(500);
     }
   }
 
+  private async refresh(): Promise<void> {
+    this.shards = (await this.kinesis.listShards()).Shards;
+    for (const lease of await this.leases.scan()) this.table.set(lease.leaseKey, lease);
+  }
+
   private async readShards(): Promise<void> {
-    const { Shards } = await this.kinesis.listShards();
-    const leases = new Map((await this.leases.scan()).map((lease) => [lease.leaseKey, lease]));
+    const { shards, table } = this;
     const isDone = (shard: string | undefined): boolean =>
       shard === undefined ||
-      !Shards.some(({ ShardId }) => ShardId === shard) ||
-      leases.get(shard)?.checkpoint === 'SHARD_END';
-    for (const shard of Shards) {
-      const lease = leases.get(shard.ShardId);
+      !shards.some(({ ShardId }) => ShardId === shard) ||
+      table.get(shard)?.checkpoint === 'SHARD_END';
+    for (const shard of shards) {
+      const lease = table.get(shard.ShardId);
       const isReady = !isDone(shard.ShardId) && isDone(shard.ParentShardId) && isDone(shard.AdjacentParentShardId);
       if (isReady && this.mayTake(lease)) await this.tolerate(() => this.readShard(shard, lease));
     }
@@ -49,7 +58,7 @@ export class Worker {
       leaseCounter: (before?.leaseCounter ?? 0) + 1,
       checkpoint: before?.checkpoint ?? 'TRIM_HORIZON',
     };
-    await this.leases.put(lease, before?.leaseCounter ?? null);
+    await this.write(lease, before?.leaseCounter ?? null);
     const { checkpoint } = lease;
     const { ShardIterator } = await this.kinesis.getShardIterator(
       checkpoint === 'TRIM_HORIZON'
@@ -60,10 +69,12 @@ export class Worker {
     for (const record of Records) await this.application.handle(record);
     const reached = NextShardIterator === undefined ? 'SHARD_END' : (Records.at(-1)?.SequenceNumber ?? checkpoint);
     if (reached !== checkpoint)
-      await this.leases.put(
-        { ...lease, leaseCounter: lease.leaseCounter + 1, checkpoint: reached },
-        lease.leaseCounter,
-      );
+      await this.write({ ...lease, leaseCounter: lease.leaseCounter + 1, checkpoint: reached }, lease.leaseCounter);
+  }
+
+  private async write(lease: Lease, expectedCounter: number | null): Promise<void> {
+    await this.leases.put(lease, expectedCounter);
+    this.table.set(lease.leaseKey, lease);
   }
 
   /** Workers' clocks may differ, so what counts is how long we have seen no change. */

@@ -18,6 +18,7 @@ import {
 } from './evidence.ts';
 import { History } from './history.ts';
 import { expectDone, expectNearCheckpoint, expectParentsDone, expectTrueCheckpoint } from './progress.ts';
+import { Renewals } from './renewals.ts';
 import { recoveryFrom, whyUnread, whyUnrenewed } from './stalls.ts';
 
 /** The fields of all requests. Each action has only its own. */
@@ -61,6 +62,10 @@ export class Cloud {
   readonly handled: Handled[] = [];
   /** How long the application takes for a record, such as `ann-1`. */
   handling: (data: string) => number = () => ANSWER_AFTER;
+  /** How long the next answer of AWS takes, if it's slow. */
+  delay: () => number | undefined = () => undefined;
+  /** The most records on the next page, if it's a short one. */
+  pageSize: () => number | undefined = () => undefined;
   /** How many calls of GetRecords came too soon after the others. */
   hastyReads = 0;
   /** Whether a single worker needs a lease, too. The first cases come before the step that adds leases. */
@@ -78,8 +83,7 @@ export class Cloud {
   private readonly lostAt = new Map<string, number>();
   /** Shards whose lease a worker has ever written, in the same form. */
   private readonly written = new Set<string>();
-  /** When each worker was last kept from renewing: by a pause, a crash, or throttling of anything but GetRecords. */
-  private readonly hinderedAt = new Map<string, number>();
+  private readonly renewals = new Renewals();
   private crashedAt = -Infinity;
   private readonly sent: string[] = [];
   /** How many records were handled before each crash. */
@@ -106,6 +110,8 @@ export class Cloud {
 
   /** From now on, the worker's calls get no answer. */
   pause(name: string): void {
+    this.expectRenewed();
+    this.renewals.excuse(name);
     this.history.add(`${name} is paused`);
     this.workers.get(name)!.held ??= [];
   }
@@ -115,12 +121,12 @@ export class Cloud {
     const { held = [] } = worker;
     if (worker.held) this.history.add(`${name} wakes up`);
     worker.held = undefined;
-    this.hinderedAt.set(name, this.t.now);
     for (const { deferred, work } of held) {
       const result = work();
       if (result instanceof Refusal) deferred.reject(result.message);
       else deferred.resolve(result);
     }
+    this.renewals.excuse(name);
   }
 
   /** Writes the next order of each of these customers. */
@@ -162,10 +168,14 @@ export class Cloud {
 
   /** The machine crashes on which all workers run. What the application was still handling isn't handled. */
   crash(): void {
+    this.expectRenewed();
     this.t.crash();
     const { now } = this.t;
     this.handled.splice(0, Infinity, ...this.handled.filter(({ until }) => until <= now));
-    for (const name of this.workers.keys()) this.hinderedAt.set(name, now);
+    for (const [name, worker] of this.workers) {
+      worker.held = undefined;
+      this.renewals.excuse(name);
+    }
     this.crashedAt = now;
     this.crashes.push(this.handled.length);
     this.history.add('the machine crashes');
@@ -177,16 +187,20 @@ export class Cloud {
     return this.sent.filter((data) => !handled.has(data));
   }
 
+  get hasLeases(): boolean {
+    return this.leases.size > 0;
+  }
+
   /** Waits until all records are handled. How long a worker backs off after an error is up to the learner. */
-  catchUp(): void {
-    for (let waited = 0; waited < PATIENCE && this.missing.length > 0; waited += 500) this.t.advance(500);
+  catchUp(patience = PATIENCE): void {
+    for (let waited = 0; waited < patience && this.missing.length > 0; waited += 500) this.t.advance(500);
   }
 
   expectAll(when: string): void {
     this.expectRunning();
     const { missing } = this;
     const [first] = missing;
-    if (first === undefined) return;
+    if (first === undefined) return this.expectRenewed();
     const { message, hint } = whyUnread(this.evidence, this.shardOf(first)!);
     this.fail(
       { message: `${first} isn’t handled. ${message}`, hint },
@@ -194,6 +208,14 @@ export class Cloud {
       `${missing.slice(0, 5).join(', ')} ${missing.length > 5 ? `and ${missing.length - 5} more ` : ''}not handled`,
       { data: first },
     );
+  }
+
+  expectRenewed(): void {
+    const shard = this.renewals.lapsed(this.t.now);
+    if (!shard || !this.areLeasesRequired) return;
+    this.expectRunning();
+    const { worker } = shard.requests.findLast(isWrite)!;
+    this.fail(whyUnrenewed(this.evidence, shard), `${worker} renews the lease within ten seconds`, 'it expires');
   }
 
   expectRepeated(most: number, rule: string): void {
@@ -228,6 +250,10 @@ export class Cloud {
   get evidence(): Evidence {
     const awake = [...this.workers].filter(([, { held }]) => !held).map(([name]) => name);
     return { now: this.t.now, requests: this.requests, awake, crashedAt: this.crashedAt };
+  }
+
+  private get areLeasesRequired(): boolean {
+    return this.requiresLeases || this.workers.size > 1;
   }
 
   private expectFew(repeated: readonly Handled[], most: number, rule: string): void {
@@ -286,11 +312,14 @@ export class Cloud {
       const { held } = this.workers.get(worker) ?? {};
       const sentAt = t.now;
       const data = input?.Data ?? '';
-      const takes = action === 'handle' ? this.handling(data) : ANSWER_AFTER;
+      const takes = action === 'handle' ? this.handling(data) : (this.delay() ?? ANSWER_AFTER);
       const work = (): unknown =>
         action === 'handle'
           ? this.handle(worker, data, sentAt, held ? 0 : takes)
-          : this.serve({ worker, action, at: t.now, wasHeld: held !== undefined }, input ?? {});
+          : this.serve(
+              { worker, action, at: t.now, takes: held ? 0 : takes, wasHeld: held !== undefined },
+              input ?? {},
+            );
       if (held) {
         const deferred = t.deferred();
         held.push({ deferred, work });
@@ -303,6 +332,7 @@ export class Cloud {
 
   /** Answers a request, and records it as evidence. */
   private serve(request: Request, input: Input): unknown {
+    this.expectRenewed();
     const id = input.ShardId ?? input.lease?.leaseKey ?? String(input.ShardIterator).split('/')[0];
     const shard = this.shards.find((each) => each.id === id);
     const result = this.answer(request, input, shard);
@@ -320,7 +350,7 @@ export class Cloud {
   private answer(request: Request, input: Input, shard: Shard | undefined): unknown {
     const { worker, action } = request;
     if (this.isThrottled(action)) {
-      if (action !== 'GetRecords') this.hinderedAt.set(worker, this.t.now);
+      if (action === 'PutItem') this.renewals.throttled(worker, this.t.now);
       return new Refusal(THROTTLED, `${action} is throttled`);
     }
     switch (action) {
@@ -373,13 +403,13 @@ export class Cloud {
       return new Refusal(THROTTLED, `more than five calls a second for ${id}`);
     }
     this.reads.set(id, [...reads, now]);
-    const to = Math.min(shard.records.length, from + PER_CALL);
+    const to = Math.min(shard.records.length, from + (this.pageSize() ?? PER_CALL));
     const isEnd = shard.isClosed && to === shard.records.length;
     request.page = { from, to, isEnd };
     return { Records: shard.records.slice(from, to), ...(!isEnd && { NextShardIterator: `${id}/${to}/${now}` }) };
   }
 
-  private write({ worker, wasHeld }: Request, input: Input, shard: Shard | undefined): unknown {
+  private write({ worker, takes }: Request, input: Input, shard: Shard | undefined): unknown {
     const { t } = this;
     const lease = t.expect.shape<Lease>(
       input.lease,
@@ -391,7 +421,7 @@ export class Cloud {
     const isTakeover = before !== undefined && shard?.requests.findLast(isWrite)?.worker !== worker;
     const own = `${worker} ${leaseKey}`;
     if ((before?.leaseCounter ?? null) !== input.expectedCounter) {
-      if (isTakeover && !this.lostAt.has(own)) this.lostAt.set(own, t.now + (wasHeld ? 0 : ANSWER_AFTER));
+      if (isTakeover && !this.lostAt.has(own)) this.lostAt.set(own, t.now + takes);
       return new Refusal(
         CONFLICT,
         `the counter of ${leaseKey} is ${before?.leaseCounter ?? 'not there'}, not ${input.expectedCounter}`,
@@ -410,6 +440,7 @@ export class Cloud {
       this.tellWrite(worker, shard, lease);
       if (isTakeover) this.expectFree(worker, shard, lease);
       if (lease.checkpoint !== before?.checkpoint) expectTrueCheckpoint(this, worker, shard, lease);
+      this.renewals.written(shard, worker, lease, t.now);
     }
     this.written.add(own);
     this.leases.set(leaseKey, lease);
@@ -437,22 +468,13 @@ export class Cloud {
         worker,
         holder,
       );
-    const sinceHindered = this.t.now - (this.hinderedAt.get(holder) ?? -Infinity);
-    const couldRenew = !this.workers.get(holder)?.held && sinceHindered > age + LEASE_LASTS;
-    if (!couldRenew) return;
-    this.expectRunning();
-    this.fail(
-      whyUnrenewed(this.evidence, shard),
-      `${holder} renews the lease within ten seconds`,
-      `it expires, and ${worker} takes over`,
-    );
   }
 
   /** @param sentAt a call that began before the worker heard of its loss is no mistake */
   private expectLease(worker: string, shard: Shard, data: string, sentAt: number): void {
     const own = `${worker} ${shard.id}`;
     const isLost = sentAt > (this.lostAt.get(own) ?? Infinity);
-    const isRequired = this.requiresLeases || this.workers.size > 1 || shard.requests[0]?.action === 'PutItem';
+    const isRequired = this.areLeasesRequired || shard.requests[0]?.action === 'PutItem';
     if (isLost || (isRequired && !this.written.has(own)))
       this.fail(whyWithoutLease(shard, worker, data), `${worker} leaves ${shard.id} alone`, `it handles ${data}`, {
         data,

@@ -43,6 +43,8 @@ export interface Request {
   readonly worker: string;
   readonly action: string;
   readonly at: number;
+  /** How long after that the answer arrives. */
+  readonly takes: number;
   /** Whether the worker was paused while it waited for the answer. */
   readonly wasHeld: boolean;
   refusal?: Refusal;

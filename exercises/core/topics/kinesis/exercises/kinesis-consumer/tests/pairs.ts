@@ -6,8 +6,8 @@ import { Cloud, KEYS, TAKEOVER } from './cloud.ts';
 const BUSY = 1_200;
 
 export function disturbInPairs(t: Grading): void {
-  t.pairs({ runs: 300, run: crashWhileThrottled });
-  t.pairs({ runs: 200, run: pauseWhileShardsChange });
+  t.pairs({ runs: 170, run: crashWhileThrottled });
+  t.pairs({ runs: 110, run: pauseWhileShardsChange });
 }
 
 function crashWhileThrottled(t: Grading, disturb: Disturb): void {

@@ -172,11 +172,19 @@ export function whyUnrenewed(evidence: Evidence, shard: Shard): Diagnosis {
   const conflict = ownConflict(shard, worker);
   if (conflict) return conflict;
   const lapse = `${worker} is running, but hasn’t renewed the lease of ${shard.id} for ${secondsSince(evidence, write)} seconds`;
-  const read = evidence.requests.findLast((each) => each.worker === worker && each.action === 'GetRecords');
-  if (read?.refusal?.name === THROTTLED)
+  const throttled = evidence.requests.filter(
+    (each) => each.worker === worker && each.at > write.at - 1_000 && each.refusal?.name === THROTTLED,
+  );
+  const put = throttled.find(({ action, at }) => action === 'PutItem' && at > write.at);
+  if (put)
     return {
-      message: `${lapse}, while GetRecords was throttled.`,
-      hint: 'Renewals must not depend on a successful read. Does the error skip the renewal, or does a retry loop around `getRecords` hold it up?',
+      message: `${lapse}. A \`put\` was throttled ${secondsSince(evidence, put)} seconds ago, but the table has been working since.`,
+      hint: 'A throttled `put` doesn’t mean that the lease is lost. Does the worker try again, or does this error end its renewals?',
+    };
+  if (throttled.length > 0)
+    return {
+      message: `${lapse}, while ${throttled.at(-1)!.action} was throttled.`,
+      hint: 'A renewal needs only `put`, and must not depend on any other call. Does the error skip the renewal, or does a retry loop or a backoff hold it up?',
     };
   const page = lastOf(shard, worker, 'GetRecords')?.page;
   return {

@@ -22,6 +22,9 @@ type Worker struct {
 	leases      LeaseTable
 	application Application
 	seen        map[string]sighting
+	shards      []Shard
+	// table is the lease table, as this worker has last scanned or written it.
+	table map[string]*Lease
 }
 
 func NewWorker(name string, send Send) *Worker {
@@ -31,31 +34,38 @@ func NewWorker(name string, send Send) *Worker {
 		leases:      LeaseTable{send},
 		application: Application{send},
 		seen:        map[string]sighting{},
+		table:       map[string]*Lease{},
 	}
 }
 
 // Run reads records for as long as the worker lives.
 func (w *Worker) Run() {
 	for {
-		// Whatever AWS refuses, the next round tries again, with what is in the table by then.
-		_ = w.readShards()
+		// If that is throttled, the worker goes on with what it knows, so its leases are still renewed.
+		_ = w.refresh()
+		w.readShards()
 		Sleep(500)
 	}
 }
 
-func (w *Worker) readShards() error {
+func (w *Worker) refresh() error {
 	shards, err := w.kinesis.ListShards()
 	if err != nil {
 		return err
 	}
+	w.shards = shards
 	known, err := w.leases.Scan()
 	if err != nil {
 		return err
 	}
-	leases := map[string]*Lease{}
 	for index := range known {
-		leases[known[index].LeaseKey] = &known[index]
+		w.table[known[index].LeaseKey] = &known[index]
 	}
+	return nil
+}
+
+func (w *Worker) readShards() {
+	shards, leases := w.shards, w.table
 	// A shard that is no longer listed has no records left.
 	hasRecords := map[string]bool{}
 	for _, shard := range shards {
@@ -65,11 +75,10 @@ func (w *Worker) readShards() error {
 	for _, shard := range shards {
 		areParentsDone := !hasRecords[shard.ParentShardID] && !hasRecords[shard.AdjacentParentShardID]
 		if hasRecords[shard.ShardID] && areParentsDone && w.mayTake(leases[shard.ShardID]) {
-			// One shard's trouble doesn't keep the others waiting.
+			// Whatever AWS refuses, the next round tries again.
 			_ = w.readShard(shard.ShardID, leases[shard.ShardID])
 		}
 	}
-	return nil
 }
 
 // readShard takes a lease or renews it with one write. If another worker was faster, that fails, and nothing is read.
@@ -79,7 +88,7 @@ func (w *Worker) readShard(shard string, before *Lease) error {
 		lease.LeaseCounter = before.LeaseCounter + 1
 		lease.Checkpoint = before.Checkpoint
 	}
-	if err := w.leases.Put(lease, before); err != nil {
+	if err := w.write(lease, before); err != nil {
 		return err
 	}
 	input := GetShardIteratorInput{ShardID: shard, ShardIteratorType: TrimHorizon}
@@ -109,7 +118,15 @@ func (w *Worker) readShard(shard string, before *Lease) error {
 	if next.Checkpoint == lease.Checkpoint {
 		return nil
 	}
-	return w.leases.Put(next, &lease)
+	return w.write(next, &lease)
+}
+
+func (w *Worker) write(lease Lease, before *Lease) error {
+	if err := w.leases.Put(lease, before); err != nil {
+		return err
+	}
+	w.table[lease.LeaseKey] = &lease
+	return nil
 }
 
 // mayTake measures how long it has seen no change, because workers' clocks may differ.

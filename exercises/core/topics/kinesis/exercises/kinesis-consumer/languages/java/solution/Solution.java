@@ -1,9 +1,7 @@
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /** A worker that reads a Kinesis stream together with others. */
 class Worker {
@@ -18,6 +16,10 @@ class Worker {
   private final LeaseTable leases;
   private final Application application;
   private final Map<String, Seen> counters = new HashMap<>();
+  private List<Shard> shards = List.of();
+
+  /** The lease table, as this worker has last scanned or written it. */
+  private final Map<String, Lease> known = new HashMap<>();
 
   Worker(String name, Send send) {
     this.name = name;
@@ -29,14 +31,19 @@ class Worker {
   /** Reads records for as long as the worker lives. */
   void run() {
     while (true) {
-      tolerate(this::readShards);
+      // If that is throttled, the worker goes on with what it knows, so its leases are still renewed.
+      tolerate(this::refresh);
+      readShards();
       Dsim.sleep(500);
     }
   }
 
+  private void refresh() {
+    shards = kinesis.listShards();
+    for (Lease lease : leases.scan()) known.put(lease.leaseKey(), lease);
+  }
+
   private void readShards() {
-    List<Shard> shards = kinesis.listShards();
-    Map<String, Lease> known = leases.scan().stream().collect(Collectors.toMap(Lease::leaseKey, Function.identity()));
     // A parent that is no longer listed has no records left.
     Predicate<String> hasEnded =
         id ->
@@ -56,7 +63,7 @@ class Worker {
   private void readShard(String shard, Lease before) {
     long counter = before == null ? 1 : before.leaseCounter() + 1;
     String checkpoint = before == null ? "TRIM_HORIZON" : before.checkpoint();
-    leases.put(new Lease(shard, name, counter, checkpoint), before == null ? null : before.leaseCounter());
+    write(new Lease(shard, name, counter, checkpoint), before == null ? null : before.leaseCounter());
     String iterator =
         checkpoint.equals("TRIM_HORIZON")
             ? kinesis.getShardIterator(shard, ShardIteratorType.TRIM_HORIZON, null)
@@ -68,7 +75,12 @@ class Worker {
       reached = record.sequenceNumber();
     }
     if (response.nextShardIterator() == null) reached = "SHARD_END";
-    if (!reached.equals(checkpoint)) leases.put(new Lease(shard, name, counter + 1, reached), counter);
+    if (!reached.equals(checkpoint)) write(new Lease(shard, name, counter + 1, reached), counter);
+  }
+
+  private void write(Lease lease, Long expectedCounter) {
+    leases.put(lease, expectedCounter);
+    known.put(lease.leaseKey(), lease);
   }
 
   /** Workers' clocks may differ, so what counts is how long we have seen no change. */

@@ -26,18 +26,25 @@ class Worker:
         self._leases = LeaseTable(send)
         self._application = Application(send)
         self._seen: dict[str, Seen] = {}
+        self._shards: dict[str, Any] = {}
+        self._table: dict[str, Lease] = {}
+        """The lease table, as this worker has last scanned or written it."""
 
     async def run(self) -> None:
         """Reads records for as long as the worker lives."""
         while True:
-            # Whatever AWS refuses, the next round tries again, with what is in the table by then.
+            # If that is throttled, the worker goes on with what it knows, so its leases are still renewed.
             with suppress(ClientError):
-                await self._read_shards()
+                await self._refresh()
+            await self._read_shards()
             await sleep(500)
 
+    async def _refresh(self) -> None:
+        self._shards = {shard["ShardId"]: shard for shard in (await self._kinesis.list_shards())["Shards"]}
+        self._table = {lease.lease_key: lease for lease in await self._leases.scan()}
+
     async def _read_shards(self) -> None:
-        shards = {shard["ShardId"]: shard for shard in (await self._kinesis.list_shards())["Shards"]}
-        leases = {lease.lease_key: lease for lease in await self._leases.scan()}
+        shards, leases = self._shards, self._table
 
         def is_done(shard: str | None) -> bool:
             return shard not in shards or (shard in leases and leases[shard].checkpoint == "SHARD_END")
@@ -45,6 +52,7 @@ class Worker:
         for id, shard in shards.items():
             parents = shard.get("ParentShardId"), shard.get("AdjacentParentShardId")
             if not is_done(id) and all(map(is_done, parents)) and self._may_take(leases.get(id)):
+                # Whatever AWS refuses, the next round tries again.
                 with suppress(ClientError):
                     await self._read_shard(id, leases.get(id))
 
@@ -54,7 +62,7 @@ class Worker:
             lease = replace(before, lease_owner=self._name, lease_counter=before.lease_counter + 1)
         else:
             lease = Lease(shard, self._name, lease_counter=1, checkpoint="TRIM_HORIZON")
-        await self._leases.put(lease, before.lease_counter if before else None)
+        await self._write(lease, before.lease_counter if before else None)
         if lease.checkpoint == "TRIM_HORIZON":
             start = {"ShardIteratorType": "TRIM_HORIZON"}
         else:
@@ -69,7 +77,11 @@ class Worker:
             reached = "SHARD_END"
         if reached != lease.checkpoint:
             renewed = replace(lease, lease_counter=lease.lease_counter + 1, checkpoint=reached)
-            await self._leases.put(renewed, lease.lease_counter)
+            await self._write(renewed, lease.lease_counter)
+
+    async def _write(self, lease: Lease, expected_counter: int | None) -> None:
+        await self._leases.put(lease, expected_counter)
+        self._table[lease.lease_key] = lease
 
     def _may_take(self, lease: Lease | None) -> bool:
         """Workers' clocks may differ, so what counts is how long we have seen no change."""
