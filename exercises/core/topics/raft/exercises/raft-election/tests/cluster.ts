@@ -1,9 +1,11 @@
 import type { Fault, Grading, SimulationOptions } from 'dsim/grading';
+import { ballotOf, type Ballot } from './ballot.ts';
 import { checkSilence, checkTurn } from './conduct.ts';
 import { History } from './history.ts';
 import type { Check, Server } from './servers.ts';
 import { adoptsLaterTerms } from './terms.ts';
 import { fairElections } from './votes.ts';
+import { lawfulVotes } from './voting.ts';
 
 export interface Run {
   readonly servers: number;
@@ -13,16 +15,21 @@ export interface Run {
   /** How long a disk takes. */
   readonly sync?: readonly [number, number];
   readonly check?: Check;
+  /** With it, every vote is checked. Otherwise, only those that decide an election are. */
+  readonly ballot?: Ballot | undefined;
+  /** Whether the case comes before the step that saves votes and compares logs. */
+  readonly isEarly?: boolean;
 }
 
 /** Runs the learner's servers, and checks the rules that hold in every run. */
-export function run(t: Grading, options: Run): void {
-  const { servers, until, faults = [], network = { latency: [1, 10] }, sync = [1, 1], check } = options;
+export function run(t: Grading, options: Run): History {
+  const { servers, until, faults = [], network = { latency: [1, 10] }, sync = [1, 1], check, ballot } = options;
   const seen = new Map<number, Server>();
   const history = new History();
   const isPrompt = sync[1] <= 1 && !faults.some(({ kind }) => ['pause', 'slow', 'slow-disk'].includes(kind));
-  const checkTerms = isPrompt ? adoptsLaterTerms(t) : undefined;
+  const checkTerms = isPrompt ? adoptsLaterTerms(t, history) : undefined;
   const checkVotes = fairElections(t, servers);
+  const checkVoter = ballot && lawfulVotes(t, ballot, history, options.isEarly ?? false);
   t.simulate({
     nodes: servers,
     noun: 'server',
@@ -39,15 +46,28 @@ export function run(t: Grading, options: Run): void {
         if (server) seen.set(node, server);
         else seen.delete(node);
         const own = events.filter((event) => event.node === node);
-        checkTurn(t, history.add(now, node, own, server));
+        const turn = history.add(now, node, own, server);
+        checkTurn(t, turn, history);
+        checkVoter?.(turn);
+        checkTerms?.(turn);
       }
       const up = [...seen.values()];
       checkVotes(up, now, history);
-      checkTerms?.(now, events, seen);
       if (isPrompt) for (const { node } of up) checkSilence(t, node, now, history);
       check?.(up, now, history);
     },
   });
+  return history;
+}
+
+/** Cuts off one of three servers after the other, so that each election is won with a single vote. */
+export function learnBallot(t: Grading): Ballot | undefined {
+  const [rounds, each] = [12, 600];
+  const faults = Array.from({ length: rounds }, (_, round): Fault[] => [
+    { at: 1 + round * each, kind: 'heal' },
+    { at: 1 + round * each, kind: 'partition', groups: [[round % 3], [(round + 1) % 3, (round + 2) % 3]] },
+  ]).flat();
+  return ballotOf(run(t, { servers: 3, faults, until: rounds * each }).elections);
 }
 
 function serverOf(t: Grading, node: number, shown: unknown): Server | undefined {

@@ -1,12 +1,12 @@
 /** Rules that a single server can break by itself. Every run checks them. */
 import type { Grading } from 'dsim/grading';
 import type { History, Turn } from './history.ts';
-import { termOf } from './messages.ts';
+import { say, termOf } from './messages.ts';
 
 /** In milliseconds: several election timeouts. */
 export const LONG_SILENCE = 1_000;
 
-export function checkTurn(t: Grading, { node, before, after, got }: Turn): void {
+export function checkTurn(t: Grading, { node, cause, before, after, got, sent }: Turn, history: History): void {
   if (!before || !after) return;
   if (after.term < before.term)
     t.expect.fail(`Server ${node} goes back from term ${before.term} to term ${after.term} without a crash.`, {
@@ -16,6 +16,16 @@ export function checkTurn(t: Grading, { node, before, after, got }: Turn): void 
       at: 'RaftServer.onMessage',
     });
   if (after.role !== 'follower' || after.term > before.term) return;
+  const heartbeat = cause === 'timer' && before.role === 'follower' && sent.length > 1 ? sent[0] : undefined;
+  if (heartbeat && history.isHeartbeat(heartbeat) && termOf(heartbeat) === after.term)
+    t.expect.ok(
+      history.elections.some((each) => each.node === node && each.term === after.term),
+      `Server ${node} is a follower in term ${after.term}, but sends everyone ${say(heartbeat)}, as a leader does.`,
+      {
+        hint: 'Stop the heartbeat timer when a leader steps down, or check the role when it fires.',
+        at: 'RaftServer.onTimer',
+      },
+    );
   if (got && before.role !== 'follower' && got.sent.term < before.term && termOf(got.sent) < before.term)
     t.expect.fail(
       `Server ${node} is a ${before.role} in term ${before.term}, and steps down for a message of the earlier term ${termOf(got.sent)}.`,

@@ -1,17 +1,17 @@
 /** Why a server's first vote in a term didn't keep it from giving a second one. */
 import type { Finding } from './counting.ts';
-import type { Crash, Delivery, Happening, History } from './history.ts';
+import type { Crash, Happening, History, Sending } from './history.ts';
 import { say } from './messages.ts';
 
 /** In whose favor a server has voted, and when. */
 export interface Vote extends Happening {
   readonly candidate: number;
   /** The message that says so; a candidate needs none for its own vote. */
-  readonly delivery?: Delivery;
+  readonly sent?: Sending;
 }
 
 export function explainSecondVote(first: Vote, second: Vote, term: number, history: History): Finding {
-  const { node, candidate, delivery } = first;
+  const { node, candidate, sent } = first;
   const asked = history.lastBetween(second.candidate, node, second.step) ?? second;
   const turns = history.turnsOf(node).filter(({ step }) => step > first.step && step < asked.step);
   const cleared = turns.find(
@@ -34,7 +34,7 @@ export function explainSecondVote(first: Vote, second: Vote, term: number, histo
       seen: 'It still showed its first vote when the second request arrived.',
       hint: `Grant a request only if the server hasn't voted for another candidate, and clear the vote only for a later term.${candidate === 0 ? ' Does server 0 count as "no vote" in your check?' : ''}`,
     };
-  if (delivery && asked.step < first.step)
+  if (sent && asked.step < first.step)
     return {
       seen: 'The second request arrived before the first vote had left.',
       hint: 'Other requests are handled during a sync. Does the server record its vote before it waits, and check it for each request?',
@@ -49,7 +49,7 @@ export function explainSecondVote(first: Vote, second: Vote, term: number, histo
     return { seen: 'In between, it got a heartbeat or stepped down.', hint: keepIt };
   return {
     seen: "It didn't crash in between.",
-    hint: delivery
+    hint: sent
       ? 'Does a server record whom it votes for, and check that before it grants a request?'
       : 'Does a candidate record its vote for itself, and check that before it grants a request?',
   };
@@ -57,7 +57,7 @@ export function explainSecondVote(first: Vote, second: Vote, term: number, histo
 
 /** Why a vote was gone after a crash. */
 export function explainLoss(vote: Vote, term: number, crashes: readonly Crash[], history: History): Finding {
-  const { node, delivery } = vote;
+  const { node, sent: answer } = vote;
   const lost = crashes.flatMap((crash) => crash.lost);
   const keys = [...new Set(lost.map(({ key }) => `"${key}"`))].join(' and ');
   if (lost.length === 0) {
@@ -70,13 +70,13 @@ export function explainLoss(vote: Vote, term: number, crashes: readonly Crash[],
     const part = restarts.some(({ after }) => after && after.term < term) ? 'term' : 'vote';
     return {
       seen: `It had forgotten its ${part} after a restart, although the crash undid no write.`,
-      hint: `Does ${delivery ? 'a voter' : 'a candidate'} write the new ${part} to the store? If so, does a restart read it back and keep it${part === 'vote' && vote.candidate === 0 ? ', even if it is for server 0' : ''}?`,
+      hint: `Does ${answer ? 'a voter' : 'a candidate'} write the new ${part} to the store? If so, does a restart read it back and keep it${part === 'vote' && vote.candidate === 0 ? ', even if it is for server 0' : ''}?`,
     };
   }
   const seen = lost.some(({ isSyncing }) => isSyncing)
     ? `It had crashed before its sync of ${keys} finished.`
     : `It had crashed with ${keys} written, but not synced.`;
-  if (!delivery)
+  if (!answer)
     return {
       seen,
       hint: 'A vote for itself counts only once it is on the disk. Write the term and the vote, wait for the sync, and then ask for votes.',

@@ -57,7 +57,6 @@ export class History {
   private readonly turnsByNode: Turn[][] = [];
   private readonly deliveries: Delivery[] = [];
   private readonly sendings = new Map<number, Sending>();
-  /** When each server was first seen in each term. */
   private readonly began = new Map<string, Happening>();
   private readonly leads = new Map<number, number>();
   private step = 0;
@@ -94,6 +93,11 @@ export class History {
 
   turnsOf(node: number): readonly Turn[] {
     return this.turnsByNode[node] ?? [];
+  }
+
+  /** When a server was first seen in a term. */
+  beganOf(node: number, term: number): Happening {
+    return this.began.get(`${node} in ${term}`)!;
   }
 
   isRequest(sent: Sending): boolean {

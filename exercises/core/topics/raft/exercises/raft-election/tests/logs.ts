@@ -14,6 +14,6 @@ export function comparisonHint(candidate: readonly number[], voter: readonly num
   if (candidate.at(-1) === voter.at(-1))
     return 'Both logs end in the same term, so a voter has to refuse the shorter one. Does it compare the lengths then, and do both sides count them alike?';
   return candidate.length > voter.length
-    ? "The winner's log is longer, but ends in an earlier term. Compare the terms of the last entries first, and the lengths only if those are equal."
-    : "The winner's log is shorter and ends in an earlier term. Does a voter compare the logs before every vote, using the term of the last entry rather than the current term?";
+    ? "The candidate's log is longer, but ends in an earlier term. Compare the terms of the last entries first, and the lengths only if those are equal."
+    : "The candidate's log is shorter and ends in an earlier term. Does a voter compare the logs before every vote, using the term of the last entry rather than the current term?";
 }

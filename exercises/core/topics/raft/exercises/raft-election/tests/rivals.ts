@@ -114,6 +114,29 @@ export function lateRival(): readonly Fault[] {
   ];
 }
 
+/**
+ * Three of five servers run in the same term, and each link has a speed of its own. So a request can find its receiver
+ * in any state: undecided, a voter, a candidate, a loser or the leader.
+ */
+export function crowd({ random }: Grading, crashes: number): readonly Fault[] {
+  const servers = [0, 1, 2, 3, 4] as const;
+  const links = servers.flatMap((from) => {
+    const slowest = random.pick([3, 20, 140]);
+    return servers.flatMap((to) => (to === from ? [] : [link(from, to, 0.1 + random.next() * slowest)]));
+  });
+  return [
+    ...[0, 1, 2].flatMap((node): Fault[] => [
+      { at: 1, kind: 'pause', node },
+      { at: AWAKE, kind: 'resume', node },
+    ]),
+    ...[3, 4].flatMap((node) => restart(node, 1, AWAKE)),
+    ...links,
+    ...Array.from({ length: crashes }, () =>
+      restart(random.pick(servers), AWAKE + 0.5 + random.next() * random.pick([10, 80])),
+    ).flat(),
+  ];
+}
+
 /** Server 2 can't run for the same term, because it has only just started. */
 export function wakeUp(): readonly Fault[] {
   return [

@@ -71,33 +71,32 @@ function failForTwo(t: Grading, servers: number, first: Election, second: Electi
     const { node: candidate, began, answers } = election;
     const votes = answers.filter(({ sent }) => history.isVote(sent) && termOf(sent) >= term);
     expectMajority(t, servers, election, votes, history);
-    return [{ ...began, candidate }, ...votes.map((delivery) => ({ ...delivery.sent, candidate, delivery }))];
+    return [{ ...began, candidate }, ...votes.map(({ sent }) => ({ ...sent, candidate, sent }))];
   });
   const vote = ones.find(({ node }) => others.some((each) => each.node === node))!;
   const rival = others.find(({ node }) => node === vote.node)!;
   const [one, other] = vote.step <= rival.step ? [vote, rival] : [rival, vote];
-  for (const each of [one, other]) noteVote(t, each, term);
   for (const election of [first, second]) noteElection(t, election);
+  return failForSecondVote(t, one, other, term, history);
+}
+
+export function failForSecondVote(t: Grading, one: Vote, other: Vote, term: number, history: History): never {
+  for (const each of [one, other]) noteVote(t, each, term);
   const whom = ({ node, candidate }: Vote): string => (candidate === node ? 'itself' : `server ${candidate}`);
   const { seen, hint } = explainSecondVote(one, other, term, history);
   return t.expect.fail(
     `Server ${one.node} voted twice in term ${term}: for ${whom(one)}, and then for ${whom(other)}. ${seen}`,
-    {
-      expected: `one leader in term ${term}`,
-      actual: `server ${first.node}, then server ${second.node}`,
-      hint,
-      at: 'RaftServer.onMessage',
-    },
+    { hint, at: 'RaftServer.onMessage' },
   );
 }
 
-function noteVote(t: Grading, { node, now, candidate, delivery }: Vote, term: number): void {
-  if (!delivery) {
+function noteVote(t: Grading, { node, now, candidate, sent }: Vote, term: number): void {
+  if (!sent) {
     t.note(`Server ${node} runs for election in term ${term} and votes for itself.`, { node, at: now });
     return;
   }
   const value = `vote for server ${candidate}`;
-  t.note(`Server ${node} sends server ${candidate} its vote: ${say(delivery.sent)}.`, { node, at: now, value });
+  t.note(`Server ${node} sends server ${candidate} its vote: ${say(sent)}.`, { node, at: now, value });
 }
 
 function noteElection(t: Grading, { node, now, term }: Election): void {

@@ -1,6 +1,6 @@
 /** What has to be committed by a deadline. */
 import type { Grading } from 'dsim/grading';
-import { isLeader, type Check, type Entry } from './cluster.ts';
+import { isLeader, type Check, type Entry, type Server } from './cluster.ts';
 import { sayLog } from './logs.ts';
 import { failAtCause } from './missteps.ts';
 import { explainStall, latestLeader } from './stalls.ts';
@@ -43,6 +43,18 @@ export function committedBy(t: Grading, deadline: number): Check {
         actual: sayCommands(behind.log.slice(0, behind.commitIndex)),
         ...explainStall(up, trace),
       });
+  };
+}
+
+/** What a leader has appended by one moment is committed everywhere by another, unless it has been replaced. */
+export function settlesBetween(t: Grading, from: number, deadline: number): Check {
+  const isCommitted = committedBy(t, deadline);
+  let leader: Server | null | undefined;
+  return (moment) => {
+    if (moment.now < from) return;
+    const latest = latestLeader(moment.up) ?? null;
+    if (leader === undefined) leader = latest;
+    if (latest && latest.term === leader?.term && latest.log.length === leader.log.length) isCommitted(moment);
   };
 }
 

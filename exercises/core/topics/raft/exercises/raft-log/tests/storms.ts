@@ -1,6 +1,6 @@
 /** Random faults, while clients go on sending commands. */
 import type { Fault, Grading } from 'dsim/grading';
-import { command, type Run } from './cluster.ts';
+import { ALL, command, type Run } from './cluster.ts';
 
 /** Before, a leader is elected. */
 const BEGIN = 400;
@@ -36,6 +36,19 @@ export function storm(
     ];
   });
   return { servers, until, faults };
+}
+
+/** The network recovers when a storm is over, and the last commands come soon after. */
+export function calm({ network, faults, until, ...rest }: Run): Run {
+  const nodes = ALL.slice(0, rest.servers);
+  const { latency = [1, 10], ...quality } = network ?? {};
+  const end: Fault[] = [
+    { at: 0, kind: 'network', quality: { latency, ...quality } },
+    { at: until, kind: 'network', quality: null },
+    { at: until, kind: 'heal' },
+    ...[150, 300].flatMap((delay) => command(until + delay, `after ${delay}`, nodes)),
+  ];
+  return { ...rest, faults: [...faults, ...end], until: until + 1_050 };
 }
 
 /** A crash, and the start that follows it. */
