@@ -2,7 +2,7 @@
 import { parseJson } from '../../course/pack/json-document.ts';
 import { FILE_START, type DataPath, type Position } from '../../course/pack/document.ts';
 import { joinPath, readText } from '../../course/pack/files.ts';
-import { ALTERNATIVE } from '../../course/pack/exercise-folders.ts';
+import { ALTERNATIVE, SHARED_TESTS } from '../../course/pack/exercise-folders.ts';
 import type { Exercise, Mutant } from '../../course/pack/model.ts';
 import { exerciseToGrade, LARGEST_FILE, type ExerciseToGrade } from '../../course/grader/exercise-files.ts';
 import { failsCheck } from '../../course/grader/story.ts';
@@ -211,6 +211,8 @@ class CheckedExercise {
     remedy: string,
   ): Promise<void> {
     if (!location) return this.tellAt(path, message, remedy);
+    if (location.file.startsWith(`tests/${SHARED_TESTS}/`))
+      return this.report(location.file.slice('tests/'.length), location, message, remedy);
     const isCode = this.exercise.files.includes(location.file);
     this.tellIn(isCode ? joinPath(variant, location.file) : location.file, location, message, remedy);
   }

@@ -95,9 +95,11 @@ export async function studentsEdition(files: PackFiles): Promise<Edition> {
     if (cases.length === 0)
       throw new UserError(`${inFolder('exercise.json')}: Students need at least one case that is visible.`);
     write(inFolder('exercise.json'), jsonOf({ ...exercise, cases: keepSteps(exercise.cases, cases) }));
-    if (hidden.length === 0) continue;
+    // Students get no shared folder, since it may have what only the hidden cases of another exercise need.
     const tests = await readTests(files, folder);
-    for (const path of below(folder, /^tests\//)) edition.delete(path);
+    for (const { path, text } of tests) write(inFolder(path), text);
+    if (hidden.length === 0) continue;
+    for (const path of edition.keys()) if (path.startsWith(inFolder('tests/'))) edition.delete(path);
     for (const { path, text } of await visibleTests({
       folder,
       tests,

@@ -1,6 +1,6 @@
 /** Reads an exercise's files from a pack, for the grader. */
 import { joinPath, readText, type PackFiles } from '../pack/files.ts';
-import { LANGUAGES } from '../pack/exercise-folders.ts';
+import { LANGUAGES, SHARED_TESTS } from '../pack/exercise-folders.ts';
 import type { Exercise } from '../pack/model.ts';
 import type { Language } from './languages/language.ts';
 import type { GradeRequest, SourceFile } from './verdict.ts';
@@ -17,6 +17,7 @@ export type GradableExercise = Pick<Exercise, 'exerciseId' | 'entry' | 'exports'
 export async function exerciseToGrade(
   files: PackFiles,
   { exerciseId, entry, exports, limits, cases, folder }: GradableExercise,
+  pack = files,
 ): Promise<ExerciseToGrade> {
   return {
     exerciseId,
@@ -24,13 +25,17 @@ export async function exerciseToGrade(
     exports,
     limits,
     cases: cases.map(({ id }) => id),
-    tests: await readTests(files, folder),
+    tests: await readTests(files, folder, pack),
   };
 }
 
-/** The tests, with paths relative to the exercise's folder. */
-export function readTests(files: PackFiles, folder: string): Promise<SourceFile[]> {
-  return readSources(files, folder, 'tests');
+/**
+ * The tests and the shared files that they import, with paths relative to the exercise's folder.
+ * @param pack if `files` has only the exercise
+ */
+export async function readTests(files: PackFiles, folder: string, pack = files): Promise<SourceFile[]> {
+  const { withSharedTests } = await import('./shared-tests.ts');
+  return withSharedTests(await readSources(files, folder, 'tests'), () => readSources(pack, '', SHARED_TESTS));
 }
 
 /** A solution's files in another language, from `languages/ID/PART`. Their paths begin there. */

@@ -5,3 +5,6 @@ export const ALTERNATIVE = 'alternative';
 
 /** A folder for each language other than TypeScript, each with a `starter` and a `solution`. */
 export const LANGUAGES = 'languages';
+
+/** In the pack's root: files that the tests of several exercises import. */
+export const SHARED_TESTS = 'shared-tests';

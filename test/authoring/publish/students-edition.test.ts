@@ -69,6 +69,26 @@ describe("a pack's edition for students", () => {
     });
   });
 
+  for (const visibility of ['visible', 'hidden'])
+    it(`gives an exercise its own copy of the shared files that it needs, if a case is ${visibility}`, async () => {
+      const { files } = await studentsEdition(
+        memoryFiles({
+          ...(await sample(visibility)),
+          [`${FOLDER}/tests/index.ts`]:
+            "import { a, secret } from '../../../../../shared-tests/both.ts';\nexport default cases({ counts: a, 'survives-a-crash': secret });",
+          'shared-tests/both.ts': 'export const a = () => {};\nexport const secret = () => {};',
+          'shared-tests/of-another.ts': 'export const other = () => {};',
+        }),
+      );
+      const text = (name) => new TextDecoder().decode(files.get(`${FOLDER}/tests/${name}`));
+      assert.deepEqual(
+        [...files.keys()].filter((path) => path.includes('shared-tests')),
+        [`${FOLDER}/tests/shared-tests/both.ts`],
+      );
+      assert.match(text('index.ts'), /from '\.\/shared-tests\/both\.ts'/);
+      assert.equal(text('shared-tests/both.ts').includes('secret'), visibility === 'visible');
+    });
+
   it('has none of the other files in the folder, and no solution in another language', async () => {
     const own = await sample('hidden');
     const lesson = 'topics/my-topic/lesson.md';

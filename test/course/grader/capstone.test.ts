@@ -35,21 +35,11 @@ describe('the capstone', () => {
           );
   });
 
-  // An exercise's tests can only import files of their own folder.
-  it('has the same copies of the test files that stages share', () => {
-    for (const [earlier, later] of STEPS)
-      for (const file of filesIn(earlier, 'tests').filter((name) => name !== 'index.ts'))
-        assert.equal(read(later, 'tests', file), read(earlier, 'tests', file), `${later.id}: ${file}`);
-  });
-
   it('opens a failure with only the requests and faults that it needs', async () => {
     const grader = sourceGrader();
     const lines = [];
     const { entry, exports, limits } = service;
-    const tests = filesIn(service, 'tests').map((file) => ({
-      path: `tests/${file}`,
-      text: read(service, 'tests', file),
-    }));
+    const tests = await service.tests();
     const starter = service.files.map((file) => ({ path: file, text: read(service, 'starter', file) }));
     const request = { exerciseId: service.id, entry, exports, limits, tests };
     for (const [mutant, caseId] of [

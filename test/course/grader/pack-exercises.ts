@@ -4,6 +4,7 @@ import { dirname, join, resolve } from 'node:path';
 import * as v from 'valibot';
 import { inProject } from '../../../scripts/lib/project.ts';
 import { sourcesOfMutant } from '../../../src/authoring/check/mutants.ts';
+import { readTests } from '../../../src/course/grader/exercise-files.ts';
 import { nodeFiles } from '../../../src/course/pack/node-files.ts';
 import { ExerciseFile } from '../../../src/course/pack/schema.ts';
 import type { Language } from '../../../src/course/grader/languages/language.ts';
@@ -12,6 +13,7 @@ import { PATIENT } from './support.ts';
 
 export interface PackExercise extends ExerciseFile {
   readonly folder: string;
+  tests(): Promise<readonly SourceFile[]>;
   /**
    * Grades the files of a folder. Files that it lacks are taken from the solution.
    * @param variant a path, from the exercise's folder
@@ -42,7 +44,8 @@ function load(folder: string): PackExercise {
   const { id, entry, exports, limits, files, cases, mutants } = exercise;
   const all: readonly string[] = cases.map((one) => one.id);
   const mutant: PackExercise['mutant'] = (name) => sourcesOfMutant(nodeFiles(folder), { folder: '', files }, name);
-  const gradeIn = (
+  const tests = () => readTests(nodeFiles(folder), '', nodeFiles(join(folder, '../../../..')));
+  const gradeIn = async (
     grader: Grader,
     language: Language | undefined,
     sources: readonly SourceFile[],
@@ -56,13 +59,14 @@ function load(folder: string): PackExercise {
       exports,
       limits: { ...limits, seconds: PATIENT },
       sources,
-      tests: globSync('tests/**/*.ts', { cwd: folder }).map((path) => read(folder, path.replaceAll('\\', '/'))),
+      tests: await tests(),
       cases: caseIds,
       untilFailure,
     });
   return {
     ...exercise,
     folder,
+    tests,
     mutant,
     grade: (grader, variant) => {
       const sources = files.map((path) =>

@@ -69,7 +69,7 @@ export async function findExercise(name: string, builtInPack: string): Promise<E
     title,
     files: value.files,
     cases,
-    request: await exerciseToGrade(files, { ...value, exerciseId: id, folder: '' }),
+    request: await exerciseToGrade(files, { ...value, exerciseId: id, folder: '' }, nodeFiles(packOf(folder))),
     ...(await givenIn(files)),
     isForStudents: isStudentsEdition(packOf(folder)),
     others: [...new Set([packOf(folder), path.resolve(builtInPack)])].flatMap((pack) => otherExercises(pack, id)),

@@ -11,7 +11,7 @@ const PAGES: readonly (readonly [file: RegExp, page: string])[] = [
   [/\.dsim$/, 'dsim.md'],
   [/^simulations\//, 'simulations.md'],
   [/^topics\/[^/]+\/designs\//, 'pack-format.md#designs'],
-  [/(^|\/)tests\//, 'exercise-tests.md'],
+  [/(^|\/|^shared-)tests\//, 'exercise-tests.md'],
   [/(^|\/)lesson\.md$/, 'pack-format.md#lessonmd'],
   [/(^|\/)questions\.yaml$/, 'pack-format.md#questionsyaml'],
   [/\.patch$/, 'pack-format.md#a-mutant-as-a-patch'],

@@ -23,8 +23,8 @@ function read(folder: string, pattern: string): { path: string; text: string }[]
 }
 
 /** The sentences in its tests, any of which a failure may show. */
-function sentencesOf({ folder }: PackExercise): readonly string[] {
-  return read(folder, 'tests/**/*.ts').flatMap(({ text }) =>
+async function sentencesOf(exercise: PackExercise): Promise<readonly string[]> {
+  return (await exercise.tests()).flatMap(({ text }) =>
     [...spotsBelow(parse(text, { sourceType: 'module', plugins: ['typescript'] }).program, [])]
       .flatMap(({ node }) => {
         if (node.type === 'TemplateLiteral') return [node.quasis.map(({ value }) => value.cooked).join('1')];
@@ -36,7 +36,7 @@ function sentencesOf({ folder }: PackExercise): readonly string[] {
 
 describe('the texts of all exercises', () => {
   const texts = new Map<PackExercise, readonly string[]>();
-  before(() => {
+  before(async () => {
     for (const exercise of packExercises) {
       const { cases, hints, approach = '' } = exercise;
       const ofCases = cases.flatMap((each) => [
@@ -45,7 +45,7 @@ describe('the texts of all exercises', () => {
         each.description,
         ...(each.hints ?? []),
       ]);
-      texts.set(exercise, [...ofCases, ...hints, approach, ...sentencesOf(exercise)]);
+      texts.set(exercise, [...ofCases, ...hints, approach, ...(await sentencesOf(exercise))]);
     }
   });
 

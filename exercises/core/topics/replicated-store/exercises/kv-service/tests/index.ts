@@ -1,6 +1,6 @@
 import { cases } from 'dsim/grading';
-import { put } from './client.ts';
-import { logSurvives } from './recovery.ts';
+import { put } from '../../../../../shared-tests/kv/client.ts';
+import { logSurvives } from '../../../../../shared-tests/kv/recovery.ts';
 import {
   arrivesLate,
   readsAndWrites,
@@ -11,8 +11,8 @@ import {
   retries,
   retriesBeforeTheCommit,
   writesAtDeposedLeader,
-} from './service.ts';
-import { ROUGH, storm, Story } from './story.ts';
+} from '../../../../../shared-tests/kv/service.ts';
+import { ROUGH, storm, Story } from '../../../../../shared-tests/kv/story.ts';
 
 export default cases({
   serves: (t) => t.seeds(3, readsAndWrites),

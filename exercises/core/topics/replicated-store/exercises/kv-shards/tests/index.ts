@@ -1,7 +1,7 @@
 import { cases } from 'dsim/grading';
-import { move } from './client.ts';
-import { crashEverywhere, logSurvives } from './recovery.ts';
-import { stillServes } from './service.ts';
+import { move } from '../../../../../shared-tests/kv/client.ts';
+import { crashEverywhere, logSurvives } from '../../../../../shared-tests/kv/recovery.ts';
+import { stillServes } from '../../../../../shared-tests/kv/service.ts';
 import {
   confirmationArrivesLate,
   deletesWhatHasLeft,
@@ -28,8 +28,8 @@ import {
   snapshotIsOvertaken,
   snapshotsSurvive,
   staysSmall,
-} from './snapshots.ts';
-import { ROUGH, storm, Story } from './story.ts';
+} from '../../../../../shared-tests/kv/snapshots.ts';
+import { ROUGH, storm, Story } from '../../../../../shared-tests/kv/story.ts';
 
 export default cases({
   'one-group': (t) => {

@@ -1,10 +1,10 @@
 /** What can go wrong while a shard moves. The keys "a" to "d" are in four different shards; "e" is with "a", and "f" with "b". */
 import type { Grading } from 'dsim/grading';
-import { append, get, move, put } from './client.ts';
-import type { Rehearsed } from './recovery.ts';
-import { loseReply } from './service.ts';
-import { askToFill, fill, limitDisks } from './snapshots.ts';
-import { Story } from './story.ts';
+import { append, get, move, put } from '../../../../../shared-tests/kv/client.ts';
+import type { Rehearsed } from '../../../../../shared-tests/kv/recovery.ts';
+import { loseReply } from '../../../../../shared-tests/kv/service.ts';
+import { askToFill, fill, limitDisks } from '../../../../../shared-tests/kv/snapshots.ts';
+import { Story } from '../../../../../shared-tests/kv/story.ts';
 
 const FIRST = [0, 1, 2];
 const SECOND = [3, 4, 5];

@@ -1,6 +1,6 @@
 import { cases } from 'dsim/grading';
-import { logSurvives } from './recovery.ts';
-import { stillServes } from './service.ts';
+import { logSurvives } from '../../../../../shared-tests/kv/recovery.ts';
+import { stillServes } from '../../../../../shared-tests/kv/service.ts';
 import {
   answerIsLost,
   askToFill,
@@ -15,8 +15,8 @@ import {
   snapshotsSurvive,
   staysSmall,
   votesWithEmptyLog,
-} from './snapshots.ts';
-import { ROUGH, storm, Story } from './story.ts';
+} from '../../../../../shared-tests/kv/snapshots.ts';
+import { ROUGH, storm, Story } from '../../../../../shared-tests/kv/story.ts';
 
 export default cases({
   'bounded-log': (t) => {
