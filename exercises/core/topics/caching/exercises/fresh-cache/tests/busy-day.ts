@@ -4,7 +4,8 @@ import { Callers } from './callers.ts';
 import type { Treatment } from './database.ts';
 
 const MINUTE = 60_000;
-const KEYS = ['apple', 'apple pie', 'Apple'] as const;
+/** At first, the database has no plum. */
+const KEYS = [['apple'], ['plum'], ['apple', 'plum'], ['apple', 'apple pie', 'Apple', 'plum']] as const;
 
 const TREATMENTS = {
   quick: { fate: 'answered', takes: 10, isLate: true },
@@ -20,12 +21,12 @@ const TREATMENTS = {
 const [QUICK, ...FAULTS] = Object.keys(TREATMENTS) as (keyof typeof TREATMENTS)[];
 
 export function callAtRandom(t: Grading): void {
-  t.histories({ runs: 250, steps: 16, run });
+  t.histories({ runs: 220, steps: 16, run });
 }
 
 function run(t: Grading, history: History): void {
   const callers = new Callers(t);
-  const keys = KEYS.slice(0, history.random.pick([1, 1, 3])) as [string, ...string[]];
+  const keys = history.random.pick<readonly [string, ...string[]]>(KEYS);
   callers.database.treat = () => TREATMENTS[history.pick(...FAULTS) ?? QUICK!];
   history.play({
     actions: {

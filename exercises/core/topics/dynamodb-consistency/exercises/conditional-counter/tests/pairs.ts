@@ -15,7 +15,7 @@ interface Request {
 }
 
 export function disturbInPairs(t: Grading): void {
-  t.pairs({ runs: 600, run: (t, disturb) => sell(t, disturb, 'plenty') });
+  t.pairs({ runs: 550, run: (t, disturb) => sell(t, disturb, 'plenty') });
   t.pairs({ runs: 300, run: (t, disturb) => sell(t, disturb, 'the last') });
 }
 

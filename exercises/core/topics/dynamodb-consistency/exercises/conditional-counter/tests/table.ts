@@ -14,7 +14,6 @@ const FATES = {
   throttled: 'The table throttles the request.',
 };
 
-const TIMEOUT = 200;
 const EVENT = 'open-air';
 
 /** A server that gets the same answer to the same request this often is stuck in a loop. */
@@ -37,6 +36,8 @@ export class Table {
   lag = 50;
   /** How long the response to a read is under way. */
   readTakes = 5;
+  /** How long a server waits for a response that never comes. */
+  timeout = 200;
   /** When the only running call began. Equal requests of different calls aren't a loop. */
   soleCallSince = Infinity;
   readonly requests: Request[] = [];
@@ -73,11 +74,11 @@ export class Table {
         t.note(FATES[fate]);
         this.repeats.clear();
       }
-      if (fate === 'lost') return t.failAfter(TIMEOUT, 'TimeoutError: no response.');
+      if (fate === 'lost') return t.failAfter(this.timeout, 'TimeoutError: no response.');
       if (fate === 'throttled')
         return t.failAfter(5, 'ProvisionedThroughputExceededException: the partition is at its ceiling.');
       const response = command === 'Get' ? this.get(input, request) : this.update(input, request);
-      return fate === 'unanswered' ? t.failAfter(TIMEOUT, 'TimeoutError: no response.') : response;
+      return fate === 'unanswered' ? t.failAfter(this.timeout, 'TimeoutError: no response.') : response;
     };
     return this.t.learner.create('BoxOffice', this.t.callback(send), EVENT);
   }

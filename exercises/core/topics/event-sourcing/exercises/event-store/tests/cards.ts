@@ -211,7 +211,7 @@ export class Shop {
     });
   }
 
-  /** The stream was loaded just now: a snapshot spares most of its events. */
+  /** The stream hasn't changed since it was loaded: a snapshot spares most of its events. */
   expectQuick(store: LearnerObject, stream: string, version: number, cents: number): void {
     this.expectBalance(store, stream, version, cents);
     const applied = this.steps.length;
@@ -219,9 +219,9 @@ export class Shop {
     const cause =
       applied < version
         ? `It started from version ${version - applied}. Is the snapshot renewed whenever load() has replayed more than 20 events?`
-        : 'It used no snapshot. Save one whenever load() has replayed more than 20 events, whatever the version is, and start from it next time.';
+        : 'It used no snapshot. Save one whenever load() has replayed more than 20 events, whatever the version is, and start from it next time, whatever happens to other streams.';
     this.t.expect.fail(
-      `A stream of ${version} events was loaded twice in a row, and the second load() called evolve() ${applied} times. The limit is 20.`,
+      `A stream of ${version} events was loaded twice with no change in between, and the second load() called evolve() ${applied} times. The limit is 20.`,
       {
         at: 'EventStore.load',
         hint:

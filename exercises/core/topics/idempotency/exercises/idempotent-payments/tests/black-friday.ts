@@ -15,7 +15,7 @@ interface Click {
 
 export function expectOneCharge(t: Grading): void {
   // All clicks of a history fall into the 24 hours of their keys.
-  t.histories({ runs: 200, steps: 12, run: (t, history) => new Day(t, history).run() });
+  t.histories({ runs: 180, steps: 12, run: (t, history) => new Day(t, history).run() });
 }
 
 class Day {

@@ -195,6 +195,18 @@ export function messageOf(customer: string, serial: number, isFifo = false): Mes
   };
 }
 
+export const BAD_BODIES = [
+  '{"order": ',
+  '',
+  'null',
+  '{}',
+  '[]',
+  '7',
+  '"order"',
+  'false',
+  '{"order": "gus-1"}',
+] as const;
+
 export function brokenOf(customer: string, serial: number): Message {
   return { ...messageOf(customer, serial), body: '{"order": ' };
 }

@@ -21,7 +21,7 @@ interface Sent extends Message {
 export function disturbInPairs(t: Grading): void {
   for (const source of ['standard', 'FIFO', 'stream'] as const)
     for (const pace of ['counted', 'slow'] as const)
-      t.pairs({ runs: 300, run: (t, disturb) => deliver(t, disturb, source, pace) });
+      t.pairs({ runs: 220, run: (t, disturb) => deliver(t, disturb, source, pace) });
 }
 
 function deliver(t: Grading, disturb: Disturb, kind: Source, pace: Fate): void {

@@ -27,11 +27,12 @@ function run(t: Grading, history: History): void {
       ? { fails: !broken.has(server), takes: TAKES.quick }
       : { fails: broken.has(server), takes: TAKES[what ?? 'quick'] };
   };
+  const request = history.random.pick([undefined, 'GET /']);
   const times = new Set<number>();
   const send = (requests: number): readonly Call[] => {
     while (times.has(t.now - TIME_OUT)) t.advance(GRAIN);
     times.add(t.now);
-    return Array.from({ length: requests }, () => fleet.send());
+    return Array.from({ length: requests }, () => fleet.send(request));
   };
   const update = (servers: readonly string[]): void => void fleet.update((members = servers));
   const some = (random: Draw, share: number): readonly string[] => all.filter(() => random.chance(share));

@@ -23,6 +23,8 @@ interface Result {
   readonly server: Server;
   readonly hasFailed: boolean;
   readonly request: string;
+  /** Its place among all requests, since several may have the same text. */
+  readonly place: number;
 }
 
 export class Fleet {
@@ -32,8 +34,8 @@ export class Fleet {
   private readonly calls: string[] = [];
   /** Those that the balancer has sent on. */
   private readonly requests = new Set<string>();
-  /** The call of send() for each request. */
-  private readonly sends = new Map<string, Call>();
+  /** The call of send() for each request, by its place. */
+  private readonly sends = new Map<number, Call>();
   private hints: Hints = {};
   private hasSeenErrors = false;
   /** The first wrong choice. The books stop there. */
@@ -75,7 +77,7 @@ export class Fleet {
         { at, hint: '' },
       );
     } else if (this.calls.length === before) this.failUnsent(call);
-    else this.sends.set(request, call);
+    else this.sends.set(this.calls.length, call);
     return call;
   }
 
@@ -145,9 +147,8 @@ export class Fleet {
     }
     const { fails, takes } = this.treat(name);
     server.open++;
-    this.results = [...this.results, { at: t.now + takes, server, hasFailed: fails, request }].sort(
-      (one, other) => one.at - other.at,
-    );
+    const result = { at: t.now + takes, server, hasFailed: fails, request, place: this.calls.length };
+    this.results = [...this.results, result].sort((one, other) => one.at - other.at);
     return fails ? t.failAfter(takes, `${name} is broken`) : t.after(takes, `${name} answers ${request}.`);
   }
 
@@ -179,8 +180,8 @@ export class Fleet {
     return this.servers.reduce((sum, { open }) => sum + level - open, 0);
   }
 
-  private expectOutcome({ server, hasFailed, request }: Result): void {
-    const call = this.sends.get(request)!;
+  private expectOutcome({ server, hasFailed, request, place }: Result): void {
+    const call = this.sends.get(place)!;
     const isRight = hasFailed
       ? call.error?.message.includes(`${server.name} is broken`)
       : call.state === 'returned' && call.value === `${server.name} answers ${request}.`;

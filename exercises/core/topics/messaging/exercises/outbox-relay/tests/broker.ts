@@ -44,6 +44,8 @@ const SYNC_FIRST = 'place() has to set the order and its message, then call sync
 export class Broker {
   /** The ids of the orders that have arrived, each once. */
   readonly arrived: string[] = [];
+  /** Whether each order is due within `PATIENCE`. With a large backlog, a relay may take longer. */
+  hasFewOrders = false;
   private readonly t: Grading;
   private readonly fateOf: (order: Order) => Fate;
   private readonly ledger = new Ledger();
@@ -270,6 +272,12 @@ export class Broker {
     if (first && first.id !== attempt.id) this.fail(entry, explainChangedId(entry, first, attempt));
     const other = first ? undefined : ledger.entries.find(({ attempts }) => attempts[0]?.id === attempt.id);
     if (other) this.fail(entry, explainSharedId(entry, other, attempt.id));
+    const waited = attempt.at - ledger.turnOf(entry);
+    if (this.hasFewOrders && !first && waited > PATIENCE)
+      this.fail(entry, {
+        message: `${entry.order.id} was its customer’s next order for ${Math.round(waited)} ms before it was published. It is due within ${PATIENCE} ms.`,
+        hint: 'What is the relay waiting for? Can it miss a new order, or does it still back off because of another message?',
+      });
     const [failed, retried] = ledger.sinceRestart(entry);
     if (failed && !retried && attempt.at - failed.endsAt > FIRST_RETRY)
       this.fail(entry, {

@@ -22,6 +22,7 @@ function run(t: Grading, history: History): void {
     if (customer !== stuck) lastAttempt = t.now;
     return fates.get(id)!;
   });
+  broker.hasFewOrders = true;
   let service = broker.open();
   const place = (customer: string): Call => broker.place(service, customer);
   history.play({

@@ -48,6 +48,12 @@ export class Ledger {
     return attempts.filter(({ life }) => life === this.life);
   }
 
+  /** When an order had nothing left to wait for: it was placed, the process was up, and the one before it was through. */
+  turnOf({ order, at }: Entry): number {
+    const ends = this.of(order.customer).map(({ attempts }) => attempts.at(-1)?.endsAt ?? 0);
+    return Math.max(at, this.crashes.at(-1) ?? 0, ...ends);
+  }
+
   /** Whether a crash came before its answer had to be on the disk. */
   mayBeForgotten({ life, endsAt }: Attempt): boolean {
     return endsAt > (this.crashes[life] ?? Infinity) - WRITTEN_AFTER;

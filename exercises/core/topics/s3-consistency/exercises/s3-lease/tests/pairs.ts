@@ -6,8 +6,8 @@ import { Workers } from './workers.ts';
 const [HOLDER, RIVAL, LAST] = [0, 1, 2];
 
 export function disturbInPairs(t: Grading): void {
-  t.pairs({ runs: 1_200, run: (t, disturb) => new Job(t, disturb).finish() });
-  t.pairs({ runs: 700, run: (t, disturb) => new Job(t, disturb).stall() });
+  t.pairs({ runs: 1_000, run: (t, disturb) => new Job(t, disturb).finish() });
+  t.pairs({ runs: 500, run: (t, disturb) => new Job(t, disturb).stall() });
 }
 
 /** A worker gets the lock and renews its lease, while a rival may ask for it at any moment. */

@@ -16,6 +16,8 @@ import type { Method, Operation } from './log.ts';
 /** How finely somebody looks whether S3 has responded. */
 const GLANCE = 5;
 const MINUTE = 60_000;
+/** A rival may leave this margin for clock skew after a lease has ended. */
+export const SKEW = 100;
 
 interface Grant {
   readonly worker: number;
@@ -47,7 +49,18 @@ export class Workers {
   startToAcquire(worker: number): Call<number | null> {
     const before = this.last;
     const call = this.start<number | null>(worker, 'acquire');
-    call.whenReturned((token) => this.record(worker, token, before));
+    const { stored } = this.bucket.log;
+    const [from, position] = [this.t.now, stored.length];
+    const found = stored.at(-1);
+    const isReleased = found?.during.some(({ method, call }) => method === 'release' && call?.state === 'returned');
+    const isRunning = found && !isReleased && from < found.sentAt + this.bucket.duration + SKEW;
+    call.whenReturned((token) => {
+      this.record(worker, token, before);
+      // Without a running lease, the old token has ended, and only a rival's write is a reason to refuse.
+      if (!isRunning && token === before.token) this.failToken(worker, token, before);
+      const leases = stored.slice(isRunning ? position - 1 : position);
+      if (leases.every(({ owner }) => owner === nameOf(worker))) this.expectToken(worker, token);
+    });
     return call;
   }
 
@@ -215,6 +228,8 @@ export class Workers {
         `isHeld() says yes for both ${holders[0]} and ${holders[1]}.`,
         whyTwoHolders(this.evidence, holders.slice(0, 2)),
       );
+    const cause = holders[0] && whyUnfounded(this.evidence, holders[0]);
+    if (cause) this.fail(`isHeld() of ${holders[0]} says yes without a lease.`, cause);
   }
 
   private get evidence(): Evidence {

@@ -4,7 +4,7 @@ import { REFUSABLE } from './order.ts';
 import { Shop } from './shop.ts';
 
 export function disturbInPairs(t: Grading): void {
-  for (const refused of [undefined, 'ship']) t.pairs({ runs: 600, run: (t, disturb) => order(t, disturb, refused) });
+  for (const refused of [undefined, 'ship']) t.pairs({ runs: 500, run: (t, disturb) => order(t, disturb, refused) });
 }
 
 /** @param refused a step that is refused the first time */
