@@ -124,9 +124,9 @@ function Timers({ model, node: { id, timers, status } }: { readonly model: Simul
     <table class="data">
       <caption>Timers</caption>
       <tbody>
-        {timers.map(({ name, firesAt }) => (
+        {timers.map(({ name, label = name, firesAt }) => (
           <tr key={name}>
-            <th scope="row">{name}</th>
+            <th scope="row">{label}</th>
             <td>
               at {formatMoment(firesAt)}, <Countdown model={model} until={firesAt} />
             </td>
@@ -134,7 +134,7 @@ function Timers({ model, node: { id, timers, status } }: { readonly model: Simul
               {status === 'up' ? (
                 <Button
                   appearance="secondary"
-                  aria-label={`Let the ${name} timer fire now`}
+                  aria-label={`Let the ${label} timer fire now`}
                   onClick={() => void model.act({ kind: 'fire', node: id, timer: name })}
                 >
                   Fire now

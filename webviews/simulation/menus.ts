@@ -133,8 +133,8 @@ function faultsOf(model: SimulationModel, node: NodeView, { run }: Scope): reado
   // These views show what clients get, but not what becomes of a client.
   if (node.kind === 'client' && node.status === 'up' && (kind === 'cluster' || kind === 'traffic')) return [];
   if (kind === 'traffic') return status.filter(({ action }) => action.kind !== 'pause');
-  const timeouts = (node.status === 'up' ? node.timers.slice(0, MAX_TIMERS) : []).map(({ name }) => ({
-    label: `Time out now (${name} timer)`,
+  const timeouts = (node.status === 'up' ? node.timers.slice(0, MAX_TIMERS) : []).map(({ name, label = name }) => ({
+    label: `Time out now (${label} timer)`,
     action: { kind: 'fire', node: node.id, timer: name } as const,
   }));
   const { name, action } = isolate(node, run);

@@ -107,7 +107,9 @@ function describeLog(log: NodeView['log'], { mark, settled }: LogWords): string 
 /** Only for running nodes, because the timers of others don't fire. */
 function describeTimers({ status, timers }: NodeView, now: number): string {
   return status === 'up'
-    ? timers.map(({ name, firesAt }) => `${name} in ${formatSpan(Math.max(0, firesAt - now))}`).join(', ')
+    ? timers
+        .map(({ name, label = name, firesAt }) => `${label} in ${formatSpan(Math.max(0, firesAt - now))}`)
+        .join(', ')
     : '';
 }
 

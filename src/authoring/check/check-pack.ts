@@ -36,6 +36,7 @@ import { checksOfExercise } from './exercises.ts';
 import { checkFlows } from './flows.ts';
 import type { Scene } from '../../engine/scene/scene.ts';
 import { checksOfGuides } from './guides.ts';
+import { checksOfLabels } from './labels.ts';
 import { translationsOf } from './language-files.ts';
 import { checkPictures } from './pictures.ts';
 import { designSourcesOf, firstLineOf } from './question-sources.ts';
@@ -96,12 +97,14 @@ export async function checkPack(files: PackFiles, options: CheckOptions): Promis
   const problems: PackProblem[] = [...result.problems];
   const report: Report = (file, { line, column }, message, remedy) =>
     void problems.push({ packRoot: files.root, file, line, column, message, remedy });
+  const warn: Report = (file, { line, column }, message, remedy) =>
+    void problems.push({ packRoot: files.root, file, line, column, message, remedy, isWarning: true });
   const unreadable = await unreadableIn(files);
   for (const { file, message } of unreadable) {
     if (!problems.some((problem) => problem.file === file))
       report(file, FILE_START, message, `Save it as UTF-8 text of at most ${LARGEST_FILE / 1024} KB.`);
   }
-  if (unreadable.length === 0) await run(files, result.pack, options, report);
+  if (unreadable.length === 0) await run(files, result.pack, options, report, warn);
   return problems.sort(byPlace);
 }
 
@@ -139,6 +142,7 @@ async function run(
     onProgress,
   }: CheckOptions,
   report: Report,
+  warn: Report,
 ): Promise<void> {
   const topics = pack.modules.flatMap((module) => module.topics);
   const lessons = await Promise.all(topics.map((topic) => contentOf(files, topic, report)));
@@ -169,9 +173,8 @@ async function run(
   const pool = (scenes: readonly Scene[]) =>
     createPoolFor({ script: scripts.scenarios, scenes, size: 1 }, () => programs);
   const guides = topics.flatMap((topic) => checksOfGuides(files, topic, pool, report));
-  const playgrounds = checksOfPlaygrounds(subjects, report);
-  const total =
-    subjects.length + playgrounds.length + guides.length + diagrams.length + designs.length + gradings.length;
+  const ofScenes = [...checksOfPlaygrounds(subjects, report), ...checksOfLabels(subjects, warn)];
+  const total = subjects.length + ofScenes.length + guides.length + diagrams.length + designs.length + gradings.length;
   let done = 0;
   const onDone = (): void => onProgress?.(++done, total);
   try {
@@ -188,7 +191,7 @@ async function run(
       report,
     );
     const tryouts = designs.map((design) => () => checkDesign(design, designPool, report));
-    await forEachInParallel([...playgrounds, ...guides, ...tryouts, ...gradings], { jobs, signal }, async (check) => {
+    await forEachInParallel([...ofScenes, ...guides, ...tryouts, ...gradings], { jobs, signal }, async (check) => {
       await check();
       onDone();
     });

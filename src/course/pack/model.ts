@@ -176,6 +176,8 @@ export interface PackProblem {
   readonly column: number;
   readonly message: string;
   readonly remedy: string;
+  /** It doesn't fail the pack check. */
+  readonly isWarning?: true;
 }
 
 /** The result of loading a pack: the pack without its faulty parts, or only its problems. */

@@ -1,5 +1,4 @@
 /** Runs a scene with a seed. The result is a normal run that its schedule alone can reproduce. */
-import { labelOf } from '../../shared/contract/presentation.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import { missedBy } from '../check/liveness.ts';
 import { chaosOf, onlyAt, onlyOf, randomSchedule } from '../sim/chaos.ts';
@@ -225,9 +224,8 @@ export class SceneRun<Message> implements Director {
 
   /** Writes the nodes that a name stands for in place of the name in braces. */
   private filled(text: string, scope: Scope): string {
-    const { nodes } = this.state();
     return text.replace(/\{([^{}]+)\}/g, (braces, name: string) => {
-      const named = scope.get(name)?.map((id) => labelOf(this.scene.presentation, nodes[id]!.name));
+      const named = scope.get(name)?.map((id) => this.head.nameOf(id));
       return named ? named.join(', ') || 'no node' : braces;
     });
   }

@@ -64,11 +64,14 @@ interface NodeEnvironment<Message> {
   pushTimer(node: NodeId, timer: Timer): void;
   pushAlarm(node: NodeId, at: Micros, alarm: Alarm): void;
   nextPlace(): number;
+  nameOf(node: NodeId): string;
 }
 
 export class Node<Message> {
   readonly id: NodeId;
   readonly name: string;
+  /** What people call it. */
+  readonly label: string;
   readonly kind: 'server' | 'client';
   readonly isExternal: boolean;
   readonly disk: Disk;
@@ -94,6 +97,7 @@ export class Node<Message> {
     this.simulator = simulator;
     this.id = id;
     this.name = spec.name;
+    this.label = simulator.nameOf(id);
     this.kind = spec.kind;
     this.isExternal = spec.isExternal ?? false;
     this.spec = spec;

@@ -8,7 +8,7 @@ import type { Micros } from './time.ts';
 import type { Envelope, EventId } from './trace.ts';
 
 type NodeAction = Extract<Action, { readonly node: NodeId }>;
-type NodeMoment = Pick<Node<unknown>, 'name' | 'status' | 'life' | 'slowdowns' | 'busyUntil' | 'clock' | 'timers'>;
+type NodeMoment = Pick<Node<unknown>, 'label' | 'status' | 'life' | 'slowdowns' | 'busyUntil' | 'clock' | 'timers'>;
 
 interface Moment {
   readonly nodes: readonly NodeMoment[];
@@ -53,7 +53,7 @@ export function objectionTo(action: Action, moment: Moment, at: Micros): string 
       const twice = repeated(action.groups.flat());
       return twice === undefined
         ? undefined
-        : `${nodes[twice]?.name ?? `Node ${twice}`} is in two groups of the partition: put it into one.`;
+        : `${nodes[twice]?.label ?? `Node ${twice}`} is in two groups of the partition: put it into one.`;
     }
     case 'heal':
       return undefined;
@@ -78,9 +78,9 @@ export function objectionToNew(action: Action, moment: PresentMoment, at: Micros
 
 function objectionToDelivery({ from, to }: Envelope, { nodes, network }: Moment): string | undefined {
   const node = nodes[to]!;
-  if (network.isBlocked(from, to)) return `The link from ${nodes[from]!.name} to ${node.name} is cut: mend it first.`;
+  if (network.isBlocked(from, to)) return `The link from ${nodes[from]!.label} to ${node.label} is cut: mend it first.`;
   if (hasYetToStart(node)) return notStarted(node);
-  return node.status === 'paused' ? `${node.name} is paused, and takes no messages until it is resumed.` : undefined;
+  return node.status === 'paused' ? `${node.label} is paused, and takes no messages until it is resumed.` : undefined;
 }
 
 function objectionToOvertaking(message: EventId, moment: PresentMoment): string | undefined {
@@ -90,7 +90,7 @@ function objectionToOvertaking(message: EventId, moment: PresentMoment): string 
     .messagesInFlight()
     .filter((other) => other.from === from && other.to === to && other.id < id && other.arrivesAt <= arrivesAt).length;
   if (ahead === 0) return undefined;
-  const order = `The link from ${moment.nodes[from]!.name} to ${moment.nodes[to]!.name} keeps messages in order`;
+  const order = `The link from ${moment.nodes[from]!.label} to ${moment.nodes[to]!.label} keeps messages in order`;
   return ahead === 1
     ? `${order}, and one that was sent before this one has yet to arrive: deliver that one first.`
     : `${order}, and ${ahead} that were sent before this one have yet to arrive: deliver those first.`;
@@ -99,7 +99,7 @@ function objectionToOvertaking(message: EventId, moment: PresentMoment): string 
 function objectionToDelay(envelope: Envelope, { nodes }: Moment, at: Micros): string | undefined {
   const node = nodes[envelope.to];
   if (!node || !waitsAtNode(envelope, node, at)) return undefined;
-  return `It has come to ${node.name} already, which is ${node.status === 'paused' ? 'paused' : 'busy'} and takes it later: only what is still on its way can be delayed.`;
+  return `It has come to ${node.label} already, which is ${node.status === 'paused' ? 'paused' : 'busy'} and takes it later: only what is still on its way can be delayed.`;
 }
 
 /**
@@ -115,7 +115,7 @@ export function waitsAtNode(
 }
 
 function objectionAt(node: NodeMoment, action: NodeAction): string | undefined {
-  const { name, status, slowdowns, clock } = node;
+  const { label: name, status, slowdowns, clock } = node;
   switch (action.kind) {
     case 'crash':
       return status === 'crashed' ? `${name} has crashed already: restart it first.` : undefined;
@@ -159,7 +159,7 @@ export function hasYetToStart({ status, life }: Pick<NodeMoment, 'status' | 'lif
   return status === 'up' && !life;
 }
 
-function notStarted({ name }: NodeMoment): string {
+function notStarted({ label: name }: NodeMoment): string {
   return `${name} has not started yet: let the run continue until it has.`;
 }
 

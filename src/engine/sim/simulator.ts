@@ -4,6 +4,7 @@
  */
 import { EventQueue, type QueueState } from './event-queue.ts';
 import { timeOf } from '../../shared/contract/slowdowns.ts';
+import { namesOf, type NameOf } from './names.ts';
 import { Network, type Link, type NetworkState } from './network.ts';
 import { Node, type NodeState } from './node.ts';
 import type { Input, Pending } from './pending.ts';
@@ -49,6 +50,7 @@ export class Simulator<Message = unknown> {
   readonly system: System<Message>;
   readonly nodes: readonly Node<Message>[];
   readonly network: Network;
+  readonly nameOf: NameOf;
   now: Micros = 0;
   /** Number of steps so far, and of events in them. */
   step = 0;
@@ -81,6 +83,7 @@ export class Simulator<Message = unknown> {
     validateSchedule(schedule, system.nodes.length);
     const random = Random.fromSeed(seed);
     this.system = system;
+    this.nameOf = namesOf(system);
     this.schedule = schedule;
     this.trace = trace;
     this.network = new Network(system.nodes.length, system.network, random.split('network'));
@@ -619,10 +622,6 @@ export class Simulator<Message = unknown> {
       ...groups.map((group) => group.filter((node) => !exempt.has(node))).filter((group) => group.length > 0),
       ...this.nodes.flatMap(({ id }) => (named.has(id) || exempt.has(id) ? [] : [[id]])),
     ];
-  }
-
-  private nameOf(node: NodeId): string {
-    return this.nodes[node]?.name ?? `node ${node}`;
   }
 }
 

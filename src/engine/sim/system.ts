@@ -1,5 +1,6 @@
 /** A system to simulate: its nodes, what runs on them, and the network between them. */
 import type { ClockSetting } from './clock.ts';
+import type { Labels } from './names.ts';
 import type { NetworkSpec } from './network.ts';
 import type { Context, Process } from './process.ts';
 
@@ -22,4 +23,6 @@ export interface NodeSpec<Message> {
 export interface System<Message> {
   readonly nodes: readonly NodeSpec<Message>[];
   readonly network: NetworkSpec;
+  /** What people call nodes, keys and values, by their IDs. They change nothing in a run. */
+  readonly labels?: Labels;
 }

@@ -4,6 +4,7 @@ import path from 'node:path';
 import { checkPack } from '../../authoring/check/check-pack.ts';
 import { findPackFolders, nodeFiles } from '../../course/pack/node-files.ts';
 import { loadBuiltIn } from '../../course/pack/pack-index.ts';
+import { counted } from '../../simulation/catalog/kit/format.ts';
 import { GRADING_OPTIONS, GRADING_USAGE, jobsOf, ON_SLOW_MACHINE, parsed, timeLimitFactorOf } from './arguments.ts';
 import { INTERRUPTED, type CommandContext } from './command-context.ts';
 import { complainOfSlow } from './slow-loading.ts';
@@ -64,13 +65,17 @@ export async function checkPacks(args: readonly string[], context: CommandContex
       onProgress,
       onSlowLoading: complainOfSlow(`the pack in ${root}`, context),
     });
-    for (const { file, line, column, message, remedy } of problems)
-      context.print(`${path.join(path.relative('', root), file)}:${line}:${column}: ${message}\n    ${remedy}`);
+    for (const { file, line, column, message, remedy, isWarning } of problems)
+      context.print(
+        `${path.join(path.relative('', root), file)}:${line}:${column}: ${isWarning ? 'warning: ' : ''}${message}\n    ${remedy}`,
+      );
     if (stopping.signal.aborted) break;
+    const errors = problems.filter(({ isWarning }) => !isWarning).length;
+    const warnings = errors < problems.length ? `, ${counted(problems.length - errors, 'warning')}` : '';
     context.print(
-      `${path.basename(root)}: ${problems.length === 0 ? 'no problems found' : `${problems.length} ${problems.length === 1 ? 'problem' : 'problems'}`}.`,
+      `${path.basename(root)}: ${errors === 0 ? 'no problems found' : counted(errors, 'problem')}${warnings}.`,
     );
-    isFine &&= problems.length === 0;
+    isFine &&= errors === 0;
   }
   forget();
   if (stopping.signal.aborted) return INTERRUPTED;

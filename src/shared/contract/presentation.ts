@@ -7,7 +7,3 @@ export interface Presentation {
   /** What to call nodes, keys and other words, such as "Ana" for c1. */
   readonly labels: Readonly<Record<string, string>>;
 }
-
-export function labelOf(presentation: Presentation | undefined, word: string): string {
-  return presentation && Object.hasOwn(presentation.labels, word) ? presentation.labels[word]! : word;
-}

@@ -47,7 +47,8 @@ export function valuesIn({ parameters }: SimulationDefinition<unknown>, { system
 export function stageOf(definition: SimulationDefinition<unknown>, scene: Scene, seed: number): Stage<unknown> {
   const { undisturbed, searched } = scene.system;
   const values = valuesIn(definition, scene, seed);
-  const system = buildSystem(definition, values, searched);
+  const built = buildSystem(definition, values, searched);
+  const system = scene.presentation ? { ...built, labels: scene.presentation.labels } : built;
   return {
     system,
     vocabulary: definition.vocabulary,

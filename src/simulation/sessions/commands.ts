@@ -1,10 +1,10 @@
 /** Checks the commands that a learner gives, or that a saved run contains. */
 import { UserError } from '../../shared/util/user-error.ts';
 import type { Command } from '../../engine/scene/vocabulary.ts';
+import { namesOf } from '../../engine/sim/names.ts';
 import type { Schedule } from '../../engine/sim/schedule.ts';
 import type { System } from '../../engine/sim/system.ts';
 import type { SimulationDefinition } from '../catalog/kit/definition.ts';
-import { namesOf } from './picture.ts';
 
 export function commandsIn(schedule: Schedule): Command[] {
   return schedule.flatMap(({ action }) => (action.kind === 'command' ? [action] : []));
@@ -21,10 +21,11 @@ export function checkCommand(
   command: Command,
   told: readonly Command[],
 ): void {
+  const nameOf = namesOf(system);
   const takers = system.nodes.filter((_, node) => definition.commandForm(node, system, told));
   if (!definition.commandForm(command.node, system, told))
     throw new UserError(
-      `${namesOf(system)(command.node)} takes no commands: they are given to ${takers.map(({ name }) => name).join(', ')}.`,
+      `${nameOf(command.node)} takes no commands: they are given to ${takers.map(({ name }) => nameOf.word(name)).join(', ')}.`,
     );
   definition.checkCommand(command, system, told);
 }

@@ -2,6 +2,7 @@
 import type { CounterpartView, Intro } from '../../shared/contract/simulation.ts';
 import { groupBy } from '../../shared/util/group-by.ts';
 import { UserError } from '../../shared/util/user-error.ts';
+import { namesOf, type NameOf } from '../../engine/sim/names.ts';
 import { ENGINE_VERSION } from '../../engine/sim/version.ts';
 import { carryOver, formatSize, sizeOf, type CarriedOver, type LeftBehind } from './carry-over.ts';
 import type { SimulationDefinition, Values } from '../catalog/kit/definition.ts';
@@ -9,7 +10,6 @@ import { nameAction } from './faults.ts';
 import { formatTime } from '../catalog/kit/format.ts';
 import { simulationOf, simulationOfType, simulations } from '../catalog/registry.ts';
 import { SAVED_VERSION, type RecordedRun, type SavedSession } from '../catalog/saved.ts';
-import { namesOf } from './picture.ts';
 
 type CarriedRun = Pick<RecordedRun, 'type' | 'design' | 'values' | 'schedule' | 'bounds'>;
 
@@ -104,7 +104,7 @@ function countCarried(all: number, left: number): string {
 }
 
 /** Grouped by reason, in order of appearance. */
-function tellLeft(left: readonly LeftBehind[], nameOf: (node: number | null) => string): readonly string[] {
+function tellLeft(left: readonly LeftBehind[], nameOf: NameOf): readonly string[] {
   return [...groupBy(left, ({ why }) => why)].map(([why, alike]) => {
     const named = alike
       .slice(0, MAX_NAMED)

@@ -24,26 +24,21 @@ export function narrateFault(
 ): Narration {
   if (isFaultName(event.kind)) return plain(...faultOf(event.kind).tell(happened(event), wordingWith(nameOf)));
   const node = nameOf(event.node);
+  const named = typeof event.payload === 'string' ? nameOf.command(event.payload) : '';
   switch (event.kind) {
     case 'start':
       return plain(`${node} starts`, `${node} starts for the first time.`);
     case 'timer':
-      return plain(
-        `${node}: ${String(event.payload)} timer fires`,
-        `${node}’s ${String(event.payload)} timer has expired.`,
-      );
+      return plain(`${node}: ${named} timer fires`, `${node}’s ${named} timer has expired.`);
     case 'sync':
       return plain(`${node} syncs its disk`, `What ${node} wrote is on its disk now and survives a crash.`);
     case 'command':
       if (event.cause !== null)
         return plain(
-          `${node} takes up: ${String(event.payload)}`,
+          `${node} takes up: ${named}`,
           `${node} got this command while it was paused or busy, and executes it now.`,
         );
-      return plain(
-        `${node} is told: ${String(event.payload)}`,
-        `A user sends ${node} the command "${String(event.payload)}".`,
-      );
+      return plain(`${node} is told: ${named}`, `A user sends ${node} the command "${named}".`);
     case 'note':
       return plain(`${node}: ${JSON.stringify(event.payload)}`, `${node} reports ${JSON.stringify(event.payload)}.`);
     default:
@@ -97,7 +92,7 @@ function narrateMessage(
 export function nameAction(action: Action, nameOf: NameOf): string {
   if (isFaultAction(action)) return faultOf(action.kind).name(action, wordingWith(nameOf));
   if ('message' in action) return nameMessageAction(action, 'a message');
-  return `${nameOf(action.node)}: ${action.kind === 'fire' ? `${action.timer} timer` : action.command}`;
+  return `${nameOf(action.node)}: ${action.kind === 'fire' ? `${nameOf.command(action.timer)} timer` : nameOf.command(action.command)}`;
 }
 
 /**

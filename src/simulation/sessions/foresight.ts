@@ -4,6 +4,7 @@
  */
 import type { EventFound, EventSought, PredictionView, Waypoint } from '../../shared/contract/simulation.ts';
 import { UserError } from '../../shared/util/user-error.ts';
+import { namesOf } from '../../engine/sim/names.ts';
 import { Run } from '../../engine/sim/run.ts';
 import type { Micros } from '../../engine/sim/time.ts';
 import { formatTime } from '../catalog/kit/format.ts';
@@ -11,7 +12,6 @@ import { nextPrediction } from '../catalog/kit/predictions.ts';
 import type { Branches } from './branches.ts';
 import { findEvent } from './event-finding.ts';
 import { SLICE } from './runner.ts';
-import { namesOf } from './picture.ts';
 import { describeEvent } from './view.ts';
 import { waypointsIn } from './waypoints.ts';
 

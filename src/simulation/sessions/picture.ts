@@ -1,12 +1,13 @@
 /** Pictures a moment of a run the way its scene asks for. */
 import { NO_ELEMENTS, type ElementsView } from '../../shared/contract/elements.ts';
-import { labelOf, type Presentation } from '../../shared/contract/presentation.ts';
+import type { Presentation } from '../../shared/contract/presentation.ts';
 import type { MainView } from '../../shared/contract/views/main-view.ts';
+import { namesOf } from '../../engine/sim/names.ts';
 import type { Run } from '../../engine/sim/run.ts';
 import type { System } from '../../engine/sim/system.ts';
-import type { NameOf, PicturedMoment, SimulationDefinition, Values } from '../catalog/kit/definition.ts';
+import type { PicturedMoment, SimulationDefinition, Values } from '../catalog/kit/definition.ts';
 
-/** A system that knows its scene's view and labels. Its processes still use the nodes' own names. */
+/** A system that knows its scene's view and labels. */
 export type PresentedSystem = System<unknown> & { readonly presentation?: Presentation };
 
 export interface PicturedRun {
@@ -16,7 +17,7 @@ export interface PicturedRun {
 }
 
 export function presented(system: System<unknown>, presentation: Presentation | undefined): PresentedSystem {
-  return presentation ? { ...system, presentation } : system;
+  return presentation ? { ...system, presentation, labels: presentation.labels } : system;
 }
 
 /** A scene picks its nodes for its own view, so another view chooses for itself. */
@@ -24,15 +25,6 @@ export function inView(system: PresentedSystem, view: string | undefined): Prese
   const { presentation } = system;
   if (view === undefined || view === presentation?.view) return system;
   return { ...system, presentation: { view, labels: presentation?.labels ?? {} } };
-}
-
-export function namesOf({ nodes, presentation }: PresentedSystem): NameOf {
-  return (node) => (node === null ? 'the network' : labelOf(presentation, nodes[node]?.name ?? `node ${node}`));
-}
-
-/** Puts labels in place of numbered names such as c1. Checkers write their sentences without knowing the scene. */
-export function withLabels({ presentation }: PresentedSystem, text: string): string {
-  return presentation ? text.replace(/\b[a-z]+\d+\b/g, (name) => labelOf(presentation, name)) : text;
 }
 
 export function elementsAt(
@@ -61,7 +53,7 @@ export function momentAt(
     step,
     elements: elementsAt(definition, pictured, step),
     logOf: (node) => definition.describeNode(simulator.nodes[node]!, nameOf).log,
-    label: (word) => labelOf(system.presentation, word),
+    label: nameOf.word,
     // Other parameters may have removed nodes.
     shown: system.presentation?.nodes?.filter((node) => node < system.nodes.length),
   };

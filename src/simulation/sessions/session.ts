@@ -21,6 +21,7 @@ import type {
 } from '../../shared/contract/simulation.ts';
 import type { SpaceTimePage, SpaceTimeRequest } from '../../shared/contract/space-time.ts';
 import { UserError } from '../../shared/util/user-error.ts';
+import { commandWithIds, namesOf } from '../../engine/sim/names.ts';
 import { objectionToNew } from '../../engine/sim/objections.ts';
 import { validateAction } from '../../engine/sim/schedule.ts';
 import type { Micros } from '../../engine/sim/time.ts';
@@ -41,7 +42,6 @@ import { firstDeviation, recordedRun, savedSession, sharedRun, storedSession } f
 import { sessionViewer } from './session-view.ts';
 import { spaceTimePage } from './space-time.ts';
 import type { StoredRun } from './stored-run.ts';
-import { namesOf } from './picture.ts';
 import { UndoHistory } from './undo.ts';
 import { describeEvent, describeMessageOf } from './view.ts';
 import { whyIsIt } from './why.ts';
@@ -138,12 +138,14 @@ export class Session {
    * Acts at the cursor. If the branch already continues from there, this begins a new branch.
    * @throws UserError that says why the action is impossible
    */
-  async act(action: Action): Promise<SimulationView> {
+  async act(asked: Action): Promise<SimulationView> {
     return this.viewAfter(async () => {
       const { definition, branches, cursor } = this;
       const { step, time } = cursor.position;
       const { system, run } = branches.current;
-      validateAction(action);
+      validateAction(asked);
+      const action =
+        asked.kind === 'command' ? { ...asked, command: commandWithIds(asked.command, system.labels) } : asked;
       if (action.kind === 'command') checkCommand(definition, system, action, cursor.told);
       const objection = objectionToNew(action, run.at(step), time);
       if (objection !== undefined) throw new UserError(objection);

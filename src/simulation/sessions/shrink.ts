@@ -8,6 +8,7 @@ import {
   type RunShrinkResult,
   type RunSize,
 } from '../../engine/check/shrinking/run-shrinker.ts';
+import { namesOf } from '../../engine/sim/names.ts';
 import type { Run } from '../../engine/sim/run.ts';
 import type { Schedule } from '../../engine/sim/schedule.ts';
 import type { System } from '../../engine/sim/system.ts';
@@ -16,7 +17,6 @@ import type { ParameterDefinition, SimulationDefinition, Values } from '../catal
 import { nameAction } from './faults.ts';
 import { formatDuration, whole } from '../catalog/kit/format.ts';
 import type { JobProgress, Work } from './job.ts';
-import { namesOf } from './picture.ts';
 
 /** The smaller run, and the step at which it violates the property. */
 export interface Smaller {

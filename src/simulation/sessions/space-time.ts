@@ -1,5 +1,6 @@
 /** Converts the events of a run to columns for the space-time diagram. */
 import type { SpaceTimePage } from '../../shared/contract/space-time.ts';
+import { namesOf } from '../../engine/sim/names.ts';
 import type { Run } from '../../engine/sim/run.ts';
 import type { Simulator } from '../../engine/sim/simulator.ts';
 import type { System } from '../../engine/sim/system.ts';
@@ -12,7 +13,6 @@ import {
   type TraceView,
 } from '../../engine/sim/trace.ts';
 import type { NodeDescription, SimulationDefinition } from '../catalog/kit/definition.ts';
-import { namesOf } from './picture.ts';
 import { describeEvent } from './view.ts';
 
 type Page = Omit<SpaceTimePage, 'branch'>;

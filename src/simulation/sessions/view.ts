@@ -12,6 +12,7 @@ import type {
 } from '../../shared/contract/simulation.ts';
 import { headlineOf, type Property, type Violation } from '../../engine/check/monitor.ts';
 import type { Command } from '../../engine/scene/vocabulary.ts';
+import { namesOf } from '../../engine/sim/names.ts';
 import type { Node } from '../../engine/sim/node.ts';
 import type { Run } from '../../engine/sim/run.ts';
 import type { Micros } from '../../engine/sim/time.ts';
@@ -19,6 +20,7 @@ import type { System } from '../../engine/sim/system.ts';
 import { isOfMessage, type Envelope, type EventId, type TraceEvent, type TraceView } from '../../engine/sim/trace.ts';
 import type {
   Field,
+  NameOf,
   NodeDescription,
   PicturedMoment,
   RunMoment,
@@ -31,7 +33,7 @@ import { withPast } from './chart-past.ts';
 import { narrateFault } from './faults.ts';
 import { messagesInFlight, messagesLost } from './in-flight.ts';
 import { describeQuality } from './link-quality.ts';
-import { drawMainView, elementsAt, momentAt, namesOf, withLabels } from './picture.ts';
+import { drawMainView, elementsAt, momentAt } from './picture.ts';
 
 type RunView = Pick<
   SimulationView,
@@ -95,20 +97,17 @@ export function describeRun(
         node,
         withOutcome(described[id]!, id, elements.operations),
         before?.[id],
-        definition.commandForm(id, system, told),
+        withLabels(definition.commandForm(id, system, told), nameOf),
       ),
       ...offersAt(definition, node, moment, system, told),
       name: nameOf(id),
       ...iconOf(definition, node.name),
-      timers: node
-        .timers()
-        .flatMap(({ name, setAt, firesAt }) =>
-          (definition.showsTimer?.(name) ?? true) ? { name, setAt, firesAt } : [],
-        ),
+      timers: node.timers().flatMap(({ name, setAt, firesAt }) => {
+        const label = definition.nameTimer ? definition.nameTimer(name, nameOf) : nameOf.command(name);
+        return label === undefined ? [] : { name, ...(label !== name && { label }), setAt, firesAt };
+      }),
       waiting: inFlight.waitingFor(id),
-      standing: [...waitingForDisk(node), ...(definition.standing?.(node, moment) ?? [])].map((text) =>
-        withLabels(system, text),
-      ),
+      standing: [...waitingForDisk(node), ...(definition.standing?.(node, moment) ?? [])],
     })),
     elements: past?.size ? { ...elements, series: withPast(past, elements.series) } : elements,
     ...(main && { main }),
@@ -211,11 +210,17 @@ function offersAt(
   if (!form || node.status === 'crashed') return {};
   const suggested = [form.suggestion, ...(form.others ?? [])].filter((command) => command !== '');
   const { requests = [], dials }: Offers = definition.offers?.(node, moment, told) ?? {
-    requests: suggested.map((command) => ({ label: `${form.verb}: ${command}`, command })),
+    requests: suggested.map((command) => ({ label: `${form.verb}: ${moment.nameOf.command(command)}`, command })),
   };
   const isPossible = ({ command }: Offer): boolean =>
     moment.simulator.objectionToCommand(node.id, command) === undefined;
   return { requests: requests.filter(isPossible), ...(dials && { dials }) };
+}
+
+function withLabels(form: CommandFormView | undefined, { command }: NameOf): CommandFormView | undefined {
+  return (
+    form && { ...form, suggestion: command(form.suggestion), ...(form.others && { others: form.others.map(command) }) }
+  );
 }
 
 function iconOf({ icons = {} }: SimulationDefinition<unknown>, name: string): Pick<NodeView, 'icon' | 'noun'> {
@@ -251,7 +256,7 @@ function isNew({ label, value }: Field, before: NodeDescription | undefined): Fi
 
 function viewProperties(
   properties: readonly Property[],
-  { run, system }: Branch,
+  { run }: Branch,
   step: number,
   stepTime: Micros,
   quietUntil = stepTime,
@@ -269,9 +274,7 @@ function viewProperties(
       meaning,
       reference: { source, section },
       violation:
-        violation && shown
-          ? { step: violation.step, headline: headlineOf(property), message: withLabels(system, shown.message) }
-          : null,
+        violation && shown ? { step: violation.step, headline: headlineOf(property), message: shown.message } : null,
       openUntil: !violation && now < due ? due : null,
     };
   });

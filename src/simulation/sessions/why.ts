@@ -4,12 +4,12 @@
  */
 import type { EventView, WhyView } from '../../shared/contract/simulation.ts';
 import { UserError } from '../../shared/util/user-error.ts';
+import { namesOf } from '../../engine/sim/names.ts';
 import type { NodeId } from '../../engine/sim/process.ts';
 import type { Run } from '../../engine/sim/run.ts';
 import type { System } from '../../engine/sim/system.ts';
 import type { EventId, TraceView } from '../../engine/sim/trace.ts';
 import type { NodeDescription, SimulationDefinition } from '../catalog/kit/definition.ts';
-import { namesOf } from './picture.ts';
 import { describeEvent } from './view.ts';
 
 export interface Asked {

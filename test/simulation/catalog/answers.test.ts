@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { namesOf } from '../../../src/engine/sim/names.ts';
 import { exampleOf } from '../../../src/hosts/assistant-tools/examples.ts';
 import { Run } from '../../../src/engine/sim/run.ts';
 import type { Schedule } from '../../../src/engine/sim/schedule.ts';
@@ -105,7 +106,7 @@ function exchangesIn({ trace }: Run<unknown>, { describeMessage }: Definition): 
   for (const { kind, payload } of trace) {
     if (kind !== 'send') continue;
     const { from, to, message } = payload as Envelope;
-    const word = describeMessage(message, String).type;
+    const word = describeMessage(message, namesOf({ nodes: [] })).type;
     for (const before of sent.get(`${to} ${from}`) ?? []) exchanges.add(`${before} > ${word}`);
     sent.set(`${from} ${to}`, (sent.get(`${from} ${to}`) ?? new Set()).add(word));
   }

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
+import { namesOf } from '../../../src/engine/sim/names.ts';
 import { Run } from '../../../src/engine/sim/run.ts';
 import type { Schedule } from '../../../src/engine/sim/schedule.ts';
 import type { System } from '../../../src/engine/sim/system.ts';
 import type { Envelope } from '../../../src/engine/sim/trace.ts';
-import { namesOf } from '../../../src/simulation/sessions/picture.ts';
 import { simulationOfType } from '../../../src/simulation/catalog/registry.ts';
 import * as groups from '../../engine/protocols/commit-over-groups/campaign.ts';
 import { faultedBank } from '../../engine/protocols/event-sourcing/campaign.ts';

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { namesOf } from '../../../src/engine/sim/names.ts';
 import type { TraceEvent } from '../../../src/engine/sim/trace.ts';
 import { designSimulation } from '../../../src/simulation/catalog/design/definition.ts';
 import { simulationOfType } from '../../../src/simulation/catalog/registry.ts';
@@ -25,7 +26,10 @@ describe('a rare event', () => {
     for (const [type, content, told] of RARE) {
       const [kind, payload] = 'note' in content ? ['note', content] : ['deliver', { from: 0, to: 1, message: content }];
       const { narrate } = type === 'design' ? design : simulationOfType(type);
-      const { title, explanation } = narrate({ kind, node: 1, payload } as TraceEvent, (id) => `n${id}`)!;
+      const { title, explanation } = narrate(
+        { kind, node: 1, payload } as TraceEvent,
+        namesOf({ nodes: Array.from({ length: 20 }, (_, id) => ({ name: `n${id}` })) }),
+      )!;
       assert.ok(`${title}: ${explanation}`.includes(told), `${title}: ${explanation}`);
     }
   });

@@ -5,9 +5,9 @@
  */
 import assert from 'node:assert/strict';
 import { UserError } from '../../../src/shared/util/user-error.ts';
+import { namesOf } from '../../../src/engine/sim/names.ts';
 import type { Schedule } from '../../../src/engine/sim/schedule.ts';
 import type { TraceEvent } from '../../../src/engine/sim/trace.ts';
-import { namesOf } from '../../../src/simulation/sessions/picture.ts';
 import { designSimulation } from '../../../src/simulation/catalog/design/definition.ts';
 import type {
   ParameterDefinition,

@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict';
+import { namesOf } from '../../../src/engine/sim/names.ts';
 import type { TraceEvent } from '../../../src/engine/sim/trace.ts';
 import { narrateFault } from '../../../src/simulation/sessions/faults.ts';
 
-const nameOf = (node: number | null): string => `n${node}`;
+const nameOf = namesOf({ nodes: Array.from({ length: 20 }, (_, id) => ({ name: `n${id}` })) });
 
 describe('an event that a simulation has no words for', () => {
   it('gets general ones', () => {

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import * as v from 'valibot';
 import { SpaceTimePage } from '../../../src/shared/contract/space-time.ts';
+import { namesOf } from '../../../src/engine/sim/names.ts';
 import type { Run } from '../../../src/engine/sim/run.ts';
 import type { Envelope } from '../../../src/engine/sim/trace.ts';
-import { namesOf } from '../../../src/simulation/sessions/picture.ts';
 import { spaceTimePage } from '../../../src/simulation/sessions/space-time.ts';
 import { faultyRun, type FaultyRun } from '../catalog/faulty-run.ts';
 

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import type { SimulationView } from '../../../src/shared/contract/simulation.ts';
+import { namesOf } from '../../../src/engine/sim/names.ts';
 import { Run } from '../../../src/engine/sim/run.ts';
 import { valuesOf } from '../../../src/simulation/catalog/parameters.ts';
 import { raftSimulation } from '../../../src/simulation/catalog/raft/definition.ts';
 import { simulations } from '../../../src/simulation/catalog/registry.ts';
 import { createSession } from '../../harness/sessions.ts';
-import { namesOf } from '../../../src/simulation/sessions/picture.ts';
 import { fitting } from '../catalog/fitting.ts';
 import { fieldOf, firstLeader } from '../catalog/sessions.ts';
 

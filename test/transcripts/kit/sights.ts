@@ -1,8 +1,8 @@
 /** All that a simulation can say about a run, whether or not a learner happens to look. */
+import { namesOf } from '../../../src/engine/sim/names.ts';
 import type { Run } from '../../../src/engine/sim/run.ts';
 import type { Envelope, TraceEvent } from '../../../src/engine/sim/trace.ts';
 import { commandsIn } from '../../../src/simulation/sessions/commands.ts';
-import { namesOf } from '../../../src/simulation/sessions/picture.ts';
 import type { RunMoment, SimulationDefinition, Values } from '../../../src/simulation/catalog/kit/definition.ts';
 import { remediesFor } from '../../../src/simulation/catalog/kit/remedies.ts';
 

@@ -30,7 +30,7 @@ export const CACHING_PROPERTIES = {
 export class CacheSafety extends Stateful implements Monitor<CachingMessage> {
   /** It reads everything from the nodes. */
   state = {};
-  afterStep({ nodes, step }: Simulator<CachingMessage>): readonly Violation[] {
+  afterStep({ nodes, step, nameOf }: Simulator<CachingMessage>): readonly Violation[] {
     const confirmed = new Map<Key, Version>();
     for (const { life } of nodes)
       if (life instanceof CachingClients)
@@ -41,7 +41,7 @@ export class CacheSafety extends Stateful implements Monitor<CachingMessage> {
     const { disk } = nodes.find(({ name }) => name === 'database')!;
     return [...confirmed].flatMap(([key, version]): readonly Violation[] => {
       const cached = cache?.entryOf(key);
-      const known = `A client knows that version ${version} of ${key} was written`;
+      const known = `A client knows that version ${version} of ${nameOf.word(key)} was written`;
       return [
         ...(cached && cached.version < version
           ? [

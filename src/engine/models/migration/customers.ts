@@ -58,6 +58,14 @@ export interface PagesSecond {
   readonly pages: readonly Pages[];
 }
 
+/** Its version is null if it had no data. */
+interface WrongPage {
+  readonly server: string;
+  readonly key: Key;
+  readonly version: Version | null;
+  readonly latest: Version;
+}
+
 interface Known {
   readonly version: Version;
   readonly since: Micros;
@@ -85,7 +93,7 @@ interface VolatileState {
 }
 
 /** The first mistake of each kind, in words. */
-export type FirstWrong = Readonly<Partial<Record<'outdated' | 'missing', string>>>;
+export type FirstWrong = Readonly<Partial<Record<'outdated' | 'missing', WrongPage>>>;
 
 export class Customers extends Actor<MigrationMessage, MigrationNote> {
   state: VolatileState;
@@ -199,10 +207,7 @@ export class Customers extends Actor<MigrationMessage, MigrationNote> {
     state.noted = new Map(state.noted).set(place, latest);
     if (row) this.context.note({ note: 'outdated', server: name, key, version: row.version, latest });
     else this.context.note({ note: 'missing', server: name, key });
-    const story = row
-      ? `${name} shows version ${row.version} of ${key}, more than a second after a customer knew of version ${latest}.`
-      : `${name} finds nothing for ${key}, which has a subscription.`;
-    state.firstWrong = { [result]: story, ...state.firstWrong };
+    state.firstWrong = { [result]: { server: name, key, version: row?.version ?? null, latest }, ...state.firstWrong };
   }
 
   private count(server: number, result: keyof Pages): void {

@@ -27,11 +27,17 @@ export const MIGRATION_PROPERTIES = {
 export class MigrationSafety extends Stateful implements Monitor<MigrationMessage> {
   /** It reads everything from the customers. */
   state = {};
-  afterStep({ nodes, step }: Simulator<MigrationMessage>): readonly Violation[] {
+  afterStep({ nodes, step, nameOf: { word } }: Simulator<MigrationMessage>): readonly Violation[] {
     const customers = nodes.map(({ life }) => life).find((life) => life instanceof Customers);
     return (['outdated', 'missing'] as const).flatMap((kind) => {
-      const message = customers?.state.firstWrong[kind];
-      return message === undefined ? [] : [{ property: MIGRATION_PROPERTIES[kind].id, step, message }];
+      const page = customers?.state.firstWrong[kind];
+      if (page === undefined) return [];
+      const [server, key] = [word(page.server), word(page.key)];
+      const message =
+        kind === 'outdated'
+          ? `${server} shows version ${page.version} of ${key}, more than a second after a customer knew of version ${page.latest}.`
+          : `${server} finds nothing for ${key}, which has a subscription.`;
+      return [{ property: MIGRATION_PROPERTIES[kind].id, step, message }];
     });
   }
 }

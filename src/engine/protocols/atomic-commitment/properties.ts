@@ -117,7 +117,10 @@ export class CommitmentSafety<Message> extends Stateful implements Monitor<Messa
     const before = this.state.seen[lastNode] ?? NOTHING_SEEN;
     if (before.version === version) return [];
     const { ledger } = (this.state.seen[lastNode] = { version, ledger: ledgerOf(readable(node.disk.log)) });
-    const ledgers = nodes.map(({ name }, id) => ({ name, ledger: (this.state.seen[id] ?? NOTHING_SEEN).ledger }));
+    const ledgers = nodes.map(({ label }, id) => ({
+      name: label,
+      ledger: (this.state.seen[id] ?? NOTHING_SEEN).ledger,
+    }));
     const changed = [...new Set([...before.ledger.keys(), ...ledger.keys()])].filter(
       (transaction) => !isSame(before.ledger.get(transaction), ledger.get(transaction)),
     );

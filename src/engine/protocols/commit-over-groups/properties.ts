@@ -29,6 +29,7 @@ type GroupPropertyId = (typeof GROUP_PROPERTIES)[number]['id'];
 interface Standing {
   /** Begins with the name of its group. */
   readonly name: string;
+  readonly label: string;
   /** Empty while it is down. */
   readonly transactions: ReadonlyMap<TransactionId, TransactionState>;
   entries(): Iterable<unknown>;
@@ -41,7 +42,7 @@ interface Finding {
 
 function findingOf(members: readonly Standing[], transaction: TransactionId): Finding | undefined {
   const nameWhere = (decision: string) =>
-    members.find(({ transactions }) => transactions.get(transaction)?.decision === decision)?.name;
+    members.find(({ transactions }) => transactions.get(transaction)?.decision === decision)?.label;
   const committed = nameWhere('commit');
   if (committed === undefined) return undefined;
   const aborted = nameWhere('abort');
@@ -50,7 +51,7 @@ function findingOf(members: readonly Standing[], transaction: TransactionId): Fi
       property: 'agreement',
       message: `${committed} has committed ${transaction}, but ${aborted} has aborted it.`,
     };
-  const { participants = [] } = members.find(({ name }) => name === committed)?.transactions.get(transaction) ?? {};
+  const { participants = [] } = members.find(({ label }) => label === committed)?.transactions.get(transaction) ?? {};
   const unvoted = participants.map(groupName).find(
     (group) =>
       !hasVoted(
@@ -97,9 +98,10 @@ export class GroupSafety extends Stateful implements Monitor<GroupMessage> {
   }
 }
 
-function standingOf({ name, life, disk }: Node<GroupMessage>): Standing {
+function standingOf({ name, label, life, disk }: Node<GroupMessage>): Standing {
   return {
     name,
+    label,
     transactions: life instanceof GroupMember ? life.table.state.states : new Map(),
     entries: () => readable(disk.log),
   };
@@ -118,7 +120,10 @@ function readingOf(node: NodeView): Standing {
   let reading = readings.get(node);
   if (!reading) {
     const transactions = (node.state as CapturedMember | undefined)?.table.states ?? new Map();
-    readings.set(node, (reading = { name: node.name, transactions, entries: () => entriesIn(node.disk.log) }));
+    readings.set(
+      node,
+      (reading = { name: node.name, label: node.name, transactions, entries: () => entriesIn(node.disk.log) }),
+    );
   }
   return reading;
 }

@@ -35,7 +35,7 @@ export class RingSafety extends Stateful implements Monitor<RingMessage> {
         return [
           {
             property: RING_PROPERTIES.copies.id,
-            message: `${nodes[without]!.name} owns key ${key} from now on and has no copy of it.`,
+            message: `${nodes[without]!.label} owns key ${key} from now on and has no copy of it.`,
             step,
           },
         ];

@@ -1,5 +1,6 @@
 /** The anomalies that the transaction checker finds in a run, under the names that interviewers use. */
 import type { Anomaly, AnomalyName } from '../../check/transactions/anomalies.ts';
+import type { TransactionHistory } from '../../check/transactions/history.ts';
 import { judgeTransactions } from '../../check/transactions/judge.ts';
 import { RULED_OUT_BY, type Level } from '../../check/transactions/levels.ts';
 import type { TransactionId } from './messages.ts';
@@ -46,15 +47,26 @@ const NAMES: Readonly<Partial<Record<AnomalyName, Phenomenon>>> = {
 /** Caches the latest verdict: the panel and the monitor ask after every step, but few steps change anything. */
 let latest: { readonly steps: string; readonly verdict: IsolationVerdict } | undefined;
 
-export function judge(steps: Steps, firstRows: Readonly<Record<Key, number>>): IsolationVerdict {
-  const text = JSON.stringify([firstRows, steps]);
-  if (latest?.steps !== text) latest = { steps: text, verdict: examine(steps, firstRows) };
+/** @param label what the verdict calls a key */
+export function judge(
+  steps: Steps,
+  firstRows: Readonly<Record<Key, number>>,
+  label: (key: Key) => string = String,
+): IsolationVerdict {
+  const text = JSON.stringify([firstRows, steps], (_, part: unknown) =>
+    typeof part === 'string' ? [part, label(part)].join() : part,
+  );
+  if (latest?.steps !== text) latest = { steps: text, verdict: examine(steps, firstRows, label) };
   return latest.verdict;
 }
 
-function examine(steps: Steps, firstRows: Readonly<Record<Key, number>>): IsolationVerdict {
+function examine(
+  steps: Steps,
+  firstRows: Readonly<Record<Key, number>>,
+  label: (key: Key) => string,
+): IsolationVerdict {
   const { history, stepOf } = historyOf(steps, firstRows);
-  const { anomalies, ruledOut, unexplained } = judgeTransactions(history);
+  const { anomalies, ruledOut, unexplained } = judgeTransactions(withLabels(history, label));
   const findings = anomalies.flatMap((anomaly): readonly IsolationAnomaly[] => {
     const phenomenon = phenomenonOf(anomaly);
     if (!phenomenon) return [];
@@ -87,6 +99,16 @@ function examine(steps: Steps, firstRows: Readonly<Record<Key, number>>): Isolat
       : findings,
     ruledOut,
   };
+}
+
+/** The checker tells keys apart by their names, so keys that share a label keep their IDs. */
+function withLabels(history: TransactionHistory, label: (key: Key) => string): TransactionHistory {
+  const keys = new Set(history.flatMap(({ operations }) => operations.map(({ key }) => String(key))));
+  if (new Set([...keys].map(label)).size < keys.size) return history;
+  return history.map((transaction) => ({
+    ...transaction,
+    operations: transaction.operations.map((operation) => ({ ...operation, key: label(String(operation.key)) })),
+  }));
 }
 
 /** If a transaction missed a row because it didn't exist yet, the row is a phantom. */

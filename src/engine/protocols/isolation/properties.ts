@@ -66,16 +66,18 @@ export class IsolationWatch extends Stateful implements Monitor<IsolationMessage
     this.firstRows = firstRows;
   }
 
-  afterStep({ lastNotes, now, step }: Simulator<IsolationMessage>): readonly Violation[] {
+  afterStep({ lastNotes, now, step, nameOf }: Simulator<IsolationMessage>): readonly Violation[] {
     const { state } = this;
     const notes = (lastNotes as readonly IsolationNote[]).filter(isOfDatabase);
     for (const note of notes) state.steps = withNote(state.steps, now, note);
     if (!notes.some(({ note }) => note === 'commits')) return [];
-    const found = judge(state.steps, this.firstRows).findings.map(({ phenomenon, transactions, meaning }) => ({
-      phenomenon,
-      identity: `${phenomenon} ${[...transactions].sort((one, other) => one - other).join(' ')}`,
-      meaning,
-    }));
+    const found = judge(state.steps, this.firstRows, nameOf.word).findings.map(
+      ({ phenomenon, transactions, meaning }) => ({
+        phenomenon,
+        identity: `${phenomenon} ${[...transactions].sort((one, other) => one - other).join(' ')}`,
+        meaning,
+      }),
+    );
     const fresh = found.filter(({ identity }) => !state.known.includes(identity));
     state.known = [...state.known, ...fresh.map(({ identity }) => identity)];
     return fresh.map(({ phenomenon, meaning }) => ({

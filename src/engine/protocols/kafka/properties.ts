@@ -43,7 +43,7 @@ export class KafkaSafety extends Stateful implements Monitor<KafkaMessage> {
 
   afterStep({ nodes, step }: Simulator<KafkaMessage>): readonly Violation[] {
     const violations: Violation[] = [];
-    for (const { name, life, disk } of nodes) {
+    for (const { label, life, disk } of nodes) {
       if (!(life instanceof Broker) || !life.isLeader) continue;
       const log = logIn(disk).map(({ sequence }) => sequence);
       const stored = new Set(log);
@@ -52,12 +52,12 @@ export class KafkaSafety extends Stateful implements Monitor<KafkaMessage> {
         ({ sequence, leaderEpoch }) => leaderEpoch <= life.state.metadata!.leaderEpoch && !stored.has(sequence),
       );
       if (lost) {
-        const message = `${recordName(lost.sequence)} was acknowledged, but the new leader ${name} doesn't have it.`;
+        const message = `${recordName(lost.sequence)} was acknowledged, but the new leader ${label} doesn't have it.`;
         violations.push({ property: KAFKA_PROPERTIES.durable.id, step, message });
       }
       if (stored.size < log.length) {
         const twice = log.find((sequence, offset) => log.indexOf(sequence) < offset)!;
-        const message = `The leader ${name} has ${recordName(twice)} in its log twice.`;
+        const message = `The leader ${label} has ${recordName(twice)} in its log twice.`;
         violations.push({ property: KAFKA_PROPERTIES.once.id, step, message });
       }
     }

@@ -151,14 +151,14 @@ function checkHolders({ nodes }: Simulator<LeaseMessage>): readonly Finding[] {
     ? [
         {
           property: LEASE_PROPERTIES.holder.id,
-          message: `${one.name} and ${other.name} both believe that they hold the lock.`,
+          message: `${one.label} and ${other.label} both believe that they hold the lock.`,
         },
       ]
     : [];
 }
 
-function clientsOf(nodes: readonly Node<LeaseMessage>[]): { readonly name: string; readonly client: LeaseClient }[] {
-  return nodes.flatMap(({ name, life }) => (life instanceof LeaseClient ? [{ name, client: life }] : []));
+function clientsOf(nodes: readonly Node<LeaseMessage>[]): { readonly label: string; readonly client: LeaseClient }[] {
+  return nodes.flatMap(({ label, life }) => (life instanceof LeaseClient ? [{ label, client: life }] : []));
 }
 
 /**

@@ -75,9 +75,9 @@ export class MultiPaxosSafety implements Monitor<MultiPaxosMessage> {
     if (life instanceof MultiPaxosServer) return life.state.damage === null ? this.check(node, life) : undefined;
     if (life instanceof MultiPaxosClient) {
       const [wrong] = this.answers.check(node.id, life.state);
-      return wrong === undefined ? undefined : { property: 'linearizability', message: `${node.name} ${wrong}` };
+      return wrong === undefined ? undefined : { property: 'linearizability', message: `${node.label} ${wrong}` };
     }
-    throw new TypeError(`${node.name} is no MultiPaxosServer: its state can't be checked.`);
+    throw new TypeError(`${node.label} is no MultiPaxosServer: its state can't be checked.`);
   }
 
   private check(node: Node<MultiPaxosMessage>, server: MultiPaxosServer): PropertyViolation | undefined {
@@ -111,7 +111,7 @@ export class MultiPaxosSafety implements Monitor<MultiPaxosMessage> {
     if (executed === seen.executed && collected === seen.collected && !isNewLife) return undefined;
     return findingIn(
       {
-        name: node.name,
+        name: node.label,
         executed,
         records: server.replica.machine.toRecords(),
         collected,
@@ -130,7 +130,7 @@ export class MultiPaxosSafety implements Monitor<MultiPaxosMessage> {
     if (ballot < promised)
       return {
         property: 'promises',
-        message: `${node.name} had promised ballot ${promised}, but takes part in ballots from ${ballot} on.`,
+        message: `${node.label} had promised ballot ${promised}, but takes part in ballots from ${ballot} on.`,
       };
     const lost = isNewLife
       ? this.votes.find(
@@ -141,7 +141,7 @@ export class MultiPaxosSafety implements Monitor<MultiPaxosMessage> {
     return (
       lost && {
         property: 'promises',
-        message: `${node.name} had accepted ${describe(lost.value)} in slot ${lost.slot} and ballot ${lost.ballot}, but no longer knows about it.`,
+        message: `${node.label} had accepted ${describe(lost.value)} in slot ${lost.slot} and ballot ${lost.ballot}, but no longer knows about it.`,
       }
     );
   }
@@ -151,12 +151,12 @@ export class MultiPaxosSafety implements Monitor<MultiPaxosMessage> {
     { slot, ballot, value, chosen }: Entry,
     promised: Ballot,
   ): PropertyViolation | undefined {
-    if (chosen) return this.learn({ name: node.name, slot, value });
+    if (chosen) return this.learn({ name: node.label, slot, value });
     const conflict = this.vote({ node: node.id, slot, ballot, value });
     if (conflict || ballot >= promised) return conflict;
     return {
       property: 'promises',
-      message: `${node.name} has accepted ${describe(value)} in slot ${slot} and ballot ${ballot}, although it had promised ballot ${promised}.`,
+      message: `${node.label} has accepted ${describe(value)} in slot ${slot} and ballot ${ballot}, although it had promised ballot ${promised}.`,
     };
   }
 

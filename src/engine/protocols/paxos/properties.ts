@@ -318,8 +318,9 @@ export class PaxosSafety extends Stateful implements Monitor<PaxosMessage> {
     const account = withNode(this.state.account, lastNode, node.disk, node.life?.capture?.());
     if (account === this.state.account) return [];
     this.state.account = account;
+    const layout = this.casting.layout.map((roles, id) => ({ ...roles, name: nodes[id]?.label ?? roles.name }));
     return this.keys.flatMap((key) => {
-      const message = FINDERS[key](account, this.casting);
+      const message = FINDERS[key](account, { ...this.casting, layout });
       return message === undefined ? [] : [{ property: PAXOS_PROPERTIES[key].id, step, message }];
     });
   }

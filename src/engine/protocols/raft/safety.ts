@@ -154,11 +154,11 @@ export class RaftSafety implements Monitor<RaftMessage> {
     if (node.life instanceof RaftClient)
       return this.answers
         .check(node.id, node.life.state)
-        .map((message) => ({ property: 'linearizability', message: `${node.name} ${message}` }));
+        .map((message) => ({ property: 'linearizability', message: `${node.label} ${message}` }));
     if (node.life instanceof RaftServer)
       return node.life.state.damage === null ? this.check(simulator, node, node.life) : [];
     if (node.kind === 'server')
-      throw new TypeError(`${node.name} is no RaftServer: its log and role can't be checked.`);
+      throw new TypeError(`${node.label} is no RaftServer: its log and role can't be checked.`);
     return [];
   }
 
@@ -217,7 +217,7 @@ export class RaftSafety implements Monitor<RaftMessage> {
     if (rival)
       findings.push({
         property: 'election-safety',
-        message: `${node.name} became leader of term ${term}, but ${nameOf(simulator, rival.node)} already led that term.`,
+        message: `${node.label} became leader of term ${term}, but ${nameOf(simulator, rival.node)} already led that term.`,
       });
     const lost = this.committed.findIndex((committed, position) => isMissing(elected, position + 1, committed));
     const committed = this.committed[lost];
@@ -259,7 +259,7 @@ export class RaftSafety implements Monitor<RaftMessage> {
       else if (!sameEntry(known.entry, entry)) {
         findings.push({
           property: 'state-machine-safety',
-          message: `${node.name} applied the entry of term ${entry.term} at index ${index}, but an entry of term ${known.entry.term} was applied there before.`,
+          message: `${node.label} applied the entry of term ${entry.term} at index ${index}, but an entry of term ${known.entry.term} was applied there before.`,
         });
       }
     }
@@ -293,7 +293,7 @@ export class RaftSafety implements Monitor<RaftMessage> {
     return [
       {
         property: 'state-machine-safety',
-        message: `${node.name}'s snapshot ends with an entry of term ${baseTerm} at index ${baseIndex}, ${instead}.`,
+        message: `${node.label}'s snapshot ends with an entry of term ${baseTerm} at index ${baseIndex}, ${instead}.`,
       },
     ];
   }
@@ -335,13 +335,13 @@ function placeKey(index: Index, term: Term): string {
 }
 
 function nameOf(simulator: Cluster, node: NodeId): string {
-  return simulator.nodes[node]?.name ?? `node ${node}`;
+  return simulator.nodes[node]?.label ?? `node ${node}`;
 }
 
 function removedByLeader(node: Node<RaftMessage>, { state: { currentTerm } }: RaftServer): Finding {
   return {
     property: 'leader-append-only',
-    message: `${node.name}, leader of term ${currentTerm}, removed entries from its own log.`,
+    message: `${node.label}, leader of term ${currentTerm}, removed entries from its own log.`,
   };
 }
 
@@ -352,7 +352,7 @@ function misplaced(node: Node<RaftMessage>, known: Placed, previous: Term): Find
       : `after an entry of term ${previous} instead of ${known.previous}`;
   return {
     property: 'log-matching',
-    message: `${node.name}'s log has an entry of term ${known.entry.term} at index ${known.index}, as another log does, but ${difference}.`,
+    message: `${node.label}'s log has an entry of term ${known.entry.term} at index ${known.index}, as another log does, but ${difference}.`,
   };
 }
 
@@ -384,7 +384,7 @@ function mayFollow({ log }: RaftServer, index: Index, known: Index): boolean {
 function rashChange(node: Node<RaftMessage>, index: Index): Finding {
   return {
     property: 'one-change-at-a-time',
-    message: `${node.name} changed the configuration at index ${index}, before the last change was committed, or so much at once that majorities may not overlap.`,
+    message: `${node.label} changed the configuration at index ${index}, before the last change was committed, or so much at once that majorities may not overlap.`,
   };
 }
 

@@ -1,12 +1,14 @@
 /** The guarantees that CAP is about, checked against what clients saw, and the possible cost of a failover. */
 import type { Monitor, Property, Violation } from '../../check/monitor.ts';
+import type { NameOf } from '../../sim/names.ts';
 import type { Simulator } from '../../sim/simulator.ts';
 import { Stateful } from '../../sim/stateful.ts';
 import type { Anomaly } from './anomaly.ts';
-import { formatStoreCommand, type StoreCommand } from './commands.ts';
+import type { StoreCommand } from './commands.ts';
 import { anomaliesIn } from './judge.ts';
 import type { Failure, LoggedWrite, OperationId, StoreMessage, StoreNote } from './messages.ts';
 import { withNote, type StoreOperation } from './operations.ts';
+import { sayEntry, sayRequest } from './phrases.ts';
 
 const GILBERT_LYNCH = 'Gilbert and Lynch 2002';
 
@@ -77,7 +79,8 @@ export class StoreGuarantees extends Stateful implements Monitor<StoreMessage> {
     note: StoreNote,
     simulator: Simulator<StoreMessage>,
   ): { readonly property: Property; readonly message: string } | undefined {
-    const { lastNode, nodes } = simulator;
+    const { lastNode, nameOf } = simulator;
+    const entry = (key: string, value: number): string => sayEntry(key, value, nameOf.word);
     switch (note.note) {
       case 'completed': {
         const { command, serial } = note;
@@ -85,7 +88,7 @@ export class StoreGuarantees extends Stateful implements Monitor<StoreMessage> {
           return this.state.overruled.some((write) => write.client === lastNode && write.serial === serial)
             ? {
                 property: STORE_PROPERTIES.durability,
-                message: `${nodes[lastNode]!.name} was told that ${command.key} = ${command.value} is written, but an earlier write has a later timestamp, and the latest timestamp wins.`,
+                message: `${nameOf(lastNode)} was told that ${entry(command.key, command.value)} is written, but an earlier write has a later timestamp, and the latest timestamp wins.`,
               }
             : undefined;
         const message = this.judgeRead({ client: lastNode, serial }, simulator);
@@ -96,21 +99,21 @@ export class StoreGuarantees extends Stateful implements Monitor<StoreMessage> {
         return undefined;
       case 'failed': {
         // A running replica answers every request that it receives, so silence means that a message or a replica is gone.
-        const message = sayFailure(nodes[lastNode]!.name, note);
+        const message = sayFailure(lastNode, note, nameOf);
         return note.why === 'no-answer' ? undefined : { property: STORE_PROPERTIES.availability, message };
       }
       case 'dropped':
         return this.isLost(note, simulator)
           ? {
               property: STORE_PROPERTIES.durability,
-              message: `${nodes[note.client]!.name} was told that ${note.key} = ${note.value} is written, and no replica has that write anymore.`,
+              message: `${nameOf(note.client)} was told that ${entry(note.key, note.value)} is written, and no replica has that write anymore.`,
             }
           : undefined;
       case 'discarded':
         return this.isAcknowledged(note)
           ? {
               property: STORE_PROPERTIES.durability,
-              message: `${nodes[note.client]!.name} was told that ${note.key} = ${note.value} is written. ${note.key} = ${note.winner} was written elsewhere without knowing of it, and the latest timestamp wins.`,
+              message: `${nameOf(note.client)} was told that ${entry(note.key, note.value)} is written. ${entry(note.key, note.winner)} was written elsewhere without knowing of it, and the latest timestamp wins.`,
             }
           : undefined;
       default:
@@ -118,7 +121,7 @@ export class StoreGuarantees extends Stateful implements Monitor<StoreMessage> {
     }
   }
 
-  private judgeRead({ client, serial }: OperationId, { nodes }: Simulator<StoreMessage>): string | undefined {
+  private judgeRead({ client, serial }: OperationId, { nameOf }: Simulator<StoreMessage>): string | undefined {
     const { state } = this;
     const before = state.anomalies.length;
     const latest = state.operations.findLastIndex(
@@ -126,7 +129,7 @@ export class StoreGuarantees extends Stateful implements Monitor<StoreMessage> {
     );
     state.anomalies = anomaliesIn(state.operations, state.anomalies, latest);
     const anomaly = state.anomalies[before];
-    return anomaly && sayAnomaly(state.operations, anomaly, (node) => nodes[node]!.name);
+    return anomaly && sayAnomaly(state.operations, anomaly, nameOf);
   }
 
   private isAcknowledged({ client, serial }: OperationId): boolean {
@@ -148,24 +151,24 @@ export class StoreGuarantees extends Stateful implements Monitor<StoreMessage> {
 }
 
 /** Says what the client got. That isn't the same as what the store did. */
-export function sayFailure(client: string, { command, why }: { command: StoreCommand; why: Failure }): string {
-  const operation = `“${formatStoreCommand(command)}”`;
+export function sayFailure(
+  node: number,
+  { command, why }: { command: StoreCommand; why: Failure },
+  nameOf: NameOf,
+): string {
+  const [client, operation] = [nameOf(node), `“${sayRequest(command, nameOf.word)}”`];
   return why === 'no-answer'
     ? `${client} got no answer to ${operation}.`
     : `${client} got an error for ${operation}: ${OBSTACLES[why]}.`;
 }
 
 /** Describes what is wrong with a read, and the operation that proves it. */
-export function sayAnomaly(
-  operations: readonly StoreOperation[],
-  { read, missed }: Anomaly,
-  nameOf: (client: number) => string,
-): string {
+export function sayAnomaly(operations: readonly StoreOperation[], { read, missed }: Anomaly, nameOf: NameOf): string {
   const { client, command, outcome } = operations[read]!;
-  const found = `${nameOf(client)} read ${command.key} = ${outcome?.kind === 'completed' ? (outcome.value ?? 'nothing') : '?'}`;
+  const found = `${nameOf(client)} read ${sayEntry(command.key, outcome?.kind === 'completed' ? outcome.value : null, nameOf.word)}`;
   const other = missed === undefined ? undefined : operations[missed];
   if (other?.outcome?.kind !== 'completed') return `${found}, which no order of the operations explains.`;
   if (other.command.op !== 'read' && other.command.op !== 'write')
-    return `${found}, although “${formatStoreCommand(other.command)}” of ${nameOf(other.client)} had already ended.`;
-  return `${found}, although ${nameOf(other.client)} had already ${other.command.op === 'write' ? 'written' : 'read'} ${command.key} = ${other.outcome.value ?? 'nothing'}.`;
+    return `${found}, although “${sayRequest(other.command, nameOf.word)}” of ${nameOf(other.client)} had already ended.`;
+  return `${found}, although ${nameOf(other.client)} had already ${other.command.op === 'write' ? 'written' : 'read'} ${sayEntry(command.key, other.outcome.value, nameOf.word)}.`;
 }

@@ -1,13 +1,16 @@
 /** What a saga guarantees, checked on the orchestrator's log and the services' ledgers. */
+import { capitalized } from '../../../shared/util/text.ts';
 import type { Goal } from '../../check/liveness.ts';
 import type { Monitor, Property, Violation } from '../../check/monitor.ts';
 import type { Invariant } from '../../check/search/model.ts';
+import { namesOf, type NameOf } from '../../sim/names.ts';
 import type { NodeId } from '../../sim/process.ts';
 import type { Simulator } from '../../sim/simulator.ts';
 import { Stateful } from '../../sim/stateful.ts';
 import { entriesIn } from '../../sim/storage.ts';
 import { countOf, readable } from './ledger.ts';
 import type { LedgerEntry, OrderId, SagaMessage, SagaRecord } from './messages.ts';
+import { theOrder } from './order-names.ts';
 import { ORCHESTRATOR, PAYMENT, SHIPPING, STOCK } from './system.ts';
 
 export const SAGA_PROPERTIES = {
@@ -45,6 +48,9 @@ export const SAGA_PROPERTIES = {
   },
 } as const satisfies Record<string, Property>;
 
+/** A search has no labels. */
+const IDS = namesOf({ nodes: [] });
+
 interface Finding {
   readonly property: string;
   readonly message: string;
@@ -59,10 +65,10 @@ interface Books {
 }
 
 /** @returns the first violation of each property */
-function findingsIn(books: Books): readonly Finding[] {
+function findingsIn(books: Books, nameOf = IDS): readonly Finding[] {
   const underWay = ordersUnderWay(books.log);
   const orders = new Set([...books.payment, ...books.stock, ...books.shipping].map(({ order }) => order));
-  const findings = [...orders].flatMap((order) => judge(order, books, underWay.has(order)));
+  const findings = [...orders].flatMap((order) => judge(order, books, underWay.has(order), nameOf));
   return Object.values(SAGA_PROPERTIES).flatMap(({ id }) => findings.find(({ property }) => property === id) ?? []);
 }
 
@@ -79,7 +85,12 @@ function ordersUnderWay(log: readonly SagaRecord[]): ReadonlySet<OrderId> {
   return orders;
 }
 
-function judge(order: OrderId, { payment, stock, shipping }: Books, underWay: boolean): readonly Finding[] {
+function judge(
+  order: OrderId,
+  { payment, stock, shipping }: Books,
+  underWay: boolean,
+  nameOf: NameOf,
+): readonly Finding[] {
   const of = (ledger: readonly LedgerEntry[]) => ledger.filter((entry) => entry.order === order);
   const [paid, items, parcels] = [of(payment), of(stock), countOf(of(shipping), 'ship')];
   const [charged, refunded] = [countOf(paid, 'charge'), countOf(paid, 'refund')];
@@ -89,22 +100,26 @@ function judge(order: OrderId, { payment, stock, shipping }: Books, underWay: bo
     countOf(items, 'deduct'),
   ];
 
+  const name = theOrder(order, nameOf);
   const findings: Finding[] = [];
   const find = ({ id }: Property, message: string) => findings.push({ property: id, message });
-  if (charged > 1) find(SAGA_PROPERTIES.charge, `Order ${order} was charged ${charged} times.`);
+  if (charged > 1) find(SAGA_PROPERTIES.charge, `${capitalized(name)} was charged ${charged} times.`);
   else if (refunded > charged)
-    find(SAGA_PROPERTIES.charge, `Order ${order} was charged ${times(charged)} and refunded ${times(refunded)}.`);
+    find(SAGA_PROPERTIES.charge, `${capitalized(name)} was charged ${times(charged)} and refunded ${times(refunded)}.`);
   if (reserved > 1 || released > reserved)
     find(
       SAGA_PROPERTIES.stock,
-      `Stock reserved an item for order ${order} ${times(reserved)}, and put one back ${times(released)}.`,
+      `Stock reserved an item for ${name} ${times(reserved)}, and put one back ${times(released)}.`,
     );
   else if (!underWay && reserved - released !== deducted)
-    find(SAGA_PROPERTIES.stock, `An item is still on hold for order ${order}, which is no longer under way.`);
+    find(SAGA_PROPERTIES.stock, `An item is still on hold for ${name}, which is no longer under way.`);
   if (!underWay && charged > refunded && parcels === 0)
-    find(SAGA_PROPERTIES.paid, `Order ${order} was charged and never shipped, and nobody is working on it anymore.`);
+    find(
+      SAGA_PROPERTIES.paid,
+      `${capitalized(name)} was charged and never shipped, and nobody is working on it anymore.`,
+    );
   if (!underWay && charged <= refunded && parcels > 0)
-    find(SAGA_PROPERTIES.paid, `Order ${order} was shipped, and nobody has paid for it.`);
+    find(SAGA_PROPERTIES.paid, `${capitalized(name)} was shipped, and nobody has paid for it.`);
   return findings;
 }
 
@@ -121,7 +136,7 @@ export class SagaSafety extends Stateful implements Monitor<SagaMessage> {
     const seen = logs.map(({ length, truncations }) => `${length}/${truncations}`).join();
     if (seen === this.state.seen) return [];
     this.state.seen = seen;
-    return findingsIn(booksOf(simulator)).map((finding) => ({ ...finding, step: simulator.step }));
+    return findingsIn(booksOf(simulator), simulator.nameOf).map((finding) => ({ ...finding, step: simulator.step }));
   }
 }
 

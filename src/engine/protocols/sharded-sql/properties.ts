@@ -55,7 +55,7 @@ export class SqlSafety extends Stateful implements Monitor<SqlMessage> {
     const [lost] = lostOrders(nodes, this.layout);
     if (!lost) return [];
     const shard = shardOf(lost.customer, owners.length);
-    const message = `Order ${lost.order} was acknowledged, but ${owners[shard]!.name}, which owns shard ${shardName(shard)}, doesn't have it.`;
+    const message = `Order ${lost.order} was acknowledged, but ${owners[shard]!.label}, which owns shard ${shardName(shard)}, doesn't have it.`;
     return [{ property: NO_LOST_WRITE.id, step, message }];
   }
 }

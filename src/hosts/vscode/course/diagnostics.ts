@@ -37,9 +37,16 @@ export function showProblems(
   );
 }
 
-function diagnostic(vscode: VsCode, { file, line, column, message, remedy }: PackProblem): vscode.Diagnostic {
+function diagnostic(
+  vscode: VsCode,
+  { file, line, column, message, remedy, isWarning }: PackProblem,
+): vscode.Diagnostic {
   const range = new vscode.Range(line - 1, column - 1, line - 1, Number.MAX_SAFE_INTEGER);
-  const found = new vscode.Diagnostic(range, `${message} ${remedy}`, vscode.DiagnosticSeverity.Error);
+  const found = new vscode.Diagnostic(
+    range,
+    `${message} ${remedy}`,
+    vscode.DiagnosticSeverity[isWarning ? 'Warning' : 'Error'],
+  );
   found.source = 'Distributed Systems Mastery';
   found.code = { value: vscode.l10n.t('Format reference'), target: linkTo(vscode, pageFor(file)) };
   return found;

@@ -10,6 +10,7 @@ import {
   type TransactionId,
 } from '../../../engine/protocols/atomic-commitment/transaction.ts';
 import type { Command } from '../../../engine/scene/vocabulary.ts';
+import { namesOf } from '../../../engine/sim/names.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
 import type { SimulationDefinition } from '../kit/definition.ts';
 
@@ -32,12 +33,13 @@ export function commitmentCommands(letter: string, participant: string): Commitm
   const begunBefore = (nodes: Nodes, told: readonly Command[]) =>
     told.filter(({ node }) => begins(node, nodes)).map(({ command }) => nameIn(command));
   return {
-    commandForm(node, { nodes }, told) {
+    commandForm(node, system, told) {
+      const { nodes } = system;
       const begun = begunBefore(nodes, told);
       return begins(node, nodes)
         ? {
             verb: 'Begin',
-            label: `New transaction, such as T1, or T1 ${letter}1 ${letter}2 for some ${participant}s only`,
+            label: `New transaction, such as T1, or ${namesOf(system).command(`T1 ${letter}1 ${letter}2`)} for some ${participant}s only`,
             suggestion: freshName(begun),
           }
         : {

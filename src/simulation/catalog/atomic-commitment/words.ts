@@ -113,25 +113,23 @@ export const votesTimer = (explain: (node: string) => Said) => ({
 });
 
 /** Explains the commands of users: a coordinator begins a transaction, and a participant aborts one. */
-export const userCommands = (begins: Reference, aborts: Reference) => (command: string, node: string, nameOf: NameOf) =>
-  isCoordinator(node, nameOf)
-    ? ([
-        userBegins(command, node, nameOf),
-        `The transaction's work is done. ${node} now has to commit it at every participant, or at none.`,
-        begins,
-      ] as const)
-    : ([
-        `A user aborts ${nameIn(command)} at ${node}`,
-        `Until it votes yes, ${node} is free to abort. After that, this has no effect.`,
-        aborts,
-      ] as const);
+export const userCommands =
+  (begins: Reference, aborts: Reference) => (command: string, node: string, nameOf: NameOf, id: NodeId) =>
+    isCoordinator(nameOf.id(id))
+      ? ([
+          userBegins(command, node, nameOf),
+          `The transaction's work is done. ${node} now has to commit it at every participant, or at none.`,
+          begins,
+        ] as const)
+      : ([
+          `A user aborts ${nameIn(command)} at ${node}`,
+          `Until it votes yes, ${node} is free to abort. After that, this has no effect.`,
+          aborts,
+        ] as const);
 
-/**
- * Whether a node is a coordinator. In two- and three-phase commit, coordinators are c, c1 and c2. The first node is
- * one, whatever its label.
- */
-export function isCoordinator(name: string, nameOf?: NameOf): boolean {
-  return name === nameOf?.(0) || /^c\d*$/.test(name);
+/** Whether a node is a coordinator, by its ID. In two- and three-phase commit, coordinators are c, c1 and c2. */
+export function isCoordinator(id: string): boolean {
+  return /^c\d*$/.test(id);
 }
 
 export function named(nodes: readonly NodeId[], nameOf: NameOf): string {
@@ -141,6 +139,6 @@ export function named(nodes: readonly NodeId[], nameOf: NameOf): string {
 /** `A user begins T1 for p1 and p2 at c`, from the command that begins it. */
 export function userBegins(command: string, node: string, nameOf: NameOf): string {
   const [transaction = '', ...participants] = command.trim().split(/\s+/);
-  const names = participants.map((name) => (/^\d+$/.test(name) ? nameOf(Number(name)) : name));
+  const names = participants.map((name) => (/^\d+$/.test(name) ? nameOf(Number(name)) : nameOf.word(name)));
   return `A user begins ${transaction}${names.length === 0 ? '' : ` for ${inWords(names, 'and')}`} at ${node}`;
 }

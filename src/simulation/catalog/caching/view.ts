@@ -7,6 +7,7 @@ import { QUERY_TIME, TIMEOUT } from '../../../engine/models/caching/settings.ts'
 import { WebServer } from '../../../engine/models/caching/web-server.ts';
 import { itemsOf } from '../../../engine/protocols/past.ts';
 import type { Node } from '../../../engine/sim/node.ts';
+import type { NameOf } from '../kit/definition.ts';
 import { describeByRole, fieldsOf } from '../kit/fields.ts';
 import { formatCount, onOff, perSecond } from '../kit/format.ts';
 import { isStarved, lastSecond, RECENT, recently } from '../kit/tallies.ts';
@@ -85,7 +86,7 @@ export const CACHING_FIELDS = [
 
 export const describeCachingNode = describeByRole(roleOf, BADGES, summaryOf, CACHING_FIELDS);
 
-function summaryOf({ life, disk }: Node<CachingMessage>): string {
+function summaryOf({ life, disk }: Node<CachingMessage>, { word }: NameOf): string {
   if (life instanceof CachingClients) {
     if (life.state.options.load > 0) return `${perSecond(lastSecond(life.tally, 'answered'))} answered`;
     if (life.state.lastRead !== null) return `read version ${life.state.lastRead}`;
@@ -97,9 +98,11 @@ function summaryOf({ life, disk }: Node<CachingMessage>): string {
   if (life instanceof Cache) {
     if (life.keys.length > 1) return `${cachedKeys(life)} of ${life.keys.length} keys`;
     const first = life.entryOf('k1');
-    return first ? `k1: version ${first.version}` : 'empty';
+    return first ? `${word('k1')}: version ${first.version}` : 'empty';
   }
   if (!(life instanceof Database)) return 'down';
   const { waiting } = life.queue.state;
-  return waiting.length > 0 ? `${formatCount(waiting.length)} waiting` : `k1: version ${versionIn(disk, 'k1')}`;
+  return waiting.length > 0
+    ? `${formatCount(waiting.length)} waiting`
+    : `${word('k1')}: version ${versionIn(disk, 'k1')}`;
 }

@@ -5,7 +5,7 @@ import type { CachingMessage, CachingNote, Key, Version } from '../../../engine/
 import { TIMEOUT } from '../../../engine/models/caching/settings.ts';
 import { CACHE } from '../../../engine/models/caching/system.ts';
 import { batchLabel, batchTimer, secondTimer } from '../kit/batches.ts';
-import type { Field } from '../kit/definition.ts';
+import type { Field, NameOf } from '../kit/definition.ts';
 import { wordsFrom } from '../kit/dictionary.ts';
 import { counted, formatDuration } from '../kit/format.ts';
 import { number, text } from '../kit/vocabulary.ts';
@@ -20,12 +20,13 @@ interface Item {
   readonly version?: Version;
 }
 
-const nameOf = ({ key, version }: Item): string => (version === undefined ? key : `${key}, version ${version}`);
+const sayItem = ({ key, version }: Item, { word }: NameOf): string =>
+  version === undefined ? word(key) : `${word(key)}, version ${version}`;
 
-const label = batchLabel(nameOf);
+const label = batchLabel(sayItem);
 
-const keysIn = (items: readonly Item[]): readonly Field[] => [
-  { label: 'keys', value: [...new Set(items.map(nameOf))].join('; ') },
+const keysIn = (items: readonly Item[], nameOf: NameOf): readonly Field[] => [
+  { label: 'keys', value: [...new Set(items.map((item) => sayItem(item, nameOf)))].join('; ') },
 ];
 
 export const CACHING_WORDS = wordsFrom<CachingMessage, CachingNote>({
@@ -35,22 +36,22 @@ export const CACHING_WORDS = wordsFrom<CachingMessage, CachingNote>({
   messages: {
     requests: {
       meaning: 'What users ask for within 50 ms.',
-      label: ({ reads, writes }) =>
+      label: ({ reads, writes }, nameOf) =>
         [
-          ...(reads.length > 0 ? [label(reads, 'read', 'reads')] : []),
-          ...(writes.length > 0 ? [label(writes, 'write', 'writes')] : []),
+          ...(reads.length > 0 ? [label(reads, 'read', 'reads', nameOf)] : []),
+          ...(writes.length > 0 ? [label(writes, 'write', 'writes', nameOf)] : []),
         ].join(', '),
-      fields: ({ reads, writes }) => keysIn([...reads, ...writes]),
+      fields: ({ reads, writes }, nameOf) => keysIn([...reads, ...writes], nameOf),
       arrives: ({ receiver }) => [`${receiver} checks the cache before it queries the database.`, LOOK_ASIDE],
     },
     replies: {
       meaning: 'Pages for users, and confirmed writes.',
-      label: ({ reads, writes }) =>
+      label: ({ reads, writes }, nameOf) =>
         [
-          ...(reads.length > 0 ? [label(reads, 'page with', 'pages')] : []),
-          ...(writes.length > 0 ? [label(writes, 'confirmed:', 'confirmed writes')] : []),
+          ...(reads.length > 0 ? [label(reads, 'page with', 'pages', nameOf)] : []),
+          ...(writes.length > 0 ? [label(writes, 'confirmed:', 'confirmed writes', nameOf)] : []),
         ].join(', '),
-      fields: ({ reads, writes }) => keysIn([...reads, ...writes]),
+      fields: ({ reads, writes }, nameOf) => keysIn([...reads, ...writes], nameOf),
       answers: 'requests',
       arrives: ({ message }) => [
         message.writes.length > 0
@@ -60,16 +61,16 @@ export const CACHING_WORDS = wordsFrom<CachingMessage, CachingNote>({
     },
     get: {
       meaning: 'Lookups in the cache.',
-      label: ({ reads }) => label(reads, 'get', 'gets'),
-      fields: ({ reads }) => keysIn(reads),
+      label: ({ reads }, nameOf) => label(reads, 'get', 'gets', nameOf),
+      fields: ({ reads }, nameOf) => keysIn(reads, nameOf),
       arrives: () => ['Each lookup is a hit or a miss. The cache never queries the database itself.', LOOK_ASIDE],
     },
     found: {
       meaning: 'What the cache has found.',
-      label({ lookups }) {
+      label({ lookups }, nameOf) {
         const [first, ...others] = lookups;
         if (first && others.length === 0)
-          return first.kind === 'hit' ? nameOf(first.read) : `${first.read.key}: ${first.kind}`;
+          return first.kind === 'hit' ? sayItem(first.read, nameOf) : `${nameOf.word(first.read.key)}: ${first.kind}`;
         const hits = lookups.filter(({ kind }) => kind === 'hit').length;
         return `${hits} of ${lookups.length} found`;
       },
@@ -91,16 +92,16 @@ export const CACHING_WORDS = wordsFrom<CachingMessage, CachingNote>({
     },
     query: {
       meaning: 'Queries for cache misses.',
-      label: ({ reads }) => label(reads, 'query', 'queries'),
-      fields: ({ reads }) => keysIn(reads),
+      label: ({ reads }, nameOf) => label(reads, 'query', 'queries', nameOf),
+      fields: ({ reads }, nameOf) => keysIn(reads, nameOf),
       arrives: () => [
         'The database can’t tell that it is asked for the same row several times. It does the work each time.',
       ],
     },
     rows: {
       meaning: 'Results of queries.',
-      label: ({ reads }) => label(reads, 'row', 'rows'),
-      fields: ({ reads }) => keysIn(reads),
+      label: ({ reads }, nameOf) => label(reads, 'row', 'rows', nameOf),
+      fields: ({ reads }, nameOf) => keysIn(reads, nameOf),
       answers: 'query',
       arrives: ({ receiver }) => [
         `${receiver} answers its users and puts the values into the cache. It ignores results that took longer than ${formatDuration(TIMEOUT)}.`,
@@ -108,8 +109,8 @@ export const CACHING_WORDS = wordsFrom<CachingMessage, CachingNote>({
     },
     set: {
       meaning: 'Values for the cache, from the database.',
-      label: ({ reads }) => label(reads, 'set', 'sets'),
-      fields: ({ reads }) => keysIn(reads),
+      label: ({ reads }, nameOf) => label(reads, 'set', 'sets', nameOf),
+      fields: ({ reads }, nameOf) => keysIn(reads, nameOf),
       arrives: () => [
         'A plain cache takes any value, however old it is. With leases, it checks whether the key was written in the meantime.',
         LEASES,
@@ -117,14 +118,14 @@ export const CACHING_WORDS = wordsFrom<CachingMessage, CachingNote>({
     },
     update: {
       meaning: 'Writes for the database.',
-      label: ({ writes }) => label(writes, 'update', 'updates'),
-      fields: ({ writes }) => keysIn(writes),
+      label: ({ writes }, nameOf) => label(writes, 'update', 'updates', nameOf),
+      fields: ({ writes }, nameOf) => keysIn(writes, nameOf),
       arrives: () => ['The row gets a new version.'],
     },
     updated: {
       meaning: 'The database has the new versions.',
-      label: ({ writes }) => label(writes, 'updated:', 'updated'),
-      fields: ({ writes }) => keysIn(writes),
+      label: ({ writes }, nameOf) => label(writes, 'updated:', 'updated', nameOf),
+      fields: ({ writes }, nameOf) => keysIn(writes, nameOf),
       answers: 'update',
       arrives: ({ receiver }, nameOf) => [
         receiver === nameOf(CACHE)
@@ -134,54 +135,56 @@ export const CACHING_WORDS = wordsFrom<CachingMessage, CachingNote>({
     },
     delete: {
       meaning: 'Invalidates keys that were written.',
-      label: ({ writes }) =>
+      label: ({ writes }, nameOf) =>
         label(
           writes.map(({ key }) => ({ key })),
           'delete',
           'deletes',
+          nameOf,
         ),
-      fields: ({ writes }) => keysIn(writes),
+      fields: ({ writes }, nameOf) => keysIn(writes, nameOf),
       arrives: () => [
         'The old value is gone. A slow reader can still bring it back, unless the cache hands out leases: the delete revokes that reader’s lease.',
       ],
     },
     deleted: {
       meaning: 'The keys are invalidated.',
-      label: ({ writes }) =>
+      label: ({ writes }, nameOf) =>
         label(
           writes.map(({ key }) => ({ key })),
           'deleted',
           'deleted',
+          nameOf,
         ),
-      fields: ({ writes }) => keysIn(writes),
+      fields: ({ writes }, nameOf) => keysIn(writes, nameOf),
       answers: 'delete',
       arrives: () => ['Now the user can be told that the write has succeeded.'],
     },
     put: {
       meaning: 'Writes that go through the cache.',
-      label: ({ writes }) => label(writes, 'put', 'puts'),
-      fields: ({ writes }) => keysIn(writes),
+      label: ({ writes }, nameOf) => label(writes, 'put', 'puts', nameOf),
+      fields: ({ writes }, nameOf) => keysIn(writes, nameOf),
       arrives: () => [
         'A write-through cache updates the database first. A write-behind cache confirms the write and does it later.',
       ],
     },
     stored: {
       meaning: 'The cache has the new versions.',
-      label: ({ writes }) => label(writes, 'stored:', 'stored'),
-      fields: ({ writes }) => keysIn(writes),
+      label: ({ writes }, nameOf) => label(writes, 'stored:', 'stored', nameOf),
+      fields: ({ writes }, nameOf) => keysIn(writes, nameOf),
       answers: 'put',
       arrives: () => ['Now the user can be told that the write has succeeded.'],
     },
     flush: {
       meaning: 'Writes that a write-behind cache has confirmed already.',
-      label: ({ rows }) => label(rows, 'flush', 'flushed rows'),
-      fields: ({ rows }) => keysIn(rows),
+      label: ({ rows }, nameOf) => label(rows, 'flush', 'flushed rows', nameOf),
+      fields: ({ rows }, nameOf) => keysIn(rows, nameOf),
       arrives: () => ['Several writes of a key are coalesced into one, which makes write-behind cheap.'],
     },
     flushed: {
       meaning: 'The database has these writes, too.',
-      label: ({ rows }) => label(rows, 'flushed', 'rows are safe'),
-      fields: ({ rows }) => keysIn(rows),
+      label: ({ rows }, nameOf) => label(rows, 'flushed', 'rows are safe', nameOf),
+      fields: ({ rows }, nameOf) => keysIn(rows, nameOf),
       answers: 'flush',
       arrives: () => ['From now on, the cache may lose them.'],
     },
@@ -202,8 +205,8 @@ export const CACHING_WORDS = wordsFrom<CachingMessage, CachingNote>({
     stampede: {
       meaning: 'Ten or more queries for one key are at the database at the same time.',
       fields: [text('key', 'The key.'), number('queries', 'How many queries.')],
-      happens: ({ key, queries }, node) => [
-        `Cache stampede on ${key}`,
+      happens: ({ key, queries }, node, { word }) => [
+        `Cache stampede on ${word(key)}`,
         `${node} has ${counted(queries, 'query', 'queries')} for the same row. Every reader that missed sent its own query, although one would be enough.`,
         LEASES,
       ],
@@ -211,8 +214,8 @@ export const CACHING_WORDS = wordsFrom<CachingMessage, CachingNote>({
     'too-late': {
       meaning: 'The cache rejects a value because its lease is no longer valid.',
       fields: [text('key', 'The key.'), number('version', 'The version that came too late.')],
-      happens: ({ key, version }, node) => [
-        `${node} rejects version ${version} of ${key}`,
+      happens: ({ key, version }, node, { word }) => [
+        `${node} rejects version ${version} of ${word(key)}`,
         'The lease is no longer valid: a client has written the key since the miss, or the reader took too long. The value may be stale.',
         LEASES,
       ],

@@ -146,8 +146,8 @@ export const CALLS_WORDS = wordsFrom<CallsMessage, CallsNote>({
       fires: (node) => [`More traffic leaves ${node}`, 'One dot stands for all calls or answers within 50 ms.'],
     },
   },
-  commanded: (command, node) => [
-    `${node}: “${command}”`,
+  commanded: (command, node, nameOf) => [
+    `${node}: “${nameOf.command(command)}”`,
     EFFECTS[command.split(' ')[0] ?? ''] ?? 'It applies from now on.',
   ],
 });

@@ -40,7 +40,7 @@ type Moment = RunMoment<GroupMessage>;
 export function standingOfMember(node: Node<GroupMessage>, moment: Moment): readonly string[] {
   const idle = whyIdle(node);
   if (idle !== undefined) return [idle];
-  const { life: member, name } = node;
+  const { life: member, label: name } = node;
   if (!(member instanceof GroupMember)) return [];
   if (member.raft.state.damage !== null)
     return [
@@ -52,7 +52,7 @@ export function standingOfMember(node: Node<GroupMessage>, moment: Moment): read
   ];
 }
 
-function ofOther({ id, name }: Node<GroupMessage>, { group, raft }: GroupMember, moment: Moment): string[] {
+function ofOther({ id, label: name }: Node<GroupMessage>, { group, raft }: GroupMember, moment: Moment): string[] {
   const others = membersOf(group, { members: raft.options.servers });
   if (raft.state.role !== 'follower')
     return [
@@ -80,11 +80,11 @@ function ofLeader(node: Node<GroupMessage>, member: GroupMember, moment: Moment)
     if (proposed !== null)
       return `${transaction} ${proposed === 'commit' ? 'has all its votes, and commits' : 'is going to abort, and does so'} once ${describeGroup(node, member.group, member, moment)} has that in its log.`;
     const missing = missingVotes({ participants, yes });
-    return `${node.name} hasn't decided ${transaction}, because it hasn't received the vote of ${groups(missing)}.${whenItFires(node, `votes ${transaction}`, (time) => `If it has not come by ${time}, ${node.name} aborts.`)}`;
+    return `${node.label} hasn't decided ${transaction}, because it hasn't received the vote of ${groups(missing)}.${whenItFires(node, `votes ${transaction}`, (time) => `If it has not come by ${time}, ${node.label} aborts.`)}`;
   });
   const commits = [...unacknowledged].map(
     ([transaction, missing]) =>
-      `${transaction} is committed. ${node.name} keeps announcing it until ${groups(missing)} has it in its log.`,
+      `${transaction} is committed. ${node.label} keeps announcing it until ${groups(missing)} has it in its log.`,
   );
   return [...votes, ...commits];
 }
@@ -92,7 +92,7 @@ function ofLeader(node: Node<GroupMessage>, member: GroupMember, moment: Moment)
 function ofDoubt(node: Node<GroupMessage>, member: GroupMember, moment: Moment): string[] {
   const { holder } = member.table;
   if (!holder) return [];
-  const own = `As far as ${node.name} knows, group ${groupName(member.group)} holds its resource for ${holder.transaction}: it voted yes, so it has to wait until a decision is committed in its log.`;
+  const own = `As far as ${node.label} knows, group ${groupName(member.group)} holds its resource for ${holder.transaction}: it voted yes, so it has to wait until a decision is committed in its log.`;
   return holder.coordinator === member.group
     ? [own]
     : [`${own} It is waiting for ${describeGroup(node, holder.coordinator, member, moment)}, whoever leads it.`];

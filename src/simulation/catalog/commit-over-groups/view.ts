@@ -4,6 +4,7 @@ import type { Decision, TransactionId } from '../../../engine/protocols/atomic-c
 import { groupName } from '../../../engine/protocols/commit-over-groups/layout.ts';
 import { GroupMember } from '../../../engine/protocols/commit-over-groups/member.ts';
 import { recordIn, type GroupMessage } from '../../../engine/protocols/commit-over-groups/messages.ts';
+import { namesOf } from '../../../engine/sim/names.ts';
 import type { Node } from '../../../engine/sim/node.ts';
 import {
   describeLog,
@@ -20,7 +21,9 @@ import { fieldsFrom, fieldsOf, NOT_STARTED, rowsOf, shownIf } from '../kit/field
 export const groupIn = (name: string): string => name.charAt(0);
 
 /** Names groups where other protocols name nodes. */
-export const nameOfGroup: NameOf = (group) => groupName(group ?? 0);
+export const nameOfGroup: NameOf = namesOf({
+  nodes: Array.from({ length: 26 }, (_, group) => ({ name: groupName(group) })),
+});
 
 const ofMember = fieldsOf(GroupMember);
 const isInService = ({ life }: Node<unknown>): boolean =>

@@ -14,6 +14,8 @@ import type { AppendEntries } from '../../../engine/protocols/raft/messages.ts';
 import { formatRecord } from '../atomic-commitment/view.ts';
 import { about, DECISION, TRANSACTION, userBegins } from '../atomic-commitment/words.ts';
 import type { Field } from '../kit/definition.ts';
+import type { NodeId } from '../../../engine/sim/process.ts';
+import type { NameOf } from '../kit/definition.ts';
 import { contentOf, wordsFrom } from '../kit/dictionary.ts';
 import { inWords } from '../kit/format.ts';
 import { number, text } from '../kit/vocabulary.ts';
@@ -45,8 +47,10 @@ function betweenGroups<Message extends CommitMessage>(
   ]);
 }
 
-const onlyLeader = (receiver: string): string =>
-  `If ${receiver} doesn't lead group ${groupIn(receiver)}, it ignores this: the leader gets it, too.`;
+const groupOf = (node: NodeId, nameOf: NameOf): string => groupIn(nameOf.id(node));
+
+const onlyLeader = (receiver: NodeId, nameOf: NameOf): string =>
+  `If ${nameOf(receiver)} doesn't lead group ${groupOf(receiver, nameOf)}, it ignores this: the leader gets it, too.`;
 
 export const GROUP_WORDS = wordsFrom<GroupMessage, GroupNote>({
   source: SPANNER,
@@ -78,15 +82,15 @@ export const GROUP_WORDS = wordsFrom<GroupMessage, GroupNote>({
     begin: {
       ...betweenGroups(({ transaction }) => `begin ${transaction}`),
       meaning: 'Passes on a new transaction to the leader.',
-      arrives: ({ sender, receiver }) => [
-        `A user asked ${sender}, which doesn't lead group ${groupIn(receiver)}. As far as ${sender} knows, ${receiver} does.`,
+      arrives: ({ sender, receiver, to }, nameOf) => [
+        `A user asked ${sender}, which doesn't lead group ${groupOf(to, nameOf)}. As far as ${sender} knows, ${receiver} does.`,
       ],
     },
     prepare: {
       ...betweenGroups(({ transaction }) => `prepare ${transaction}`),
       meaning: "Asks for a group's vote on a transaction.",
-      arrives: ({ message: { transaction }, receiver }) => [
-        `Can group ${groupIn(receiver)} commit ${transaction}? Before its leader says yes, the group agrees on a prepare record. ${onlyLeader(receiver)}`,
+      arrives: ({ message: { transaction }, to }, nameOf) => [
+        `Can group ${groupOf(to, nameOf)} commit ${transaction}? Before its leader says yes, the group agrees on a prepare record. ${onlyLeader(to, nameOf)}`,
       ],
     },
     vote: {
@@ -96,10 +100,10 @@ export const GROUP_WORDS = wordsFrom<GroupMessage, GroupNote>({
       ),
       meaning: "Is a group's vote for or against the transaction.",
       answers: 'prepare',
-      arrives: ({ message: { transaction, yes }, sender, receiver }) => [
+      arrives: ({ message: { transaction, yes }, from, to }, nameOf) => [
         yes
-          ? `Group ${groupIn(sender)} has the prepare record in its log, so its vote survives a leader change. ${onlyLeader(receiver)}`
-          : `Group ${groupIn(sender)} has aborted ${transaction}, and one group is enough. ${onlyLeader(receiver)}`,
+          ? `Group ${groupOf(from, nameOf)} has the prepare record in its log, so its vote survives a leader change. ${onlyLeader(to, nameOf)}`
+          : `Group ${groupOf(from, nameOf)} has aborted ${transaction}, and one group is enough. ${onlyLeader(to, nameOf)}`,
       ],
     },
     decision: {
@@ -108,8 +112,8 @@ export const GROUP_WORDS = wordsFrom<GroupMessage, GroupNote>({
         ({ decision }) => [{ label: 'decision', value: decision }],
       ),
       meaning: 'Says what was decided.',
-      arrives: ({ sender, receiver }) => [
-        `${sender} announces the decision of group ${groupIn(sender)}. The rules allow that only once the record is committed in that group's log. Group ${groupIn(receiver)} writes it to its own log before it releases its resource. ${onlyLeader(receiver)}`,
+      arrives: ({ sender, from, to }, nameOf) => [
+        `${sender} announces the decision of group ${groupOf(from, nameOf)}. The rules allow that only once the record is committed in that group's log. Group ${groupOf(to, nameOf)} writes it to its own log before it releases its resource. ${onlyLeader(to, nameOf)}`,
       ],
     },
     acknowledgement: {
@@ -119,8 +123,8 @@ export const GROUP_WORDS = wordsFrom<GroupMessage, GroupNote>({
       ),
       meaning: 'Says that a group has the commit in its log.',
       answers: 'decision',
-      arrives: ({ sender, receiver }) => [
-        `Group ${groupIn(sender)} has the commit in its own log and won't ask again. ${onlyLeader(receiver)}`,
+      arrives: ({ from, to }, nameOf) => [
+        `Group ${groupOf(from, nameOf)} has the commit in its own log and won't ask again. ${onlyLeader(to, nameOf)}`,
       ],
     },
   },
@@ -128,27 +132,27 @@ export const GROUP_WORDS = wordsFrom<GroupMessage, GroupNote>({
     leader: {
       meaning: 'A member leads its group.',
       fields: [number('term', 'The term.')],
-      happens: ({ term }, node) => [
-        `${node} leads group ${groupIn(node)}`,
-        `${node} has votes from a majority of group ${groupIn(node)} in term ${term}, and now speaks for it. It has everything the group committed, and finishes what is still open.`,
+      happens: ({ term }, node, nameOf, id) => [
+        `${node} leads group ${groupOf(id, nameOf)}`,
+        `${node} has votes from a majority of group ${groupOf(id, nameOf)} in term ${term}, and now speaks for it. It has everything the group committed, and finishes what is still open.`,
         paper('sections 5.2 and 5.4'),
       ],
     },
     'turned-away': {
       meaning: 'A member is asked to begin a transaction, and knows no leader.',
       fields: [TRANSACTION],
-      happens: ({ transaction }, node) => [
+      happens: ({ transaction }, node, nameOf, id) => [
         `${node} knows no leader that could begin ${transaction}`,
-        `Only the leader of group ${groupIn(node)} starts transactions, and ${node} hasn't heard from one in this term. ${transaction} hasn't started.`,
+        `Only the leader of group ${groupOf(id, nameOf)} starts transactions, and ${node} hasn't heard from one in this term. ${transaction} hasn't started.`,
         paper('section 8'),
       ],
     },
     began: {
       meaning: 'A leader asks for votes.',
       fields: [TRANSACTION],
-      happens: ({ transaction, participants }, node) => [
+      happens: ({ transaction, participants }, node, nameOf, id) => [
         `${node} asks for votes on ${transaction}`,
-        `Group ${groupIn(node)} coordinates ${transaction}, and ${node} leads the group. It asks ${nameGroups(participants)} to prepare. Their leaders may have changed, so it asks every member, and the leader answers.`,
+        `Group ${groupOf(id, nameOf)} coordinates ${transaction}, and ${node} leads the group. It asks ${nameGroups(participants)} to prepare. Their leaders may have changed, so it asks every member, and the leader answers.`,
       ],
     },
     'gave-up': {
@@ -170,49 +174,49 @@ export const GROUP_WORDS = wordsFrom<GroupMessage, GroupNote>({
     'in-doubt': {
       meaning: 'A leader votes again because its group does not know the decision.',
       fields: [TRANSACTION],
-      happens: ({ transaction, asks }, node) =>
-        groupName(asks) === groupIn(node)
+      happens: ({ transaction, asks }, node, nameOf, id) =>
+        groupName(asks) === groupOf(id, nameOf)
           ? [
               `${node} looks for the decision on ${transaction}`,
-              `Group ${groupIn(node)} decides this one itself, and the leader that counted the votes is gone. If the log has a commit, that stands. If not, nobody has committed.`,
+              `Group ${groupOf(id, nameOf)} decides this one itself, and the leader that counted the votes is gone. If the log has a commit, that stands. If not, nobody has committed.`,
             ]
           : [
               `${node} votes again on ${transaction}`,
-              `Group ${groupIn(node)} voted yes and doesn't know the decision. That is up to group ${groupName(asks)}, and any leader it has now can answer.`,
+              `Group ${groupOf(id, nameOf)} voted yes and doesn't know the decision. That is up to group ${groupName(asks)}, and any leader it has now can answer.`,
             ],
     },
     prepared: {
       meaning: "A member learns from its group's log that the group has prepared.",
       fields: [TRANSACTION],
-      happens: ({ transaction }, node) => [
-        `${node} learns that group ${groupIn(node)} has prepared ${transaction}`,
-        `The prepare record is committed in the group's log. From now on, group ${groupIn(node)} can commit no matter who leads it. ${transaction} holds the group's resource until the decision is known.`,
+      happens: ({ transaction }, node, nameOf, id) => [
+        `${node} learns that group ${groupOf(id, nameOf)} has prepared ${transaction}`,
+        `The prepare record is committed in the group's log. From now on, group ${groupOf(id, nameOf)} can commit no matter who leads it. ${transaction} holds the group's resource until the decision is known.`,
       ],
     },
     refused: {
       meaning: "A member learns from its group's log that the group can't prepare.",
       fields: [TRANSACTION, text('holder', "The transaction that holds the group's resource.")],
-      happens: ({ transaction, holder }, node) => [
-        `${node} learns that group ${groupIn(node)} can't prepare ${transaction}`,
+      happens: ({ transaction, holder }, node, nameOf, id) => [
+        `${node} learns that group ${groupOf(id, nameOf)} can't prepare ${transaction}`,
         `${holder} comes first in the log and holds the group's resource. Every member sees the same order, so they all refuse, and ${transaction} aborts.`,
       ],
     },
     decided: {
       meaning: "A member learns the decision from its group's log.",
       fields: [TRANSACTION, DECISION],
-      happens: ({ transaction, decision }, node) => [
+      happens: ({ transaction, decision }, node, nameOf, id) => [
         `${node} ${decision}s ${transaction}`,
         decision === 'commit'
-          ? `The commit record is committed in the log of group ${groupIn(node)}. It survives the crash of any minority, and ${transaction} releases the group's resource.`
-          : `The abort record is committed in the log of group ${groupIn(node)}, before any commit record. ${transaction} releases the group's resource.`,
+          ? `The commit record is committed in the log of group ${groupOf(id, nameOf)}. It survives the crash of any minority, and ${transaction} releases the group's resource.`
+          : `The abort record is committed in the log of group ${groupOf(id, nameOf)}, before any commit record. ${transaction} releases the group's resource.`,
       ],
     },
     ended: {
       meaning: 'A member learns that all groups have a commit in their logs.',
       fields: [TRANSACTION],
-      happens: ({ transaction }, node) => [
+      happens: ({ transaction }, node, nameOf, id) => [
         `${node} is done with ${transaction}`,
-        `Every group that took part has the commit in its log. Later leaders of group ${groupIn(node)} don't have to announce it again.`,
+        `Every group that took part has the commit in its log. Later leaders of group ${groupOf(id, nameOf)} don't have to announce it again.`,
       ],
     },
   },
@@ -222,17 +226,17 @@ export const GROUP_WORDS = wordsFrom<GroupMessage, GroupNote>({
     votes: {
       meaning: 'A coordinator stops waiting for votes.',
       of: 'transaction',
-      fires: (node, transaction) => [
+      fires: (node, transaction, nameOf, id) => [
         `${node}: vote timeout for ${transaction}`,
-        `If ${node} still leads group ${groupIn(node)} and a vote is missing, it aborts.`,
+        `If ${node} still leads group ${groupOf(id, nameOf)} and a vote is missing, it aborts.`,
       ],
     },
     decision: {
       meaning: 'A leader in doubt votes again.',
       of: 'transaction',
-      fires: (node, transaction) => [
+      fires: (node, transaction, nameOf, id) => [
         `${node} has heard nothing about ${transaction}`,
-        `Group ${groupIn(node)} voted yes, so it may not decide on its own.`,
+        `Group ${groupOf(id, nameOf)} voted yes, so it may not decide on its own.`,
       ],
     },
     acknowledgements: {
@@ -244,13 +248,13 @@ export const GROUP_WORDS = wordsFrom<GroupMessage, GroupNote>({
       ],
     },
   },
-  syncs: (node) => [
+  syncs: (node, id, nameOf) => [
     `${node} syncs its disk`,
-    `Before it answers anyone, ${node} has its term, its vote and its copy of group ${groupIn(node)}'s log on disk. A record counts once a majority of the group has it.`,
+    `Before it answers anyone, ${node} has its term, its vote and its copy of group ${groupOf(id, nameOf)}'s log on disk. A record counts once a majority of the group has it.`,
     paper('Figure 2, persistent state'),
   ],
-  commanded: (command, node) => [
+  commanded: (command, node, nameOf, id) => [
     userBegins(command, node, nameOfGroup),
-    `The transaction's work is done. Now every group that took part has to commit it, or none. Group ${groupIn(node)} coordinates.`,
+    `The transaction's work is done. Now every group that took part has to commit it, or none. Group ${groupOf(id, nameOf)} coordinates.`,
   ],
 });

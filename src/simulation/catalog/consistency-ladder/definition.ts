@@ -1,5 +1,5 @@
 /** A timeline on which learners arrange reads and writes of clients, to see which consistency models allow them. */
-import { formatStoreCommand } from '../../../engine/protocols/replicated-store/commands.ts';
+import { sayRequest } from '../../../engine/protocols/replicated-store/phrases.ts';
 import { ScriptedClient, scriptedSystem, type NoMessage } from '../../../engine/protocols/scripted-clients/client.ts';
 import { formatScripted, parseScripted } from '../../../engine/protocols/scripted-clients/commands.ts';
 import type { Schedule, ScheduledAction } from '../../../engine/sim/schedule.ts';
@@ -35,12 +35,12 @@ export const consistencyLadderSimulation = defineSimulation<NoMessage>({
   schedule: (values) => scheduleOf(EXAMPLES[values['example'] ?? 0]!.operations),
   arrange: scheduleOf,
   elements: (moment) => ladderElements(moment, END),
-  describeNode: ({ life }) => {
+  describeNode: ({ life }, { word }) => {
     const [current] = life instanceof ScriptedClient ? life.state.waiting : [];
     return {
       role: 'client',
       badge: '◇',
-      summary: current ? `${formatStoreCommand(current.command)}…` : 'idle',
+      summary: current ? `${sayRequest(current.command, word)}…` : 'idle',
       fields: [],
       log: [],
     };

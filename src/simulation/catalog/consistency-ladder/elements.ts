@@ -1,12 +1,13 @@
 /** Shows the clients' operations on the timeline, and which consistency models allow them. */
 import type { ArrangedOperation, ElementsView } from '../../../shared/contract/elements.ts';
-import { formatStoreCommand } from '../../../engine/protocols/replicated-store/commands.ts';
+import type { Value } from '../../../engine/protocols/replicated-store/commands.ts';
 import {
   registerHistoryOf,
   withNote,
   type StoreOperation,
 } from '../../../engine/protocols/replicated-store/operations.ts';
 import type { NoMessage, ScriptedNote } from '../../../engine/protocols/scripted-clients/client.ts';
+import { sayEntry, sayRequest, sayValue } from '../../../engine/protocols/replicated-store/phrases.ts';
 import { parseScripted } from '../../../engine/protocols/scripted-clients/commands.ts';
 import { emptyRow, EVENT_CODES } from '../../../engine/sim/trace.ts';
 import type { Micros } from '../../../engine/sim/time.ts';
@@ -38,17 +39,25 @@ export function ladderElements({ trace, step, nameOf }: TracedMoment<NoMessage>,
     arrangement: { operations: arranged, end, grid: GRID, examples: 'example' },
     operations: operations.map(({ client, command, invoked, outcome }, id) => {
       const result =
-        outcome?.kind === 'completed' ? (command.op === 'read' ? String(outcome.value ?? 'nothing') : 'ok') : null;
+        outcome?.kind === 'completed'
+          ? command.op === 'read'
+            ? sayValue(command.key, outcome.value, nameOf.word)
+            : 'ok'
+          : null;
       return {
         id,
         client,
-        label: formatStoreCommand(command),
+        label: sayRequest(command, nameOf.word),
         result,
         from: invoked,
         to: outcome?.at ?? null,
         problem: null,
       };
     }),
-    verdict: verdictOf(registerHistoryOf(operations) ?? [], (operation) => nameOf(operations[operation]!.client)),
+    verdict: verdictOf(
+      registerHistoryOf(operations) ?? [],
+      (operation) => nameOf(operations[operation]!.client),
+      (key, value) => sayEntry(key, value as Value, nameOf.word),
+    ),
   };
 }

@@ -7,6 +7,7 @@ import {
 } from '../../../engine/protocols/replicated-store/operations.ts';
 import type { NoMessage, ScriptedNote } from '../../../engine/protocols/scripted-clients/client.ts';
 import { clientHistory } from '../../../engine/scene/client-history.ts';
+import { sayEntry } from '../../../engine/protocols/replicated-store/phrases.ts';
 import { wordsFrom } from '../kit/dictionary.ts';
 import { number } from '../kit/vocabulary.ts';
 
@@ -18,24 +19,24 @@ export const LADDER_WORDS = wordsFrom<NoMessage, ScriptedNote>({
   notes: {
     invoked: {
       meaning: 'A client begins an operation.',
-      happens: ({ command }, node) => [
-        `${node} begins to ${command.op} ${command.key}`,
+      happens: ({ command }, node, nameOf) => [
+        `${node} begins to ${command.op} ${nameOf.word(command.key)}`,
         'From now on the operation may take effect.',
       ],
     },
     completed: {
-      meaning: 'A client has its answer.',
+      meaning: 'A client gets the result of its request.',
       fields: [number('value', 'What was read or written. None if the key had no value.')],
-      happens: ({ command, value }, node) => [
-        `${node} ${command.op === 'read' ? 'has read' : 'has written'} ${command.key} = ${value ?? 'nothing'}`,
+      happens: ({ command, value }, node, nameOf) => [
+        `${node} ${command.op === 'read' ? 'has read' : 'has written'} ${sayEntry(command.key, value, nameOf.word)}`,
         'By now the operation has taken effect. Any operation that begins later comes after it in real time.',
       ],
     },
   },
   timers: {
     answer: {
-      meaning: 'A client gets its answer.',
-      fires: (node) => [`${node} gets its answer`, 'The answer is the one that was arranged.'],
+      meaning: 'A client’s operation ends.',
+      fires: (node) => [`${node}’s operation ends`, 'Its result is the one that was arranged.'],
     },
   },
   history: clientHistory(registersByKey, {

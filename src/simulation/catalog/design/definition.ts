@@ -68,7 +68,7 @@ function simulationOfDesign(text: string, design: Design): SimulationDefinition<
     isRoutine,
     situation: (moment) => situationOf(named, moment),
     // A box has a timer for each call that it works on.
-    showsTimer: (name) => name.startsWith('failover'),
+    nameTimer: (name) => (name.startsWith('failover') ? name : undefined),
     elements: elementsOfDesign(text, design, plan),
     leavesOut: LEAVES_OUT,
     commandForm(node) {

@@ -214,8 +214,8 @@ export const DYNAMO_WORDS = wordsFrom<DynamoMessage, DynamoNote>({
       ],
     },
   },
-  commanded: (command, node) => [
-    `${node} is told “${command}”`,
+  commanded: (command, node, nameOf) => [
+    `${node} is told “${nameOf.command(command)}”`,
     'From the next second on it sends its requests accordingly.',
   ],
 });

@@ -86,7 +86,7 @@ function balancesOf({ state: { live } }: ReadModel): string {
 export function standingOfBank(node: Node<BankMessage>, moment: RunMoment<BankMessage>): readonly string[] {
   const idle = whyIdle(node);
   if (idle !== undefined) return [idle];
-  const { life, name } = node;
+  const { life, label: name } = node;
   if (life instanceof ReadModel)
     return [...life.state.waiting.values()].map(
       ({ account, token }) => `A read of account ${account} waits until event ${token! + 1} is applied.`,

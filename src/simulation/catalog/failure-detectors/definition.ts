@@ -71,7 +71,7 @@ function standing(
   if (!(life instanceof Detector)) return [];
   return life.others.flatMap((member) => {
     const isDead = life.statusOf(member) === 'dead';
-    const { status, name } = nodes[member]!;
+    const { status, label: name } = nodes[member]!;
     if (isDead && status !== 'crashed')
       return [
         `It believes that ${name} is dead. In fact, ${name} is ${status === 'paused' ? 'only paused' : 'running'}.`,

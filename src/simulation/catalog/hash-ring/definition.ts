@@ -45,7 +45,7 @@ export const hashRingSimulation = defineSimulation<RingMessage>({
   offers: (_, moment, told) => changesOf(moment, told),
   commandForm: (node, system, told) =>
     system.nodes[node]?.name === 'admin'
-      ? { verb: 'Change', label: 'Change the ring, such as “add n6” or “remove n2”', suggestion: suggest(system, told) }
+      ? { verb: 'Change', label: 'Change the ring: “add” or “remove”, and a server', suggestion: suggest(system, told) }
       : undefined,
   checkCommand: ({ command }, system, told) => void changedBy(command, membersAfter(system, told), namesIn(system)),
   about: 'Consistent hashing: how keys move when a node joins or leaves, and how even the load is.',

@@ -162,8 +162,8 @@ export const RING_WORDS = wordsFrom<RingMessage, RingNote>({
       fires: (node) => [`${node} reminds the servers that aren't ready`, 'The new ring has to wait for them.'],
     },
   },
-  commanded: (command) => [
-    `The operator is told to ${command}`,
+  commanded: (command, _, nameOf) => [
+    `The operator is told to ${nameOf.command(command)}`,
     'Only the operator changes the ring. A server that is silent may be back in a minute, and moving its keys would be wasted.',
     dynamo('4.8.1'),
   ],

@@ -14,7 +14,7 @@ import type { IsolationMessage, IsolationNote } from '../../../engine/protocols/
 import { isOfDatabase, titleOf } from '../../../engine/protocols/isolation/properties.ts';
 import type { Key, Range } from '../../../engine/protocols/isolation/statements.ts';
 import { emptyRow, EVENT_CODES } from '../../../engine/sim/trace.ts';
-import type { TracedMoment } from '../kit/definition.ts';
+import type { NameOf, TracedMoment } from '../kit/definition.ts';
 import { isolationParameters } from './parameters.ts';
 import { namesOf } from './view.ts';
 import { REFUSALS } from './words.ts';
@@ -25,11 +25,16 @@ export function elementsOfIsolation(moment: Moment): Partial<ElementsView> {
   const steps = stepsUntil(moment);
   const present = startOfPresent(steps);
   return {
-    operations: steps.map((step, id) => ({ ...operationOf(step, id), ...(id < present ? { isOver: true } : {}) })),
+    operations: steps.map((step, id) => ({
+      ...operationOf(step, id, moment.nameOf),
+      ...(id < present ? { isOver: true } : {}),
+    })),
     isStepwise: true,
     comesFirst: true,
     verdict:
-      steps.length === 0 ? null : verdictOf(judge(steps, isolationParameters(moment.values).example.rows), present),
+      steps.length === 0
+        ? null
+        : verdictOf(judge(steps, isolationParameters(moment.values).example.rows, moment.nameOf.word), present),
     lanes: lanesOf(moment),
   };
 }
@@ -59,7 +64,7 @@ function startOfPresent(steps: Steps): number {
   return start;
 }
 
-function operationOf({ client, transaction, from, to, did }: Step, id: number): OperationView {
+function operationOf({ client, transaction, from, to, did }: Step, id: number, { word }: NameOf): OperationView {
   const told = { id, client, from, to, problem: null };
   switch (did.kind) {
     case 'begin':
@@ -68,36 +73,37 @@ function operationOf({ client, transaction, from, to, did }: Step, id: number): 
       const values = did.rows.map(({ value }) => value ?? 'nothing');
       return {
         ...told,
-        label: `read ${did.range}${did.isForUpdate ? ' (lock)' : ''}`,
+        label: `read ${word(did.range)}${did.isForUpdate ? ' (lock)' : ''}`,
         result: values.join(', ') || 'nothing',
       };
     }
     case 'write':
-      return { ...told, label: `write ${did.key} = ${did.value}`, result: 'ok' };
+      return { ...told, label: `write ${word(did.key)} = ${did.value}`, result: 'ok' };
     case 'wait':
-      return { ...told, label: accessOf(did), result: null };
+      return { ...told, label: accessOf(did, word), result: null };
     case 'refused':
       return {
         ...told,
-        label: did.on === '' ? 'commit' : accessOf(did),
+        label: did.on === '' ? 'commit' : accessOf(did, word),
         result: 'error',
-        problem: { kind: 'refused', why: whyRefused(transaction, did) },
+        problem: { kind: 'refused', why: whyRefused(transaction, did, word) },
       };
     default:
       return { ...told, label: did.kind, result: 'ok' };
   }
 }
 
-const accessOf = ({ on, isWrite }: { readonly on: Range; readonly isWrite: boolean }): string =>
-  `${isWrite ? 'write' : 'read'} ${on}`;
+const accessOf = ({ on, isWrite }: { readonly on: Range; readonly isWrite: boolean }, word: NameOf['word']): string =>
+  `${isWrite ? 'write' : 'read'} ${word(on)}`;
 
 function whyRefused(
   transaction: number,
   { why, on, others }: Extract<Step['did'], { readonly kind: 'refused' }>,
+  word: NameOf['word'],
 ): string {
   switch (why) {
     case 'changed':
-      return `${on} has changed since T${transaction}’s snapshot, and the first committer wins.`;
+      return `${word(on)} has changed since T${transaction}’s snapshot, and the first committer wins.`;
     case 'deadlock':
       return `T${transaction} and ${namesOf(others)} are deadlocked.`;
     case 'circle':
@@ -138,7 +144,7 @@ function circleOf({ arrows }: IsolationAnomaly): Pick<RungView, 'operations' | '
 }
 
 /** Each snapshot is a cursor in front of the first version that it doesn't see. */
-function lanesOf({ simulator }: Moment): LaneView[] {
+function lanesOf({ simulator, nameOf }: Moment): LaneView[] {
   const { life, disk } = simulator.nodes.at(-1)!;
   const open = life instanceof Database ? [...life.state.open.values()] : [];
   const rows = rowsOn(disk);
@@ -146,12 +152,16 @@ function lanesOf({ simulator }: Moment): LaneView[] {
   return keys.map((key): LaneView => {
     const versions = rows[key] ?? [];
     return {
-      name: key,
+      name: nameOf.word(key),
       node: null,
       first: 0,
       entries: [
-        ...versions.map(({ value }) => ({ label: `${key} = ${value}`, mark: String(value), settled: true })),
-        ...open.flatMap((transaction) => uncommitted(transaction, key)),
+        ...versions.map(({ value }) => ({
+          label: `${nameOf.word(key)} = ${value}`,
+          mark: String(value),
+          settled: true,
+        })),
+        ...open.flatMap((transaction) => uncommitted(transaction, key, nameOf)),
       ],
       cursors: open.flatMap(({ id, level, snapshot }) =>
         snapshot === null || LEVELS[level].reads !== 'snapshot'
@@ -162,9 +172,9 @@ function lanesOf({ simulator }: Moment): LaneView[] {
   });
 }
 
-function uncommitted({ id, writes }: OpenTransaction, key: Key): LaneView['entries'] {
+function uncommitted({ id, writes }: OpenTransaction, key: Key, { word }: NameOf): LaneView['entries'] {
   const written = writes.get(key);
   return written
-    ? [{ label: `${key} = ${written.value}, if T${id} commits`, mark: String(written.value), settled: false }]
+    ? [{ label: `${word(key)} = ${written.value}, if T${id} commits`, mark: String(written.value), settled: false }]
     : [];
 }

@@ -78,7 +78,8 @@ function anomaliesAt(notes: Notes, { values, nameOf }: Moment): Map<EventId, str
   const steps = ofDatabase.reduce<Steps>((before, { at, note }) => withNote(before, at, note), []);
   const commits = ofDatabase.flatMap(({ event, note }) => (note.note === 'commits' ? { event, ...note } : []));
   const anomalies = new Map<EventId, string>();
-  for (const { phenomenon, transactions } of judge(steps, isolationParameters(values).example.rows).findings) {
+  for (const { phenomenon, transactions } of judge(steps, isolationParameters(values).example.rows, nameOf.word)
+    .findings) {
     const involved = commits.filter(({ transaction }) => transactions.includes(transaction));
     const names = inWords([...new Set(involved.map(({ client }) => nameOf(client)))], 'and');
     const last = involved.at(-1);

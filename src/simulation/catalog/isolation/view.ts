@@ -6,7 +6,7 @@ import { holdersOf } from '../../../engine/protocols/isolation/locks.ts';
 import type { IsolationMessage, TransactionId } from '../../../engine/protocols/isolation/messages.ts';
 import { formatStatement, parseStatements, type Key } from '../../../engine/protocols/isolation/statements.ts';
 import type { Node } from '../../../engine/sim/node.ts';
-import type { Field, RunMoment } from '../kit/definition.ts';
+import type { Field, NameOf, RunMoment } from '../kit/definition.ts';
 import { describeByRole, fieldsOf, fieldsOnDisk, orElse } from '../kit/fields.ts';
 import { inWords } from '../kit/format.ts';
 import { awaited, whyIdle } from '../kit/standing.ts';
@@ -46,7 +46,9 @@ const ofDatabase = fieldsOf(Database);
 
 export const ISOLATION_FIELDS = [
   ofApplication.row('transaction', ({ state }) => (state.transaction === null ? 'none' : `T${state.transaction}`)),
-  ofApplication.row('statement', ({ state: { waiting } }) => (waiting[0] ? `${formatStatement(waiting[0])}…` : 'none')),
+  ofApplication.row('statement', ({ state: { waiting } }, nameOf) =>
+    waiting[0] ? `${nameOf.command(formatStatement(waiting[0]))}…` : 'none',
+  ),
   ofApplication
     .number('result', 'What it has read last.', ({ state }) => state.latest ?? undefined)
     .shownAs('last result', orElse('none')),
@@ -64,12 +66,12 @@ export const ISOLATION_FIELDS = [
     ofDatabase.number(key, `The latest committed ${key}.`, (_, { disk }) => rowsOn(disk)[key]?.at(-1)?.value),
   ),
   fieldsOnDisk(({ life }) => !(life instanceof Application)).rows(committedOn),
-  ofDatabase.rows(({ state }) =>
+  ofDatabase.rows(({ state }, { word }) =>
     [...state.open.values()]
       .filter(({ locks }) => locks.length > 0)
       .map(({ id, locks }) => ({
         label: `locked by T${id}`,
-        value: [...new Set(locks.map(({ on }) => on))].join(', '),
+        value: [...new Set(locks.map(({ on }) => word(on)))].join(', '),
       })),
   ),
   ofDatabase.number('open', 'How many transactions are open.', ({ state }) => state.open.size),
@@ -77,20 +79,23 @@ export const ISOLATION_FIELDS = [
 
 export const describeIsolationNode = describeByRole(roleOf, BADGES, summaryOf, ISOLATION_FIELDS);
 
-function summaryOf({ life, disk }: Node<IsolationMessage>): string {
+function summaryOf({ life, disk }: Node<IsolationMessage>, nameOf: NameOf): string {
   if (life instanceof Application) {
     const { transaction, waiting, outcome } = life.state;
-    if (waiting[0]) return `${formatStatement(waiting[0])}…`;
+    if (waiting[0]) return `${nameOf.command(formatStatement(waiting[0]))}…`;
     return transaction === null ? outcome.replace('none', 'idle') : `in T${transaction}`;
   }
   if (!(life instanceof Database)) return 'down';
-  const [first, ...others] = committedOn(disk);
+  const [first, ...others] = committedOn(disk, nameOf);
   if (!first) return 'no rows';
   return others.length === 0 ? `${first.label} ${first.value}` : `${others.length + 1} rows`;
 }
 
-function committedOn(disk: Node<unknown>['disk']): readonly Field[] {
-  return Object.entries(rowsOn(disk)).map(([label, versions]) => ({ label, value: String(versions.at(-1)!.value) }));
+function committedOn(disk: Node<unknown>['disk'], { word }: NameOf): readonly Field[] {
+  return Object.entries(rowsOn(disk)).map(([key, versions]) => ({
+    label: word(key),
+    value: String(versions.at(-1)!.value),
+  }));
 }
 
 export function standingOfIsolation(
@@ -110,6 +115,6 @@ export function standingOfIsolation(
   if (!(life instanceof Application) || !life.state.asked) return [];
   const database = moment.simulator.nodes.length - 1;
   return [
-    `${node.name} is waiting for ${awaited(node.id, [database], moment)} to answer “${formatStatement(life.state.waiting[0]!)}”.`,
+    `${node.label} is waiting for ${awaited(node.id, [database], moment)} to answer “${moment.nameOf.command(formatStatement(life.state.waiting[0]!))}”.`,
   ];
 }

@@ -7,6 +7,7 @@ import type {
   Refusal,
 } from '../../../engine/protocols/isolation/messages.ts';
 import type { Range } from '../../../engine/protocols/isolation/statements.ts';
+import type { NameOf } from '../kit/definition.ts';
 import { wordsFrom } from '../kit/dictionary.ts';
 import { number, text } from '../kit/vocabulary.ts';
 import { ISOLATION_FIELDS, namesOf, roleOf, ROLES } from './view.ts';
@@ -18,10 +19,11 @@ const SERIALIZABLE: Reference = { source: 'Ports and Grittner 2012', section: 's
 const TRANSACTION = number('transaction', 'The number of the transaction.');
 
 /** `balance = 100`, `no row use1` */
-export const rowInWords = ({ key, value }: FoundRow): string => (value === null ? `no ${key}` : `${key} = ${value}`);
+const rowInWords = ({ key, value }: FoundRow, nameOf: NameOf): string =>
+  value === null ? `no ${nameOf.word(key)}` : `${nameOf.word(key)} = ${value}`;
 
-const rowsInWords = (rows: readonly FoundRow[], range: Range): string =>
-  rows.length === 0 ? `no ${range}` : rows.map(rowInWords).join(', ');
+const rowsInWords = (rows: readonly FoundRow[], range: Range, nameOf: NameOf): string =>
+  rows.length === 0 ? `no ${nameOf.word(range)}` : rows.map((row) => rowInWords(row, nameOf)).join(', ');
 
 /** The reason for each kind of refusal, in a few words. */
 export const REFUSALS: Readonly<Record<Refusal, string>> = {
@@ -46,7 +48,7 @@ export const ISOLATION_WORDS = wordsFrom<IsolationMessage, IsolationNote>({
     },
     read: {
       meaning: 'Reads a row, or all rows whose keys begin alike.',
-      label: ({ range, isForUpdate }) => `read ${range}${isForUpdate ? ' for update' : ''}`,
+      label: ({ range, isForUpdate }, nameOf) => `read ${nameOf.word(range)}${isForUpdate ? ' for update' : ''}`,
       fields: ({ range }) => [{ label: 'rows', value: range }],
       arrives: ({ message: { isForUpdate } }) => [
         isForUpdate
@@ -57,11 +59,12 @@ export const ISOLATION_WORDS = wordsFrom<IsolationMessage, IsolationNote>({
     },
     write: {
       meaning: 'Writes a row.',
-      label: ({ key, value, isRelative }) => (isRelative ? `add ${value} to ${key}` : `write ${key} = ${value}`),
-      fields: ({ key, value }) => [{ label: key, value: String(value) }],
-      arrives: ({ message: { key, isRelative } }) => [
+      label: ({ key, value, isRelative }, nameOf) =>
+        isRelative ? `add ${value} to ${nameOf.word(key)}` : `write ${nameOf.word(key)} = ${value}`,
+      fields: ({ key, value }, nameOf) => [{ label: nameOf.word(key), value: String(value) }],
+      arrives: ({ message: { key, isRelative } }, nameOf) => [
         isRelative
-          ? `The database reads ${key} and writes it atomically, so no other transaction can interleave.`
+          ? `The database reads ${nameOf.word(key)} and writes it atomically, so no other transaction can interleave.`
           : `The application has computed the new value. The database doesn’t know from what.`,
       ],
     },
@@ -78,10 +81,10 @@ export const ISOLATION_WORDS = wordsFrom<IsolationMessage, IsolationNote>({
     done: {
       meaning: 'A statement has been executed.',
       answers: null,
-      label: ({ rows }) => (rows.length === 0 ? 'done' : rows.map(rowInWords).join(', ')),
-      fields: ({ transaction, rows }) => [
+      label: ({ rows }, nameOf) => (rows.length === 0 ? 'done' : rows.map((row) => rowInWords(row, nameOf)).join(', ')),
+      fields: ({ transaction, rows }, nameOf) => [
         { label: 'transaction', value: `T${transaction}` },
-        ...rows.map(({ key, value }) => ({ label: key, value: String(value ?? 'no row') })),
+        ...rows.map(({ key, value }) => ({ label: nameOf.word(key), value: String(value ?? 'no row') })),
       ],
       arrives: ({ receiver }) => [`${receiver} continues with its next statement.`],
     },
@@ -108,8 +111,8 @@ export const ISOLATION_WORDS = wordsFrom<IsolationMessage, IsolationNote>({
     reads: {
       meaning: 'A transaction reads.',
       fields: [TRANSACTION],
-      happens: ({ transaction, range, rows }) => [
-        `T${transaction} reads ${rowsInWords(rows, range)}`,
+      happens: ({ transaction, range, rows }, _, nameOf) => [
+        `T${transaction} reads ${rowsInWords(rows, range, nameOf)}`,
         rows.length === 0
           ? 'There is no such row that this transaction could see.'
           : 'This is the version that the transaction sees. There may be a newer one.',
@@ -119,8 +122,8 @@ export const ISOLATION_WORDS = wordsFrom<IsolationMessage, IsolationNote>({
     writes: {
       meaning: 'A transaction writes a row.',
       fields: [TRANSACTION, text('key', 'The key of the row.'), number('value', 'The new value.')],
-      happens: ({ transaction, key, value }) => [
-        `T${transaction} writes ${key} = ${value}`,
+      happens: ({ transaction, key, value }, _, nameOf) => [
+        `T${transaction} writes ${nameOf.word(key)} = ${value}`,
         `It is a new version, and until T${transaction} commits, only T${transaction} sees it. The row is locked for other writers.`,
         MANUAL,
       ],
@@ -128,9 +131,9 @@ export const ISOLATION_WORDS = wordsFrom<IsolationMessage, IsolationNote>({
     waits: {
       meaning: 'A transaction waits for a lock.',
       fields: [TRANSACTION],
-      happens: ({ transaction, on, holders }) => [
+      happens: ({ transaction, on, holders }, _, nameOf) => [
         `T${transaction} waits for ${namesOf(holders)}`,
-        `${namesOf(holders)} ${holders.length === 1 ? 'has' : 'have'} locked ${on}. A lock lasts until its transaction ends.`,
+        `${namesOf(holders)} ${holders.length === 1 ? 'has' : 'have'} locked ${nameOf.word(on)}. A lock lasts until its transaction ends.`,
       ],
     },
     commits: {
@@ -149,12 +152,12 @@ export const ISOLATION_WORDS = wordsFrom<IsolationMessage, IsolationNote>({
     refuses: {
       meaning: 'The database aborts a transaction and rolls it back.',
       fields: [TRANSACTION, text('why', 'changed, deadlock or circle.')],
-      happens({ transaction, why, on, others }) {
+      happens({ transaction, why, on, others }, _, nameOf) {
         switch (why) {
           case 'changed':
             return [
-              `T${transaction} may not write ${on}`,
-              `Another transaction has changed ${on} since T${transaction}’s snapshot. If T${transaction} wrote it now, that change would be lost. So the first committer wins.`,
+              `T${transaction} may not write ${nameOf.word(on)}`,
+              `Another transaction has changed ${nameOf.word(on)} since T${transaction}’s snapshot. If T${transaction} wrote it now, that change would be lost. So the first committer wins.`,
               CRITIQUE,
             ];
           case 'deadlock':

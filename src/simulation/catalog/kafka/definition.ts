@@ -50,7 +50,7 @@ export const kafkaSimulation = defineSimulation<KafkaMessage>({
   insets: () => [card('lanes')],
   views: { log: replicasOf },
   describeNode: describeKafkaNode,
-  showsTimer: (name) => name !== 'heartbeat',
+  nameTimer: (name, { command }) => (name === 'heartbeat' ? undefined : command(name)),
   standing: standingOfKafka,
   elements: kafkaElements,
   prevention: KAFKA_PREVENTION,

@@ -64,7 +64,7 @@ function endOf(log: Log): string {
 export function standingOfKafka(node: KafkaNode, moment: RunMoment<KafkaMessage>): readonly string[] {
   const idle = whyIdle(node);
   if (idle !== undefined) return [idle];
-  const { id, name, life, disk } = node;
+  const { id, label: name, life, disk } = node;
   if (life instanceof Producer) {
     const { buffer, metadata } = life.state;
     if (buffer[0] === undefined) return [];
@@ -108,7 +108,7 @@ export function kafkaElements({ simulator: { nodes } }: RunMoment<KafkaMessage>)
   };
 }
 
-function replicaLane({ id, name, life, disk }: KafkaNode): LaneView {
+function replicaLane({ id, label: name, life, disk }: KafkaNode): LaneView {
   const highWatermark = life instanceof Broker ? life.state.highWatermark : 0;
   const entries = logIn(disk).map(({ sequence, leaderEpoch }, offset) => ({
     mark: recordName(sequence),

@@ -146,6 +146,6 @@ export function standingOfKinesis(node: Node<KinesisMessage>): readonly string[]
       `${life.withoutMap} of ${counted(life.state.servers.length, 'server')} can't route records, because their maps of the shards are incomplete.`,
     ];
   return life instanceof Worker && life.age > 0
-    ? [`The last record that ${node.name} got is ${formatDuration(life.age)} old.`]
+    ? [`The last record that ${node.label} got is ${formatDuration(life.age)} old.`]
     : [];
 }

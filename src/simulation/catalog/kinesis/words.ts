@@ -269,5 +269,5 @@ export const KINESIS_WORDS = wordsFrom<KinesisMessage, KinesisNote>({
       ],
     },
   },
-  commanded: (command, node) => [`${node} is told “${command}”`, 'It applies from now on.'],
+  commanded: (command, node, nameOf) => [`${node} is told “${nameOf.command(command)}”`, 'It applies from now on.'],
 });

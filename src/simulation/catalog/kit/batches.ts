@@ -1,9 +1,10 @@
 /** Words for simulations whose requests travel in batches, to keep the picture readable. */
+import type { NameOf } from './definition.ts';
 
 /** Makes labels such as `query k1` for a batch of one, and `12 queries` for more. */
-export function batchLabel<Item>(nameOf: (item: Item) => string) {
-  return (items: readonly Item[], one: string, many: string): string =>
-    items.length === 1 ? `${one} ${nameOf(items[0]!)}` : `${items.length} ${many}`;
+export function batchLabel<Item>(sayItem: (item: Item, nameOf: NameOf) => string) {
+  return (items: readonly Item[], one: string, many: string, nameOf: NameOf): string =>
+    items.length === 1 ? `${one} ${sayItem(items[0]!, nameOf)}` : `${items.length} ${many}`;
 }
 
 /** The timer at which the next batch leaves. @param what what travels together */

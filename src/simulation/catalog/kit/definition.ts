@@ -24,6 +24,7 @@ import { Monitors, type Monitor, type Property } from '../../../engine/check/mon
 import type { SearchProblem } from '../../../engine/check/search/goals.ts';
 import type { Subject } from '../../../engine/check/shrinking/failing-run.ts';
 import type { Command, Vocabulary } from '../../../engine/scene/vocabulary.ts';
+import type { NameOf } from '../../../engine/sim/names.ts';
 import type { Node } from '../../../engine/sim/node.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
 import type { Schedule } from '../../../engine/sim/schedule.ts';
@@ -65,8 +66,7 @@ export interface Narration {
   readonly reference: Reference | null;
 }
 
-/** A node's name as learners see it. */
-export type NameOf = (node: NodeId | null) => string;
+export type { NameOf };
 
 /** A moment of a run, with its parameter values. */
 export interface RunMoment<Message> {
@@ -240,8 +240,8 @@ export interface SimulationDefinition<Message> {
    */
   readonly icons?: Readonly<Record<string, NodeIcon | readonly [icon: NodeIcon, noun: string]>>;
   describeNode(node: Node<Message>, nameOf: NameOf): NodeDescription;
-  /** Whether the panel shows a pending timer with this name; all by default. */
-  showsTimer?(name: string): boolean;
+  /** What the panel calls a pending timer; undefined hides it. By default, its name with labels. */
+  nameTimer?(name: string, nameOf: NameOf): string | undefined;
   describeMessage(message: Message, nameOf: NameOf): MessageDescription;
   /** The types of answers, each with the type of its request; null if there are several. */
   readonly answers: Readonly<Record<string, string | null>>;

@@ -19,6 +19,8 @@ interface Arrival<Message> {
   readonly message: Message;
   readonly sender: string;
   readonly receiver: string;
+  readonly from: NodeId;
+  readonly to: NodeId;
 }
 
 interface MessageEntry<Message> {
@@ -39,7 +41,7 @@ interface NoteEntry<Note> {
   readonly meaning: string;
   /** The fields that scenarios can refer to. */
   readonly fields?: readonly FieldWord[];
-  happens(note: Note, node: string, nameOf: NameOf): Told;
+  happens(note: Note, node: string, nameOf: NameOf, id: NodeId): Told;
 }
 
 interface TimerEntry {
@@ -48,9 +50,9 @@ interface TimerEntry {
   readonly of?: string;
   /**
    * Left out if the general description is enough.
-   * @param of the second word, such as `T1`
+   * @param of the second word, such as `T1`, or its label
    */
-  fires?(node: string, of: string): Told;
+  fires?(node: string, of: string, nameOf: NameOf, id: NodeId): Told;
 }
 
 export interface Entries<Message extends { readonly type: string }, Note extends { readonly note: string }> {
@@ -69,8 +71,8 @@ export interface Entries<Message extends { readonly type: string }, Note extends
   /** Background traffic and its timers. Timers and syncs without an explanation of their own are routine, too. */
   readonly routine?: { readonly messages?: readonly Message['type'][]; readonly timers?: readonly string[] };
   /** Left out if the general description is enough. */
-  syncs?(node: string, id: NodeId): Told;
-  commanded?(command: string, node: string, nameOf: NameOf): Told;
+  syncs?(node: string, id: NodeId, nameOf: NameOf): Told;
+  commanded?(command: string, node: string, nameOf: NameOf, id: NodeId): Told;
   readonly history?: Vocabulary<Message>['history'];
 }
 
@@ -97,7 +99,10 @@ export function wordsFrom<Message extends { readonly type: string }, Note extend
     return {
       type: title,
       label: label?.(message, nameOf) ?? title,
-      fields: content?.(message, nameOf) ?? contentOf(message),
+      fields: (content?.(message, nameOf) ?? contentOf(message, nameOf)).map((field) => ({
+        ...field,
+        value: nameOf.word(field.value),
+      })),
     };
   };
   const tell = (told: Told | undefined): Narration | undefined =>
@@ -115,22 +120,22 @@ export function wordsFrom<Message extends { readonly type: string }, Note extend
       switch (kind) {
         case 'note': {
           const note = payload as Note;
-          return tell(notes[note.note]!.happens(note, node, nameOf));
+          return tell(notes[note.note]!.happens(note, node, nameOf, id!));
         }
         case 'timer': {
           const [timer = '', of = ''] = String(payload).split(' ');
-          return tell(timers[timer]?.fires?.(node, of));
+          return tell(timers[timer]?.fires?.(node, nameOf.word(of), nameOf, id!));
         }
         case 'deliver': {
           const { from, to, message } = payload as Envelope<Message>;
           const [sender, receiver] = [nameOf(from), nameOf(to)];
           const title = `${receiver} receives ${describeMessage(message, nameOf).label} from ${sender}`;
-          return tell([title, ...messages[message.type]!.arrives({ message, sender, receiver }, nameOf)]);
+          return tell([title, ...messages[message.type]!.arrives({ message, sender, receiver, from, to }, nameOf)]);
         }
         case 'sync':
-          return tell(syncs?.(node, id!));
+          return tell(syncs?.(node, id!, nameOf));
         case 'command':
-          return tell(commanded?.(String(payload), node, nameOf));
+          return tell(commanded?.(String(payload), node, nameOf, id!));
         default:
           return undefined;
       }
@@ -166,8 +171,12 @@ export function wordsFrom<Message extends { readonly type: string }, Note extend
 }
 
 /** Fields with their own names as labels. */
-export function contentOf(content: Readonly<Record<string, Plain>>): readonly Field[] {
+export function contentOf(content: Readonly<Record<string, Plain>>, nameOf?: NameOf): readonly Field[] {
+  const labeled = (_: string, part: unknown) => (typeof part === 'string' ? (nameOf?.word(part) ?? part) : part);
   return Object.entries(content)
     .filter(([label]) => label !== 'type')
-    .map(([label, value]) => ({ label, value: typeof value === 'string' ? value : JSON.stringify(value) }));
+    .map(([label, value]) => ({
+      label,
+      value: typeof value === 'string' ? value : JSON.stringify(value, labeled),
+    }));
 }

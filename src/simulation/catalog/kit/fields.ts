@@ -58,7 +58,7 @@ export function fieldsFrom<Subject>(subjectOf: (node: Node<unknown>) => Subject 
   const row: FieldsOf<Subject>['row'] = (label, show) =>
     rows((subject, nameOf, node) => {
       const value = show(subject, nameOf, node);
-      return value === undefined ? [] : [{ label, value: String(value) }];
+      return value === undefined ? [] : [{ label: nameOf.command(label), value: nameOf.word(String(value)) }];
     });
   const wordOf =
     (type: FieldWord['type']): MakeWord<Subject, Value> =>
@@ -126,7 +126,7 @@ export const NOT_STARTED: NodeDescription = {
 export function describeByRole<Message, Role extends string>(
   roleOf: (node: Node<Message>) => Role | undefined,
   badges: Readonly<Record<Role, string>>,
-  summaryOf: (node: Node<Message>) => string,
+  summaryOf: (node: Node<Message>, nameOf: NameOf) => string,
   fields: readonly NodeField[],
 ): (node: Node<Message>, nameOf: NameOf) => NodeDescription {
   return (node, nameOf) => {
@@ -134,7 +134,7 @@ export function describeByRole<Message, Role extends string>(
     return {
       role: role ?? node.kind,
       badge: role ? badges[role] : '–',
-      summary: node.lives === 0 ? NOT_STARTED.summary : summaryOf(node),
+      summary: node.lives === 0 ? NOT_STARTED.summary : summaryOf(node, nameOf),
       fields: rowsOf(fields, node, nameOf),
       log: [],
     };

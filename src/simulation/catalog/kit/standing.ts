@@ -59,10 +59,10 @@ export function whyUnanswered(
   asked: Asked | undefined,
   around: Around,
 ): string {
-  const waits = `${client.name} is waiting for ${awaited(client.id, [server], around)} to answer ${command}.`;
+  const waits = `${client.label} is waiting for ${awaited(client.id, [server], around)} to answer ${command}.`;
   const others =
     waiting === 0 ? '' : ` ${waiting === 1 ? '1 more command is' : `${waiting} more commands are`} queued behind it.`;
-  return `${waits}${whyNoAnswer(client, server, asked, around)}${whenItFires(client, 'retry', (time) => `${client.name} asks the next server at ${time}.`)}${others}`;
+  return `${waits}${whyNoAnswer(client, server, asked, around)}${whenItFires(client, 'retry', (time) => `${client.label} asks the next server at ${time}.`)}${others}`;
 }
 
 /** Empty if the answer is only a matter of time, or if the server is down or cut off. */
@@ -88,12 +88,12 @@ function whyNoAnswer(
 }
 
 /** Says why a client that numbers its commands has stopped after damage to its disk. */
-export function outOfNumbers({ name }: Node<unknown>): string {
+export function outOfNumbers({ label: name }: Node<unknown>): string {
   return `${name} can't read the number of its last command from its disk. It sends no more commands, because it must never use a number twice.`;
 }
 
 /** Explains why a node does nothing at all; undefined if it is running. */
-export function whyIdle({ name, status, lives }: Node<unknown>): string | undefined {
+export function whyIdle({ label: name, status, lives }: Node<unknown>): string | undefined {
   if (status === 'crashed')
     return `${name} has crashed. It does nothing until you restart it, and then it knows only what is on its disk.`;
   if (status === 'paused') return `${name} is paused. Its messages and timers wait until you resume it.`;

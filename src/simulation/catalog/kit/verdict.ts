@@ -32,6 +32,8 @@ const BUDGET: Budget = { moves: 300_000, bytes: 50_000_000 };
 /** Longer orders are only listed as numbers, not described in words. */
 const MAX_TOLD = 12;
 
+type SayEntry = (key: string, value: RegisterHistory[number]['output']) => string;
+
 /** Caches the latest verdict: the panel asks after every step, but few steps change what clients have seen. */
 let latest: { readonly history: string; readonly verdict: VerdictView } | undefined;
 
@@ -40,10 +42,15 @@ let latest: { readonly history: string; readonly verdict: VerdictView } | undefi
  * @param clientOf names the client of an operation, given its position
  * @returns null if nothing has happened yet
  */
-export function verdictOf(history: RegisterHistory, clientOf: (operation: number) => string): VerdictView | null {
+export function verdictOf(
+  history: RegisterHistory,
+  clientOf: (operation: number) => string,
+  sayEntry: SayEntry = (key, value) => `${key} = ${value ?? 'nothing'}`,
+): VerdictView | null {
   if (history.length === 0) return null;
-  const text = JSON.stringify(history.map((operation, id) => [operation, clientOf(id)]));
-  if (latest?.history !== text) latest = { history: text, verdict: judge(history, new Words(history, clientOf)) };
+  const words = new Words(history, clientOf, sayEntry);
+  const text = JSON.stringify(history.map((operation, id) => [operation, words.operation(id)]));
+  if (latest?.history !== text) latest = { history: text, verdict: judge(history, words) };
   return latest.verdict;
 }
 
@@ -117,8 +124,10 @@ function rungView(rung: Rung, verdict: Consistency, words: Words): RungView {
 class Words {
   private readonly history: RegisterHistory;
   private readonly clientOf: (operation: number) => string;
+  private readonly sayEntry: SayEntry;
 
-  constructor(history: RegisterHistory, clientOf: (operation: number) => string) {
+  constructor(history: RegisterHistory, clientOf: (operation: number) => string, sayEntry: SayEntry) {
+    this.sayEntry = sayEntry;
     this.history = history;
     this.clientOf = clientOf;
   }
@@ -180,7 +189,7 @@ class Words {
       .join(', then ');
   }
 
-  private operation(id: number): string {
+  operation(id: number): string {
     return `${this.clientOf(id)} ${this.verbAndContent(id)}`;
   }
 
@@ -190,6 +199,6 @@ class Words {
 
   private content(id: number): string {
     const { input, output } = this.history[id]!;
-    return `${input.key} = ${(input.op === 'write' ? input.value : output) ?? 'nothing'}`;
+    return this.sayEntry(input.key, (input.op === 'write' ? input.value : output) ?? null);
   }
 }

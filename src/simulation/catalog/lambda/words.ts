@@ -242,8 +242,8 @@ export const LAMBDA_WORDS = wordsFrom<LambdaMessage, LambdaNote>({
       ],
     },
   },
-  commanded: (command, node) => [
-    `${node} is told “${command}”`,
+  commanded: (command, node, nameOf) => [
+    `${node} is told “${nameOf.command(command)}”`,
     'It applies from now on. Running invocations aren’t affected.',
   ],
 });

@@ -47,8 +47,8 @@ function lanesOf({ simulator, trace, step }: TracedMoment<Stamped>): LaneView[] 
     const { note, timestamp } = row.detail as StampedEvent;
     events[row.node]!.push(`${timestamp}: ${VERBS[note]}`);
   }
-  return simulator.nodes.map(({ id, name }) => ({
-    name: `events of ${name}`,
+  return simulator.nodes.map(({ id, label }) => ({
+    name: `events of ${label}`,
     node: id,
     first: Math.max(0, events[id]!.length - SHOWN_EVENTS),
     entries: events[id]!.slice(-SHOWN_EVENTS).map((label) => ({ label, mark: label, settled: true })),

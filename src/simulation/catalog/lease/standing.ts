@@ -53,22 +53,22 @@ const ofHolder = (
   holdsLock: boolean,
 ): string =>
   holdsLock
-    ? `${node.name} believes that it holds the lock, with token ${token}, until ${endOfLease(node, 'lease').byItsClock}.`
-    : `${node.name} hasn't noticed yet that its lease with token ${token} expired at ${formatTime(until)}, by its own clock.`;
+    ? `${node.label} believes that it holds the lock, with token ${token}, until ${endOfLease(node, 'lease').byItsClock}.`
+    : `${node.label} hasn't noticed yet that its lease with token ${token} expired at ${formatTime(until)}, by its own clock.`;
 
 function ofClient(node: Node<LeaseMessage>, { state: { phase, wanted } }: LeaseClient, moment: Moment): string[] {
   const theOne = (other: NodeId, name: string) =>
-    awaited(node.id, [other], { simulator: moment.simulator, nameOf: () => name });
+    awaited(node.id, [other], { simulator: moment.simulator, nameOf: Object.assign(() => name, moment.nameOf) });
   switch (phase.kind) {
     case 'idle':
       return wanted === 0
         ? []
         : [
-            `${node.name} has work to do, but not the lock.${whenItFires(node, 'retry', (time) => `It asks again at ${time}.`)}`,
+            `${node.label} has work to do, but not the lock.${whenItFires(node, 'retry', (time) => `It asks again at ${time}.`)}`,
           ];
     case 'asking':
       return [
-        `${node.name} is waiting for the lock: it has asked ${theOne(LOCK_SERVICE, 'the lock service')}${whyNotGranted(node.id, moment)}.${whenItFires(node, 'retry', (time) => `It asks again at ${time}.`)}`,
+        `${node.label} is waiting for the lock: it has asked ${theOne(LOCK_SERVICE, 'the lock service')}${whyNotGranted(node.id, moment)}.${whenItFires(node, 'retry', (time) => `It asks again at ${time}.`)}`,
       ];
     case 'reading':
       return [`It is waiting for ${theOne(STORE, 'the store')} to send the number.`];

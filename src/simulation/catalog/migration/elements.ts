@@ -6,10 +6,11 @@ import type { MigrationMessage, Row } from '../../../engine/models/migration/mes
 import { BACKFILL, CUSTOMERS, keysOf, SERVERS, TABLES } from '../../../engine/models/migration/system.ts';
 import { rowsIn } from '../../../engine/models/migration/table.ts';
 import { itemsOf } from '../../../engine/protocols/past.ts';
-import type { TracedMoment } from '../kit/definition.ts';
+import type { NameOf, TracedMoment } from '../kit/definition.ts';
 import { seriesOver } from '../kit/series.ts';
 
 export function elementsOfMigration({
+  nameOf,
   simulator: { nodes },
   values,
 }: TracedMoment<MigrationMessage>): Partial<ElementsView> {
@@ -20,8 +21,8 @@ export function elementsOfMigration({
     seriesOver(seconds, { name, chart: 'Pages', meaning, unit: 'per second' }, ({ pages }) =>
       pages.reduce((sum, each) => sum + each[kind], 0),
     );
-  const servers = SERVERS.map(({ id, name }, position) => {
-    const life = nodes[id]!.life;
+  const servers = SERVERS.map(({ id }, position) => {
+    const { life, label: name } = nodes[id]!;
     const release = life instanceof Application ? life.state.release : undefined;
     return { id, name, release, pages: seconds.at(-1)?.pages[position] };
   });
@@ -34,7 +35,10 @@ export function elementsOfMigration({
       const perSecond = pages ? pages.right + pages.outdated + pages.missing : 0;
       return [{ from: id, to: TABLES[release.reads], perSecond, latency: null, label: 'reads' }];
     }),
-    lanes: [laneOf('Old table', TABLES.old, keys, old, fresh), laneOf('New table', TABLES.new, keys, fresh, old)],
+    lanes: [
+      laneOf('Old table', TABLES.old, keys, old, fresh, nameOf),
+      laneOf('New table', TABLES.new, keys, fresh, old, nameOf),
+    ],
     tables: [
       {
         name: 'Pages in the last second',
@@ -70,7 +74,14 @@ function groupsOf(differences: number): GroupView[] {
 type Rows = Readonly<Record<string, Row>>;
 
 /** An entry for each row, filled if both tables have the same version. */
-function laneOf(name: string, node: number, keys: readonly string[], own: Rows, others: Rows): LaneView {
+function laneOf(
+  name: string,
+  node: number,
+  keys: readonly string[],
+  own: Rows,
+  others: Rows,
+  { word }: NameOf,
+): LaneView {
   return {
     name,
     node,
@@ -81,7 +92,7 @@ function laneOf(name: string, node: number, keys: readonly string[], own: Rows, 
       const isOutdated = version !== undefined && version < (others[key]?.version ?? 0);
       const content = version === undefined ? 'not there' : `version ${version}`;
       return {
-        label: `${key}: ${content}${settled ? ', the same in both tables' : ''}`,
+        label: `${word(key)}: ${content}${settled ? ', the same in both tables' : ''}`,
         mark: version === undefined ? '–' : String(version),
         settled,
         ...(isOutdated && { isWrong: true }),

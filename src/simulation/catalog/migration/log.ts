@@ -31,7 +31,7 @@ export function logOfMigration(moment: Moment): LogView {
     arrows: copiesInFlight(moment, rows, columnsOf),
     width: keys.length,
     axis: 'Row',
-    headingOf: (column) => keys[column]!,
+    headingOf: (column) => moment.nameOf.word(keys[column]!),
     legend: 'A box is one subscription, with its version.',
   });
 }

@@ -4,7 +4,7 @@ import { GRACE } from '../../../engine/models/migration/application.ts';
 import type { Change, MigrationMessage, MigrationNote } from '../../../engine/models/migration/messages.ts';
 import type { ReleaseName } from '../../../engine/models/migration/releases.ts';
 import { batchLabel } from '../kit/batches.ts';
-import type { Field } from '../kit/definition.ts';
+import type { Field, NameOf } from '../kit/definition.ts';
 import { wordsFrom } from '../kit/dictionary.ts';
 import { counted, formatDuration } from '../kit/format.ts';
 import { number, text } from '../kit/vocabulary.ts';
@@ -17,16 +17,16 @@ const WRITES: Reference = { source: 'Xu 2017', section: 'Part 3: Changing all wr
 const REMOVAL: Reference = { source: 'Xu 2017', section: 'Part 4: Removing old data' };
 const BACKFILLS: Reference = { source: 'Fidalgo 2021', section: 'Backfilling old data' };
 
-const nameOf = ({ key, version }: Change): string => `${key}, version ${version}`;
+const sayRow = ({ key, version }: Change, { word }: NameOf): string => `${word(key)}, version ${version}`;
 
-const label = batchLabel(nameOf);
+const label = batchLabel(sayRow);
 
-const rowsOf = (rows: readonly Change[]): readonly Field[] => [
-  { label: 'rows', value: rows.map(nameOf).join('; ') || 'none' },
+const rowsOf = (rows: readonly Change[], nameOf: NameOf): readonly Field[] => [
+  { label: 'rows', value: rows.map((row) => sayRow(row, nameOf)).join('; ') || 'none' },
 ];
 
-const pagesLabel = (pages: readonly { readonly key: string }[]): string =>
-  pages.length === 1 ? `page for ${pages[0]!.key}` : `${pages.length} pages`;
+const pagesLabel = (pages: readonly { readonly key: string }[], nameOf: NameOf): string =>
+  pages.length === 1 ? `page for ${nameOf.word(pages[0]!.key)}` : `${pages.length} pages`;
 
 export const MIGRATION_WORDS = wordsFrom<MigrationMessage, MigrationNote>({
   source: DUAL_WRITES,
@@ -36,30 +36,32 @@ export const MIGRATION_WORDS = wordsFrom<MigrationMessage, MigrationNote>({
   messages: {
     requests: {
       meaning: 'What customers ask for within 100 ms.',
-      label: ({ pages, changes }) =>
+      label: ({ pages, changes }, nameOf) =>
         [
-          ...(pages.length > 0 ? [pagesLabel(pages)] : []),
-          ...(changes.length > 0 ? [label(changes, 'change', 'changes')] : []),
+          ...(pages.length > 0 ? [pagesLabel(pages, nameOf)] : []),
+          ...(changes.length > 0 ? [label(changes, 'change', 'changes', nameOf)] : []),
         ].join(', '),
-      fields: ({ pages, changes }) => [
-        { label: 'pages', value: pages.map(({ key }) => key).join(', ') || 'none' },
-        { label: 'changes', value: changes.map(nameOf).join('; ') || 'none' },
+      fields: ({ pages, changes }, nameOf) => [
+        { label: 'pages', value: pages.map(({ key }) => nameOf.word(key)).join(', ') || 'none' },
+        { label: 'changes', value: changes.map((row) => sayRow(row, nameOf)).join('; ') || 'none' },
       ],
       arrives: ({ receiver }) => [`The release on ${receiver} decides which table it asks.`],
     },
     replies: {
       meaning: 'Pages for customers, and confirmed changes.',
-      label: ({ pages, changes }) =>
+      label: ({ pages, changes }, nameOf) =>
         [
-          ...(pages.length > 0 ? [pagesLabel(pages)] : []),
-          ...(changes.length > 0 ? [label(changes, 'confirmed:', 'confirmed changes')] : []),
+          ...(pages.length > 0 ? [pagesLabel(pages, nameOf)] : []),
+          ...(changes.length > 0 ? [label(changes, 'confirmed:', 'confirmed changes', nameOf)] : []),
         ].join(', '),
-      fields: ({ pages, changes }) => [
+      fields: ({ pages, changes }, nameOf) => [
         {
           label: 'pages',
-          value: pages.map(({ key, row }) => (row ? nameOf(row) : `${key}: nothing`)).join('; ') || 'none',
+          value:
+            pages.map(({ key, row }) => (row ? sayRow(row, nameOf) : `${nameOf.word(key)}: nothing`)).join('; ') ||
+            'none',
         },
-        { label: 'confirmed', value: changes.map(nameOf).join('; ') || 'none' },
+        { label: 'confirmed', value: changes.map((row) => sayRow(row, nameOf)).join('; ') || 'none' },
       ],
       answers: 'requests',
       arrives: ({ message }) => [
@@ -70,8 +72,9 @@ export const MIGRATION_WORDS = wordsFrom<MigrationMessage, MigrationNote>({
     },
     get: {
       meaning: 'Rows that an application server needs for a page.',
-      label: ({ pages }) => (pages.length === 1 ? `get ${pages[0]!.key}` : `get ${pages.length} rows`),
-      fields: ({ pages }) => [{ label: 'rows', value: pages.map(({ key }) => key).join(', ') }],
+      label: ({ pages }, nameOf) =>
+        pages.length === 1 ? `get ${nameOf.word(pages[0]!.key)}` : `get ${pages.length} rows`,
+      fields: ({ pages }, nameOf) => [{ label: 'rows', value: pages.map(({ key }) => nameOf.word(key)).join(', ') }],
       arrives: () => ['The table answers with what it has at this moment.'],
     },
     found: {
@@ -80,20 +83,27 @@ export const MIGRATION_WORDS = wordsFrom<MigrationMessage, MigrationNote>({
         const missing = pages.filter(({ row }) => row === null).length;
         return `${counted(pages.length, 'row')}${missing > 0 ? `, ${missing} missing` : ''}`;
       },
-      fields: ({ pages }) => rowsOf(pages.flatMap(({ row }) => row ?? [])),
+      fields: ({ pages }, nameOf) =>
+        rowsOf(
+          pages.flatMap(({ row }) => row ?? []),
+          nameOf,
+        ),
       answers: 'get',
       arrives: ({ receiver }) => [`${receiver} shows them to its customers.`],
     },
     put: {
       meaning: 'Changes for the table that is written first.',
-      label: ({ changes }) => label(changes, 'save', 'changes'),
-      fields: ({ changes, copyTo }) => [...rowsOf(changes), { label: 'then copy to', value: copyTo ?? 'nobody' }],
+      label: ({ changes }, nameOf) => label(changes, 'save', 'changes', nameOf),
+      fields: ({ changes, copyTo }, nameOf) => [
+        ...rowsOf(changes, nameOf),
+        { label: 'then copy to', value: copyTo ?? 'nobody' },
+      ],
       arrives: ({ receiver }) => [`The change counts as soon as it is in the table “${receiver}”.`],
     },
     saved: {
       meaning: 'The first table has the changes.',
-      label: ({ rows }) => label(rows, 'saved', 'saved changes'),
-      fields: ({ rows }) => rowsOf(rows),
+      label: ({ rows }, nameOf) => label(rows, 'saved', 'saved changes', nameOf),
+      fields: ({ rows }, nameOf) => rowsOf(rows, nameOf),
       answers: 'put',
       arrives: ({ receiver, message: { copyTo } }) =>
         copyTo
@@ -104,8 +114,8 @@ export const MIGRATION_WORDS = wordsFrom<MigrationMessage, MigrationNote>({
     },
     copy: {
       meaning: 'Rows that are copied from one table to the other, by a server after a change or by the backfill.',
-      label: ({ rows }) => label(rows, 'copy', 'copies'),
-      fields: ({ rows }) => rowsOf(rows),
+      label: ({ rows }, nameOf) => label(rows, 'copy', 'copies', nameOf),
+      fields: ({ rows }, nameOf) => rowsOf(rows, nameOf),
       arrives: () => [
         'The row may have changed since it was copied. Only a table that compares versions notices.',
         BACKFILLS,
@@ -113,14 +123,19 @@ export const MIGRATION_WORDS = wordsFrom<MigrationMessage, MigrationNote>({
     },
     check: {
       meaning: 'Rows that customers have just been shown, to be compared with the other table.',
-      label: ({ shown }) => (shown.length === 1 ? `compare ${nameOf(shown[0]!)}` : `compare ${shown.length} rows`),
-      fields: ({ shown }) => rowsOf(shown),
+      label: ({ shown }, nameOf) =>
+        shown.length === 1 ? `compare ${sayRow(shown[0]!, nameOf)}` : `compare ${shown.length} rows`,
+      fields: ({ shown }, nameOf) => rowsOf(shown, nameOf),
       arrives: () => ['This is a shadow read. Customers have their page already, so it can’t harm them.', READS],
     },
     checked: {
       meaning: 'What the other table has for these rows.',
       label: ({ comparisons }) => counted(comparisons.length, 'compared row'),
-      fields: ({ comparisons }) => rowsOf(comparisons.flatMap(({ other }) => other ?? [])),
+      fields: ({ comparisons }, nameOf) =>
+        rowsOf(
+          comparisons.flatMap(({ other }) => other ?? []),
+          nameOf,
+        ),
       answers: 'check',
       arrives: ({ receiver }) => [
         `${receiver} reports differences. It ignores rows that were changed in the last ${formatDuration(GRACE)}, because their copies may still be on the way.`,
@@ -136,7 +151,7 @@ export const MIGRATION_WORDS = wordsFrom<MigrationMessage, MigrationNote>({
     snapshot: {
       meaning: 'All rows of the old table, as they were at one moment.',
       label: ({ rows }) => `snapshot of ${counted(rows.length, 'row')}`,
-      fields: ({ rows }) => rowsOf(rows),
+      fields: ({ rows }, nameOf) => rowsOf(rows, nameOf),
       answers: 'scan',
       arrives: () => [
         'The backfill writes them to the new table one by one, throttled to protect live traffic.',
@@ -164,17 +179,17 @@ export const MIGRATION_WORDS = wordsFrom<MigrationMessage, MigrationNote>({
         number('version', 'The version on the page.'),
         number('latest', 'The version that should be there.'),
       ],
-      happens: ({ server, key, version, latest }) => [
-        `${server} shows version ${version} of ${key} instead of ${latest}`,
-        `The change was confirmed more than a second ago. ${server} has read a table that doesn’t have it.`,
+      happens: ({ server, key, version, latest }, _, { word }) => [
+        `${word(server)} shows version ${version} of ${word(key)} instead of ${latest}`,
+        `The change was confirmed more than a second ago. ${word(server)} has read a table that doesn’t have it.`,
       ],
     },
     missing: {
       meaning: 'A customer with a subscription gets an empty page.',
       fields: [text('server', 'The application server that made the page.'), text('key', 'The row.')],
-      happens: ({ server, key }) => [
-        `${server} finds nothing for ${key}`,
-        `${server} has read a table without this row. To the customer, it looks as if the subscription were gone.`,
+      happens: ({ server, key }, _, { word }) => [
+        `${word(server)} finds nothing for ${word(key)}`,
+        `${word(server)} has read a table without this row. To the customer, it looks as if the subscription were gone.`,
       ],
     },
     difference: {

@@ -1,13 +1,14 @@
 /** Formats slots, their values and results for people. */
 import { formatKeyValue, isKeyValue, type CommandResult } from '../../../engine/protocols/key-value/commands.ts';
 import type { Slot, Value } from '../../../engine/protocols/multi-paxos/messages.ts';
+import type { NameOf } from '../kit/definition.ts';
 import { inWords } from '../kit/format.ts';
 
 /** `set x 1`, `no-op` */
-export function formatValue(value: Value): string {
+export function formatValue(value: Value, nameOf: NameOf): string {
   if (value.kind === 'no-op') return 'no-op';
   const { command } = value.request;
-  return isKeyValue(command) ? formatKeyValue(command) : command.op;
+  return isKeyValue(command) ? nameOf.command(formatKeyValue(command)) : command.op;
 }
 
 export function formatOutcome(outcome: CommandResult): string {

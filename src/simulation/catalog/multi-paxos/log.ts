@@ -33,29 +33,29 @@ function rowOf(node: Node<MultiPaxosMessage>, moment: Moment): LogRow {
   const { life, disk } = node;
   if (!(life instanceof MultiPaxosServer)) {
     const log = new SlotLog(disk);
-    return nodeRow(moment, node, { records: log.recover() === null ? recordsOf(log) : [] });
+    return nodeRow(moment, node, { records: log.recover() === null ? recordsOf(log, moment) : [] });
   }
   const { role } = life.state;
   return nodeRow(moment, node, {
     status: logLabel(role, role === 'leader' ? 'active' : 'plain'),
     isSource: role === 'leader',
-    records: recordsOf(life.log),
+    records: recordsOf(life.log, moment),
     result: logLabel(String(life.replica.state.executed), 'plain', 'executed'),
   });
 }
 
-function recordsOf(log: SlotLog): LogRecord[] {
+function recordsOf(log: SlotLog, moment: Moment): LogRecord[] {
   const first = Math.max(0, log.last - MAX_SLOTS);
   const columns = Array.from({ length: log.last - first }, (_, offset) => first + offset);
-  return columns.map((column) => ({ ...boxOf(log, column + 1), column }));
+  return columns.map((column) => ({ ...boxOf(log, column + 1, moment), column }));
 }
 
-function boxOf(log: SlotLog, slot: Slot): Box {
+function boxOf(log: SlotLog, slot: Slot, { nameOf }: Moment): Box {
   if (slot <= log.state.collected) return logLabel('snapshot');
   const entry = log.at(slot);
   if (!entry) return { ...logLabel('hole', 'bad'), state: 'open' };
   const { value, ballot, chosen } = entry;
-  const label = logLabel(formatValue(value), 'plain', chosen ? '✓ chosen' : `ballot ${ballot}`);
+  const label = logLabel(formatValue(value, nameOf), 'plain', chosen ? '✓ chosen' : `ballot ${ballot}`);
   return { ...label, hue: ballot, ...(!chosen && { state: 'open' }) };
 }
 
@@ -64,6 +64,10 @@ function clientsOf(moment: Moment): LogClient[] {
   const calls = callsIn(notesUntil<MultiPaxosNote>(moment));
   return clients.map(({ id }) => {
     const latest = calls.filter(({ client }) => client === id).slice(-MAX_REQUESTS);
-    return { name: moment.nameOf(id), node: id, requests: latest.map((call) => describeCall(call, calls)) };
+    return {
+      name: moment.nameOf(id),
+      node: id,
+      requests: latest.map((call) => describeCall(call, calls, moment.nameOf)),
+    };
   });
 }

@@ -18,7 +18,7 @@ export function predictMultiPaxos(event: TraceEvent, nameOf: NameOf): Prediction
   if (note.note === 'campaign') return candidacyOf(node, nameOf(node), note.ballot, note.from);
   // Clients send so many commands that the questions would never end.
   if (note.note === 'proposed' && note.why !== 'request')
-    return choiceOf(nameOf(node), note.slot, note.ballot, note.value);
+    return choiceOf(nameOf(node), note.slot, note.ballot, note.value, nameOf);
   return undefined;
 }
 
@@ -56,16 +56,16 @@ function candidacyOf(node: NodeId, name: string, ballot: Ballot, from: Slot): Pr
 /**
  * No other value was chosen there before, or a promise would have reported it. But another leader may still be faster.
  */
-function choiceOf(name: string, slot: Slot, ballot: Ballot, value: Value): Prediction {
+function choiceOf(name: string, slot: Slot, ballot: Ballot, value: Value, nameOf: NameOf): Prediction {
   const chosen =
     (holds: (value: Value) => boolean): PossibleOutcome['decides'] =>
     (later) =>
       noted<MultiPaxosNote, 'chosen'>(later, 'chosen', (each) => each.slot === slot && holds(each.value));
   return {
-    question: `${name} proposes ${value.kind === 'no-op' ? 'a no-op' : `${formatValue(value)} again`} in slot ${slot}, in ballot ${ballot}. What is chosen there?`,
+    question: `${name} proposes ${value.kind === 'no-op' ? 'a no-op' : `${formatValue(value, nameOf)} again`} in slot ${slot}, in ballot ${ballot}. What is chosen there?`,
     outcomes: [
       {
-        text: value.kind === 'no-op' ? 'The no-op.' : `${formatValue(value)}.`,
+        text: value.kind === 'no-op' ? 'The no-op.' : `${formatValue(value, nameOf)}.`,
         decides: chosen((each) => sameValue(each, value)),
       },
       {

@@ -3,6 +3,7 @@ import type { LogLabel } from '../../../shared/contract/views/log.ts';
 import { formatKeyValue, valueIn, type KeyValueCommand } from '../../../engine/protocols/key-value/commands.ts';
 import type { MultiPaxosNote } from '../../../engine/protocols/multi-paxos/messages.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
+import type { NameOf } from '../kit/definition.ts';
 import type { Noted } from '../kit/notes.ts';
 import { logLabel } from '../kit/views/log.ts';
 
@@ -28,10 +29,10 @@ export function callsIn(notes: readonly Noted<MultiPaxosNote>[]): readonly Call[
 }
 
 /** A request's answer, which is marked if it is certainly stale. */
-export function describeCall(call: Call, all: readonly Call[]): LogLabel {
-  const request = formatKeyValue(call.command);
+export function describeCall(call: Call, all: readonly Call[], nameOf: NameOf): LogLabel {
+  const request = nameOf.command(formatKeyValue(call.command));
   if (call.end === Infinity) return logLabel('no answer', 'warning', request);
-  const answer = `${call.command.key} = ${call.value ?? 'nothing'}`;
+  const answer = `${nameOf.word(call.command.key)} = ${call.value ?? 'nothing'}`;
   return isStale(call, all) ? logLabel(`✗ ${answer}, stale`, 'bad', request) : logLabel(answer, 'plain', request);
 }
 

@@ -14,7 +14,7 @@ export function sequenceOfMultiPaxos(moment: PicturedMoment<MultiPaxosMessage>):
       Promise: ({ ballot }) => numbered('promise ballot', ballot),
       Accept: ({ slot }) => numbered('accept slot', slot),
       Accepted: () => 'accepted',
-      ClientRequest: ({ command }) => formatKeyValue(command),
+      ClientRequest: ({ command }) => moment.nameOf.command(formatKeyValue(command)),
       ClientReply: ({ result }) => (result ? numbered('result:', formatOutcome(result)) : 'not the leader'),
     },
     notes: {

@@ -27,7 +27,7 @@ export function standingOfMultiPaxos(node: Node<MultiPaxosMessage>, moment: Mome
   if (!(life instanceof MultiPaxosServer)) return [];
   if (life.state.damage !== null)
     return [
-      `${node.name} can't read ${life.state.damage} anymore. Others rely on what that said, so it no longer participates.`,
+      `${node.label} can't read ${life.state.damage} anymore. Others rely on what that said, so it no longer participates.`,
     ];
   if (life.state.role === 'leader')
     return [...ofSlots(node, life, moment), ...ofQueue(node, life), ...ofExecution(node, life)];
@@ -44,7 +44,7 @@ function ofClient(node: Node<MultiPaxosMessage>, client: MultiPaxosClient, momen
   return [
     whyUnanswered(
       node,
-      { command: formatKeyValue(pending), server, waiting: waiting.length },
+      { command: moment.nameOf.command(formatKeyValue(pending)), server, waiting: waiting.length },
       askedOf(server, pending.op === 'get', moment),
       moment,
     ),
@@ -73,7 +73,7 @@ function ofFollower(
   { ballot, state: { leader } }: MultiPaxosServer,
   moment: Moment,
 ): string {
-  const { name } = node;
+  const { label: name } = node;
   const { nameOf } = moment;
   if (leader !== null)
     return `${name} is not the leader because it follows ${awaited(node.id, [leader], moment)}, of ballot ${ballot}. It only starts its own ballot if it hears nothing from ${nameOf(leader)} for a whole election timeout.`;
@@ -86,7 +86,7 @@ function ofCandidate(node: Node<MultiPaxosMessage>, server: MultiPaxosServer, mo
   const { ballot, candidacy } = server;
   const { promises } = candidacy.state;
   const missing = serversOf(server).filter((other) => !promises.includes(other));
-  return `${node.name} doesn't lead yet. In ballot ${ballot} it has promises from ${inWords(promises.map(moment.nameOf), 'and')} and needs ${quorumOf(server, moment)}. Missing: ${awaited(node.id, missing, moment)}.`;
+  return `${node.label} doesn't lead yet. In ballot ${ballot} it has promises from ${inWords(promises.map(moment.nameOf), 'and')} and needs ${quorumOf(server, moment)}. Missing: ${awaited(node.id, missing, moment)}.`;
 }
 
 function serversOf({ options }: MultiPaxosServer): readonly NodeId[] {
@@ -114,18 +114,21 @@ function ofSlots(node: Node<MultiPaxosMessage>, server: MultiPaxosServer, moment
     const [first = 0] = slots;
     const what =
       slots.length === 1
-        ? `${formatValue(proposals.get(first)!.value)} is not known to be chosen in slot ${first}`
+        ? `${formatValue(proposals.get(first)!.value, moment.nameOf)} is not known to be chosen in slot ${first}`
         : `What is proposed in ${slotsOf(slots)} is not known to be chosen`;
     const missing = awaited(
       node.id,
       serversOf(server).filter((other) => !acceptors.includes(other)),
       moment,
     );
-    return `${what}: ${node.name} knows that ${inWords(acceptors.map(moment.nameOf), 'and')} accepted it, and needs ${quorumOf(server, moment)}. Missing: ${missing}.`;
+    return `${what}: ${node.label} knows that ${inWords(acceptors.map(moment.nameOf), 'and')} accepted it, and needs ${quorumOf(server, moment)}. Missing: ${missing}.`;
   });
 }
 
-function ofQueue({ name }: Node<MultiPaxosMessage>, { leadership, replica, options }: MultiPaxosServer): string[] {
+function ofQueue(
+  { label: name }: Node<MultiPaxosMessage>,
+  { leadership, replica, options }: MultiPaxosServer,
+): string[] {
   const { queue } = leadership.capture();
   if (queue.length === 0) return [];
   const ahead = options.window === 1 ? 'one slot' : `${options.window} slots`;
@@ -137,7 +140,7 @@ function ofQueue({ name }: Node<MultiPaxosMessage>, { leadership, replica, optio
 // Executing
 
 /** Slots that are known to be chosen but have to wait for an earlier one. */
-function ofExecution({ name }: Node<MultiPaxosMessage>, { log, replica }: MultiPaxosServer): string[] {
+function ofExecution({ label: name }: Node<MultiPaxosMessage>, { log, replica }: MultiPaxosServer): string[] {
   const { executed } = replica.state;
   const chosen = log
     .from(executed + 1)
@@ -160,13 +163,13 @@ function ofReplica(node: Node<MultiPaxosMessage>, server: MultiPaxosServer, mome
   if (leader !== null && behind !== undefined && behind > executed) {
     return [
       ...own,
-      `${node.name} has executed ${upTo(executed)}, but its leader ${awaited(node.id, [leader], moment)} has executed ${upTo(behind)}. ${node.name} learns the slots in between from the leader's next messages, or asks for them.`,
+      `${node.label} has executed ${upTo(executed)}, but its leader ${awaited(node.id, [leader], moment)} has executed ${upTo(behind)}. ${node.label} learns the slots in between from the leader's next messages, or asks for them.`,
     ];
   }
   if (own.length > 0 || log.last <= executed) return own;
   const open = log.from(executed + 1).map(({ slot }) => slot);
   return [
-    `${node.name} doesn't know whether the values it accepted in ${slotsOf(open)} are chosen. It waits for a leader to say so.${ofHoles(log)}`,
+    `${node.label} doesn't know whether the values it accepted in ${slotsOf(open)} are chosen. It waits for a leader to say so.${ofHoles(log)}`,
   ];
 }
 

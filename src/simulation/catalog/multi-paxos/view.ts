@@ -63,7 +63,8 @@ export const MULTI_PAXOS_FIELDS = [
       .shownAs('snapshot', (slot, { log }) => (log.state.snapshot ? `up to slot ${slot}` : 'none')),
     ofServer.row(
       'state',
-      ({ replica }) => [...replica.machine.contents()].map(([key, value]) => `${key} = ${value}`).join(', ') || 'empty',
+      ({ replica }, { word }) =>
+        [...replica.machine.contents()].map(([key, value]) => `${word(key)} = ${value}`).join(', ') || 'empty',
     ),
     ofServer.rows(fieldsOfRole),
     ofServer.number('collected', 'The last slot that log compaction has deleted.', ({ log }) => log.state.collected),
@@ -77,7 +78,7 @@ export const MULTI_PAXOS_FIELDS = [
   ofClient.row('asks server', (client, nameOf) => nameOf(client.capture().server)),
   ofClient
     .flag('waits', 'Whether the client waits for an answer.', (client) => client.capture().pending !== null)
-    .shownAs('waits for', (_, client) => pendingAt(client) ?? 'nothing'),
+    .shownAs('waits for', (_, client, nameOf) => pendingAt(client, nameOf) ?? 'nothing'),
   ofClient.row('commands queued', (client) => client.capture().waiting.length),
   ofClient.number(
     'answer',
@@ -91,23 +92,24 @@ const BADGES: Readonly<Record<Role, string>> = { follower: 'F', candidate: 'C', 
 export function describeMultiPaxosNode(node: Node<MultiPaxosMessage>, nameOf: NameOf): NodeDescription {
   const { life } = node;
   const fields = rowsOf(MULTI_PAXOS_FIELDS, node, nameOf);
-  if (node.kind === 'client') return { role: 'client', badge: '◇', summary: summaryOfClient(node), fields, log: [] };
-  if (!(life instanceof MultiPaxosServer) || life.state.damage !== null) return describeDisk(node);
+  if (node.kind === 'client')
+    return { role: 'client', badge: '◇', summary: summaryOfClient(node, nameOf), fields, log: [] };
+  if (!(life instanceof MultiPaxosServer) || life.state.damage !== null) return describeDisk(node, nameOf);
   const { ballot, log, replica } = life;
   const { role } = life.state;
   const summary = `ballot ${ballot} · executed ${replica.state.executed}`;
-  return { role, badge: BADGES[role], summary, fields, log: describeSlots(log, node) };
+  return { role, badge: BADGES[role], summary, fields, log: describeSlots(log, node, nameOf) };
 }
 
-function summaryOfClient({ life, lives, status }: Node<MultiPaxosMessage>): string {
+function summaryOfClient({ life, lives, status }: Node<MultiPaxosMessage>, nameOf: NameOf): string {
   if (!(life instanceof MultiPaxosClient)) return lives === 0 ? 'not started' : status;
-  const pending = pendingAt(life);
+  const pending = pendingAt(life, nameOf);
   return life.capture().damaged ? 'out of service' : pending ? `waiting: ${pending}` : 'idle';
 }
 
-function pendingAt(client: MultiPaxosClient): string | null {
+function pendingAt(client: MultiPaxosClient, nameOf: NameOf): string | null {
   const { pending } = client.capture();
-  return pending && formatKeyValue(pending);
+  return pending && nameOf.command(formatKeyValue(pending));
 }
 
 /** Only the last slots are shown. */
@@ -125,19 +127,19 @@ function fieldsOfRole({ candidacy, leadership, state: { role } }: MultiPaxosServ
         [...proposals]
           .map(
             ([slot, { value, acceptors }]) =>
-              `${slot}: ${formatValue(value)}, accepted by ${acceptors.map(nameOf).join(', ')}`,
+              `${slot}: ${formatValue(value, nameOf)}, accepted by ${acceptors.map(nameOf).join(', ')}`,
           )
           .join('; ') || 'nothing',
     },
     {
       label: 'commands waiting for a slot',
-      value: queue.map((request) => formatValue({ kind: 'command', request })).join('; ') || 'none',
+      value: queue.map((request) => formatValue({ kind: 'command', request }, nameOf)).join('; ') || 'none',
     },
   ];
 }
 
 /** A server that is down or can't read its disk is described by its disk alone. */
-function describeDisk(node: Node<MultiPaxosMessage>): NodeDescription {
+function describeDisk(node: Node<MultiPaxosMessage>, nameOf: NameOf): NodeDescription {
   if (node.lives === 0) return NOT_STARTED;
   const { disk, life } = node;
   const log = new SlotLog(disk);
@@ -154,16 +156,16 @@ function describeDisk(node: Node<MultiPaxosMessage>): NodeDescription {
       { label: 'last slot', value: String(log.last) },
       { label: 'holes', value: listed(holesIn(log)) },
     ],
-    log: describeSlots(log, node),
+    log: describeSlots(log, node, nameOf),
   };
 }
 
 /** Unknown slots are listed, too, so that holes are visible. The snapshot replaces the slots that it covers. */
-function describeSlots(log: SlotLog, node: Node<MultiPaxosMessage>): LogEntryView[] {
+function describeSlots(log: SlotLog, node: Node<MultiPaxosMessage>, nameOf: NameOf): LogEntryView[] {
   const accepted = acceptedAt(node);
   const first = Math.max(log.state.collected + 1, log.last - SHOWN_SLOTS + 1);
   const slots = Array.from({ length: Math.max(0, log.last - first + 1) }, (_, offset) =>
-    describeSlot(first + offset, log.at(first + offset), accepted.get(first + offset)),
+    describeSlot(first + offset, log.at(first + offset), accepted.get(first + offset), nameOf),
   );
   const { snapshot } = log.state;
   return snapshot && log.state.collected > 0
@@ -190,13 +192,13 @@ function acceptedAt({ disk: { log } }: Node<MultiPaxosMessage>): ReadonlyMap<Slo
 }
 
 /** @param accepted the value that this server has accepted, which can differ from the chosen one */
-function describeSlot(slot: Slot, entry: Entry | undefined, accepted: Value | undefined): LogEntryView {
+function describeSlot(slot: Slot, entry: Entry | undefined, accepted: Value | undefined, nameOf: NameOf): LogEntryView {
   if (!entry) return { index: slot, mark: '?', label: 'a hole: this server knows nothing about it', settled: false };
   const { ballot, value, chosen } = entry;
   const isOwn = accepted !== undefined && sameValue(accepted, value);
   return isOwn
-    ? { index: slot, mark: String(ballot), label: formatValue(value), settled: chosen }
-    : { index: slot, mark: '–', label: `${formatValue(value)}, learned from another server`, settled: chosen };
+    ? { index: slot, mark: String(ballot), label: formatValue(value, nameOf), settled: chosen }
+    : { index: slot, mark: '–', label: `${formatValue(value, nameOf)}, learned from another server`, settled: chosen };
 }
 
 function listed(slots: readonly Slot[]): string {

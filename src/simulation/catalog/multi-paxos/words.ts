@@ -11,6 +11,7 @@ import type {
 import { MultiPaxosServer } from '../../../engine/protocols/multi-paxos/server.ts';
 import { clientHistory } from '../../../engine/scene/client-history.ts';
 import { explainCompleted } from '../kit/commands.ts';
+import type { NameOf } from '../kit/definition.ts';
 import { contentOf, wordsFrom } from '../kit/dictionary.ts';
 import { counted, inWords } from '../kit/format.ts';
 import { flag, number, text } from '../kit/vocabulary.ts';
@@ -54,18 +55,18 @@ export const MULTI_PAXOS_WORDS = wordsFrom<MultiPaxosMessage, MultiPaxosNote>({
       meaning: 'Makes the promise, and reports what the acceptor knows about these slots.',
       answers: 'Prepare',
       label: ({ ballot }) => `promise ${ballot}`,
-      fields: ({ ballot, ...report }) => contentOf({ ballot, ...formatReport(report) }),
+      fields: ({ ballot, ...report }, nameOf) => contentOf({ ballot, ...formatReport(report, nameOf) }),
       arrives: ({ message, sender, receiver }) => [
         `${sender} has promised to take part in no ballot below ${message.ballot}, in any slot. ${sumUp(message, sender)} ${receiver} needs promises from a majority, counting its own.`,
       ],
     },
     Accept: {
       meaning: 'Asks to accept a value in a slot.',
-      label: ({ slot, value }) => `accept ${formatValue(value)} in slot ${slot}`,
-      fields: ({ ballot, slot, value, chosen }) =>
-        contentOf({ ballot, slot, value: formatValue(value), 'chosen up to': chosen }),
-      arrives: ({ message: { ballot, slot, value }, sender, receiver }) => [
-        `Just phase 2: ${sender} leads in ballot ${ballot} and asks ${receiver} to accept ${formatValue(value)} in slot ${slot}. It needs no phase 1, because the promises cover all slots.`,
+      label: ({ slot, value }, nameOf) => `accept ${formatValue(value, nameOf)} in slot ${slot}`,
+      fields: ({ ballot, slot, value, chosen }, nameOf) =>
+        contentOf({ ballot, slot, value: formatValue(value, nameOf), 'chosen up to': chosen }),
+      arrives: ({ message: { ballot, slot, value }, sender, receiver }, nameOf) => [
+        `Just phase 2: ${sender} leads in ballot ${ballot} and asks ${receiver} to accept ${formatValue(value, nameOf)} in slot ${slot}. It needs no phase 1, because the promises cover all slots.`,
       ],
     },
     Accepted: {
@@ -116,7 +117,8 @@ export const MULTI_PAXOS_WORDS = wordsFrom<MultiPaxosMessage, MultiPaxosNote>({
       meaning: 'Says what is chosen.',
       answers: 'CatchUp',
       label: ({ chosen }) => `chosen up to ${chosen}`,
-      fields: ({ ballot, chosen, ...report }) => contentOf({ ballot, 'chosen up to': chosen, ...formatReport(report) }),
+      fields: ({ ballot, chosen, ...report }, nameOf) =>
+        contentOf({ ballot, 'chosen up to': chosen, ...formatReport(report, nameOf) }),
       arrives: ({ message: { snapshot }, sender, receiver }) => [
         `${sender} sends what was chosen. ${snapshot ? `It has already deleted the first of these slots, so it sends a snapshot for everything up to slot ${snapshot.slot}.` : `${receiver} records it as chosen, without having accepted it itself.`}`,
         live('section 5.5'),
@@ -124,8 +126,8 @@ export const MULTI_PAXOS_WORDS = wordsFrom<MultiPaxosMessage, MultiPaxosNote>({
     },
     ClientRequest: {
       meaning: 'Asks a server to execute a command.',
-      label: ({ command }) => formatKeyValue(command),
-      fields: ({ serial, command }) => contentOf({ serial, command: formatKeyValue(command) }),
+      label: ({ command }, nameOf) => nameOf.command(formatKeyValue(command)),
+      fields: ({ serial, command }, nameOf) => contentOf({ serial, command: nameOf.command(formatKeyValue(command)) }),
       arrives: ({ message: { serial }, sender, receiver }) => [
         `Command number ${serial} from ${sender}. If ${receiver} leads, the rule is to put the command in the next free slot. If not, it says who does.`,
       ],
@@ -200,8 +202,8 @@ export const MULTI_PAXOS_WORDS = wordsFrom<MultiPaxosMessage, MultiPaxosNote>({
     proposed: {
       meaning: 'A leader proposes something in a slot.',
       fields: [SLOT, BALLOT, text('why', 'The reason: request, adopted or hole.')],
-      happens: ({ slot, ballot, value, why }, node) => [
-        `${node} proposes ${formatValue(value)} in slot ${slot}`,
+      happens: ({ slot, ballot, value, why }, node, nameOf) => [
+        `${node} proposes ${formatValue(value, nameOf)} in slot ${slot}`,
         {
           request: `A client's command goes into the next free slot, in ballot ${ballot}. ${node} already has its promises, so it asks the acceptors right away. It doesn't have to wait for earlier slots.`,
           adopted: `Of everything reported for this slot, this has the highest ballot. It may already be chosen, so ${node} proposes it again, in ballot ${ballot}.`,
@@ -222,7 +224,7 @@ export const MULTI_PAXOS_WORDS = wordsFrom<MultiPaxosMessage, MultiPaxosNote>({
       meaning: 'A leader knows that its proposal is chosen.',
       fields: [SLOT, BALLOT],
       happens: ({ slot, ballot, value, acceptors }, node, nameOf) => [
-        `${node} knows that ${formatValue(value)} is chosen in slot ${slot}`,
+        `${node} knows that ${formatValue(value, nameOf)} is chosen in slot ${slot}`,
         `${inWords(acceptors.map(nameOf), 'and')} accepted it in ballot ${ballot}. What a majority accepts is chosen. It stays the only value there as long as acceptors keep their promises and new leaders adopt what is reported.`,
       ],
     },
@@ -308,16 +310,16 @@ export const MULTI_PAXOS_WORDS = wordsFrom<MultiPaxosMessage, MultiPaxosNote>({
     invoked: {
       meaning: 'A client begins a command.',
       fields: [SERIAL],
-      happens: ({ serial, command }, node) => [
-        `${node} asks: ${formatKeyValue(command)}`,
+      happens: ({ serial, command }, node, nameOf) => [
+        `${node} asks: ${nameOf.command(formatKeyValue(command))}`,
         `${node} starts command number ${serial} and sends it to the server that it believes to be the leader.`,
       ],
     },
     completed: {
-      meaning: 'A client has its answer.',
+      meaning: 'A client gets the result of its request.',
       fields: [SERIAL],
-      happens: ({ serial, command, result }, node) => [
-        `${node} is answered: ${formatKeyValue(command)} = ${formatOutcome(result)}`,
+      happens: ({ serial, command, result }, node, nameOf) => [
+        `${node} is answered: ${nameOf.command(formatKeyValue(command))} = ${formatOutcome(result)}`,
         explainCompleted(node, serial, command.op),
       ],
     },
@@ -363,14 +365,14 @@ export const MULTI_PAXOS_WORDS = wordsFrom<MultiPaxosMessage, MultiPaxosNote>({
   history: clientHistory(keyValueStore, { isOfHistory: isOfCommands, historyOf }),
 });
 
-function formatReport({ snapshot, entries }: Report) {
+function formatReport({ snapshot, entries }: Report, nameOf: NameOf) {
   return {
     snapshot: snapshot ? `up to slot ${snapshot.slot}` : 'none',
     slots:
       entries
         .map(
           ({ slot, ballot, value, chosen }) =>
-            `${slot}: ${formatValue(value)}, ${chosen ? 'chosen' : `accepted in ballot ${ballot}`}`,
+            `${slot}: ${formatValue(value, nameOf)}, ${chosen ? 'chosen' : `accepted in ballot ${ballot}`}`,
         )
         .join('; ') || 'none',
   };

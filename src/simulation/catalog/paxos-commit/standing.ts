@@ -105,7 +105,7 @@ function ofResourceManager(
     leaders.length === 0
       ? 'No live server is trying to find out right now.'
       : `${named(leaders, nameOf)} ${leaders.length === 1 ? 'is' : 'are'} trying to find out right now.`;
-  return `${node.name} is waiting for a server that knows the outcome of ${transaction}, and holds its resource for it. It has prepared, so it may neither commit nor abort on its own. ${leads}${whenItFires(node, `inquire ${transaction}`, (time) => `At ${time} it asks ${awaited(node.id, [asks], moment)}.`)}`;
+  return `${node.label} is waiting for a server that knows the outcome of ${transaction}, and holds its resource for it. It has prepared, so it may neither commit nor abort on its own. ${leads}${whenItFires(node, `inquire ${transaction}`, (time) => `At ${time} it asks ${awaited(node.id, [asks], moment)}.`)}`;
 }
 
 function serversOf({ simulator }: Moment): readonly NodeId[] {

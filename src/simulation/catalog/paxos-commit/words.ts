@@ -205,8 +205,8 @@ export const PAXOS_COMMIT_WORDS = wordsFrom<PaxosCommitMessage, PaxosCommitNote>
     },
     recovered: {
       meaning: 'A resource manager has read its log after a restart.',
-      happens: ({ transactions }, node) =>
-        isServer(node) || transactions.length === 0
+      happens: ({ transactions }, node, nameOf, id) =>
+        isServer(nameOf.id(id)) || transactions.length === 0
           ? [
               `${node} recovers with nothing in doubt`,
               `There is nothing on its disk about transactions it hadn't prepared, and it hadn't told anyone about them either.`,
@@ -237,15 +237,15 @@ export const PAXOS_COMMIT_WORDS = wordsFrom<PaxosCommitMessage, PaxosCommitNote>
       ],
     },
   },
-  syncs: (node) =>
-    isServer(node)
+  syncs: (node, id, nameOf) =>
+    isServer(nameOf.id(id))
       ? [
           `${node} forces its record`,
           `Everything that ${node} promises or accepts is on its disk before it answers. The transaction lives in these records, on a majority of the servers.`,
         ]
       : [`${node} forces its log`, `${node} must be able to honor its vote after a crash.`, TWO_PHASES],
-  commanded: (command, node, nameOf) =>
-    isServer(node)
+  commanded: (command, node, nameOf, id) =>
+    isServer(nameOf.id(id))
       ? [
           userBegins(command, node, nameOf),
           `The transaction's work is done. Now it has to commit at every resource manager, or at none. Any server can lead it.`,

@@ -122,7 +122,7 @@ function describeAttempt(attempt: Attempt, { nameOf }: Moment): ClusterRequest {
   return {
     event,
     node: leader,
-    text: `${nameOf(client)}: ${formatCommand(request.command)}`,
+    text: `${nameOf(client)}: ${nameOf.command(formatCommand(request.command))}`,
     result: resultOf(attempt),
     damage: null,
     answers: Array.from(followers, (node) => ({ node, text: 'stored it', counts: true })),

@@ -19,7 +19,7 @@ const WHY_REFUSED: Readonly<Record<Refusal, string>> = {
 };
 
 export function formatEntry(entry: Entry, nameOf: NameOf): string {
-  if (entry.kind === 'command') return formatCommand(entry.request.command);
+  if (entry.kind === 'command') return nameOf.command(formatCommand(entry.request.command));
   return entry.kind === 'configuration' ? formatConfiguration(entry.configuration, nameOf) : entry.kind;
 }
 
@@ -37,8 +37,8 @@ export function formatResult(result: Result): string {
 }
 
 /** A record of a snapshot. */
-export function formatRecord(record: StateRecord): string {
+export function formatRecord(record: StateRecord, { word }: NameOf): string {
   return 'key' in record
-    ? `${record.key} = ${record.value}`
+    ? `${word(record.key)} = ${record.value}`
     : `session ${record.session}: command ${record.serial} gave ${formatResult(record.result)}`;
 }

@@ -73,7 +73,7 @@ function describeClient(
   const requests = new Map<number, LogLabel>();
   for (const { node, note } of notes) {
     if (node !== id || !('command' in note)) continue;
-    const asked = formatCommand(note.command);
+    const asked = nameOf.command(formatCommand(note.command));
     if (note.note === 'invoked')
       requests.set(note.serial, life ? logLabel('waiting…', 'active', asked) : logLabel('no answer', 'warning', asked));
     else if (note.note === 'session-lost' || 'refused' in note.result)

@@ -25,7 +25,7 @@ export function standingOfRaft(node: Node<RaftMessage>, moment: Moment): readonl
   if (!(server instanceof RaftServer)) return [];
   if (server.state.damage !== null)
     return [
-      `${node.name} can't read ${server.state.damage} from its disk. Without that it could break promises it made to other servers, so it no longer takes part.`,
+      `${node.label} can't read ${server.state.damage} from its disk. Without that it could break promises it made to other servers, so it no longer takes part.`,
     ];
   return server.state.role === 'leader'
     ? ofLeader(node, server, moment)
@@ -39,11 +39,11 @@ function ofClient(
 ): string[] {
   if (damaged) return [outOfNumbers(node)];
   if (!pending) return [];
-  const command = formatCommand(pending);
+  const command = moment.nameOf.command(formatCommand(pending));
   const asked = askedOf(server, pending.op === 'get', moment);
   const sentence = whyUnanswered(node, { command, server, waiting: waiting.length }, asked, moment);
   return session === null
-    ? [`${node.name} has no session yet. It has to open one before it sends ${command}.`, sentence]
+    ? [`${node.label} has no session yet. It has to open one before it sends ${command}.`, sentence]
     : [sentence];
 }
 
@@ -64,7 +64,7 @@ function askedOf(id: NodeId, isRead: boolean, { simulator, nameOf }: Moment): As
 }
 
 function ofElection(
-  { id, name }: Node<RaftMessage>,
+  { id, label: name }: Node<RaftMessage>,
   { elections, membership, state: { role, currentTerm, votedFor, leader } }: RaftServer,
   moment: Moment,
 ): string[] {
@@ -117,7 +117,7 @@ function ofLog({ id }: Node<RaftMessage>, { log, membership }: RaftServer, { sim
   ];
 }
 
-function ofCommitment({ name }: Node<RaftMessage>, { log, state: { commitIndex } }: RaftServer): string[] {
+function ofCommitment({ label: name }: Node<RaftMessage>, { log, state: { commitIndex } }: RaftServer): string[] {
   if (log.lastIndex <= commitIndex) return [];
   return [
     `${name} doesn't know yet whether ${entries(commitIndex + 1, log.lastIndex)} committed. It waits for a leader to say so.`,
@@ -128,7 +128,7 @@ function ofLeader(node: Node<RaftMessage>, server: RaftServer, moment: Moment): 
   const { log, membership, replication } = server;
   const { commitIndex, currentTerm } = server.state;
   if (log.lastIndex <= commitIndex) return [];
-  const { name, id } = node;
+  const { label: name, id } = node;
   const { nameOf } = moment;
   const next = commitIndex + 1;
   const members = [...membership.others, ...(membership.isMember ? [id] : [])].sort((one, other) => one - other);

@@ -47,8 +47,10 @@ export const RAFT_FIELDS = [
         'The configuration that it uses, committed or not: "{n1, n2, n3}", or "joint: {n1, n2, n3} and {n3, n4, n5}".',
         ({ membership }) => formatConfiguration(membership.configuration, serverName),
       )
-      .shownAs('configuration', (servers, { membership }) =>
-        membership.isCommitted ? servers : `${servers} (not committed)`,
+      .shownAs(
+        'configuration',
+        (_, { membership }, nameOf) =>
+          `${formatConfiguration(membership.configuration, nameOf)}${membership.isCommitted ? '' : ' (not committed)'}`,
       ),
     ofServer
       .number('log-length', 'The index of the last entry of its log.', ({ log }) => log.lastIndex)
@@ -69,7 +71,7 @@ export const RAFT_FIELDS = [
     ofServer
       .number('last-applied', 'The last index that it has executed.', ({ state }) => state.lastApplied)
       .shownAs('lastApplied'),
-    ofServer.row('state', ({ machine }) => contents(machine.contents())),
+    ofServer.row('state', ({ machine }, nameOf) => contents(machine.contents(), nameOf)),
     ofServer.row('sessions', ({ options, machine }) =>
       options.sessionLimit > 0 ? machine.openSessions().join(', ') || 'none' : undefined,
     ),
@@ -107,7 +109,9 @@ export const RAFT_FIELDS = [
   ofClient.row('asks server', ({ state }, nameOf) => nameOf(state.server)),
   ofClient
     .flag('waits', 'Whether the client is waiting for an answer.', ({ state }) => state.pending !== null)
-    .shownAs('waits for', (_, { state }) => (state.pending ? formatCommand(state.pending) : 'nothing')),
+    .shownAs('waits for', (_, { state }, nameOf) =>
+      state.pending ? nameOf.command(formatCommand(state.pending)) : 'nothing',
+    ),
   ofClient.row('commands queued', ({ state }) => state.waiting.length),
   ofClient.number(
     'answer',
@@ -121,7 +125,8 @@ const BADGES: Readonly<Record<Role, string>> = { follower: 'F', 'pre-candidate':
 export function describeRaftNode(node: Node<RaftMessage>, nameOf: NameOf): NodeDescription {
   const { life } = node;
   const fields = rowsOf(RAFT_FIELDS, node, nameOf);
-  if (node.kind === 'client') return { role: 'client', badge: '◇', summary: summaryOfClient(node), fields, log: [] };
+  if (node.kind === 'client')
+    return { role: 'client', badge: '◇', summary: summaryOfClient(node, nameOf), fields, log: [] };
   if (life instanceof RaftServer && life.state.damage === null) {
     const { role, currentTerm, commitIndex } = life.state;
     const summary = `term ${currentTerm} · commit ${commitIndex}`;
@@ -134,12 +139,12 @@ export function describeRaftNode(node: Node<RaftMessage>, nameOf: NameOf): NodeD
   return { ...onDisk, role: 'down', summary };
 }
 
-function summaryOfClient({ life, lives, status }: Node<RaftMessage>): string {
+function summaryOfClient({ life, lives, status }: Node<RaftMessage>, nameOf: NameOf): string {
   if (!(life instanceof RaftClient)) return lives === 0 ? 'not started' : status;
   return life.state.damaged
     ? 'out of service'
     : life.state.pending
-      ? `waiting: ${formatCommand(life.state.pending)}`
+      ? `waiting: ${nameOf.command(formatCommand(life.state.pending))}`
       : 'idle';
 }
 
@@ -161,21 +166,21 @@ function describeLog(node: Node<RaftMessage>, commitIndex: number, nameOf: NameO
       settled: index <= commitIndex,
     };
   });
-  return snapshot && first === log.start + 1 ? [describeSnapshot(snapshot), ...entries] : entries;
+  return snapshot && first === log.start + 1 ? [describeSnapshot(snapshot, nameOf), ...entries] : entries;
 }
 
-function describeSnapshot({ lastIncludedIndex, lastIncludedTerm, records }: Snapshot): LogEntryView {
+function describeSnapshot({ lastIncludedIndex, lastIncludedTerm, records }: Snapshot, nameOf: NameOf): LogEntryView {
   const values = new Map(records.flatMap((record) => ('key' in record ? [[record.key, record.value] as const] : [])));
   return {
     index: lastIncludedIndex,
     mark: String(lastIncludedTerm),
-    label: `snapshot: ${contents(values)}`,
+    label: `snapshot: ${contents(values, nameOf)}`,
     settled: true,
   };
 }
 
-function contents(values: ReadonlyMap<string, number>): string {
-  return [...values].map(([key, value]) => `${key} = ${value}`).join(', ') || 'empty';
+function contents(values: ReadonlyMap<string, number>, { word }: NameOf): string {
+  return [...values].map(([key, value]) => `${word(key)} = ${value}`).join(', ') || 'empty';
 }
 
 function perServer(indices: Int32Array, self: number, nameOf: NameOf): string {

@@ -132,7 +132,7 @@ export const RAFT_MESSAGES: RaftEntries['messages'] = {
       contentOf({
         ...message,
         configuration: formatConfiguration(message.configuration, nameOf),
-        records: message.records.map(formatRecord).join('; ') || 'none',
+        records: message.records.map((record) => formatRecord(record, nameOf)).join('; ') || 'none',
       }),
     arrives: ({ message: { lastIncludedIndex, done }, sender, receiver }) => [
       `${sender} no longer has the entries that ${receiver} needs. It sends its snapshot instead, which covers the log up to index ${lastIncludedIndex}. ${done ? 'This is the last part.' : 'More parts follow.'}`,
@@ -161,16 +161,16 @@ export const RAFT_MESSAGES: RaftEntries['messages'] = {
   },
   ClientRequest: {
     meaning: 'Asks a server to execute a command.',
-    label: ({ command }) => formatCommand(command),
-    fields: ({ serial, command }) => contentOf({ serial, command: formatCommand(command) }),
-    arrives: ({ message: { serial, command }, sender }) =>
+    label: ({ command }, nameOf) => nameOf.command(formatCommand(command)),
+    fields: ({ serial, command }, nameOf) => contentOf({ serial, command: nameOf.command(formatCommand(command)) }),
+    arrives: ({ message: { serial, command }, sender }, nameOf) =>
       command.op === 'register'
         ? [
             `${sender} asks for a session, which lets the servers deduplicate its retries. Only a leader can accept the request.`,
             dissertation('section 6.3'),
           ]
         : [
-            `${sender} sends its command number ${serial}: ${formatCommand(command)}. Only a leader can accept it.`,
+            `${sender} sends its command number ${serial}: ${nameOf.command(formatCommand(command))}. Only a leader can accept it.`,
             command.op === 'transfer' ? dissertation('section 3.10') : forCommand(command),
           ],
   },
@@ -559,17 +559,17 @@ export const RAFT_WORDS = wordsFrom<RaftMessage, RaftNote>({
     invoked: {
       meaning: 'A client starts a command.',
       fields: [number('serial', 'Its number.')],
-      happens: ({ serial, command }, node) => [
-        `${node} asks: ${formatCommand(command)}`,
+      happens: ({ serial, command }, node, nameOf) => [
+        `${node} asks: ${nameOf.command(formatCommand(command))}`,
         `This is ${node}'s command number ${serial}.`,
         forCommand(command),
       ],
     },
     completed: {
-      meaning: 'A client gets its answer.',
+      meaning: 'A client gets the result of its request.',
       fields: [SERIAL],
-      happens: ({ serial, command, result }, node) => [
-        `${node} is answered: ${formatCommand(command)} = ${formatResult(result)}`,
+      happens: ({ serial, command, result }, node, nameOf) => [
+        `${node} is answered: ${nameOf.command(formatCommand(command))} = ${formatResult(result)}`,
         'value' in result
           ? explainCompleted(node, serial, command.op)
           : `${node}'s command number ${serial}: ${formatResult(result)}.`,
@@ -588,9 +588,9 @@ export const RAFT_WORDS = wordsFrom<RaftMessage, RaftNote>({
     'session-lost': {
       meaning: "A client's session has expired.",
       fields: [number('serial', 'The number of its last command.')],
-      happens: ({ command }, node) => [
+      happens: ({ command }, node, nameOf) => [
         `${node}'s session has expired`,
-        `The servers no longer know what ${node} asked last. It can't find out whether "${formatCommand(command)}" took effect, so it must not retry the command. It opens a new session.`,
+        `The servers no longer know what ${node} asked last. It can't find out whether "${nameOf.command(formatCommand(command))}" took effect, so it must not retry the command. It opens a new session.`,
         dissertation('section 6.3'),
       ],
     },

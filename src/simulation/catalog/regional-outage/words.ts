@@ -233,8 +233,8 @@ export const OUTAGE_WORDS = wordsFrom<OutageMessage, OutageNote>({
       fires: (node) => [`${node} counts its requests`, 'That’s what its dashboard shows.'],
     },
   },
-  commanded: (command, node) => [
-    `An operator at ${node}: “${command}”`,
+  commanded: (command, node, nameOf) => [
+    `An operator at ${node}: “${nameOf.command(command)}”`,
     EFFECTS[command] ?? 'It drops its current work and starts again.',
   ],
 });

@@ -1,5 +1,6 @@
 /** Shows the regions, the requests and answers of clients, and how well each region serves its clients. */
 import type { ElementsView, SeriesView } from '../../../shared/contract/elements.ts';
+import type { Value } from '../../../engine/protocols/replicated-store/commands.ts';
 import { anomaliesIn } from '../../../engine/protocols/replicated-store/judge.ts';
 import type { StoreMessage, StoreNote } from '../../../engine/protocols/replicated-store/messages.ts';
 import {
@@ -7,6 +8,7 @@ import {
   withNote,
   type StoreOperation,
 } from '../../../engine/protocols/replicated-store/operations.ts';
+import { sayEntry } from '../../../engine/protocols/replicated-store/phrases.ts';
 import { Replica } from '../../../engine/protocols/replicated-store/replica.ts';
 import { REGIONS } from '../../../engine/protocols/replicated-store/regions.ts';
 import { EVENT_CODES, emptyRow } from '../../../engine/sim/trace.ts';
@@ -49,7 +51,13 @@ export function storeElements(moment: Moment): Partial<ElementsView> {
           ),
         ].flatMap((table) => table ?? [])) ??
       [],
-    verdict: history ? verdictOf(history, (operation) => moment.nameOf(operations[operation]!.client)) : null,
+    verdict: history
+      ? verdictOf(
+          history,
+          (operation) => moment.nameOf(operations[operation]!.client),
+          (key, value) => sayEntry(key, value as Value, moment.nameOf.word),
+        )
+      : null,
     series: [latencyOf, ...(operations.some(({ outcome }) => outcome?.kind === 'failed') ? [availabilityOf] : [])]
       .flatMap((seriesOf) =>
         regions.map((name, region) => seriesOf(name, operationsFrom(region + regions.length, operations))),

@@ -5,6 +5,7 @@ import { AsynchronousReplica } from '../../../engine/protocols/replicated-store/
 import { formatStoreCommand } from '../../../engine/protocols/replicated-store/commands.ts';
 import type { OperationId, StoreMessage } from '../../../engine/protocols/replicated-store/messages.ts';
 import type { StoreOperation } from '../../../engine/protocols/replicated-store/operations.ts';
+import { sayRequest, sayValue } from '../../../engine/protocols/replicated-store/phrases.ts';
 import { sayAnomaly, sayFailure } from '../../../engine/protocols/replicated-store/properties.ts';
 import { Replica } from '../../../engine/protocols/replicated-store/replica.ts';
 import type { RunMoment } from '../kit/definition.ts';
@@ -40,7 +41,7 @@ export function operationViews(operations: readonly StoreOperation[], facts: Fac
     const anomaly = anomalies.get(id);
     if (anomaly) return ofAnomaly(operations, anomaly, moment);
     if (outcome?.kind === 'failed') {
-      const told = sayFailure(client, { command, why: outcome.why });
+      const told = sayFailure(operation.client, { command, why: outcome.why }, moment.nameOf);
       if (command.op === 'read') return { kind: outcome.why === 'no-answer' ? 'unknown' : 'refused', why: told };
       if (outcome.why === 'conflict') return { kind: 'refused', why: told };
       return { kind: 'unknown', why: `${told} ${effectOf(operation, operations, facts, moment)}` };
@@ -51,18 +52,18 @@ export function operationViews(operations: readonly StoreOperation[], facts: Fac
   return operations.map((operation, id) => ({
     id,
     client: operation.client,
-    label: formatStoreCommand(operation.command),
-    result: resultOf(operation),
+    label: sayRequest(operation.command, moment.nameOf.word),
+    result: resultOf(operation, moment),
     from: operation.invoked,
     to: operation.outcome?.at ?? null,
     problem: problemOf(operation, id),
   }));
 }
 
-function resultOf({ command, outcome }: StoreOperation): string | null {
+function resultOf({ command, outcome }: StoreOperation, { nameOf }: Moment): string | null {
   if (outcome === null) return null;
   if (outcome.kind === 'failed') return outcome.why === 'no-answer' ? 'no answer' : 'error';
-  return command.op === 'read' ? String(outcome.value ?? 'nothing') : 'ok';
+  return command.op === 'read' ? sayValue(command.key, outcome.value, nameOf.word) : 'ok';
 }
 
 function ofAnomaly(
@@ -104,7 +105,7 @@ function effectOf(
   );
   return holders.length > 0
     ? `The write has reached ${inWords(
-        holders.map(({ name }) => name),
+        holders.map(({ label }) => label),
         'and',
       )} anyway, but no confirmation reached ${client}.`
     : `${client} can’t tell whether the write took effect.`;

@@ -1,7 +1,9 @@
-/** Words for the data and the operations of a store, with the labels of a scene. */
-import { elementsOf, type StoreCommand, type Value } from '../../../engine/protocols/replicated-store/commands.ts';
+/** Words for the errors and the messages of a store, as short as pictures need them. */
 import type { Failure, StoreMessage } from '../../../engine/protocols/replicated-store/messages.ts';
+import { sayEntry } from '../../../engine/protocols/replicated-store/phrases.ts';
 import type { MessageLook } from '../kit/views/cluster-wires.ts';
+
+export { sayCommand, sayEntry, sayValue } from '../../../engine/protocols/replicated-store/phrases.ts';
 
 type Label = (word: string) => string;
 
@@ -14,31 +16,6 @@ export const ERRORS: Readonly<Record<Failure, string>> = {
   'no-quorum': 'error: no quorum',
   'no-answer': 'timeout',
 };
-
-/** A value of a key. A scene can name one: `label x1 "book"` stands for the value 1 of x. */
-export function sayValue(key: string, value: Value, label: Label): string {
-  if (value === null) return 'nothing';
-  if (typeof value === 'string') {
-    const elements = elementsOf(value).map((element) => sayValue(key, element, label));
-    return `{${elements.join(', ')}}`;
-  }
-  const word = `${key}${value}`;
-  return label(word) === word ? String(value) : label(word);
-}
-
-/** "price = 10" */
-export function sayEntry(key: string, value: Value, label: Label): string {
-  return `${label(key)} = ${sayValue(key, value, label)}`;
-}
-
-/** A command as a request, "set price = 10", or with an ending to follow a name: "sets price = 10". */
-export function sayCommand(command: StoreCommand, label: Label, ending: '' | 's' = ''): string {
-  if (command.op === 'read') return `read${ending} ${label(command.key)}`;
-  const { op, key, value } = command;
-  if (op === 'write') return `set${ending} ${sayEntry(key, value, label)}`;
-  const verb = { increment: 'add', decrement: 'subtract', add: 'add', remove: 'remove' }[op];
-  return `${verb}${ending} ${sayValue(key, value, label)}`;
-}
 
 /** A message between replicas; undefined if a picture leaves it out. */
 export function describePeerMessage(message: StoreMessage, label: Label): MessageLook | undefined {

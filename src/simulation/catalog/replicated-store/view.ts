@@ -2,7 +2,6 @@
 import type { Timekeeping } from '../../../shared/contract/simulation.ts';
 import { AsynchronousReplica } from '../../../engine/protocols/replicated-store/asynchronous-leader.ts';
 import { StoreClient } from '../../../engine/protocols/replicated-store/client.ts';
-import { formatStoreCommand } from '../../../engine/protocols/replicated-store/commands.ts';
 import type { StoreMessage } from '../../../engine/protocols/replicated-store/messages.ts';
 import {
   LastWriterWinsReplica,
@@ -10,6 +9,7 @@ import {
   type Written,
 } from '../../../engine/protocols/replicated-store/multi-leader-registers.ts';
 import { CachedReads } from '../../../engine/protocols/replicated-store/object-store.ts';
+import { sayEntry, sayRequest, sayValue } from '../../../engine/protocols/replicated-store/phrases.ts';
 import { QuorumReplica } from '../../../engine/protocols/replicated-store/quorum.ts';
 import { Replica } from '../../../engine/protocols/replicated-store/replica.ts';
 import type { Node } from '../../../engine/sim/node.ts';
@@ -35,28 +35,28 @@ export const STORE_FIELDS = [
   ofReplica.numberOrText('y', 'The same for y.', (life) => life.contents().get('y') ?? undefined),
   ofClient
     .flag('waits', 'Whether the client waits for an answer.', ({ state }) => state.current !== null)
-    .shownAs('waits for', (_, { state }) => (state.current ? formatStoreCommand(state.current) : 'nothing')),
+    .shownAs('waits for', (_, { state }, { word }) => (state.current ? sayRequest(state.current, word) : 'nothing')),
   ofClient.flag('may-retry', 'Whether the client’s last operation has failed.', ({ state }) => state.failed !== null),
   fieldsOnDisk(({ kind, life }) => kind === 'client' && !life).row('waits for', () => 'nothing'),
 ];
 
-function contentsOf(replica: Replica): readonly Field[] {
-  return Array.from(replica.contents(), ([label, value]) => ({ label, value: String(value ?? 'nothing') }));
+function contentsOf(replica: Replica, { word }: NameOf): readonly Field[] {
+  return Array.from(replica.contents(), ([key, value]) => ({ label: word(key), value: sayValue(key, value, word) }));
 }
 
 /** Reads get the cached value, whatever the replica holds. */
-function staleCacheOf(replica: Replica): string[] {
+function staleCacheOf(replica: Replica, { word }: NameOf): string[] {
   return [...replica.contents()].flatMap(([key, value]) => {
     const cached = replica instanceof CachedReads ? replica.cached(key) : undefined;
-    return cached && cached.value !== value ? [`cached ${cached.value ?? 'nothing'}`] : [];
+    return cached && cached.value !== value ? [`cached ${sayValue(key, cached.value, word)}`] : [];
   });
 }
 
 /** The writes that a node keeps although it has no copy of their keys. */
-function standsInFor(replica: Replica): string[] {
+function standsInFor(replica: Replica, { word }: NameOf): string[] {
   const hints = replica instanceof QuorumReplica ? replica.hints.all : [];
   const foreign = hints.filter(({ key }) => !replica.contents().has(key));
-  return [...new Set(foreign.map(({ key, value }) => `keeps ${key} = ${value}`))];
+  return [...new Set(foreign.map(({ key, value }) => `keeps ${sayEntry(key, value, word)}`))];
 }
 
 function formatVector(counts: Readonly<Record<number, number>>, length: number): string {
@@ -78,9 +78,9 @@ export function stampOf({ version, knew, replica: origin, count }: Written, repl
     : formatVector({ ...knew, [origin]: count }, replica.replicas);
 }
 
-function timekeepingOf(replica: SiblingsReplica): Timekeeping {
+function timekeepingOf(replica: SiblingsReplica, { word }: NameOf): Timekeeping {
   const at = replica instanceof LastWriterWinsReplica ? 'at ' : '';
-  const values = stampedValuesOf(replica).map(({ key, value, stamp }) => `${key} = ${value} ${at}${stamp}`);
+  const values = stampedValuesOf(replica).map(({ key, value, stamp }) => `${sayEntry(key, value, word)} ${at}${stamp}`);
   // Each key has a vector of its own. That of the first stands for the replica.
   const vector = formatVector(Object.values(replica.registers)[0]?.seen ?? {}, replica.replicas);
   return { logical: replica instanceof LastWriterWinsReplica ? null : vector, stamped: values.join(' · ') || 'empty' };
@@ -94,24 +94,24 @@ export function describeNode(node: Node<StoreMessage>, nameOf: NameOf): NodeDesc
     return {
       role: 'client',
       badge: '◇',
-      summary: current ? `${formatStoreCommand(current)}…` : 'idle',
+      summary: current ? `${sayRequest(current, nameOf.word)}…` : 'idle',
       fields,
       log: [],
     };
   }
   if (!(life instanceof Replica))
     return { role: 'replica', badge: 'R', summary: lives === 0 ? 'empty' : 'down', fields, log: [] };
-  const contents = contentsOf(life).map(({ label, value }) => `${label} = ${value}`);
+  const contents = contentsOf(life, nameOf).map(({ label, value }) => `${label} = ${value}`);
   const writes = life instanceof AsynchronousReplica ? life.writes : [];
   return {
     ...(life.isLeader ? { role: 'leader', badge: 'L' } : { role: 'replica', badge: 'R' }),
-    summary: [...contents, ...staleCacheOf(life), ...standsInFor(life)].join(', ') || 'empty',
-    ...(life instanceof SiblingsReplica && { timekeeping: timekeepingOf(life) }),
+    summary: [...contents, ...staleCacheOf(life, nameOf), ...standsInFor(life, nameOf)].join(', ') || 'empty',
+    ...(life instanceof SiblingsReplica && { timekeeping: timekeepingOf(life, nameOf) }),
     fields,
     log: writes.map(({ epoch, key, value }, index) => ({
       index: index + 1,
       mark: String(value).length <= 2 ? String(value) : '…',
-      label: `${key} = ${value}, epoch ${epoch}`,
+      label: `${sayEntry(key, value, nameOf.word)}, epoch ${epoch}`,
       settled: true,
     })),
   };

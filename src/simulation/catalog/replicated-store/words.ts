@@ -1,6 +1,6 @@
 /** The dictionary of a replicated store: one entry for each message, note, timer and role. */
 import { StoreClient } from '../../../engine/protocols/replicated-store/client.ts';
-import { formatStoreCommand, type Value } from '../../../engine/protocols/replicated-store/commands.ts';
+import type { Value } from '../../../engine/protocols/replicated-store/commands.ts';
 import type { Failure, StoreMessage, StoreNote } from '../../../engine/protocols/replicated-store/messages.ts';
 import {
   historyOf,
@@ -8,9 +8,11 @@ import {
   operationsOf,
   registersOf,
 } from '../../../engine/protocols/replicated-store/operations.ts';
+import { sayEntry, sayRequest, sayValue } from '../../../engine/protocols/replicated-store/phrases.ts';
 import { Replica } from '../../../engine/protocols/replicated-store/replica.ts';
 import { singleCopy } from '../../../engine/protocols/replicated-store/single-copy.ts';
 import { clientHistory } from '../../../engine/scene/client-history.ts';
+import type { NameOf } from '../kit/definition.ts';
 import { wordsFrom } from '../kit/dictionary.ts';
 import { number, text } from '../kit/vocabulary.ts';
 import { STORE_FIELDS } from './view.ts';
@@ -30,8 +32,6 @@ const DYNAMODB = { source: 'Elhemali et al. 2022', section: 'section 3' };
 const GLOBAL_TABLES = { source: 'Amazon DynamoDB developer guide', section: '“How DynamoDB global tables work”' };
 const CLOCKS = { source: 'Kleppmann 2017', section: 'chapter 8, “Relying on Synchronized Clocks”' };
 
-const show = (value: Value) => String(value ?? 'nothing');
-
 const FAILURES: Readonly<Record<Failure, string>> = {
   'no-leader':
     'Only the leader accepts writes, and the replica can’t reach it. Had the replica taken the write itself, the copies could disagree.',
@@ -45,6 +45,12 @@ const FAILURES: Readonly<Record<Failure, string>> = {
     'The replica can’t reach as many others as the operation has to wait for. Smaller values of R and W would get an answer here, but it might be stale.',
   'no-answer': 'Its replica may be slow or down, or a message may have been lost.',
 };
+
+/** An answer doesn't name its key, so it can't give a value the label that the key may have for it. */
+function withValue(answer: string, value: Value, { word }: NameOf): string {
+  const mayHaveLabel = ['x', 'y'].some((key) => sayValue(key, value, word) !== sayValue(key, value, String));
+  return mayHaveLabel ? answer : `${answer} ${value ?? 'nothing'}`;
+}
 
 const KEY_VALUE = [text('key', 'The key.'), number('value', 'The value.')];
 
@@ -61,7 +67,7 @@ export const STORE_WORDS = wordsFrom<StoreMessage, StoreNote>({
     request: {
       title: 'request',
       meaning: 'A client asks the replica in its region.',
-      label: ({ command }) => formatStoreCommand(command),
+      label: ({ command }, { word }) => sayRequest(command, word),
       arrives: ({ receiver }) => [
         `${receiver} serves the client next to it. Whether it can answer alone depends on the kind of store.`,
       ],
@@ -69,10 +75,10 @@ export const STORE_WORDS = wordsFrom<StoreMessage, StoreNote>({
     reply: {
       title: 'reply',
       meaning: 'Answers a client.',
-      label: ({ value }) => `reply ${show(value)}`,
+      label: ({ value }, nameOf) => withValue('reply', value, nameOf),
       answers: 'request',
-      arrives: ({ receiver }) => [
-        `${receiver} has its answer. The more replicas have to agree first, the longer a client waits.`,
+      arrives: ({ sender, receiver }) => [
+        `${sender} has answered ${receiver}. The more replicas have to agree first, the longer a client waits.`,
       ],
     },
     failure: {
@@ -84,7 +90,7 @@ export const STORE_WORDS = wordsFrom<StoreMessage, StoreNote>({
     forward: {
       title: 'forwarded write',
       meaning: 'Passes a client’s write on to the leader.',
-      label: ({ command }) => formatStoreCommand(command),
+      label: ({ command }, { word }) => sayRequest(command, word),
       arrives: ({ receiver }) => [
         `Only the leader accepts writes, so a client far away from ${receiver} waits for a round trip.`,
         PACELC,
@@ -102,10 +108,10 @@ export const STORE_WORDS = wordsFrom<StoreMessage, StoreNote>({
     replicate: {
       title: 'replication',
       meaning: 'The leader’s new writes, or a heartbeat if there are none.',
-      label: ({ writes }) =>
+      label: ({ writes }, { word }) =>
         writes.length === 0
           ? 'heartbeat'
-          : `replicate ${writes.map(({ key, value }) => `${key} = ${value}`).join(', ')}`,
+          : `replicate ${writes.map(({ key, value }) => sayEntry(key, value, word)).join(', ')}`,
       arrives: ({ message, receiver }) => [
         message.writes.length === 0
           ? `${receiver} hears that the leader is alive.`
@@ -148,7 +154,7 @@ export const STORE_WORDS = wordsFrom<StoreMessage, StoreNote>({
     query: {
       title: 'query',
       meaning: 'Asks a replica for its version of a key.',
-      label: ({ key }) => `query ${key}`,
+      label: ({ key }, { word }) => `query ${word(key)}`,
       arrives: ({ sender }) => [
         `${sender} asks all replicas and waits only until enough have answered. If they overlap with those that took the latest write, it finds that write.`,
         QUORUMS,
@@ -157,14 +163,14 @@ export const STORE_WORDS = wordsFrom<StoreMessage, StoreNote>({
     found: {
       title: 'version found',
       meaning: 'The version that a replica has.',
-      label: ({ value }) => `found ${show(value)}`,
+      label: ({ value }, nameOf) => withValue('found', value, nameOf),
       answers: 'query',
       arrives: ({ receiver }) => [`Once enough replicas have answered, ${receiver} takes the newest version.`, QUORUMS],
     },
     store: {
       title: 'version to store',
       meaning: 'Asks a replica to keep a version.',
-      label: ({ key, value }) => `store ${key} = ${show(value)}`,
+      label: ({ key, value }, { word }) => `store ${sayEntry(key, value, word)}`,
       arrives: ({ receiver }) => [`${receiver} keeps it unless it has a newer one.`, QUORUMS],
     },
     stored: {
@@ -176,7 +182,7 @@ export const STORE_WORDS = wordsFrom<StoreMessage, StoreNote>({
     claim: {
       title: 'query for a write',
       meaning: 'Asks a replica for its version of a key, and to keep others from writing it meanwhile.',
-      label: ({ key }) => `claim ${key}`,
+      label: ({ key }, { word }) => `claim ${word(key)}`,
       arrives: ({ receiver }) => [
         `${receiver} lets one write proceed at a time. The second one is refused.`,
         GLOBAL_TABLES,
@@ -194,7 +200,7 @@ export const STORE_WORDS = wordsFrom<StoreMessage, StoreNote>({
     'pass-on': {
       title: 'forwarded request',
       meaning: 'Passes a client’s request on to the leader of the partition.',
-      label: ({ command }) => formatStoreCommand(command),
+      label: ({ command }, { word }) => sayRequest(command, word),
       arrives: ({ receiver }) => [
         `${receiver} leads this partition of the table. It executes all writes and strongly consistent reads.`,
         DYNAMODB,
@@ -203,7 +209,7 @@ export const STORE_WORDS = wordsFrom<StoreMessage, StoreNote>({
     'carried-out': {
       title: 'result',
       meaning: 'The leader has executed a forwarded request.',
-      label: ({ value }) => `result ${show(value)}`,
+      label: ({ value }, nameOf) => withValue('result', value, nameOf),
       answers: 'pass-on',
       arrives: ({ receiver }) => [
         `A majority of the replicas has confirmed it, so ${receiver} can tell its client.`,
@@ -213,7 +219,7 @@ export const STORE_WORDS = wordsFrom<StoreMessage, StoreNote>({
     'stand-in': {
       title: 'write for another replica',
       meaning: 'Asks a node without a copy of the key to keep a write for a replica that doesn’t answer.',
-      label: ({ key, value }) => `keep ${key} = ${show(value)}`,
+      label: ({ key, value }, { word }) => `keep ${sayEntry(key, value, word)}`,
       arrives: ({ message, receiver }, nameOf) => [
         `${receiver} keeps the write for ${nameOf(message.home)}, and counts for W. Reads don’t ask it, so they may miss the write.`,
         DYNAMO_HINTS,
@@ -222,8 +228,10 @@ export const STORE_WORDS = wordsFrom<StoreMessage, StoreNote>({
     merge: {
       title: 'state to merge',
       meaning: 'What a replica holds, for another that takes writes as well.',
-      label: ({ states, isComparison }) =>
-        isComparison ? 'comparison' : `update of ${Object.keys(states).join(', ')}`,
+      label: ({ states, isComparison }, { word }) =>
+        isComparison ? 'comparison' : `update of ${Object.keys(states).map(word).join(', ')}`,
+      fields: ({ states }, { word }) =>
+        Object.entries(states).map(([key, state]) => ({ label: word(key), value: JSON.stringify(state) })),
       arrives: ({ message, sender, receiver }) =>
         message.isComparison
           ? [
@@ -236,34 +244,34 @@ export const STORE_WORDS = wordsFrom<StoreMessage, StoreNote>({
   notes: {
     invoked: {
       meaning: 'A client begins an operation.',
-      happens: ({ command }, node) => [
-        `${node}: ${formatStoreCommand(command)}`,
+      happens: ({ command }, node, nameOf) => [
+        `${node}: ${sayRequest(command, nameOf.word)}`,
         `${node} asks the replica in its region.`,
       ],
     },
     completed: {
-      meaning: 'A client has its answer.',
+      meaning: 'A client gets the result of its request.',
       fields: [
         { name: 'value', type: 'number or text', meaning: 'What was read or written. None if the key had no value.' },
       ],
-      happens: ({ command, value }, node) =>
+      happens: ({ command, value }, node, nameOf) =>
         command.op === 'read'
           ? [
-              `${node} reads ${command.key} = ${show(value)}`,
+              `${node} reads ${sayEntry(command.key, value, nameOf.word)}`,
               'The consistency check decides whether that is the latest write.',
             ]
           : [
               command.op === 'write'
-                ? `${node} is told that ${command.key} = ${show(value)} is written`
-                : `${node} is told that its update is done: ${formatStoreCommand(command)}`,
+                ? `${node} is told that ${sayEntry(command.key, value, nameOf.word)} is written`
+                : `${node} is told that its update is done: ${sayRequest(command, nameOf.word)}`,
               'From now on the client counts on it.',
             ],
     },
     failed: {
       meaning: 'A client gets an error, or no answer. A write may have taken effect anyway.',
       fields: [text('why', 'no-leader, not-everywhere, conflict, no-majority, no-quorum or no-answer.')],
-      happens: ({ command, why }, node) => [
-        `${node} gets ${why === 'no-answer' ? 'no answer' : 'an error'}: ${formatStoreCommand(command)}`,
+      happens: ({ command, why }, node, nameOf) => [
+        `${node} gets ${why === 'no-answer' ? 'no answer' : 'an error'}: ${sayRequest(command, nameOf.word)}`,
         `${FAILURES[why]}${command.op !== 'read' && why !== 'conflict' ? ` ${node} can’t tell whether the write took effect.` : ''}`,
       ],
     },
@@ -304,7 +312,7 @@ export const STORE_WORDS = wordsFrom<StoreMessage, StoreNote>({
       meaning: 'A replica drops a write that the new leader doesn’t have.',
       fields: KEY_VALUE,
       happens: ({ client, key, value }, node, nameOf) => [
-        `${node} drops ${key} = ${value}`,
+        `${node} drops ${sayEntry(key, value, nameOf.word)}`,
         `The new leader never had this write, and there can be only one history. If ${nameOf(client)} was told “done”, an acknowledged write is lost.`,
         FAILOVER,
       ],
@@ -312,8 +320,8 @@ export const STORE_WORDS = wordsFrom<StoreMessage, StoreNote>({
     overruled: {
       meaning: 'A write gets an earlier timestamp than an older write has, and is lost.',
       fields: KEY_VALUE,
-      happens: ({ key, value }, node) => [
-        `${node} takes ${key} = ${value}, and it is lost`,
+      happens: ({ key, value }, node, nameOf) => [
+        `${node} takes ${sayEntry(key, value, nameOf.word)}, and it is lost`,
         `By ${node}’s clock, this write is older than what is already there. The latest timestamp wins, so no replica will keep it, and yet the client is told “done”.`,
         CLOCKS,
       ],
@@ -322,7 +330,7 @@ export const STORE_WORDS = wordsFrom<StoreMessage, StoreNote>({
       meaning: 'Read repair: a read finds stale replicas, and sends them the newest version.',
       fields: KEY_VALUE,
       happens: ({ key, value, outdated }, node, nameOf) => [
-        `${node} repairs ${outdated.map(nameOf).join(' and ')}: ${key} = ${show(value)}`,
+        `${node} repairs ${outdated.map(nameOf).join(' and ')}: ${sayEntry(key, value, nameOf.word)}`,
         'The read has found an older version there. It sends the newer one, and doesn’t wait until it has arrived.',
         DYNAMO,
       ],
@@ -340,7 +348,7 @@ export const STORE_WORDS = wordsFrom<StoreMessage, StoreNote>({
       meaning: 'Hinted handoff: a replica that was unreachable gets a write that was stored for it.',
       fields: [text('key', 'The key.'), number('value', 'The value.')],
       happens: ({ key, value, home }, node, nameOf) => [
-        `${node} has handed off ${key} = ${show(value)} to ${nameOf(home)}`,
+        `${node} has handed off ${sayEntry(key, value, nameOf.word)} to ${nameOf(home)}`,
         `${nameOf(home)} didn’t confirm the write when it was made. ${node} kept it and tried again until now.`,
         DYNAMO_HINTS,
       ],
@@ -349,16 +357,16 @@ export const STORE_WORDS = wordsFrom<StoreMessage, StoreNote>({
       meaning: 'Of two concurrent writes, the one with the earlier timestamp is lost.',
       fields: [...KEY_VALUE, number('winner', 'The value that stays.')],
       happens: ({ client, key, value, winner }, node, nameOf) => [
-        `${node} discards ${key} = ${value}`,
-        `${key} = ${winner} was written concurrently, and the last writer wins (LWW). ${nameOf(client)} was told that its write is done, and it is lost.`,
+        `${node} discards ${sayEntry(key, value, nameOf.word)}`,
+        `${sayEntry(key, winner, nameOf.word)} was written concurrently, and the last writer wins (LWW). ${nameOf(client)} was told that its write is done, and it is lost.`,
         LEADERS,
       ],
     },
     conflict: {
       meaning: 'Two writes were concurrent, and both values are kept as siblings.',
       fields: [text('key', 'The key.'), text('values', 'All values, such as "{1, 2}".')],
-      happens: ({ key, values }, node) => [
-        `${node} keeps siblings: ${key} = ${values}`,
+      happens: ({ key, values }, node, nameOf) => [
+        `${node} keeps siblings: ${sayEntry(key, values, nameOf.word)}`,
         'The writes are concurrent, so neither replaces the other. Reads return them all, and the next write settles it.',
         VERSIONS,
       ],

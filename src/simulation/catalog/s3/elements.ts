@@ -55,7 +55,7 @@ function groupsOf(nodes: Nodes): GroupView[] {
 }
 
 /** Whether the shards on disk are enough to restore each object, even if their nodes are down. */
-function tableOfObjects({ simulator: { nodes }, values }: Moment): TableView {
+function tableOfObjects({ simulator: { nodes }, values, nameOf }: Moment): TableView {
   const { code } = s3Parameters(values);
   const index = nodes.find(({ name }) => name === 'index')!;
   const rows = Object.values(entriesOn(index.disk)).map(({ key, etag, version, data }) => {
@@ -63,7 +63,7 @@ function tableOfObjects({ simulator: { nodes }, values }: Moment): TableView {
     return {
       name: key,
       cells: [
-        shards.length < code.needed ? 'lost' : decode(shards.slice(0, code.needed)),
+        shards.length < code.needed ? 'lost' : nameOf.word(decode(shards.slice(0, code.needed))),
         String(version),
         etag,
         `${shards.length} of ${code.shards}`,
@@ -96,7 +96,7 @@ function operationsIn({ trace, step, nameOf }: Moment): OperationView[] {
       operations.push({
         id: operations.length,
         client,
-        label: [note.request, note.key, note.value ?? ''].join(' ').trim(),
+        label: [note.request, nameOf.word(note.key), nameOf.word(note.value ?? '')].join(' ').trim(),
         result: null,
         from: time,
         to: null,
@@ -108,7 +108,7 @@ function operationsIn({ trace, step, nameOf }: Moment): OperationView[] {
     const { status, value, key, request } = note;
     operations[id] = {
       ...operations[id]!,
-      result: value ?? String(status),
+      result: nameOf.word(value ?? String(status)),
       to: time,
       problem:
         status === 412

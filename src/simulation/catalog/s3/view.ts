@@ -142,5 +142,5 @@ export function standingOfS3(
   const keysOf = (entries: typeof missing): string => entries.map(({ key }) => key).join(', ');
   const outlook =
     lost.length > 0 ? `Too few shards are left to rebuild ${keysOf(lost)}.` : 'It will notice at its next check.';
-  return [`${node.name} lacks its shards of ${keysOf(missing)}. ${outlook}`];
+  return [`${node.label} lacks its shards of ${keysOf(missing)}. ${outlook}`];
 }

@@ -425,5 +425,8 @@ export const S3_WORDS = wordsFrom<S3Message, S3Note>({
       ],
     },
   },
-  commanded: (command, node) => [`${node} is told “${command}”`, 'It executes its requests in order.'],
+  commanded: (command, node, nameOf) => [
+    `${node} is told “${nameOf.command(command)}”`,
+    'It executes its requests in order.',
+  ],
 });

@@ -1,6 +1,7 @@
 /** The simulation of a saga: an order that involves payment, stock and shipping. */
 import { BUY, parseOrder } from '../../../engine/protocols/saga/customer.ts';
 import type { SagaMessage } from '../../../engine/protocols/saga/messages.ts';
+import { orderName } from '../../../engine/protocols/saga/order-names.ts';
 import { ORDERS_END, SAGA_PROPERTIES, SagaSafety } from '../../../engine/protocols/saga/properties.ts';
 import { sagaProblem } from '../../../engine/protocols/saga/search.ts';
 import { FIRST_CUSTOMER, sagaSystem } from '../../../engine/protocols/saga/system.ts';
@@ -81,6 +82,10 @@ export const sagaSimulation = defineSimulation<SagaMessage>({
   views: { sequence: sequenceOfSaga },
   insets: insetsOfSaga,
   describeNode: describeSagaNode,
+  nameTimer(name, nameOf) {
+    const [timer, order] = name.split(' ');
+    return order === undefined ? name : `${timer} ${orderName(order, nameOf)}`;
+  },
   standing: standingOfSaga,
   elements: sagaElements,
   leavesOut: [

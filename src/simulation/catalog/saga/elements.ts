@@ -1,6 +1,7 @@
 /** Shows the orchestrator's log, the services' ledgers, and the customers' orders. */
 import type { ElementsView, LaneView, OperationView } from '../../../shared/contract/elements.ts';
 import type { OrderId, SagaMessage, SagaNote } from '../../../engine/protocols/saga/messages.ts';
+import { theOrder } from '../../../engine/protocols/saga/order-names.ts';
 import { ORCHESTRATOR, PAYMENT, SHIPPING, STOCK } from '../../../engine/protocols/saga/system.ts';
 import { emptyRow, EVENT_CODES } from '../../../engine/sim/trace.ts';
 import type { TracedMoment } from '../kit/definition.ts';
@@ -19,13 +20,13 @@ export function sagaElements(moment: TracedMoment<SagaMessage>): Partial<Element
   };
 }
 
-function lanesOf({ simulator }: TracedMoment<SagaMessage>): readonly LaneView[] {
+function lanesOf({ simulator, nameOf }: TracedMoment<SagaMessage>): readonly LaneView[] {
   return [ORCHESTRATOR, PAYMENT, STOCK, SHIPPING].map((id): LaneView => {
     const node = simulator.nodes[id]!;
-    const log = logOf(node);
+    const log = logOf(node, nameOf);
     const entries = log.map(({ label, settled }) => ({ label, mark: label, settled }));
     return {
-      name: id === ORCHESTRATOR ? 'log' : `${node.name} ledger`,
+      name: id === ORCHESTRATOR ? 'log' : `${node.label} ledger`,
       node: id,
       first: (log[0]?.index ?? 1) - 1,
       entries,
@@ -35,7 +36,7 @@ function lanesOf({ simulator }: TracedMoment<SagaMessage>): readonly LaneView[] 
 }
 
 /** An order lasts from when a customer places it until they learn the result. */
-function ordersOf({ trace, step }: TracedMoment<SagaMessage>): Iterable<OperationView> {
+function ordersOf({ trace, step, nameOf }: TracedMoment<SagaMessage>): Iterable<OperationView> {
   const orders = new Map<OrderId, OperationView>();
   const row = emptyRow();
   for (let event = 0; event < trace.eventsUntil(step); event++) {
@@ -47,7 +48,7 @@ function ordersOf({ trace, step }: TracedMoment<SagaMessage>): Iterable<Operatio
       orders.set(note.order, {
         id: orders.size,
         client: row.node,
-        label: `order ${note.order}`,
+        label: theOrder(note.order, nameOf),
         result: null,
         from: row.time,
         to: null,
@@ -56,7 +57,10 @@ function ordersOf({ trace, step }: TracedMoment<SagaMessage>): Iterable<Operatio
     if (note.note === 'compensating' && order)
       orders.set(note.order, {
         ...order,
-        problem: { kind: 'refused', why: `The orchestrator cancels order ${note.order}: ${WHY_REFUSED[note.why]}.` },
+        problem: {
+          kind: 'refused',
+          why: `The orchestrator cancels ${theOrder(note.order, nameOf)}: ${WHY_REFUSED[note.why]}.`,
+        },
       });
     if (note.note === 'heard' && order)
       orders.set(note.order, { ...order, result: OUTCOMES[note.outcome], to: row.time });

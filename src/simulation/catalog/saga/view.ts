@@ -1,8 +1,10 @@
 /** Describes the orchestrator, the services and the customers, and what an order is waiting for. */
 import type { LogEntryView } from '../../../shared/contract/simulation.ts';
+import { capitalized } from '../../../shared/util/text.ts';
 import { Customer } from '../../../engine/protocols/saga/customer.ts';
 import { countOf, readable } from '../../../engine/protocols/saga/ledger.ts';
 import type { Action, LedgerEntry, SagaMessage, SagaRecord } from '../../../engine/protocols/saga/messages.ts';
+import { orderName, theOrder } from '../../../engine/protocols/saga/order-names.ts';
 import { Orchestrator } from '../../../engine/protocols/saga/orchestrator.ts';
 import { Stock } from '../../../engine/protocols/saga/services.ts';
 import { STEPS } from '../../../engine/protocols/saga/steps.ts';
@@ -52,8 +54,8 @@ export const SAGA_FIELDS = [
   ofStock
     .number('sold', 'Items that were shipped and taken off the books.', (items) => items.sold)
     .shownAs('sold', orElse('?')),
-  fieldsOf(Customer).rows(({ state }) =>
-    state.placed.map(({ order, standing }) => ({ label: order, value: standing })),
+  fieldsOf(Customer).rows(({ state }, nameOf) =>
+    state.placed.map(({ order, standing }) => ({ label: orderName(order, nameOf), value: standing })),
   ),
 ];
 
@@ -68,7 +70,7 @@ const SERVERS: Readonly<
 };
 
 export function describeSagaNode(node: Node<SagaMessage>, nameOf: NameOf): NodeDescription {
-  const [fields, log] = [rowsOf(SAGA_FIELDS, node, nameOf), logOf(node)];
+  const [fields, log] = [rowsOf(SAGA_FIELDS, node, nameOf), logOf(node, nameOf)];
   const server = SERVERS[node.id];
   if (server) {
     const counts = fields.slice(0, server.summarized).map(({ label, value }) => `${value} ${label}`);
@@ -82,28 +84,31 @@ export function describeSagaNode(node: Node<SagaMessage>, nameOf: NameOf): NodeD
 const SHOWN_ENTRIES = 24;
 
 /** The orchestrator's log or a service's ledger. Entries that a crash would lose aren't marked as settled. */
-export function logOf({ disk: { log, syncedLength } }: Node<SagaMessage>): LogEntryView[] {
+export function logOf({ disk: { log, syncedLength } }: Node<SagaMessage>, nameOf: NameOf): LogEntryView[] {
   const first = Math.max(log.start, log.length - SHOWN_ENTRIES);
   return Array.from({ length: log.length - first }, (_, offset) => {
     const position = first + offset;
     return {
       index: position + 1,
-      ...describeEntry(log.at(position) as SagaRecord | LedgerEntry | undefined),
+      ...describeEntry(log.at(position) as SagaRecord | LedgerEntry | undefined, nameOf),
       settled: position < syncedLength,
     };
   });
 }
 
 /** `✓` marks a completed action, `↩` one that was undone, and `×` one that was refused. */
-function describeEntry(entry: SagaRecord | LedgerEntry | undefined): Pick<LogEntryView, 'label' | 'mark'> {
+function describeEntry(
+  entry: SagaRecord | LedgerEntry | undefined,
+  nameOf: NameOf,
+): Pick<LogEntryView, 'label' | 'mark'> {
   if (!entry) return { label: 'damaged', mark: '?' };
-  if ('record' in entry && entry.record === 'accepted') return { label: `accepted ${entry.order}`, mark: '▸' };
-  if ('record' in entry && entry.record === 'ended')
-    return { label: `${OUTCOMES[entry.outcome]} ${entry.order}`, mark: '■' };
+  const order = orderName(entry.order, nameOf);
+  if ('record' in entry && entry.record === 'accepted') return { label: `accepted ${order}`, mark: '▸' };
+  if ('record' in entry && entry.record === 'ended') return { label: `${OUTCOMES[entry.outcome]} ${order}`, mark: '■' };
   const isRefused = 'record' in entry ? entry.record === 'refused' : entry.refused !== null;
   const isUndone = STEPS.some(({ undo }) => undo === entry.action);
   return {
-    label: `${entry.action} ${entry.order}${isRefused ? ' refused' : ''}`,
+    label: `${entry.action} ${order}${isRefused ? ' refused' : ''}`,
     mark: isRefused ? '×' : isUndone ? '↩' : '✓',
   };
 }
@@ -115,6 +120,6 @@ export function standingOfSaga(node: Node<SagaMessage>, moment: RunMoment<SagaMe
   if (!(node.life instanceof Orchestrator)) return [];
   return node.life.commandsOut.map(
     ({ order, action, service }) =>
-      `Order ${order} waits for ${awaited(node.id, [service], moment)} to ${action}.${whenItFires(node, `answer ${order}`, (time) => `Without an answer the command is sent again at ${time}.`)}`,
+      `${capitalized(theOrder(order, moment.nameOf))} waits for ${awaited(node.id, [service], moment)} to ${action}.${whenItFires(node, `answer ${order}`, (time) => `Without an answer the command is sent again at ${time}.`)}`,
   );
 }

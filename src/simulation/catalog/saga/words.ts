@@ -3,9 +3,11 @@ import type { Reference } from '../../../shared/contract/simulation.ts';
 import { Customer } from '../../../engine/protocols/saga/customer.ts';
 import { readable } from '../../../engine/protocols/saga/ledger.ts';
 import type { Action, Refusal, SagaMessage, SagaNote } from '../../../engine/protocols/saga/messages.ts';
+import { orderName, ownOrder, theOrder } from '../../../engine/protocols/saga/order-names.ts';
 import { ORCHESTRATOR } from '../../../engine/protocols/saga/system.ts';
 import type { Node } from '../../../engine/sim/node.ts';
-import { wordsFrom } from '../kit/dictionary.ts';
+import type { NameOf } from '../kit/definition.ts';
+import { contentOf, wordsFrom } from '../kit/dictionary.ts';
 import { number, text } from '../kit/vocabulary.ts';
 import { SAGA_FIELDS, underWayIn } from './view.ts';
 import { OUTCOMES } from './outcomes.ts';
@@ -36,12 +38,16 @@ const ACTION = text('action', `The command: ${Object.keys(DONE).join(', ')}.`);
 const REASON = text('why', `The reason: ${Object.keys(WHY_REFUSED).join(', ')}.`);
 const OUTCOME = text('outcome', 'How it ended: completed or cancelled.');
 
+const fields = (message: SagaMessage, nameOf: NameOf) =>
+  contentOf({ ...message, order: orderName(message.order, nameOf) });
+
 /** A command from the orchestrator to a service. */
 function command(title: string, meaning: string, explanation: string, reference?: Reference) {
   return {
     title,
     meaning,
-    label: ({ order }: { readonly order: string }) => `${title} ${order}`,
+    label: ({ order }: { readonly order: string }, nameOf: NameOf) => `${title} ${orderName(order, nameOf)}`,
+    fields,
     arrives: () => (reference ? ([explanation, reference] as const) : ([explanation] as const)),
   };
 }
@@ -63,7 +69,8 @@ export const SAGA_WORDS = wordsFrom<SagaMessage, SagaNote>({
     order: {
       title: 'order',
       meaning: 'A customer places an order.',
-      label: ({ order }) => `order ${order}`,
+      label: ({ order }, nameOf) => `${theOrder(order, nameOf)}`,
+      fields,
       arrives: ({ sender }) => [
         `${sender} wants one item. The orchestrator has to save the order before it does anything else.`,
         PAPER,
@@ -72,7 +79,8 @@ export const SAGA_WORDS = wordsFrom<SagaMessage, SagaNote>({
     accepted: {
       title: 'accepted',
       meaning: 'The orchestrator has accepted the order.',
-      label: ({ order }) => `accepted ${order}`,
+      label: ({ order }, nameOf) => `accepted ${orderName(order, nameOf)}`,
+      fields,
       answers: 'order',
       arrives: ({ receiver }) => [
         `From here on ${receiver} only waits. The order is the orchestrator's responsibility, whatever crashes.`,
@@ -81,7 +89,8 @@ export const SAGA_WORDS = wordsFrom<SagaMessage, SagaNote>({
     outcome: {
       title: 'outcome',
       meaning: 'Tells a customer how the order ended.',
-      label: ({ order, outcome }) => `${order} ${OUTCOMES[outcome]}`,
+      label: ({ order, outcome }, nameOf) => `${orderName(order, nameOf)} ${OUTCOMES[outcome]}`,
+      fields,
       arrives: ({ message, receiver }) => [
         message.outcome === 'completed'
           ? `${receiver} is told that the parcel is on its way.`
@@ -127,7 +136,8 @@ export const SAGA_WORDS = wordsFrom<SagaMessage, SagaNote>({
     done: {
       title: 'done',
       meaning: 'A service has executed a command, now or earlier.',
-      label: ({ order, action }) => `${action} ${order}: done`,
+      label: ({ order, action }, nameOf) => `${action} ${orderName(order, nameOf)}: done`,
+      fields,
       answers: null,
       arrives: ({ message }) => [
         `The orchestrator has to log that "${message.action}" is done before it takes the next step.`,
@@ -137,7 +147,8 @@ export const SAGA_WORDS = wordsFrom<SagaMessage, SagaNote>({
     refused: {
       title: 'refused',
       meaning: 'A service refuses a step.',
-      label: ({ order, action }) => `${action} ${order}: refused`,
+      label: ({ order, action }, nameOf) => `${action} ${orderName(order, nameOf)}: refused`,
+      fields,
       answers: null,
       arrives: ({ message }) => [
         `A definite no: ${WHY_REFUSED[message.why]}. Now the earlier steps have to be compensated.`,
@@ -149,24 +160,24 @@ export const SAGA_WORDS = wordsFrom<SagaMessage, SagaNote>({
     ordered: {
       meaning: 'A customer places an order.',
       fields: [ORDER],
-      happens: ({ order }, node) => [
-        `${node} places order ${order}`,
+      happens: ({ order }, node, nameOf) => [
+        `${node} places ${ownOrder(order, nameOf, 'an')}`,
         `${node} sends it again until the orchestrator accepts it.`,
       ],
     },
     heard: {
       meaning: 'A customer hears how an order ended.',
       fields: [ORDER, OUTCOME],
-      happens: ({ order, outcome }, node) => [
-        `${node} hears that order ${order} is ${OUTCOMES[outcome]}`,
+      happens: ({ order, outcome }, node, nameOf) => [
+        `${node} hears that ${ownOrder(order, nameOf, 'the')} is ${OUTCOMES[outcome]}`,
         "That is the orchestrator's view. The services' ledgers show what was really charged, refunded and shipped.",
       ],
     },
     accepted: {
       meaning: 'The orchestrator accepts an order.',
       fields: [ORDER],
-      happens: ({ order }, node) => [
-        `${node} accepts order ${order}`,
+      happens: ({ order }, node, nameOf) => [
+        `${node} accepts ${theOrder(order, nameOf)}`,
         'Once the order is in the log on its disk, a crash can delay it, but not lose it.',
         PAPER,
       ],
@@ -174,15 +185,15 @@ export const SAGA_WORDS = wordsFrom<SagaMessage, SagaNote>({
     compensating: {
       meaning: 'The orchestrator begins to compensate an order.',
       fields: [ORDER, text('failed', 'The step that was refused.'), REASON],
-      happens: ({ order, failed, why }, node) =>
+      happens: ({ order, failed, why }, node, nameOf) =>
         why === 'timeout'
           ? [
-              `${node} starts to compensate ${order}: no answer to ${failed}`,
+              `${node} starts to compensate ${orderName(order, nameOf)}: no answer to ${failed}`,
               `It treats a timeout as a failure, although "${failed}" may have been executed.`,
               RETRIES,
             ]
           : [
-              `${node} starts to compensate ${order}: ${failed} failed`,
+              `${node} starts to compensate ${orderName(order, nameOf)}: ${failed} failed`,
               `Since ${WHY_REFUSED[why]}, the order can't be completed. The steps that were done have to be compensated in reverse order.`,
               PAPER,
             ],
@@ -190,8 +201,8 @@ export const SAGA_WORDS = wordsFrom<SagaMessage, SagaNote>({
     ended: {
       meaning: 'An order has ended.',
       fields: [ORDER, OUTCOME],
-      happens: ({ order, outcome }, node) => [
-        `${node} ends order ${order}: ${OUTCOMES[outcome]}`,
+      happens: ({ order, outcome }, node, nameOf) => [
+        `${node} ends ${theOrder(order, nameOf)}: ${OUTCOMES[outcome]}`,
         outcome === 'completed' ? 'All steps are done.' : 'It has no compensation left to send.',
         PAPER,
       ],
@@ -208,24 +219,24 @@ export const SAGA_WORDS = wordsFrom<SagaMessage, SagaNote>({
     did: {
       meaning: 'A service executes a command.',
       fields: [ORDER, ACTION],
-      happens: ({ order, action }, node) => [
-        `${node} ${DONE[action]} for ${order}`,
-        'It is in the ledger, under the order and the command.',
+      happens: ({ order, action }, node, nameOf) => [
+        `${node} ${DONE[action]} for ${orderName(order, nameOf)}`,
+        'The service records the order and the command in its ledger, so that it can recognize a retry.',
       ],
     },
     refused: {
       meaning: 'A service refuses a step.',
       fields: [ORDER, ACTION, REASON],
-      happens: ({ order, action, why }, node) => [
-        `${node} refuses to ${action} for ${order}`,
+      happens: ({ order, action, why }, node, nameOf) => [
+        `${node} refuses to ${action} for ${orderName(order, nameOf)}`,
         `The reason: ${WHY_REFUSED[why]}. The refusal goes into the ledger as well, so that a retry gets the same answer.`,
       ],
     },
     repeated: {
       meaning: 'A service recognizes a command that it has seen before.',
       fields: [ORDER, ACTION],
-      happens: ({ order, action }, node) => [
-        `${node} has seen ${action} ${order} before`,
+      happens: ({ order, action }, node, nameOf) => [
+        `${node} has seen ${action} ${orderName(order, nameOf)} before`,
         'Order and command together are the idempotency key. The service repeats its answer and does nothing else.',
         RETRIES,
       ],
@@ -233,8 +244,8 @@ export const SAGA_WORDS = wordsFrom<SagaMessage, SagaNote>({
     'kept-waiting': {
       meaning: 'Stock does not answer yet, since the last items are reserved.',
       fields: [ORDER],
-      happens: ({ order }, node) => [
-        `${node} keeps ${order} waiting`,
+      happens: ({ order }, node, nameOf) => [
+        `${node} keeps ${orderName(order, nameOf)} waiting`,
         'The last items are reserved for orders that may still be canceled. The orchestrator will ask again.',
         ISOLATION,
       ],
@@ -244,8 +255,8 @@ export const SAGA_WORDS = wordsFrom<SagaMessage, SagaNote>({
     answer: {
       meaning: 'A command of the orchestrator times out.',
       of: 'order',
-      fires: (node, order) => [
-        `${node} has no answer for ${order}`,
+      fires: (node, order, nameOf) => [
+        `${node} has no answer for ${orderName(order, nameOf)}`,
         "The command may be lost, or only the answer. Since it can't tell, it retries the command.",
         RETRIES,
       ],

@@ -30,7 +30,7 @@ function mapsOf(nodes: readonly Node<SqlMessage>[], { admin, routers, firstMap }
   const customers = Array.from({ length: CUSTOMERS }, (_, place) => place + 1);
   return {
     name: 'Shard maps',
-    columns: ['customers', ...keepers.map(({ name }) => `${name} says`)],
+    columns: ['customers', ...keepers.map(({ label }) => `${label} says`)],
     rows: firstMap.servers.map((_, shard, { length }) => ({
       name: `shard ${shardName(shard)}`,
       cells: [

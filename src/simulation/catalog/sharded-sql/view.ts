@@ -107,7 +107,10 @@ function summaryOf({ life }: Node<SqlMessage>): string {
   return `${answered} answered${failed > 0 ? `, ${failed} timed out` : ''}`;
 }
 
-export function standing({ life, name }: Node<SqlMessage>, { nameOf }: RunMoment<SqlMessage>): readonly string[] {
+export function standing(
+  { life, label: name }: Node<SqlMessage>,
+  { nameOf }: RunMoment<SqlMessage>,
+): readonly string[] {
   if (!(life instanceof Router)) return [];
   const { map, open } = life.state;
   return [...open.values()].map(({ query, awaited }) => {

@@ -7,6 +7,7 @@ import type { StorageMessage, Version } from '../../../engine/models/storage-eng
 import { itemsOf } from '../../../engine/protocols/past.ts';
 import type { Node } from '../../../engine/sim/node.ts';
 import { MILLISECOND } from '../../../engine/sim/time.ts';
+import type { NameOf } from '../kit/definition.ts';
 import { describeByRole, fieldsOf } from '../kit/fields.ts';
 import { counted, formatCount } from '../kit/format.ts';
 import { RECENT, recentMean } from '../kit/tallies.ts';
@@ -95,7 +96,7 @@ export const STORAGE_FIELDS = [
 
 export const describeStorageNode = describeByRole(roleOf, BADGES, summaryOf, STORAGE_FIELDS);
 
-function summaryOf({ life }: Node<StorageMessage>): string {
+function summaryOf({ life }: Node<StorageMessage>, { word }: NameOf): string {
   if (life instanceof StorageClients) {
     const { reads, writes } = life.state.options;
     if (reads + writes > 0) return `${formatCount(writes)} writes/s`;
@@ -104,7 +105,7 @@ function summaryOf({ life }: Node<StorageMessage>): string {
   }
   if (!(life instanceof LsmEngine || life instanceof BTreeEngine)) return 'down';
   if (life instanceof LsmEngine && life.isStalled) return 'write stall';
-  if (life.state.totals.rows < FEW) return `k1: ${versionText(life.versionOf(1))}`;
+  if (life.state.totals.rows < FEW) return `${word('k1')}: ${versionText(life.versionOf(1))}`;
   return life instanceof LsmEngine
     ? counted(life.levels.flat().length, 'file')
     : `${counted(life.logLength, 'write')} in the log`;

@@ -3,7 +3,7 @@ import type { Reference } from '../../../shared/contract/simulation.ts';
 import type { Request, StorageMessage, StorageNote } from '../../../engine/models/storage-engines/messages.ts';
 import { CHECKPOINT_INTERVAL } from '../../../engine/models/storage-engines/settings.ts';
 import { batchLabel, batchTimer, secondTimer } from '../kit/batches.ts';
-import type { Field } from '../kit/definition.ts';
+import type { Field, NameOf } from '../kit/definition.ts';
 import { wordsFrom } from '../kit/dictionary.ts';
 import { counted, formatDuration } from '../kit/format.ts';
 import { flag, number } from '../kit/vocabulary.ts';
@@ -15,11 +15,11 @@ const SYNC_RETRY: Reference = { source: 'PostgreSQL documentation', section: 'da
 const COMPACTION: Reference = { source: 'RocksDB Wiki', section: 'Compaction' };
 const STALLS: Reference = { source: 'RocksDB Wiki', section: 'Write Stalls' };
 
-const nameOf = ({ key }: Request): string => `k${key}`;
-const label = batchLabel(nameOf);
+const sayRow = ({ key }: Request, { word }: NameOf): string => word(`k${key}`);
+const label = batchLabel(sayRow);
 
-const keysIn = (items: readonly Request[]): readonly Field[] => [
-  { label: 'rows', value: items.map(nameOf).join(', ') },
+const keysIn = (items: readonly Request[], nameOf: NameOf): readonly Field[] => [
+  { label: 'rows', value: items.map((row) => sayRow(row, nameOf)).join(', ') },
 ];
 
 export const STORAGE_WORDS = wordsFrom<StorageMessage, StorageNote>({
@@ -29,8 +29,8 @@ export const STORAGE_WORDS = wordsFrom<StorageMessage, StorageNote>({
   messages: {
     write: {
       meaning: 'Rows to write.',
-      label: ({ writes }) => label(writes, 'write', 'writes'),
-      fields: ({ writes }) => keysIn(writes),
+      label: ({ writes }, nameOf) => label(writes, 'write', 'writes', nameOf),
+      fields: ({ writes }, nameOf) => keysIn(writes, nameOf),
       arrives: ({ receiver }) => [
         `${receiver} appends the writes to its write-ahead log (WAL) before it does anything else. One page is enough for many of them.`,
         WRITE_AHEAD,
@@ -38,8 +38,8 @@ export const STORAGE_WORDS = wordsFrom<StorageMessage, StorageNote>({
     },
     written: {
       meaning: 'The writes are confirmed.',
-      label: ({ writes }) => label(writes, 'written:', 'written'),
-      fields: ({ writes }) => keysIn(writes),
+      label: ({ writes }, nameOf) => label(writes, 'written:', 'written', nameOf),
+      fields: ({ writes }, nameOf) => keysIn(writes, nameOf),
       answers: 'write',
       arrives: ({ sender }) => [
         `${sender} has confirmed them. They survive a crash only once the log is synced.`,
@@ -48,19 +48,21 @@ export const STORAGE_WORDS = wordsFrom<StorageMessage, StorageNote>({
     },
     read: {
       meaning: 'Rows to read.',
-      label: ({ reads }) => label(reads, 'read', 'reads'),
-      fields: ({ reads }) => keysIn(reads),
+      label: ({ reads }, nameOf) => label(reads, 'read', 'reads', nameOf),
+      fields: ({ reads }, nameOf) => keysIn(reads, nameOf),
       arrives: () => [
         'An LSM tree checks its memtable, and then its SSTables from newest to oldest. A B-tree has one page for each row, and reads it from disk unless it’s in the buffer pool.',
       ],
     },
     rows: {
       meaning: 'The rows that were read.',
-      label: ({ rows }) => {
+      label: ({ rows }, nameOf) => {
         const [first, ...others] = rows;
-        return first && others.length === 0 ? `k${first.key}: ${versionText(first.version)}` : `${rows.length} rows`;
+        return first && others.length === 0
+          ? `${sayRow(first, nameOf)}: ${versionText(first.version)}`
+          : `${rows.length} rows`;
       },
-      fields: ({ rows }) => keysIn(rows),
+      fields: ({ rows }, nameOf) => keysIn(rows, nameOf),
       answers: 'read',
       arrives: () => ['A version is the number of the write that the row comes from. Rows begin with version 0.'],
     },

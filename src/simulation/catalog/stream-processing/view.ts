@@ -115,7 +115,7 @@ export function standingOfStream(
   if (life instanceof Phone) {
     const { waiting } = clicksOn(node.disk);
     return waiting.length > 0
-      ? [`${node.name} has ${counted(waiting.length, 'click')} that the log may not have yet.`]
+      ? [`${node.label} has ${counted(waiting.length, 'click')} that the log may not have yet.`]
       : [];
   }
   if (!(life instanceof Job) || !life.state.options.usesEventTime) return [];
@@ -137,7 +137,7 @@ export function standingOfStream(
       ? 'a click'
       : `a click in partition ${behind.join(' and one in partition ')}`;
   return [
-    `The window from ${inSeconds(next.start)} on is open. It closes when ${node.name} reads ${where} from ${needed} or later.`,
+    `The window from ${inSeconds(next.start)} on is open. It closes when ${node.label} reads ${where} from ${needed} or later.`,
     ...skipped.map((partition) => `Partition ${partition} is idle, so it doesn’t count.`),
   ];
 }

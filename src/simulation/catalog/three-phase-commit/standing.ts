@@ -59,7 +59,7 @@ export function standingOfThreePhase(node: Node<ThreePhaseMessage>, moment: Mome
 
 function ofCoordinator(unfinished: Unfinished, state: Coordinating): string {
   const {
-    node: { id, name },
+    node: { id, label: name },
     transaction,
     moment,
   } = unfinished;
@@ -88,7 +88,7 @@ function ofCoordinator(unfinished: Unfinished, state: Coordinating): string {
 
 function ofParticipant(unfinished: Unfinished, active: Participating): string {
   const {
-    node: { id, name },
+    node: { id, label: name },
     transaction,
     moment,
   } = unfinished;
@@ -108,7 +108,7 @@ function ofLeader(
   leading: NonNullable<Participating['leading']>,
 ): string {
   const {
-    node: { id, name },
+    node: { id, label: name },
     transaction,
     moment,
   } = unfinished;
@@ -131,10 +131,10 @@ const WHAT_FOLLOWS = {
   precommit: 'tells the uncertain ones to precommit',
 } as const;
 
-function ofRecovering({ node: { id, name }, transaction, moment }: Unfinished, { others, alike }: Part): string {
+function ofRecovering({ node: { id, name, label }, transaction, moment }: Unfinished, { others, alike }: Part): string {
   const since = isCoordinator(name)
-    ? `${name} crashed after telling others to precommit ${transaction}.`
-    : `${name} crashed after voting for ${transaction}, and still holds its resource for it.`;
+    ? `${label} crashed after telling others to precommit ${transaction}.`
+    : `${label} crashed after voting for ${transaction}, and still holds its resource for it.`;
   const asks = `It may have missed the decision, so it doesn't make one. It keeps asking ${awaited(id, others, moment)} until a node knows the decision.`;
   if (alike.length === 0) return `${since} ${asks}`;
   return `${since} ${asks} ${named(alike, moment.nameOf)} can't tell either, after a crash. If all the others say so, it aborts.`;

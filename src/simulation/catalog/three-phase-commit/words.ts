@@ -156,8 +156,8 @@ export const THREE_PHASE_WORDS = wordsFrom<ThreePhaseMessage, ThreePhaseNote>({
     precommitted: {
       meaning: 'A node learns that everyone voted yes.',
       fields: [TRANSACTION],
-      happens: ({ transaction }, node, nameOf) =>
-        isCoordinator(node, nameOf)
+      happens: ({ transaction }, node, nameOf, id) =>
+        isCoordinator(nameOf.id(id))
           ? [
               `${node} precommits ${transaction}`,
               `Everyone voted yes, but ${node} doesn't commit yet. First, everyone has to learn about the votes. No node may commit while a live node could still be uncertain: after a crash, the survivors couldn't tell what to do.`,

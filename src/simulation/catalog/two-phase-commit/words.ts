@@ -101,8 +101,8 @@ export const TWO_PHASE_WORDS = wordsFrom<TwoPhaseMessage, TwoPhaseNote>({
     },
     decision: {
       ...COMMON.decision,
-      arrives: ({ message: { transaction, decision }, sender, receiver }, nameOf) =>
-        isCoordinator(sender, nameOf)
+      arrives: ({ message: { transaction, decision }, sender, receiver, from }, nameOf) =>
+        isCoordinator(nameOf.id(from))
           ? [
               `This is the second phase: ${transaction} is ${decision === 'commit' ? 'committed' : 'aborted'}. A participant that was in doubt now knows, and releases what the transaction held.`,
               mohan('2'),
@@ -124,8 +124,8 @@ export const TWO_PHASE_WORDS = wordsFrom<TwoPhaseMessage, TwoPhaseNote>({
     inquiry: {
       ...COMMON.inquiry,
       meaning: 'Asks what was decided.',
-      arrives: ({ message: { transaction }, sender, receiver }, nameOf) =>
-        isCoordinator(receiver, nameOf)
+      arrives: ({ message: { transaction }, sender, receiver, to }, nameOf) =>
+        isCoordinator(nameOf.id(to))
           ? [
               `${sender} has voted for ${transaction} and doesn't know the decision. If ${receiver} has no record of a transaction, it answers that it was aborted.`,
               mohan('3'),
@@ -188,9 +188,9 @@ export const TWO_PHASE_WORDS = wordsFrom<TwoPhaseMessage, TwoPhaseNote>({
     },
     recovered: {
       meaning: 'A node has read its log after a restart.',
-      happens({ transactions }, node, nameOf) {
+      happens({ transactions }, node, nameOf, id) {
         const open = inWords(transactions, 'and');
-        if (isCoordinator(node, nameOf))
+        if (isCoordinator(nameOf.id(id)))
           return transactions.length > 0
             ? [
                 `${node} recovers and resends its commits`,

@@ -7,6 +7,7 @@ import {
 } from '../../../engine/check/counterfactual/replay-changed.ts';
 import { actionsOf, type PastAction, type PastActions } from '../../../engine/check/counterfactual/actions.ts';
 import type { Sliced } from '../../../engine/check/shrinking/shrinker.ts';
+import { namesOf } from '../../../engine/sim/names.ts';
 import type { Run } from '../../../engine/sim/run.ts';
 import type { Schedule } from '../../../engine/sim/schedule.ts';
 import type { Simulator } from '../../../engine/sim/simulator.ts';
@@ -15,7 +16,6 @@ import { SECOND, type Micros } from '../../../engine/sim/time.ts';
 import type { SimulationDefinition, Values } from '../../catalog/kit/definition.ts';
 import { valuesOf } from '../../catalog/parameters.ts';
 import type { Shrinkable } from '../shrink.ts';
-import { namesOf } from '../picture.ts';
 
 export type Builder = Shrinkable;
 

@@ -6,10 +6,10 @@ import type { CounterfactualView, PreventionView } from '../../../shared/contrac
 import { UserError } from '../../../shared/util/user-error.ts';
 import type { PastAction, PastActions } from '../../../engine/check/counterfactual/actions.ts';
 import type { Sliced } from '../../../engine/check/shrinking/shrinker.ts';
+import { namesOf } from '../../../engine/sim/names.ts';
 import { harms } from '../../../engine/sim/faults.ts';
 import type { Beyond, BrokenRun, NameOf, Remedy } from '../../catalog/kit/definition.ts';
 import type { JobProgress, Work } from '../job.ts';
-import { namesOf } from '../picture.ts';
 import { changedRun, pastActions, type Builder, type Change, type ChangedRun } from './counterfactuals.ts';
 import type { Failing } from './failing.ts';
 import { remediesFor } from '../../catalog/kit/remedies.ts';

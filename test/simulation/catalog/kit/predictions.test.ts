@@ -5,6 +5,7 @@ import { ledgerOf, readable } from '../../../../src/engine/protocols/atomic-comm
 import { MultiPaxosServer } from '../../../../src/engine/protocols/multi-paxos/server.ts';
 import { ResourceManager } from '../../../../src/engine/protocols/paxos-commit/resource-manager.ts';
 import { CommitServer } from '../../../../src/engine/protocols/paxos-commit/server.ts';
+import { namesOf } from '../../../../src/engine/sim/names.ts';
 import type { Node } from '../../../../src/engine/sim/node.ts';
 import { Run } from '../../../../src/engine/sim/run.ts';
 import { sceneOf } from '../../../../src/simulation/scenario/compile/compile.ts';
@@ -14,7 +15,6 @@ import { valuesOf } from '../../../../src/simulation/catalog/parameters.ts';
 import { nextPrediction } from '../../../../src/simulation/catalog/kit/predictions.ts';
 import { simulationOfType, simulations } from '../../../../src/simulation/catalog/registry.ts';
 import { createSession, type Session } from '../../../harness/sessions.ts';
-import { namesOf } from '../../../../src/simulation/sessions/picture.ts';
 import { fitting } from '../fitting.ts';
 
 /** The questions of a run from its start, up to this many. */

@@ -3,6 +3,7 @@ import type { Action } from '../../../../src/shared/contract/simulation.ts';
 import type { ThreePhaseMessage } from '../../../../src/engine/protocols/three-phase-commit/messages.ts';
 import { Participant } from '../../../../src/engine/protocols/two-phase-commit/participant.ts';
 import type { TwoPhaseMessage } from '../../../../src/engine/protocols/two-phase-commit/messages.ts';
+import { namesOf } from '../../../../src/engine/sim/names.ts';
 import { Random } from '../../../../src/engine/sim/random.ts';
 import { Run } from '../../../../src/engine/sim/run.ts';
 import type { Simulator } from '../../../../src/engine/sim/simulator.ts';
@@ -22,7 +23,6 @@ import {
 } from '../../../../src/simulation/catalog/three-phase-commit/standing.ts';
 import { doubtsOf, leftInDoubt } from '../../../../src/simulation/catalog/two-phase-commit/doubt.ts';
 import { waysOut } from '../../../../src/simulation/catalog/two-phase-commit/standing.ts';
-import { namesOf } from '../../../../src/simulation/sessions/picture.ts';
 import { repair } from '../repairs.ts';
 import { viewAfter } from '../sessions.ts';
 import type { Values } from '../../../../src/simulation/catalog/kit/definition.ts';

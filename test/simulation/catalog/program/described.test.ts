@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { namesOf } from '../../../../src/engine/sim/names.ts';
 import type { Context } from '../../../../src/engine/sim/process.ts';
 import { Run } from '../../../../src/engine/sim/run.ts';
 import type { Schedule } from '../../../../src/engine/sim/schedule.ts';
@@ -82,7 +83,12 @@ describe('a simulation of a pack', () => {
   it('speaks in its author’s words, or else in general ones', () => {
     const { narrate, vocabulary } = describedSimulation(clock());
     const told = (kind: string, payload: unknown) =>
-      Object.values(narrate({ kind, node: 1, payload } as TraceEvent, (id) => `n${id}`) ?? {}).join('|');
+      Object.values(
+        narrate(
+          { kind, node: 1, payload } as TraceEvent,
+          namesOf({ nodes: Array.from({ length: 20 }, (_, id) => ({ name: `n${id}` })) }),
+        ) ?? {},
+      ).join('|');
     const arrives = (type: string) =>
       told('deliver', { from: 0, to: 1, message: { content: { type, list: [1], word: 'a' } } });
     assert.equal(arrives('tick'), 'n1 receives tick, word a from n0|n0 tells n1 [1], a and {more}.|');

@@ -72,7 +72,7 @@ export function eventsOf<Message, Note>(
     const name = moment.nameOf(node);
     if (kind !== 'command') return `${name} ${kind === 'crash' ? 'down' : 'back'}`;
     const [verb = '', value = ''] = String(payload).trim().split(/\s+/);
-    return labels.commands?.[verb]?.(value, name, node!) ?? String(payload);
+    return labels.commands?.[verb]?.(value, name, node!) ?? moment.nameOf.command(String(payload));
   };
   const inputs = inputsUntil(moment).map((event) => ({ at: event.time, label: labelOf(event) }));
   const notes = notesUntil<Note>(moment).flatMap(({ at, note }) => {

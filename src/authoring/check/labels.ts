@@ -1,0 +1,25 @@
+/** Checks that a scene's readers see its labels, and not the IDs behind them. */
+import { yieldToEventLoop } from '../../shared/os/platform.ts';
+import { groupBy } from '../../shared/util/group-by.ts';
+import { UserError } from '../../shared/util/user-error.ts';
+import { rawIdsIn } from '../../simulation/scenario/raw-ids.ts';
+import type { Report } from './report.ts';
+import { START, type Subject } from './scenarios.ts';
+
+/** A check for each scene that has labels. */
+export function checksOfLabels(subjects: readonly Subject[], warn: Report): (() => Promise<void>)[] {
+  return subjects
+    .filter(({ scene }) => Object.keys(scene.presentation?.labels ?? {}).length > 0 && !scene.system.program)
+    .map(({ scene, scenario: { file, placeOf } }) => async () => {
+      const found = await rawIdsIn(scene, yieldToEventLoop).catch((error: unknown) => {
+        // Another check reports a scene that can't run.
+        if (error instanceof UserError) return [];
+        throw error;
+      });
+      for (const [first] of groupBy(found, ({ id }) => id).values()) {
+        const { id, label, text } = first!;
+        const message = `The scene calls ${id} "${label}", but its readers also see the ID: “${text}”`;
+        warn(file, placeOf(START), message, `If you wrote that text, write "${label}" there.`);
+      }
+    });
+}

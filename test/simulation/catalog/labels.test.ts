@@ -1,0 +1,37 @@
+import assert from 'node:assert/strict';
+import { valuesOf } from '../../../src/simulation/catalog/parameters.ts';
+import { simulations } from '../../../src/simulation/catalog/registry.ts';
+import { sceneOf } from '../../../src/simulation/scenario/compile/compile.ts';
+import { rawIdsIn } from '../../../src/simulation/scenario/raw-ids.ts';
+
+/** Those whose clients name keys, which a scene can label. */
+const KEYS = {
+  'replicated-store': ['x'],
+  'consistency-ladder': ['x', 'y'],
+  raft: ['x'],
+  'multi-paxos': ['x'],
+  caching: ['k1'],
+  migration: ['k1'],
+  'storage-engines': ['k1'],
+};
+
+const inLetters = (number: number): string => number.toString(26).replaceAll(/\d/g, (digit) => 'QRSTUVWXYZ'[digit]);
+
+describe("a scene's labels", () => {
+  for (const [type, definition] of simulations)
+    it(`replace the IDs in everything that is shown of a run with requests and faults: ${type}`, async () => {
+      const system = definition.build(valuesOf(definition.parameters, {}));
+      const ids = [...system.nodes.map(({ name }) => name), ...(KEYS[type] ?? [])];
+      const labels = Object.fromEntries(ids.map((id, place) => [id, `Name${inLetters(place)}`]));
+      const commands = system.nodes.flatMap(({ name }, node) => {
+        const form = definition.commandForm(node, system, []);
+        return form ? [`at ${200 + node}ms { '${name}' does "${form.suggestion}" }`] : [];
+      });
+      const scene = sceneOf(`scenario "Labels" system ${type} until 4s faults rough from 500ms until 3s
+        ${commands.slice(0, 1).join(' ')} ${commands.slice(1).slice(-1).join(' ')} every 230ms { say "Look." }`);
+      for (const view of [undefined, ...Object.keys(definition.views ?? {})]) {
+        const found = await rawIdsIn({ ...scene, presentation: { ...(view && { view }), labels } }, async () => {});
+        assert.deepEqual(found.map(({ text }) => text).slice(0, 12), [], view);
+      }
+    });
+});
