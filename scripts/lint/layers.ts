@@ -16,6 +16,11 @@ export const COMPAT = {
     // Guides
     'src/authoring/check/guides.ts',
     'src/hosts/vscode/scenario/guides.ts',
+    // Shorthand flows
+    'src/design/flow/prepare.ts',
+    'src/design/flow/completion.ts',
+    'src/design/flow/flow-view.ts',
+    'src/hosts/cli/flow.ts',
     // Stored interviews
     'src/hosts/vscode/panels/interview/session.ts',
   ],

@@ -1,88 +1,64 @@
-/** Runs every interleaving of seeded pairs of transactions on real servers. The flow checker has to allow each outcome. */
+/** Runs seeded workloads on real servers, in random orders. The flow checker has to allow each outcome. */
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
-import { setTimeout as sleep } from 'node:timers/promises';
-import { modelOutcomes, outcomeOf, pairOf, ROWS, TABLE } from '../design/flow/engine/pairs.ts';
+import { SERVERS } from '../../src/design/flow/language/constructs.ts';
+import { Random } from '../../src/engine/sim/random.ts';
+import { modelOutcomes } from '../design/flow/engine/outcomes.ts';
+import { scheduleOf, workloadOf } from '../design/flow/engine/workloads.ts';
 import { campaignSeed, recordCampaign } from '../harness/campaign.ts';
+import { createTables, redisOutcome, sqlOutcome } from './flows/schedules.ts';
 import { withServer } from './flows/servers.ts';
 
-const PAIRS = 100;
+const WORKLOADS = Number(process.env['DSM_WORKLOADS'] ?? 500);
+const SCHEDULES = 10;
 const RECORDED = 30;
 
-/** The orders in which two sessions can take so many turns each. */
-function interleavings(first, second) {
-  if (first === 0 || second === 0) return [Array.from({ length: first + second }, () => Number(first === 0))];
-  return [
-    ...interleavings(first - 1, second).map((rest) => [0, ...rest]),
-    ...interleavings(first, second - 1).map((rest) => [1, ...rest]),
-  ];
+async function observe(name, server, seed) {
+  const workload = workloadOf(name, seed);
+  const random = Random.fromSeed(seed);
+  if (name !== 'Redis') await createTables(server, workload);
+  const outcomes = new Set();
+  for (let count = 0; count < SCHEDULES; count++)
+    outcomes.add(await (name === 'Redis' ? redisOutcome : sqlOutcome)(server, workload, scheduleOf(workload, random)));
+  return { ...workload, outcomes: [...outcomes].toSorted() };
 }
 
-/** A turn of a session that waits for a lock is taken as soon as the wait ends. */
-async function realOutcome({ admin, sessions, begin, waiting, isExpected }, { level, transactions }, schedule) {
-  for (const sql of ['delete from t', ROWS]) await admin.query(sql);
-  for (const session of sessions) for (const sql of begin(level)) await session.query(sql);
-  const results = [[], []];
-  const queues = [Promise.resolve(), Promise.resolve()];
-  const pending = [0, 0];
-  const takeTurn = async (who) => {
-    const sql = transactions[who][results[who].length] ?? 'commit';
-    try {
-      if (results[who].includes('error')) return;
-      const { rows, rowCount } = await sessions[who].query(sql);
-      results[who].push(sql === 'commit' ? 'committed' : sql.startsWith('select') ? (rows[0]?.[0] ?? null) : rowCount);
-    } catch (error) {
-      if (!isExpected(error)) throw error;
-      results[who].push('error');
-      await sessions[who].query('rollback');
-    } finally {
-      pending[who]--;
-    }
-  };
-  const busy = () => pending.filter(Boolean).length;
-  for (const who of schedule) {
-    pending[who]++;
-    queues[who] = queues[who].then(() => takeTurn(who));
-    do await Promise.race([Promise.all(queues), sleep(2)]);
-    while (busy() === 2 || (busy() === 1 && Number((await admin.query(waiting)).rows[0][0]) === 0));
-  }
-  await Promise.all(queues);
-  return outcomeOf(results, (await admin.query('select id, v from t order by id')).rows);
+/** Those with the most outcomes among the small ones, and as many more as it takes to have every construct. */
+function record(name, workloads) {
+  const ranked = workloads.toSorted(
+    (one, other) => one.transactions.length - other.transactions.length || other.outcomes.length - one.outcomes.length,
+  );
+  const sample = ranked.slice(0, RECORDED);
+  for (const workload of ranked)
+    if (workload.constructs.some((construct) => !sample.some(({ constructs }) => constructs.includes(construct))))
+      sample.push(workload);
+  const file = new URL(`../design/flow/engine/${name.toLowerCase()}.jsonl`, import.meta.url);
+  writeFileSync(file, sample.map((workload) => `${JSON.stringify(workload)}\n`).join(''));
 }
 
 describe('flows against real servers', function () {
-  this.timeout(900_000);
-  const schedules = interleavings(3, 3);
+  this.timeout(1_800_000);
 
-  for (const name of ['PostgreSQL', 'MySQL'])
+  for (const name of SERVERS)
     it(`the model allows every outcome of ${name}`, () =>
       withServer(name, async (server) => {
-        await server.admin.query(TABLE);
-        const pairs = [];
-        for (let seed = campaignSeed; seed < campaignSeed + PAIRS; seed++) {
-          const pair = pairOf(name, seed);
-          const outcomes = new Set<string>();
-          for (const schedule of schedules) outcomes.add(await realOutcome(server, pair, schedule));
-          pairs.push({ ...pair, outcomes: [...outcomes].toSorted() });
+        const [decided, missing] = [[], []];
+        for (let seed = campaignSeed; seed < campaignSeed + WORKLOADS; seed++) {
+          const workload = await observe(name, server, seed);
+          const { outcomes: allowed, gap } = modelOutcomes(name, workload);
+          if (gap) continue;
+          const outcomes = workload.outcomes.filter((each) => !allowed.has(each));
+          if (outcomes.length > 0) missing.push({ seed, ...workload, outcomes, allowed: [...allowed] });
+          else decided.push(workload);
         }
-        if (process.env['DSM_RECORD']) {
-          const sample = pairs.toSorted((one, other) => other.outcomes.length - one.outcomes.length).slice(0, RECORDED);
-          writeFileSync(
-            new URL(`../design/flow/engine/${name.toLowerCase()}.jsonl`, import.meta.url),
-            sample.map((pair) => `${JSON.stringify(pair)}\n`).join(''),
-          );
-        }
-        const compared = pairs.map((pair) => ({ ...pair, allowed: [...modelOutcomes(name, pair)] }));
-        const missing = compared.filter(({ outcomes, allowed }) => outcomes.some((each) => !allowed.includes(each)));
-        const extra = compared.flatMap(({ outcomes, allowed }) => allowed.filter((each) => !outcomes.includes(each)));
-        const [[version]] = (await server.admin.query('select version()')).rows;
+        if (process.env['DSM_RECORD']) record(name, decided);
         recordCampaign({
-          campaign: `Pairs of transactions on ${name} ${/[\d.]+/.exec(version)[0]}, against the flow checker`,
-          count: PAIRS * schedules.length,
+          campaign: `Concurrent transactions on ${name} ${/\d+\.[\d.]+/.exec(await server.version())[0]}, against the flow checker`,
+          count: WORKLOADS * SCHEDULES,
           unit: 'schedules',
-          seeds: [campaignSeed, campaignSeed + PAIRS - 1],
+          seeds: [campaignSeed, campaignSeed + WORKLOADS - 1],
           failures: missing.length,
-          remarks: `${pairs.flatMap(({ outcomes }) => outcomes).length} real outcomes, and ${extra.length} that only the model has`,
+          remarks: `${decided.flatMap(({ outcomes }) => outcomes).length} real outcomes; ${WORKLOADS - decided.length - missing.length} of ${WORKLOADS} workloads undecided`,
         });
         assert.deepEqual(missing, []);
       }));

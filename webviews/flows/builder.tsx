@@ -1,5 +1,6 @@
 /** A flow's goal, what it can count on, and its statements. */
 import type { FlowView } from '../../src/shared/contract/flow-editor.ts';
+import type { FlowProblem } from '../../src/shared/contract/flow-report.ts';
 import { FLOW_FAULTS } from '../../src/shared/contract/flow.ts';
 import { CodeField } from './code-field.tsx';
 import type { FlowEditor } from './editor.ts';
@@ -9,9 +10,11 @@ interface BuilderProps {
   readonly editor: FlowEditor;
   /** The drawing's line that the counterexample is at. */
   readonly playing: number | undefined;
+  /** What limits the verdict, by the drawing's lines. */
+  readonly notes: readonly FlowProblem[];
 }
 
-export function Builder({ flow, editor, playing }: BuilderProps) {
+export function Builder({ flow, editor, playing, notes }: BuilderProps) {
   const isBegun = flow.effect.length > 0 || flow.given !== '' || flow.code !== '';
   const { meaning, statements = [] } = editor.current ?? {};
   return (
@@ -25,7 +28,7 @@ export function Builder({ flow, editor, playing }: BuilderProps) {
           </pre>
         </details>
       )}
-      <CodeField flow={flow} editor={editor} playing={playing} />
+      <CodeField flow={flow} editor={editor} playing={playing} noted={notes.map(({ line }) => line)} />
       <div id="flow-problems">
         {editor.lines.map(
           ({ view }, position) =>
@@ -34,6 +37,15 @@ export function Builder({ flow, editor, playing }: BuilderProps) {
                 Line {position + 1}: {view.problem}
               </p>
             ),
+        )}
+        {editor.lines.flatMap(({ view }, position) =>
+          notes
+            .filter(({ line }) => line === view?.line)
+            .map(({ message }) => (
+              <p key={`${position} ${message}`} class="flow-problem flow-note">
+                Line {position + 1}: {message}
+              </p>
+            )),
         )}
       </div>
       {meaning && <p class="muted">{meaning}</p>}

@@ -9,11 +9,13 @@ interface CodeFieldProps {
   readonly editor: FlowEditor;
   /** The drawing's line that the counterexample is at. */
   readonly playing: number | undefined;
+  /** The drawing's lines that the result has a note on. */
+  readonly noted: readonly number[];
 }
 
 const MAX_COMPLETIONS = 5;
 
-export function CodeField({ flow, editor, playing }: CodeFieldProps) {
+export function CodeField({ flow, editor, playing, noted }: CodeFieldProps) {
   const field = useRef<HTMLTextAreaElement>(null);
   /** The word that is being typed, and which of its completions is chosen. */
   const begun = useSignal('');
@@ -70,6 +72,7 @@ export function CodeField({ flow, editor, playing }: CodeFieldProps) {
             <li
               key={position}
               data-playing={(view && view.line === playing) || undefined}
+              data-note={(!editor.isUnsaved.value && view && noted.includes(view.line)) || undefined}
               data-problem={(!editor.isUnsaved.value && view?.problem) || undefined}
             >
               <span>{text || ' '}</span>

@@ -43,6 +43,7 @@ export function FlowResult({ report, onMoment }: ResultProps) {
             {line.replace(`: ${summary}`, '')}
           </p>
         ))}
+        {report.notes && <p>{report.notes.map(({ message }) => message).join(' ')}</p>}
         {report.warnings?.map(({ message, line }) => (
           <p key={line}>
             Ignored in line {line + 1} of the drawing: {message}

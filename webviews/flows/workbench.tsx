@@ -28,6 +28,7 @@ export function FlowWorkbench({ drawing, apply, canDraw, report, below, children
   /** The row of the counterexample that is playing. */
   const moment = useSignal<StoryRow | null>(null);
   const story = typeof report === 'object' ? report?.failure?.story : undefined;
+  const notes = (typeof report === 'object' && report?.notes) || [];
   const played = story && moment.value;
   const lit = played ? [story.boxes[played.from], story.boxes[played.to]] : (editor.current?.boxes ?? []);
   const highlight = useMemo((): Highlight | undefined => {
@@ -50,7 +51,7 @@ export function FlowWorkbench({ drawing, apply, canDraw, report, below, children
       </div>
       <section class="flow-side" aria-label="Flow">
         {drawing.flow ? (
-          <Builder flow={drawing.flow} editor={editor} playing={played?.line} />
+          <Builder flow={drawing.flow} editor={editor} playing={played?.line} notes={notes} />
         ) : (
           <p class="flow-scroll muted">A flow runs on your boxes. Draw the users, a service and a store first.</p>
         )}

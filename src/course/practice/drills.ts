@@ -6,7 +6,7 @@ import { UserError } from '../../shared/util/user-error.ts';
 import { flowBlocksIn, withFlowLines, withSteps } from '../../design/drawing/reading/flow-blocks.ts';
 import { canCause, examineTask } from '../../design/flow/examine.ts';
 import { dedented } from '../../design/flow/language/outline.ts';
-import { codeOf } from '../../design/flow/runnable.ts';
+import { codeOf } from '../../design/flow/flow-text.ts';
 import { playSchedule } from '../../design/flow/schedule.ts';
 import type { Drill } from '../pack/drills.ts';
 

@@ -50,7 +50,7 @@ function examineHandedIn(text: string, task: IntendedEffect, limits: RaceCheck['
   const report = examineTask(text, task, undefined, limits);
   if (report.verdict !== 'invalid' || task.given === undefined) return report;
   const { given: _, ...rules } = task;
-  const isShorthand = runnablesIn(text, rules).some(({ origins }) => origins.size > 0);
+  const isShorthand = runnablesIn(text, rules).some(({ translation }) => translation);
   const byRules = isShorthand ? examineTask(text, rules, undefined, limits) : report;
   return byRules.verdict === 'unsafe' ? byRules : report;
 }

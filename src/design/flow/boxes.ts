@@ -1,11 +1,9 @@
 /** The boxes of a drawing as a flow sees them: by name, by what they can do, and by who reaches whom. */
-import type { Action } from '../../shared/contract/flow.ts';
 import type { Box, Design } from '../run/design.ts';
 import { KINDS } from '../run/kinds.ts';
 import type { DesignReading } from '../drawing/reading/reading.ts';
-import { can, traitsOf } from './capabilities.ts';
+import { can, traitsOf, type Capability } from './capabilities.ts';
 import { withLockServices } from './lock-services.ts';
-import { VOCABULARY } from './vocabulary.ts';
 
 /** What makes a box a less likely place for a step, from the strongest reason to a tiebreaker. */
 const PENALTIES = { unreached: 8, callToItself: 6, internalCall: 4, wrongDurability: 2, onlyCopies: 1 };
@@ -84,10 +82,8 @@ export class Boxes {
     return KINDS[kind].behavior === 'store' ? this.get(feed?.from) : undefined;
   }
 
-  /** The boxes that can take a step, the likeliest first. */
-  fitting(action: Action, service?: string): readonly Box[] {
-    const { needs, group } = VOCABULARY[action];
-    const prefersVolatile = group === 'Caches' || needs === 'lock';
+  /** The boxes that can do something, the likeliest first. */
+  fitting(needs: Capability, service?: string, prefersVolatile = needs === 'lock' || needs === 'copy'): readonly Box[] {
     const rank = (box: Box): number => {
       const isReached = service !== undefined && this.get(service) && this.reaches(service, box.id);
       const isInternalCall = needs === 'call' && box.kind !== 'outside-service';
@@ -99,7 +95,7 @@ export class Boxes {
       if (this.primaryOf(box.id) || box.kind === 'cdn') penalty += PENALTIES.onlyCopies;
       return penalty;
     };
-    return this.all.filter(({ kind }) => needs && can(kind, needs)).toSorted((one, other) => rank(one) - rank(other));
+    return this.all.filter(({ kind }) => can(kind, needs)).toSorted((one, other) => rank(one) - rank(other));
   }
 
   /** The services that requests reach. First is the one that has the most arrows to stores, queues and providers. */

@@ -1,4 +1,4 @@
-/** What each kind of box can do in a flow. The sources are in docs/learning/flows.md. */
+/** What each kind of box can do in a flow. The sources are in docs/reference/flows.md. */
 import type { Box } from '../run/design.ts';
 import { KINDS, settingsOf, type Kind } from '../run/kinds.ts';
 import { affirms, clausesOf } from '../drawing/model/mentions.ts';

@@ -2,18 +2,30 @@
 import { nextStepOf } from './engine/attempts.ts';
 import type { Counterexample as Run } from './engine/check.ts';
 import { Evaluator } from './engine/evaluate.ts';
-import { Scene } from './engine/events.ts';
+import { Environment } from './engine/environment.ts';
+import type { StepEvent } from './engine/events.ts';
+import { entryIn } from './engine/keyspace.ts';
 import type { Table } from './engine/program.ts';
+import { membersIn } from './engine/redis.ts';
+import type { Row } from './engine/slots.ts';
 import type { Boxes } from './boxes.ts';
 import { traitsOf } from './capabilities.ts';
 import type { Flaw } from './judges.ts';
 import type { Runnable } from './runnable.ts';
-import { isOutside, openTransaction } from './shorthand/transactions.ts';
 import { readsStale, writesStale } from './stores.ts';
 import { tellStep } from './story.ts';
 import { tellDamage, tellRepairs } from './wording.ts';
 
 type Counterexample = Run<Flaw>;
+
+/** Why a run can go a way that a quick test on a server may never show. */
+const VARIANTS: Readonly<Partial<Record<NonNullable<StepEvent['variant']>, string>>> = {
+  'other row': 'Unless "order by" decides between them, a statement can take its rows in any order.',
+  'other plan': 'MySQL may pick another index or scan the table, and it locks what it scans.',
+  'unpurged row': 'InnoDB still locks a deleted row until it has purged it.',
+  'cautious abort': 'PostgreSQL may abort a serializable transaction that only shares a table with another.',
+  'other reply': 'That reply depends on the timing, or on a setting of the driver.',
+};
 
 export function tellFlaw(flaw: Flaw | undefined, { boxes, program }: Runnable): string {
   if (flaw?.kind === 'never succeeds') return `"${flaw.operation}" doesn't succeed in any run.`;
@@ -27,14 +39,22 @@ export function tellFlaw(flaw: Flaw | undefined, { boxes, program }: Runnable): 
   return message ?? (when === 'sometimes' ? `No run ends with "${text}".` : `This run breaks "${text}".`);
 }
 
+function tellKey(row: Row): string {
+  const entry = entryIn(row)!;
+  if (entry.type === 'string') return `${row[0]} = ${entry.value}`;
+  const members = [...membersIn(entry, entry.type)].map(([name, value]) =>
+    entry.type === 'set' ? name : `${name}: ${value}`,
+  );
+  return `${row[0]} = {${members.join(', ')}}`;
+}
+
 /** What the tables hold, one sentence each. */
-export function tellTables(tables: readonly Table[], scene: Scene, { boxes }: Runnable): string[] {
+export function tellTables(tables: readonly Table[], env: Environment, { boxes }: Runnable): string[] {
   return tables.map((table) => {
-    const rows = new Evaluator(scene).rowsOf(table);
+    const rows = new Evaluator(env).rowsOf(table);
     if (table.name === '_calls')
       return `Calls: ${rows.map(([name, , , state]) => (state === 'made' ? name : `${name} (${state})`)).join(', ') || 'none'}.`;
-    if (table.name.startsWith('_'))
-      return `${boxes.label(table.box)}: ${rows.map(([key, value]) => `${key} = ${value}`).join(', ') || 'no keys'}.`;
+    if (table.name.startsWith('_')) return `${boxes.label(table.box)}: ${rows.map(tellKey).join(', ') || 'no keys'}.`;
     const told = rows.map((row) => `(${row.map((value, column) => `${table.columns[column]} = ${value}`).join(', ')})`);
     return `${table.name}: ${told.join(', ') || 'no rows'}.`;
   });
@@ -44,14 +64,19 @@ export function explanationsOf(counterexample: Counterexample, runnable: Runnabl
   const { repair, damage, end } = counterexample;
   const { program, boxes } = runnable;
   const explanations = [
-    ...(damage?.kind === 'invariant' ? tellTables(damage.invariant.tables, new Scene(program, end), runnable) : []),
+    ...(damage?.kind === 'invariant'
+      ? tellTables(damage.invariant.tables, new Environment(program, end), runnable)
+      : []),
     ...(repair ? [`${tellRepairs([repair])} Here, it has to be right at once.`] : []),
     ...secondRequest(counterexample, runnable),
     ...blockedSteps(counterexample, runnable),
     ...refusedRetry(counterexample),
     ...lostWrites(counterexample, boxes),
     ...staleReads(counterexample, runnable),
-    ...outsideTransactions(runnable),
+    ...counterexample.events.flatMap((event) =>
+      event.kind === 'step' && event.variant ? (VARIANTS[event.variant] ?? []) : [],
+    ),
+    ...(runnable.translation?.explanations ?? []),
   ];
   return [...new Set(explanations)];
 }
@@ -76,12 +101,12 @@ function blockedSteps({ damage, events, end }: Counterexample, runnable: Runnabl
     : [];
 }
 
-function staleReads({ events }: Counterexample, { boxes, origins }: Runnable): readonly string[] {
+function staleReads({ events }: Counterexample, { boxes, translation }: Runnable): readonly string[] {
   return events.flatMap((event) => {
     const box = event.kind === 'lag' ? boxes.get(event.box) : undefined;
     if (box && writesStale(box))
       return 'With global tables, each region checks a condition alone, and the last writer wins.';
-    const option = origins.size > 0 ? 'consistently' : 'consistent';
+    const option = translation?.consistent ?? 'consistent';
     return box && readsStale(box)
       ? `A read from ${boxes.label(box.id)} is eventually consistent, unless it ends with "${option}".`
       : [];
@@ -108,16 +133,5 @@ function lostWrites({ events }: Counterexample, boxes: Boxes): readonly string[]
     return traitsOf(boxes.get(event.box)!).isDurable
       ? `${label} confirms a write before a replica has it, unless you turn on synchronous replication in its settings.`
       : `${label} confirms a write that only one server has in memory.`;
-  });
-}
-
-/** People expect a rollback to undo everything between "begin" and "commit". */
-function outsideTransactions({ origins, boxes }: Runnable): readonly string[] {
-  const steps = [...origins.values()].map(({ step }) => step);
-  return steps.flatMap((step, index) => {
-    const begin = openTransaction(steps.slice(0, index));
-    return begin && isOutside(step, begin)
-      ? `The transaction on ${boxes.label(begin.box)} doesn't include the step on ${boxes.label(step.box)}.`
-      : [];
   });
 }

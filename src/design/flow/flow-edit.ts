@@ -6,7 +6,7 @@ import { flowBlocksIn, withFlowLines } from '../drawing/reading/flow-blocks.ts';
 import { effectLines, faultsLine, isEffectLine, isFaultsLine } from './effect-text.ts';
 import { GOALS } from './goals.ts';
 import { dedented } from './language/outline.ts';
-import { codeOf } from './runnable.ts';
+import { codeOf } from './flow-text.ts';
 
 /**
  * Applies an edit of the flow to the text of a design.

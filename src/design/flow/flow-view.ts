@@ -1,19 +1,21 @@
 /** A drawing's first flow as a text to edit, with what each line does and what can be added. */
+import { shorthandSnippetsFor } from '../../compat/shorthand/editor.ts';
+import { hasStatements } from '../../compat/shorthand/prepare.ts';
 import type { FlowView, LineView } from '../../shared/contract/flow-editor.ts';
 import { ACTIONS, type IntendedEffect } from '../../shared/contract/flow.ts';
 import { flowBlocksIn } from '../drawing/reading/flow-blocks.ts';
 import type { DesignReading } from '../drawing/reading/reading.ts';
 import { Boxes } from './boxes.ts';
 import { hasRules } from './effect-text.ts';
-import { readEffect } from './flow-text.ts';
+import { codeOf, readEffect } from './flow-text.ts';
 import { GOALS, tellEffect } from './goals.ts';
 import { linesOf } from './language/compile.ts';
 import { dedented } from './language/outline.ts';
 import { sectionsOf } from './language/sections.ts';
 import { needsShorthand } from './rules/tables.ts';
-import { codeOf, compileBlock, givenOf, hasStatements, prepare, type Preparation } from './runnable.ts';
-import { shorthandSnippetsFor, snippetsFor, wordsFor } from './snippets.ts';
-import { VOCABULARY } from './vocabulary.ts';
+import { compileBlock, givenOf, prepare } from './prepare.ts';
+import type { Preparation } from './runnable.ts';
+import { snippetsFor, wordsFor } from './snippets.ts';
 
 const NO_BLOCK = { firstLine: 0, start: 0, end: 0, lines: [] };
 
@@ -55,12 +57,12 @@ function viewOfLine(line: number, prepared: Preparation): LineView {
   const steps = (runnable?.program.operations ?? []).flatMap(({ service, instructions }) =>
     instructions.flatMap((step) => (step.kind === 'step' && step.line === line ? { service, step } : [])),
   );
-  const origins = steps.flatMap(({ step }) => runnable!.origins.get(step) ?? []);
+  const origins = steps.flatMap(({ step }) => runnable!.translation?.sourceOf(step) ?? []);
   return {
     line,
     problem: problem?.message ?? null,
     boxes: [...new Set(steps.flatMap(({ service, step }) => [service, step.box ?? service]))],
-    meaning: origins.length === 1 ? VOCABULARY[origins[0]!.step.action].meaning : '',
+    meaning: origins.length === 1 ? origins[0]!.meaning : '',
     statements: origins.flatMap(({ statements }) => statements),
   };
 }

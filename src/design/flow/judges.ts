@@ -1,8 +1,11 @@
 /** What counts as damage: a broken invariant, a broken rule of a record, or work that can't finish. */
 import type { IntendedEffect } from '../../shared/contract/flow.ts';
-import type { DamageFinding, Judge, Moment } from './engine/check.ts';
+import type { DamageFinding, Judge } from './engine/check.ts';
+import { expiringIn } from './engine/keyspace.ts';
+import { within } from './engine/liveness.ts';
+import type { CheckedState } from './engine/search.ts';
 import { Evaluator } from './engine/evaluate.ts';
-import { Scene } from './engine/events.ts';
+import { Environment } from './engine/environment.ts';
 import { dueSweeps, isWaitingForResult, unsent } from './engine/moves.ts';
 import type { Program } from './engine/program.ts';
 import { ABSENT } from './engine/slots.ts';
@@ -26,11 +29,11 @@ export type Flaw =
   | { readonly kind: 'invariant'; readonly invariant: Invariant }
   | { readonly kind: 'never succeeds'; readonly operation: string };
 
-const isQuiet = ({ world }: Scene): boolean => world.attempts.length === 0 && !hasDueMessages(world);
+const isQuiet = ({ world }: Environment): boolean => world.attempts.length === 0 && !hasDueMessages(world);
 
-const isOver = (scene: Scene): boolean => isQuiet(scene) && unsent(scene).length === 0;
+const isOver = (env: Environment): boolean => isQuiet(env) && unsent(env).length === 0;
 
-function blockageAt({ scene: { world }, isStuck }: Moment): DamageFinding<Flaw> | undefined {
+function blockageAt({ env: { world }, isStuck }: CheckedState): DamageFinding<Flaw> | undefined {
   if (world.victim >= 0) return { damage: { kind: 'stuck', request: world.victim, why: 'lock order' } };
   return isStuck ? { damage: { kind: 'stuck', request: world.attempts[0]!.request, why: 'deadlock' } } : undefined;
 }
@@ -45,11 +48,11 @@ export function invariantJudge(
   effect: IntendedEffect,
   rules?: Judge<Flaw>,
 ): Judge<Flaw> {
-  const holds = (scene: Scene, { condition }: Invariant): boolean => new Evaluator(scene).holds(condition);
-  const brokenIn = (scene: Scene, when: Invariant['when']) =>
-    invariants.find((each) => each.when === when && !holds(scene, each));
+  const holds = (env: Environment, { condition }: Invariant): boolean => new Evaluator(env).holds(condition);
+  const brokenIn = (env: Environment, when: Invariant['when']) =>
+    invariants.find((each) => each.when === when && !holds(env, each));
   const successes = program.operations.flatMap(({ name, trigger }, operation) => {
-    const isReached = ({ world }: Scene): boolean =>
+    const isReached = ({ world }: Environment): boolean =>
       world.answers.some((answer, request) => isSuccess(answer) && program.requests[request]!.operation === operation);
     return trigger.kind === 'request'
       ? { isReached, otherwise: { kind: 'never succeeds', operation: name } as const }
@@ -58,29 +61,35 @@ export function invariantJudge(
   const possibilities = invariants
     .filter(({ when }) => when === 'sometimes')
     .map((invariant) => ({
-      isReached: (scene: Scene) => isOver(scene) && holds(scene, invariant),
+      isReached: (env: Environment) => isOver(env) && holds(env, invariant),
       otherwise: { kind: 'invariant', invariant } as const,
     }));
   return {
     allowsRepairs: effect.eventually,
     goals: [...possibilities, ...successes],
-    findingAt(moment) {
-      const { scene } = moment;
-      const invariant = brokenIn(scene, 'always') ?? (isOver(scene) ? brokenIn(scene, 'finally') : undefined);
-      if (!invariant) return rules ? rules.findingAt(moment) : blockageAt(moment);
-      const expires = invariant.when === 'finally' && !brokenIn(afterExpiry(scene), 'finally');
+    always: rules ? undefined : invariants.filter(({ when }) => when === 'always').map(({ condition }) => condition),
+    findingAt(checked) {
+      const { env } = checked;
+      const invariant = brokenIn(env, 'always') ?? (isOver(env) ? brokenIn(env, 'finally') : undefined);
+      if (!invariant) return rules ? rules.findingAt(checked) : blockageAt(checked);
+      const expires = isAboutCache(invariant) && !brokenIn(afterExpiry(env), 'finally');
       return { damage: { kind: 'invariant', invariant }, repair: expires ? 'cache expiry' : undefined };
     },
   };
 }
 
-/** The scene once every key with a TTL is gone. */
-function afterExpiry({ program, world }: Scene): Scene {
-  const { tables, slots } = program;
-  const rows = world.rows.map((row, slot) =>
-    slots.row(row)?.[tables[slots.tableOf(slot)]!.columns.indexOf('_ttl')] ? ABSENT : row,
-  );
-  return new Scene(program, { ...world, rows });
+/** A stale copy or a leftover lock is put right by its expiry. A limit that was exceeded isn't. */
+function isAboutCache({ when, tables, condition }: Invariant): boolean {
+  const isLimit = within(condition).some((each) => each.kind === 'apply' && /^[<>]/.test(each.name));
+  return when === 'finally' && (!isLimit || tables.some(({ isKeyspace }) => !isKeyspace));
+}
+
+/** The state once every key with a TTL is gone. */
+function afterExpiry(env: Environment): Environment {
+  const { program, world } = env;
+  const expiring = expiringIn(env);
+  const rows = world.rows.map((row, slot) => (expiring.includes(slot) ? ABSENT : row));
+  return new Environment(program, { ...world, rows });
 }
 
 const ANSWERS: Readonly<Record<number, Answer>> = {
@@ -97,36 +106,36 @@ const ANSWERS: Readonly<Record<number, Answer>> = {
 export function ruleJudge(
   effect: IntendedEffect,
   units: number,
-  observe: (scene: Scene) => readonly Holdings[],
+  observe: (env: Environment) => readonly Holdings[],
 ): Judge<Flaw> {
   return {
     allowsRepairs: effect.eventually,
     goals: [],
-    findingAt(moment) {
-      const { scene, isStuck, hadFault } = moment;
-      const { world, program } = scene;
+    findingAt(checked) {
+      const { env, isStuck, hadFault } = checked;
+      const { world, program } = env;
       // The price of calling at most once is that a retry can be told "in progress" forever.
       const mayStayUnresolved =
         isStuck &&
         hadFault &&
         effect.calls.some(({ atMostOnce }) => atMostOnce) &&
-        world.attempts.every((each) => isWaitingForResult(scene, each));
-      if (!mayStayUnresolved && (world.victim >= 0 || !isQuiet(scene))) return blockageAt(moment);
+        world.attempts.every((each) => isWaitingForResult(env, each));
+      if (!mayStayUnresolved && (world.victim >= 0 || !isQuiet(env))) return blockageAt(checked);
       const answers = world.answers
         .slice(0, effect.requests)
         .map((status) => ANSWERS[status] ?? (isSuccess(status) ? 'accepted' : 'refused'));
-      const findings = observe(scene)
+      const findings = observe(env)
         .toSorted((one, other) => surprisesIn(one, answers) - surprisesIn(other, answers))
         .map((holdings) =>
-          findingIn({ ...holdings, effect, units, answers, events: eventsIn(scene), skipped: world.marks }, moment),
+          findingIn({ ...holdings, effect, units, answers, events: eventsIn(env), skipped: world.marks }, checked),
         );
       if (findings.includes(undefined)) return undefined;
       const finding = findings.find((each) => each?.repair) ?? findings[0]!;
-      const awaitsJob = unsent(scene).some((request) => {
+      const awaitsJob = unsent(env).some((request) => {
         const { trigger } = program.operations[program.requests[request]!.operation]!;
         return trigger.kind === 'job' && trigger.runs === 'last';
       });
-      const due = awaitsJob ? 'reconciler' : dueSweeps(scene).find(({ repair }) => repair)?.repair;
+      const due = awaitsJob ? 'reconciler' : dueSweeps(env).find(({ repair }) => repair)?.repair;
       return finding.damage && due ? { ...finding, repair: due } : finding;
     },
   };
@@ -141,7 +150,7 @@ function surprisesIn({ records }: Holdings, answers: readonly Answer[]): number 
     .length;
 }
 
-function findingIn(outcome: FlowOutcome, { hadFault, isSequential }: Moment): DamageFinding<Flaw> | undefined {
+function findingIn(outcome: FlowOutcome, { hadFault, isSequential }: CheckedState): DamageFinding<Flaw> | undefined {
   const damage =
     damageIn(outcome, hadFault) ??
     skippedRowIn(outcome) ??
@@ -154,7 +163,7 @@ function findingIn(outcome: FlowOutcome, { hadFault, isSequential }: Moment): Da
 }
 
 /** A queue that the flow itself consumes is only a means, unless there is no other. */
-function eventsIn({ program: { queues, operations }, world: { log } }: Scene): readonly Kept[] {
+function eventsIn({ program: { queues, operations }, world: { log } }: Environment): readonly Kept[] {
   const all = [...queues.keys()];
   const outgoing = all.filter(
     (queue) => !operations.some(({ trigger }) => trigger.kind === 'message' && trigger.queue === queue),

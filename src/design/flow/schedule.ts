@@ -2,8 +2,10 @@
 import type { FlowPlay } from '../../shared/contract/flow-report.ts';
 import type { IntendedEffect } from '../../shared/contract/flow.ts';
 import { UserError } from '../../shared/util/user-error.ts';
-import { after, FLOW_LIMITS } from './engine/check.ts';
-import { Scene, type FlowEvent } from './engine/events.ts';
+import { FLOW_LIMITS } from './engine/check.ts';
+import { Environment } from './engine/environment.ts';
+import type { FlowEvent } from './engine/events.ts';
+import { after, Explorer, type Reached } from './engine/explorer.ts';
 import { faultMoves, ordinaryMoves, type Move } from './engine/moves.ts';
 import { firstWorld, type World } from './engine/world.ts';
 import { reportOnFailure, runnablesIn } from './examine.ts';
@@ -23,6 +25,10 @@ const VARIANTS: Readonly<Record<string, string>> = {
   slow: 'start, and pause',
   'first row': 'lock the first row only',
   'last row': 'lock the last row only',
+  'other row': 'take another row',
+  'other plan': 'use another index',
+  queued: 'wait in line',
+  'cautious abort': 'abort',
   decline: 'declined',
   'no response': 'the response is lost',
   'crash with retry': 'and is retried',
@@ -40,13 +46,13 @@ export function playSchedule(text: string, effect: IntendedEffect, choices: read
   const position = choices.reduce((before, choice) => optionsAt(before, runnable)[choice] ?? before, first);
   const { world, events, faults } = position;
   const options = optionsAt(position, runnable);
-  const scene = new Scene(program, world);
+  const env = new Environment(program, world);
   const isStuck = world.attempts.length > 0 && !options.some(({ move }) => move.isProgress);
-  const finding = judge.findingAt({ scene, isStuck, hadFault: faults > 0, isSequential: false });
+  const finding = judge.findingAt({ env, isStuck, hadFault: faults > 0, isSequential: false });
   const isBroken = finding && !(finding.repair && judge.allowsRepairs);
   return {
     story: storyOf(events, runnable),
-    stored: tellTables(program.tables, scene, runnable),
+    stored: tellTables(program.tables, env, runnable),
     moves: isBroken ? [] : options.map(({ view }) => view),
     broken: isBroken
       ? reportOnFailure(
@@ -59,15 +65,14 @@ export function playSchedule(text: string, effect: IntendedEffect, choices: read
 
 function optionsAt(position: Position, runnable: Runnable): readonly Option[] {
   const { program, boxes } = runnable;
-  const [scene, kinds] = [new Scene(program, position.world), new Set(program.faults)];
-  const moves = [
-    ...ordinaryMoves(scene, kinds),
-    ...(position.faults < FLOW_LIMITS.faults ? faultMoves(scene, kinds) : []),
-  ];
-  return moves.flatMap((move) => {
+  const [env, kinds] = [new Environment(program, position.world), new Set(program.faults)];
+  const moves = [...ordinaryMoves(env, kinds), ...(position.faults < FLOW_LIMITS.faults ? faultMoves(env, kinds) : [])];
+  const outcomes: Reached[] = [];
+  new Explorer(program).takeAll(position, moves, outcomes);
+  return outcomes.map(({ world, before }) => {
+    const { move, choices } = before!;
     const added: FlowEvent[] = [];
-    const world = after(program, position.world, move, added);
-    if (!world) return [];
+    after(program, position.world, move, added, choices);
     const events = [...position.events, ...added];
     const shown = added.filter((event) => draftOf(event, events, runnable));
     const main = shown.find((event) => event.kind !== 'step' || !event.step.leads) ?? added[0]!;
@@ -76,7 +81,7 @@ function optionsAt(position: Position, runnable: Runnable): readonly Option[] {
       ...draftOf({ ...(main as FlowEvent & { kind: 'crash' }), kind: 'crash' }, events, runnable)!,
       label: main.kind === 'start' ? 'start' : 'finish',
     };
-    const variant = VARIANTS[(main.kind === 'step' ? main.mishap : move.fault) ?? ''];
+    const variant = VARIANTS[(main.kind === 'step' ? main.variant : move.fault) ?? ''];
     const operation = 'actor' in main ? program.operations[main.actor.operation] : undefined;
     const view = {
       who:

@@ -1,11 +1,10 @@
 /** What the editor offers to type: a few snippets that fit the boxes, and the words for completion. */
 import type { FlowView } from '../../shared/contract/flow-editor.ts';
 import type { IntendedEffect } from '../../shared/contract/flow.ts';
-import type { Boxes } from './boxes.ts';
 import type { Assembly } from './language/assembly.ts';
 import { isInMemory } from './stores.ts';
 
-type Snippets = FlowView['snippets'];
+export type Snippets = FlowView['snippets'];
 
 const KEYWORDS = [
   'return, select, from, where, update, insert into, values, delete from, returning, for update, order by, null',
@@ -33,7 +32,7 @@ export function wordsFor(assembly: Assembly): string[] {
   return [...new Set([...KEYWORDS, ...names, ...assembly.boxes.all.map(({ id }) => id)])];
 }
 
-function offered(snippets: Readonly<Record<string, string | false | undefined>>): Snippets {
+export function offered(snippets: Readonly<Record<string, string | false | undefined>>): Snippets {
   return Object.entries(snippets).flatMap(([label, code]) => (code ? { label, code } : []));
 }
 
@@ -61,29 +60,5 @@ export function snippetsFor(assembly: Assembly, { calls, given }: IntendedEffect
     call: provider && `call ${provider.id} ${calls[0]?.name ?? '…'}`,
     publish: queue && `publish to ${queue.id}`,
     if: 'if rows = 0 return 409',
-  });
-}
-
-export function shorthandSnippetsFor({ records, calls }: IntendedEffect, boxes: Boxes): Snippets {
-  const [record, closing, ordered, copied] = [
-    records[0],
-    records.find((each) => each.closes),
-    records.find((each) => each.ordered),
-    records.find((each) => each.copied),
-  ];
-  const [queue] = boxes.fitting('publish');
-  return offered({
-    'read and check': record && `read ${record.name}\ncheck ${record.name}`,
-    write: record && `write ${record.name}`,
-    update: record && record.rule !== 'one per request' && `update ${record.name}`,
-    transaction: 'begin\n…\ncommit',
-    'claim ID': 'claim ID',
-    number: ordered && `number ${ordered.name}`,
-    copy: copied && `copy ${copied.name}`,
-    call: calls[0] && `call ${calls[0].name}`,
-    publish: queue && `publish to ${queue.id}`,
-    consumer: queue && `consumer of ${queue.id}:`,
-    closer: closing && `closer:\n…\nannounce ${closing.name}`,
-    reply: 'reply',
   });
 }

@@ -1,4 +1,4 @@
-/** How the product behind a box behaves, going by its kind and its label. The sources are in docs/learning/flows.md. */
+/** How the product behind a box behaves, going by its kind and its label. The sources are in docs/reference/flows.md. */
 import type { Level, Store } from './engine/program.ts';
 import type { Box } from '../run/design.ts';
 import { LEVELS } from '../../engine/protocols/isolation/levels.ts';
@@ -23,10 +23,19 @@ export const isMySql = (box: Box): boolean => box.kind === 'database' && isLabel
 /** Whether it's a SQL database whose isolation is neither PostgreSQL's nor MySQL's. */
 export const isOtherSql = (box: Box): boolean => isLabeled(box, /oracle|sql ?server|mssql|sqlite|db2|tidb|dsql/i);
 
+/** Whether it speaks the SQL of PostgreSQL or MySQL, but has an engine or defaults of its own. */
+export const isRelative = (box: Box): boolean => isLabeled(box, /maria|vitess|cockroach|spanner|yugabyte/i);
+
 export const isInMemory = ({ kind }: Box): boolean => kind === 'cache' || kind === 'in-memory-store';
 
+/** The default that a database's label states, as "MySQL, read committed" does. */
+function defaultOf(box: Box): Isolation | undefined {
+  const levels = box.kind === 'database' ? (Object.keys(POSTGRESQL) as Isolation[]) : [];
+  return levels.find((level) => isLabeled(box, new RegExp(`(?<!not |non-)${level.replace(' ', '[ -]')}`, 'i')));
+}
+
 /** The level of a transaction that asks for this isolation, or for none. */
-export function levelOf(box: Box, asked?: Isolation): Level {
+export function levelOf(box: Box, asked = defaultOf(box)): Level {
   if (isMySql(box)) return INNODB[asked ?? 'repeatable read'];
   if (box.kind === 'document-store') return POSTGRESQL[asked ?? 'repeatable read'];
   if (box.kind !== 'database') return POSTGRESQL['read committed'];
@@ -35,8 +44,11 @@ export function levelOf(box: Box, asked?: Isolation): Level {
 
 export function storeOf(box: Box): Store {
   const { isDurable, losesWrites } = traitsOf(box);
-  const scansLatest = isMySql(box);
-  return { isDurable, losesWrites, scansLatest, level: levelOf(box, scansLatest ? undefined : 'read committed') };
+  const isInnoDb = isMySql(box);
+  // InnoDB's serializable reads take no locks outside a transaction.
+  const alone =
+    isInnoDb && defaultOf(box) !== 'read committed' ? 'repeatable read' : (defaultOf(box) ?? 'read committed');
+  return { isDurable, losesWrites, isInnoDb, level: levelOf(box, alone) };
 }
 
 const STRONG = /strong|consistent ?read|MRSC/i;

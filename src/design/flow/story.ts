@@ -2,12 +2,9 @@
 import type { Story, StoryRow } from '../../shared/contract/flow-report.ts';
 import type { Counterexample } from './engine/check.ts';
 import type { Actor, FlowEvent, StepEvent } from './engine/events.ts';
-import { itemsOf } from './engine/functions.ts';
 import type { Step } from './engine/program.ts';
 import type { Runnable } from './runnable.ts';
-import { valueOf } from './shorthand/observe.ts';
-import { formatStep } from './step-text.ts';
-import { amountOf, tellValue } from './wording.ts';
+import { amountOf } from './wording.ts';
 
 /** A box's id, or the number of a client's request. */
 type Lane = string | number;
@@ -23,6 +20,9 @@ const INTERRUPTIONS: Readonly<Record<NonNullable<StepEvent['interruption']>, str
   'under way': 'starts',
   duplicate: 'duplicate key',
   constraint: 'condition failed',
+  'not null': 'a required column is null',
+  'foreign key': 'foreign key violation',
+  'invalid value': 'invalid value',
   serialization: 'serialization failure',
   deadlock: 'deadlock, rolled back',
   locked: 'the row is locked',
@@ -30,8 +30,6 @@ const INTERRUPTIONS: Readonly<Record<NonNullable<StepEvent['interruption']>, str
   declined: 'declined',
   timeout: 'done, but the response is lost',
 };
-
-const ANSWERS: Readonly<Record<number, string>> = { 200: 'success', 202: 'pending' };
 
 export function storyOf(events: readonly FlowEvent[], runnable: Runnable): Story {
   const { program, boxes } = runnable;
@@ -64,7 +62,7 @@ export function storyOf(events: readonly FlowEvent[], runnable: Runnable): Story
 /** The row for one of these events, if it has one. */
 export function draftOf(event: FlowEvent, events: readonly FlowEvent[], runnable: Runnable): Draft | undefined {
   if (!('actor' in event)) return { from: event.box, who: '', label: tellBoxEvent(event) };
-  const { program, effect, origins } = runnable;
+  const { program, effect, translation } = runnable;
   const { actor } = event;
   const { name, trigger, service, source } = program.operations[actor.operation]!;
   const { client } = program.requests[actor.request]!;
@@ -83,7 +81,7 @@ export function draftOf(event: FlowEvent, events: readonly FlowEvent[], runnable
       return {
         ...base,
         to: actor.request,
-        label: origins.size > 0 ? (ANSWERS[event.status] ?? 'refused') : `return ${event.status}`,
+        label: translation?.tellAnswer(event.status) ?? `return ${event.status}`,
       };
     case 'timeout':
       return { who: client, from: actor.request, label: 'times out' };
@@ -110,6 +108,7 @@ function tellArguments({ request }: Actor, { program }: Runnable): string {
 }
 
 function tellBoxEvent(event: Exclude<FlowEvent, { actor: Actor }>): string {
+  if (event.kind === 'key expires') return `${event.key} expires`;
   if (!('writes' in event))
     return event.kind === 'rewind' ? 'replays from an earlier offset' : 'gets the event from the relay again';
   const last = event.writes === 1 ? 'last write' : `last ${event.writes} writes`;
@@ -122,23 +121,17 @@ function repeatsOf({ id, operation, request }: Actor, events: readonly FlowEvent
   return events.filter((each) => each.kind === 'start' && isEarlier(each.actor)).length;
 }
 
-function resultOf({ step, notes, interruption, mishap }: StepEvent, { origins, effect, units }: Runnable): string {
-  if (interruption === 'under way' && mishap !== 'slow') return `locks its ${mishap}`;
+function resultOf(event: StepEvent, { translation }: Runnable): string {
+  const { notes, interruption, variant } = event;
+  if (interruption === 'under way' && (variant === 'first row' || variant === 'last row'))
+    return `locks its ${variant}`;
   if (interruption) return INTERRUPTIONS[interruption];
-  const origin = origins.get(step);
-  if (!origin) return notes.map(String).join('');
-  const [outcome = '', requests, held] = notes;
-  const record = effect.records.find(({ name }) => name === origin.step.subject);
-  return outcome === 'done'
-    ? tellValue(record!.rule, valueOf(itemsOf(requests), itemsOf(held)), units)
-    : String(outcome);
+  return translation?.resultOf(event) ?? notes.map(String).join('');
 }
 
 /** A step as a sentence quotes it. */
-export function tellStep(step: Step, { origins, boxes }: Runnable): string {
-  const origin = origins.get(step);
-  return origin ? formatStep(origin.step, (id) => boxes.label(id)) : step.text;
-}
+export const tellStep = (step: Step, { translation }: Runnable): string =>
+  translation?.sourceOf(step)?.text ?? step.text;
 
 /** Names the faults, and leaves the consequence to the candidate. */
 export function probeOf({ events, needsRace }: Counterexample<unknown>, runnable: Runnable): string {
@@ -190,12 +183,12 @@ function tellFault(event: FlowEvent, before: readonly FlowEvent[], runnable: Run
     case 'failover':
       return `${boxes.label(event.box)} fails over right after a write.`;
     case 'step':
-      if (event.mishap === 'claim expired') return 'Your claim on the request ID expires while the service is paused.';
-      if (event.mishap)
-        return event.mishap === 'decline' ? 'The provider declines.' : "The provider's response never arrives.";
-      return runnable.origins.size > 0
-        ? 'The hold expires while the request is still being worked on.'
-        : `The key ${event.step.text} sooner than you expect.`;
+      if (event.variant === 'claim expired') return 'Your claim on the request ID expires while the service is paused.';
+      if (event.fault !== 'lock expiry')
+        return event.fault === 'decline' ? 'The provider declines.' : "The provider's response never arrives.";
+      return 'The hold expires while the request is still being worked on.';
+    case 'key expires':
+      return `The key ${event.key} expires sooner than you expect.`;
     default:
       return event.fault === 'timeout'
         ? 'The reconciler picks up a request that is only slow.'

@@ -1,21 +1,28 @@
 /** A counterexample as SQL for two terminals, so that anyone can reproduce it on their own database. */
+import type { ColumnType } from './engine/column-types.ts';
 import type { FlowEvent, StepEvent } from './engine/events.ts';
-import type { Value } from './engine/functions.ts';
-import type { Expression, Instruction, Program, Query, Statement, Table } from './engine/program.ts';
+import { CLOCK_TIME, type Value } from './engine/values.ts';
+import type { Expression, Instruction, Program, Query, SortKey, Statement, Table } from './engine/program.ts';
 import type { Runnable } from './runnable.ts';
 import { isMySql, levelOf } from './stores.ts';
 
 const literalOf = (value: Value): string =>
-  typeof value === 'string' ? `'${value.replaceAll("'", "''")}'` : String(value);
+  typeof value === 'string' && value !== CLOCK_TIME ? `'${value.replaceAll("'", "''")}'` : String(value);
+
+export const WITHOUT_TERMINALS =
+  'Only a failure of two or more requests on one SQL database can be typed into terminals, and only if it needs no replica and no pause inside a statement.';
 
 /** A run as commands to type into SQL terminals; undefined unless it is plain SQL on one database. */
-export function terminalsOf(events: readonly FlowEvent[], { program, boxes, origins }: Runnable): string | undefined {
+export function terminalsOf(
+  events: readonly FlowEvent[],
+  { program, boxes, translation }: Runnable,
+): string | undefined {
   const tables = program.tables.filter(({ name }) => !name.startsWith('_'));
   const box = boxes.get(tables[0]?.box);
   const needsReplica = events.some(({ kind }) => kind === 'lag' || kind === 'failover');
   const splitsStatement = events.some((event) => event.kind === 'step' && event.interruption === 'under way');
   if (
-    origins.size > 0 ||
+    translation ||
     box?.kind !== 'database' ||
     tables.some((table) => table.box !== box.id) ||
     needsReplica ||
@@ -55,6 +62,7 @@ export function terminalsOf(events: readonly FlowEvent[], { program, boxes, orig
   return [...tables.flatMap((table) => printer.create(table)), '', ...lines, '', ...results].join('\n');
 }
 
+const CASTS = { integer: 'integer', text: 'text' };
 const INFIX = /^(?:\W+|and|or)$/;
 const RESERVED =
   /^(?:order|user|key|group|from|to|limit|end|left|read|lock|usage|index|check|default|desc|rank|condition)$/;
@@ -86,29 +94,49 @@ class Printer {
   }
 
   create(table: Table): readonly string[] {
-    const { columns, key, uniques, checks, rows } = table;
+    const { columns, key, indexes, notNull, checks, foreignKeys, rows } = table;
     const name = this.name(table.name);
     this.scopes.splice(0, Infinity, { table });
-    const names = (indexes: readonly number[]): string => indexes.map((index) => this.name(columns[index]!)).join(', ');
+    const names = (positions: readonly number[], of = table): string =>
+      positions.map((index) => this.name(of.columns[index]!)).join(', ');
     const parts = [
-      ...columns.map((column, index) => `${this.name(column)} ${this.typeOf(table, index)}`),
+      ...columns.map(
+        (column, index) =>
+          `${this.name(column)} ${this.typeOf(table, index)}${notNull.includes(index) ? ' not null' : ''}`,
+      ),
       ...(key.length > 0 ? [`primary key (${names(key)})`] : []),
       ...checks.map((check) => `check (${this.value(check)})`),
+      ...foreignKeys
+        .filter(({ child }) => child === table)
+        .map(
+          (each) =>
+            `foreign key (${names(each.columns)}) references ${this.name(each.parent.name)} (${names(each.referenced, each.parent)}) on delete ${each.onDelete}`,
+        ),
     ];
     return [
       `create table ${name} (${parts.join(', ')});`,
-      ...uniques.map(
+      ...indexes.map(
         (each, number) =>
-          `create unique index ${table.name}_${number + 1} on ${name} (${names(each.columns)})${this.where(each.where)};`,
+          `create ${each.isUnique ? 'unique ' : ''}index ${table.name}_${number + 1} on ${name} (${names(each.columns)})${this.where(each.where)};`,
       ),
       ...rows.map((row) => `insert into ${name} values (${row.map(literalOf).join(', ')});`),
     ];
   }
 
-  private typeOf({ name, rows }: Table, column: number): string {
+  private typeOf({ name, rows, types }: Table, column: number): string {
+    const declared = this.nameOfType(types[column]!);
+    if (declared) return declared;
     const first = rows.map((row) => row[column]!).find((value) => value !== null);
     const sample = first === undefined ? (this.samples.get(`${name} ${column}`) ?? "''") : literalOf(first);
     return sample.includes("'") ? 'varchar(100)' : /^(?:true|false)$/.test(sample) ? 'boolean' : 'integer';
+  }
+
+  /** Undefined where the values tell the type better, as a client's name in a column of IDs does. */
+  private nameOfType({ kind, above, below, scale, length, isCaseless }: ColumnType): string | undefined {
+    if (kind === 'decimal')
+      return scale === undefined ? 'numeric' : `numeric(${String(below).length - 1 + scale}, ${scale})`;
+    if (kind === 'text') return `varchar(${length ?? 100})${this.isMySql && !isCaseless ? ' collate utf8mb4_bin' : ''}`;
+    return kind === 'integer' && above === -1 ? 'integer unsigned' : undefined;
   }
 
   private statement(statement: Statement): string {
@@ -146,12 +174,17 @@ class Printer {
     );
     const clauses = [
       `select ${columns.join(', ')} from ${this.name(table.name)}${this.where(where)}`,
-      order && `order by ${this.value(order.by)}${order.isDescending ? ' desc' : ''}`,
+      order && `order by ${order.map((key) => this.sortKey(key)).join(', ')}`,
       limit !== undefined && `limit ${limit}`,
-      lock && (lock === 'shared' ? 'for share' : 'for update'),
+      lock && `for ${lock}`,
       ifLocked && (ifLocked === 'skip' ? 'skip locked' : 'nowait'),
     ];
     return clauses.filter(Boolean).join(' ');
+  }
+
+  private sortKey({ by, isDescending, isNullFirst }: SortKey): string {
+    const isUsual = isNullFirst === (isDescending !== this.isMySql);
+    return this.value(by) + (isDescending ? ' desc' : '') + (isUsual ? '' : ` nulls ${isNullFirst ? 'first' : 'last'}`);
   }
 
   private where(condition: Expression | undefined): string {
@@ -176,6 +209,14 @@ class Printer {
       case 'query':
       case 'exists':
         return `${expression.kind === 'exists' ? 'exists ' : ''}(${this.select(expression.query)})`;
+      case 'in':
+        return `${this.value(expression.operand)} in (${this.select(expression.query)})`;
+      case 'cast': {
+        const type = this.isMySql
+          ? undefined
+          : { ...CASTS, decimal: this.nameOfType(expression.type) }[expression.type.kind as 'decimal'];
+        return type ? `cast(${this.value(expression.operand)} as ${type})` : `(${this.value(expression.operand)})`;
+      }
       case 'apply':
         return this.application(expression);
       default: {
@@ -193,6 +234,9 @@ class Printer {
     if (name === 'if') return `case when ${parts[0]} then ${parts[1]} else ${parts[2]} end`;
     if (name === 'is')
       return parts.join(parts[1] === 'null' ? ' is ' : this.isMySql ? ' <=> ' : ' is not distinct from ');
-    return INFIX.test(name) ? parts.join(` ${name} `) : `${name}(${parts.join(', ')})`;
+    if (name === 'strict concat' && !this.isMySql) return parts.join(' || ');
+    if (name === 'div' && this.isMySql) return parts.join(' div ');
+    const written = name === 'div' ? '/' : name.split(' ').at(-1)!;
+    return INFIX.test(written) ? parts.join(` ${written} `) : `${written}(${parts.join(', ')})`;
   }
 }

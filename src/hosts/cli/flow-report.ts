@@ -23,9 +23,10 @@ export function exitCodeOf(flows: readonly ExaminedFlow[]): number {
 
 export function printFlows(flows: readonly FlowInFile[], output: Pick<CommandContext, 'print' | 'complain'>): void {
   for (const { file, offset, line, report } of flows) {
-    const place = (at: number): string => `${file}:${offset + at + 1}`;
+    const place = (at: number): string => `${file}:${Math.max(1, offset + at + 1)}`;
     for (const problem of report.problems) output.complain(`${place(problem.line)}: ${problem.message}`);
-    if (report.verdict !== 'invalid') output.print(`${place(line)}: ${tellFlow(report)}`);
+    const notes = (report.notes ?? []).map((note) => `${place(note.line)}: note: ${note.message}`);
+    if (report.verdict !== 'invalid') output.print([`${place(line)}: ${tellFlow(report)}`, ...notes].join('\n'));
   }
 }
 

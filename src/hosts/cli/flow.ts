@@ -1,19 +1,24 @@
 /** `dsim flow FILE`: searches the flows of a drawing for races, and for failures under crashes and retries. */
 import { ACTIONS } from '../../shared/contract/flow.ts';
+import { unendedFlowIn } from '../../design/drawing/reading/flow-blocks.ts';
 import { examineFlows } from '../../design/flow/examine.ts';
-import { VOCABULARY } from '../../design/flow/vocabulary.ts';
+import { VOCABULARY } from '../../compat/shorthand/vocabulary.ts';
+import { drawingFor, isStandalone } from '../../design/flow/standalone.ts';
+import { WITHOUT_TERMINALS } from '../../design/flow/terminals.ts';
+import { UserError } from '../../shared/util/user-error.ts';
 import { parsed } from './arguments.ts';
 import type { CommandContext } from './command-context.ts';
-import { chartsIn } from './design.ts';
+import { chartsIn, textOf } from './design.ts';
 import { exitCodeOf, printFlows } from './flow-report.ts';
 import { UsageError } from './usage-error.ts';
 
 const USAGE = `usage: dsim flow FILE [options]
 
-  FILE        a Mermaid flowchart, or Markdown, with steps between "%% flow" and "%% end flow";
+  FILE        a flow's statements, with a line such as "store: PostgreSQL";
+              or a Mermaid flowchart, or Markdown, with a flow between "%% flow" and "%% end flow".
               FILE:LINE takes the flowchart at that line, and - reads standard input
   --sql       also prints a SQL counterexample as statements for two terminals
-  --steps     lists the shorthand steps
+  --steps     lists the shorthand steps of older flows
   --help      prints this help
 
 exit code: 0 every flow is safe or eventually right, 1 one is unsafe, 2 bad input, 3 one is undecided`;
@@ -32,20 +37,50 @@ export function runFlow(args: readonly string[], context: CommandContext): numbe
   }
   const [argument] = positionals;
   if (argument === undefined || positionals.length > 1) throw new UsageError(`Name one file.\n\n${USAGE}`);
-  const flows = chartsIn(argument, context).flatMap(({ text, file, offset }) =>
+  const charts = sourcesIn(argument, context);
+  const flows = charts.flatMap(({ text, file, offset }) =>
     examineFlows(text).map(({ line, report }) => ({ file, offset, line, report })),
   );
-  if (flows.length === 0)
-    throw new UsageError(`${argument} has no flow. Write its steps as comments between "%% flow" and "%% end flow".`);
+  if (flows.length === 0) throw new UsageError(whyNoFlow(argument, charts));
   printFlows(flows, context);
   for (const { report } of flows)
-    if (values.sql && report.failure?.terminals) context.print(`\n${report.failure.terminals}`);
+    if (values.sql)
+      context.print(
+        `\n${report.failure ? (report.failure.terminals ?? WITHOUT_TERMINALS) : 'There is no counterexample to print as SQL.'}`,
+      );
   const warnings = flows.flatMap(({ file, offset, report }) =>
     (report.warnings ?? []).map(({ line, message }) => `${file}:${offset + line + 1}: ${message}`),
   );
   for (const warning of new Set(warnings)) context.complain(warning);
   // A setting that couldn't be read may be the one that makes the flow unsafe.
   return exitCodeOf(flows) || (warnings.length > 0 ? 2 : 0);
+}
+
+interface Source {
+  readonly file: string;
+  readonly text: string;
+  readonly offset: number;
+}
+
+function sourcesIn(argument: string, context: CommandContext): readonly Source[] {
+  if (/:\d+$/.test(argument)) return chartsIn(argument, context);
+  // Standard input can be read only once.
+  const text = textOf(argument, context);
+  if (!/\.sql$/i.test(argument) && !isStandalone(text)) return chartsIn(argument, { ...context, readFile: () => text });
+  try {
+    return [{ file: argument, ...drawingFor(text) }];
+  } catch (error) {
+    throw error instanceof UserError ? new UsageError(`${argument}:1: ${error.message}`) : error;
+  }
+}
+
+function whyNoFlow(argument: string, sources: readonly Source[]): string {
+  for (const { file, text, offset } of sources) {
+    const line = unendedFlowIn(text);
+    if (line !== undefined)
+      return `${file}:${offset + line + 1}: The flow stops here. Begin each of its lines with "%%", and end it with "%% end flow".`;
+  }
+  return `${argument} has no flow. Write it as comments between "%% flow" and "%% end flow", or by itself after a line such as "store: PostgreSQL".`;
 }
 
 function tellSteps(): string {

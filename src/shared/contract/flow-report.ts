@@ -61,6 +61,8 @@ export const FlowReport = v.object({
   problems: v.pipe(v.array(FlowProblem), v.readonly()),
   /** What couldn't be read in the drawing, and so had no effect on the search. */
   warnings: v.exactOptional(v.array(FlowProblem)),
+  /** What limits the verdict, such as a branch that no run takes. */
+  notes: v.exactOptional(v.array(FlowProblem)),
   faults: v.exactOptional(v.array(FaultResult)),
   /** For a flow that passes, one request from start to finish without a fault. */
   example: v.exactOptional(Story),

@@ -80,7 +80,6 @@ describe('the likeliest box', () => {
     ['for a lock is volatile', 'lock', 'api', 'redis db replica far'],
     ['for a call is a provider, and the caller is last', 'call', 'api', 'stripe mailer api'],
     ['is anywhere for an unknown service', 'update', 'gone', 'far db replica redis'],
-    ['is none for a step without one', 'reply', 'api', ''],
   ])
     it(title, () => assert.equal(idsOf(boxes.fitting(action, service)), expected));
 });

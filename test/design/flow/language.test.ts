@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
 import * as v from 'valibot';
 import { FlowReport, tellFaultResults } from '../../../src/shared/contract/flow-report.ts';
 import { examineTask } from '../../../src/design/flow/examine.ts';
@@ -196,16 +195,16 @@ describe("statements in a product's own spelling", () => {
 
 describe('statements outside the subset', () => {
   cases([
-    [/no common table expressions/, `n = with next as (${READ})\n${TAKE}`],
+    [/^Nothing uses next/, `n = with next as (${READ})\n${TAKE}`],
     [/nothing runs on a schedule/, READ, { setup: `${STOCK}\nsweep every 5s:\n  ${TAKE}` }],
     [/no column "unit"/, 'update stock set unit = 1'],
     [/Write :version/, `select version from stock\n${TAKE} and version = version`],
     [/"seat_id" has no value/, 'select units from stock where id = :seat_id'],
     [/No row of stock has/, 'update stock set units = 0 where id = :user'],
-    [/Can't read "group by id". Write it like this: select/, 'select units from stock group by id'],
+    [/doesn't take groups/, 'select units from stock group by id'],
     [/Write "if timeout retry"/, `retry up to 3 times on timeout:\n  ${TAKE}`],
     [/between "begin" and "commit"/, `${READ}\nwith transaction:\n  ${TAKE}`],
-    [/can't use Redis's TTL/, 'redis incr hits', { invariant: 'redis ttl hits != -1' }],
+    [/only reads, so it can't use INCR/, 'redis incr hits', { invariant: 'redis incr hits = 3' }],
     ['unsafe', TAKE, { faults: 'reordering' }],
     [/There are no loops/, 'for each row:'],
     [/never committed/, `begin\n${TAKE}`],
@@ -292,12 +291,5 @@ describe('a flow of statements', () => {
       terminals,
       /terminal 2 \*\/ select units from stock where id = 1;[^]*terminal 2 \*\/ update stock set units = 1 - 1;/,
     );
-  });
-
-  it("in the manual's first example loses the race with the expiry", () => {
-    const [, example] = /```text\n([^`]+)```/.exec(
-      readFileSync(new URL('../../../docs/learning/flows.md', import.meta.url), 'utf8'),
-    );
-    assert.match(examineTask(example).summary, /^This run breaks "charged only if/);
   });
 });

@@ -48,7 +48,7 @@ describe("a scenario's race", () => {
     ['leaderboard', REDIS, ADD_ONCE, /^An accepted result is missing/],
     ['leaderboard', DURABLE, 'n = zscore score 1\nif n = 0 return 409', /^Only one of the two/],
     ['leaderboard', REDIS, 'zincrby board 1 p1', /no sorted set "board"\. Use "score"/],
-    ['leaderboard', REDIS, 'zincrby score 1', /^Can't read the operands/],
+    ['leaderboard', REDIS, 'zincrby score 1', /is incomplete\. .* zincrby KEY VALUE NAME/],
     ['leaderboard', REDIS, 'del score', /is a sorted set/],
     ['product-catalog', REDIS, 'return 200', /^No search index can keep/],
   ])

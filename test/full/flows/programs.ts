@@ -1,4 +1,4 @@
-/** Finds the programs of PostgreSQL and MySQL, and installs them when asked to. */
+/** Finds the programs of PostgreSQL, MySQL and Redis, and installs them when asked to. */
 import { existsSync, globSync } from 'node:fs';
 import path from 'node:path';
 import { mayInstallPackages } from '../../../scripts/lib/debian.ts';
@@ -13,20 +13,34 @@ const SOURCES = {
     remedy: 'Run: sudo apt-get install postgresql. As root on Debian, DSM_INSTALL=1 does that.',
     install: () => installServer('postgresql', 'postgresql'),
   },
+  Redis: {
+    remedy: 'Run: sudo apt-get install redis-server. As root on Debian, DSM_INSTALL=1 does that.',
+    install: () => installServer('redis-server', 'redis-server'),
+  },
   // Debian has only MariaDB.
   MySQL: {
     remedy:
       'Run: micromamba create -p FOLDER -c conda-forge mysql-server, and add FOLDER/bin to the PATH. ' +
       'As root on Debian, with micromamba or conda, DSM_INSTALL=1 does that.',
-    async install() {
-      const conda = find('micromamba') ?? find('conda');
-      if (!conda) return;
-      console.log(`Installing MySQL from conda-forge, in ${MYSQL_HOME}.`);
-      const source = ['--override-channels', '--channel', 'conda-forge', 'mysql-server=9'];
-      await runQuietly(conda, ['create', '--yes', '--prefix', MYSQL_HOME, ...source]);
-    },
+    install: () => installFromConda('mysql-server=9', MYSQL_HOME),
   },
 };
+
+async function installFromConda(name, home) {
+  const conda = find('micromamba') ?? find('conda');
+  if (!conda) return;
+  console.log(`Installing ${name} from conda-forge, in ${home}.`);
+  await runQuietly(conda, [
+    'create',
+    '--yes',
+    '--prefix',
+    home,
+    '--override-channels',
+    '--channel',
+    'conda-forge',
+    name,
+  ]);
+}
 
 function find(name) {
   const offPath = [...globSync('/usr/lib/postgresql/*/bin'), `${MYSQL_HOME}/bin`, '/usr/sbin'];

@@ -1,4 +1,4 @@
-/** Starts PostgreSQL or MySQL on loopback, in a folder of its own. */
+/** Starts PostgreSQL, MySQL or Redis on loopback, in a folder of its own. */
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { chmodSync, mkdtempSync, rmSync } from 'node:fs';
@@ -9,10 +9,11 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import mysql from 'mysql2/promise';
 import pg from 'pg';
 import { requireProgram } from './programs.ts';
+import { connectToRedis } from './redis-client.ts';
 
 const HOST = '127.0.0.1';
 
-/** Neither server runs as root. */
+/** No server runs as root. */
 const USER = process.getuid?.() === 0 ? { uid: 65_534, gid: 65_534 } : {};
 
 const PRODUCTS = {
@@ -23,7 +24,19 @@ const PRODUCTS = {
     run: (data, port) => ['-D', data, '-h', HOST, '-p', port, '-k', data, '-F', '-c', 'deadlock_timeout=20ms'],
     begin: (level) => [`begin isolation level ${level}`],
     waiting: 'select count(*) from pg_stat_activity where cardinality(pg_blocking_pids(pid)) > 0',
-    isExpected: ({ code }) => ['23505', '40001', '40P01'].includes(code),
+    clear: ['delete from c', 'delete from t'],
+    errors: {
+      '23505': 'duplicate',
+      '23514': 'constraint',
+      '23502': 'not null',
+      '23503': 'foreign key',
+      '22001': 'invalid value',
+      '22003': 'invalid value',
+      '40001': 'serialization',
+      '40P01': 'deadlock',
+      '55P03': 'locked',
+      '25P02': 'aborted',
+    },
     async connect(port) {
       const client = new pg.Client({ host: HOST, port, user: 'test', database: 'postgres' });
       await client.connect();
@@ -43,10 +56,27 @@ const PRODUCTS = {
       '--mysqlx=0',
       '--skip-log-bin',
       '--innodb-flush-log-at-trx-commit=0',
+      '--innodb-flush-method=nosync',
+      '--innodb-file-per-table=0',
+      '--innodb-doublewrite=0',
     ],
     begin: (level) => [`set transaction isolation level ${level}`, 'begin'],
     waiting: "select count(*) from performance_schema.data_locks where lock_status = 'WAITING'",
-    isExpected: ({ code }) => ['ER_DUP_ENTRY', 'ER_LOCK_DEADLOCK'].includes(code),
+    // Deleted rows would stay in the indexes for a while, and be locked.
+    clear: ['set foreign_key_checks = 0', 'truncate c', 'truncate t', 'set foreign_key_checks = 1'],
+    errors: {
+      1062: 'duplicate',
+      3819: 'constraint',
+      1048: 'not null',
+      1364: 'not null',
+      1451: 'foreign key',
+      1452: 'foreign key',
+      1264: 'invalid value',
+      1406: 'invalid value',
+      1690: 'invalid value',
+      1213: 'deadlock',
+      3572: 'locked',
+    },
     async connect(port) {
       const client = await mysql.createConnection({
         host: HOST,
@@ -57,10 +87,15 @@ const PRODUCTS = {
       });
       const query = async (text) => {
         const [rows] = await client.query(text);
-        return { rows, rowCount: rows['affectedRows'] };
+        return { rows, rowCount: rows['affectedRows'] ?? rows['length'] };
       };
       return { query, end: () => client.end() };
     },
+  },
+  Redis: {
+    runner: 'redis-server',
+    run: (_, port) => ['--bind', HOST, '--port', port, '--save', ''],
+    connect: (port) => connectToRedis(HOST, port),
   },
 };
 
@@ -72,20 +107,20 @@ async function freePort() {
   return port;
 }
 
-/** Runs the work with three connections, and stops the server afterward. */
+/** Runs the work with four connections, and stops the server afterward. */
 export async function withServer(name, work) {
   const product = PRODUCTS[name];
-  const creator = await requireProgram(name, product.creator);
+  const creator = product.creator && (await requireProgram(name, product.creator));
   const runner = await requireProgram(name, product.runner);
   const folder = mkdtempSync(path.join(tmpdir(), 'flows-'));
   chmodSync(folder, 0o777);
   const [data, port] = [path.join(folder, 'data'), await freePort()];
-  execFileSync(creator, product.create(data), { ...USER, cwd: folder, stdio: 'pipe' });
+  if (creator) execFileSync(creator, product.create(data), { ...USER, cwd: folder, stdio: 'pipe' });
   const child = spawn(runner, product.run(data, String(port)), { ...USER, cwd: folder, stdio: 'ignore' });
   const exited = once(child, 'exit');
   const clients = [];
   try {
-    for (let tries = 0; clients.length < 3; tries++) {
+    for (let tries = 0; clients.length < 4; tries++) {
       try {
         clients.push(await product.connect(port));
       } catch (error) {
@@ -93,7 +128,9 @@ export async function withServer(name, work) {
         await sleep(200);
       }
     }
-    return await work({ ...product, admin: clients[0], sessions: clients.slice(1) });
+    const [admin, ...sessions] = clients;
+    const version = async () => execFileSync(runner, ['--version'], { encoding: 'utf8' });
+    return await work({ ...product, admin, sessions, version });
   } finally {
     await Promise.all(clients.map((client) => client.end()));
     child.kill();

@@ -30,6 +30,25 @@ describe('dsim flow', () => {
     assert.match(complaints, /^seat\.md:12: CDN can't check and change a value in one step/);
   });
 
+  it('takes statements without a drawing, and names their own lines', async () => {
+    const sql =
+      '-- store: PostgreSQL\r\ntable seat (id primary key)\r\n\r\nbook:\r\n  delete from seat where id = 1\r\nfinally: count(seat) = 0';
+    const { exitCode, printed } = await flow(sql, 'seat.sql');
+    assert.equal(exitCode, 3);
+    assert.match(printed, /^seat\.sql:5: note: This delete never changes a row\.$/m);
+    assert.match((await flow('book:', 'seat.sql')).complaints, /seat\.sql:1: The flow names no store/);
+  });
+
+  it('names the line at which a flow breaks off', async () => {
+    const { complaints } = await flow(drawingWith(SEAT, 'race', 'update\nreply').replace('%% reply', 'reply'));
+    assert.match(complaints, /seat\.mmd:10: The flow stops here/);
+  });
+
+  it('says why --sql has nothing to print', async () => {
+    const readFile = () => drawingWith(SEAT, 'race', 'read → check → write → reply');
+    assert.match((await runDsim(['flow', 'seat.mmd', '--sql'], { readFile })).printed, /can be typed into terminals/);
+  });
+
   it('exits with 2 if the drawing has no flow', async () => {
     const { exitCode, complaints } = await flow(DRAWING);
     assert.equal(exitCode, 2);

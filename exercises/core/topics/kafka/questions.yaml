@@ -167,22 +167,30 @@ questions:
         - { name: count, rule: counter }
       faults: [crash with retry, redelivery]
       requests: 1
+      given: |
+        table ad (id primary key, total)
+        insert into ad values (1, 0)
+        click x1:
+          # Each append gets an offset of its own.
+          offset = uuid()
+          publish to clicks {id: :request_id, offset: :offset}
+          return 200
+        consumer of clicks on worker:
+        finally: ad.total = 1 else "The click isn't counted exactly once."
     broken: |
-      publish to clicks
-      reply
-      consumer of clicks on worker, single writer:
-      begin in db
-      claim offset in db
-      update count in db
-      commit
+      table processed (id primary key)
+      consumer of clicks:
+        begin
+        insert into processed values (message.offset) on conflict do nothing
+        if rows = 1: update ad set total = total + 1 where id = 1
+        commit
     steps: |
-      publish to clicks
-      reply
-      consumer of clicks on worker, single writer:
-      begin in db
-      claim ID in db
-      update count in db
-      commit
+      table processed (id primary key)
+      consumer of clicks:
+        begin
+        insert into processed values (message.id) on conflict do nothing
+        if rows = 1: update ad set total = total + 1 where id = 1
+        commit
     solution: |
       The phone's retry is appended as a second record with its own offset. The consumer processes each record exactly once, and so counts the click twice.
 

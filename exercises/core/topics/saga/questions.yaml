@@ -159,31 +159,51 @@ questions:
     difficulty: advanced
     title: A transfer between two shards
     prompt: |
-      A durable workflow moves money between two shards. After a worker crashes, the workflow resumes where it was. The sender's balance covers exactly one transfer.
+      A durable workflow moves money between two shards. Each of its two activities is a task in a queue, which another worker takes over after a crash. The sender's balance covers exactly one transfer.
     drawing: |
       flowchart LR
-        users[Users] --> api[Transfer service] --> worker[Workflow worker]
-        worker --> sender[(Postgres shard A)] & receiver[(Postgres shard B)]
+        users[Users] --> api[Transfer service] --> tasks[[Task queue]] --> worker[Workflow worker]
+        worker --> sender[(Postgres shard A)] & receiver[(Postgres shard B)] & tasks
     effect:
       records:
         - { name: balance, rule: limited stock, example: the last $80 }
         - { name: credit, rule: counter }
       faults: [crash with retry]
       requests: 1
+      given: |
+        table payer (id primary key, balance) in sender
+        table payee (id primary key, balance) in receiver
+        insert into payer values (1, 80)
+        insert into payee values (2, 0)
+        transfer x1:
+          publish to debit {id: :request_id}
+          return 202
+        consumer of debit on worker:
+        consumer of credit on worker:
+        finally: payer.balance = 0 and payee.balance = 80 else "The $80 doesn't arrive exactly once."
     broken: |
-      start workflow
-      reply pending
-      workflow on worker:
-      update balance in sender
-      update credit in receiver
-      reply
+      consumer of debit:
+        update payer set balance = balance - 80 where id = 1 and balance >= 80
+        if rows = 0 return 409
+        publish to credit {id: message.id}
+      consumer of credit:
+        update payee set balance = balance + 80 where id = 2
     steps: |
-      start workflow
-      reply pending
-      workflow on worker:
-      update balance in sender with key
-      update credit in receiver with key
-      reply
+      table debits (id primary key) in sender
+      table credits (id primary key) in receiver
+      consumer of debit:
+        begin
+        insert into debits values (message.id) on conflict do nothing
+        if rows = 1:
+          update payer set balance = balance - 80 where id = 1 and balance >= 80
+          if rows = 0 return 409
+        commit
+        publish to credit {id: message.id}
+      consumer of credit:
+        begin
+        insert into credits values (message.id) on conflict do nothing
+        if rows = 1: update payee set balance = balance + 80 where id = 2
+        commit
     solution: |
       A worker can crash after an activity has committed but before the engine has recorded that, so **activities run at least once**. A repeated credit pays twice. A repeated debit fails for lack of funds, and the transfer is refused with the money already gone.
 

@@ -2,9 +2,7 @@
 import type { IntendedEffect } from '../../../shared/contract/flow.ts';
 import { greatest } from '../../../shared/util/greatest.ts';
 import { flowBlocksIn, withSteps } from '../../../design/drawing/reading/flow-blocks.ts';
-import { readDesign } from '../../../design/drawing/reading/read-design.ts';
-import { Boxes } from '../../../design/flow/boxes.ts';
-import { readFlow } from '../../../design/flow/flow-text.ts';
+import { codeOf } from '../../../design/flow/flow-text.ts';
 import type { TopicQuestion } from '../../practice/topic-question.ts';
 import type { ChallengeRecord } from '../challenges/record.ts';
 
@@ -19,10 +17,10 @@ export function closestDrill(
   unsafe: ChallengeRecord['unsafe'],
   effect: IntendedEffect,
 ): TopicQuestion | undefined {
-  const steps = stepsIn(unsafe?.design ?? '', effect);
+  const steps = stepsIn(unsafe?.design ?? '');
   const scored = questions.flatMap(({ topic, question }) => {
     if (question.kind !== 'flow') return [];
-    const broken = stepsIn(withSteps(question.drawing, question.broken ?? ''), question.effect);
+    const broken = stepsIn(withSteps(question.drawing, question.broken ?? ''));
     const breaksAlike = unsafe?.needsFault === question.effect.faults.some((fault) => fault !== 'race');
     const score =
       overlap(traitsOf(effect), traitsOf(question.effect)) + 2 * overlap(steps, broken) + Number(breaksAlike);
@@ -39,12 +37,12 @@ function traitsOf({ records, calls, event }: IntendedEffect): string[] {
   ];
 }
 
-function stepsIn(text: string, effect: IntendedEffect): string[] {
-  const [block] = flowBlocksIn(text);
-  const reading = readDesign(text);
-  if (!block || !reading.isDesign) return [];
-  const { flow } = readFlow(block, new Boxes(reading), effect);
-  return flow.flatMap(({ steps }) => steps.map(({ action }) => action));
+/** The first word of each statement. */
+function stepsIn(design: string): string[] {
+  const [block] = flowBlocksIn(design);
+  return block
+    ? codeOf(block).flatMap(({ text }) => /^ *(?:\w+ = )?([a-z]+)\b(?!.*:$)/.exec(text.toLowerCase())?.[1] ?? [])
+    : [];
 }
 
 /** The Jaccard index. */

@@ -42,6 +42,14 @@ export function flowBlocksIn(text: string): readonly FlowBlock[] {
   return blocks;
 }
 
+/** The line at which the comments after a plain "%% flow" stop, if they do so before any "%% end flow". */
+export function unendedFlowIn(text: string): number | undefined {
+  const lines = text.trimEnd().split('\n');
+  const opening = lines.findIndex((line) => /^\s*%%\s*flow\s*$/i.test(line));
+  const end = lines.findIndex((line, at) => at > opening && /^\s*(?!%%)\S/.test(line));
+  return opening < 0 ? undefined : end < 0 ? lines.length - 1 : end;
+}
+
 /** The drawing with these lines as its first flow. Without lines, that flow is removed. */
 export function withFlowLines(text: string, lines: readonly string[]): string {
   const lineBreak = text.includes('\r\n') ? '\r\n' : '\n';

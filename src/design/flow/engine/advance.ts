@@ -1,16 +1,24 @@
-/** Runs an attempt's instructions, up to the next step before which others can act. */
+/**
+ * Runs an attempt's instructions, up to the next step before which others can act.
+ *
+ * Starting to wait for a row lock is a move, because it changes what others see: the statement keeps its snapshot and
+ * the locks that it has so far, and it can now be part of a deadlock. Going on waiting is not. Once the lock is free,
+ * the statement runs again from its start.
+ */
 import type { FlowFault } from '../../../shared/contract/flow.ts';
 import { answer, end, nextStepOf, releaseAll, start, unlock } from './attempts.ts';
 import { Evaluator } from './evaluate.ts';
-import type { Scene, StepEvent } from './events.ts';
-import { NotModeled } from './functions.ts';
+import type { Environment } from './environment.ts';
+import type { StepEvent } from './events.ts';
+import { runCommand, watch } from './keyspace.ts';
 import { publish } from './messages.ts';
 import { ERROR, ROWS, type Failure, type Instruction, type Statement, type Step } from './program.ts';
 import { recordCommit } from './replication.ts';
 import { deadlockOf, isFromLockOrder } from './row-locks.ts';
 import { Execution } from './statements.ts';
 import { begin, close, commit } from './transactions.ts';
-import { addDeliveries, type Attempt, type Transaction } from './world.ts';
+import { InvalidValue, NotModeled, type Value } from './values.ts';
+import { addDeliveries, TOUCHED, type Attempt, type Transaction } from './world.ts';
 
 /** After an instruction, the move goes on, is complete, or turns out to be impossible for now. */
 type Progress = 'goes on' | 'moved' | 'blocked';
@@ -20,15 +28,15 @@ const SERVER_ERROR = 500;
 /** After these, trying again can help. */
 const TRANSIENT: ReadonlySet<Failure> = new Set(['serialization', 'deadlock', 'timeout'] as const);
 
-/** Takes the attempt's next step. @returns false if it has to wait, or if the scene's mishap can't happen there */
-export function advance(scene: Scene, attempt: Attempt, fault?: FlowFault): boolean {
-  const { isSingleWriter, trigger } = scene.program.operations[attempt.operation]!;
+/** Takes the attempt's next step. @returns false if it has to wait, or if the move's fault can't happen there */
+export function advance(env: Environment, attempt: Attempt, fault?: FlowFault): boolean {
+  const { isSingleWriter, trigger } = env.program.operations[attempt.operation]!;
   if (isSingleWriter && trigger.kind === 'request' && attempt.next === 0) {
     const isRival = (other: Attempt): boolean => other !== attempt && other.operation === attempt.operation;
-    if (scene.world.attempts.some((other) => isRival(other) && other.isOwner)) return false;
+    if (env.world.attempts.some((other) => isRival(other) && other.isOwner)) return false;
     attempt.isOwner = true;
   }
-  return new Turn(scene, attempt, fault).take() && scene.mishap === undefined;
+  return new Turn(env, attempt, fault).take() && env.fault === undefined;
 }
 
 class Turn extends Evaluator {
@@ -42,28 +50,42 @@ class Turn extends Evaluator {
   /** After a write, the step can't be left halfway and started again. */
   private hasWritten = false;
 
-  constructor(scene: Scene, attempt: Attempt, fault: FlowFault | undefined) {
-    super(scene, attempt.request, attempt);
+  constructor(env: Environment, attempt: Attempt, fault: FlowFault | undefined) {
+    super(env, attempt.request, attempt);
     this.attempt = attempt;
     this.fault = fault;
     this.next = attempt.next;
   }
 
   take(): boolean {
-    const { instructions } = this.scene.program.operations[this.attempt.operation]!;
-    for (;;) {
-      const progress = this.execute(instructions[this.next++]!);
-      if (progress !== 'goes on') return progress === 'moved';
+    const { instructions } = this.env.program.operations[this.attempt.operation]!;
+    try {
+      for (;;) {
+        const progress = this.execute(instructions[this.next++]!);
+        if (progress !== 'goes on') return progress === 'moved';
+      }
+    } catch (error) {
+      if (error instanceof NotModeled) error.line ??= this.step?.line;
+      throw error;
     }
   }
 
   private execute(instruction: Instruction): Progress {
-    const { scene, attempt } = this;
+    const { env, attempt } = this;
     switch (instruction.kind) {
       case 'step':
         return this.enter(instruction);
       case 'assign':
-        attempt.variables[instruction.index] = this.valueOf(instruction.value);
+        return this.assign(instruction);
+      case 'branch':
+        env.coverage?.instructions.add(instruction);
+        break;
+      case 'watch':
+        watch(env, attempt, instruction.table, this.valueOf(instruction.key));
+        break;
+      case 'unwatch':
+        attempt.variables[ROWS] = Number(attempt.watched !== TOUCHED);
+        attempt.watched = [];
         break;
       case 'jump':
         if (!instruction.unless || !this.holds(instruction.unless)) this.next = instruction.to.at;
@@ -77,11 +99,12 @@ class Turn extends Evaluator {
       case 'delete':
         return this.run(instruction);
       case 'begin':
-        if (attempt.transactions.length > 0) throw new NotModeled('a transaction begins inside another one');
+        if (attempt.transactions.length > 0)
+          throw new NotModeled('a transaction begins inside another one', 'Commit or roll back the first one.');
         begin(attempt, instruction.box, instruction.level, false);
         break;
       case 'commit':
-        return attempt.transactions.every((each) => commit(scene, attempt, each))
+        return attempt.transactions.every((each) => commit(env, attempt, each))
           ? 'goes on'
           : this.fail('serialization');
       case 'rollback':
@@ -91,60 +114,80 @@ class Turn extends Evaluator {
       case 'unlock':
         return this.changeLock(instruction);
       case 'publish':
-        publish(scene, instruction, attempt.request, attempt.variables);
+        publish(env, instruction, attempt.request, attempt.variables);
         break;
       case 'ack':
         attempt.message = -1;
         break;
       case 'spawn':
-        start(scene, instruction.operation, attempt.request).variables = attempt.variables.slice();
+        start(env, instruction.operation, attempt.request).variables = attempt.variables.slice();
         break;
       case 'answer':
-        answer(scene, attempt, Number(this.valueOf(instruction.status)));
+        answer(env, attempt, Number(this.valueOf(instruction.status)));
         break;
       case 'fail':
         return this.fail(instruction.error);
       case 'wait':
         return 'blocked';
       case 'restart':
-        releaseAll(scene.world, attempt);
-        scene.events?.push({ kind: 'start over', actor: attempt });
+        releaseAll(env.world, attempt);
+        env.events?.push({ kind: 'start over', actor: attempt });
         attempt.next = 0;
         return 'moved';
       case 'stop':
-        end(scene.world, attempt);
+        end(env.world, attempt);
         return 'moved';
     }
     return 'goes on';
   }
 
   private enter(step: Step): Progress {
-    const { scene, attempt } = this;
+    const { env, attempt } = this;
     if (step.pauses) attempt.next = this.next - 1;
     if (step.pauses && this.step && !this.step.leads) return 'moved';
     this.step = step;
-    if (!scene.events) return 'goes on';
+    if (!env.events) return 'goes on';
     this.event = { kind: 'step', actor: attempt, step, variables: attempt.variables.slice(), notes: [] };
-    if (!step.leads) [this.event.fault, this.event.mishap, this.fault] = [this.fault, scene.mishap, undefined];
-    scene.events.push(this.event);
+    if (!step.leads) {
+      // The move's fault is told once, with the first step that others can see.
+      Object.assign(this.event, { fault: this.fault, variant: env.fault });
+      this.fault = undefined;
+    }
+    env.events.push(this.event);
     return 'goes on';
   }
 
+  private assign({ index, value }: Instruction & { kind: 'assign' }): Progress {
+    try {
+      this.attempt.variables[index] = this.valueOf(value);
+      return 'goes on';
+    } catch (error) {
+      if (!(error instanceof InvalidValue) || value.kind !== 'redis') throw error;
+      if (value.command.isQueued) throw new NotModeled(`inside MULTI, ${error.message}`, 'Use another key.');
+      return this.fail('invalid value');
+    }
+  }
+
+  protected override runRedis(...[call, operands]: Parameters<Evaluator['runRedis']>): Value {
+    return runCommand(this.env, call, operands, this.attempt);
+  }
+
   private run(statement: Statement): Progress {
-    const { scene, attempt } = this;
-    const { generated } = scene.world;
-    const execution = new Execution(scene, attempt, statement);
+    const { env, attempt } = this;
+    const { generated } = env.world;
+    const execution = new Execution(env, attempt, statement);
     const { transaction } = execution;
     const wants = (this.awaited ??= transaction.wants);
-    const interruption = execution.run(scene.program.operations[attempt.operation]!.live[this.next]!);
+    const interruption = execution.run(env.program.operations[attempt.operation]!.live[this.next]!);
     if (!interruption) {
       this.hasWritten ||= statement.kind !== 'select';
+      if (attempt.variables[ROWS]) env.coverage?.instructions.add(statement);
       return 'goes on';
     }
     if (interruption !== 'waits' && interruption !== 'under way') return this.abort(transaction, interruption);
-    scene.world.generated = generated;
-    if (this.hasWritten || this.step !== nextStepOf(scene.program, attempt)) return 'blocked';
-    const isStillWaiting = wants && wants.range === transaction.wants?.range && wants.mode === transaction.wants.mode;
+    env.world.generated = generated;
+    if (this.hasWritten || this.step !== nextStepOf(env.program, attempt)) return 'blocked';
+    const isStillWaiting = wants && wants.target === transaction.wants?.target && wants.mode === transaction.wants.mode;
     if (isStillWaiting) return this.breakDeadlock(transaction);
     if (this.step.isCompound && transaction.level.reads === 'latest') transaction.snapshot = undefined;
     const leavesTrace = transaction.locks.length > 0 || transaction.snapshot !== undefined;
@@ -155,8 +198,8 @@ class Turn extends Evaluator {
 
   /** The store may pick any transaction of the circle, so each one's next move is to be the victim. */
   private breakDeadlock(transaction: Transaction): Progress {
-    const { program, world } = this.scene;
-    const circle = deadlockOf(this.scene, transaction);
+    const { program, world } = this.env;
+    const circle = deadlockOf(this.env, transaction);
     if (circle.length === 0) return 'blocked';
     world.hadDeadlock = program.facts.has('deadlocks');
     const isHandled = this.step!.onError && !this.step!.isCompound;
@@ -167,14 +210,14 @@ class Turn extends Evaluator {
   /** In PostgreSQL, any error dooms the transaction. InnoDB undoes only the statement, except after a deadlock. */
   private abort(transaction: Transaction, error: Failure): Progress {
     const { box, level, isImplicit } = transaction;
-    const { scansLatest } = this.scene.program.stores.get(box)!;
-    if (isImplicit || !scansLatest || error === 'deadlock') close(this.attempt, transaction);
-    if (!isImplicit && !scansLatest) begin(this.attempt, box, level, false).isAborted = true;
+    const { isInnoDb } = this.env.program.stores.get(box)!;
+    if (isImplicit || !isInnoDb || error === 'deadlock') close(this.attempt, transaction);
+    if (!isImplicit && !isInnoDb) begin(this.attempt, box, level, false).isAborted = true;
     return this.fail(error);
   }
 
   private fail(error: Failure): Progress {
-    const { scene, attempt } = this;
+    const { env, attempt } = this;
     if (this.event) this.event.interruption = error;
     [attempt.variables[ROWS], attempt.variables[ERROR]] = [0, error];
     const { onError } = this.step!;
@@ -182,25 +225,28 @@ class Turn extends Evaluator {
       this.next = onError.at;
       return 'goes on';
     }
-    if (attempt.message >= 0 && TRANSIENT.has(error)) addDeliveries(scene.world, attempt.message, 1);
-    answer(scene, attempt, SERVER_ERROR);
-    end(scene.world, attempt);
+    if (attempt.message >= 0 && TRANSIENT.has(error)) addDeliveries(env.world, attempt.message, 1);
+    answer(env, attempt, SERVER_ERROR);
+    end(env.world, attempt);
     return 'moved';
   }
 
   /** Sets the count of rows to whether it worked. */
   private changeLock(instruction: Instruction & { kind: 'lock' | 'unlock' }): Progress {
-    const { scene, attempt } = this;
+    const { env, attempt } = this;
     const { box } = instruction;
-    const name = scene.program.slots.numberOfValue(`${box} ${this.valueOf(instruction.name)}`);
-    const holder = scene.world.attempts.find(({ locks }) => locks.some((each) => each.name === name));
+    const name = env.program.slots.numberOfValue(`${box} ${this.valueOf(instruction.name)}`);
+    const holder = env.world.attempts.find(({ locks }) => locks.some((each) => each.name === name));
     if (instruction.kind === 'unlock') {
       attempt.variables[ROWS] = Number(holder === attempt);
-      if (holder === attempt) unlock(scene.world, attempt, name);
+      if (holder === attempt) unlock(env.world, attempt, name);
       return 'goes on';
     }
     const { lasts } = instruction;
     const transaction = attempt.transactions.find((each) => each.box === box);
+    if (transaction?.isAborted) return this.fail('aborted');
+    if (holder === attempt && lasts === 'session' && this.step!.line !== undefined && !this.step!.isCompound)
+      throw new NotModeled('a session takes a lock that it already has', 'Release it before you take it again.');
     // Asking for the lock is a statement, so the snapshot is older than the wait.
     if (transaction?.level.refusesChangedRows && !transaction.snapshot) {
       transaction.snapshot = [];
@@ -210,7 +256,7 @@ class Turn extends Evaluator {
     attempt.variables[ROWS] = Number(!holder || (holder === attempt && lasts !== 'lease'));
     if (holder || (lasts === 'transaction' && !transaction)) return 'goes on';
     attempt.locks = [...attempt.locks, { box, name, lasts }];
-    recordCommit(scene, box, [], name);
+    recordCommit(env, box, [], name);
     return 'goes on';
   }
 }

@@ -1,6 +1,6 @@
 /** The life of an attempt: it starts, answers its client, and ends or crashes. */
 import type { FlowFault } from '../../../shared/contract/flow.ts';
-import type { Scene } from './events.ts';
+import type { Environment } from './environment.ts';
 import type { Program, Step } from './program.ts';
 import { forgetLock } from './replication.ts';
 import {
@@ -21,7 +21,7 @@ export const nextStepOf = ({ operations }: Program, { operation, next }: Attempt
   operations[operation]!.instructions[next] as Step;
 
 export function start(
-  { program, world, events }: Scene,
+  { program, world, events }: Environment,
   operation: number,
   request: number,
   fault?: FlowFault,
@@ -34,6 +34,7 @@ export function start(
     variables: program.variables.map(() => null),
     transactions: [],
     locks: [],
+    watched: [],
     message: -1,
     offset: 0,
     isOwner: false,
@@ -47,7 +48,7 @@ export function start(
 }
 
 /** A client keeps the first final answer. Other operations reach it only if the request leaves that to them. */
-export function answer({ program, world, events }: Scene, attempt: Attempt, status: number): void {
+export function answer({ program, world, events }: Environment, attempt: Attempt, status: number): void {
   const known = world.answers[attempt.request];
   const isOwn = program.requests[attempt.request]!.operation === attempt.operation;
   const isHeard = isOwn
@@ -66,6 +67,7 @@ export function unlock(world: World, attempt: Attempt, name: number): void {
 /** Rolls back what is open, and releases the locks. */
 export function releaseAll(world: World, attempt: Attempt): void {
   attempt.transactions = [];
+  attempt.watched = [];
   for (const { name } of attempt.locks) unlock(world, attempt, name);
 }
 
@@ -75,8 +77,8 @@ export function end(world: World, attempt: Attempt): void {
   world.attempts = world.attempts.filter((other) => other !== attempt);
 }
 
-export function crash(scene: Scene, attempt: Attempt, fault: FlowFault): void {
-  const { program, world, events } = scene;
+export function crash(env: Environment, attempt: Attempt, fault: FlowFault): void {
+  const { program, world, events } = env;
   events?.push({ kind: 'crash', actor: attempt, fault });
   const { resumesAt } = nextStepOf(program, attempt);
   if (resumesAt) {
@@ -87,6 +89,6 @@ export function crash(scene: Scene, attempt: Attempt, fault: FlowFault): void {
   if (attempt.message >= 0) addDeliveries(world, attempt.message, 1);
   end(world, attempt);
   if (!isAwaited(program, world, attempt)) return;
-  if (fault === 'crash with retry') start(scene, attempt.operation, attempt.request);
+  if (fault === 'crash with retry') start(env, attempt.operation, attempt.request);
   else world.answers = world.answers.with(attempt.request, GONE);
 }

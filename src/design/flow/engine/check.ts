@@ -1,15 +1,14 @@
-/** Searches every interleaving of a program, with more and more faults, so that the simplest failure is found first. */
+/** Searches the runs of a program for damage, and says what the search covered. */
 import type { FlowFault } from '../../../shared/contract/flow.ts';
-import {
-  movesTo,
-  statesOf,
-  type Reached,
-  type TransitionSystem,
-} from '../../../engine/check/search/transition-system.ts';
-import { Scene, type FlowEvent } from './events.ts';
-import { faultMoves, ordinaryMoves, type Move } from './moves.ts';
-import type { Program, Repair } from './program.ts';
-import { encode, firstWorld, type World } from './world.ts';
+import { Environment, type Coverage } from './environment.ts';
+import type { FlowEvent } from './events.ts';
+import { eventsTo, Explorer, type Reached } from './explorer.ts';
+import { ordinaryMoves } from './moves.ts';
+import type { Expression, Program, Repair } from './program.ts';
+import { isReducible, Reduction } from './reduction.ts';
+import { fullSearch, reducedSearch, type CheckedState, type Visit } from './search.ts';
+import type { NotModeled } from './values.ts';
+import { firstWorld, type World } from './world.ts';
 
 export interface FlowLimits {
   /** In one run. A race doesn't count. */
@@ -17,16 +16,13 @@ export interface FlowLimits {
   readonly states: number;
 }
 
-export const FLOW_LIMITS: FlowLimits = { faults: 2, states: 200_000 };
+export const FLOW_LIMITS: FlowLimits = { faults: 2, states: 1_000_000 };
 
-/** A state, and what a judge has to know about the way there. */
-export interface Moment {
-  readonly scene: Scene;
-  /** Whether attempts are running, and none can go on. */
-  readonly isStuck: boolean;
-  readonly hadFault: boolean;
-  readonly isSequential: boolean;
-}
+/** Most flows are decided within these states, and the full search is needed for the shortest counterexample anyway. */
+const FIRST_STATES = 1_000;
+
+/** The full search keeps each state, so this bounds its memory. */
+export const MAX_FULL_STATES = 30_000;
 
 /** Damage that the search has found in a run of a flow. */
 export interface DamageFinding<Damage> {
@@ -38,10 +34,12 @@ export interface DamageFinding<Damage> {
 
 /** What has to hold. */
 export interface Judge<Damage> {
-  readonly findingAt: (moment: Moment) => DamageFinding<Damage> | undefined;
+  readonly findingAt: (state: CheckedState) => DamageFinding<Damage> | undefined;
   readonly allowsRepairs: boolean;
   /** What some run has to reach, so that doing nothing doesn't pass. */
-  readonly goals: readonly { readonly isReached: (scene: Scene) => boolean; readonly otherwise: Damage }[];
+  readonly goals: readonly { readonly isReached: (env: Environment) => boolean; readonly otherwise: Damage }[];
+  /** All that it evaluates before a run has ended, if it can say. The search can then leave out more states. */
+  readonly always?: readonly Expression[] | undefined;
 }
 
 export interface Counterexample<Damage> extends DamageFinding<Damage> {
@@ -55,109 +53,105 @@ export type FlowResult<Damage> = {
   readonly states: number;
   /** The faults that could strike somewhere. */
   readonly applied: ReadonlySet<FlowFault>;
+  readonly coverage: Coverage;
 } & (
   | { readonly verdict: 'safe' }
   /** Only a repair makes it right, and the judge allows that. */
   | { readonly verdict: 'eventually right'; readonly repairs: readonly Repair[] }
   | { readonly verdict: 'unsafe'; readonly counterexample: Counterexample<Damage> }
   /** The search hit its limit. Runs with fewer than `faults` faults were all searched, and are right. */
-  | { readonly verdict: 'undecided'; readonly faults: number }
+  | { readonly verdict: 'undecided'; readonly faults: number; readonly gap?: undefined }
+  /** Some runs left the model, and the others are right. */
+  | { readonly verdict: 'undecided'; readonly gap: NotModeled }
 );
 
-interface Visit extends Moment {
-  readonly reached: Reached<World, Move>;
+export function checkFlow<Damage>(program: Program, judge: Judge<Damage>, limits = FLOW_LIMITS): FlowResult<Damage> {
+  const inFull = (states: number): FlowResult<Damage> =>
+    resultOf(program, judge, Math.min(states, limits.states), (explorer) => fullSearch(explorer, limits.faults));
+  const hitsLimit = (result: FlowResult<Damage>): boolean => result.verdict === 'undecided' && !result.gap;
+  const first = inFull(FIRST_STATES);
+  if (!hitsLimit(first) || limits.states <= FIRST_STATES) return first;
+  const reduced = resultOf(program, judge, limits.states, (explorer) =>
+    reducedSearch(
+      explorer,
+      limits.faults,
+      judge.always && isReducible(program) ? new Reduction(explorer, judge.always) : undefined,
+    ),
+  );
+  if (reduced.verdict !== 'unsafe' && !hitsLimit(reduced)) return reduced;
+  const shortest = inFull(MAX_FULL_STATES);
+  return hitsLimit(shortest) ? reduced : shortest;
 }
 
-/**
- * Searches the runs of a flow for damage.
- * @throws NotModeled if a run leaves what the model covers
- */
-export function checkFlow<Damage>(
+function resultOf<Damage>(
   program: Program,
   judge: Judge<Damage>,
-  limits: FlowLimits = FLOW_LIMITS,
+  maxStates: number,
+  search: (explorer: Explorer) => Iterable<Visit>,
 ): FlowResult<Damage> {
+  const explorer = new Explorer(program);
+  const { applied, coverage } = explorer;
   const repaired = new Map<Repair, Counterexample<Damage>>();
-  const applied = new Set<FlowFault>();
   let { goals } = judge;
   let states = 0;
   let longest: Visit | undefined;
-  for (const visit of search(program, limits.faults, applied)) {
-    if (states === limits.states) return { verdict: 'undecided', faults: visit.reached.faults, states, applied };
+  const unsafe = (counterexample: Counterexample<Damage>): FlowResult<Damage> => ({
+    verdict: 'unsafe',
+    counterexample,
+    states,
+    applied,
+    coverage,
+  });
+  for (const visit of search(explorer)) {
+    if (states === maxStates) return { verdict: 'undecided', faults: visit.budget, states, applied, coverage };
     states++;
-    if (visit.isSequential) longest = visit;
-    if (goals.length > 0) goals = goals.filter(({ isReached }) => !isReached(visit.scene));
-    const finding = judge.findingAt(visit);
-    if (!finding || (finding.repair && repaired.has(finding.repair))) continue;
-    const counterexample = counterexampleAt(visit, finding);
-    if (!finding.repair) return { verdict: 'unsafe', counterexample, states, applied };
-    repaired.set(finding.repair, counterexample);
-  }
-  if (goals[0])
-    return {
-      verdict: 'unsafe',
-      counterexample: counterexampleAt(longest!, { damage: goals[0].otherwise }),
-      states,
-      applied,
-    };
-  const [first] = repaired.values();
-  if (!first) return { verdict: 'safe', states, applied };
-  if (!judge.allowsRepairs) return { verdict: 'unsafe', counterexample: first, states, applied };
-  return { verdict: 'eventually right', repairs: [...repaired.keys()], states, applied };
-}
-
-/** Visits every state. One request at a time comes first, because logic that is wrong needs no race to show. */
-export function* search(program: Program, maxFaults: number, applied = new Set<FlowFault>()): Generator<Visit> {
-  for (const isSequential of program.faults.length > 0 ? [true, false] : [true]) {
-    const faults = new Set(isSequential ? [] : program.faults);
-    const system: TransitionSystem<World, Move> = {
-      initial: firstWorld(program),
-      moves: (world) => ordinaryMoves(new Scene(program, world), faults),
-      faults: (world) => faultMoves(new Scene(program, world), faults),
-      apply: (before, move) => {
-        const world = after(program, before, move);
-        if (world && move.fault) applied.add(move.fault);
-        return world;
-      },
-      encode: (world, into) => encode(program, world, into),
-    };
-    for (const { reached, enabled } of statesOf(system, isSequential ? 0 : maxFaults)) {
-      const { length } = reached.state.attempts;
-      if (length > 1 && faults.has('race')) applied.add('race');
-      const isStuck = length > 0 && !enabled.some(({ isProgress }) => isProgress);
-      yield { reached, scene: new Scene(program, reached.state), isStuck, hadFault: reached.faults > 0, isSequential };
+    if (visit.isSequential && visit.reached.world.attempts.length === 0) longest = visit;
+    try {
+      if (goals.length > 0) goals = goals.filter(({ isReached }) => !isReached(visit.env));
+      const finding = judge.findingAt(visit);
+      if (finding && !finding.repair) return unsafe(counterexampleAt(visit, finding));
+      if (finding?.repair && !repaired.has(finding.repair))
+        repaired.set(finding.repair, counterexampleAt(visit, finding));
+    } catch (error) {
+      explorer.drop(error);
     }
   }
+  const [first] = repaired.values();
+  if (goals[0] && !explorer.gap) return unsafe(counterexampleAt(longest!, { damage: goals[0].otherwise }));
+  if (first && !judge.allowsRepairs) return unsafe(first);
+  if (explorer.gap) return { verdict: 'undecided', gap: explorer.gap, states, applied, coverage };
+  if (!first) return { verdict: 'safe', states, applied, coverage };
+  return { verdict: 'eventually right', repairs: [...repaired.keys()], states, applied, coverage };
 }
 
 const MAX_PLAIN_MOVES = 100;
 
 /** The first request and all that follows from it, with nothing in its way. */
 export function plainRun(program: Program): readonly FlowEvent[] {
-  const events: FlowEvent[] = [];
-  let world = firstWorld(program);
+  const explorer = new Explorer(program);
+  let reached: Reached = { world: firstWorld(program), faults: 0 };
   for (let count = 0; count < MAX_PLAIN_MOVES; count++) {
-    const before = world;
-    const move = ordinaryMoves(new Scene(program, before), new Set()).find(
-      (each) => (count === 0 || each.isProgress) && after(program, before, each),
+    const moves = ordinaryMoves(new Environment(program, reached.world), new Set());
+    const next: Reached[] = [];
+    explorer.takeAll(
+      reached,
+      moves.filter((move) => count === 0 || move.isProgress),
+      next,
     );
-    if (!move) break;
-    world = after(program, before, move, events)!;
+    if (!next[0]) break;
+    [reached] = next;
   }
-  return events;
-}
-
-/** The world after a move, or undefined if the move has to wait. */
-export function after(program: Program, before: World, move: Move, events?: FlowEvent[]): World | undefined {
-  const world = { ...before };
-  return move.make(new Scene(program, world, events)) === false ? undefined : world;
+  return eventsTo(program, reached);
 }
 
 function counterexampleAt<Damage>(
-  { reached, scene: { program }, isSequential }: Visit,
+  { reached, env: { program }, isSequential }: Visit,
   finding: DamageFinding<Damage>,
 ): Counterexample<Damage> {
-  const events: FlowEvent[] = [];
-  const end = movesTo(reached).reduce((world, move) => after(program, world, move, events)!, firstWorld(program));
-  return { ...finding, events, end, needsRace: !isSequential && reached.faults === 0 };
+  return {
+    ...finding,
+    events: eventsTo(program, reached),
+    end: reached.world,
+    needsRace: !isSequential && reached.faults === 0,
+  };
 }

@@ -1,38 +1,60 @@
 /** Evaluates expressions and queries. */
-import type { Scene } from './events.ts';
-import { arrayOf, compare, FUNCTIONS, isTrue, NotModeled, type Value } from './functions.ts';
-import type { Aggregate, Expression, Fact, Query, Table } from './program.ts';
+import { comparable, stored } from './column-types.ts';
+import type { Environment } from './environment.ts';
+import { arrayOf, FUNCTIONS, isFalse } from './functions.ts';
+import { runCommand } from './keyspace.ts';
+import type { Aggregate, Expression, Fact, Query, SortKey, Table } from './program.ts';
 import type { Row } from './slots.ts';
-import { isAwaited, isRetried, taskOf, wholeTable, withEntry, type Attempt } from './world.ts';
+import { CLOCK_TIME, folded, isNumeric, isTrue, NotModeled, order, type Value } from './values.ts';
+import { isAwaited, isRetried, taskOf, withEntry, type Attempt } from './world.ts';
 
 export interface Found {
   readonly slot: number;
   readonly row: Row;
 }
 
+const reduced = (name: '+' | 'least' | 'greatest') => (values: readonly Value[]) =>
+  values.length > 0 ? values.reduce((result, value) => FUNCTIONS[name](result, value, null)) : null;
+
 const AGGREGATES: Readonly<Record<Aggregate, (values: readonly Value[]) => Value>> = {
   count: (values) => values.length,
   'count distinct': (values) => new Set(values).size,
-  sum: (values) => (values.length > 0 ? values.reduce((sum, value) => FUNCTIONS['+'](sum, value, null), 0) : null),
-  min: (values) => values.toSorted(compare)[0] ?? null,
-  max: (values) => values.toSorted(compare).at(-1) ?? null,
+  sum: (values) => (values.length > 0 ? reduced('+')([0, ...values]) : null),
+  min: reduced('least'),
+  max: reduced('greatest'),
   array_agg: arrayOf,
 };
+
+/** MySQL compares a text with a number by reading it as one, so 'abc' = 0 holds. */
+function applyCaseless(name: keyof typeof FUNCTIONS, one: Value, other: Value): Value {
+  const [text, number] = typeof one === 'string' ? [one, other] : [other, one];
+  const isInDoubt =
+    typeof number === 'number' &&
+    typeof text === 'string' &&
+    text !== CLOCK_TIME &&
+    (isNumeric(text) ? String(Number(text)) !== text : number === 0 || /^[\d .+-]/.test(text));
+  if (isInDoubt) throw new NotModeled(`MySQL compares '${text}' with ${number} as a number`, 'Compare it with a text.');
+  return FUNCTIONS[name](folded(one), folded(other), null);
+}
+
+/** The last value of a serial column at the start. */
+export const lastSerialOf = ({ rows }: Table, column: number): number =>
+  Math.max(rows.length, ...rows.map((row) => (typeof row[column] === 'number' ? row[column] : 0)));
 
 /**
  * Evaluates the expressions of a flow. Its queries see the committed rows. Those of a statement go through a
  * transaction instead.
  */
 export class Evaluator {
-  protected readonly scene: Scene;
+  readonly env: Environment;
   /** The current row of each query, the outermost first. */
   protected readonly scopes: (Row | undefined)[] = [];
   private readonly request: number;
   private readonly actor: Attempt | undefined;
   private group: readonly Found[] | undefined = undefined;
 
-  constructor(scene: Scene, request = 0, actor?: Attempt) {
-    this.scene = scene;
+  constructor(env: Environment, request = 0, actor?: Attempt) {
+    this.env = env;
     this.request = request;
     this.actor = actor;
   }
@@ -42,7 +64,7 @@ export class Evaluator {
   }
 
   valueOf(expression: Expression): Value {
-    const { program, world } = this.scene;
+    const { program, world } = this.env;
     switch (expression.kind) {
       case 'value':
         return expression.value;
@@ -52,29 +74,38 @@ export class Evaluator {
         return program.requests[this.request]!.arguments.get(expression.name) ?? null;
       case 'column':
         return this.scopes[expression.scope]?.[expression.index] ?? null;
-      case 'apply': {
-        const { name, operands } = expression;
-        return FUNCTIONS[name](this.optional(operands[0]), this.optional(operands[1]), this.optional(operands[2]));
-      }
+      case 'apply':
+        return this.resultOf(expression);
+      case 'cast':
+        return stored(expression.type, this.valueOf(expression.operand));
       case 'aggregate': {
         if (!this.group) throw new NotModeled('an aggregate stands outside the results of a select');
         const values = this.group.map(({ row }) => this.valueAt(row, expression.scope, expression.operand));
         return AGGREGATES[expression.name](values.filter((value) => value !== null));
       }
       case 'exists':
-        return this.find(expression.query).length > 0;
+        return this.findInner(expression.query).length > 0 || expression.query.isAggregate;
       case 'query':
         return this.scalarOf(expression.query);
+      case 'in':
+        return this.isAmong(expression);
+      case 'redis':
+        return this.runRedis(
+          expression,
+          expression.operands.map((operand) => this.valueOf(operand)),
+        );
       case 'every': {
         const rows = this.rowsOf(expression.table);
         return (rows.length > 0 ? rows : [[]]).every((row) => this.valueAt(row, expression.scope, expression.operand));
       }
       case 'fact':
         return this.factOf(expression.name);
-      case 'mishap':
-        return this.scene.strikes(expression.name);
-      case 'serial':
-        return expression.table.rows.length + this.generate(wholeTable(expression.table.index));
+      case 'fault':
+        return this.env.strikes(expression.name);
+      case 'serial': {
+        const { table, column } = expression;
+        return lastSerialOf(table, column) + this.generate(-1 - table.index - column * program.tables.length);
+      }
       case 'answers':
         return world.answers.filter((answer, request) => {
           const { name } = program.operations[program.requests[request]!.operation]!;
@@ -86,7 +117,7 @@ export class Evaluator {
   }
 
   rowsOf(table: Table): readonly Row[] {
-    const rows = this.scene.program.slots.of(table.index).map((slot) => this.committed(slot));
+    const rows = this.env.program.slots.of(table.index).map((slot) => this.committed(slot));
     return rows.filter((row) => row !== undefined);
   }
 
@@ -95,44 +126,57 @@ export class Evaluator {
     return this.valueOf(expression);
   }
 
-  protected find(query: Query): readonly Found[] {
-    return this.limited(
-      query,
-      this.matching(query, this.slotsOf(query), (slot) => this.committed(slot)),
-    );
+  slotsOf({ table, key }: Query): readonly number[] {
+    const { slots } = this.env.program;
+    if (!key) return slots.of(table.index);
+    return [
+      slots.at(
+        table.index,
+        key.map((part, at) => comparable(table.types[table.key[at]!]!, this.valueOf(part))),
+      ),
+    ];
   }
 
-  protected slotsOf({ table, key }: Query): readonly number[] {
-    const { slots } = this.scene.program;
-    return key
-      ? [
-          slots.at(
-            table.index,
-            key.map((part) => this.valueOf(part)),
-          ),
-        ]
-      : slots.of(table.index);
-  }
-
-  protected matches({ where, scope }: Query, row: Row | undefined): boolean {
+  matches({ where, scope }: Query, row: Row | undefined): boolean {
     return row !== undefined && (!where || isTrue(this.valueAt(row, scope, where)));
   }
 
   /** In the query's order. */
-  protected matching(query: Query, slots: readonly number[], read: (slot: number) => Row | undefined): Found[] {
+  matching(query: Query, slots: readonly number[], read: (slot: number) => Row | undefined): readonly Found[] {
     const found: Found[] = [];
     for (const slot of slots) {
       const row = read(slot);
       if (row && this.matches(query, row)) found.push({ slot, row });
     }
-    const { order, scope } = query;
-    if (!order) return found;
-    const rankOf = ({ row }: Found): Value => this.valueAt(row, scope, order.by);
-    return found.toSorted((one, other) => compare(rankOf(one), rankOf(other)) * (order.isDescending ? -1 : 1));
+    return this.sorted(query, found);
   }
 
-  protected limited({ limit, isAggregate }: Query, found: readonly Found[]): readonly Found[] {
-    return limit === undefined || isAggregate ? found : found.slice(0, limit);
+  sorted(query: Query, found: readonly Found[]): readonly Found[] {
+    return query.order ? found.toSorted((one, other) => this.compareRows(query, one, other)) : found;
+  }
+
+  /** Zero if the query leaves the order of the two open. */
+  compareRows({ order: keys = [], scope }: Query, one: Found, other: Found): number {
+    const compareBy = ({ by, isDescending, isNullFirst, isCaseless }: SortKey): number => {
+      const [left, right] = [one, other].map(({ row }) => this.valueAt(row, scope, by)) as [Value, Value];
+      if (left === right) return 0;
+      if (left === null || right === null) return (left === null) === isNullFirst ? -1 : 1;
+      return (isCaseless ? order(folded(left), folded(right)) : order(left, right)) * (isDescending ? -1 : 1);
+    };
+    return keys.reduce((result, key) => result || compareBy(key), 0);
+  }
+
+  protected find(query: Query): readonly Found[] {
+    const found = this.matching(query, this.slotsOf(query), (slot) => this.committed(slot));
+    return query.isAggregate ? found : found.slice(0, query.limit);
+  }
+
+  protected findInner(query: Query): readonly Found[] {
+    return this.find(query);
+  }
+
+  protected runRedis(call: Expression & { kind: 'redis' }, operands: readonly Value[]): Value {
+    return runCommand(this.env, call, operands);
   }
 
   /** Those of the first row, or nulls without one. */
@@ -146,15 +190,37 @@ export class Evaluator {
     return values;
   }
 
+  /** What a condition rules out isn't evaluated, since it may divide by zero or compare times. */
+  private resultOf({ name, operands, isCaseless }: Expression & { kind: 'apply' }): Value {
+    const first = this.optional(operands[0]);
+    if (name === 'if') return this.optional(operands[first ? 1 : 2]);
+    if (name === 'and' && isFalse(first)) return false;
+    if (name === 'or' && first) return true;
+    const second = this.optional(operands[1]);
+    return isCaseless ? applyCaseless(name, first, second) : FUNCTIONS[name](first, second, null);
+  }
+
+  /** Without a match, a null on either side makes the answer unknown, so "not in" doesn't hold either. */
+  private isAmong({ operand, query, isCaseless }: Expression & { kind: 'in' }): Value {
+    const item = this.valueOf(operand);
+    return this.findInner(query).reduce<Value>((result, { row }) => {
+      const other = this.valueAt(row, query.scope, query.outputs[0]!);
+      return FUNCTIONS.or(result, isCaseless ? applyCaseless('=', item, other) : FUNCTIONS['='](item, other, null));
+    }, false);
+  }
+
   private scalarOf(query: Query): Value {
-    const found = this.find(query);
+    const found = this.findInner(query);
     if (found.length > 1 && !query.isAggregate)
-      throw new NotModeled(`a subquery finds several rows of ${query.table.name} where one value is needed`);
+      throw new NotModeled(
+        `a subquery finds several rows of ${query.table.name} where one value is needed`,
+        'Use an aggregate, or a condition on the key.',
+      );
     return this.outputsOf(query, found)[0]!;
   }
 
   private committed(slot: number): Row | undefined {
-    return this.scene.program.slots.row(this.scene.world.rows[slot]);
+    return this.env.program.slots.row(this.env.world.rows[slot]);
   }
 
   private optional(expression: Expression | undefined): Value {
@@ -162,13 +228,13 @@ export class Evaluator {
   }
 
   private generate(source: number): number {
-    const { world } = this.scene;
+    const { world } = this.env;
     world.generated = withEntry(world.generated, source);
     return world.generated.filter((each) => each === source).length;
   }
 
   private factOf(fact: Fact): Value {
-    const { program, world } = this.scene;
+    const { program, world } = this.env;
     const attempt = this.actor!;
     switch (fact) {
       case 'uuid':

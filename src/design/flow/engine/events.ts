@@ -1,10 +1,28 @@
-/** One move on its way, and what happens in it, as data. */
+/** What happens in a run, as data. */
 import type { FlowFault } from '../../../shared/contract/flow.ts';
-import type { Value } from './functions.ts';
-import type { Failure, Mishap, Program, Step } from './program.ts';
-import type { Attempt, World } from './world.ts';
+import type { Failure, Step, StepFault } from './program.ts';
+import type { Value } from './values.ts';
+import type { Attempt } from './world.ts';
 
 export type Actor = Pick<Attempt, 'id' | 'operation' | 'request'>;
+
+/** Something that a store may or may not do in a statement. The search tries both. */
+export type Variant =
+  /** The statement starts, and maybe locks its first or its last row, but doesn't finish yet. */
+  | 'slow'
+  | 'first row'
+  | 'last row'
+  /** It takes another of the rows that its order leaves open, or goes through another index. */
+  | 'other row'
+  | 'other plan'
+  /** It waits behind a lock that is only requested, or that covers a neighboring key. */
+  | 'queued'
+  /** It locks a deleted row that InnoDB hasn't purged yet. */
+  | 'unpurged row'
+  /** Serializable snapshot isolation aborts more transactions than it has to. */
+  | 'cautious abort'
+  /** The reply depends on the driver's settings, or on how much time has passed. */
+  | 'other reply';
 
 export interface StepEvent {
   readonly kind: 'step';
@@ -13,7 +31,7 @@ export interface StepEvent {
   /** The variables before it. */
   readonly variables: readonly Value[];
   fault?: FlowFault | undefined;
-  mishap?: Mishap | undefined;
+  variant?: StepFault | Variant | undefined;
   notes: readonly Value[];
   /** Why it didn't finish, if it didn't. */
   interruption?: Failure | 'waits' | 'under way';
@@ -25,32 +43,7 @@ export type FlowEvent =
       | { readonly kind: 'start' | 'crash' | 'owner replaced' | 'start over' | 'timeout'; readonly actor: Actor }
       | { readonly kind: 'answer'; readonly actor: Actor; readonly status: number }
       | { readonly kind: 'lock expires'; readonly actor: Actor; readonly box: string }
+      | { readonly kind: 'key expires'; readonly box: string; readonly key: string }
       | { readonly kind: 'failover' | 'lag'; readonly box: string; readonly writes: number }
       | { readonly kind: 'rewind' | 'republish'; readonly box: string }
     ));
-
-/** The world that a move changes, and where to note what happens, if anybody wants to know. */
-export class Scene {
-  readonly program: Program;
-  readonly world: World;
-  readonly events: FlowEvent[] | undefined;
-  /** Until it has struck. */
-  mishap: Mishap | undefined = undefined;
-  /** What the move reads in the place of the committed rows. */
-  replica: readonly number[] | undefined = undefined;
-  /** The box to which it has committed. A replica gets all of one move's writes together. */
-  committedTo: string | undefined = undefined;
-
-  constructor(program: Program, world: World, events?: FlowEvent[]) {
-    this.program = program;
-    this.world = world;
-    this.events = events;
-  }
-
-  /** Whether the move has this mishap, which strikes only once. */
-  strikes(mishap: Mishap): boolean {
-    if (this.mishap !== mishap) return false;
-    this.mishap = undefined;
-    return true;
-  }
-}

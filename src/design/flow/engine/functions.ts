@@ -1,35 +1,41 @@
-/** Values, and the operators and functions on them. As in SQL, most give null for null. */
-
-export type Value = string | number | boolean | null;
-
-/** Thrown where a run leaves what the model covers. The verdict is then "undecided". */
-export class NotModeled extends Error {}
-
-export const isTrue = (value: Value | undefined): boolean => Boolean(value);
-
-const isNumeric = (value: Value): boolean => value !== '' && !Number.isNaN(Number(value));
-
-export function compare(one: Value, other: Value): number {
-  if (one === other) return 0;
-  if (one === null || other === null) return one === null ? 1 : -1;
-  const areTexts = typeof one === 'string' && typeof other === 'string';
-  if (!areTexts && isNumeric(one) && isNumeric(other)) return Number(one) - Number(other);
-  return String(one) < String(other) ? -1 : Number(String(one) > String(other));
-}
+/** The operators and functions. As in SQL, most give null for null. */
+import {
+  add,
+  CLOCK_TIME,
+  compareKnown,
+  divide,
+  isNumeric,
+  isTrue,
+  multiply,
+  NotModeled,
+  order,
+  quotient,
+  remainder,
+  type Value,
+} from './values.ts';
 
 type Operator = (first: Value, second: Value, third: Value) => Value;
 
-function comparison(holds: (order: number) => boolean): Operator {
-  return (one, other) => (one === null || other === null ? null : holds(compare(one, other)));
+function strict(operator: (one: NonNullable<Value>, other: NonNullable<Value>) => Value): Operator {
+  return (one, other) => (one === null || other === null ? null : operator(one, other));
 }
 
 function arithmetic(calculate: (one: number, other: number) => number): Operator {
-  return (one, other) => {
-    if (one === null || other === null) return null;
-    const result = calculate(Number(one), Number(other));
-    if (!Number.isFinite(result)) throw new NotModeled(`a run calculates with "${one}" and "${other}"`);
-    return result;
-  };
+  return strict((one, other) => {
+    if (typeof one === 'number' && typeof other === 'number') return calculate(one, other);
+    if (one === CLOCK_TIME || other === CLOCK_TIME) return CLOCK_TIME;
+    if (isNumeric(one) && isNumeric(other)) return calculate(Number(one), Number(other));
+    throw new NotModeled(`a run calculates with "${one}" and "${other}"`, 'Use numbers there.');
+  });
+}
+
+/** In PostgreSQL, 5 / 2 is 2 for integers, and 2.5 for decimals. */
+function divideUntyped(one: number, other: number): number {
+  if (!Number.isInteger(one) || !Number.isInteger(other) || remainder(one, other) === 0) return divide(one, other);
+  throw new NotModeled(
+    `${one} / ${other} depends on the types`,
+    'Give each column a type, and each variable a cast, as in :n::int or :n::numeric.',
+  );
 }
 
 /** The items of an array value. An array is a sorted list in a text, so that equal arrays are equal values. */
@@ -37,30 +43,48 @@ export const itemsOf = (array: Value | undefined): string[] => (array ? String(a
 
 export const arrayOf = (items: readonly Value[]): string => items.map(String).toSorted().join(',');
 
-const isFalse = (value: Value): boolean => value !== null && !value;
+export const isFalse = (value: Value): boolean => value !== null && !value;
+
+const greatest = (one: Value, other: Value): Value =>
+  one === null || (other !== null && order(one, other) < 0) ? other : one;
+
+const least = (one: Value, other: Value): Value => (order(one, other) > 0 ? other : one);
+
+const withText =
+  (change: (text: string) => string): Operator =>
+  (value) =>
+    value === null ? null : change(String(value));
 
 export const FUNCTIONS = {
-  '=': comparison((order) => order === 0),
-  '!=': comparison((order) => order !== 0),
-  '<': comparison((order) => order < 0),
-  '<=': comparison((order) => order <= 0),
-  '>': comparison((order) => order > 0),
-  '>=': comparison((order) => order >= 0),
-  is: (one, other) => compare(one, other) === 0,
-  '+': arithmetic((one, other) => one + other),
-  '-': arithmetic((one, other) => one - other),
-  '*': arithmetic((one, other) => one * other),
-  '/': arithmetic((one, other) => one / other),
-  '%': arithmetic((one, other) => one % other),
+  '=': strict((one, other) => compareKnown(one, other) === 0),
+  '<': strict((one, other) => order(one, other) < 0),
+  '<=': strict((one, other) => order(one, other) <= 0),
+  '>': strict((one, other) => order(one, other) > 0),
+  '>=': strict((one, other) => order(one, other) >= 0),
+  is: (one, other) => compareKnown(one, other) === 0,
+  'same type': (one, other) => typeof one === typeof other,
+  '+': arithmetic(add),
+  '-': arithmetic((one, other) => add(one, -other)),
+  '*': arithmetic(multiply),
+  '/': arithmetic(divide),
+  '%': arithmetic(remainder),
+  div: arithmetic(quotient),
+  'untyped /': arithmetic(divideUntyped),
   and: (one, other) => !isFalse(one) && !isFalse(other) && (one === null || other === null ? null : true),
   or: (one, other) => isTrue(one) || isTrue(other) || (one === null || other === null ? null : false),
   not: (value) => (value === null ? null : !value),
   if: (condition, one, other) => (condition ? one : other),
   coalesce: (one, other) => one ?? other,
   concat: (one, other) => `${one ?? ''}${other ?? ''}`,
-  abs: (value) => (value === null ? null : Math.abs(Number(value))),
-  greatest: (one, other) => (one === null || (other !== null && compare(one, other) < 0) ? other : one),
-  least: (one, other) => (compare(one, other) > 0 ? other : one),
+  lower: withText((text) => text.toLowerCase()),
+  upper: withText((text) => text.toUpperCase()),
+  abs: (value) => arithmetic(Math.abs)(value, 0, null),
+  greatest,
+  least,
+  /** MySQL's forms, and PostgreSQL's `||`. */
+  'strict concat': strict((one, other) => `${one}${other}`),
+  'strict greatest': strict(greatest),
+  'strict least': strict(least),
   cardinality: (array) => itemsOf(array).length,
   contains: (array, item) => array === item || itemsOf(array).includes(String(item)),
   array_cat: (one, other) => (one ? arrayOf([...itemsOf(one), ...itemsOf(other)]) : (other ?? '')),

@@ -3,14 +3,17 @@ import { ERROR, ROWS, type Expression, type Instruction, type Query } from './pr
 
 type Parts = readonly (Expression | undefined)[];
 
-const partsOf = ({ where, outputs, order }: Query): Parts => [where, order?.by, ...outputs];
+const partsOf = ({ where, outputs, order }: Query): Parts => [where, ...(order ?? []).map(({ by }) => by), ...outputs];
 
 /** The expression and all that it contains. */
 export function within(expression: Expression | undefined): readonly Expression[] {
   if (!expression) return [];
   if ('operands' in expression) return [expression, ...expression.operands.flatMap(within)];
-  if ('query' in expression) return [expression, ...partsOf(expression.query).flatMap(within)];
-  return 'operand' in expression ? [expression, ...within(expression.operand)] : [expression];
+  const parts = [
+    ...('query' in expression ? partsOf(expression.query) : []),
+    'operand' in expression ? expression.operand : undefined,
+  ];
+  return [expression, ...parts.flatMap(within)];
 }
 
 /** The expressions that decide what an instruction does. A note's don't. */
@@ -32,6 +35,8 @@ export function expressionsOf(instruction: Instruction): Parts {
     case 'lock':
     case 'unlock':
       return [instruction.name];
+    case 'watch':
+      return [instruction.key];
     case 'answer':
       return [instruction.status];
     default:
@@ -41,11 +46,11 @@ export function expressionsOf(instruction: Instruction): Parts {
 
 function assignedBy(instruction: Instruction): readonly number[] {
   if ('into' in instruction) return [ROWS, ...instruction.into];
-  if (instruction.kind === 'lock' || instruction.kind === 'unlock') return [ROWS];
+  if (['lock', 'unlock', 'unwatch'].includes(instruction.kind)) return [ROWS];
   return instruction.kind === 'assign' ? [instruction.index] : [];
 }
 
-function successorsOf(instruction: Instruction, position: number): readonly number[] {
+export function successorsOf(instruction: Instruction, position: number): readonly number[] {
   if (instruction.kind === 'jump') return instruction.unless ? [position + 1, instruction.to.at] : [instruction.to.at];
   if (instruction.kind === 'step' && instruction.resumesAt) return [position + 1, instruction.resumesAt.at];
   if (instruction.kind === 'restart') return [0];

@@ -1,6 +1,6 @@
 /** Puts messages on queues. */
-import type { Scene } from './events.ts';
-import type { Value } from './functions.ts';
+import type { Environment } from './environment.ts';
+import type { Value } from './values.ts';
 import { addDeliveries, type Message } from './world.ts';
 
 /** An invariant can tell none, one and several apart. */
@@ -13,8 +13,13 @@ interface Publication {
 }
 
 /** Publishes a message. Each consumer of the queue gets a copy, with the variables that it reads. */
-export function publish(scene: Scene, publication: Publication, request: number, variables: readonly Value[]): void {
-  const { program, world } = scene;
+export function publish(
+  env: Environment,
+  publication: Publication,
+  request: number,
+  variables: readonly Value[],
+): void {
+  const { program, world } = env;
   const { queue, isDeduplicated, isRelayed } = publication;
   const isEarlier = (each: Message): boolean => each.queue === queue && each.request === request;
   if (isDeduplicated && world.log.some(isEarlier)) return;

@@ -3,8 +3,9 @@ import type { FlowFault } from '../../../shared/contract/flow.ts';
 import { advance } from './advance.ts';
 import { crash, nextStepOf, start, unlock } from './attempts.ts';
 import { Evaluator } from './evaluate.ts';
-import type { Scene } from './events.ts';
-import type { Mishap, Repair } from './program.ts';
+import type { Environment } from './environment.ts';
+import type { Repair, StepFault } from './program.ts';
+import { expire, leasesIn } from './keyspace.ts';
 import { backlogOf, failOver, rowsBehind } from './replication.ts';
 import { addDeliveries, hasDueMessages, isAwaited, ownAttempt, UNSENT, WAITING, type Attempt } from './world.ts';
 
@@ -13,13 +14,18 @@ export interface Move {
   readonly fault?: FlowFault | undefined;
   /** Whether it gets work done that is under way. If no such move is possible, that work is stuck. */
   readonly isProgress?: boolean;
-  /** Changes the scene's world, which is a copy. @returns false if it has to wait */
-  readonly make: (scene: Scene) => boolean | void;
+  /** The position of the attempt that takes it or suffers it. */
+  readonly attempt?: number;
+  /** Whether a client sends its request, or gives up waiting for the answer. */
+  readonly isRequest?: boolean;
+  readonly isTimeout?: boolean;
+  /** Changes the environment's world, which is a copy. @returns false if it has to wait */
+  readonly make: (env: Environment) => boolean | void;
 }
 
 type Offer = (move: Move) => void;
 
-const MISHAP_FAULTS: Readonly<Partial<Record<Mishap, FlowFault>>> = {
+const KINDS_OF_FAULTS: Readonly<Record<StepFault, FlowFault>> = {
   decline: 'decline',
   'no response': 'timeout',
   'claim expired': 'lock expiry',
@@ -29,87 +35,86 @@ const MISHAP_FAULTS: Readonly<Partial<Record<Mishap, FlowFault>>> = {
  * The moves that are possible now and aren't faults.
  * @param faults those that this search injects
  */
-export function ordinaryMoves(scene: Scene, faults: ReadonlySet<FlowFault>): readonly Move[] {
+export function ordinaryMoves(env: Environment, faults: ReadonlySet<FlowFault>): readonly Move[] {
   const moves: Move[] = [];
   const offer: Offer = (move) => void (move.fault || moves.push(move));
-  offerWork(scene, faults, offer);
-  offerRequests(scene, faults.has('race'), offer);
+  offerWork(env, faults, offer);
+  offerRequests(env, faults.has('race'), offer);
   return moves;
 }
 
-export function faultMoves(scene: Scene, faults: ReadonlySet<FlowFault>): readonly Move[] {
+export function faultMoves(env: Environment, faults: ReadonlySet<FlowFault>): readonly Move[] {
   const moves: Move[] = [];
   const offer: Offer = (move) => void (move.fault && faults.has(move.fault) && moves.push(move));
-  offerWork(scene, faults, offer);
-  offerAttemptFaults(scene, offer);
-  if (faults.has('failover')) offerFailovers(scene, offer);
-  if (scene.program.facts.has('offset')) offerRepublishing(scene, offer);
+  offerWork(env, faults, offer);
+  offerAttemptFaults(env, offer);
+  if (faults.has('lock expiry')) offerExpiries(env, offer);
+  if (faults.has('failover')) offerFailovers(env, offer);
+  if (env.program.facts.has('offset')) offerRepublishing(env, offer);
   return moves;
 }
 
 /** Each of these is a fault in some worlds, and ordinary in others. */
-function offerWork(scene: Scene, faults: ReadonlySet<FlowFault>, offer: Offer): void {
-  offerSteps(scene, faults.size > 0, offer);
-  offerDeliveries(scene, faults.has('race'), offer);
-  offerSweeps(scene, offer);
+function offerWork(env: Environment, faults: ReadonlySet<FlowFault>, offer: Offer): void {
+  offerSteps(env, faults.size > 0, offer);
+  offerDeliveries(env, faults.has('race'), offer);
+  offerSweeps(env, offer);
 }
 
-function offerSteps({ program, world }: Scene, mayLag: boolean, offer: Offer): void {
+function offerSteps({ program, world }: Environment, mayLag: boolean, offer: Offer): void {
   for (const [position, attempt] of world.attempts.entries()) {
-    const take = (scene: Scene, mishap?: Mishap): boolean => {
-      scene.mishap = mishap;
-      return advance(scene, ownAttempt(scene.world, position), mishap && MISHAP_FAULTS[mishap]);
+    const take = (env: Environment, fault?: StepFault): boolean => {
+      env.fault = fault;
+      return advance(env, ownAttempt(env.world, position), fault && KINDS_OF_FAULTS[fault]);
     };
-    offer({ isProgress: true, make: take });
-    const { mishaps, staleIn: box } = nextStepOf(program, attempt);
-    for (const mishap of mishaps) offer({ fault: MISHAP_FAULTS[mishap], make: (scene) => take(scene, mishap) });
+    offer({ attempt: position, isProgress: true, make: take });
+    const { faults, staleIn: box } = nextStepOf(program, attempt);
+    for (const fault of faults)
+      offer({ attempt: position, fault: KINDS_OF_FAULTS[fault], make: (env) => take(env, fault) });
     if (box === undefined || !mayLag) continue;
     for (let writes = 1; writes <= backlogOf(world, box).length; writes++)
       offer({
-        make: (scene) => {
-          scene.replica = rowsBehind(world, box, writes);
-          scene.events?.push({ kind: 'lag', box, writes });
-          return take(scene);
+        make: (env) => {
+          env.replica = rowsBehind(world, box, writes);
+          env.events?.push({ kind: 'lag', box, writes });
+          return take(env);
         },
       });
   }
 }
 
-function offerDeliveries({ program, world }: Scene, races: boolean, offer: Offer): void {
+function offerDeliveries({ program, world }: Environment, races: boolean, offer: Offer): void {
   for (const [position, { consumer, queue, due }] of world.log.entries()) {
     if (consumer < 0) continue;
     const { isSingleWriter } = program.operations[consumer]!;
     const { isDurable } = program.stores.get(program.queues.get(queue)!)!;
     const offerDelivery = (fault?: FlowFault): void =>
-      offer({ fault, isProgress: !fault, make: (scene) => deliver(scene, position, isDurable, fault) });
+      offer({ fault, isProgress: !fault, make: (env) => deliver(env, position, isDurable, fault) });
     const isBusy = world.attempts.some((each) => each.operation === consumer && (each.isOwner || !isSingleWriter));
     const isNext = position === world.log.findIndex((each) => each.consumer === consumer && each.due > 0);
     if (due > 0 && ((isNext && !isBusy) || (races && !isSingleWriter))) offerDelivery();
     else if (isDurable && !isSingleWriter) offerDelivery('redelivery');
-    else if (isDurable && due === 0 && !isBusy)
-      offer({ fault: 'redelivery', make: (scene) => rewind(scene, position) });
+    else if (isDurable && due === 0 && !isBusy) offer({ fault: 'redelivery', make: (env) => rewind(env, position) });
   }
 }
 
-function deliver(scene: Scene, position: number, isDurable: boolean, fault: FlowFault | undefined): boolean {
-  const { program, world } = scene;
+function deliver(env: Environment, position: number, isDurable: boolean, fault: FlowFault | undefined): boolean {
+  const { program, world } = env;
   const { consumer, request, payload, due } = world.log[position]!;
   if (due > 0) addDeliveries(world, position, -1);
-  const attempt = start(scene, consumer, request, fault);
+  const attempt = start(env, consumer, request, fault);
   attempt.variables = program.slots.row(payload)!.slice();
   attempt.message = isDurable ? position : -1;
   attempt.isOwner = program.operations[consumer]!.isSingleWriter;
   attempt.offset = program.facts.has('offset') ? position + 1 : 0;
   // A pause before the first step matters only if a crash loses the message, or if that step can go several ways.
-  const { mishaps, staleIn } = nextStepOf(program, attempt);
-  const canVary =
-    staleIn !== undefined ||
-    mishaps.some((each) => !MISHAP_FAULTS[each] || program.faults.includes(MISHAP_FAULTS[each]));
-  return !isDurable || canVary || advance(scene, attempt);
+  const { faults, staleIn } = nextStepOf(program, attempt);
+  const canVary = staleIn !== undefined || faults.some((each) => program.faults.includes(KINDS_OF_FAULTS[each]));
+  return !isDurable || canVary || advance(env, attempt);
 }
 
 /** A single writer gets its messages in order, also when it gets them again. */
-function rewind({ program, world, events }: Scene, from: number): void {
+function rewind({ program, world, events }: Environment, from: number): void {
   const { consumer, queue } = world.log[from]!;
   world.log = world.log.map((each, position) =>
     each.consumer === consumer && position >= from ? { ...each, due: 1 } : each,
@@ -118,18 +123,18 @@ function rewind({ program, world, events }: Scene, from: number): void {
 }
 
 /** The requests of this run that haven't started yet. */
-export function unsent({ program: { requests }, world: { answers } }: Scene): readonly number[] {
+export function unsent({ program: { requests }, world: { answers } }: Environment): readonly number[] {
   if (!answers.includes(UNSENT)) return [];
   const group = requests.find((_, request) => answers[request] !== UNSENT)?.group;
   const belongs = (request: number): boolean => group === undefined || requests[request]!.group === group;
   return [...answers.keys()].filter((request) => answers[request] === UNSENT && belongs(request));
 }
 
-function offerRequests(scene: Scene, races: boolean, offer: Offer): void {
-  const { program, world } = scene;
+function offerRequests(env: Environment, races: boolean, offer: Offer): void {
+  const { program, world } = env;
   const isClient = ({ operation }: { operation: number }): boolean =>
     program.operations[operation]!.trigger.kind === 'request';
-  const open = unsent(scene);
+  const open = unsent(env);
   for (const request of open) {
     const { operation, isLikePrevious } = program.requests[request]!;
     const { trigger, isSingleWriter } = program.operations[operation]!;
@@ -143,6 +148,7 @@ function offerRequests(scene: Scene, races: boolean, offer: Offer): void {
       if (!isDue || (isSingleWriter && world.attempts.some(({ isOwner }) => isOwner))) continue;
     } else if (!races && world.attempts.some(isClient)) continue;
     offer({
+      isRequest: trigger.kind === 'request',
       make: (next) => {
         next.world.answers = world.answers.with(request, WAITING);
         const attempt = start(next, operation, request);
@@ -153,19 +159,19 @@ function offerRequests(scene: Scene, races: boolean, offer: Offer): void {
   }
 }
 
-function finish(scene: Scene, attempt: Attempt): boolean {
-  while (scene.world.attempts.includes(attempt)) if (!advance(scene, attempt)) return false;
+function finish(env: Environment, attempt: Attempt): boolean {
+  while (env.world.attempts.includes(attempt)) if (!advance(env, attempt)) return false;
   return true;
 }
 
 /** A relay can publish an event twice. Only a consumer that goes by offsets can tell that from a second delivery. */
-function offerRepublishing({ program, world }: Scene, offer: Offer): void {
+function offerRepublishing({ program, world }: Environment, offer: Offer): void {
   for (const message of world.log.filter(({ isRelayed }) => isRelayed))
     offer({
       fault: 'redelivery',
-      make: (scene) => {
-        scene.world.log = [...world.log, { ...message, due: 1 }];
-        scene.events?.push({ kind: 'republish', box: program.queues.get(message.queue)!, fault: 'redelivery' });
+      make: (env) => {
+        env.world.log = [...world.log, { ...message, due: 1 }];
+        env.events?.push({ kind: 'republish', box: program.queues.get(message.queue)!, fault: 'redelivery' });
       },
     });
 }
@@ -178,27 +184,27 @@ interface Sweep {
 }
 
 /** The sweeps and timers whose conditions hold. */
-export function dueSweeps(scene: Scene): readonly Sweep[] {
-  const { operations, requests } = scene.program;
+export function dueSweeps(env: Environment): readonly Sweep[] {
+  const { operations, requests } = env.program;
   const due: Sweep[] = [];
   for (const [operation, { trigger }] of operations.entries()) {
     if (trigger.kind !== 'sweep' && trigger.kind !== 'timer') continue;
     for (const [request, sent] of requests.entries())
-      if (operations[sent.operation]!.trigger.kind === 'request' && new Evaluator(scene, request).holds(trigger.when))
+      if (operations[sent.operation]!.trigger.kind === 'request' && new Evaluator(env, request).holds(trigger.when))
         due.push({ operation, request, isTimer: trigger.kind === 'timer', repair: trigger.repair });
   }
   return due;
 }
 
-export function isWaitingForResult(scene: Scene, attempt: Attempt): boolean {
-  const { awaitsResult } = nextStepOf(scene.program, attempt);
-  return awaitsResult !== undefined && new Evaluator(scene, attempt.request).holds(awaitsResult);
+export function isWaitingForResult(env: Environment, attempt: Attempt): boolean {
+  const { awaitsResult } = nextStepOf(env.program, attempt);
+  return awaitsResult !== undefined && new Evaluator(env, attempt.request).holds(awaitsResult);
 }
 
 /** Both wait long enough for healthy work to finish, so they overtake it only as a fault. */
-function offerSweeps(scene: Scene, offer: Offer): void {
-  const { attempts, log } = scene.world;
-  const due = dueSweeps(scene);
+function offerSweeps(env: Environment, offer: Offer): void {
+  const { attempts, log } = env.world;
+  const due = dueSweeps(env);
   for (const { operation, request, isTimer, repair } of due) {
     const own = attempts.filter((each) => each.request === request);
     if (isTimer) {
@@ -210,18 +216,23 @@ function offerSweeps(scene: Scene, offer: Offer): void {
       offer({ fault, make: (next) => advance(next, start(next, operation, request), fault) });
     } else {
       const isBusy = (each: Attempt): boolean =>
-        each.operation === operation || (each.next > 0 && !isWaitingForResult(scene, each));
+        each.operation === operation || (each.next > 0 && !isWaitingForResult(env, each));
       const fault = own.some(isBusy) ? 'timeout' : undefined;
       offer({ fault, isProgress: !fault, make: (next) => void start(next, operation, request, fault) });
     }
   }
 }
 
-function offerAttemptFaults({ program, world }: Scene, offer: Offer): void {
+function offerAttemptFaults({ program, world }: Environment, offer: Offer): void {
   for (const [position, attempt] of world.attempts.entries()) {
     const { kind } = program.operations[attempt.operation]!.trigger;
-    const withAttempt = (fault: FlowFault, make: (scene: Scene, own: Attempt, fault: FlowFault) => void): void =>
-      offer({ fault, make: (next) => make(next, ownAttempt(next.world, position), fault) });
+    const withAttempt = (fault: FlowFault, make: (env: Environment, own: Attempt, fault: FlowFault) => void): void =>
+      offer({
+        attempt: position,
+        fault,
+        isTimeout: make === timeOut,
+        make: (next) => make(next, ownAttempt(next.world, position), fault),
+      });
     // Before its first step, only a consumer has something to lose.
     if (kind !== 'job' && (attempt.next > 0 || kind === 'message')) {
       withAttempt('crash with retry', crash);
@@ -237,38 +248,42 @@ function offerAttemptFaults({ program, world }: Scene, offer: Offer): void {
   }
 }
 
-function offerFailovers({ program, world }: Scene, offer: Offer): void {
+function offerExpiries(env: Environment, offer: Offer): void {
+  for (const slot of leasesIn(env)) offer({ fault: 'lock expiry', make: (next) => expire(next, slot) });
+}
+
+function offerFailovers({ program, world }: Environment, offer: Offer): void {
   for (const [box, { losesWrites }] of program.stores) {
     if (!losesWrites || world.attempts.some(({ transactions }) => transactions.some((each) => each.box === box)))
       continue;
-    const offerLoss = (writes: number, lose: (scene: Scene) => void): void =>
+    const offerLoss = (writes: number, lose: (env: Environment) => void): void =>
       offer({
         fault: 'failover',
-        make: (scene) => {
-          scene.events?.push({ kind: 'failover', box, writes, fault: 'failover' });
-          lose(scene);
+        make: (env) => {
+          env.events?.push({ kind: 'failover', box, writes, fault: 'failover' });
+          lose(env);
         },
       });
     for (let writes = 1; writes <= backlogOf(world, box).length; writes++)
-      offerLoss(writes, (scene) => failOver(scene.world, box, writes));
+      offerLoss(writes, (env) => failOver(env.world, box, writes));
     const last = world.log.at(-1);
     if (!last || program.queues.get(last.queue) !== box) continue;
     const kept =
       1 +
       world.log.findLastIndex((each) => each.queue !== last.queue || each.request !== last.request || each.due === 0);
     if (kept < world.log.length && world.attempts.every(({ message }) => message < kept))
-      offerLoss(1, (scene) => void (scene.world.log = world.log.slice(0, kept)));
+      offerLoss(1, (env) => void (env.world.log = world.log.slice(0, kept)));
   }
 }
 
-function timeOut(scene: Scene, attempt: Attempt): void {
+function timeOut(env: Environment, attempt: Attempt): void {
   attempt.isAbandoned = true;
-  scene.events?.push({ kind: 'timeout', actor: attempt, fault: 'timeout' });
-  start(scene, attempt.operation, attempt.request);
+  env.events?.push({ kind: 'timeout', actor: attempt, fault: 'timeout' });
+  start(env, attempt.operation, attempt.request);
 }
 
 /** The new owner of a partition starts at the message that the paused one hasn't acknowledged. */
-function replaceOwner({ world, events }: Scene, attempt: Attempt): void {
+function replaceOwner({ world, events }: Environment, attempt: Attempt): void {
   if (attempt.message >= 0) addDeliveries(world, attempt.message, 1);
   attempt.message = -1;
   attempt.isOwner = false;

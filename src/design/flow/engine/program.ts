@@ -1,7 +1,10 @@
 /** What the search runs: tables of rows, and operations whose instructions read and change them. */
 import type { FlowFault } from '../../../shared/contract/flow.ts';
-import type { FunctionName, Value } from './functions.ts';
+import type { ColumnType } from './column-types.ts';
+import type { FunctionName } from './functions.ts';
+import type { RedisCommand } from './redis.ts';
 import type { Row, Slots } from './slots.ts';
+import type { Value } from './values.ts';
 
 /** What a running attempt can ask about itself, and an invariant about the run. */
 export type Fact = 'uuid' | 'retried' | 'awaited' | 'overtaken' | 'offset' | 'deadlocks';
@@ -14,30 +17,70 @@ export type Expression =
   | { readonly kind: 'variable'; readonly index: number }
   | { readonly kind: 'argument'; readonly name: string }
   | { readonly kind: 'column'; readonly scope: number; readonly index: number }
-  | { readonly kind: 'apply'; readonly name: FunctionName; readonly operands: readonly Expression[] }
+  | {
+      readonly kind: 'apply';
+      readonly name: FunctionName;
+      readonly operands: readonly Expression[];
+      /** Whether it compares texts as MySQL does by default. */
+      readonly isCaseless?: boolean;
+    }
+  | { readonly kind: 'cast'; readonly type: ColumnType; readonly operand: Expression }
   | { readonly kind: 'aggregate'; readonly name: Aggregate; readonly scope: number; readonly operand: Expression }
   | { readonly kind: 'query' | 'exists'; readonly query: Query }
+  /** Whether the operand is among the first outputs of the query's rows. */
+  | { readonly kind: 'in'; readonly operand: Expression; readonly query: Query; readonly isCaseless: boolean }
+  /** Gives the reply. The first operand is the key. */
+  | {
+      readonly kind: 'redis';
+      readonly table: Table;
+      readonly command: RedisCommand;
+      readonly operands: readonly Expression[];
+    }
   /** Holds for each row of a table, or for a row of nulls if it has none. */
   | { readonly kind: 'every'; readonly table: Table; readonly scope: number; readonly operand: Expression }
   | { readonly kind: 'fact'; readonly name: Fact }
-  | { readonly kind: 'mishap'; readonly name: Mishap }
-  | { readonly kind: 'serial'; readonly table: Table }
+  | { readonly kind: 'fault'; readonly name: StepFault }
+  /** It's implied for a key that has no default. */
+  | { readonly kind: 'serial'; readonly table: Table; readonly column: number; readonly isImplied?: boolean }
   /** How many requests of an operation got a status in this range. */
   | { readonly kind: 'answers'; readonly operation: string | undefined; readonly from: number; readonly to: number }
   | { readonly kind: 'published'; readonly queue: string };
+
+/** An index other than the primary key. */
+export interface Index {
+  readonly columns: readonly number[];
+  readonly isUnique: boolean;
+  /** The rows that a partial index has. */
+  readonly where?: Expression | undefined;
+}
+
+export interface ForeignKey {
+  readonly child: Table;
+  readonly columns: readonly number[];
+  readonly parent: Table;
+  readonly referenced: readonly number[];
+  readonly onDelete: 'restrict' | 'cascade' | 'set null';
+  readonly isDeferred: boolean;
+}
 
 export interface Table {
   readonly index: number;
   readonly name: string;
   readonly box: string;
   readonly columns: string[];
+  readonly types: ColumnType[];
   readonly defaults: Expression[];
   /** The columns of the primary key, if it has one. */
   key: readonly number[];
-  readonly uniques: { readonly columns: readonly number[]; readonly where?: Expression | undefined }[];
-  /** The first column of each index. */
-  readonly indexed: number[];
+  readonly indexes: Index[];
+  readonly notNull: number[];
   readonly checks: Expression[];
+  /** Those that lead from it, and those that lead to it. */
+  readonly foreignKeys: ForeignKey[];
+  /** Whether it holds the keys of a Redis. */
+  isKeyspace?: boolean;
+  /** Whether some statement deletes from it. */
+  hasDeletes?: boolean;
   /** At the start. */
   rows: Row[];
   /** Whether some read of it may be stale. */
@@ -46,18 +89,34 @@ export interface Table {
   feed?: readonly number[];
 }
 
+export interface SortKey {
+  readonly by: Expression;
+  readonly isDescending: boolean;
+  readonly isNullFirst: boolean;
+  readonly isCaseless: boolean;
+}
+
+/**
+ * The modes of a row lock, the weakest first, by PostgreSQL's names. A `key share` only keeps the row and its keys from
+ * going away, so it conflicts with nothing but `update`. A `share` also keeps the row from changing.
+ */
+export const ROW_MODES = ['key share', 'share', 'no key update', 'update'] as const;
+
+export type RowMode = (typeof ROW_MODES)[number];
+
 export interface Query {
   readonly table: Table;
   readonly scope: number;
   readonly where: Expression | undefined;
   /** The primary key, if the condition fixes it. */
   readonly key: readonly Expression[] | undefined;
-  readonly usesIndex: boolean;
   readonly outputs: readonly Expression[];
   readonly isAggregate: boolean;
-  readonly order?: { readonly by: Expression; readonly isDescending: boolean } | undefined;
+  /** Whether it uses a row of an outer query. */
+  readonly isCorrelated?: boolean;
+  readonly order?: readonly SortKey[] | undefined;
   readonly limit?: number | undefined;
-  readonly lock?: 'shared' | 'exclusive' | undefined;
+  readonly lock?: RowMode | undefined;
   readonly ifLocked?: 'skip' | 'fail' | undefined;
 }
 
@@ -77,23 +136,12 @@ export interface Store {
   readonly losesWrites: boolean;
   /** Of a statement outside a transaction. */
   readonly level: Level;
-  /** Whether a write looks for its rows among the latest ones, as in InnoDB, and not in a snapshot. */
-  readonly scansLatest: boolean;
+  /** Otherwise, it follows PostgreSQL's rules. */
+  readonly isInnoDb: boolean;
 }
 
-/** A way in which a step can go other than the usual one. */
-export type Mishap =
-  | 'decline'
-  | 'no response'
-  | 'claim expired'
-  /** The statement starts, and maybe locks its first or its last row, but doesn't finish yet. */
-  | 'slow'
-  | 'first row'
-  | 'last row'
-  /** It waits behind a lock that is only requested, or that covers a neighboring key. */
-  | 'queued'
-  /** Serializable snapshot isolation aborts more transactions than it has to. */
-  | 'cautious abort';
+/** A fault that strikes in the middle of a step. */
+export type StepFault = 'decline' | 'no response' | 'claim expired';
 
 /** A position among an operation's instructions. */
 export interface Label {
@@ -111,7 +159,7 @@ export interface Step {
   pauses: boolean;
   /** Whether the next step follows at once, since nobody can see this one. */
   leads?: boolean;
-  readonly mishaps: Mishap[];
+  readonly faults: StepFault[];
   /** The box whose lagging replica it may read. */
   staleIn?: string;
   /** Without it, an error ends the attempt. */
@@ -127,7 +175,14 @@ export interface Step {
 export type Assignment = readonly [column: number, value: Expression];
 
 /** A compiled SQL statement. `into` has the variables for the outputs of the first row. */
-export type Statement = { readonly query: Query; readonly into: readonly number[] } & (
+export type Statement = {
+  readonly query: Query;
+  readonly into: readonly number[];
+  /** Whether a SQL server plans and runs it, so that it has choices. Otherwise, it's a single action of its store. */
+  readonly isPlanned?: boolean;
+  /** Whether others can act between its snapshot and its locks, which only a subquery can notice. */
+  readonly mayPause?: boolean;
+} & (
   | { readonly kind: 'select' | 'delete' }
   | { readonly kind: 'update'; readonly set: readonly Assignment[] }
   | {
@@ -142,11 +197,25 @@ export interface Conflict {
   readonly columns?: readonly number[] | undefined;
   readonly set: readonly Assignment[];
   readonly where?: Expression | undefined;
+  /** MySQL's "insert ignore" also turns other errors into warnings. */
+  readonly ignoresErrors?: boolean;
+  /** MySQL's "on duplicate key update" counts an update as two rows. */
+  readonly countsTwice?: boolean;
+}
+
+/** The start of a block that runs only under a condition. */
+export interface Branch {
+  readonly kind: 'branch';
+  readonly text: string;
+  readonly line: number;
+  /** Whether it tests an amount, so that more requests may reach it. */
+  readonly isLimit: boolean;
 }
 
 export type Instruction =
   | Step
   | Statement
+  | Branch
   | { readonly kind: 'assign'; readonly index: number; readonly value: Expression }
   | { readonly kind: 'jump'; readonly to: Label; readonly unless?: Expression }
   /** Values for the step's row in a counterexample. */
@@ -161,19 +230,29 @@ export type Instruction =
     }
   | { readonly kind: 'unlock'; readonly box: string; readonly name: Expression }
   | { readonly kind: 'publish'; readonly queue: string; readonly isDeduplicated: boolean; readonly isRelayed: boolean }
+  /** Redis's WATCH, of the key. `unwatch` sets the count of rows to whether no watched key has been touched. */
+  | { readonly kind: 'watch'; readonly table: Table; readonly key: Expression }
+  | { readonly kind: 'unwatch' }
   | { readonly kind: 'spawn'; readonly operation: number }
   | { readonly kind: 'answer'; readonly status: Expression }
   | { readonly kind: 'fail'; readonly error: Failure };
 
-export type Failure =
-  | 'duplicate'
-  | 'constraint'
-  | 'serialization'
-  | 'deadlock'
-  | 'locked'
-  | 'aborted'
-  | 'declined'
-  | 'timeout';
+export const FAILURES = [
+  'duplicate',
+  /** A check constraint, or the condition of a write. */
+  'constraint',
+  'not null',
+  'foreign key',
+  'invalid value',
+  'serialization',
+  'deadlock',
+  'locked',
+  'aborted',
+  'declined',
+  'timeout',
+] as const;
+
+export type Failure = (typeof FAILURES)[number];
 
 /** The variables that every statement sets: how many rows it found or changed, and its error. */
 export const ROWS = 0;

@@ -1,6 +1,6 @@
 /** The commits that a replica may lack: a stale read doesn't see them, and a failover loses them. */
-import type { Scene } from './events.ts';
-import { withVersions, type Unreplicated, type Version, type World } from './world.ts';
+import type { Environment } from './environment.ts';
+import { TOUCHED, withVersions, type Unreplicated, type Version, type World } from './world.ts';
 
 /** How many commits a replica can be behind when it's read, and when it takes over. */
 const MAX_LAG = 6;
@@ -10,20 +10,20 @@ export const backlogOf = ({ unreplicated }: World, box: string): readonly Unrepl
   unreplicated.filter((each) => each.box === box);
 
 /** Remembers what a commit replaced, but only where a run can tell. */
-export function recordCommit(scene: Scene, box: string, replaced: readonly Version[], lock = -1): void {
-  const { program, world } = scene;
+export function recordCommit(env: Environment, box: string, replaced: readonly Version[], lock = -1): void {
+  const { program, world } = env;
   const failsOver = program.stores.get(box)!.losesWrites && program.faults.includes('failover');
   const before = replaced.filter(
     ({ slot, row }) =>
       row !== world.rows[slot] && (failsOver || program.tables[program.slots.tableOf(slot)]!.isReadStale),
   );
   if (before.length === 0 && !(failsOver && lock >= 0)) return;
-  const joined = scene.committedTo === box ? world.unreplicated.at(-1) : undefined;
+  const joined = env.committedTo === box ? world.unreplicated.at(-1) : undefined;
   const isRead = program.tables.some((table) => table.box === box && table.isReadStale);
   const dropped = joined ?? backlogOf(world, box).at(isRead ? -MAX_LAG : -MAX_LOST);
   const commit = { box, before: [...before, ...(joined?.before ?? [])], lock: Math.max(lock, joined?.lock ?? -1) };
   world.unreplicated = [...world.unreplicated.filter((each) => each !== dropped), commit];
-  scene.committedTo = box;
+  env.committedTo = box;
 }
 
 /** Removes a released lock from the unreplicated commits: it no longer matters whether the replica knew of it. */
@@ -52,5 +52,7 @@ export function failOver(world: World, box: string, commits: number): void {
   world.attempts = world.attempts.map((each) => ({
     ...each,
     locks: each.locks.filter(({ name }) => !lostLocks.has(name)),
+    // The connection is lost, and its transaction with it.
+    watched: each.watched.length > 0 ? TOUCHED : each.watched,
   }));
 }

@@ -1,10 +1,25 @@
 /** Numbers keys, rows and values as a search meets them, so that a state is a short list of integers. */
-import { compare, type Value } from './functions.ts';
+import { compare, type Value } from './values.ts';
 
 export type Row = readonly Value[];
 
 /** The number of the row in a slot that has none. */
 export const ABSENT = 0;
+
+/** One end of a range: values for the first columns of an index. Without values, the range has no end there. */
+export interface Bound {
+  readonly values: Row;
+  readonly isExclusive: boolean;
+}
+
+/** Consecutive entries of an index, whether or not rows are there. */
+export interface IndexRange {
+  readonly table: number;
+  /** A position among the table's indexes, or -1 for its primary key. */
+  readonly index: number;
+  readonly low: Bound;
+  readonly high: Bound;
+}
 
 interface Trie {
   number?: number;
@@ -21,6 +36,9 @@ function nodeAt(root: Trie, path: Row): Trie {
   return node;
 }
 
+/** The key 1 and the key '1' are the same. */
+const spellingOf = (value: Value): Value => (value === null ? null : String(value));
+
 /**
  * Assigns numbers to slots, rows and values. A slot is the place of one key in one table, whether or not a row is
  * there.
@@ -32,9 +50,11 @@ export class Slots {
   private readonly rows: (Row | undefined)[] = [undefined];
   private readonly rowNumbers: Trie = { next: new Map() };
   private readonly valueNumbers = new Map<Value, number>();
+  private readonly ranges: IndexRange[] = [];
+  private readonly rangeNumbers = new Map<string, number>();
 
   at(table: number, key: Row): number {
-    const node = nodeAt((this.keys[table] ??= { next: new Map() }), key.map(String));
+    const node = nodeAt((this.keys[table] ??= { next: new Map() }), key.map(spellingOf));
     if (node.number === undefined) {
       node.number = this.places.push({ table, key }) - 1;
       this.sorted[table] = [...this.of(table), node.number].toSorted((one, other) => this.compare(one, other));
@@ -45,6 +65,10 @@ export class Slots {
   /** A table's slots, in the order of their keys. */
   of(table: number): readonly number[] {
     return this.sorted[table] ?? [];
+  }
+
+  keyOf(slot: number): Row {
+    return this.places[slot]!.key;
   }
 
   tableOf(slot: number): number {
@@ -62,6 +86,16 @@ export class Slots {
 
   numberOfRow(row: Row | undefined): number {
     return row ? (nodeAt(this.rowNumbers, row).number ??= this.rows.push(row) - 1) : ABSENT;
+  }
+
+  range(number: number): IndexRange {
+    return this.ranges[number]!;
+  }
+
+  numberOfRange(range: IndexRange): number {
+    const name = JSON.stringify([range.table, range.index, range.low, range.high]);
+    if (!this.rangeNumbers.has(name)) this.rangeNumbers.set(name, this.ranges.push(range) - 1);
+    return this.rangeNumbers.get(name)!;
   }
 
   numberOfValue(value: Value): number {

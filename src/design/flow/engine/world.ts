@@ -1,8 +1,9 @@
 /** The state of a search: what is stored, who is at which step, and what each client was told. */
-import type { IntegerList } from '../../../engine/check/search/tables.ts';
-import type { Value } from './functions.ts';
-import type { Level, Program } from './program.ts';
-import { ABSENT } from './slots.ts';
+import { comparable } from './column-types.ts';
+import type { Fingerprints } from './fingerprints.ts';
+import { ROW_MODES, type Level, type Program, type Table } from './program.ts';
+import { ABSENT, type Row } from './slots.ts';
+import type { Value } from './values.ts';
 
 /**
  * The answer to a request that hasn't been sent. An answer is an HTTP status, or one of these. A client that is gone
@@ -22,13 +23,12 @@ export interface Version {
   readonly isReplaced: boolean;
 }
 
-export const MODES = ['shared', 'exclusive', 'gap', 'insert'] as const;
-
-/** The range that stands for all of a table. Any other range is a slot. */
-export const wholeTable = (table: number): number => -1 - table;
+/** InnoDB's gap lock keeps new entries out of a range of an index, and an `insert` asks to put one there. */
+export const MODES = [...ROW_MODES, 'gap', 'insert'] as const;
 
 export interface RowLock {
-  readonly range: number;
+  /** A slot. For a `gap` or an `insert`, the number of a range. */
+  readonly target: number;
   readonly mode: (typeof MODES)[number];
 }
 
@@ -40,9 +40,12 @@ export interface LockRequest extends RowLock {
 /** What a serializable transaction read and wrote. */
 export interface Footprint {
   readonly reads: readonly number[];
-  readonly writes: readonly number[];
-  /** Whether it overlooked a write that was committed before its own commit. */
+  readonly writes: readonly Version[];
+  /** Whether it overlooked a write that was committed before its own commit, and whether the server may think so. */
   readonly hasMissed: boolean;
+  readonly mayHaveMissed: boolean;
+  /** How many of the footprints before it in the same list were committed before its snapshot. */
+  readonly seen: number;
 }
 
 export interface Transaction {
@@ -54,9 +57,13 @@ export interface Transaction {
   writes: readonly Version[];
   locks: readonly RowLock[];
   wants: LockRequest | undefined;
+  /** Which of its possible plans its unfinished statement follows. */
+  plan: number | undefined;
   /** The earlier versions of what others have changed since its snapshot, once it has one. */
   snapshot: readonly Version[] | undefined;
+  /** If it's serializable, the slots that it has read, and each range as -1 - its number. */
   reads: readonly number[];
+  /** The serializable transactions that have committed since its snapshot, in order. */
   concurrent: readonly Footprint[];
 }
 
@@ -66,6 +73,9 @@ export interface NamedLock {
   readonly name: number;
   readonly lasts: 'lease' | 'session' | 'transaction';
 }
+
+/** What an attempt watches once one of its keys has been written. */
+export const TOUCHED: readonly number[] = [-1];
 
 /** One run of an operation for one request. */
 export interface Attempt {
@@ -78,6 +88,8 @@ export interface Attempt {
   variables: Value[];
   transactions: readonly Transaction[];
   locks: readonly NamedLock[];
+  /** The slots of the Redis keys that it watches, or just `TOUCHED`. */
+  watched: readonly number[];
   /** The position in the log of the message that it hasn't acknowledged yet, or -1. */
   message: number;
   offset: number;
@@ -119,7 +131,7 @@ export interface World {
   /** Every message that was published, in order. */
   log: readonly Message[];
   answers: readonly number[];
-  /** One entry for each ID that was generated: its request, or its table as a range. Sorted. */
+  /** One entry for each ID that was generated: its request, or a negative number for its column. Sorted. */
   generated: readonly number[];
   /** One entry for each of the first two attempts of an operation at a request. Sorted. */
   attempted: readonly number[];
@@ -132,11 +144,14 @@ export interface World {
   started: number;
 }
 
+export const keyOf = ({ key, types }: Table, row: Row): Row =>
+  key.map((column) => comparable(types[column]!, row[column]!));
+
 export function firstWorld({ tables, slots, requests }: Program): World {
   const rows: number[] = [];
   for (const table of tables)
     for (const [position, row] of table.rows.entries()) {
-      const key = table.key.length > 0 ? table.key.map((column) => row[column]!) : [-1, position];
+      const key = table.key.length > 0 ? keyOf(table, row) : [-1, position];
       rows[slots.at(table.index, key)] = slots.numberOfRow(row);
     }
   return {
@@ -191,8 +206,8 @@ export function addDeliveries(world: World, position: number, count: number): vo
 
 export const hasDueMessages = ({ log }: World): boolean => log.some(({ consumer, due }) => consumer >= 0 && due > 0);
 
-/** Encodes a state as integers. Most of a search's time goes here, so small fields share an integer. */
-export function encode(program: Program, world: World, into: IntegerList): void {
+/** Encodes a state as integers. Small fields share one. */
+export function encode(program: Program, world: World, into: Fingerprints): void {
   const { rows, attempts, unreplicated, log } = world;
   let used = rows.length;
   while (used > 0 && !rows[used - 1]) used--;
@@ -215,32 +230,38 @@ export function encode(program: Program, world: World, into: IntegerList): void 
   }
 }
 
-function encodeAttempt({ operations, slots }: Program, attempt: Attempt, into: IntegerList): void {
-  const { message, offset, locks, transactions, variables } = attempt;
+function encodeAttempt({ operations, slots }: Program, attempt: Attempt, into: Fingerprints): void {
+  const { message, offset, locks, watched, transactions, variables } = attempt;
   into.push(rankOf(attempt));
-  into.push(((message + 1) << 24) | (offset << 16) | (locks.length << 8) | transactions.length);
+  into.push(
+    ((message + 1) << 24) | (offset << 16) | (locks.length << 10) | (watched.length << 4) | transactions.length,
+  );
   for (const index of operations[attempt.operation]!.live[attempt.next]!)
     into.push(slots.numberOfValue(variables[index]!));
-  for (const { name } of locks) into.push(name);
+  for (const { name, lasts } of locks) into.push(2 * name + Number(lasts === 'transaction'));
+  for (const slot of watched) into.push(slot);
   for (const transaction of transactions) encodeTransaction(transaction, into);
 }
 
-function encodeTransaction(transaction: Transaction, into: IntegerList): void {
-  const { locks, wants, snapshot, concurrent } = transaction;
+function encodeTransaction(transaction: Transaction, into: Fingerprints): void {
+  const { locks, wants, plan = -1, snapshot, concurrent, level } = transaction;
   const waiting = wants ? 1 + Number(wants.isQueued) : 0;
-  const flags = (waiting << 2) | (snapshot ? 2 : 0) | Number(transaction.isAborted);
-  into.push((locks.length << 16) | (concurrent.length << 8) | flags);
-  for (const { range, mode } of wants ? [...locks, wants] : locks)
-    into.push(range * MODES.length + MODES.indexOf(mode));
+  const isolation = Number(level.reads === 'snapshot') + 2 * Number(level.watchesReads || level.locks !== 'nothing');
+  const flags = (isolation << 4) | (waiting << 2) | (snapshot ? 2 : 0) | Number(transaction.isAborted);
+  into.push((locks.length << 20) | ((plan + 1) << 14) | (concurrent.length << 8) | flags);
+  for (const lock of locks) into.push(codeOf(lock));
+  if (wants) into.push(codeOf(wants));
   pushVersions(transaction.writes, into);
   if (snapshot) pushVersions(snapshot, into);
   pushAll(transaction.reads, into);
-  for (const { reads, writes, hasMissed } of concurrent) {
+  for (const { reads, writes, hasMissed, mayHaveMissed, seen } of concurrent) {
     pushAll(reads, into);
-    pushAll(writes, into);
-    into.push(Number(hasMissed));
+    pushVersions(writes, into);
+    into.push((seen << 2) | (Number(hasMissed) << 1) | Number(mayHaveMissed));
   }
 }
+
+const codeOf = ({ target, mode }: RowLock): number => target * MODES.length + MODES.indexOf(mode);
 
 const rankOf = (attempt: Attempt): number =>
   (taskOf(attempt) << 16) | (attempt.next << 2) | (attempt.isOwner ? 2 : 0) | Number(attempt.isAbandoned);
@@ -250,12 +271,12 @@ const byRank = (one: Attempt, other: Attempt): number => rankOf(one) - rankOf(ot
 const isRanked = (attempts: readonly Attempt[]): boolean =>
   attempts.every((attempt, position) => position === 0 || byRank(attempts[position - 1]!, attempt) <= 0);
 
-function pushAll(values: readonly number[], into: IntegerList): void {
+function pushAll(values: readonly number[], into: Fingerprints): void {
   into.push(values.length);
   for (const value of values) into.push(value);
 }
 
-function pushVersions(versions: readonly Version[], into: IntegerList): void {
+function pushVersions(versions: readonly Version[], into: Fingerprints): void {
   into.push(versions.length);
   for (const { slot, row, isReplaced } of versions) {
     into.push(2 * slot + Number(isReplaced));

@@ -2,13 +2,17 @@
 import type { FlowCall, FlowFault } from '../../../shared/contract/flow.ts';
 import { listed } from '../../../shared/util/text.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
-import type { FunctionName, Value } from '../engine/functions.ts';
+import { UNTYPED } from '../engine/column-types.ts';
+import type { FunctionName } from '../engine/functions.ts';
+import { NotModeled, type Value } from '../engine/values.ts';
 import { liveVariables } from '../engine/liveness.ts';
-import type { Expression, Fact, Operation, Program, Request, Store, Table } from '../engine/program.ts';
+import type { Assignment, Expression, Fact, Operation, Program, Request, Store, Table } from '../engine/program.ts';
 import { Slots } from '../engine/slots.ts';
 import { LEVELS } from '../../../engine/protocols/isolation/levels.ts';
 import type { Boxes } from '../boxes.ts';
-import { storeOf } from '../stores.ts';
+import { isLabeled } from '../capabilities.ts';
+import { isMySql, storeOf } from '../stores.ts';
+import { CONSTRUCTS, type Construct, type ConstructName, type Server } from './constructs.ts';
 
 export const constant = (value: Value): Expression => ({ kind: 'value', value });
 
@@ -27,7 +31,13 @@ export const quoted = (names: readonly string[]): string =>
 /** The box of what only the checker keeps, such as the calls that a provider got. */
 export const OUTSIDE = '';
 
-const PERFECT: Store = { isDurable: true, losesWrites: false, level: LEVELS['read-committed'], scansLatest: false };
+const PERFECT: Store = { isDurable: true, losesWrites: false, level: LEVELS['read-committed'], isInnoDb: false };
+
+/** Something about a flow that its verdict has to mention. */
+export interface Remark {
+  readonly message: string;
+  readonly line: number | undefined;
+}
 
 export class Assembly {
   readonly boxes: Boxes;
@@ -43,17 +53,49 @@ export class Assembly {
   home: string | undefined = undefined;
   /** The operation that runs twice although its heading doesn't say so. */
   doubled: string | undefined = undefined;
+  /** The operations whose headings leave the number of requests open. */
+  readonly uncounted = new Set<string>();
   readonly facts = new Set<Fact | 'published'>();
   /** What keeps a search without a failure from meaning "safe". */
-  readonly notModeled = new Set<string>();
+  readonly notModeled: NotModeled[] = [];
+  /** What the compiler has taken for granted. */
+  readonly assumptions: Remark[] = [];
+  /** The labels of each enum. */
+  readonly enums = new Map<string, readonly string[]>();
+  /** MySQL's "on update current_timestamp". */
+  readonly touched: { readonly table: Table; readonly assignment: Assignment }[] = [];
   readonly variables = ['rows', 'error'];
   /** The variables that a publisher had when it published. */
   readonly carried = new Set<string>();
-  /** The keys whose TTL is short enough to end during a run, by the statement that sets it. */
-  readonly leases: { readonly table: string; readonly key: string }[] = [];
 
   constructor(boxes: Boxes) {
     this.boxes = boxes;
+  }
+
+  /** The server whose SQL a box speaks, if it's a SQL database. */
+  serverOf(id: string | undefined): Server | undefined {
+    const box = this.boxes.get(id);
+    if (box?.kind !== 'database') return undefined;
+    return isMySql(box) ? 'MySQL' : 'PostgreSQL';
+  }
+
+  isLabeledAs(id: string | undefined, server: Server): boolean {
+    return this.serverOf(id) === server && isLabeled(this.boxes.get(id)!, /postgres|mysql/i);
+  }
+
+  /**
+   * Notes a construct that the box's server lacks. A question's own statements have to run on any store, and so does
+   * SQL for a database whose product isn't named.
+   */
+  use(name: ConstructName, box: string | undefined, line: number | undefined): void {
+    const { servers, instead }: Construct = CONSTRUCTS[name];
+    const server = this.serverOf(box);
+    if (line === undefined || !server || servers.includes(server) || !this.isLabeledAs(box, server)) return;
+    this.leaveOpen(`the flow uses ${servers[0]}'s "${name}" in ${server}`, instead!, line);
+  }
+
+  leaveOpen(reason: string, remedy: string, line: number | undefined): void {
+    this.notModeled.push(Object.assign(new NotModeled(reason, remedy), { line }));
   }
 
   variable(name: string): number {
@@ -88,8 +130,10 @@ export class Assembly {
         columns: [...columns],
         defaults,
         key,
-        uniques: [],
-        indexed: [],
+        types: columns.map(() => UNTYPED),
+        indexes: [],
+        notNull: [],
+        foreignKeys: [],
         checks: [],
         rows: [],
       });

@@ -1,18 +1,21 @@
 /** Compiles the statements of an operation: its control flow here, and each command in the file for its store. */
 import { UserError } from '../../../shared/util/user-error.ts';
 import { arrayOf } from '../engine/functions.ts';
-import type { Expression, Failure, Label, Step } from '../engine/program.ts';
+import { within } from '../engine/liveness.ts';
+import { FAILURES, type Expression, type Failure, type Label, type Step } from '../engine/program.ts';
 import { hasInteractiveTransactions } from '../capabilities.ts';
 import { levelOf, type Isolation } from '../stores.ts';
 import { apply, constant, OUTSIDE } from './assembly.ts';
-import { FAILURES, readCondition } from './conditions.ts';
-import { ITEM_CALL, readItemCall } from './dynamodb.ts';
-import { LAST_ERROR, type Emitter } from './emitter.ts';
+import { readCondition, type Condition } from './conditions.ts';
+import { compileItemCall, isItemCall, readItemCall, requireDistinctItems } from './dynamodb.ts';
+import { LAST_ERROR, ROW_COUNT, type Emitter } from './emitter.ts';
 import { readLoop, type Loop } from './loops.ts';
 import { OPENER, outlineOf, splitAt, type Sentence } from './outline.ts';
-import { keysOf, readRedisCommand, REDIS_COMMAND } from './redis.ts';
+import { compileRedis } from './redis-steps.ts';
+import { COMMAND_NAMES, keysOf, takeCommand } from './redis.ts';
 import { ADVISORY_LOCK, compileLock, compilePublish, NAMED_LOCK, readCall } from './services.ts';
 import { compileSql } from './sql.ts';
+import { Tokens } from './tokens.ts';
 
 /** Runs a part of the compilation, and records its problem at this line. */
 export type Guard = (line: number | undefined, compile: () => void) => void;
@@ -23,7 +26,7 @@ const MAX_CLEANUPS = 3;
 const ASSIGNMENT = /^(?:(?:let|var|const) )?\(?([:@$]?\w+(?:, ?:?\w+)*)\)? ?(:=|<-|[+-]?=)(?!=) ?(?:await )?(.+)$/i;
 const BEGIN =
   /^(?:begin|start(?= trans)|(set)(?= trans))(?: (?:transaction|work|tx|txn))?,?(?: (?:in|on) (\w+))?(?: \(?(?:with )?(?:isolation )?(?:level )?(read committed|repeatable read|serializable|snapshot)\)?)?(?: transaction)?(?: (?:in|on) (\w+))?:?$/i;
-const SQL = /^(?:select|insert|update|delete(?= from| \w+ where))\b/i;
+const SQL = /^(?:select|insert|update|delete(?= from| \w+ where)|with(?= \S+ as\b))\b/i;
 const CALL = /^(?:call|refund|charge|send)\b(?! ?[=<>+*-]|$)|^refund$/i;
 const ELSE = /^(?:else|otherwise|el(?=if)|els(?=if))/i;
 const CATCH = /^(?:catch|except)\b/i;
@@ -33,6 +36,7 @@ const REFUSAL = /^\W*(?:error|fail|false|conflict|refus|reject|denied|sold|busy)
 
 const HINTS: readonly (readonly [RegExp, string])[] = [
   [/^retry\b/i, 'Write "if timeout retry" after the statement, or "repeat 3 times:" with a "break".'],
+  [/^(?:create|alter|drop|table)\b/i, "The schema can't change during a run. Declare it above the operations."],
   [/^with\b/i, 'Put the statements between "begin" and "commit", or between "lock NAME" and "unlock NAME".'],
   [/^(?:begin|start)\b/i, 'Write "begin", and maybe "read committed", "repeatable read" or "serializable".'],
   [
@@ -40,8 +44,8 @@ const HINTS: readonly (readonly [RegExp, string])[] = [
     'For a list of jobs, write "publish to queue" and "consumer of queue:".',
   ],
   [
-    /^redis\b/i,
-    'Use GET, SET, DEL, EXISTS, INCR, DECR, EXPIRE, SADD, SREM, SISMEMBER, SCARD, ZINCRBY, ZSCORE, WATCH, MULTI or EXEC.',
+    /^(?:redis\b|[hmps]?(?:get|set|scan|ttl|pop|members)|z\w+ )/i,
+    `Redis commands are ${COMMAND_NAMES.join(', ')}, multi and exec.`,
   ],
   [
     /^(?:read|write|check|claim|hold|look up|save)\b/i,
@@ -73,20 +77,42 @@ interface Round {
   readonly depth: number;
 }
 
+interface Setting {
+  readonly isolation: Isolation | undefined;
+  readonly line: number | undefined;
+  /** Where the next instruction went. */
+  readonly at: number;
+}
+
 export class Body {
   private readonly out: Emitter;
   private readonly guard: Guard;
   private last: Fallible | undefined = undefined;
   /** Each "begin", whose box is known only once a statement follows it. */
-  private readonly begins: { readonly at: number; readonly step: Step; isolation: Isolation | undefined }[] = [];
-  private nextIsolation: Isolation | undefined = undefined;
+  private readonly begins: {
+    readonly at: number;
+    readonly step: Step;
+    isolation: Isolation | undefined;
+    setting?: Setting | undefined;
+  }[] = [];
+  private hasProblems = false;
+  /** A "set transaction" that waits for its "begin". */
+  private setting: Setting | undefined = undefined;
   /** Those around the current statement, the outermost first. */
   private cleanups: readonly Cleanup[] = [];
   private round: Round | undefined = undefined;
 
   constructor(out: Emitter, guard: Guard = (_, compile) => compile()) {
     this.out = out;
-    this.guard = guard;
+    this.guard = (line, compile) =>
+      guard(line, () => {
+        try {
+          compile();
+        } catch (error) {
+          this.hasProblems = true;
+          throw error;
+        }
+      });
   }
 
   /** Compiles a whole operation, which succeeds if it reaches its end. */
@@ -96,6 +122,9 @@ export class Body {
     this.block(sentences);
     this.silentStep(true);
     out.emit({ kind: 'answer', status: constant(200) }, { kind: 'stop' });
+    // A statement that couldn't be read would make its transaction look empty.
+    if (this.hasProblems) return;
+    if (this.setting) this.guard(this.setting.line, () => refuseSetting());
     for (const begin of this.begins) this.guard(begin.step.line, () => this.placeTransaction(begin));
     if (out.atomicIn !== undefined) throw new UserError('MULTI has no EXEC.', 'Add it after the commands.');
   }
@@ -148,7 +177,16 @@ export class Body {
     this.guard(line, () => (condition = this.condition(text.replace(/^\w+ */, ''), /^unless/i.test(text))));
     const { last } = this;
     const after = out.label();
+    const isLimit = within(condition).some(
+      (each) =>
+        each.kind === 'apply' &&
+        (/^[<>]/.test(each.name) ||
+          (each.name === 'is' &&
+            each.operands.some((operand) => operand.kind === 'value' && typeof operand.value === 'number'))),
+    );
+    const isError = this.read(text).catches.length > 0;
     out.when(condition, () => {
+      if (!isError) this.mark(text, line, isLimit);
       this.block(children);
       out.emit({ kind: 'jump', to: after });
     });
@@ -158,8 +196,25 @@ export class Body {
     if (alternative) out.source = alternative;
     if (alternative && (further || alternative.children.length === 0))
       this.compound({ ...alternative, text: further || 'else' }, rest);
-    else if (alternative) this.block(alternative.children);
+    else if (alternative) {
+      this.mark(alternative.text, alternative.line, isLimit);
+      this.block(alternative.children);
+    }
     out.place(after);
+  }
+
+  /** Lets the search notice whether a block ever runs. */
+  private mark(text: string, line: number | undefined, isLimit: boolean): void {
+    if (line !== undefined && !this.out.isExpanding) this.out.emit({ kind: 'branch', text, line, isLimit });
+  }
+
+  private read(condition: string, variables: ReadonlySet<string> = this.out.known): Condition {
+    const { assembly, steps } = this.out;
+    return readCondition(
+      condition,
+      variables,
+      steps.some(({ box }) => assembly.serverOf(box) === 'MySQL'),
+    );
   }
 
   private condition(written: string, isNegated: boolean): Expression {
@@ -169,7 +224,7 @@ export class Body {
     const [command, comparison = ''] = splitAt(inner, / (?=[=!<>]|is |fail)/i);
     const isCommand = this.isRedis(command) || ADVISORY_LOCK.test(command);
     if (isCommand) this.command(command, ['_answer']);
-    const { text, catches } = readCondition(isCommand ? `${not}_answer ${comparison}` : written, out.known);
+    const { text, catches } = this.read(isCommand ? `${not}_answer ${comparison}` : written);
     const testsResult = text
       .toLowerCase()
       .split(/\W+/)
@@ -208,8 +263,7 @@ export class Body {
   }
 
   private allowLostResponse(step: Step): void {
-    if (step.mishaps.includes('decline'))
-      for (const each of this.out.moveStarts(step)) each.mishaps.push('no response');
+    if (step.faults.includes('decline')) for (const each of this.out.moveStarts(step)) each.faults.push('no response');
   }
 
   private rethrow(thrown = LAST_ERROR): void {
@@ -279,10 +333,7 @@ export class Body {
     if (tried.some(({ isCompound }) => isCompound)) out.emit({ kind: 'rollback' });
     while (CATCH.test(rest[0]?.text ?? '')) {
       const clause = rest.shift()!;
-      const { catches } = readCondition(
-        clause.text.replace(CATCH, '').replace(/^ ?\(?(?:e|err)?\)?$/, 'error'),
-        new Set(),
-      );
+      const { catches } = this.read(clause.text.replace(CATCH, '').replace(/^ ?\(?(?:e|err)?\)?$/, 'error'), new Set());
       if (catches.length === 0)
         throw new UserError(
           `Can't read "${clause.text}".`,
@@ -304,8 +355,8 @@ export class Body {
     const isScript = !/transact/i.test(text);
     const calls = isScript
       ? []
-      : children.map((each) => (ITEM_CALL.test(each.text) ? readItemCall(out, each.text) : undefined));
-    if (calls.some((call) => !call || call.isRead))
+      : children.map((each) => (isItemCall(each.text) ? readItemCall(out, each.text) : undefined));
+    if (calls.some((call) => !call || call.verb === 'get'))
       throw new UserError(
         "A write transaction can't return a value to compute with.",
         'Use only PutItem, UpdateItem, DeleteItem and ConditionCheck in it.',
@@ -315,6 +366,10 @@ export class Body {
     const step = Object.assign(out.steps.at(-1)!, { isCompound: !isScript });
     out.atomicIn = box;
     if (!isScript) out.emit({ kind: 'begin', box, level: levelOf(out.assembly.boxes.get(box)!) });
+    requireDistinctItems(
+      out,
+      calls.filter((call) => call !== undefined),
+    );
     this.block(children);
     if (!isScript) out.emit({ kind: 'commit' });
     [out.atomicIn, this.last] = [undefined, { step, target: undefined }];
@@ -327,6 +382,7 @@ export class Body {
     if (targets.length === 0 && ((out.isExpanding && this.internal(text)) || this.control(text))) return;
     try {
       if (this.command(text, targets)) return;
+      if (targets.length !== 1) new Tokens(text).refuseUnsupported();
       if (targets.length !== 1)
         throw new UserError(`"${written}" isn't a statement.`, HINTS.find(([pattern]) => pattern.test(written))![1]);
       out.assign(targets[0], out.expression(/^[+-]/.test(sign) ? `${targets[0]} ${sign[0]} (${text})` : text));
@@ -337,45 +393,27 @@ export class Body {
   }
 
   private isRedis(text: string): boolean {
-    const [matched, place] = REDIS_COMMAND.exec(text) ?? [];
-    const box = this.out.assembly.boxes.named(place ?? '');
-    return (
-      matched !== undefined &&
-      (!place || /^(?:redis|cache)$/i.test(place) || box?.kind === 'cache' || box?.kind === 'in-memory-store')
-    );
+    return takeCommand(new Tokens(text), this.out.assembly) !== undefined;
   }
 
   /** @returns false if the text is no command */
   private command(text: string, targets: readonly string[]): boolean {
     const { out } = this;
     const [target] = targets;
-    const expandIn = (box: string, statements: readonly string[]): void => {
-      out.step(box);
-      this.expand(statements);
-    };
-    if (/^with \w+ as\b/i.test(text))
-      throw new UserError(
-        'There are no common table expressions.',
-        'Use a subquery, as in "update job set owner = :user where id = (select id from job limit 1 for update skip locked)".',
-      );
+    if (/^(?:set|lock|rollback|release) /i.test(text) && !out.isExpanding)
+      new Tokens(text.split(' ').slice(0, 3).join(' ')).refuseUnsupported();
     if (ADVISORY_LOCK.test(text) || NAMED_LOCK.test(text)) compileLock(out, text, target);
-    else if (ITEM_CALL.test(text)) {
-      const { table, isRead, statements } = readItemCall(out, text);
-      if (isRead) compileSql(out, statements[0]!, targets);
-      else expandIn(table.box, [...statements, `${target ?? '_reply'} = rows`]);
-    } else if (SQL.test(text)) compileSql(out, text, targets);
-    else if (this.isRedis(text)) {
-      if (/\bwatch\b/i.test(text) && out.known.has('_watched'))
-        throw new UserError('An operation can watch one key.', 'Indent the commands under "atomic:" instead.');
-      const { table, statements, variable } = readRedisCommand(out, text);
-      expandIn(table.box, statements);
-      out.assign(target ?? variable, out.expression('_reply'));
-      out.note(out.expression('_reply'));
-    } else if (/^(?:redis[ .])?(?:multi|exec)$/i.test(text)) this.multi(/multi/i.test(text), target);
+    else if (isItemCall(text)) compileItemCall(out, readItemCall(out, text), targets);
+    else if (SQL.test(text)) compileSql(out, text, targets);
+    else if (this.isRedis(text)) compileRedis(out, text, target);
+    else if (/^(?:redis[ .])?(?:multi|exec|unwatch)(?:\(\))?$/i.test(text))
+      this.multi(/multi|exec|unwatch/.exec(text.toLowerCase())![0], target);
     else if (/^(?:(?!call)\w+[ .])??(?:publish|enqueue|emit|produce)\b/i.test(text)) compilePublish(out, text);
     else if (CALL.test(text)) {
-      const { box, statements } = readCall(out, text);
-      expandIn(box, statements);
+      const { box, key, statements } = readCall(out, text);
+      out.step(box);
+      out.assign('_call_key', key);
+      this.expand(statements);
       out.allow('decline');
       for (const name of target ? [target, `${target}.id`] : []) out.assign(name, out.expression('_reply'));
     } else return false;
@@ -383,32 +421,35 @@ export class Body {
     return true;
   }
 
-  /** The commands run together, and only if a watched key still has its value. */
-  private multi(opens: boolean, target: string | undefined): void {
+  /** The commands between MULTI and EXEC run together, unless a watched key has been touched. */
+  private multi(command: string, target: string | undefined): void {
     const { out } = this;
-    const { box, name } = keysOf(out);
-    if (opens === (out.atomicIn !== undefined))
+    const { box } = keysOf(out);
+    if ((command === 'exec') !== (out.queued !== undefined) || (command !== 'exec' && out.atomicIn !== undefined))
       throw new UserError('MULTI and EXEC come in pairs.', 'Put the commands between them.');
-    if (opens) out.step(box);
+    if (command !== 'exec') {
+      out.step(box);
+      out.emit({ kind: 'unwatch' });
+    }
+    if (command === 'unwatch') return;
     const skipped = out.label(`exec ${out.steps.findLastIndex(({ pauses }) => pauses)}`);
-    out.atomicIn = opens ? box : undefined;
-    if (opens) {
-      const watches = out.known.has('_watched');
-      this.expand(
-        watches
-          ? [`_reply = select _value from ${name} where _key = _watched_key`, '_runs = _reply is _watched']
-          : ['_runs = true'],
-      );
+    out.atomicIn = command === 'multi' ? box : undefined;
+    out.queued = command === 'multi' ? new Set() : undefined;
+    if (command === 'multi') {
+      out.assign('_runs', ROW_COUNT);
+      out.note(out.expression("if(_runs, 'OK', 'a watched key has changed')"));
       return out.emit({ kind: 'jump', to: skipped, unless: out.expression('_runs') });
     }
     out.place(skipped);
-    this.expand(['rows = _runs + 0', `${target ?? '_reply'} = _runs or null`]);
+    this.expand(['rows = _runs', `${target ?? '_reply'} = _runs > 0 or null`]);
   }
 
   /** @returns false if the text is no such statement */
   private control(text: string): boolean {
     const { out } = this;
     const [, verb = '', rest = ''] = /^(roll back|\w+) ?(.*)$/.exec(text.toLowerCase()) ?? [];
+    if (out.queued && /^(?:return|retry|break|continue|abort|raise|throw|stop|exit|skip|reply|respond)$/.test(verb))
+      throw new UserError('This would leave MULTI without its EXEC.', 'Decide before MULTI, after a WATCH.');
     if (BEGIN.test(text)) this.begin(text);
     else if (['commit', 'rollback', 'roll back'].includes(verb) && /^(?:transaction|work|tx|txn)?$/.test(rest)) {
       if (this.begins.length === 0)
@@ -467,19 +508,25 @@ export class Body {
     const [, sets, early, level, place = early] = BEGIN.exec(text.toLowerCase())!;
     const isolation = (level === 'snapshot' ? 'repeatable read' : level) as Isolation | undefined;
     const open = this.begins.at(-1);
-    if (sets && open && open.step === out.steps.at(-1)) open.isolation = isolation;
-    else if (sets) this.nextIsolation = isolation;
-    if (sets) return;
+    if (sets) {
+      const setting = { isolation, line: out.source.line, at: out.instructions.length };
+      if (open && open.step === out.steps.at(-1)) open.setting = setting;
+      else this.setting = setting;
+      return;
+    }
+    const { setting } = this;
+    this.setting = undefined;
+    if (setting && setting.at !== out.instructions.length) this.guard(setting.line, () => refuseSetting());
     const box = place === undefined ? undefined : out.assembly.boxes.named(place);
     if (place && !box)
       throw new UserError(`There is no box "${place}".`, 'Write "begin" alone to use the box of the next statement.');
     out.step(box?.id, true);
     const step = Object.assign(out.steps.at(-1)!, { leads: true });
-    this.begins.push({ at: out.instructions.length, step, isolation: isolation ?? this.nextIsolation });
+    this.begins.push({ at: out.instructions.length, step, isolation, setting });
     out.emit({ kind: 'rollback' });
   }
 
-  private placeTransaction({ at, step, isolation }: Body['begins'][number]): void {
+  private placeTransaction({ at, step, isolation, setting }: Body['begins'][number]): void {
     const { instructions, assembly } = this.out;
     const later = instructions.slice(at, this.begins.find((each) => each.at > at)?.at);
     const tables = later.flatMap((each) =>
@@ -495,14 +542,28 @@ export class Body {
       );
     if (!later.some(({ kind }) => kind === 'commit'))
       throw new UserError('This transaction is never committed.', 'Add "commit".');
-    const level = levelOf(box, isolation);
+    const level = levelOf(box, (setting && this.isolationFrom(setting, setting.at > at, box.id)) ?? isolation);
     instructions[at] = { kind: 'begin', box: box.id, level };
     step.box = box.id;
     for (const [position, each] of later.entries()) {
       if (each.kind !== 'step') continue;
       if (['commit', 'rollback'].includes(later[position + 1]?.kind ?? '')) each.box ??= box.id;
-      if (level.watchesReads && each.box === box.id) each.mishaps.push('cautious abort');
     }
+  }
+
+  /** PostgreSQL takes "set transaction" only after "begin", and MySQL only before. */
+  private isolationFrom({ isolation, line }: Setting, isInside: boolean, box: string): Isolation | undefined {
+    const { assembly } = this.out;
+    if (isInside && assembly.isLabeledAs(box, 'MySQL'))
+      this.guard(line, () => {
+        throw new UserError('MySQL rejects "set transaction" inside a transaction.', 'Move it before "begin".');
+      });
+    if (isInside || !assembly.isLabeledAs(box, 'PostgreSQL')) return isolation;
+    assembly.assumptions.push({
+      message: 'PostgreSQL ignores "set transaction" before "begin". Move it after "begin".',
+      line,
+    });
+    return undefined;
   }
 
   /** What only the expansions of commands and shorthand steps use. */
@@ -531,10 +592,17 @@ export class Body {
       line: undefined,
       box: undefined,
       pauses,
-      mishaps: [],
+      faults: [],
       onError: this.out.handler,
     };
     this.out.emit(step);
     return step;
   }
+}
+
+function refuseSetting(): never {
+  throw new UserError(
+    '"set transaction" has to stand next to its "begin".',
+    'Write the level there, as in "begin serializable".',
+  );
 }

@@ -3,9 +3,11 @@ import type { FlowProblem } from '../../../shared/contract/flow-report.ts';
 import type { IntendedEffect } from '../../../shared/contract/flow.ts';
 import { capitalized } from '../../../shared/util/text.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
-import type { Value } from '../engine/functions.ts';
+import { entryIn, rowOf } from '../engine/keyspace.ts';
+import { COMMANDS, type Result } from '../engine/redis.ts';
+import { NotModeled, type Value } from '../engine/values.ts';
 import { within } from '../engine/liveness.ts';
-import type { Program, Trigger } from '../engine/program.ts';
+import type { Program, Table, Trigger } from '../engine/program.ts';
 import type { Box } from '../../run/design.ts';
 import type { Boxes } from '../boxes.ts';
 import { can } from '../capabilities.ts';
@@ -16,11 +18,10 @@ import { Body, type Guard } from './body.ts';
 import { Emitter } from './emitter.ts';
 import { readInvariant, type Invariant } from './invariants.ts';
 import { outlineOf, unquoted, type SourceLine } from './outline.ts';
-import { readRedisCommand, REDIS_COMMAND } from './redis.ts';
+import { readRedisCommand } from './redis.ts';
 import { addFirstRows, constantOf, declare, storeFor } from './schema.ts';
 import { readHeading, sectionsOf, type Heading, type Sections } from './sections.ts';
 import { queueOf } from './services.ts';
-import { addTimer } from './timers.ts';
 
 export interface Source {
   readonly lines: readonly SourceLine[];
@@ -30,6 +31,8 @@ export interface Source {
   /** The service of an operation that names none. */
   readonly service: string;
   readonly firstLine: number;
+  /** How many more requests each of these operations gets than it would by default. */
+  readonly extra?: ReadonlyMap<string, number> | undefined;
 }
 
 export interface Compilation {
@@ -64,7 +67,7 @@ export function compileStatements(source: Source, boxes: Boxes): Compilation {
   };
   const assembly = new Assembly(boxes);
   assembly.askedCalls.push(...source.effect.calls);
-  const top = new Emitter(assembly, source.service, []);
+  const top = new Emitter(assembly, source.service);
   const [given, own] = [sectionsOf(linesOf(source.given)), sectionsOf(source.lines)];
   const isHeadless =
     own.preamble.length > 0 &&
@@ -79,13 +82,13 @@ export function compileStatements(source: Source, boxes: Boxes): Compilation {
   const triggers = new Map<Draft, Trigger>();
   for (const draft of drafts) guard(draft.line, () => triggers.set(draft, triggerOf(top, draft)));
   for (const [draft, trigger] of triggers)
-    guard(draft.line, () => addOperation(top, draft, trigger, drafts, source.effect, guard));
+    guard(draft.line, () => addOperation(top, draft, trigger, drafts, source, guard));
   const invariants: Invariant[] = [];
   if (problems.length === 0) {
     for (const [draft, trigger] of triggers) guard(draft.line, () => checkFed(assembly, draft, trigger));
     checkClients(assembly, guard);
     for (const { text, line } of [...given.invariants, ...own.invariants])
-      guard(line, () => invariants.push(readInvariant(assembly, source.service, text, line === undefined)));
+      guard(line, () => invariants.push(readInvariant(assembly, source.service, { text, line })));
   }
   if (problems.length > 0)
     return {
@@ -94,10 +97,6 @@ export function compileStatements(source: Source, boxes: Boxes): Compilation {
       problems: problems.toSorted((one, other) => one.line - other.line),
       program: undefined,
     };
-  for (const [position, { table, key }] of assembly.leases.entries()) {
-    const rows = `from ${table} where _ttl = concat('${position + 1} ', :_request)`;
-    addTimer(assembly, { text: `${key} expires`, box: assembly.table(table).box, rows, statement: `delete ${rows}` });
-  }
   return { assembly, invariants, problems, program: assembly.finish(source.effect.faults, false) };
 }
 
@@ -118,22 +117,41 @@ function reachableHome(top: Emitter, { operations }: Sections, guard: Guard): st
 
 function setUp(top: Emitter, { declarations, preamble }: Sections, guard: Guard): void {
   const supplied = top.assembly.tables.length;
-  for (const { text, line } of declarations) guard(line, () => declare(top, text));
+  for (const { text, line } of declarations)
+    guard(line, () => declare(Object.assign(top, { source: { text, line } }), text));
   for (const { text, line } of outlineOf(preamble))
     guard(line, () => {
-      const command = !/^insert/i.test(text) && REDIS_COMMAND.test(text) ? readRedisCommand(top, text) : undefined;
-      if (command?.name !== 'set' && !/^insert/i.test(text))
-        throw new UserError(
-          `"${text}" belongs to no operation.`,
-          'Put a heading such as "pay:" above it. Only tables, inserts and SET come first.',
-        );
-      command?.table.rows.push([...[command.key, command.value].map((each) => constantOf(top.expression(each))), null]);
-      if ((command?.table ?? addFirstRows(top, text)).index < supplied)
+      top.source = { text, line };
+      const table = /^insert/i.test(text) ? addFirstRows(top, text) : addFirstKey(top, text);
+      if (table.index < supplied)
         throw new UserError(
           'The question decides what is stored at the start.',
           'Move this statement into an operation.',
         );
     });
+}
+
+/** Runs a Redis command at the start of every run. @returns the table of the keys */
+function addFirstKey(top: Emitter, text: string): Table {
+  const parser = top.parser(text);
+  const { table, command, operands = [] } = readRedisCommand(top, parser)?.call ?? {};
+  if (!table || !command)
+    throw new UserError(
+      `"${text}" belongs to no operation.`,
+      'Put a heading such as "pay:" above it. Only tables, inserts and Redis commands come first.',
+    );
+  parser.tokens.end();
+  const [key = null, ...values] = operands.map((operand) => constantOf(operand));
+  const before = table.rows.find(([name]) => name === String(key));
+  try {
+    const { written } = COMMANDS[command.name](entryIn(before), values, command.options) as Result;
+    if (written === undefined)
+      throw new UserError(`"${text}" stores nothing.`, 'Put a heading such as "pay:" above it.');
+    table.rows = [...table.rows.filter((row) => row !== before), ...(written ? [rowOf(key, written)] : [])];
+    return table;
+  } catch (error) {
+    throw error instanceof NotModeled ? new UserError(`Here, ${error.message}.`, 'Use another key or value.') : error;
+  }
 }
 
 /** The flow's operations in the places that the question leaves open. Consumers come last, after their publishers. */
@@ -197,7 +215,7 @@ function addOperation(
   draft: Draft,
   trigger: Trigger,
   all: readonly Draft[],
-  effect: IntendedEffect,
+  { effect, extra }: Source,
   guard: Guard,
 ): void {
   const { assembly } = top;
@@ -207,10 +225,10 @@ function addOperation(
   if (body.length > MAX_STATEMENTS || assembly.operations.length === MAX_OPERATIONS)
     throw new UserError(
       `A flow has at most ${MAX_OPERATIONS} operations of ${MAX_STATEMENTS} statements.`,
-      "Leave out what doesn't touch shared state.",
+      'Split it into several flows, each with the operations that share rows.',
     );
   const source = trigger.kind === 'message' ? assembly.queues.get(trigger.queue) : undefined;
-  const parameters = (source ? all : [draft]).flatMap((each) => [...each.parameters.keys()]);
+  const parameters = new Map((source ? all : [draft]).flatMap((each) => [...each.parameters]));
   const out = new Emitter(assembly, serviceOf(top, draft, source), parameters);
   if (source) for (const variable of assembly.carried) out.known.add(variable);
   for (const { text, line } of body) guard(line, () => checkKeys(text, draft));
@@ -227,7 +245,8 @@ function addOperation(
   if (source) return;
   const isAlone = !draft.isLast && all.filter((each) => each.source === undefined && !each.isLast).length === 1;
   const variants = Math.max(1, ...[...draft.parameters.values()].map(({ length }) => length));
-  const count = Math.max(variants, draft.count ?? (isAlone ? effect.requests : 1));
+  const count = Math.max(variants, draft.count ?? (isAlone ? effect.requests : 1) + (extra?.get(name) ?? 0));
+  if (draft.count === undefined && variants === 1 && !draft.isLast) assembly.uncounted.add(name);
   if (draft.count === undefined && count > variants) assembly.doubled = name;
   for (let copy = 0; copy < count; copy++) {
     const number = assembly.requests.length;

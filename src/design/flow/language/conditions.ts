@@ -1,17 +1,8 @@
 /** The ways in which people ask how the last statement went, as expressions. */
-import type { Failure } from '../engine/program.ts';
+import { FAILURES, type Failure } from '../engine/program.ts';
 import { unquoted } from './outline.ts';
 
-export const FAILURES: readonly Failure[] = [
-  'duplicate',
-  'constraint',
-  'serialization',
-  'deadlock',
-  'locked',
-  'aborted',
-  'declined',
-  'timeout',
-];
+const VIOLATIONS: readonly Failure[] = ['constraint', 'duplicate', 'not null', 'foreign key'];
 
 const SUBJECT = '(?:(?!(?:not|and|or)\\b)\\w+[ .]){0,2}';
 const CHANGED = '(?: (?:was|were))?(?: (?:updated|affected|changed|matched|inserted|deleted|found|returned|exists?))?';
@@ -20,22 +11,21 @@ const phrase = (pattern: string): RegExp => new RegExp(`(?<![\\w.:]|[=<>] )(?:${
 
 /** Asking for an error also catches it. */
 const PHRASES: readonly (readonly [RegExp, meaning: string, catches: readonly Failure[]])[] = [
-  [
-    phrase('serialization[ _]?(?:failure|error|conflict)|40001'),
-    "(_error in ('serialization', 'deadlock'))",
-    ['serialization', 'deadlock'],
-  ],
-  [phrase('deadlock'), "(_error = 'deadlock')", ['deadlock']],
+  [phrase('serialization[ _]?(?:failure|error|conflict)|40001'), "(_error = 'serialization')", ['serialization']],
+  [phrase('deadlock(?:[ _]?detected)?|40P01'), "(_error = 'deadlock')", ['deadlock']],
   [
     phrase('duplicate(?:[ _]?key)?(?: error)?|unique(?: constraint)?[ _]?violation|already exists'),
     '(rows = 0)',
     ['duplicate'],
   ],
+  [phrase('foreign[ _]?key[ _]?(?:violation|error)'), "(_error = 'foreign key')", ['foreign key']],
+  [phrase('check[ _]?violation'), "(_error = 'constraint')", ['constraint']],
+  [phrase('lock[ _]?not[ _]?available'), "(_error = 'locked')", ['locked']],
   [phrase('conflict'), '(rows = 0)', ['duplicate', 'constraint', 'serialization']],
   [
-    phrase('(?:check|constraint)[ _]?violation|ConditionalCheckFailed\\w*|TransactionCanceled\\w*'),
+    phrase('constraint[ _]?violation|integrity[ _]?error|ConditionalCheckFailed\\w*|TransactionCanceled\\w*'),
     '(rows = 0)',
-    ['constraint', 'duplicate'],
+    VIOLATIONS,
   ],
   [phrase(`${SUBJECT}declined?`), "(_error = 'declined')", ['declined']],
   [phrase(`${SUBJECT}(?:timeout|time[sd] out)`), "(_error = 'timeout')", ['timeout']],
@@ -59,6 +49,8 @@ const PHRASES: readonly (readonly [RegExp, meaning: string, catches: readonly Fa
   ],
 ];
 
+const MYSQL_SERIALIZATION: (typeof PHRASES)[number] = [PHRASES[0]![0], "(_error = 'deadlock')", ['deadlock']];
+
 export interface Condition {
   readonly text: string;
   readonly catches: readonly Failure[];
@@ -67,11 +59,12 @@ export interface Condition {
 /**
  * Reads a condition that may be in plain words, and the failures that it catches.
  * @param variables which keep their own meaning
+ * @param isMySql whether a deadlock counts as a serialization failure, as MySQL's SQLSTATE says
  */
-export function readCondition(written: string, variables: ReadonlySet<string>): Condition {
+export function readCondition(written: string, variables: ReadonlySet<string>, isMySql: boolean): Condition {
   let text = written;
   const catches: Failure[] = [];
-  for (const [pattern, meaning, failures] of PHRASES) {
+  for (const [pattern, meaning, failures] of isMySql ? [MYSQL_SERIALIZATION, ...PHRASES] : PHRASES) {
     const match = pattern.exec(unquoted(text));
     if (!match || variables.has(match[0].toLowerCase())) continue;
     text = text.slice(0, match.index) + meaning + text.slice(match.index + match[0].length);

@@ -1,85 +1,267 @@
-/** DynamoDB's calls on one item, as statements. */
+/**
+ * Compiles DynamoDB's calls on one item. No server is at hand to compare with, so this follows the API reference:
+ * https://docs.aws.amazon.com/amazondynamodb/latest/developerguide/Expressions.html
+ */
 import { UserError } from '../../../shared/util/user-error.ts';
-import type { Table } from '../engine/program.ts';
-import type { Emitter } from './emitter.ts';
-import { splitAt } from './outline.ts';
+import { within } from '../engine/liveness.ts';
+import type { Assignment, Expression, Failure, Query, Statement, Table } from '../engine/program.ts';
+import { apply, constant } from './assembly.ts';
+import { ROW_COUNT, type Emitter } from './emitter.ts';
+import type { Parser } from './expressions.ts';
+import { columnOf, queryOn } from './queries.ts';
+import { bind, describeFor, noteResult } from './sql.ts';
+import { Tokens } from './tokens.ts';
 
-export const ITEM_CALL =
-  /^(?:call )?(?:\w+[ .])??(?:(get|put|update|delete)[_-]?item|(put|condition_?check|(?<=(?:dynamo|dynamodb|ddb)[ .])(?:get|update|delete))) (?:from |into |in )?(\w+),? ?(.*)$/i;
+type Verb = 'get' | 'put' | 'update' | 'delete' | 'check';
 
-const CONDITION = /(?:^|,? )(?:only if|if|(?:with )?condition(?:[_ ]?expression)?)\b ?[:=]?/i;
-const CONSISTENT = /,? ?\(?(?:with )?(?:strongly )?consistent(?:[_ ]?read)?(?: ?[=:]? ?(true|false))?\)?/i;
-const UPDATE = /,? update_?expression ?[:=]? ?(["'])(.*?)\1/i;
-const FAIL = "if rows = 0: fail 'constraint'";
-
-/** Reads `{ id: 1, status: 'held' }`, `(id = 1)` or `where id = 1`. */
-function fieldsOf(written: string): readonly (readonly [name: string, value: string])[] {
-  let rest: string | undefined = written
-    .replace(/^(?:where|key|item)\b(?: ?[:=](?= ?[{(]))? ?(?![ =])/i, '')
-    .replace(/,$/, '')
-    .replace(/^[{(](.*)[})]$/, '$1')
-    .trim();
-  const fields: (readonly [string, string])[] = [];
-  while (rest) {
-    const [field, after] = splitAt(rest, /,| and /i);
-    const [, name, value] = /^['"]?(\w+)['"]? ?[:=] ?(.+)$/.exec(field) ?? [];
-    if (!name || !value)
-      throw new UserError(
-        `Can't read "${field}".`,
-        "Write it like this: PutItem orders {id: 1, status: 'new'} if attribute_not_exists(id)",
-      );
-    fields.push([name.toLowerCase(), value]);
-    rest = after;
-  }
-  return fields;
-}
+const FORM = 'UpdateItem stock {id: 1} set units = units - 1 if units > 0';
+const CONDITIONS = [
+  'only if',
+  'if',
+  'with condition',
+  'condition expression',
+  'condition',
+  'conditionexpression',
+  'condition_expression',
+];
 
 export interface ItemCall {
+  readonly verb: Verb;
   readonly table: Table;
-  readonly isRead: boolean;
-  readonly statements: readonly string[];
+  /** The key, or all of an item that is put. */
+  readonly fields: ReadonlyMap<number, Expression>;
+  readonly set: readonly Assignment[];
+  readonly condition: Expression | undefined;
+  readonly isConsistent: boolean;
 }
 
-export function readItemCall({ assembly }: Emitter, text: string): ItemCall {
-  const [, long, short, name = '', operands = ''] = ITEM_CALL.exec(text)!;
-  const verb = (long ?? short)!.toLowerCase();
-  const table = assembly.table(name.toLowerCase());
-  if (assembly.boxes.get(table.box)!.kind === 'database')
+/** Reads the name of the call, if one comes next. */
+function takeVerb(tokens: Tokens): Verb | undefined {
+  tokens.take('call');
+  const isItemVerb = (word = ''): boolean => /^(?:(?:get|put|update|delete)_?item|put|condition_?check)$/.test(word);
+  const hasPrefix =
+    tokens.sees('dynamo', 'dynamodb', 'ddb') ||
+    (isItemVerb(tokens.peek(1)?.value) && tokens.peek(2)?.kind === 'name' && !tokens.sees('select', 'update', 'call'));
+  const prefix = hasPrefix ? tokens.next().value : undefined;
+  const [name = '', place = prefix ?? ''] =
+    tokens.peek()?.kind === 'name' ? tokens.next().value.split('.').toReversed() : [];
+  const word = tokens.take('- item') ? `${name}item` : name;
+  const isCall = isItemVerb(word) || (/^(?:dynamo|dynamodb|ddb)$/.test(place) && /^(?:get|update|delete)$/.test(word));
+  return isCall && tokens.peek()?.kind === 'name' ? (/get|put|update|delete|check/.exec(word)![0] as Verb) : undefined;
+}
+
+export const isItemCall = (text: string): boolean => takeVerb(new Tokens(text)) !== undefined;
+
+export function readItemCall(out: Emitter, text: string): ItemCall {
+  const parser = out.parser(text, FORM);
+  const { tokens } = parser;
+  const verb = takeVerb(tokens)!;
+  tokens.take('from', 'into', 'in');
+  const table = out.assembly.table(tokens.name());
+  if (out.assembly.serverOf(table.box))
     throw new UserError(
-      `${name} is in ${assembly.boxes.label(table.box)}, which takes SQL.`,
+      `${table.name} is in ${out.assembly.boxes.label(table.box)}, which takes SQL.`,
       'Write "tables in" and the id of your DynamoDB box, or end the declaration with "in" and that id.',
     );
-  const [unconditional, stated] = splitAt(operands.replace(CONSISTENT, '').replace(UPDATE, ' $2'), CONDITION);
-  const [before, change = ''] = splitAt(unconditional, /(?:^| )(?=(?:set|add) )/i);
-  const [set, where] = splitAt(change.replace(/^add (\w+) /i, 'set $1 = coalesce($1, 0) + '), / where /i);
-  // In "where id = 1 and stock > 0", what follows the key is the condition.
-  const terms = where?.split(/ and /i) ?? [];
-  const condition = [...terms.slice(table.key.length), ...(stated ? [stated] : [])].join(' and ') || undefined;
-  const fields = fieldsOf(where === undefined ? before : terms.slice(0, table.key.length).join(', '));
-  const keys = fields.filter(([field]) => table.key.includes(table.columns.indexOf(field)));
-  if (keys.length === 0 || keys.length < table.key.length || (verb !== 'put' && keys.length < fields.length))
-    throw new UserError(
-      'This call needs the primary key of one item.',
-      `Write it like this: UpdateItem ${name} {id: 1} set stock = stock - 1 if stock > 0`,
-    );
-  const item = `where ${keys.map(([field, value]) => `${field} = ${/^[a-z_]\w*$/i.test(value) ? ':' : ''}${value}`).join(' and ')}`;
-  if (verb === 'get') {
-    const consistency = CONSISTENT.exec(operands);
-    const isConsistent = consistency && consistency[1]?.toLowerCase() !== 'false';
-    return { table, isRead: true, statements: [`select * from ${name} ${item}${isConsistent ? ' consistent' : ''}`] };
+  const fields = new Map<number, Expression>();
+  const set: Assignment[] = [];
+  const conditions: Expression[] = [];
+  let isConsistent = false;
+  while (tokens.peek()) {
+    if (tokens.take(',')) continue;
+    if (
+      tokens.take(
+        'with consistent',
+        'strongly consistent',
+        'with strongly consistent',
+        '( consistent',
+        'consistent',
+        'consistentread',
+        'consistent_read',
+      )
+    ) {
+      tokens.take('read');
+      tokens.take('=', ':');
+      isConsistent = tokens.take('true', 'false') !== 'false';
+      tokens.take(')');
+    } else if (tokens.take(...CONDITIONS))
+      conditions.push(onItem(out, parser, table, (inner) => readCondition(inner, table)));
+    else if (tokens.take('updateexpression', 'update_expression') || tokens.sees('set', 'add', 'remove'))
+      set.push(...onItem(out, parser, table, (inner) => readActions(inner, table)));
+    // In "where id = 1 and stock > 0", what follows the key is the condition.
+    else if (fields.size > 0 && tokens.take('and'))
+      conditions.push(onItem(out, parser, table, (inner) => readCondition(inner, table)));
+    else readFields(parser, table, fields);
   }
-  // With an aggregate, the condition is also evaluated for a missing item, whose attributes are all null.
-  const test = condition?.replace(/^"(.*)"$/, '$1').replace(/^not exists$/i, `attribute_not_exists(${keys[0]![0]})`);
-  const check = test
-    ? [`_items, rows = select count(*), coalesce(${test}, false) from ${name} ${item} for update`, FAIL]
-    : [];
-  const insert = `insert into ${name} (${fields.map(([field]) => field).join(', ')}) values (${fields.map(([, value]) => value).join(', ')})`;
-  const remove = `delete from ${name} ${item}`;
-  const replaced = table.columns.map((column) => `${column} = excluded.${column}`).join(', ');
-  const writes: Readonly<Record<string, readonly string[]>> = {
-    put: [`${insert} on conflict do update set ${replaced}`],
-    update: [`${insert} on conflict do nothing`, `update ${name} ${set} ${item}`],
-    delete: [remove],
+  const hasKey = table.key.length > 0 && table.key.every((column) => fields.has(column));
+  if (!hasKey || (verb !== 'put' && fields.size > table.key.length))
+    throw new UserError('This call needs the primary key of one item.', `Write it like this: ${FORM}`);
+  if (
+    set.length > 0 !== (verb === 'update') ||
+    (verb === 'get' && conditions.length > 0) ||
+    (verb === 'check' && conditions.length === 0)
+  )
+    tokens.at(0, () => tokens.fail());
+  if (set.some(([column], at) => table.key.includes(column) || set.findIndex(([other]) => other === column) < at))
+    throw new UserError(
+      "An update can't change the key, or one attribute twice.",
+      'Name each of the other attributes once.',
+    );
+  const condition = conditions.length > 0 ? conditions.reduce((one, other) => apply('and', one, other)) : undefined;
+  return { verb, table, fields, set, condition, isConsistent };
+}
+
+/** Reads `{id: 1, status: 'held'}`, `(id = 1)` or `where id = 1`. */
+function readFields(parser: Parser, table: Table, fields: Map<number, Expression>): void {
+  const { tokens } = parser;
+  if (!table.columns.includes(tokens.peek()!.value) && tokens.take('where', 'key', 'item')) tokens.take('=', ':');
+  const opener = tokens.take('{', '(');
+  do {
+    const column = columnOf(table, tokens.name());
+    tokens.expect(':', '=');
+    fields.set(column, attributeValue(parser));
+  } while (opener ? tokens.take(',', 'and') : fields.size < table.key.length && tokens.take(',', 'and'));
+  if (opener) tokens.expect(opener === '{' ? '}' : ')');
+}
+
+function attributeValue(parser: Parser): Expression {
+  const value = parser.sum();
+  if (value.kind === 'value' && value.value === null)
+    throw new UserError(
+      'In DynamoDB, an attribute that is null still exists.',
+      'Leave it out of the item, or write "remove" and its name.',
+    );
+  return value;
+}
+
+/** Reads an expression that can name the item's attributes. It may stand in quotation marks, as in the API. */
+function onItem<Result>(out: Emitter, outer: Parser, table: Table, read: (parser: Parser) => Result): Result {
+  outer.tokens.take('=', ':');
+  const isQuoted = outer.tokens.peek()?.kind === 'text' && /[\s(]/.test(outer.tokens.peek()!.value);
+  const parser = isQuoted ? out.parser(outer.tokens.next().value, FORM) : outer;
+  parser.scopes.push({ table });
+  parser.isSql = true;
+  const result = read(parser);
+  parser.scopes.pop();
+  parser.isSql = false;
+  if (isQuoted) parser.tokens.end();
+  return result;
+}
+
+const usesItem = (expression: Expression): boolean => within(expression).some(({ kind }) => kind === 'column');
+
+function readCondition(parser: Parser, { key }: Table): Expression {
+  if (parser.tokens.take('not exists'))
+    return apply('is', { kind: 'column', scope: 0, index: key[0] ?? 0 }, constant(null));
+  return twoValued(parser.expression());
+}
+
+/** A comparison with a missing attribute or another type is false, and not unknown as in SQL. So `<>` holds for one. */
+function twoValued(test: Expression): Expression {
+  if (!usesItem(test)) return test;
+  if (test.kind === 'apply' && ['and', 'or', 'not'].includes(test.name))
+    return apply(test.name, ...test.operands.map(twoValued));
+  const isComparison = test.kind === 'apply' && ['=', 'is', '<', '<=', '>', '>='].includes(test.name);
+  if (
+    test.kind !== 'column' &&
+    (!isComparison || test.operands.some((each) => each.kind !== 'column' && usesItem(each)))
+  )
+    throw new UserError(
+      "A DynamoDB condition compares attributes, and can't calculate with them.",
+      'Calculate the other side, as in "units >= :amount".',
+    );
+  const isTyped = test.kind === 'apply' && test.name !== 'is';
+  return apply('coalesce', isTyped ? apply('and', apply('same type', ...test.operands), test) : test, constant(false));
+}
+
+function readActions(parser: Parser, table: Table): readonly Assignment[] {
+  const { tokens } = parser;
+  const set: Assignment[] = [];
+  for (let action; (action = tokens.take('set', 'add', 'remove'));)
+    do {
+      const index = columnOf(table, tokens.name());
+      const old: Expression = { kind: 'column', scope: 0, index };
+      const sign = action === 'set' ? tokens.expect('=', '+=', '-=') : undefined;
+      const value = action === 'remove' ? constant(null) : attributeValue(parser);
+      // Only ADD takes a missing number for 0.
+      if (action === 'add') set.push([index, apply('+', apply('coalesce', old, constant(0)), value)]);
+      else set.push([index, sign === '+=' || sign === '-=' ? apply(sign === '+=' ? '+' : '-', old, value) : value]);
+    } while (table.columns.includes(tokens.peek(1)?.value ?? '') && tokens.take(','));
+  const isOperand = (each: Expression): boolean =>
+    !usesItem(each) ||
+    each.kind === 'column' ||
+    (each.kind === 'apply' && each.name === 'coalesce' && each.operands.every(isOperand));
+  const isSum = (each: Expression): boolean =>
+    each.kind === 'apply' && ['+', '-'].includes(each.name) && each.operands.every(isOperand);
+  if (set.some(([, value]) => !isOperand(value) && !isSum(value)))
+    throw new UserError(
+      'A DynamoDB update can only add or subtract two values.',
+      'Read the item, calculate the value, and write it if the item is unchanged.',
+    );
+  return set;
+}
+
+function itemOf({ table, fields }: ItemCall, outputs: readonly Expression[] = []): Query {
+  const tests = table.key.map((index) => apply('=', { kind: 'column', scope: 0, index }, fields.get(index)!));
+  return queryOn(
+    table,
+    0,
+    tests.reduce((one, other) => apply('and', one, other)),
+    outputs,
+  );
+}
+
+export function compileItemCall(out: Emitter, call: ItemCall, targets: readonly string[]): void {
+  const { verb, table, fields, set, condition, isConsistent } = call;
+  const emit = (statement: Statement): void =>
+    out.emit(describeFor(out, statement, isConsistent ? 'consistent' : 'default'));
+  out.step(table.box);
+  const attributes = table.columns.map((_, index): Expression => ({ kind: 'column', scope: 0, index }));
+  if (verb === 'get') {
+    const statement: Statement = {
+      kind: 'select',
+      ...bind(out, { query: itemOf(call, attributes), names: table.columns, into: undefined }, targets),
+    };
+    emit(statement);
+    return noteResult(out, statement, table.columns);
+  }
+  // As an aggregate, a test is also evaluated for a missing item, which has no attributes.
+  const require = (test: Expression, error: Failure): void => {
+    const index = out.define('_holds');
+    emit({ kind: 'select', query: { ...itemOf(call, [test]), isAggregate: true, lock: 'update' }, into: [index] });
+    out.when(apply('not', apply('coalesce', { kind: 'variable', index }, constant(false))), () =>
+      out.emit({ kind: 'fail', error }),
+    );
   };
-  return { table, isRead: false, statements: [...check, ...(writes[verb] ?? [])] };
+  if (condition) require(condition, 'constraint');
+  for (const [, value] of set)
+    if (usesItem(value)) require(apply('not', apply('is', value, constant(null))), 'invalid value');
+  const values = table.columns.map((_, column) => fields.get(column) ?? constant(null));
+  const replaced = table.columns.map((_, index): Assignment => [index, { kind: 'column', scope: 1, index }]);
+  // An update creates the item if it's missing.
+  if (verb === 'put' || verb === 'update')
+    emit({
+      kind: 'insert',
+      query: queryOn(table, 0, undefined),
+      values,
+      onConflict: { set: verb === 'put' ? replaced : [] },
+      into: [],
+    });
+  if (verb === 'update') emit({ kind: 'update', query: { ...itemOf(call), lock: 'update' }, set, into: [] });
+  if (verb === 'delete') emit({ kind: 'delete', query: { ...itemOf(call), lock: 'update' }, into: [] });
+  // A call that doesn't fail has succeeded, even if there was nothing to delete.
+  out.assign('rows', constant(1));
+  out.assign(targets[0], ROW_COUNT);
+}
+
+/** DynamoDB rejects a transaction with two actions on one item. */
+export function requireDistinctItems(out: Emitter, calls: readonly ItemCall[]): void {
+  for (const [position, { table, fields }] of calls.entries())
+    for (const other of calls.slice(0, position).filter((each) => each.table === table)) {
+      const isSame = table.key.map((column) => apply('is', fields.get(column)!, other.fields.get(column)!));
+      out.when(
+        isSame.reduce((one, next) => apply('and', one, next)),
+        () => out.emit({ kind: 'fail', error: 'invalid value' }),
+      );
+    }
 }

@@ -6,10 +6,11 @@ import {
   type Expression,
   type Instruction,
   type Label,
-  type Mishap,
   type Query,
   type Step,
+  type StepFault,
 } from '../engine/program.ts';
+import type { Value } from '../engine/values.ts';
 import { constant, OUTSIDE, quoted, type Assembly } from './assembly.ts';
 import { Parser, type Names } from './expressions.ts';
 import type { SourceLine } from './outline.ts';
@@ -37,13 +38,22 @@ export class Emitter implements Names {
   atomicIn: string | undefined = undefined;
   /** Whether statements are parts of the current step, and get none of their own. */
   isExpanding = false;
-  private readonly parameters: readonly string[];
+  /** Between MULTI and EXEC, the variables that wait for their replies. */
+  queued: Set<string> | undefined = undefined;
+  /** The variables that are named after the columns of a select. */
+  readonly selected = new Set<string>();
+  /** The values that each of the heading's parameters takes. */
+  readonly parameters: ReadonlyMap<string, readonly Value[]>;
   private readonly labels = new Map<string, Label>();
 
-  constructor(assembly: Assembly, service: string, parameters: readonly string[]) {
+  constructor(assembly: Assembly, service: string, parameters: Emitter['parameters'] = new Map()) {
     this.assembly = assembly;
     this.service = service;
     this.parameters = parameters;
+  }
+
+  get authoredAt(): number | undefined {
+    return this.isExpanding ? undefined : this.source.line;
   }
 
   get steps(): readonly Step[] {
@@ -70,7 +80,7 @@ export class Emitter implements Names {
       line,
       box,
       pauses: pauses && this.atomicIn === undefined,
-      mishaps: [],
+      faults: [],
       onError: this.handler,
     });
   }
@@ -82,16 +92,30 @@ export class Emitter implements Names {
     return steps.slice(steps.slice(0, last).findLastIndex(({ leads }) => !leads) + 1, last + 1);
   }
 
-  allow(...mishaps: readonly Mishap[]): void {
-    for (const step of this.moveStarts()) step.mishaps.push(...mishaps.filter((each) => !step.mishaps.includes(each)));
+  allow(...faults: readonly StepFault[]): void {
+    for (const step of this.moveStarts()) step.faults.push(...faults.filter((each) => !step.faults.includes(each)));
+  }
+
+  assume(message: string): void {
+    if (this.authoredAt !== undefined) this.assembly.assumptions.push({ message, line: this.authoredAt });
+  }
+
+  /** Whether it's a parameter that differs between requests. */
+  isParameter(name: string): boolean {
+    return new Set(this.parameters.get(name)).size > 1 && !/key$|[._]id$/.test(name);
+  }
+
+  fixedValueOf(argument: string): Value | undefined {
+    const values = this.parameters.get(argument);
+    return new Set(values).size === 1 ? values![0] : undefined;
   }
 
   /** Compiles statements as parts of the current step. */
-  expand(compile: () => void): void {
+  expand<Result>(compile: () => Result): Result {
     const { isExpanding, source } = this;
     this.isExpanding = true;
     try {
-      compile();
+      return compile();
     } finally {
       [this.isExpanding, this.source] = [isExpanding, source];
     }
@@ -139,7 +163,7 @@ export class Emitter implements Names {
   lookUp(name: string): Expression | undefined {
     if (this.known.has(name)) return { kind: 'variable', index: this.assembly.variable(name) };
     if (this.known.has(`message.${name}`)) return this.lookUp(`message.${name}`);
-    if (this.parameters.includes(name) || name === '_request') return { kind: 'argument', name };
+    if (this.parameters.has(name) || name === '_request') return { kind: 'argument', name };
     if (ENVELOPE.test(name) && this.known.has(name.replace(ENVELOPE, 'message.')))
       return this.lookUp(name.replace(ENVELOPE, 'message.'));
     if (USER.test(name)) return { kind: 'argument', name: 'user' };
@@ -148,9 +172,24 @@ export class Emitter implements Names {
     return this.onlyIdOf(name) ?? (COUNTS.test(name) ? ROW_COUNT : undefined);
   }
 
-  resolve(name: string, { scopes }: Parser): Expression {
+  /** @param written with a colon before it, if it's marked as a variable */
+  resolve(written: string, { scopes, isSql, tokens }: Parser): Expression {
+    const name = written.replace(/^:/, '');
+    if (name !== written && this.selected.has(name) && this.parameters.has(name)) {
+      this.assume(`${written} is the heading's parameter here, and not the selected column.`);
+      return { kind: 'argument', name };
+    }
     const found = this.lookUp(name);
-    if (found) return found;
+    if (this.queued && (this.queued.has(name) || found === ROW_COUNT))
+      throw new UserError(
+        'Between MULTI and EXEC, Redis only answers QUEUED.',
+        'Read the key before MULTI, after a WATCH, or indent the commands under "atomic:" for a script.',
+      );
+    // In SQL, a word such as "locked" is more likely a missing column than the count of rows.
+    if (found && !(isSql && found === ROW_COUNT && written === name && name !== 'rows')) return found;
+    tokens.refuseUnsupported();
+    if (tokens.peek()?.kind === 'text')
+      throw new UserError(`Can't read "${name} ${tokens.rest}".`, "Write the text alone, as in '2026-01-31'.");
     const table = scopes.at(-1)?.table;
     const columns = table ? `use a column (${quoted(table.columns)}), ` : '';
     const remedy = `Select or assign it first, ${columns}write '${name}' for a text, or give it a value in the heading, as in "pay(${name} = 1):".`;
@@ -162,7 +201,7 @@ export class Emitter implements Names {
     if (tokens.take('_error')) return LAST_ERROR;
     if (tokens.take('row_count ( )')) return ROW_COUNT;
     if (!this.isExpanding) return undefined;
-    if (tokens.take('_mishap')) return { kind: 'mishap', name: tokens.next().value as Mishap };
+    if (tokens.take('_fault')) return { kind: 'fault', name: tokens.next().value as StepFault };
     const fact = (['retried', 'awaited', 'overtaken', 'offset'] as const).find((name) => tokens.take(`${name} ( )`));
     if (fact) this.assembly.facts.add(fact);
     return fact && { kind: 'fact', name: fact };
@@ -178,6 +217,7 @@ export class Emitter implements Names {
     this.emit({
       kind: 'select',
       query: kind === 'exists' ? { ...query, outputs: [constant(true)], limit: 1 } : query,
+      isPlanned: !this.isExpanding && (kind === 'query' || query.lock !== undefined),
       into: [index],
     });
     return { kind: 'variable', index };

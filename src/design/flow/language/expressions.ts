@@ -1,85 +1,80 @@
-/** The grammar of expressions and queries, by recursive descent. Names are resolved as they are read. */
+/** The grammar of expressions, by recursive descent. Names are resolved as they are read. */
 import { UserError } from '../../../shared/util/user-error.ts';
-import { FUNCTIONS, type FunctionName, type Value } from '../engine/functions.ts';
-import { within } from '../engine/liveness.ts';
+import type { FunctionName } from '../engine/functions.ts';
 import type { Expression, Query, Table } from '../engine/program.ts';
-import { apply, constant, quoted, type Assembly } from './assembly.ts';
-import type { Tokens } from './tokens.ts';
+import { CLOCK_TIME, MAX_DIGITS, type Value } from '../engine/values.ts';
+import { apply, constant, type Assembly } from './assembly.ts';
+import { AGGREGATES, readAggregate, readCall } from './calls.ts';
+import type { ConstructName, Server } from './constructs.ts';
+import { columnOf, readClauses, type ExpressionReader, type Scope, type Selection } from './queries.ts';
+import type { Token, Tokens } from './tokens.ts';
+import { readType } from './type-names.ts';
+import { areCaseless, calculation, cast, commonType, comparison, DECIMAL, INTEGER, typed, typeOf } from './typing.ts';
 
 /** What names mean outside a table: variables in an operation, and results in an invariant. */
 export interface Names {
   readonly assembly: Assembly;
+  /** Whether the checker has written the text itself. */
+  readonly isExpanding?: boolean;
+  /** The line of a statement that goes to a server as the flow's author wrote it. */
+  readonly authoredAt?: number | undefined;
   /** @throws UserError if the name means nothing */
   resolve(name: string, parser: Parser): Expression;
   /** Reads a form that only this context has, if one comes next. */
   special?(parser: Parser): Expression | undefined;
   /** The value of a query that stands outside any statement. */
   subquery?(kind: 'query' | 'exists', query: Query): Expression;
-}
-
-export interface Selection {
-  readonly query: Query;
-  /** Of the outputs. */
-  readonly names: readonly string[];
-  readonly into: readonly string[] | undefined;
+  /** The value of an argument that is the same in every request. */
+  fixedValueOf?(argument: string): Value | undefined;
 }
 
 const LITERALS = new Map<string, Value>(
   Object.entries({ null: null, nil: null, none: null, true: true, false: false }),
 );
-const AGGREGATES = ['count', 'sum', 'min', 'max', 'array_agg'] as const;
-const ALIASES = new Map<string, FunctionName>([
-  ['ifnull', 'coalesce'],
-  ['if_not_exists', 'coalesce'],
-  ['max', 'greatest'],
-  ['min', 'least'],
-]);
-const CLAUSES = [
-  'where',
-  'order',
-  'limit',
-  'for',
-  'lock',
-  'into',
-  'on',
-  'in',
-  'via',
-  'set',
-  'as',
-  'join',
-  'left',
-  'inner',
-  'group',
-  'returning',
-  'from',
-  'consistent',
-  'with',
-];
-const UNITS = ['seconds', 'second', 'minutes', 'minute', 'min', 'hours', 'hour', 'days', 'day', 'ms', 's', 'm', 'h'];
-
-/** Time stands still in a search. */
-const NOW = constant(1_000);
-
-export function columnOf({ name, columns }: Table, written: string): number {
-  const column = written.replace(`${name}.`, '');
-  if (columns.includes(column)) return columns.indexOf(column);
-  throw new UserError(
-    `${name} has no column "${column}".`,
-    `Use ${quoted(columns)}, or add it: alter table ${name} add ${column}`,
+const CLAUSES =
+  'where order limit for lock into on in via set as join left right inner cross group returning from using consistent with union'.split(
+    ' ',
   );
-}
+const UNITS = ['second', 'minute', 'hour', 'day'].flatMap((unit) => [unit, `${unit}s`]);
+const SHORT_UNITS = ['min', 'ms', 's', 'm', 'h'];
+const CLOCKS = [
+  'now',
+  'current_timestamp',
+  'current_date',
+  'localtimestamp',
+  'clock_timestamp',
+  'utc_timestamp',
+  'statement_timestamp',
+  'transaction_timestamp',
+  'unix_timestamp',
+  'curdate',
+];
 
-export class Parser {
+export class Parser implements ExpressionReader {
   readonly tokens: Tokens;
   /** The tables whose columns are in reach, the outermost first. */
-  readonly scopes: { readonly table: Table; readonly alias?: string | undefined }[] = [];
+  readonly scopes: Scope[] = [];
   /** Inside SQL, a comparison with null is unknown. In a service's code, null is a value like any other. */
   isSql = false;
+  /** The box of the statement's table. */
+  box: string | undefined = undefined;
+  /** The name of a "with" query, and the position of its select, which is read where it's used. */
+  named: { readonly name: string; readonly position: number; isUsed?: boolean } | undefined = undefined;
+  /** The values of the placeholders. */
+  bound: readonly Expression[] = [];
   private readonly names: Names;
 
   constructor(tokens: Tokens, names: Names) {
     this.tokens = tokens;
     this.names = names;
+  }
+
+  get server(): Server | undefined {
+    return this.isSql ? this.names.assembly.serverOf(this.box) : undefined;
+  }
+
+  use(construct: ConstructName): void {
+    if (this.isSql) this.names.assembly.use(construct, this.box, this.names.authoredAt);
   }
 
   /** The expression that is all of the remaining text. */
@@ -97,29 +92,40 @@ export class Parser {
   }
 
   sum(): Expression {
-    let left = this.product();
-    for (
-      let sign;
-      (sign = this.tokens.take('+', '-') ?? (this.isSql || isText(left) ? this.tokens.take('||') : undefined));
-    ) {
-      const right = this.product();
-      left = apply(sign === '||' || isText(left) || isText(right) ? 'concat' : sign, left, right);
+    const { tokens } = this;
+    let left = this.terms();
+    while ((this.isSql || isText(left)) && tokens.take('||')) {
+      this.use('||');
+      if (this.server === 'MySQL') throw new UserError('In MySQL, "||" means "or".', 'Write "or" or "concat".');
+      left = apply(this.isSql ? 'strict concat' : 'concat', left, this.terms());
     }
     return left;
   }
 
+  count(): number {
+    const { position } = this.tokens;
+    const operand = this.primary();
+    const value =
+      operand.kind === 'argument' ? this.names.fixedValueOf?.(operand.name) : operand.kind === 'value' && operand.value;
+    return typeof value === 'number' && Number.isInteger(value)
+      ? value
+      : this.tokens.at(position, () => this.tokens.fail());
+  }
+
   /** After "select". */
   select(): Selection {
-    const { tokens, isSql } = this;
+    const { tokens, isSql, named } = this;
     const start = tokens.position;
     tokens.position = (tokens.find('from') ?? tokens.fail()) + 1;
+    if (named && !named.isUsed && tokens.take(named.name))
+      return this.selectNamed(tokens.at(start, () => tokens.take('*') ?? tokens.lastName()));
     this.enter();
-    const clauses = tokens.position;
-    tokens.position = start;
-    const { outputs, names, into } = this.outputs();
-    tokens.expect('from');
-    tokens.position = clauses;
-    const query = this.query(outputs);
+    const { outputs, names, into } = tokens.at(start, () => {
+      const selected = this.outputs();
+      tokens.expect('from');
+      return selected;
+    });
+    const query = readClauses(this, outputs);
     this.scopes.pop();
     this.isSql = isSql;
     return { query, names, into: into ?? this.into() };
@@ -128,55 +134,51 @@ export class Parser {
   /** Reads a table's name, and brings its columns into reach. */
   enter(): Table {
     const { tokens } = this;
-    const table = this.names.assembly.table(tokens.name());
-    const hasAlias = tokens.take('as') || (tokens.peek()?.kind === 'name' && !tokens.sees(...CLAUSES));
+    tokens.take('only');
+    if (tokens.sees('('))
+      throw new UserError('A select reads a table, and not another select.', 'Put the inner condition into "where".');
+    const table = this.names.assembly.table(tokens.lastName());
+    const hasAlias =
+      tokens.take('as') || ((tokens.peek()?.kind === 'name' || tokens.peek()?.quote) && !tokens.sees(...CLAUSES));
     this.scopes.push({ table, alias: hasAlias ? tokens.name() : undefined });
     this.isSql = true;
-    if (tokens.sees('join', 'left', 'inner'))
-      throw new UserError("Joins aren't supported.", 'Use a subquery, or one select for each table.');
+    this.box = table.box;
+    if (tokens.find('join') !== undefined) tokens.fail();
+    if (tokens.sees(',')) throw new UserError("The checker doesn't take joins.", 'Read the other table in a subquery.');
     return table;
   }
 
   outputs(): Omit<Selection, 'query'> & Pick<Query, 'outputs'> {
     const { tokens } = this;
     const { columns } = this.scopes.at(-1)!.table;
-    const named = tokens.take('*')
-      ? columns.map((name) => ({ name, output: this.column(name)! }))
-      : tokens.list(() => {
-          const first = tokens.peek()?.value.split('.').at(-1) ?? '';
-          const output = this.expression();
-          return { name: tokens.take('as') ? tokens.name() : first, output };
-        });
+    if (tokens.sees('distinct')) tokens.fail();
+    const named = tokens
+      .list(() => {
+        const first = tokens.peek()?.value.toLowerCase().split('.').at(-1) ?? '';
+        if (first === '*') return (tokens.next(), columns.map((name) => ({ name, output: this.column(name)! })));
+        const output = this.expression();
+        const hasAlias = tokens.take('as') || (tokens.peek()?.kind === 'name' && !tokens.sees(...CLAUSES));
+        return [{ name: hasAlias ? tokens.name() : first, output }];
+      })
+      .flat();
     return { outputs: named.map(({ output }) => output), names: named.map(({ name }) => name), into: this.into() };
-  }
-
-  /** The clauses from "where" on, for the innermost table. */
-  query(outputs: readonly Expression[]): Query {
-    const { tokens } = this;
-    const scope = this.scopes.length - 1;
-    const { table } = this.scopes[scope]!;
-    const where = tokens.take('where') && this.expression();
-    const order = tokens.take('order by') && {
-      by: this.expression(),
-      isDescending: tokens.take('asc', 'desc') === 'desc',
-    };
-    const limit =
-      tokens.take('limit') && (tokens.peek()?.kind === 'number' ? Number(tokens.next().value) : tokens.fail());
-    const lock = tokens.take('for update', 'for no key update')
-      ? 'exclusive'
-      : tokens.take('for share', 'lock in share mode') && 'shared';
-    const ifLocked = tokens.take('skip locked') ? 'skip' : tokens.take('nowait') && 'fail';
-    const isAggregate = outputs.flatMap(within).some((each) => each.kind === 'aggregate' && each.scope === scope);
-    const usesIndex = within(where).some(
-      (each) => each.kind === 'column' && each.scope === scope && table.indexed.includes(each.index),
-    );
-    const fixed = table.key.flatMap((column) => fixedValueOf(where, scope, column) ?? []);
-    const key = fixed.length > 0 && fixed.length === table.key.length ? fixed : undefined;
-    return { table, scope, where, key, usesIndex, outputs, isAggregate, order, limit, lock, ifLocked };
   }
 
   not(operand: Expression): Expression {
     return apply('not', this.isSql ? operand : apply('coalesce', operand, constant(false)));
+  }
+
+  /** The "with" query, narrowed to one of its columns. */
+  private selectNamed(column: string): Selection {
+    const named = Object.assign(this.named!, { isUsed: true });
+    const { query, names } = this.tokens.at(named.position, () => {
+      const selection = this.select();
+      this.tokens.expect(')');
+      return selection;
+    });
+    const output = query.outputs[column === '*' && names.length === 1 ? 0 : names.indexOf(column)];
+    if (!output) throw new UserError(`${named.name} has no column "${column}".`, 'Select it in the "with" query.');
+    return { query: { ...query, outputs: [output] }, names: [column], into: undefined };
   }
 
   private into(): readonly string[] | undefined {
@@ -197,45 +199,81 @@ export class Parser {
   }
 
   private negation(): Expression {
-    return this.tokens.take('not', 'no', 'never') ? this.not(this.negation()) : this.comparison();
+    return this.tokens.take('not', 'no', 'never') ? this.not(this.negation()) : this.predicate();
   }
 
-  private comparison(): Expression {
+  private predicate(): Expression {
     const { tokens } = this;
+    const joined = this.namedColumn('=');
+    if (joined) return this.among(this.sum(), joined);
     const left = this.sum();
-    const equals = (right: Expression): Expression => apply(this.isSql ? '=' : 'is', left, right);
     const isNull = apply('is', left, constant(null));
     if (tokens.take('is empty', 'is missing', 'not found', 'does not exist')) return isNull;
     if (tokens.take('exists', 'found')) return this.not(isNull);
-    if (tokens.take('is not distinct from')) return apply('is', left, this.sum());
-    if (tokens.take('is not', 'is distinct from')) return this.not(apply('is', left, this.sum()));
+    const identity = tokens.take('is not distinct from', 'is distinct from', '<=>', 'is not', 'is');
+    if (identity) {
+      if (identity === '<=>' || identity.endsWith('from')) this.use(identity === '<=>' ? identity : 'is distinct from');
+      const right = this.sum();
+      // In MySQL, any number but 0 "is true".
+      const isTruth =
+        this.isSql &&
+        right.kind === 'value' &&
+        typeof right.value === 'boolean' &&
+        !identity.endsWith('from') &&
+        identity !== '<=>';
+      const same = this.compare('is', isTruth ? apply('not', apply('not', left)) : left, right);
+      return identity === 'is not' || identity === 'is distinct from' ? this.not(same) : same;
+    }
     const bound = tokens.take('at most', 'at least', 'exactly');
     if (bound) return apply(({ 'at most': '<=', 'at least': '>=', exactly: '=' } as const)[bound], left, this.times());
-    if (tokens.take('is')) return apply('is', left, this.sum());
-    if (tokens.take('between')) {
-      const low = this.sum();
-      tokens.expect('and');
-      return apply('and', apply('>=', left, low), apply('<=', left, this.sum()));
-    }
-    const membership = tokens.take('in (', 'not in (');
-    if (membership) {
-      const isAmong = tokens.take('select')
-        ? this.among(left)
-        : tokens.list(() => equals(this.sum())).reduce((one, other) => apply('or', one, other));
-      tokens.expect(')');
-      return membership === 'in (' ? isAmong : this.not(isAmong);
+    const range = tokens.take('between', 'not between', 'in (', 'not in (');
+    if (range) {
+      const isWithin = range.endsWith('(') ? this.membership(left) : this.between(left);
+      return range.startsWith('not') ? this.not(isWithin) : isWithin;
     }
     const sign = tokens.take('=', '!=', '<=', '>=', '<', '>');
     if (!sign) return left;
+    const other = sign === '=' && this.namedColumn();
+    if (other) return this.among(left, other);
     const right = this.sum();
-    this.checkComparison(left, right);
-    if (sign === '=') return equals(right);
-    return sign === '!=' ? this.not(equals(right)) : apply(sign, this.number(left), this.number(right));
+    this.refuseSameColumn(left, right);
+    if (sign !== '=' && sign !== '!=') return this.compare(sign, this.number(left), this.number(right));
+    return sign === '=' ? this.equals(left, right) : this.not(this.equals(left, right));
   }
 
-  private checkComparison(left: Expression, right: Expression): void {
-    if ([...within(left), ...within(right)].includes(NOW))
-      this.names.assembly.notModeled.add('the flow compares times');
+  /** Reads "picked.id" in "update job … from picked where job.id = picked.id", which says that it's among those IDs. */
+  private namedColumn(before?: '='): Query | undefined {
+    const { tokens, named } = this;
+    if (!named || named.isUsed || !tokens.peek()?.value.startsWith(`${named.name}.`)) return undefined;
+    const column = tokens.lastName();
+    if (before) tokens.expect(before);
+    return this.selectNamed(column).query;
+  }
+
+  private between(left: Expression): Expression {
+    const low = this.sum();
+    this.tokens.expect('and');
+    return apply('and', this.compare('>=', left, low), this.compare('<=', left, this.sum()));
+  }
+
+  private membership(item: Expression): Expression {
+    const { tokens } = this;
+    const isAmong = tokens.take('select')
+      ? this.among(item, this.select().query)
+      : tokens.list(() => this.equals(item, this.sum())).reduce((one, other) => apply('or', one, other));
+    tokens.expect(')');
+    return isAmong;
+  }
+
+  private equals(left: Expression, right: Expression): Expression {
+    return this.compare(this.isSql ? '=' : 'is', left, right);
+  }
+
+  private compare(name: FunctionName, left: Expression, right: Expression): Expression {
+    return this.isSql ? comparison(name, left, right, this.server) : apply(name, left, right);
+  }
+
+  private refuseSameColumn(left: Expression, right: Expression): void {
     if (left.kind !== 'column' || right.kind !== 'column' || left.scope !== right.scope || left.index !== right.index)
       return;
     const name = this.scopes[left.scope]!.table.columns[left.index]!;
@@ -257,27 +295,64 @@ export class Parser {
     return this.isSql ? operand : apply('coalesce', operand, constant(0));
   }
 
-  private among(item: Expression): Expression {
-    const { query } = this.select();
-    if (query.limit === 1 || query.isAggregate) return apply('=', item, this.nested('query', query));
-    if (query.limit !== undefined) this.names.assembly.notModeled.add('a subquery has a limit above 1');
-    const all: Expression = { kind: 'aggregate', name: 'array_agg', scope: query.scope, operand: query.outputs[0]! };
+  private among(item: Expression, query: Query): Expression {
+    const output = query.outputs[0]!;
+    if (query.isAggregate) return apply('=', item, this.nested('query', query));
+    if (this.isSql || !this.names.subquery)
+      return { kind: 'in', operand: item, query, isCaseless: areCaseless([item, output], this.server) };
+    if (query.limit !== undefined) this.tokens.fail();
+    const all: Expression = { kind: 'aggregate', name: 'array_agg', scope: query.scope, operand: output };
     return apply('contains', this.nested('query', { ...query, outputs: [all], isAggregate: true }), item);
   }
 
+  private terms(): Expression {
+    let left = this.product();
+    for (let sign; (sign = this.tokens.take('+', '-'));) {
+      const right = this.product();
+      const isJoin = sign === '+' && !this.isSql && (isText(left) || isText(right));
+      left = isJoin
+        ? apply('concat', left, right)
+        : calculation(sign, this.number(left), this.number(right), this.server);
+    }
+    return left;
+  }
+
   private product(): Expression {
-    const follows = ['+', '-'].includes(this.tokens.peek(-1)?.value ?? '');
-    let left = this.primary();
-    for (let sign; (sign = this.tokens.take('*', '/', '%'));)
-      left = apply(sign, this.number(left), this.number(this.primary()));
-    return (follows || this.tokens.sees('+', '-')) && !isText(left) ? this.number(left) : left;
+    let left = this.conversion();
+    for (let sign; (sign = this.tokens.take('*', '/', '%', 'div'));) {
+      if (sign === 'div') this.use('if, ifnull, div');
+      left = calculation(sign, this.number(left), this.number(this.conversion()), this.server);
+    }
+    return left;
+  }
+
+  private conversion(): Expression {
+    let operand = this.primary();
+    while (this.tokens.take('::')) operand = this.castOf(operand);
+    return operand;
+  }
+
+  private castOf(operand: Expression): Expression {
+    this.use('casts');
+    const type = readType(this.tokens, this.server, this.names.assembly.enums) ?? this.tokens.fail();
+    if (type.kind === 'text' && type.length)
+      throw new UserError('A cast to a length cuts the text off.', 'Cast it to "text".');
+    const isText = operand.kind === 'value' && typeof operand.value === 'string' && type.kind === 'text';
+    return isText ? operand : cast(operand, type);
   }
 
   private primary(): Expression {
     const { tokens } = this;
     const special = this.names.special?.(this);
     if (special) return special;
-    if (tokens.take('-')) return apply('-', constant(0), this.primary());
+    if (tokens.take('-')) {
+      const operand = this.conversion();
+      const isLiteral = operand.kind === 'value' && typeof operand.value === 'number';
+      return typed(
+        isLiteral ? constant(0 - Number(operand.value)) : apply('-', constant(0), operand),
+        commonType([operand]),
+      );
+    }
     if (tokens.sees('(')) return tokens.enclosed(() => this.expression());
     if (tokens.take('select')) return this.nested('query', this.select().query);
     if (tokens.take('exists ( select')) {
@@ -286,25 +361,77 @@ export class Parser {
       return this.nested('exists', query);
     }
     if (tokens.take('case')) return this.cases();
-    if (tokens.take('now ( )', 'now', 'current_timestamp')) return NOW;
-    if (tokens.take('interval') || tokens.peek()?.kind === 'number') {
-      const amount = Number.parseFloat(tokens.next().value);
-      tokens.take(...UNITS);
-      return constant(amount);
+    if (this.time()) return constant(CLOCK_TIME);
+    if (tokens.peek()?.kind === 'symbol' || tokens.sees('where', 'from', 'and')) tokens.fail();
+    const token = tokens.next();
+    const { kind, value } = token;
+    if (kind === 'number') return this.numberFrom(value);
+    if (kind === 'placeholder') return this.placeholder(token);
+    if (kind === 'text') return this.textOrColumn(token);
+    if (kind === 'parameter') return this.names.resolve(`:${value}`, this);
+    if (token.quote) this.use(token.quote === '`' ? 'backticks' : 'quoted and qualified names');
+    if (tokens.sees('(') && !token.quote) return tokens.enclosed(() => this.call(value));
+    const literal = token.quote ? undefined : LITERALS.get(value);
+    return this.column(value) ?? (literal === undefined ? this.names.resolve(value, this) : constant(literal));
+  }
+
+  /** Reads the current time or a duration, if one comes next. */
+  private time(): boolean {
+    const { tokens } = this;
+    if (tokens.sees(...CLOCKS) && !this.column(tokens.peek()!.value)) {
+      tokens.next();
+      if (tokens.take('(')) tokens.position = (tokens.find(')') ?? tokens.fail()) + 1;
+      return true;
     }
-    if (tokens.sees('?', '$'))
+    const isInterval = tokens.sees('interval') && !this.column('interval');
+    const { position } = tokens;
+    if (!isInterval && tokens.peek()?.kind !== 'number') return false;
+    tokens.position += isInterval ? 2 : 1;
+    if (tokens.take(...UNITS) || (tokens.isAttached && tokens.take(...SHORT_UNITS)) || isInterval) return true;
+    tokens.position = position;
+    return false;
+  }
+
+  private numberFrom(digits: string): Expression {
+    if (digits.replace('.', '').length > MAX_DIGITS || /^0\.0{6}/.test(digits))
       throw new UserError(
-        "A placeholder doesn't say which value it stands for.",
-        'Write the value, or a name such as :user.',
+        `${digits} has too many digits.`,
+        `Use a number with at most ${MAX_DIGITS}, and six after the point.`,
       );
-    if (tokens.peek()?.kind === 'symbol') tokens.fail();
-    const { kind, value } = tokens.next();
-    if (kind === 'text') return constant(value);
-    if (kind === 'parameter') return this.names.resolve(value, this);
-    if (tokens.sees('(')) return tokens.enclosed(() => this.call(value));
-    return LITERALS.has(value)
-      ? constant(LITERALS.get(value)!)
-      : (this.column(value) ?? this.names.resolve(value, this));
+    return typed(constant(Number(digits)), digits.includes('.') ? DECIMAL : INTEGER);
+  }
+
+  private placeholder(token: Token): Expression {
+    const { all } = this.tokens;
+    const number = token.value.startsWith('$')
+      ? Number(token.value.slice(1))
+      : all.filter(({ kind }) => kind === 'placeholder').indexOf(token) + 1;
+    const value = this.bound[number - 1];
+    if (value) return value;
+    throw new UserError(
+      `The placeholder ${token.value} has no value.`,
+      'End the statement with the values in order, as in "… where id = $1 using :seat".',
+    );
+  }
+
+  /** Double quotes make a name in PostgreSQL, and a text in MySQL. */
+  private textOrColumn({ value, quote }: Token): Expression {
+    const column = quote && this.isSql ? this.column(value.toLowerCase()) : undefined;
+    const isSent = this.names.authoredAt !== undefined && this.server !== undefined;
+    if (column && this.server === 'MySQL')
+      throw new UserError(
+        `In MySQL, "${value}" is a text, and not the column.`,
+        `Write \`${value}\` for the column, or '${value}' for the text.`,
+      );
+    if (column) return column;
+    if (quote && isSent && this.names.assembly.isLabeledAs(this.box, 'PostgreSQL'))
+      throw new UserError(
+        `In PostgreSQL, "${value}" is a column, and there is none of that name.`,
+        `Write '${value}' for a text.`,
+      );
+    if (isSent && value.includes('\\'))
+      throw new UserError('Each server reads a backslash differently.', 'Use another character.');
+    return constant(value);
   }
 
   private cases(): Expression {
@@ -315,64 +442,45 @@ export class Parser {
     }
     const condition = this.expression();
     this.tokens.expect('then');
-    return apply('if', condition, this.expression(), this.cases());
+    const results = [this.expression(), this.cases()];
+    return typed(apply('if', condition, ...results), commonType(results));
   }
 
   private call(name: string): Expression {
     const { tokens } = this;
-    if (/uuid|^new_?id$|^random_(?:id|token)$/.test(name)) return { kind: 'fact', name: 'uuid' };
+    if (/^(?:\w+\.)?(?:(?:gen_random_)?uuid\w*|new_?(?:uu)?id|random_?(?:id|token|uuid))$/.test(name))
+      return { kind: 'fact', name: 'uuid' };
     if (name === 'values') return this.column(`excluded.${tokens.name()}`) ?? tokens.fail();
-    const aggregate = AGGREGATES.find((each) => each === name);
-    if (aggregate && this.isSql && tokens.find(',') === undefined) {
-      if (this.scopes.length === 0 || tokens.find(')') === undefined || !/\bfrom\b/i.test(tokens.rest)) tokens.fail();
-      const isDistinct = aggregate === 'count' && tokens.take('distinct');
-      const operand = tokens.take('*') ? constant(1) : this.expression();
-      return {
-        kind: 'aggregate',
-        name: isDistinct ? 'count distinct' : aggregate,
-        scope: this.scopes.length - 1,
-        operand,
-      };
+    if (name === 'cast') {
+      const operand = this.expression();
+      tokens.expect('as');
+      return this.castOf(operand);
     }
-    if (name === 'hashtext' || name === 'int') return this.expression();
-    if (name === 'attribute_not_exists') return apply('is', this.sum(), constant(null));
-    if (name === 'attribute_exists') return this.not(apply('is', this.sum(), constant(null)));
-    const known = ALIASES.get(name) ?? (Object.hasOwn(FUNCTIONS, name) ? (name as FunctionName) : undefined);
-    if (!known)
-      throw new UserError(
-        `There is no function "${name}".`,
-        'Use coalesce, greatest, least, abs, concat or uuid, or write the value itself.',
-      );
-    const operands = tokens.list(() => this.expression());
-    return known === 'if' || operands.length < 2
-      ? apply(known, ...operands)
-      : operands.reduce((one, other) => apply(known, one, other));
+    const aggregate = AGGREGATES.find((each) => each === name);
+    if (!aggregate || !this.isSql || tokens.find(',') !== undefined)
+      return readCall(this, name, this.names.isExpanding === true);
+    if (this.scopes.length === 0 || !/\bfrom\b/i.test(tokens.rest)) tokens.fail();
+    return readAggregate(this, aggregate);
   }
 
   private nested(kind: 'query' | 'exists', query: Query): Expression {
-    return (this.isSql ? undefined : this.names.subquery?.(kind, query)) ?? { kind, query };
+    const value = (this.isSql ? undefined : this.names.subquery?.(kind, query)) ?? { kind, query };
+    return kind === 'query' ? typed(value, typeOf(query.outputs[0]!)) : value;
   }
 
   private column(written: string): Expression | undefined {
     const [name = '', owner] = written.split('.').toReversed();
-    const scope = this.scopes.findLastIndex(
-      ({ table, alias }) =>
-        table.columns.includes(name) && (owner ? owner === (alias ?? table.name) : alias !== 'excluded'),
-    );
-    return scope < 0 ? undefined : { kind: 'column', scope, index: this.scopes[scope]!.table.columns.indexOf(name) };
+    const isOwner = ({ table, alias, isExcluded }: Scope): boolean =>
+      owner ? owner === (alias ?? table.name) || (owner === 'excluded' && isExcluded === true) : !isExcluded;
+    const scope = this.scopes.findLastIndex((each) => each.table.columns.includes(name) && isOwner(each));
+    if (scope < 0) return undefined;
+    const { table } = this.scopes[scope]!;
+    const index = columnOf(table, name);
+    return typed({ kind: 'column', scope, index }, table.types[index]!);
   }
 }
 
 const isText = (expression: Expression): boolean =>
   expression.kind === 'value'
-    ? typeof expression.value === 'string'
+    ? typeof expression.value === 'string' && expression.value !== CLOCK_TIME
     : expression.kind === 'apply' && expression.name === 'concat';
-
-/** The value that a condition requires of a column, whatever the row. */
-function fixedValueOf(where: Expression | undefined, scope: number, column: number): Expression | undefined {
-  if (where?.kind !== 'apply') return undefined;
-  const [left, right] = where.operands;
-  if (where.name === 'and') return fixedValueOf(left, scope, column) ?? fixedValueOf(right, scope, column);
-  const isColumn = where.name === '=' && left?.kind === 'column' && left.scope === scope && left.index === column;
-  return isColumn && !within(right).some((each) => each.kind === 'column' && each.scope === scope) ? right : undefined;
-}

@@ -4,9 +4,10 @@ import { UserError } from '../../../shared/util/user-error.ts';
 import { within } from '../engine/liveness.ts';
 import type { Expression, Table } from '../engine/program.ts';
 import { apply, constant, quoted, type Assembly } from './assembly.ts';
-import { columnOf, Parser, type Names } from './expressions.ts';
-import { splitAt } from './outline.ts';
-import { keyOf, keysOf } from './redis.ts';
+import { Parser, type Names } from './expressions.ts';
+import { splitAt, type SourceLine } from './outline.ts';
+import { columnOf } from './queries.ts';
+import { keyOf, keysOf, readRedisCommand, type Caller } from './redis.ts';
 import { callsOf, queueOf } from './services.ts';
 import { Tokens } from './tokens.ts';
 
@@ -17,6 +18,8 @@ export interface Invariant {
   readonly when: 'finally' | 'always' | 'sometimes';
   readonly condition: Expression;
   readonly text: string;
+  /** Missing if a question supplies it. */
+  readonly line: number | undefined;
   /** What a counterexample says, if the author has put it into words. */
   readonly message: string | undefined;
   /** The tables that it reads. */
@@ -24,23 +27,21 @@ export interface Invariant {
 }
 
 const FORM = "finally: count(booking where status = 'paid') <= 1 and calls(charge) = succeeded(pay)";
-const OTHER_REDIS_READ = /^redis[ .](p?ttl|exists|scard|sismember|hget|llen)[ (](?!is |in |and |or )['"\w]/i;
+const REDIS_READS = ['get', 'ttl', 'exists', 'scard', 'sismember', 'hget', 'hexists', 'hlen', 'zscore', 'zcard'];
 const SUCCESS = { from: 200, to: 399 };
 const FAILURE = { from: 400, to: 599 };
 
 /** The rows of a table that is named outside any query get a scope beyond those of the queries. */
-const FIRST_FREE_SCOPE = 8;
+export const FIRST_FREE_SCOPE = 8;
 
-/**
- * Parses a line that states an invariant.
- * @param isGiven whether a question supplies it, so that it may name a call that the flow doesn't make yet
- */
-export function readInvariant(assembly: Assembly, service: string, line: string, isGiven: boolean): Invariant {
-  const [, word = '', rest = ''] = INVARIANT.exec(line)!;
+/** Parses a line that states an invariant. One that a question supplies may name a call that the flow doesn't make yet. */
+export function readInvariant(assembly: Assembly, service: string, source: SourceLine): Invariant {
+  const { line } = source;
+  const [, word = '', rest = ''] = INVARIANT.exec(source.text)!;
   const keyword = word.toLowerCase();
   const [written, message] = splitAt(rest, /,? else (?=~+$)/);
   const text = keyword === 'never' ? `not (${written})` : written;
-  const names = new Results(assembly, service, isGiven);
+  const names = new Results(assembly, service, line === undefined);
   const operand = names.parse(text.replace(/^if (.+) then /i, '($1) only if '));
   const condition = [...names.free].reduce<Expression>(
     (inner, table) => ({ kind: 'every', table, scope: FIRST_FREE_SCOPE + table.index, operand: inner }),
@@ -48,11 +49,13 @@ export function readInvariant(assembly: Assembly, service: string, line: string,
   );
   const tables = new Set([
     ...names.free,
-    ...within(operand).flatMap((each) => ('query' in each ? each.query.table : [])),
+    ...within(operand).flatMap((each) =>
+      'query' in each ? each.query.table : each.kind === 'redis' ? each.table : [],
+    ),
   ]);
   const when =
     keyword === 'sometimes' ? keyword : ['always', 'invariant', 'never'].includes(keyword) ? 'always' : 'finally';
-  return { when, condition, text, message: message?.slice(1, -1), tables: [...tables] };
+  return { when, condition, text, line, message: message?.slice(1, -1), tables: [...tables] };
 }
 
 /** What "charge", "charges" and "charged" have in common. */
@@ -62,7 +65,7 @@ const stemOf = (word: string): string =>
     .replace(/(?:ie[sd]|e[sd]|[esy])$/, '')
     .replace(/(.)\1$/, '$1');
 
-class Results implements Names {
+class Results implements Names, Caller {
   readonly assembly: Assembly;
   readonly service: string;
   /** The tables for each of whose rows the condition has to hold. */
@@ -81,11 +84,16 @@ class Results implements Names {
     return parser.whole();
   }
 
-  resolve(name: string, parser: Parser): Expression {
+  lookUp(): undefined {
+    return undefined;
+  }
+
+  resolve(written: string, parser: Parser): Expression {
+    const name = written.replace(/^:/, '');
     const { tables, calls } = this.assembly;
     const [column = '', owner] = name.split('.').toReversed();
     const owners = tables.filter((each) =>
-      owner ? [each.name, singular(each.name)].includes(owner) : each.columns.includes(column),
+      owner ? [each.name, singular(each.name)].includes(owner) : each.columns.includes(column) && !each.isKeyspace,
     );
     if (owners.length === 1) {
       const table = owners[0]!;
@@ -110,14 +118,10 @@ class Results implements Names {
 
   special(parser: Parser): Expression | undefined {
     const { tokens } = parser;
-    const [, command] = OTHER_REDIS_READ.exec(tokens.rest) ?? [];
-    if (command)
-      throw new UserError(
-        `An invariant can't use Redis's ${command.toUpperCase()}.`,
-        'It can read the value of a key, as in "get(lock:1) is null".',
-      );
-    if (tokens.take('redis get', 'cache get', 'redis') || (!tokens.sees('get (') && tokens.take('get')))
-      return this.key(this.word(tokens), parser);
+    const read = this.redisRead(parser);
+    if (read) return read;
+    if (tokens.take('redis'))
+      return this.key(tokens.sees('(') ? tokens.enclosed(() => tokens.word()) : tokens.word(), parser);
     const name = tokens.peek()?.kind === 'name' ? tokens.peek()!.value : '';
     if (this.isOperation(name) && /^(?:succeed|fail|return)/.test(tokens.peek(1)?.value ?? '')) {
       tokens.next();
@@ -126,7 +130,7 @@ class Results implements Names {
     }
     if (tokens.peek(1)?.value === '[') return this.rowByKey(parser);
     if (tokens.peek(1)?.value !== '(') return undefined;
-    if (/^(?:(?:redis\.|cache\.)?get|redis|cache)$/.test(name)) return this.key(this.operandOf(tokens), parser);
+    if (name === 'cache') return this.key(this.operandOf(tokens), parser);
     if (name === 'published') return this.published(this.operandOf(tokens));
     if (/^(?:succeeded|successes|failed|returned)$/.test(name)) {
       const [operation, status] = this.operandOf(tokens).toLowerCase().split(/, ?/);
@@ -135,6 +139,29 @@ class Results implements Names {
     const isAggregate =
       /^(?:count|sum|min|max|exists)$/.test(name) && !parser.isSql && tokens.peek(2)?.value !== 'select';
     return name === 'calls' || isAggregate ? this.aggregate(name, this.operandOf(tokens), parser) : undefined;
+  }
+
+  private redisRead(parser: Parser): Expression | undefined {
+    const { tokens } = parser;
+    const { tables } = this.assembly;
+    const isTable = (name = ''): boolean =>
+      name === 'select' ||
+      tables.some((table) => table.name === name || (!table.isKeyspace && table.columns.includes(name)));
+    if (
+      parser.isSql ||
+      (tokens.sees('exists (') && isTable(tokens.peek(2)?.value.split('.')[0])) ||
+      tokens.sees('exists and', 'exists or')
+    )
+      return undefined;
+    const { name, written, call } = readRedisCommand(this, parser) ?? {};
+    if (name && !REDIS_READS.includes(name))
+      throw new UserError(
+        `An invariant only reads, so it can't use ${name.toUpperCase()}.`,
+        `Use ${quoted(REDIS_READS)}.`,
+      );
+    if (name?.startsWith('z') && this.assembly.findTable(written))
+      throw new UserError(`${written} is declared as a table.`, `Read it as one, as in "count(${written})".`);
+    return call;
   }
 
   private aggregate(name: string, operand: string, parser: Parser): Expression {
@@ -170,9 +197,12 @@ class Results implements Names {
     const { tokens } = parser;
     const { name, columns, key } = this.assembly.table(tokens.name());
     tokens.expect('[');
-    const { value } = tokens.next();
+    const { kind, value } = tokens.next();
     tokens.expect('] .');
-    return this.parse(`select ${tokens.name()} from ${name} where ${columns[key[0] ?? 0]} = '${value}'`, parser);
+    return this.parse(
+      `select ${tokens.name()} from ${name} where ${columns[key[0] ?? 0]} = ${kind === 'number' ? value : `'${value}'`}`,
+      parser,
+    );
   }
 
   private answers(verb: string, operation: string | undefined, status: string | undefined): Expression {
@@ -218,7 +248,12 @@ class Results implements Names {
   }
 
   private key(written: string, parser: Parser): Expression {
-    return this.parse(`select _value from ${keysOf(this).name} where _key = ${keyOf(written, () => false)}`, parser);
+    return {
+      kind: 'redis',
+      table: keysOf(this),
+      command: { name: 'get', options: [] },
+      operands: [keyOf(written, this, parser)],
+    };
   }
 
   /** Reads a name with its parentheses. @returns the text between them */
@@ -229,13 +264,5 @@ class Results implements Names {
     const operand = rest.slice(0, -tokens.rest.length).trim();
     tokens.next();
     return operand;
-  }
-
-  /** Reads up to the next space. */
-  private word(tokens: Tokens): string {
-    const { rest } = tokens;
-    const [word] = /^\([^)]*\)|^[^\s)]*/.exec(rest)!;
-    while (tokens.rest.length > rest.length - word.length) tokens.next();
-    return word.replace(/[()]/g, '');
   }
 }

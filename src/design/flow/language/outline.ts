@@ -37,14 +37,19 @@ export function splitAt(text: string, pattern: RegExp): readonly [before: string
 export const indentOf = ({ text }: SourceLine): number => text.search(/\S/);
 
 const CLAUSE =
-  /^(?:(?:where|from|values|and|or|returning|order by|limit|for (?:update|share)|on conflict (?:do|\(.*\))|on duplicate key update|do (?:update|nothing)|condition\w*)(?!\w| *=)|\))/i;
+  /^(?:(?:where|from|values|and|or|returning|order by|group by|limit|offset|using|(?:left |inner )?join|add (?:constraint|column|foreign|unique|primary)|references|on (?:delete|update) (?:cascade|restrict|set|no)|for (?:no key )?(?:update|share)|lock in share|skip locked|nowait|on conflict (?:do|\(.*\))|on duplicate key update|do (?:update|nothing)|condition\w*)(?!\w| *=)|\))/i;
 
 function continues(before: string, line: string): boolean {
+  if (/^(?:finally|always|sometimes):/i.test(line)) return false;
   const bare = unquoted(before);
-  if (bare.split('(').length > bare.split(')').length || /(?:,|\b(?:and|or|where|set))$/i.test(bare)) return true;
-  if (/(?:^ *|= ?)with \w+ as \(~*\)$/i.test(masked(before))) return true;
-  if (/^set\b/i.test(line)) return /\bupdate(?: \w+)?$/i.test(bare);
-  return /^select\b/i.test(line) ? /insert into \w+ ?(?:\([^)]*\))?$/i.test(bare) : CLAUSE.test(line);
+  if (
+    bare.split('(').length > bare.split(')').length ||
+    /(?:,|\b(?:and|or|where|set|select|from|values|returning))$/i.test(bare)
+  )
+    return true;
+  if (/(?:^ *|= ?)with [\w~]+ as (?:materialized )?\(~*\)$/i.test(masked(before))) return true;
+  if (/^set\b/i.test(line)) return /\bupdate(?: [\w.`~]+){0,3}$/i.test(bare);
+  return /^select\b/i.test(line) ? /insert (?:ignore )?into [\w.`~]+ ?(?:\([^)]*\))?$/i.test(bare) : CLAUSE.test(line);
 }
 
 /** The statements of the lines, each on one line, without remarks and numbering. */
@@ -55,6 +60,7 @@ export function joined(lines: readonly SourceLine[]): readonly SourceLine[] {
       .replace(/[“”]/g, '"')
       .replace(/[‘’]/g, "'")
       .replaceAll('\t', '  ')
+      .replace(/\/\*.*?\*\/ ?/g, '')
       .replace(/^( *)(?:\d+[.)]|[-*•]) /, '$1');
     const text = plain
       .slice(0, /(?:^|\s)(?:#|--(?!>)|\/\/)/.exec(unquoted(plain))?.index)

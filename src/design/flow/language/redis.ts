@@ -1,198 +1,278 @@
-/** Redis commands, as statements on a table of keys. A set is an array in its key's value, and a sorted set a table. */
+/** Reads Redis commands, as redis-cli takes them or as a client's calls. */
 import { UserError } from '../../../shared/util/user-error.ts';
-import type { Table } from '../engine/program.ts';
+import { KEYSPACE_COLUMNS } from '../engine/keyspace.ts';
+import type { Expression, Table } from '../engine/program.ts';
+import { COMMANDS, type CommandName } from '../engine/redis.ts';
 import { isInMemory } from '../stores.ts';
-import type { Emitter } from './emitter.ts';
-import { splitAt } from './outline.ts';
+import { apply, constant, type Assembly } from './assembly.ts';
+import type { Parser } from './expressions.ts';
+import type { Tokens } from './tokens.ts';
 
-const COMMANDS =
-  'get|getdel|set|setnx|setex|del|delete(?! from| \\w+ where)|unlink|invalidate|exists|incr|decr|incrby|decrby|p?expire|sadd|srem|sismember|scard|zincrby|zscore|watch';
+/** What follows a command's key. A `name` is written like a key, and a `ttl` may have a unit. */
+type Operand = 'value' | 'name' | 'ttl';
 
-export const REDIS_COMMAND = new RegExp(
-  `^(?:call )?(?:(\\w+)(?:[ .]|: ))??(${COMMANDS})(?: (?![=(])(.+)|\\((.+)\\))$`,
-  'i',
-);
+interface Syntax {
+  readonly command: CommandName;
+  readonly operands: readonly Operand[];
+  /** The options that may be written, and those that the command's name implies. */
+  readonly options?: readonly string[];
+  readonly implied?: readonly string[];
+}
 
-/** A longer TTL outlasts any request and its retries. */
-const MAX_LEASE_SECONDS = 3_599;
+const OPERANDS: Readonly<Partial<Record<CommandName, readonly Operand[]>>> = {
+  setnx: ['value'],
+  sadd: ['value'],
+  srem: ['value'],
+  sismember: ['value'],
+  hget: ['name'],
+  hdel: ['name'],
+  hexists: ['name'],
+  hset: ['name', 'value'],
+  hincrby: ['name', 'value'],
+  zscore: ['name'],
+  zrem: ['name'],
+  zincrby: ['value', 'name'],
+};
 
-const TTL = /,? (?:with )?(ex|px|ttl)(?:[ =]+(\d+) ?(ms|s|m|h|d)?(?:ec|in|our|ay)?\w*?)?(?=,| |$)/i;
-const SECONDS: Readonly<Record<string, number>> = { px: 0.001, ms: 0.001, m: 60, h: 3_600, d: 86_400 };
+const SYNTAX: Readonly<Record<string, Syntax>> = {
+  ...Object.fromEntries(
+    (Object.keys(COMMANDS) as CommandName[]).map((command) => [
+      command,
+      { command, operands: OPERANDS[command] ?? [] },
+    ]),
+  ),
+  set: { command: 'set', operands: ['value'], options: ['nx', 'xx', 'get', 'keepttl'] },
+  setex: { command: 'set', operands: ['ttl', 'value'] },
+  getset: { command: 'set', operands: ['value'], implied: ['get'] },
+  incrby: { command: 'incr', operands: ['value'] },
+  decrby: { command: 'decr', operands: ['value'] },
+  delete: { command: 'del', operands: [] },
+  unlink: { command: 'del', operands: [] },
+  invalidate: { command: 'del', operands: [] },
+  expire: { command: 'expire', operands: ['ttl'], options: ['nx', 'xx'] },
+  pexpire: { command: 'expire', operands: ['ttl'], options: ['nx', 'xx'], implied: ['px'] },
+  hsetnx: { command: 'hset', operands: ['name', 'value'], implied: ['nx'] },
+  zadd: { command: 'zadd', operands: ['value', 'name'], options: ['nx', 'xx', 'gt', 'lt'] },
+  watch: { command: 'get', operands: [] },
+};
 
-const secondsOf = (amount: string, unit: string): number => Number(amount) * (SECONDS[unit.toLowerCase()] ?? 1);
+export const COMMAND_NAMES = Object.keys(SYNTAX).filter((name) => name !== 'delete' && name !== 'invalidate');
+
+const SECONDS: Readonly<Record<string, number>> = {
+  s: 1,
+  sec: 1,
+  second: 1,
+  m: 60,
+  min: 60,
+  minute: 60,
+  h: 3_600,
+  hour: 3_600,
+  d: 86_400,
+  day: 86_400,
+};
+
+export interface RedisCall {
+  /** As it was written, in lowercase. */
+  readonly name: string;
+  readonly written: string;
+  readonly call: Expression & { kind: 'redis' };
+}
+
+/** What a parser needs to know about the place of a command. */
+export interface Caller {
+  readonly assembly: Assembly;
+  readonly service: string;
+  /** The variable or parameter of this name. */
+  lookUp(name: string): Expression | undefined;
+  resolve(name: string, parser: Parser): Expression;
+}
 
 /**
  * The table that holds the keys of the Redis box that a command goes to.
  * @param name the word before the command, which may name its box
  */
-export function keysOf({ assembly, service }: Pick<Emitter, 'assembly' | 'service'>, name = ''): Table {
+export function keysOf({ assembly, service }: Pick<Caller, 'assembly' | 'service'>, name = ''): Table {
   const { boxes } = assembly;
   const box = [boxes.named(name), ...boxes.fitting('lock', service)].find((each) => each && isInMemory(each));
   if (!box)
     throw new UserError('This is a Redis command, and the drawing has no Redis.', 'Draw one, and an arrow to it.');
-  return assembly.ensureTable(`_keys${boxes.all.indexOf(box)}`, box.id, ['_key', '_value', '_ttl'], [0]);
+  return Object.assign(assembly.ensureTable(`_keys${boxes.all.indexOf(box)}`, box.id, KEYSPACE_COLUMNS, [0]), {
+    isKeyspace: true,
+  });
 }
 
 /** The expression for a key such as lock:seat:{seat_id}. Its parts are text, unless they are marked or name an ID. */
-export function keyOf(written: string, isKnown: (name: string) => boolean): string {
-  if (/\+|\|\|/.test(written)) return written;
-  if (/key$/i.test(written) && isKnown(written.toLowerCase())) return written;
+export function keyOf(written: string, caller: Caller, parser: Parser): Expression {
+  if (/key$/i.test(written) && caller.lookUp(written.toLowerCase())) return caller.lookUp(written.toLowerCase())!;
   const parts = written
-    .replace(/^f?['"]|['"]$/g, '')
+    .replace(/^f?['"`]|['"`]$/g, '')
     .split(/(\$?\{:?[\w.]+\}|<[\w.]+>|(?:\$|(?<!\w|\}):)[a-z_][\w.]*|\b\w+[._](?:id|key)\b)/i);
-  const values = parts.map((part, position) => {
-    const name = part.replace(/[^\w.]/g, '');
-    const isCaptured = position % 2 === 1;
-    const isMarked = name !== part;
-    const isVariable = isCaptured && (isMarked || isKnown(name.toLowerCase()));
-    return isVariable ? `:${name}` : `'${part}'`;
+  const values = parts.flatMap((part, position) => {
+    const name = part.replace(/[^\w.]/g, '').toLowerCase();
+    const isMarked = name.length < part.length && !/^\d/.test(name);
+    if (position % 2 === 1 && (isMarked || caller.lookUp(name))) return caller.resolve(`:${name}`, parser);
+    return part === '' ? [] : constant(part);
   });
-  return `concat('', ${values.join(', ')})`;
+  const isFixed = values.every((each) => each.kind === 'value');
+  return isFixed
+    ? constant(values.map(({ value }) => value).join(''))
+    : values.reduce((one, other) => apply('concat', one, other), constant(''));
 }
 
-export interface RedisCommand {
-  readonly table: Table;
-  readonly name: string;
-  readonly key: string;
-  readonly value: string;
-  readonly statements: readonly string[];
-  /** The variable for the reply, if the flow names none. */
-  readonly variable: string | undefined;
+/** Reads the name of a command and of its box, if they come next. */
+export function takeCommand(
+  tokens: Tokens,
+  { boxes }: Assembly,
+): { readonly name: string; readonly place: string | undefined } | undefined {
+  const { position } = tokens;
+  const isRedis = (name: string): boolean =>
+    ['redis', 'cache'].includes(name) || (boxes.named(name) !== undefined && isInMemory(boxes.named(name)!));
+  tokens.take('call');
+  const prefix = tokens.peek()?.kind === 'name' && isRedis(tokens.peek()!.value) ? tokens.next().value : undefined;
+  if (prefix) tokens.take(':');
+  const [name = '', place = prefix] = tokens.peek()?.kind === 'name' ? tokens.next().value.split('.').toReversed() : [];
+  const opens = tokens.isAttached
+    ? tokens.sees('(')
+    : tokens.peek() && (tokens.peek()!.kind !== 'symbol' || tokens.sees('{'));
+  const isSql = name === 'delete' && (tokens.sees('from') || tokens.find('where') !== undefined);
+  if (
+    Object.hasOwn(SYNTAX, name) &&
+    opens &&
+    !isSql &&
+    !tokens.sees('is', 'and', 'or') &&
+    (place === undefined || isRedis(place))
+  )
+    return { name, place };
+  tokens.position = position;
+  return undefined;
 }
 
-/** Parses a Redis command. Its statements leave the reply in `_reply`. */
-export function readRedisCommand(out: Emitter, text: string): RedisCommand {
-  const [, place, command = '', spaced, enclosed] = REDIS_COMMAND.exec(text)!;
-  const name = command.toLowerCase();
-  const [operands, box] = splitAt(spaced ?? enclosed!, / (?:in|from|on) (?=\w+$)/i);
-  const table = keysOf(out, box ?? place);
-  const [written, after = ''] = splitAt(operands, /, ?| = |(?<![+|]) (?![+|])/);
-  if (name.startsWith('z')) return readSortedSetCommand(out, name, sortedSetOf(out, written, table.box), after);
-  if (isSortedSet(out.assembly.findTable(tableNameOf(written)), table.box))
-    throw new UserError(`In Redis, the table ${written} is a sorted set.`, 'Use ZINCRBY, ZSCORE, or another key.');
-  const beginsWithTtl = name === 'setex' || name.endsWith('expire');
-  const impliedUnit = name === 'pexpire' ? 'px' : 'ex';
-  const rest = beginsWithTtl ? ` ${impliedUnit} ${after}` : ` ${after}`;
-  const [, unit, amount = '1', suffix] = TTL.exec(rest) ?? [];
-  const CONDITION = /,? (nx|xx|if not exists)(?:=true)?\b/i;
-  const condition = name === 'setnx' ? 'nx' : CONDITION.exec(rest)?.[1]?.toLowerCase();
-  const value = rest
-    .replace(TTL, '')
-    .replace(CONDITION, '')
-    .replace(/^[ ,]+/, '');
-  const key = keyOf(written, (each) => out.lookUp(each) !== undefined);
-
-  const isLease = unit !== undefined && secondsOf(amount, suffix ?? unit) <= MAX_LEASE_SECONDS;
-  const lease = isLease ? out.assembly.leases.push({ table: table.name, key: written }) : 0;
-  const ttl = unit ? `concat('${lease} ', :_request)` : 'null';
-  const statements = statementsFor({ name, table: table.name, key, value, ttl, condition, written });
-  return {
-    table,
+/** Reads a command, if one comes next. */
+export function readRedisCommand(caller: Caller, parser: Parser): RedisCall | undefined {
+  const { tokens } = parser;
+  const { name, place } = takeCommand(tokens, caller.assembly) ?? {};
+  if (name === undefined) return undefined;
+  const syntax = SYNTAX[name]!;
+  const { form } = tokens;
+  tokens.form = [
     name,
-    key,
-    value,
-    statements,
-    variable: name === 'get' && /^\w+$/.test(written) ? written.toLowerCase() : undefined,
+    'KEY',
+    ...syntax.operands.map((each) => each.toUpperCase()),
+    ...(syntax.options ?? []).map((each) => `[${each}]`),
+  ].join(' ');
+  const isEnclosed = tokens.take('(');
+  const reader = new OperandReader(caller, parser, syntax);
+  const [written, key] = reader.name();
+  const { command, operands } = reader.rest();
+  if (isEnclosed) tokens.expect(')');
+  const box = tokens.peek(2) === undefined && tokens.take('in', 'from', 'on') && tokens.name();
+  tokens.form = form;
+  return {
+    name,
+    written,
+    call: {
+      kind: 'redis',
+      table: keysOf(caller, box || place),
+      command: { name: command, options: reader.options },
+      operands: [key, ...operands],
+    },
   };
 }
 
-const tableNameOf = (key: string): string => key.replace(/['"]/g, '').toLowerCase();
+class OperandReader {
+  readonly options: string[];
+  private readonly caller: Caller;
+  private readonly parser: Parser;
+  private readonly syntax: Syntax;
 
-const isSortedSet = (table: Table | undefined, box: string): table is Table =>
-  table?.box === box && table.columns.length === 2 && table.key.length === 1 && table.key[0] === 0;
+  constructor(caller: Caller, parser: Parser, syntax: Syntax) {
+    this.caller = caller;
+    this.parser = parser;
+    this.syntax = syntax;
+    this.options = [...(syntax.implied ?? [])];
+  }
 
-/** The table of members and scores that a key names. */
-function sortedSetOf({ assembly }: Emitter, key: string, box: string): Table {
-  const table = assembly.findTable(tableNameOf(key));
-  if (isSortedSet(table, box)) return table;
-  const known = assembly.tables.find((each) => isSortedSet(each, box));
-  const declaration = `declare one: table ranks (member primary key, points) in ${box}`;
-  throw new UserError(
-    `${assembly.boxes.label(box)} has no sorted set "${key}".`,
-    known ? `Use "${known.name}", or ${declaration}` : `Move the tables with "tables in ${box}", or ${declaration}`,
-  );
-}
+  name(): readonly [written: string, value: Expression] {
+    const { tokens } = this.parser;
+    const isJoined = tokens.peek()?.kind === 'text' && ['+', '||'].includes(tokens.peek(1)?.value ?? '');
+    if (isJoined) return [tokens.peek()!.value, this.parser.sum()];
+    const written = tokens.word();
+    return [written, keyOf(written, this.caller, this.parser)];
+  }
 
-function readSortedSetCommand(out: Emitter, name: string, table: Table, operands: string): RedisCommand {
-  const isRead = name === 'zscore';
-  const [value, member] = isRead ? ['', operands] : splitAt(operands, /, ?| /);
-  if (!member || splitAt(member, / /)[1] !== undefined)
-    throw new UserError(
-      `Can't read the operands of ${name.toUpperCase()}.`,
-      `Write "zincrby ${table.name} 1 :user" or "zscore ${table.name} :user".`,
-    );
-  const key = /^\d+$/.test(member) ? member : keyOf(member, (each) => out.lookUp(each) !== undefined);
-  const [members, score] = table.columns;
-  const increment = `on conflict do update set ${score} = ${score} + _operand returning ${score}`;
-  const statements = isRead
-    ? [`_reply = select ${score} from ${table.name} where ${members} = ${key}`]
-    : [`_operand = ${value}`, `_reply = insert into ${table.name} values (${key}, _operand) ${increment}`];
-  return { table, name, key, value, statements, variable: undefined };
-}
-
-type Parts = Readonly<Record<'name' | 'table' | 'key' | 'value' | 'ttl' | 'written', string>> & {
-  readonly condition: string | undefined;
-};
-
-function statementsFor({ name, table, key, value, ttl, condition, written }: Parts): readonly string[] {
-  const row = `${table} where _key = ${key}`;
-  const upsert = (first: string, changes: string): string =>
-    `insert into ${table} values (${key}, ${first}, ${ttl}) on conflict do ${changes}`;
-  const operand = `_operand = ${value || 1}`;
-  // The usual script for releasing a lock.
-  const [, expected] = /^(?:(?:only )?if|ifeq) (?:(?:value|owner|it) )?(?:==? |is |equals )?(.+)$/i.exec(value) ?? [];
-  if (expected && name.startsWith('del'))
-    return [`_operand = ${expected}`, `_reply = delete from ${row} and _value = _operand`];
-  const takesValue = /^(?:set|incr|decr|sadd|srem|sismember)/.test(name);
-  if (value !== '' && !takesValue)
-    throw new UserError(
-      `Can't read "${value}".`,
-      `Write "${name} ${written}". To check and change a key in one step, indent both under "atomic:".`,
-    );
-  switch (name) {
-    case 'get':
-      return [`_reply = select _value from ${row}`];
-    case 'watch':
-      return [`_watched_key = ${key}`, `_watched = select _value from ${row}`, "_reply = 'OK'"];
-    case 'getdel':
-      return [`_reply = delete from ${row} returning _value`];
-    case 'exists':
-      return [`_reply = select count(*) from ${row}`];
-    case 'set':
-    case 'setex':
-    case 'setnx':
-      if (condition === 'xx')
-        return [operand, `_reply = update ${table} set _value = _operand, _ttl = ${ttl} where _key = ${key}`];
-      return [
-        operand,
-        `_reply = ${upsert('_operand', condition ? 'nothing' : `update set _value = _operand, _ttl = ${ttl}`)}`,
-        ...(name === 'setnx' ? [] : ["_reply = if(rows, 'OK', null)"]),
-      ];
-    case 'incr':
-    case 'incrby':
-    case 'decr':
-    case 'decrby': {
-      const step = `${name.startsWith('incr') ? '+' : '-'} _operand`;
-      return [operand, `_reply = ${upsert(`0 ${step}`, `update set _value = _value ${step}`)} returning _value`];
+  /** What follows the key. A TTL comes last among the operands, wherever it was written. */
+  rest(): { readonly command: CommandName; readonly operands: readonly Expression[] } {
+    const { tokens } = this.parser;
+    const { command, operands: kinds } = this.syntax;
+    if (command === 'delex' || (command === 'del' && tokens.sees('if', 'only if', 'ifeq'))) {
+      tokens.expect('if', 'only if', 'ifeq');
+      tokens.take('value', 'owner', 'it');
+      tokens.take('=', 'is', 'equals');
+      return { command: 'delex', operands: [this.parser.sum()] };
     }
-    case 'expire':
-    case 'pexpire':
-      return [`_reply = update ${table} set _ttl = ${ttl} where _key = ${key}`];
-    case 'sadd':
-      return [
-        operand,
-        `_reply = ${upsert('_operand', 'update set _value = array_cat(_value, _operand) where not contains(_value, _operand)')}`,
-      ];
-    case 'srem':
-      return [
-        operand,
-        `_reply = update ${table} set _value = array_remove(_value, concat('', _operand)) where _key = ${key} and contains(_value, _operand)`,
-      ];
-    case 'sismember':
-      return [operand, `_reply = select count(*) from ${row} and contains(_value, _operand)`];
-    case 'scard':
-      return [`_reply = select cardinality(max(_value)) from ${row}`];
-    default:
-      return [`_reply = delete from ${row}`];
+    const operands: Expression[] = [];
+    let ttl: Expression | undefined;
+    for (const kind of kinds) {
+      tokens.take(',', '=');
+      if (command === 'zadd' && operands.length === 0) this.flags();
+      if (kind === 'ttl') ttl = this.ttl();
+      else operands.push(kind === 'name' ? this.name()[1] : this.value());
+    }
+    // A client's "incr" may take an amount.
+    if (
+      (command === 'incr' || command === 'decr') &&
+      operands.length === 0 &&
+      (tokens.take(',') || tokens.peek()?.kind === 'number')
+    )
+      operands.push(this.value());
+    this.flags();
+    if (command === 'set' && !ttl && tokens.take('with ttl', 'ex', 'px', 'ttl')) {
+      if (tokens.peek(-1)!.value === 'px') this.options.push('px');
+      tokens.take('=', ',');
+      // "With TTL" alone stands for a short one.
+      ttl = tokens.peek() && !tokens.sees(')', 'nx', 'in') ? this.ttl() : constant(1);
+      this.flags();
+    }
+    const isAmbiguous = [
+      ['nx', 'xx'],
+      ['gt', 'lt'],
+      ['nx', 'gt'],
+      ['nx', 'lt'],
+    ].some((pair) => pair.every((each) => this.options.includes(each)));
+    if (isAmbiguous || (ttl && this.options.includes('keepttl')))
+      throw new UserError('Redis rejects these options together.', 'Choose one.');
+    return { command, operands: ttl ? [...operands, ttl] : operands };
+  }
+
+  /** A lock needs no particular value. */
+  private value(): Expression {
+    const { tokens } = this.parser;
+    const isLeftOut = this.syntax.command.startsWith('set') && (!tokens.peek() || tokens.sees(')', 'nx', 'ex', 'px'));
+    return isLeftOut ? constant(1) : this.parser.sum();
+  }
+
+  private flags(): void {
+    const { tokens } = this.parser;
+    for (;;) {
+      tokens.take(',');
+      const flag =
+        this.syntax.options?.includes('nx') && tokens.take('if not exists')
+          ? 'nx'
+          : tokens.take(...(this.syntax.options ?? []));
+      if (!flag) return;
+      tokens.take('= true');
+      this.options.push(flag);
+    }
+  }
+
+  private ttl(): Expression {
+    const { tokens } = this.parser;
+    const unit = tokens.peek()?.kind === 'number' && tokens.peek(1)?.kind === 'name' ? tokens.peek(1)!.value : '';
+    const seconds = SECONDS[unit.replace(/(?<=\w{3})s$/, '')];
+    if (seconds === undefined && unit !== 'ms') return this.parser.sum();
+    const amount = tokens.integer();
+    tokens.next();
+    this.options.push('px');
+    return constant(amount * (seconds === undefined ? 1 : seconds * 1_000));
   }
 }

@@ -1,6 +1,6 @@
 /** Sorts a flow's lines into its setup, its operations and its invariants, and reads the operations' headings. */
 import { UserError } from '../../../shared/util/user-error.ts';
-import type { Value } from '../engine/functions.ts';
+import type { Value } from '../engine/values.ts';
 import type { Emitter } from './emitter.ts';
 import { INVARIANT } from './invariants.ts';
 import { indentOf, joined, masked, OPENER, splitAt, type SourceLine } from './outline.ts';
@@ -20,6 +20,7 @@ export interface Sections {
   readonly invariants: SourceLine[];
 }
 
+const BRACED_HEADING = /^(\w+(?:\(.*\))?(?: x\d)?(?:,? (?:on|of) \w+)*) ?\{$/;
 const HOME = /^tables in /i;
 const NO_HEADING = /^begin\b/i;
 /** Inside an operation, these are meant as blocks, and must not become operations that race with it. */
@@ -40,7 +41,8 @@ export function sectionsOf(lines: readonly SourceLine[]): Sections {
   let list: SourceLine | undefined;
   let headingIndent = 0;
   for (const source of joined(lines)) {
-    const [text, { line }] = [source.text.trim(), source];
+    const { line } = source;
+    const text = source.text.trim().replace(BRACED_HEADING, '$1:');
     const [head, inline] = splitAt(text, /:(?: |$)/);
     const isHeading =
       inline === '' || (inline !== undefined && /^(?!redis)\w+(?:\(~*\))?(?: x\d)?$|^consumer /i.test(masked(head)));
@@ -50,7 +52,8 @@ export function sectionsOf(lines: readonly SourceLine[]): Sections {
     else if (INVARIANT.test(text) && inline === '') list = source;
     else if (INVARIANT.test(text)) sections.invariants.push({ text, line });
     else if (HOME.test(text)) sections.homes.push({ text: text.replace(HOME, ''), line });
-    else if (DECLARATION.test(text)) sections.declarations.push({ text, line });
+    else if (DECLARATION.test(text) && (body === sections.preamble || indentOf(source) <= headingIndent))
+      sections.declarations.push({ text, line });
     else if (sections.operations.length > 0 && indentOf(source) > headingIndent && FOREIGN_BLOCK.test(text))
       body.push(source);
     else if (isHeading && !OPENER.test(head) && !NO_HEADING.test(head)) {

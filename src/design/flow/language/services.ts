@@ -1,9 +1,10 @@
 /** Statements that involve neither a table nor a key: calls to providers, messages and named locks. */
 import { UserError } from '../../../shared/util/user-error.ts';
 import type { Box } from '../../run/design.ts';
+import type { Expression } from '../engine/program.ts';
 import { can } from '../capabilities.ts';
 import { deduplicates } from '../stores.ts';
-import { OUTSIDE, quoted, type Assembly } from './assembly.ts';
+import { apply, constant, OUTSIDE, quoted, type Assembly } from './assembly.ts';
 import { ROW_COUNT, type Emitter } from './emitter.ts';
 import { splitAt } from './outline.ts';
 import { keyOf } from './redis.ts';
@@ -31,7 +32,10 @@ export function callsOf(assembly: Assembly): string {
 }
 
 /** A provider remembers each key with its result, also a decline. A refund undoes one charge. */
-export function readCall(out: Emitter, text: string): { readonly box: string; readonly statements: readonly string[] } {
+export function readCall(
+  out: Emitter,
+  text: string,
+): { readonly box: string; readonly key: Expression; readonly statements: readonly string[] } {
   const { boxes, calls, askedCalls } = out.assembly;
   const [before, key] = withoutKey(text.replace(/^call /i, ''));
   if (/ (?:if|unless) /i.test(before))
@@ -65,17 +69,17 @@ export function readCall(out: Emitter, text: string): { readonly box: string; re
   const record = (state: string): string => `insert into ${table} values ('${name}', _call_key, :_request, '${state}')`;
   const undo = `update ${table} set _state = 'undone' where _state = 'made' and _name in ('charge', 'capture', 'authorize', 'pay') order by _by != :_request limit 1`;
   const statements = [
-    `_call_key = ${key && /^[\w-]+:|\{/.test(key) ? keyOf(key, (each) => out.lookUp(each) !== undefined) : (key ?? 'null')}`,
     `_result = select _state from ${table} where _name = '${name}' and _key = _call_key`,
     "if _result = 'declined': fail 'declined'",
     "if _result: note 'already done'",
-    ...(REVERSAL.test(name) ? [] : ['else:', `  if _mishap 'decline': ${record('declined')}; fail 'declined'`]),
+    ...(REVERSAL.test(name) ? [] : ['else:', `  if _fault 'decline': ${record('declined')}; fail 'declined'`]),
     `if not _result: ${record('made')}${REVERSAL.test(name) ? `; ${undo}` : ''}`,
-    "if _mishap 'no response': fail 'timeout'",
+    "if _fault 'no response': fail 'timeout'",
     'rows = 1',
     `_reply = concat('${name}-', _call_key or :_request)`,
   ];
-  return { box: box.id, statements };
+  const isTemplate = key && /^[\w-]+:|\{/.test(key) && !/\+|\|\|/.test(key);
+  return { box: box.id, statements, key: isTemplate ? keyOf(key, out, out.parser('')) : out.expression(key ?? 'null') };
 }
 
 /** The queue that these words mean: a topic that a consumer names, a box, or else a topic on the likeliest box. */
@@ -134,8 +138,14 @@ export function compileLock(out: Emitter, text: string, target: string | undefin
       'No such box can grant this lock.',
       able.length > 0 ? `Use ${quoted(able.map(({ id }) => id))}.` : 'Draw one that can.',
     );
-  const parts = /^pg_/i.test(verb) ? `concat('', ${written})` : splitAt(written, /,/)[0];
-  const name = out.expression(isAdvisory ? parts : keyOf(written, (each) => out.lookUp(each) !== undefined));
+  const parser = out.parser(written);
+  const operands = isAdvisory ? parser.tokens.list(() => parser.expression()) : [keyOf(written, out, parser)];
+  if (isAdvisory) parser.tokens.end();
+  const [name, patience] = /^pg_/i.test(verb)
+    ? [operands.reduce((one, other) => apply('concat', apply('concat', one, constant(' ')), other))]
+    : (operands as [Expression, Expression?]);
+  const seconds = patience?.kind === 'value' ? Number(patience.value) : -1;
+  if (seconds > 0) out.assume(`This lock is taken to be granted within its ${seconds} s.`);
   out.step(box.id);
   if (/unlock|release/i.test(verb)) return out.emit({ kind: 'unlock', box: box.id, name });
   out.emit({
@@ -144,6 +154,6 @@ export function compileLock(out: Emitter, text: string, target: string | undefin
     name,
     lasts: /xact/i.test(verb) ? 'transaction' : box.kind === 'database' ? 'session' : 'lease',
   });
-  if (!/try/i.test(verb)) out.when(out.expression('rows = 0'), () => out.emit({ kind: 'wait' }));
+  if (!/try/i.test(verb) && seconds !== 0) out.when(out.expression('rows = 0'), () => out.emit({ kind: 'wait' }));
   out.assign(target, ROW_COUNT);
 }

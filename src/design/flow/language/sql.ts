@@ -1,13 +1,17 @@
 /** Compiles select, insert, update and delete. */
 import { UserError } from '../../../shared/util/user-error.ts';
+import { uniqueKeysOf } from '../engine/constraints.ts';
 import { expressionsOf, within } from '../engine/liveness.ts';
 import type { Assignment, Conflict, Expression, Query, Statement, Table } from '../engine/program.ts';
+import { CLOCK_TIME } from '../engine/values.ts';
 import { traitsOf } from '../capabilities.ts';
-import { isMySql, readsStale, writesStale } from '../stores.ts';
+import { readsStale, writesStale } from '../stores.ts';
 import { apply, constant } from './assembly.ts';
 import { ROW_COUNT, type Emitter } from './emitter.ts';
-import { columnOf, type Parser, type Selection } from './expressions.ts';
+import type { Parser } from './expressions.ts';
 import { splitAt, unquoted } from './outline.ts';
+import { columnOf, queryOn, readClauses, type Selection } from './queries.ts';
+import { literalFor, typeOf } from './typing.ts';
 
 const FORMS = {
   select: 'select status from booking where id = 1 for update',
@@ -15,6 +19,9 @@ const FORMS = {
   update: "update booking set status = 'paid' where id = 1 and status = 'held'",
   delete: 'delete from booking where id = 1',
 } as const;
+
+const WITH_FORM =
+  'with next as (select id from job limit 1 for update skip locked) update job set owner = :user from next where job.id = next.id';
 
 const REPLICA =
   /,? (?:on|via|in|from|at) (?:the |a )?(?:read )?replica\b(?!\.)| \((?:on |read )?replica\)|\breplica\./i;
@@ -27,14 +34,19 @@ const CONSISTENT = /,? (?:with )?(?:strongly )?consistent(?:ly| ?_?read)?(?: ?[=
 export function compileSql(out: Emitter, written: string, targets: readonly string[] = []): void {
   const [text] = splitAt(written.replace(REPLICA, ''), CONSISTENT);
   const parser = out.parser(text);
+  const end = bindPlaceholders(out, parser);
+  readWith(parser);
   const kind = parser.tokens.expect('select', 'insert', 'update', 'delete');
   parser.tokens.form = FORMS[kind];
   parser.isSql = true;
   const statements = kind === 'select' ? [] : parseWrites(parser, out, kind);
-  const selection = statements[0] ? parseReturning(parser, statements[0].query) : parser.select();
+  const selection = statements[0] ? parseReturning(parser, statements[0].query) : parseSelect(parser);
+  if (parser.named) parser.use('with');
+  if (parser.named && !parser.named.isUsed)
+    throw new UserError(`Nothing uses ${parser.named.name}.`, `Write it like this: ${WITH_FORM}`);
   const { table } = selection.query;
   const place = parser.tokens.take('in', 'on', 'via') && out.assembly.boxes.named(parser.tokens.name());
-  parser.tokens.end();
+  if (parser.tokens.position !== end) parser.tokens.end();
   const isOnReplica =
     REPLICA.test(unquoted(written)) || (place && out.assembly.boxes.primaryOf(place.id)?.id === table.box);
   if (place && !isOnReplica && place.id !== table.box)
@@ -51,31 +63,113 @@ export function compileSql(out: Emitter, written: string, targets: readonly stri
     );
 
   out.step(table.box);
+  for (const value of statements[0]?.kind === 'insert' ? statements[0].values : [])
+    if (value.kind === 'serial' && value.isImplied && table.types[value.column]!.kind !== 'untyped')
+      out.assume(
+        `${table.columns[value.column]} has no default, so a server would reject this insert. The checker generates a value.`,
+      );
+  const onPrimary = CONSISTENT.test(written) ? 'consistent' : 'default';
   const statement: Statement = { ...(statements[0] ?? { kind: 'select' }), ...bind(out, selection, targets) };
-  out.emit(statement);
+  out.emit(describeFor(out, statement, isOnReplica ? 'replica' : onPrimary));
   if (selection.names.length === 0) out.assign(targets[0], ROW_COUNT);
   noteResult(out, statement, selection.names);
-  const onPrimary = CONSISTENT.test(written) ? 'consistent' : 'default';
-  allowMishaps(out, statement, isOnReplica ? 'replica' : onPrimary);
+}
+
+/**
+ * Gives the placeholders the values after "using", or else the heading's parameters.
+ * @returns the position of that "using"
+ */
+function bindPlaceholders(out: Emitter, parser: Parser): number | undefined {
+  const { tokens } = parser;
+  const last = tokens.all.findLastIndex(({ kind }) => kind === 'placeholder');
+  if (last < 0) return undefined;
+  const using = tokens.all.findLastIndex(({ kind, value }) => kind === 'name' && value === 'using');
+  if (using > last) {
+    parser.bound = tokens.at(using + 1, () => {
+      const values = tokens.list(() => parser.sum());
+      tokens.end();
+      return values;
+    });
+    return using;
+  }
+  const names = [...out.parameters.keys()];
+  parser.bound = names.map((name) => ({ kind: 'argument', name }));
+  out.assume(
+    `The placeholders take the heading's values in order: ${names.join(', ')}. To give them others, end the statement with "using" and a list.`,
+  );
+  return undefined;
+}
+
+/** Notes where a "with" query is, and goes on after it. */
+function readWith(parser: Parser): void {
+  const { tokens } = parser;
+  if (!tokens.take('with')) return;
+  tokens.form = WITH_FORM;
+  const name = tokens.name();
+  tokens.expect('as materialized ( select', 'as ( select');
+  parser.named = { name, position: tokens.position };
+  tokens.position = (tokens.find(')') ?? tokens.fail()) + 1;
+}
+
+/** After "select". */
+function parseSelect(parser: Parser): Selection {
+  const { tokens } = parser;
+  if (!tokens.take('exists ( select')) return parser.select();
+  const { query } = parser.select();
+  if (query.lock || query.isAggregate) tokens.fail();
+  tokens.expect(')');
+  const count: Expression = { kind: 'aggregate', name: 'count', scope: query.scope, operand: constant(1) };
+  const outputs = [apply('>', count, constant(0))];
+  return {
+    query: { ...query, outputs, isAggregate: true },
+    names: [tokens.take('as') ? tokens.name() : 'exists'],
+    into: undefined,
+  };
 }
 
 function parseWrites(parser: Parser, out: Emitter, kind: 'insert' | 'update' | 'delete'): readonly Statement[] {
-  return kind === 'insert' ? parseInsert(parser, out) : [parseChange(parser, kind)];
+  return kind === 'insert' ? parseInsert(parser, out) : [parseChange(parser, out, kind)];
 }
 
-function parseChange(parser: Parser, kind: 'update' | 'delete'): Statement {
-  if (kind === 'delete') parser.tokens.take('from');
+function parseChange(parser: Parser, { assembly }: Emitter, kind: 'update' | 'delete'): Statement {
+  const { tokens } = parser;
+  if (kind === 'delete') tokens.take('from');
   const table = parser.enter();
-  const set = kind === 'update' && parser.tokens.expect('set') ? parseAssignments(parser, table) : [];
-  const query: Query = { ...parser.query([]), lock: 'exclusive' };
-  return kind === 'update' ? { kind, query, set, into: [] } : { kind, query, into: [] };
+  const set = kind === 'update' && tokens.expect('set') ? parseAssignments(parser, table) : [];
+  if (tokens.take(kind === 'update' ? 'from' : 'using') && !(parser.named && tokens.take(parser.named.name)))
+    throw new UserError("The checker doesn't take joins.", 'Read the other table in a subquery.');
+  const clauses = readClauses(parser, []);
+  if (clauses.lock) tokens.at(0, () => tokens.fail());
+  if (clauses.order || clauses.limit) parser.use('limit in a write');
+  const query: Query = { ...clauses, lock: 'update' };
+  const inner = [query.where, ...set.map(([, value]) => value)].flatMap(within);
+  if (!parser.named && inner.some((each) => 'query' in each && each.query.table === table))
+    parser.use('subquery on the changed table');
+  if (kind === 'delete') return (Object.assign(table, { hasDeletes: true }), { kind, query, into: [] });
+  const touched = assembly.touched.filter((each) => each.table === table).map(({ assignment }) => assignment);
+  return { kind, query, set: [...touched, ...set], into: [] };
+}
+
+/** A literal that the server would reject in this column is reported at once. */
+function storable({ types, columns }: Table, column: number, value: Expression): Expression {
+  const type = types[column]!;
+  const isWord =
+    value.kind === 'value' &&
+    typeof value.value === 'string' &&
+    /[a-z]/i.test(value.value) &&
+    value.value !== CLOCK_TIME;
+  if (['integer', 'decimal', 'float'].includes(type.kind) && (isWord || typeOf(value).kind === 'text'))
+    throw new UserError(`${columns[column]} takes numbers.`, 'Change the value or the type.');
+  if (value.kind === 'value' && type.kind === 'time') literalFor(type, value.value);
+  return value;
 }
 
 function parseAssignments(parser: Parser, table: Table): readonly Assignment[] {
   return parser.tokens.list(() => {
+    if (parser.tokens.sees('where')) parser.tokens.fail();
     const index = columnOf(table, parser.tokens.name());
     const sign = parser.tokens.expect('=', '+=', '-=');
-    const value = parser.expression();
+    const value = parser.tokens.take('default') ? table.defaults[index]! : storable(table, index, parser.expression());
     const isSameColumn = value.kind === 'column' && value.scope === 0 && value.index === index;
     if (isSameColumn && sign === '=' && parser.scopes.length === 1)
       throw new UserError(
@@ -93,36 +187,43 @@ export function parseInsert(parser: Parser, { assembly }: Emitter): readonly (St
   const { tokens } = parser;
   const ignores = tokens.take('ignore', 'or ignore');
   tokens.take('into');
-  const table = assembly.table(tokens.name());
+  const table = assembly.table(tokens.lastName());
+  parser.isSql = true;
+  parser.box = table.box;
+  if (ignores) parser.use('insert ignore');
   const columns = tokens.sees('(')
     ? tokens.enclosed(() => tokens.list(() => columnOf(table, tokens.name())))
     : undefined;
   const { rows, where } = parseRows(parser);
-  parser.scopes.push({ table }, { table, alias: 'excluded' });
-  const onConflict = ignores || tokens.take('if not exists') ? { set: [] } : parseConflict(parser, table);
+  parser.scopes.push({ table }, { table, alias: tokens.take('as') ? tokens.name() : 'excluded', isExcluded: true });
+  const onConflict =
+    ignores || tokens.take('if not exists')
+      ? { set: [], ignoresErrors: ignores !== undefined }
+      : parseConflict(parser, table);
   parser.scopes.pop();
-  const query: Query = { table, scope: 0, where, key: undefined, usesIndex: false, outputs: [], isAggregate: false };
+  const query = { ...queryOn(table, 0, undefined), where };
   return rows.map((row) => {
     if (columns ? row.length !== columns.length : row.length > table.columns.length)
       throw new UserError(
         `The insert has ${row.length} values for ${(columns ?? table.columns).length} columns.`,
         'Give each column one value.',
       );
-    const values = table.defaults.map(
-      (otherwise, column) => row[columns ? columns.indexOf(column) : column] ?? otherwise,
+    const values = table.defaults.map((otherwise, column) =>
+      storable(table, column, row[columns ? columns.indexOf(column) : column] ?? otherwise),
     );
     return { kind: 'insert', query, values, onConflict, into: [] };
   });
 }
 
 function parseRows(parser: Parser): {
-  readonly rows: readonly (readonly Expression[])[];
+  readonly rows: readonly (readonly (Expression | undefined)[])[];
   readonly where: Expression | undefined;
 } {
   const { tokens } = parser;
-  const row = (): Expression[] => tokens.list(() => parser.expression());
+  const row = (): (Expression | undefined)[] =>
+    tokens.list(() => (tokens.take('default') ? undefined : parser.expression()));
   const isSelect = tokens.expect('values', 'select') === 'select';
-  if (isSelect && tokens.find('from') !== undefined) {
+  if (isSelect && tokens.find('from') !== tokens.find('from dual')) {
     const { query } = parser.select();
     const values = query.outputs.map((output): Expression => ({
       kind: 'query',
@@ -132,38 +233,43 @@ function parseRows(parser: Parser): {
   }
   return {
     rows: isSelect ? [row()] : tokens.list(() => tokens.enclosed(row)),
-    where: tokens.take('where') && parser.expression(),
+    where: tokens.take('from dual where', 'where') && parser.expression(),
   };
 }
 
 function parseConflict(parser: Parser, table: Table): Conflict | undefined {
   const { tokens } = parser;
-  if (tokens.take('on duplicate key update')) return { set: parseAssignments(parser, table) };
-  if (!tokens.take('on conflict')) return undefined;
+  const form = tokens.take('on duplicate key update', 'on conflict');
+  if (!form) return undefined;
+  parser.use(form);
+  if (form !== 'on conflict') return { set: parseAssignments(parser, table), countsTwice: true };
   const columns = tokens.sees('(')
     ? tokens.enclosed(() => tokens.list(() => columnOf(table, tokens.name())))
     : undefined;
   const isTarget = (key: readonly number[]): boolean =>
     key.length === columns!.length && key.every((each) => columns!.includes(each));
-  if (columns && ![table.key, ...table.uniques.map((each) => each.columns)].some(isTarget)) {
+  if (columns && !uniqueKeysOf(table).some((key) => isTarget(key.columns))) {
     const names = columns.map((column) => table.columns[column]).join(', ');
     throw new UserError(
       `${table.name} has no unique constraint on (${names}).`,
       `Add one: alter table ${table.name} add unique (${names})`,
     );
   }
+  // The condition only says which partial index is meant.
+  if (columns && tokens.take('where')) parser.expression();
   if (tokens.expect('do nothing', 'do update set') === 'do nothing') return { columns, set: [] };
   return { columns, set: parseAssignments(parser, table), where: tokens.take('where') && parser.expression() };
 }
 
 function parseReturning(parser: Parser, query: Query): Selection {
   if (!parser.tokens.take('returning')) return { query, names: [], into: undefined };
+  parser.use('returning');
   const { outputs, names, into } = parser.outputs();
   return { query: { ...query, outputs }, names, into };
 }
 
 /** An output is known by its own name and as "table.name", or else by the names that the statement gives it. */
-function bind(
+export function bind(
   out: Emitter,
   { query, names, into }: Selection,
   assigned: readonly string[],
@@ -180,6 +286,7 @@ function bind(
     isRow ? `${owner}.${names[position]}` : targets[position]!,
     output,
   ]);
+  if (targets.length === 0) for (const name of names) out.selected.add(name);
   if (targets.length === 0)
     bindings.push(...query.outputs.map((output, position): [string, Expression] => [names[position]!, output]));
   if (names.length === 1 && !isRow && !out.isExpanding) bindings.push([`${owner}.${names[0]}`, query.outputs[0]!]);
@@ -191,7 +298,7 @@ function bind(
   };
 }
 
-function noteResult(out: Emitter, { into, query }: Statement, names: readonly string[]): void {
+export function noteResult(out: Emitter, { into, query }: Statement, names: readonly string[]): void {
   if (out.isExpanding) return;
   out.note(ROW_COUNT, out.expression("if(rows = 1, ' row', ' rows')"));
   const values = names.flatMap((_, position): (string | Expression)[] => [
@@ -210,11 +317,17 @@ function isCompareAndSet({ query, set }: Statement & { kind: 'update' }): boolea
   return compares && set.every(([, value]) => within(value).every(({ kind }) => kind !== 'column'));
 }
 
-function allowMishaps(out: Emitter, statement: Statement, consistency: 'default' | 'consistent' | 'replica'): void {
-  const { table, key, lock, isAggregate } = statement.query;
-  const { boxes, notModeled } = out.assembly;
+/** The statement with what its store may do to it: read a replica, choose a plan, or pause halfway. */
+export function describeFor(
+  out: Emitter,
+  statement: Statement,
+  consistency: 'default' | 'consistent' | 'replica',
+): Statement {
+  const { table, key, lock } = statement.query;
+  const { assembly } = out;
+  const { boxes } = assembly;
   const box = boxes.get(table.box);
-  if (!box) return;
+  if (!box) return statement;
   const subqueries = expressionsOf(statement)
     .flatMap(within)
     .flatMap((each) => ('query' in each ? each.query : []));
@@ -225,27 +338,26 @@ function allowMishaps(out: Emitter, statement: Statement, consistency: 'default'
     for (const each of [statement.query, ...subqueries]) each.table.isReadStale = true;
     for (const step of out.moveStarts()) step.staleIn = box.id;
   }
-  if (out.isExpanding) return;
+  if (out.isExpanding) return statement;
   if (box.kind === 'object-store' && statement.kind === 'update' && !isCompareAndSet(statement))
     throw new UserError(
       `${boxes.label(box.id)} can only replace an object, or do so if it's unchanged.`,
       'Select it first, and update it "where version = :version".',
     );
   if (box.kind !== 'database') {
-    const locksRows = lock && statement.kind === 'select';
+    const locksRows = lock && statement.kind === 'select' && !statement.query.isAggregate;
     const mayChangeSeveralRows = lock && !key && table.rows.length > 1;
-    if (locksRows || subqueries.length > 0 || table.uniques.length > 0 || mayChangeSeveralRows)
-      notModeled.add(
+    if (locksRows || subqueries.length > 0 || table.indexes.some(({ isUnique }) => isUnique) || mayChangeSeveralRows)
+      assembly.leaveOpen(
         `the flow uses row locks, subqueries, unique columns or changes of several rows in ${boxes.label(box.id)}`,
+        'Use conditional writes of single items, or move the table to a SQL database.',
+        out.source.line,
       );
-    return;
+    return statement;
   }
-  if (lock && isAggregate && !isMySql(box))
-    throw new UserError(
-      'PostgreSQL doesn\'t allow "for update" with an aggregate.',
-      'Select the rows themselves for update, and use "rows" for their number.',
-    );
-  if (isMySql(box)) out.allow('queued');
-  if (lock && !key) out.allow('first row', 'last row');
-  if (subqueries.length > 0 && !isPlainRead && !traitsOf(box).isAlwaysSerializable) out.allow('slow');
+  return {
+    ...statement,
+    isPlanned: true,
+    mayPause: subqueries.length > 0 && !isPlainRead && !traitsOf(box).isAlwaysSerializable,
+  };
 }

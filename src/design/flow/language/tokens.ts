@@ -1,15 +1,29 @@
 /** The words of one statement, and a cursor over them for the recursive descent. */
 import { UserError } from '../../../shared/util/user-error.ts';
+import { REFUSALS } from './constructs.ts';
 
 export interface Token {
-  readonly kind: 'name' | 'parameter' | 'number' | 'text' | 'symbol';
-  /** A name is in lower case, and a text has no quotation marks. */
+  readonly kind: 'name' | 'parameter' | 'placeholder' | 'number' | 'text' | 'symbol';
+  /** A name is in lower case, and nothing has quotation marks. */
   readonly value: string;
+  /** A quoted name is never a keyword. A text in double quotes may be a name, depending on the server. */
+  readonly quote?: '"' | '`' | undefined;
   readonly start: number;
+  readonly end: number;
 }
 
-const TOKEN =
-  /(?<text>'(?:[^']|'')*'|"[^"]*")|(?<number>\d+(?:\.\d+)?)|(?<parameter>(?<![\w:'"])[:$@][a-z_]\w*(?:\.\w+)*)|(?<name>[a-z_]\w*(?:\.\w+)*|`\w+`)|[=!]==?|<>|[<>:+-]=|&&|\|\||\S/gi;
+const PART = /[a-z_]\w*|`[^`]+`|"[^"]+"/.source;
+const TOKEN = new RegExp(
+  [
+    /(?<text>'(?:[^']|'')*'|"[^"]*"(?!\.))/.source,
+    /(?<number>\d+(?:\.\d+)?)/.source,
+    /(?<placeholder>\$\d+|\?|%s\b)/.source,
+    /(?<parameter>(?<![\w:'"])[:$@][a-z_]\w*(?:\.\w+)*|%\(\w+\)s)/.source,
+    `(?<name>(?:${PART})(?:\\.(?:${PART}|\\d+|\\*))*)`,
+    /<=>|[=!]==?|<>|[<>:+-]=|&&|\|\||::|\S/.source,
+  ].join('|'),
+  'gi',
+);
 
 const SYNONYMS: Readonly<Record<string, string>> = {
   '==': '=',
@@ -25,19 +39,23 @@ const SYNONYMS: Readonly<Record<string, string>> = {
 };
 
 function tokenOf({ 0: written, groups = {}, index: start }: RegExpExecArray): Token {
-  if (groups['text']) return { kind: 'text', value: written.slice(1, -1).replaceAll("''", "'"), start };
-  if (groups['number']) return { kind: 'number', value: written, start };
-  if (groups['parameter']) return { kind: 'parameter', value: written.slice(1).toLowerCase(), start };
-  if (groups['name']) return { kind: 'name', value: written.replaceAll('`', '').toLowerCase(), start };
-  return { kind: 'symbol', value: SYNONYMS[written] ?? written, start };
+  const place = { start, end: start + written.length };
+  const quote = (['"', '`'] as const).find((mark) => written.includes(mark) && !written.startsWith("'"));
+  if (groups['text']) return { kind: 'text', value: written.slice(1, -1).replaceAll("''", "'"), quote, ...place };
+  if (groups['number']) return { kind: 'number', value: written, ...place };
+  if (groups['placeholder']) return { kind: 'placeholder', value: written, ...place };
+  if (groups['parameter'])
+    return { kind: 'parameter', value: written.replace(/^%\(|\)s$|^./g, '').toLowerCase(), ...place };
+  if (groups['name']) return { kind: 'name', value: written.replace(/["`]/g, '').toLowerCase(), quote, ...place };
+  return { kind: 'symbol', value: SYNONYMS[written] ?? written, ...place };
 }
 
 export class Tokens {
   position = 0;
   /** The nearest form that works, for a message. */
   form: string;
+  readonly all: readonly Token[];
   private readonly text: string;
-  private readonly all: readonly Token[];
 
   constructor(text: string, form = '') {
     this.text = text;
@@ -48,6 +66,11 @@ export class Tokens {
   /** The text that hasn't been read. */
   get rest(): string {
     return this.text.slice(this.peek()?.start ?? this.text.length);
+  }
+
+  /** Whether no space comes before the next token. */
+  get isAttached(): boolean {
+    return this.peek() !== undefined && this.peek()!.start === this.peek(-1)?.end;
   }
 
   peek(ahead = 0): Token | undefined {
@@ -62,9 +85,7 @@ export class Tokens {
 
   /** The first of these phrases that comes next. */
   sees<Phrase extends string>(...phrases: readonly Phrase[]): Phrase | undefined {
-    return phrases.find((phrase) =>
-      phrase.includes(' ') ? phrase.split(' ').every((word, at) => this.is(word, at)) : this.is(phrase, 0),
-    );
+    return phrases.find((phrase) => this.has(phrase, 0));
   }
 
   take<Phrase extends string>(...phrases: readonly Phrase[]): Phrase | undefined {
@@ -83,6 +104,23 @@ export class Tokens {
       : this.fail();
   }
 
+  /** A name without the schema or the table before it. */
+  lastName(): string {
+    return this.name().split('.').at(-1)!;
+  }
+
+  integer(): number {
+    return /^\d+$/.test(this.peek()?.value ?? '') ? Number(this.next().value) : this.fail();
+  }
+
+  /** The text up to the next space, comma or closing parenthesis, as it was written. */
+  word(): string {
+    if (this.sees(',', ')')) this.fail();
+    const { start } = this.next();
+    while (this.isAttached && !this.sees(',', ')')) this.next();
+    return this.text.slice(start, this.peek(-1)!.end);
+  }
+
   list<Item>(item: () => Item): Item[] {
     const items = [item()];
     while (this.take(',')) items.push(item());
@@ -96,10 +134,19 @@ export class Tokens {
     return result;
   }
 
-  /** The position of a word ahead, at this depth of parentheses. */
-  find(word: string): number | undefined {
+  /** Reads at another position, and comes back. */
+  at<Item>(position: number, item: () => Item): Item {
+    const before = this.position;
+    this.position = position;
+    const result = item();
+    this.position = before;
+    return result;
+  }
+
+  /** The position of a phrase ahead, at this depth of parentheses. */
+  find(phrase: string): number | undefined {
     for (let ahead = 0, depth = 0; this.peek(ahead) && depth >= 0; ahead++) {
-      if (depth === 0 && this.is(word, ahead)) return this.position + ahead;
+      if (depth === 0 && this.has(phrase, ahead)) return this.position + ahead;
       depth += Number(this.is('(', ahead)) - Number(this.is(')', ahead));
     }
     return undefined;
@@ -110,12 +157,26 @@ export class Tokens {
   }
 
   fail(): never {
+    this.refuseUnsupported();
     const problem = this.peek() ? `Can't read "${this.rest}".` : `"${this.text}" is incomplete.`;
     throw new UserError(problem, `Write it like this: ${this.form}`);
   }
 
+  /** @throws UserError if the text has SQL that is known to be left out */
+  refuseUnsupported(): void {
+    const isWritten = (phrase: string): boolean => this.all.some((_, at) => this.has(phrase, at - this.position));
+    const refusal = REFUSALS.find(({ words }) => words.some(isWritten));
+    if (refusal) throw new UserError(`The checker doesn't take ${refusal.subject}.`, refusal.remedy);
+  }
+
+  private has(phrase: string, ahead: number): boolean {
+    return phrase.includes(' ')
+      ? phrase.split(' ').every((word, at) => this.is(word, ahead + at))
+      : this.is(phrase, ahead);
+  }
+
   private is(word: string, ahead: number): boolean {
     const token = this.peek(ahead);
-    return token?.value === word && token.kind !== 'text' && token.kind !== 'parameter';
+    return token?.value === word && token.kind !== 'text' && token.kind !== 'parameter' && !token.quote;
   }
 }

@@ -1,8 +1,8 @@
 /** The tables that a record's rule stands for when a flow is written in statements, and what they hold in the end. */
 import type { FlowRecord, IntendedEffect, Rule } from '../../../shared/contract/flow.ts';
 import { Evaluator } from '../engine/evaluate.ts';
-import type { Scene } from '../engine/events.ts';
-import type { Value as Stored } from '../engine/functions.ts';
+import type { Environment } from '../engine/environment.ts';
+import type { Value as Stored } from '../engine/values.ts';
 import type { Row } from '../engine/slots.ts';
 import type { Assembly } from '../language/assembly.ts';
 import { amountOf } from '../wording.ts';
@@ -55,11 +55,11 @@ export function tablesFor({ records, requests }: IntendedEffect, units = 1): str
 export function possibleHoldings(
   assembly: Assembly,
   { records, calls }: IntendedEffect,
-  scene: Scene,
+  env: Environment,
 ): readonly Holdings[] {
-  const { requests } = scene.program;
+  const { requests } = env.program;
   const rowsOf = (name: string): readonly Row[] =>
-    assembly.findTable(name) ? new Evaluator(scene).rowsOf(assembly.table(name)) : [];
+    assembly.findTable(name) ? new Evaluator(env).rowsOf(assembly.table(name)) : [];
   const counted = (rows: readonly Row[], by: readonly string[]): Value =>
     REQUESTS.reduce((value, request) => {
       const own = by.map((name) => requests[request]?.arguments.get(name));

@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict';
-import { after, checkFlow, FLOW_LIMITS, search } from '../../../../src/design/flow/engine/check.ts';
-import { Scene } from '../../../../src/design/flow/engine/events.ts';
+import { checkFlow, FLOW_LIMITS } from '../../../../src/design/flow/engine/check.ts';
+import { Explorer } from '../../../../src/design/flow/engine/explorer.ts';
+import { fullSearch } from '../../../../src/design/flow/engine/search.ts';
+import { Environment } from '../../../../src/design/flow/engine/environment.ts';
 import { ordinaryMoves } from '../../../../src/design/flow/engine/moves.ts';
 import { firstWorld } from '../../../../src/design/flow/engine/world.ts';
 import { runnablesIn } from '../../../../src/design/flow/examine.ts';
@@ -49,12 +51,15 @@ describe('the search of a flow', () => {
       const [{ program }] = runnablesIn(drawingWith(COUNTER, 'race', `begin ${level} → read → write → commit → reply`));
       const endOf = ({ attempts, rows, answers }) => (attempts.length === 0 ? [JSON.stringify([rows, answers])] : []);
       const walk = (world) => {
-        const next = ordinaryMoves(new Scene(program, world), new Set(['race'])).flatMap(
-          (move) => after(program, world, move) ?? [],
+        const next = [];
+        new Explorer(program).takeAll(
+          { world, faults: 0 },
+          ordinaryMoves(new Environment(program, world), new Set(['race'])),
+          next,
         );
-        return [...endOf(world), ...next.flatMap(walk)];
+        return [...endOf(world), ...next.flatMap((each) => walk(each.world))];
       };
-      const searched = [...search(program, 0)].flatMap(({ scene }) => endOf(scene.world));
+      const searched = [...fullSearch(new Explorer(program), 0)].flatMap(({ env }) => endOf(env.world));
       assert.deepEqual(new Set(searched), new Set(walk(firstWorld(program))));
     }
   });

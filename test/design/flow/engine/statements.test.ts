@@ -1,33 +1,37 @@
 import assert from 'node:assert/strict';
-import { modelOutcomes } from './pairs.ts';
+import { modelOutcomes as outcomesOf } from './outcomes.ts';
+
+const SCHEMA = ['create table t (id int primary key, v int)', 'insert into t values (1, 10), (3, 30)'];
+
+const modelOutcomes = (server, workload) => outcomesOf(server, { schema: SCHEMA, ...workload }).outcomes;
 
 describe('a deleted row, as seen on real servers,', () => {
   it("stays in PostgreSQL's snapshot beside a new one with its key, and can't be locked", () => {
     const transactions = [
       ['delete from t where id = 3'],
-      ['insert into t values (3, 14)', 'select v from t where id = 3 for share'],
+      ['insert into t values (3, 14)', 'x = select v from t where id = 3 for share'],
     ];
     assert.ok(
-      modelOutcomes('PostgreSQL', { level: 'repeatable read', transactions }).has('1 committed | 1 error | 1=10'),
+      modelOutcomes('PostgreSQL', { level: 'repeatable read', transactions }).has('1 end | 1 serialization end | 1=10'),
     );
   });
 
   it('can cause a deadlock in InnoDB until it is purged', () => {
     const transactions = [
       ['insert into t values (2, 12)'],
-      ['select v from t where id = 2', 'delete from t where id = 2'],
+      ['x = select v from t where id = 2', 'delete from t where id = 2'],
     ];
     assert.ok(
-      modelOutcomes('MySQL', { level: 'serializable', transactions }).has('1 committed | null error | 1=10 2=12 3=30'),
+      modelOutcomes('MySQL', { level: 'serializable', transactions }).has('1 end | null deadlock end | 1=10 2=12 3=30'),
     );
   });
 });
 
 /** The recorded sample shows what the model has to allow. These also show what it has to rule out. */
 describe('an anomaly at read committed, repeatable read and serializable:', () => {
-  const read = (id) => `select v from t where id = ${id}`;
+  const read = (id) => `x = select v from t where id = ${id}`;
   const set = (id, value) => `update t set v = ${value} where id = ${id}`;
-  const claim = (id) => [`${read(2)} for update`, `insert into t values (2, ${id}) on conflict do nothing`];
+  const claim = (id) => [`${read(2)} for update`, `insert into t values (2, ${id})`];
   for (const [name, transactions, outcome, expected] of [
     [
       'a lost update',
@@ -35,7 +39,7 @@ describe('an anomaly at read committed, repeatable read and serializable:', () =
         [read(1), set(1, 11)],
         [read(1), set(1, 12)],
       ],
-      '10 1 committed | 10 1 committed',
+      '10 1 end | 10 1 end',
       { PostgreSQL: 'yes no no', MySQL: 'yes yes no' },
     ],
     [
@@ -44,7 +48,7 @@ describe('an anomaly at read committed, repeatable read and serializable:', () =
         [read(1), set(3, 0)],
         [read(3), set(1, 0)],
       ],
-      '10 1 committed | 30 1 committed',
+      '10 1 end | 30 1 end',
       { PostgreSQL: 'yes yes no', MySQL: 'yes yes no' },
     ],
     [
@@ -53,15 +57,15 @@ describe('an anomaly at read committed, repeatable read and serializable:', () =
         [read(1), read(3)],
         [set(1, 0), set(3, 0)],
       ],
-      '10 0 committed',
+      '10 0 end',
       { PostgreSQL: 'yes no no', MySQL: 'yes no no' },
     ],
-    ['a dirty read', [[read(1)], [set(1, 0), set(1, 5)]], '0 committed', { PostgreSQL: 'no no no', MySQL: 'no no no' }],
+    ['a dirty read', [[read(1)], [set(1, 0), set(1, 5)]], '0 end', { PostgreSQL: 'no no no', MySQL: 'no no no' }],
     [
       'a row that appears in a locked gap',
       [claim(1), claim(2)],
-      'null 0 committed',
-      { PostgreSQL: 'yes no no', MySQL: 'yes no no' },
+      'null duplicate end',
+      { PostgreSQL: 'yes yes no', MySQL: 'yes no no' },
     ],
   ] as const)
     for (const [server, answers] of Object.entries(expected))

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import { formatHeading, formatStep, parseHeading, parseStep } from '../../../src/design/flow/step-text.ts';
-import { boxesOf, effectOf, SHOP } from './drawn.ts';
+import { formatHeading, formatStep, parseHeading, parseStep } from '../../../src/compat/shorthand/step-text.ts';
+import { boxesOf, effectOf, SHOP } from '../../design/flow/drawn.ts';
 
 describe('a typed step', () => {
   const effect = effectOf('record order: one per request', 'record Vault: counter', 'effect charge: exactly once');

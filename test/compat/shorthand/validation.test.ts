@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import { problemsOf } from '../../../src/design/flow/validation.ts';
-import { boxesOf, effectOf, flowOf, SHOP } from './drawn.ts';
+import { problemsOf } from '../../../src/compat/shorthand/validation.ts';
+import { boxesOf, effectOf, flowOf, SHOP } from '../../design/flow/drawn.ts';
 
 const EFFECT = effectOf(
   'record seat: one holder',

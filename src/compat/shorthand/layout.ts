@@ -1,10 +1,10 @@
 /** The tables behind a flow of shorthand steps. Each is added when a step first needs it. */
-import type { Action, Flow, FlowRecord, IntendedEffect, Step } from '../../../shared/contract/flow.ts';
-import type { Row } from '../engine/slots.ts';
-import { traitsOf } from '../capabilities.ts';
-import { OUTSIDE, type Assembly } from '../language/assembly.ts';
-import { isMySql } from '../stores.ts';
-import { CLIENTS } from '../wording.ts';
+import type { Action, Flow, FlowRecord, IntendedEffect, Step } from '../../shared/contract/flow.ts';
+import type { Row } from '../../design/flow/engine/slots.ts';
+import { traitsOf } from '../../design/flow/capabilities.ts';
+import { OUTSIDE, type Assembly } from '../../design/flow/language/assembly.ts';
+import { isMySql } from '../../design/flow/stores.ts';
+import { CLIENTS } from '../../design/flow/wording.ts';
 import { placesOf, type Places } from './places.ts';
 
 export const RECORD_FIELDS = ['id', 'requests', 'held', 'closed', 'version', 'fence', 'expires'] as const;

@@ -1,16 +1,16 @@
 /** Compiles a flow of shorthand steps, and adds the steps that go without saying. */
-import type { Action, Flow, Handler, IntendedEffect, Step } from '../../../shared/contract/flow.ts';
-import type { Program, Step as Marker, Trigger } from '../engine/program.ts';
-import type { Boxes } from '../boxes.ts';
-import { hasInteractiveTransactions, traitsOf } from '../capabilities.ts';
-import type { WrittenFlow } from '../flow-text.ts';
-import { Assembly, constant } from '../language/assembly.ts';
-import { Body, MAX_RETRIES } from '../language/body.ts';
-import { Emitter } from '../language/emitter.ts';
-import { addTimer, anyOf } from '../language/timers.ts';
-import { formatStep } from '../step-text.ts';
-import { deduplicates, isInMemory, levelOf } from '../stores.ts';
-import { CLIENTS } from '../wording.ts';
+import type { Action, Flow, Handler, IntendedEffect, Step } from '../../shared/contract/flow.ts';
+import type { Program, Step as Marker, Trigger } from '../../design/flow/engine/program.ts';
+import type { Boxes } from '../../design/flow/boxes.ts';
+import { hasInteractiveTransactions, traitsOf } from '../../design/flow/capabilities.ts';
+import type { WrittenFlow } from './flow-text.ts';
+import { Assembly, constant } from '../../design/flow/language/assembly.ts';
+import { Body, MAX_RETRIES } from '../../design/flow/language/body.ts';
+import { Emitter } from '../../design/flow/language/emitter.ts';
+import { addTimer, anyOf } from './timers.ts';
+import { formatStep } from './step-text.ts';
+import { deduplicates, isInMemory, levelOf } from '../../design/flow/stores.ts';
+import { CLIENTS } from '../../design/flow/wording.ts';
 import { expansionOf, type Context } from './expansions.ts';
 import { Layout } from './layout.ts';
 import { inOrderOfEffect, openTransaction } from './transactions.ts';
@@ -133,7 +133,7 @@ class HandlerCompiler {
     this.flow = flow;
     this.handler = handler;
     this.origins = origins;
-    this.out = new Emitter(layout.assembly, handler.service, []);
+    this.out = new Emitter(layout.assembly, handler.service);
     this.steps = [...normal, ...onRefusal];
     this.end = normal.length;
   }
@@ -155,7 +155,7 @@ class HandlerCompiler {
         line: undefined,
         box: undefined,
         pauses: true,
-        mishaps: [],
+        faults: [],
         resumesAt: this.resumeBefore(steps.length),
       });
     this.compileExits();
@@ -237,7 +237,7 @@ class HandlerCompiler {
       box: action === 'ack' ? handler.source : target,
       pauses: position === 0 || canBeInterleaved,
       leads: action === 'begin',
-      mishaps: [],
+      faults: [],
       isCompound: true,
       onError: store && out.label(`aborted_${begin}`),
       resumesAt: this.resumeBefore(position),

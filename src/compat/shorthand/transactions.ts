@@ -1,5 +1,5 @@
 /** Which transaction a step is part of, as the flow is written. */
-import type { Step } from '../../../shared/contract/flow.ts';
+import type { Step } from '../../shared/contract/flow.ts';
 
 /** The step that began the transaction that is still open after these steps. */
 export function openTransaction(steps: readonly Step[]): Step | undefined {

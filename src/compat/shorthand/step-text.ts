@@ -10,8 +10,8 @@ import {
   type StepOption,
 } from '../../shared/contract/flow.ts';
 import { UserError } from '../../shared/util/user-error.ts';
-import type { Boxes } from './boxes.ts';
-import { subjectsFor, VOCABULARY } from './vocabulary.ts';
+import type { Boxes } from '../../design/flow/boxes.ts';
+import { boxesFor, subjectsFor, VOCABULARY } from './vocabulary.ts';
 
 export interface Names {
   readonly boxes: Boxes;
@@ -89,7 +89,7 @@ function targetsOf(
   const box = split ? rest.slice(split.index + split[0].length) : isOnlyBox ? rest : '';
   return {
     ...(entry.subject && { subject: subject ? (subjectNamed(subject) ?? subject) : subjectsFor(action, effect)[0] }),
-    ...(entry.needs && { box: box ? (boxes.named(box)?.id ?? box) : boxes.fitting(action, service)[0]?.id }),
+    ...(entry.needs && { box: box ? (boxes.named(box)?.id ?? box) : boxesFor(action, boxes, service)[0]?.id }),
   };
 }
 
@@ -131,7 +131,7 @@ export function likelyHeading(trigger: Handler['trigger'], boxes: Boxes, from?: 
   }
   if (trigger === 'request' || trigger === 'reader')
     return { trigger, service: on ?? entry ?? '', isSingleWriter: false };
-  const store = from ?? boxes.fitting('save ID', entry)[0]?.id ?? '';
+  const store = from ?? boxesFor('save ID', boxes, entry)[0]?.id ?? '';
   const background = services.findLast(({ id }) => id !== entry && boxes.reaches(id, store));
   const service = on ?? background?.id ?? entry ?? '';
   return { trigger, service, ...(trigger === 'reconciler' && { source: store }), isSingleWriter: false };

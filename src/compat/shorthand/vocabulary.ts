@@ -1,6 +1,8 @@
 /** The steps: how each is written, what it acts on, and what it means. */
 import type { Action, FlowRecord, IntendedEffect, Rule, StepOption, Trigger } from '../../shared/contract/flow.ts';
-import type { Capability } from './capabilities.ts';
+import type { Box } from '../../design/run/design.ts';
+import type { Boxes } from '../../design/flow/boxes.ts';
+import type { Capability } from '../../design/flow/capabilities.ts';
 
 export interface Entry {
   readonly group:
@@ -200,4 +202,10 @@ export function subjectsFor(action: Action, { records, calls }: IntendedEffect):
   if (subject === 'call') return calls.map(({ name }) => name);
   const fits = (record: FlowRecord): boolean => (rules?.includes(record.rule) ?? true) && (!flag || !!record[flag]);
   return subject ? records.filter(fits).map(({ name }) => name) : [];
+}
+
+/** The boxes that can take a step, the likeliest first. */
+export function boxesFor(action: Action, boxes: Boxes, service?: string): readonly Box[] {
+  const { needs, group } = VOCABULARY[action];
+  return needs ? boxes.fitting(needs, service, group === 'Caches' || needs === 'lock') : [];
 }

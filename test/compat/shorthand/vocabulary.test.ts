@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import { subjectsFor } from '../../../src/design/flow/vocabulary.ts';
-import { effectOf } from './drawn.ts';
+import { subjectsFor } from '../../../src/compat/shorthand/vocabulary.ts';
+import { effectOf } from '../../design/flow/drawn.ts';
 
 describe('the subjects of a step:', () => {
   const effect = effectOf(

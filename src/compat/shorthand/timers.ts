@@ -1,8 +1,8 @@
 /** What a store does by itself when a TTL ends. */
-import type { Expression, Repair } from '../engine/program.ts';
-import type { Assembly } from './assembly.ts';
-import { Body } from './body.ts';
-import { Emitter } from './emitter.ts';
+import type { Expression, Repair } from '../../design/flow/engine/program.ts';
+import type { Assembly } from '../../design/flow/language/assembly.ts';
+import { Body } from '../../design/flow/language/body.ts';
+import { Emitter } from '../../design/flow/language/emitter.ts';
 
 interface Timer {
   readonly text: string;
@@ -15,12 +15,12 @@ interface Timer {
 
 /** Whether there are such committed rows. @param rows a "from" and a "where" */
 export function anyOf(out: Emitter, rows: string): Expression {
-  return { kind: 'exists', query: out.parser(`1 ${rows}`).select().query };
+  return { kind: 'exists', query: out.expand(() => out.parser(`1 ${rows}`).select().query) };
 }
 
 export function addTimer(assembly: Assembly, { text, box, rows, statement, repair }: Timer): void {
-  const out = new Emitter(assembly, box, []);
-  out.emit({ kind: 'step', text, line: undefined, box, pauses: true, mishaps: [], isCompound: true });
+  const out = new Emitter(assembly, box);
+  out.emit({ kind: 'step', text, line: undefined, box, pauses: true, faults: [], isCompound: true });
   new Body(out).expand([statement, 'stop']);
   const trigger = { kind: 'timer', when: anyOf(out, rows), ...(repair && { repair }) } as const;
   assembly.operations.push({

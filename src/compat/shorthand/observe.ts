@@ -1,11 +1,12 @@
 /** Reads the tables behind shorthand steps, for the rules to judge. */
-import { itemsOf, type Value as Stored } from '../engine/functions.ts';
-import type { Program } from '../engine/program.ts';
-import type { Row } from '../engine/slots.ts';
-import type { World } from '../engine/world.ts';
-import type { Holdings } from '../rules/oracle.ts';
-import { INITIAL, MISSING, REQUESTS, withCount, withHold, type Value } from '../rules/values.ts';
-import { CLIENTS } from '../wording.ts';
+import { itemsOf } from '../../design/flow/engine/functions.ts';
+import type { Value as Stored } from '../../design/flow/engine/values.ts';
+import type { Program } from '../../design/flow/engine/program.ts';
+import type { Row } from '../../design/flow/engine/slots.ts';
+import type { World } from '../../design/flow/engine/world.ts';
+import type { Holdings } from '../../design/flow/rules/oracle.ts';
+import { INITIAL, MISSING, REQUESTS, withCount, withHold, type Value } from '../../design/flow/rules/values.ts';
+import { CLIENTS } from '../../design/flow/wording.ts';
 import type { Shorthand } from './compile.ts';
 import { RECORD_FIELDS } from './layout.ts';
 

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { effectOf, flowOf } from './drawn.ts';
+import { effectOf, flowOf } from '../../design/flow/drawn.ts';
 
 describe("a flow's text", () => {
   const outlineOf = (text) =>

@@ -4,9 +4,9 @@
  * A record is a row that lists the requests which it includes, and those which only hold it. A step loads that row into
  * `:requests`, `:held`, `:closed`, `:version` and `:fence`. A `note` names the outcome for a counterexample.
  */
-import type { Action, FlowRecord, Step, StepOption } from '../../../shared/contract/flow.ts';
-import { MAX_RETRIES } from '../language/body.ts';
-import { accumulates, isScarce } from '../rules/values.ts';
+import type { Action, FlowRecord, Step, StepOption } from '../../shared/contract/flow.ts';
+import { MAX_RETRIES } from '../../design/flow/language/body.ts';
+import { accumulates, isScarce } from '../../design/flow/rules/values.ts';
 import type { Layout } from './layout.ts';
 
 export interface Context {
@@ -263,7 +263,7 @@ const EXPANSIONS: Readonly<Partial<Record<Action, (context: Context) => Lines>>>
     loadId(context, ' for share'),
     ...replay(context),
     has(context, 'with TTL') && `if overtaken():`,
-    has(context, 'with TTL') ? "  if not _mishap 'claim expired': wait" : 'wait',
+    has(context, 'with TTL') ? "  if not _fault 'claim expired': wait" : 'wait',
     has(context, 'with TTL') && "note 'takes over the expired claim'",
   ],
   // The first result stands.
@@ -285,11 +285,11 @@ const EXPANSIONS: Readonly<Partial<Record<Action, (context: Context) => Lines>>>
     return [
       loadCall(context),
       'if not times and not keyed:',
-      `  if _mishap 'decline': insert into ${marks} values (:user, 'declined') on conflict do nothing`,
+      `  if _fault 'decline': insert into ${marks} values (:user, 'declined') on conflict do nothing`,
       `if exists (select 1 from ${marks} where id = :user): note 'declined'; ${context.refuse}`,
       isKeyed && "if keyed: note 'already done'",
       `${isKeyed ? 'else: ' : ''}update ${callsOf(context)} set times = least(times + 1, 7)${isKeyed ? ', keyed = true' : ''} where id = :user`,
-      has(context, 'or refuse') && `if _mishap 'no response': note 'done, but the response is lost'; ${context.refuse}`,
+      has(context, 'or refuse') && `if _fault 'no response': note 'done, but the response is lost'; ${context.refuse}`,
     ];
   },
   verify: (context) => [loadCall(context), refuseUnless(context, 'times')],

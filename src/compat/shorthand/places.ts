@@ -1,5 +1,5 @@
 /** Which of the boxes that a flow writes a record to count in the end. */
-import type { Step } from '../../../shared/contract/flow.ts';
+import type { Step } from '../../shared/contract/flow.ts';
 
 export interface Places {
   /** The boxes that keep the record. All of them have to be right. */

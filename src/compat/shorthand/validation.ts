@@ -1,13 +1,19 @@
 /** Finds the steps that can't be taken: the box lacks the feature, no arrow leads there, or the order makes no sense. */
 import type { Action, Flow, Handler, IntendedEffect, Step } from '../../shared/contract/flow.ts';
 import { listed } from '../../shared/util/text.ts';
-import { KINDS } from '../run/kinds.ts';
-import type { Boxes } from './boxes.ts';
-import { can, CAPABILITIES, hasInteractiveTransactions, traitsOf, type Capability } from './capabilities.ts';
+import { KINDS } from '../../design/run/kinds.ts';
+import type { Boxes } from '../../design/flow/boxes.ts';
+import {
+  can,
+  CAPABILITIES,
+  hasInteractiveTransactions,
+  traitsOf,
+  type Capability,
+} from '../../design/flow/capabilities.ts';
 import type { Spot } from '../../shared/contract/flow-report.ts';
-import { accumulates } from './rules/values.ts';
-import { isOutside, openTransaction } from './shorthand/transactions.ts';
-import { isUnordered } from './stores.ts';
+import { accumulates } from '../../design/flow/rules/values.ts';
+import { isOutside, openTransaction } from './transactions.ts';
+import { isUnordered } from '../../design/flow/stores.ts';
 import { subjectsFor, VOCABULARY } from './vocabulary.ts';
 
 export const MAX_STEPS = 24;

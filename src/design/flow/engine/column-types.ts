@@ -1,0 +1,82 @@
+/** The types of columns, and what each makes of a value that is stored in it. */
+import { CLOCK_TIME, folded, InvalidValue, isNumeric, NotModeled, rounded, type Value } from './values.ts';
+
+export interface ColumnType {
+  /** An `opaque` value, such as a UUID or an enum's label, is only tested for equality. */
+  readonly kind: 'untyped' | 'integer' | 'decimal' | 'float' | 'boolean' | 'text' | 'time' | 'opaque';
+  /** Exclusive bounds of a number. */
+  readonly above?: number;
+  readonly below?: number;
+  /** The digits after the point. */
+  readonly scale?: number;
+  readonly length?: number;
+  readonly labels?: readonly string[];
+  /** Whether its texts compare without case and accents. */
+  readonly isCaseless?: boolean;
+}
+
+export const UNTYPED: ColumnType = { kind: 'untyped' };
+
+/** The value by which an index finds and orders a row. */
+export const comparable = ({ isCaseless }: ColumnType, value: Value): Value => (isCaseless ? folded(value) : value);
+
+const BOOLEANS = new Map<Value, boolean>(
+  Object.entries({ t: true, true: true, 1: true, f: false, false: false, 0: false }),
+);
+const ISO_TIME = /^(\d{4}-\d\d-\d\d)(?:[ T](\d\d:\d\d)(:\d\d)?)?$/;
+
+/**
+ * The value as a column of this type holds it.
+ * @throws InvalidValue if the server would reject it
+ */
+export function stored(type: ColumnType, value: Value): Value {
+  if (value === null || value === CLOCK_TIME) return value;
+  switch (type.kind) {
+    case 'untyped':
+      return value;
+    case 'integer':
+    case 'decimal':
+    case 'float':
+      // A client's name or a generated ID stands for some number of its own.
+      return isNumeric(value) ? storedNumber(type, Number(value)) : value;
+    case 'boolean':
+      return BOOLEANS.get(String(value).toLowerCase()) ?? invalid(value);
+    case 'text':
+      return storedText(type, value);
+    case 'time':
+      return storedTime(type, value);
+    case 'opaque':
+      if (!type.labels) return value;
+      return type.labels.find((label) => comparable(type, label) === comparable(type, value)) ?? invalid(value);
+  }
+}
+
+function invalid(value: Value): never {
+  throw new InvalidValue(`${value} doesn't fit its type`);
+}
+
+function storedNumber({ kind, scale, above = -Infinity, below = Infinity }: ColumnType, number: number): number {
+  if (kind === 'float' && !Number.isInteger(number))
+    throw new NotModeled(`${number} is stored as a binary float`, 'Use whole numbers, such as cents.');
+  const result = scale === undefined ? number : rounded(number, scale);
+  const isNegativeUnsigned = above === -1 && number < 0;
+  return result > above && result < below && !isNegativeUnsigned ? result : invalid(number);
+}
+
+function storedText({ length = Infinity }: ColumnType, value: NonNullable<Value>): string {
+  if (typeof value !== 'string' && !Number.isInteger(value))
+    throw new NotModeled(`each server spells ${value} differently as a text`, 'Write the text itself.');
+  const text = String(value);
+  if (length < Infinity && text.endsWith(' '))
+    throw new NotModeled(`some types drop the spaces at the end of '${text}'`, 'Write it without them.');
+  return Array.from(text).length > length ? invalid(value) : text;
+}
+
+/** A number serves as a point in time, such as the third night. A date has the `length` 10. */
+function storedTime({ length }: ColumnType, value: NonNullable<Value>): Value {
+  if (typeof value === 'number') return value;
+  const [, day, minute = '00:00', second = ':00'] = ISO_TIME.exec(String(value)) ?? [];
+  if (day) return `${day} ${minute}${second}`.slice(0, length).replace(' 00:00:00', '');
+  if (/^\d\d:\d\d(?::\d\d)?$/.test(String(value))) return `${value}:00`.slice(0, 8);
+  throw new NotModeled(`'${value}' is read as a time`, "Write it like '2026-01-31 09:30:00'.");
+}

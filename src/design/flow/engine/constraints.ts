@@ -1,0 +1,163 @@
+/** Types, checks, unique keys and foreign keys, with the locks that a server takes to enforce them. */
+import { comparable, stored } from './column-types.ts';
+import type { Found } from './evaluate.ts';
+import { isFalse } from './functions.ts';
+import { entryOf, pointAt, PRIMARY } from './index-ranges.ts';
+import type { ForeignKey, Table } from './program.ts';
+import type { RowAccess } from './row-access.ts';
+import { locksGaps } from './row-locks.ts';
+import type { Row } from './slots.ts';
+import { compareKnown, NotModeled } from './values.ts';
+
+/** The row as the table's types hold it, once it has passed the constraints that concern only itself. */
+export function checked(access: RowAccess, table: Table, values: Row): Row {
+  const row = values.map((value, column) => stored(table.types[column]!, value));
+  const isNull = (column: number): boolean => row[column] === null;
+  if (table.notNull.some(isNull) || (access.statement.isPlanned && table.key.some(isNull)))
+    access.interrupt('not null');
+  for (const check of table.checks) if (isFalse(access.valueAt(row, 0, check))) access.interrupt('constraint');
+  return row;
+}
+
+export const changes = (columns: readonly number[], before: Row, row: Row): boolean =>
+  columns.some((column) => row[column] !== before[column]);
+
+/** Null equals nothing here, so a unique column can have many. */
+function agree(table: Table, columns: readonly number[], row: Row | undefined, values: Row): boolean {
+  return columns.every((column, at) => {
+    const [type, one, other] = [table.types[column]!, row?.[column] ?? null, values[at]!];
+    return one !== null && other !== null && compareKnown(comparable(type, one), comparable(type, other)) === 0;
+  });
+}
+
+const valuesAt = (row: Row, columns: readonly number[]): Row => columns.map((column) => row[column]!);
+
+/** The entries of an index that begin with the same values as this row's. */
+const prefixOf = (table: Table, index: number, row: Row, length: number) =>
+  pointAt(table, index, entryOf(table, index, row).slice(0, length));
+
+/** The unique indexes of a table, in the order in which a server checks them. */
+export function uniqueKeysOf({
+  key,
+  indexes,
+}: Table): readonly { readonly index: number; readonly columns: readonly number[] }[] {
+  const others = indexes.flatMap(({ columns, isUnique }, index) => (isUnique ? { index, columns } : []));
+  return key.length > 0 ? [{ index: PRIMARY, columns: key }, ...others] : others;
+}
+
+/**
+ * The row that has the same value in a unique index. If another transaction is changing one, the statement waits for
+ * its end, since only then is it known whether the value is taken.
+ * @param own the slot of the row
+ * @param lock how InnoDB locks the duplicate, which it keeps locked even though the statement fails
+ */
+export function duplicateIn(
+  access: RowAccess,
+  table: Table,
+  index: number,
+  row: Row,
+  own: number,
+  lock: 'share' | 'update',
+): Found | undefined {
+  const { columns, where } = table.indexes[index] ?? { columns: table.key, where: undefined };
+  const isIndexed = (each: Row): boolean => !where || Boolean(access.valueAt(each, 0, where));
+  const values = valuesAt(row, columns);
+  const collides = (other: Row | undefined): other is Row =>
+    other !== undefined &&
+    (index === PRIMARY || (agree(table, columns, other, values) && isIndexed(other) && isIndexed(row)));
+  const mode = index === PRIMARY ? (lock === 'share' ? lock : 'no key update') : lock === 'share' ? 'key share' : lock;
+  const lockGap = (): void => access.lockGap(prefixOf(table, index, row, columns.length));
+  const others = index === PRIMARY ? [own] : access.env.program.slots.of(table.index).filter((slot) => slot !== own);
+  for (const slot of others) {
+    const [latest, draft] = [access.latest(slot), access.draftAt(slot)];
+    const isInDoubt = draft !== undefined && (collides(latest) || collides(access.draftRowAt(slot)));
+    if (!access.isInnoDb) {
+      if (isInDoubt) access.waitFor(slot, 'share');
+    } else if (isInDoubt || collides(latest)) {
+      if (access.lock(slot, mode) && index !== PRIMARY) lockGap();
+    } else if (access.awaited?.target === slot && access.awaited.mode === mode) {
+      // The row that it waited for is gone, and each waiter inherits a lock on the gap. Two of them then deadlock.
+      lockGap();
+      if (access.takes('slow')) access.interrupt('under way');
+    }
+    if (collides(latest)) return { slot, row: latest };
+  }
+  return undefined;
+}
+
+function requireImmediate({ isDeferred, child }: ForeignKey): void {
+  if (isDeferred)
+    throw new NotModeled(
+      `a foreign key of ${child.name} is checked only at the commit`,
+      'Its locks come later than those of an immediate one, so try this flow on your database.',
+    );
+}
+
+/**
+ * Locks the rows that a row refers to, so that they can't go away before the commit. PostgreSQL's lock lets others
+ * update such a row, but not select it for update. InnoDB's is a shared lock, so two transactions that each add a
+ * child and then update the parent deadlock.
+ */
+export function lockParents(access: RowAccess, table: Table, row: Row, before?: Row): void {
+  for (const foreignKey of table.foreignKeys) {
+    const { child, columns, parent, referenced } = foreignKey;
+    const values = valuesAt(row, columns);
+    if (child !== table || values.includes(null) || (before && !changes(columns, before, row))) continue;
+    requireImmediate(foreignKey);
+    const { level } = access.transaction;
+    const isParent = (each: Row | undefined): boolean => agree(parent, referenced, each, values);
+    const { index } = uniqueKeysOf(parent).find((key) => key.columns.every((column) => referenced.includes(column)))!;
+    // PostgreSQL's check is a query, so it can't see a parent that is uncommitted, or newer than its snapshot.
+    const slot = access.env.program.slots
+      .of(parent.index)
+      .find((each) =>
+        access.isInnoDb
+          ? isParent(access.latest(each)) || isParent(access.draftRowAt(each))
+          : isParent(level.refusesChangedRows ? access.visible(each) : access.latest(each)),
+      );
+    if (slot === undefined) {
+      const missing = parent.columns.map((_, column) => values[referenced.indexOf(column)] ?? null);
+      if (locksGaps(access.transaction) && !access.interruption)
+        access.lockGap(prefixOf(parent, index, missing, values.length));
+      return access.interrupt('foreign key');
+    }
+    access.lock(slot, access.isInnoDb && index === PRIMARY ? 'share' : 'key share');
+    if (level.refusesChangedRows && access.changeAt(slot)?.isReplaced) access.interrupt('serialization');
+    access.watch(slot);
+  }
+}
+
+/** Deletes a row, and deals with the rows that refer to it. Both servers look for those among the latest ones. */
+export function deleteRow(access: RowAccess, table: Table, { slot, row }: Found): void {
+  if (!access.lock(slot, 'update')) return;
+  access.write(slot, undefined, true);
+  for (const foreignKey of table.foreignKeys) {
+    const { child, columns, parent, referenced, onDelete } = foreignKey;
+    if (parent !== table) continue;
+    requireImmediate(foreignKey);
+    // The search is a read of that table, though maybe of no row.
+    access.watch(pointAt(child, PRIMARY, [null]));
+    const isChild = (each: Row | undefined): each is Row => agree(child, columns, each, valuesAt(row, referenced));
+    for (const other of access.env.program.slots.of(child.index)) {
+      const latest = access.latest(other);
+      const isTooNew = access.transaction.level.refusesChangedRows && access.changeAt(other) !== undefined;
+      if (isTooNew && access.awaited?.target === other) return access.interrupt('serialization');
+      if (!isChild(latest)) continue;
+      if (!access.lock(other, onDelete === 'restrict' ? 'key share' : 'update')) return;
+      access.watch(other);
+      if (onDelete === 'restrict') return access.interrupt('foreign key');
+      if (isTooNew) return access.interrupt('serialization');
+      if (onDelete === 'cascade') deleteRow(access, child, { slot: other, row: latest });
+      else
+        access.write(
+          other,
+          checked(
+            access,
+            child,
+            latest.map((value, column) => (columns.includes(column) ? null : value)),
+          ),
+          false,
+        );
+    }
+  }
+}

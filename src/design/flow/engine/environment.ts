@@ -1,0 +1,71 @@
+/** What a move or an expression runs in: the program, one state, and the choices that the search has made. */
+import type { FlowEvent, StepEvent, Variant } from './events.ts';
+import type { Instruction, Program, StepFault } from './program.ts';
+import type { World } from './world.ts';
+
+/** What has happened in some run of a search. */
+export class Coverage {
+  /** The branches that were taken, and the statements that found a row. */
+  readonly instructions = new Set<Instruction>();
+  /** The rows that were committed to each slot in the place of others. */
+  readonly versions = new Map<number, Set<number>>();
+
+  noteVersion(slot: number, row: number): void {
+    if (!this.versions.get(slot)?.add(row)) this.versions.set(slot, new Set([row]));
+  }
+}
+
+const FIRST_CHOICES: readonly number[] = [];
+
+export class Environment {
+  readonly program: Program;
+  /** A move changes it, so it gets a copy. */
+  readonly world: World;
+  /** Where to note what happens, if anybody wants to know. */
+  readonly events: FlowEvent[] | undefined;
+  coverage: Coverage | undefined = undefined;
+  /** The option to take at each choice of this move. Beyond its end, the first. */
+  choices = FIRST_CHOICES;
+  /** How many options each choice had, if there was any. */
+  options: number[] | undefined = undefined;
+  /** Until it has struck. */
+  fault: StepFault | undefined = undefined;
+  /** What the move reads in the place of the committed rows. */
+  replica: readonly number[] | undefined = undefined;
+  /** The box to which it has committed. A replica gets all of one move's writes together. */
+  committedTo: string | undefined = undefined;
+
+  constructor(program: Program, world: World, events?: FlowEvent[]) {
+    this.program = program;
+    this.world = world;
+    this.events = events;
+  }
+
+  /** Whether the move has this fault, which strikes only once. */
+  strikes(fault: StepFault): boolean {
+    if (this.fault !== fault) return false;
+    this.fault = undefined;
+    return true;
+  }
+
+  /** One of so many options, of which the first is the usual one. The search repeats the move for each. */
+  choose(count: number, variant: Variant): number {
+    if (count < 2) return 0;
+    const option = this.choices[(this.options ??= []).push(count) - 1] ?? 0;
+    const event = option > 0 && this.events?.findLast((each): each is StepEvent => each.kind === 'step');
+    if (event) event.variant = variant;
+    return option;
+  }
+
+  takes(variant: Variant): boolean {
+    return this.choose(2, variant) === 1;
+  }
+
+  /** The choices for the next repetition of this move, counting like an odometer. Undefined after the last. */
+  nextChoices(): readonly number[] | undefined {
+    const { options, choices } = this;
+    if (!options) return undefined;
+    const last = options.findLastIndex((count, at) => (choices[at] ?? 0) < count - 1);
+    return last < 0 ? undefined : options.slice(0, last + 1).map((_, at) => (choices[at] ?? 0) + Number(at === last));
+  }
+}

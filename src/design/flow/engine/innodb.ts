@@ -1,0 +1,253 @@
+/**
+ * How InnoDB finds and locks rows: it walks along an index, and locks the latest version of each entry that it meets.
+ * It never looks at the snapshot for that, which is why repeatable read doesn't prevent a lost update in MySQL.
+ *
+ * InnoDB locks the entries of each index separately. Here, a row has one lock: `key share` and `update` stand for locks
+ * that include its entries in the other indexes, and `share` and `no key update` for those on the row itself.
+ */
+import type { Found } from './evaluate.ts';
+import {
+  columnsOf,
+  compareEntries,
+  entryOf,
+  fixes,
+  pointAt,
+  PRIMARY,
+  rangesOf,
+  sideOf,
+  wholeIndex,
+} from './index-ranges.ts';
+import { within } from './liveness.ts';
+import type { Expression, Query, RowMode, Table } from './program.ts';
+import type { RowAccess } from './row-access.ts';
+import { locksGaps } from './row-locks.ts';
+import type { IndexRange, Row } from './slots.ts';
+
+interface Plan {
+  readonly index: number;
+  readonly ranges: readonly IndexRange[];
+  /** Whether each range is one key of a unique index. */
+  readonly isUnique: boolean;
+  /** Whether the condition narrows the scan at all, and whether it does so by equalities. */
+  readonly isNarrowed: boolean;
+  readonly isLookup: boolean;
+  /** Whether it starts from a subquery's rows, and looks up only those that they lead to. */
+  readonly isSemiJoin?: boolean;
+}
+
+interface Entry {
+  readonly slot: number;
+  readonly values: Row;
+}
+
+/** A locking read, or the search of an update or a delete. */
+export function lockLatest(access: RowAccess, query: Query, isExclusive: boolean): readonly Found[] {
+  if (query.key) return lockByKey(access, query, isExclusive ? 'no key update' : 'share');
+  const plan = planFor(access, query);
+  const direction = directionOf(query, plan);
+  const scan = new Scan(access, query, plan, modeOf(query, plan, isExclusive), direction);
+  for (const range of direction === -1 ? plan.ranges.toReversed() : plan.ranges) scan.walk(range);
+  // Rows that the index doesn't deliver in order are all locked first, and then sorted.
+  return direction === undefined ? access.limited(query, access.sorted(query, scan.found)) : scan.found;
+}
+
+function lockByKey(access: RowAccess, query: Query, mode: RowMode): readonly Found[] {
+  const { transaction } = access;
+  const { table, ifLocked } = query;
+  const [slot] = access.slotsOf(query) as [number];
+  const [row, { locks }] = [access.latest(slot), transaction];
+  const keepsAll = locksGaps(transaction);
+  // A deleted row stays in the index until it's purged, and is locked like any other.
+  const hasEntry =
+    row || access.isBlocked(slot, mode) || (keepsAll && table.hasDeletes && access.takes('unpurged row'));
+  if (hasEntry && !access.lock(slot, mode, ifLocked)) return [];
+  if (row && access.matches(query, row)) return [{ slot, row }];
+  if (!keepsAll) transaction.locks = locks;
+  else if (!row) for (const range of rangesOf(access, query, PRIMARY) ?? []) access.lockGap(range);
+  return [];
+}
+
+/** The optimizer goes by statistics that a flow doesn't have, so each plan that it may pick is tried. */
+function planFor(access: RowAccess, query: Query): Plan {
+  const { table, limit, order } = query;
+  const plans = [PRIMARY, ...table.indexes.keys()].map((index): Plan => {
+    const ranges = rangesOf(access, query, index);
+    const { columns, isUnique } = table.indexes[index] ?? { columns: table.key, isUnique: true };
+    const hasNull = ranges?.some(({ low }) => low.values.includes(null));
+    return {
+      index,
+      ranges: ranges ?? [wholeIndex(table, index)],
+      isUnique: isUnique && ranges !== undefined && !hasNull && fixes(ranges, columns.length),
+      isNarrowed: ranges !== undefined,
+      isLookup: ranges !== undefined && ranges.length < 2 && fixes(ranges, 1),
+    };
+  });
+  const unique = plans.find(({ isUnique, isLookup }) => isUnique && isLookup);
+  if (unique) return unique;
+  const mayScanAll = !plans[0]!.isNarrowed && !plans.some(({ isLookup }) => isLookup);
+  const isLikely = (plan: Plan): boolean =>
+    plan.isNarrowed ||
+    (mayScanAll &&
+      (plan.index === PRIMARY ||
+        ((access.statement.kind === 'select' || query !== access.statement.query) && isCovering(query, plan)))) ||
+    (limit !== undefined && order !== undefined && directionOf(query, plan) !== undefined);
+  const likely = plans.filter(isLikely).toSorted((one, other) => Number(other.isNarrowed) - Number(one.isNarrowed));
+  if (hasSemiJoin(query.where)) likely.push({ ...plans[0]!, isSemiJoin: true });
+  // A statement that has waited goes on with its plan.
+  const isMain = query === access.statement.query;
+  const chosen = (isMain ? access.transaction.plan : undefined) ?? access.choose(likely.length, 'other plan');
+  if (isMain) access.transaction.plan = chosen;
+  return likely[chosen] ?? likely[0]!;
+}
+
+const hasSemiJoin = (test: Expression | undefined): boolean =>
+  test?.kind === 'apply'
+    ? test.name === 'and' && test.operands.some(hasSemiJoin)
+    : test?.kind === 'in' || (test?.kind === 'exists' && test.query.isCorrelated === true);
+
+/** Whether the index has all the columns that the query uses. */
+function isCovering({ table, scope, where, outputs, order = [] }: Query, { index }: Plan): boolean {
+  const used = [where, ...outputs, ...order.map(({ by }) => by)].flatMap(within);
+  return used.every(
+    (each) => each.kind !== 'column' || each.scope !== scope || columnsOf(table, index).includes(each.index),
+  );
+}
+
+/** A shared read that a secondary index covers never visits the row, so others can still update its other columns. */
+function modeOf(query: Query, plan: Plan, isExclusive: boolean): RowMode {
+  if (plan.index === PRIMARY) return isExclusive ? 'no key update' : 'share';
+  if (isExclusive) return 'update';
+  return isCovering(query, plan) ? 'key share' : 'share';
+}
+
+/** The direction in which the index delivers the query's order, if it does. */
+function directionOf({ table, order }: Query, { index, ranges, isLookup }: Plan): 1 | -1 | undefined {
+  if (!order) return 1;
+  const columns = columnsOf(table, index);
+  const fixed = columns.slice(0, isLookup ? ranges[0]?.low.values.length : 0);
+  const open = order.filter(({ by }) => by.kind !== 'column' || !fixed.includes(by.index));
+  const isInOrder = open.every(
+    ({ by, isDescending }, at) =>
+      fixed.length + at >= columns.length ||
+      (by.kind === 'column' && by.index === columns[fixed.length + at] && isDescending === open[0]!.isDescending),
+  );
+  if (!isInOrder || columns.length === 0) return undefined;
+  return open[0]?.isDescending ? -1 : 1;
+}
+
+class Scan {
+  readonly found: Found[] = [];
+  private readonly access: RowAccess;
+  private readonly query: Query;
+  private readonly plan: Plan;
+  private readonly mode: RowMode;
+  private readonly direction: 1 | -1 | undefined;
+  /** With gap locks, it keeps the locks of all that it has met. At read committed, only those of rows that match. */
+  private readonly keepsAll: boolean;
+  private hasLocked = false;
+
+  constructor(access: RowAccess, query: Query, plan: Plan, mode: RowMode, direction: 1 | -1 | undefined) {
+    this.access = access;
+    this.query = query;
+    this.plan = plan;
+    this.mode = mode;
+    this.direction = direction;
+    this.keepsAll = locksGaps(access.transaction);
+  }
+
+  private get isOver(): boolean {
+    const { limit, isAggregate } = this.query;
+    const hasEnough = this.direction !== undefined && !isAggregate && this.found.length === limit;
+    return hasEnough || this.access.interruption !== undefined;
+  }
+
+  walk(range: IndexRange): void {
+    if (this.isOver) return;
+    const entries = this.entriesIn(range);
+    const awaited = entries.findIndex(({ slot }) => slot === this.access.awaited?.target);
+    let last: Entry | undefined;
+    for (const [position, entry] of entries.entries()) {
+      last = entry;
+      this.visit(entry, position < awaited);
+      if (this.isOver) break;
+    }
+    if (!this.isOver && !fixes([range], 1)) this.visitNext(range);
+    // A unique key that has a row can't get a second one, so it needs no gap.
+    if (!this.keepsAll || this.plan.isSemiJoin || (this.plan.isUnique && entries.length > 0)) return;
+    // An entry's lock includes the gap below it, in whichever direction the scan goes.
+    const end = last &&
+      this.isOver && { values: last.values, isExclusive: last.values.length > 0 && this.direction !== -1 };
+    this.access.lockGap(end ? { ...range, [this.direction === -1 ? 'low' : 'high']: end } : range);
+  }
+
+  /** A scan finds the end of its range by reading one more entry, and may lock that one too. */
+  private visitNext(range: IndexRange): void {
+    const { access, query, mode, keepsAll } = this;
+    if (keepsAll && range.index === PRIMARY) return;
+    const beyond = this.entriesIn(wholeIndex(query.table, range.index)).find(
+      ({ values }) => sideOf(range, values) === (this.direction ?? 1),
+    );
+    if (!beyond || access.has(beyond.slot, mode) || (!keepsAll && !access.isBlocked(beyond.slot, mode))) return;
+    if (access.awaited?.target !== beyond.slot && !access.takes('queued')) return;
+    if (keepsAll) access.lock(beyond.slot, mode, query.ifLocked);
+    else access.waitFor(beyond.slot, mode, query.ifLocked);
+  }
+
+  /** The index also has the entries that others have inserted, changed or deleted without committing. */
+  private entriesIn(range: IndexRange): readonly Entry[] {
+    const {
+      access,
+      query: { table },
+    } = this;
+    const entries = access.env.program.slots.of(table.index).flatMap((slot) => {
+      const versions = [access.latest(slot), access.draftRowAt(slot)].flatMap((row) =>
+        row ? [entryOf(table, range.index, row)] : [],
+      );
+      const isBeingInserted =
+        versions.length === 0 && range.index === PRIMARY && table.key.length > 0 && access.isBlocked(slot, 'key share');
+      if (isBeingInserted) versions.push(access.env.program.slots.keyOf(slot));
+      return versions.filter((values) => sideOf(range, values) === 0).map((values) => ({ slot, values }));
+    });
+    return entries.toSorted((one, other) => compareEntries(one.values, other.values) * (this.direction ?? 1));
+  }
+
+  /** @param isBehind whether the scan had passed it before it began to wait */
+  private visit({ slot }: Entry, isBehind: boolean): void {
+    const { access, query, mode, keepsAll } = this;
+    const { transaction } = access;
+    if (this.found.some((each) => each.slot === slot)) return;
+    const row = access.latest(slot);
+    const isMatch = access.matches(query, row);
+    const isNew = !access.has(slot, mode);
+    if (this.plan.isSemiJoin && !isMatch && !access.matches(query, access.draftRowAt(slot))) return;
+    if (!keepsAll && isNew) {
+      // An update reads the committed version first, and waits for the row only if that matches.
+      const isSemiConsistent = access.statement.kind === 'update' && this.plan.index === PRIMARY && !this.plan.isUnique;
+      if (isBehind || (isSemiConsistent && !isMatch && this.direction !== undefined)) return;
+    }
+    if (isNew && this.hasLocked && access.takes('first row')) return access.interrupt('under way');
+    const { locks } = transaction;
+    const isLocked = access.lock(slot, mode, query.ifLocked);
+    if (isLocked && row && isMatch) this.found.push({ slot, row });
+    else if (!keepsAll) transaction.locks = locks;
+    this.hasLocked ||= transaction.locks !== locks;
+  }
+}
+
+/**
+ * Waits until a row's new entries may go into the indexes, which a gap lock of another transaction prevents.
+ * @param before the row that it replaces
+ */
+export function enterIndexes(
+  access: RowAccess,
+  table: Table,
+  row: Row,
+  indexes: readonly number[],
+  before?: Row,
+): void {
+  for (const index of indexes) {
+    const entry = entryOf(table, index, row);
+    if (before && compareEntries(entry, entryOf(table, index, before)) === 0) continue;
+    access.waitFor(access.env.program.slots.numberOfRange(pointAt(table, index, entry)), 'insert');
+  }
+}

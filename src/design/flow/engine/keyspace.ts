@@ -1,0 +1,80 @@
+/** The keys of a Redis in a state: commands on them, their expiry, and who watches them. */
+import type { Environment } from './environment.ts';
+import type { Expression, Table } from './program.ts';
+import { COMMANDS, type Entry } from './redis.ts';
+import { recordCommit } from './replication.ts';
+import { ABSENT, type Row } from './slots.ts';
+import type { Value } from './values.ts';
+import { TOUCHED, withEntry, type Attempt } from './world.ts';
+
+export const KEYSPACE_COLUMNS = ['key', 'value', 'ttl', 'type'];
+
+/** A longer TTL outlasts any request and its retries. */
+const MAX_LEASE_SECONDS = 3_599;
+
+export const rowOf = (key: Value, { value, ttl, type }: Entry): Row => [String(key), value, ttl, type];
+
+export const entryIn = (row: Row | undefined): Entry | undefined =>
+  row && ({ value: row[1], ttl: row[2], type: row[3] } as Entry);
+
+export const isLease = (entry: Entry | undefined): boolean => (entry?.ttl ?? Infinity) <= MAX_LEASE_SECONDS;
+
+/** @param sender missing for an invariant, which only reads */
+export function runCommand(
+  env: Environment,
+  { table, command }: Expression & { kind: 'redis' },
+  [key, ...operands]: readonly Value[],
+  sender?: Attempt,
+): Value {
+  const { slots, faults } = env.program;
+  const slot = slots.at(table.index, [String(key)]);
+  const entry = entryIn(slots.row(env.world.rows[slot]));
+  // Where a key can expire, it can also be about to.
+  const isRunningOut = command.name === 'ttl' && sender && isLease(entry) && faults.includes('lock expiry');
+  if (isRunningOut && env.takes('other reply')) return 0;
+  const result = COMMANDS[command.name](entry, operands, command.options);
+  if ('written' in result) {
+    const before = { slot, row: env.world.rows[slot] ?? ABSENT, isReplaced: false };
+    store(env, slot, result.written ? rowOf(key!, result.written) : undefined, sender);
+    recordCommit(env, table.box, [before]);
+  }
+  return result.reply;
+}
+
+/** Any write spoils a WATCH: one of the same value, the watcher's own, and an expiry too. */
+function store({ program, world, coverage }: Environment, slot: number, row: Row | undefined, sender?: Attempt): void {
+  const rows = world.rows.slice();
+  rows[slot] = program.slots.numberOfRow(row);
+  if (rows[slot] !== (world.rows[slot] ?? ABSENT)) coverage?.noteVersion(slot, rows[slot]);
+  world.rows = rows;
+  if (sender?.watched.includes(slot)) sender.watched = TOUCHED;
+  world.attempts = world.attempts.map((each) => (each.watched.includes(slot) ? { ...each, watched: TOUCHED } : each));
+}
+
+export function watch({ program }: Environment, attempt: Attempt, table: Table, key: Value): void {
+  const slot = program.slots.at(table.index, [String(key)]);
+  if (attempt.watched !== TOUCHED && !attempt.watched.includes(slot))
+    attempt.watched = withEntry(attempt.watched, slot);
+}
+
+/** The slots of the keys that have a TTL. */
+export function expiringIn({ program: { tables, slots }, world }: Environment): readonly number[] {
+  const keys = tables.flatMap(({ isKeyspace, index }) => (isKeyspace ? slots.of(index) : []));
+  return keys.filter((slot) => entryIn(slots.row(world.rows[slot]))?.ttl);
+}
+
+/** Those whose TTL is short enough to end during a run. */
+export const leasesIn = (env: Environment): readonly number[] =>
+  expiringIn(env).filter((slot) => isLease(entryIn(env.program.slots.row(env.world.rows[slot]))));
+
+export function expire(env: Environment, slot: number): void {
+  const { slots, tables } = env.program;
+  const [key] = slots.row(env.world.rows[slot])!;
+  env.events?.push({
+    kind: 'key expires',
+    box: tables[slots.tableOf(slot)]!.box,
+    key: String(key),
+    fault: 'lock expiry',
+  });
+  store(env, slot, undefined);
+}

@@ -1,0 +1,91 @@
+/** How PostgreSQL finds and locks rows: it picks them from a snapshot, and checks them again once it has their locks. */
+import type { Found } from './evaluate.ts';
+import { entryOf, PRIMARY, rangesOf, sideOf, wholeIndex } from './index-ranges.ts';
+import type { Query, RowMode } from './program.ts';
+import { versionAt, type RowAccess } from './row-access.ts';
+import type { Row } from './slots.ts';
+
+/** A read without locks. InnoDB's are the same, except that a key never has two rows there. */
+export function readSnapshot(access: RowAccess, query: Query): readonly Found[] {
+  const visible = visibleRows(access, query);
+  return access.limited(query, access.sorted(query, [...shadowedRows(access, query), ...visible]));
+}
+
+/**
+ * A locking read, or the search of an update or a delete. A row that the snapshot lacks is never found, so a missing
+ * row can't be locked.
+ * @param modeFor the lock that a row needs
+ */
+export function lockVisible(access: RowAccess, query: Query, modeFor: (row: Row) => RowMode): readonly Found[] {
+  const visible = visibleRows(access, query);
+  if (shadowedRows(access, query).length > 0) access.interrupt('serialization');
+  lockOneAndPause(access, query, visible, modeFor);
+  const found: Found[] = [];
+  for (const { slot, row: seen } of access.inSomeOrder(query, visible)) {
+    if (!access.lock(slot, modeFor(seen), query.ifLocked)) continue;
+    const change = access.changeAt(slot);
+    // At repeatable read, the first updater wins.
+    if (change && access.transaction.level.refusesChangedRows) access.interrupt('serialization');
+    // At read committed, it follows the update, and tests the condition again. A row that was deleted has no successor,
+    // even if its key is back. The lock stays either way.
+    const row = access.latest(slot);
+    if (row && (!change || (!change.isReplaced && access.matches(query, row)))) found.push({ slot, row });
+    if (found.length === query.limit) break;
+  }
+  return found;
+}
+
+function visibleRows(access: RowAccess, query: Query): readonly Found[] {
+  access.transaction.snapshot ??= [];
+  const slots = access.slotsOf(query);
+  if (access.transaction.level.watchesReads) watchScan(access, query, slots);
+  return access.matching(query, slots, (slot) => access.visible(slot));
+}
+
+/** After inserting a key that another transaction has deleted, a snapshot has both rows. */
+function shadowedRows(access: RowAccess, query: Query): readonly Found[] {
+  const { writes, snapshot, level } = access.transaction;
+  if (!level.refusesChangedRows || writes.length === 0) return [];
+  const { slots } = access.env.program;
+  return access.matching(
+    query,
+    access.slotsOf(query),
+    (slot) => versionAt(writes, slot) && slots.row(versionAt(snapshot, slot)?.row),
+  );
+}
+
+/** Notes the least that the server has to watch. It may watch the whole table, which `mayCloseChain` covers. */
+function watchScan(access: RowAccess, query: Query, slots: readonly number[]): void {
+  const { table } = query;
+  if (query.key) return access.watch(slots[0]!);
+  const narrowed = [PRIMARY, ...table.indexes.keys()].map((index) => rangesOf(access, query, index)).find(Boolean);
+  for (const range of narrowed?.length ? narrowed : [wholeIndex(table)]) {
+    access.watch(range);
+    for (const slot of slots) {
+      const row = access.visible(slot);
+      if (row && sideOf(range, entryOf(table, range.index, row)) === 0) access.watch(slot);
+    }
+  }
+}
+
+/**
+ * A statement locks its rows one by one, so others can act in between. Without "order by", it meets them in the order
+ * in which they are stored, which every update changes. That's how two runs of one statement can deadlock.
+ */
+function lockOneAndPause(
+  access: RowAccess,
+  query: Query,
+  found: readonly Found[],
+  modeFor: (row: Row) => RowMode,
+): void {
+  if (found.length < 2 || query.limit === 1) return;
+  const open = found.filter(({ slot }) => !access.has(slot, query.lock!));
+  if (open.length < 2 || (query.limit !== undefined && found.length - open.length + 1 >= query.limit)) return;
+  const isLast = access.compareRows(query, open[0]!, open.at(-1)!) === 0 && access.takes('last row');
+  if (!isLast && !access.takes('first row')) return;
+  const { slot, row } = open.at(isLast ? -1 : 0)!;
+  if (!access.lock(slot, modeFor(row), query.ifLocked)) return;
+  access.interrupt(
+    access.changeAt(slot) && access.transaction.level.refusesChangedRows ? 'serialization' : 'under way',
+  );
+}

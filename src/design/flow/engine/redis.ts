@@ -1,0 +1,170 @@
+/** Redis's commands, each as a function from a key's entry and the operands to a reply and a new entry. */
+import { add, CLOCK_TIME, InvalidValue, isNumeric, NotModeled, type Value } from './values.ts';
+
+/** The members of a set, the fields of a hash, or the members and scores of a sorted set. */
+type Members = ReadonlyMap<string, Value>;
+
+export interface Entry {
+  readonly type: 'string' | 'set' | 'hash' | 'sorted set';
+  /** A text that spells a number is that number. Members are sorted pairs in JSON, so that equal ones are equal. */
+  readonly value: Value;
+  /** In seconds, as it was set. */
+  readonly ttl: number | null;
+}
+
+export interface RedisCommand {
+  readonly name: CommandName;
+  /** Its flags in lowercase, such as "nx". */
+  readonly options: readonly string[];
+  /** Whether it's between MULTI and EXEC. */
+  readonly isQueued?: boolean;
+}
+
+/** Without `written`, the command hasn't touched the key. A null deletes the key. */
+export interface Result {
+  readonly reply: Value;
+  readonly written?: Entry | null;
+}
+
+type Command = (entry: Entry | undefined, operands: readonly Value[], options: readonly string[]) => Result;
+
+function textOf(value: Value | undefined): string | number {
+  if (value === null || value === undefined)
+    throw new NotModeled('a Redis command gets null, which each client treats differently', 'Test the value first.');
+  return isNumeric(value) && String(Number(value)) === String(value) ? Number(value) : String(value);
+}
+
+function numberOf(value: Value | undefined, isInteger = true): number {
+  const text = textOf(value);
+  if (text === CLOCK_TIME) throw new NotModeled('a Redis command calculates with a time', 'Use a number.');
+  if (typeof text !== 'number' || (isInteger && !Number.isInteger(text)))
+    throw new InvalidValue(`${value} isn't an integer`);
+  if (!Number.isInteger(text * 4)) throw new NotModeled(`the score ${text} is a binary float`, 'Use whole numbers.');
+  return text;
+}
+
+function valueIn(entry: Entry | undefined, type: Entry['type']): Value {
+  if (entry && entry.type !== type) throw new InvalidValue(`a command for a ${type} meets a ${entry.type}`);
+  return entry?.value ?? null;
+}
+
+export const membersIn = (entry: Entry | undefined, type: Entry['type']): Map<string, Value> =>
+  new Map(JSON.parse(String(valueIn(entry, type) ?? '[]')) as [string, Value][]);
+
+/** Redis deletes a key with its last member. */
+function withMembers(entry: Entry | undefined, type: Entry['type'], members: Members): Entry | null {
+  const pairs = [...members].toSorted(([one], [other]) => (one < other ? -1 : 1));
+  return pairs.length > 0 ? { type, value: JSON.stringify(pairs), ttl: entry?.ttl ?? null } : null;
+}
+
+const nameOf = (member: Value | undefined): string => String(textOf(member));
+
+const isRefused = (options: readonly string[], exists: boolean): boolean => options.includes(exists ? 'nx' : 'xx');
+
+const secondsOf = (amount: Value | undefined, options: readonly string[]): number =>
+  numberOf(amount) / (options.includes('px') ? 1_000 : 1);
+
+/** A plain SET removes the TTL. */
+const set: Command = (entry, [value, amount], options) => {
+  const kept = options.includes('keepttl') ? (entry?.ttl ?? null) : null;
+  const ttl = amount === undefined ? kept : secondsOf(amount, options);
+  if (ttl !== null && ttl <= 0) throw new InvalidValue(`${amount} isn't a valid TTL`);
+  const isDone = !isRefused(options, entry !== undefined);
+  const status = isDone ? 'OK' : null;
+  const reply = options.includes('get') ? valueIn(entry, 'string') : status;
+  return isDone ? { reply, written: { type: 'string', value: textOf(value), ttl } } : { reply };
+};
+
+/** It keeps the TTL, and a new key has none. */
+const increment =
+  (sign: number): Command =>
+  (entry, [amount = 1]) => {
+    const value = add(sign * numberOf(amount), numberOf(valueIn(entry, 'string') ?? 0));
+    return { reply: value, written: { type: 'string', value, ttl: entry?.ttl ?? null } };
+  };
+
+const deleted = (entry: Entry | undefined, reply: Value): Result => (entry ? { reply, written: null } : { reply });
+
+const member =
+  (type: Entry['type']): Command =>
+  (entry, [name]) => ({ reply: membersIn(entry, type).get(nameOf(name)) ?? null });
+
+const hasMember =
+  (type: Entry['type']): Command =>
+  (entry, [name]) => ({ reply: Number(membersIn(entry, type).has(nameOf(name))) });
+
+const size =
+  (type: Entry['type']): Command =>
+  (entry) => ({ reply: membersIn(entry, type).size });
+
+const removeMember =
+  (type: Entry['type']): Command =>
+  (entry, [name]) => {
+    const members = membersIn(entry, type);
+    return members.delete(nameOf(name)) ? { reply: 1, written: withMembers(entry, type, members) } : { reply: 0 };
+  };
+
+/** Replies with whether the member is new. */
+function putMember(
+  entry: Entry | undefined,
+  type: Entry['type'],
+  name: string,
+  value: Value,
+  options: readonly string[],
+): Result {
+  const members = membersIn(entry, type);
+  const old = members.get(name);
+  const isWorse = old !== undefined && options.includes(Number(value) > Number(old) ? 'lt' : 'gt');
+  // Only HSET counts as a write if the value stays the same.
+  if (isRefused(options, old !== undefined) || isWorse || (old === value && type !== 'hash')) return { reply: 0 };
+  return { reply: Number(old === undefined), written: withMembers(entry, type, members.set(name, value)) };
+}
+
+function addToMember(entry: Entry | undefined, type: Entry['type'], name: string, amount: number): Result {
+  const value = add(numberOf(membersIn(entry, type).get(name) ?? 0, type === 'hash'), amount);
+  return { ...putMember(entry, type, name, value, []), reply: value };
+}
+
+export const COMMANDS = {
+  get: (entry) => ({ reply: valueIn(entry, 'string') }),
+  getdel: (entry) => deleted(entry, valueIn(entry, 'string')),
+  set,
+  setnx(entry, operands) {
+    const result = set(entry, operands, ['nx']);
+    return { ...result, reply: Number(result.reply !== null) };
+  },
+  incr: increment(1),
+  decr: increment(-1),
+  exists: (entry) => ({ reply: Number(entry !== undefined) }),
+  del: (entry) => deleted(entry, Number(entry !== undefined)),
+  /** The usual way to release a lock. */
+  delex: (entry, [expected]) => (valueIn(entry, 'string') === textOf(expected) ? deleted(entry, 1) : { reply: 0 }),
+  expire(entry, [amount], options) {
+    const ttl = secondsOf(amount, options);
+    if (!entry || isRefused(options, entry.ttl !== null)) return { reply: 0 };
+    return { reply: 1, written: ttl > 0 ? { ...entry, ttl } : null };
+  },
+  persist: (entry) => (entry?.ttl ? { reply: 1, written: { ...entry, ttl: null } } : { reply: 0 }),
+  ttl(entry, _, options) {
+    if (!entry?.ttl) return { reply: entry ? -1 : -2 };
+    return { reply: Math.round(entry.ttl * (options.includes('px') ? 1_000 : 1)) };
+  },
+  sadd: (entry, [name]) => putMember(entry, 'set', nameOf(name), 1, []),
+  srem: removeMember('set'),
+  sismember: hasMember('set'),
+  scard: size('set'),
+  hget: member('hash'),
+  hset: (entry, [name, value], options) => putMember(entry, 'hash', nameOf(name), textOf(value), options),
+  hincrby: (entry, [name, amount]) => addToMember(entry, 'hash', nameOf(name), numberOf(amount)),
+  hdel: removeMember('hash'),
+  hexists: hasMember('hash'),
+  hlen: size('hash'),
+  zadd: (entry, [score, name], options) =>
+    putMember(entry, 'sorted set', nameOf(name), numberOf(score, false), options),
+  zincrby: (entry, [amount, name]) => addToMember(entry, 'sorted set', nameOf(name), numberOf(amount, false)),
+  zscore: member('sorted set'),
+  zrem: removeMember('sorted set'),
+  zcard: size('sorted set'),
+} as const satisfies Record<string, Command>;
+
+export type CommandName = keyof typeof COMMANDS;

@@ -1,0 +1,164 @@
+/** One statement's access to rows: the versions that it can see, its locks and its writes. */
+import type { Environment } from './environment.ts';
+import { Evaluator, type Found } from './evaluate.ts';
+import type { StepEvent, Variant } from './events.ts';
+import type { Query, RowMode, Statement } from './program.ts';
+import { blockersOf, rivalsOf, strengthOf } from './row-locks.ts';
+import type { IndexRange, Row } from './slots.ts';
+import { begin } from './transactions.ts';
+import { withEntry, type Attempt, type LockRequest, type RowLock, type Transaction, type Version } from './world.ts';
+
+export type Interruption = NonNullable<StepEvent['interruption']>;
+
+export function versionAt(versions: readonly Version[] | undefined, slot: number): Version | undefined {
+  if (versions) for (const version of versions) if (version.slot === slot) return version;
+  return undefined;
+}
+
+export class RowAccess extends Evaluator {
+  readonly attempt: Attempt;
+  readonly statement: Statement;
+  readonly transaction: Transaction;
+  readonly isInnoDb: boolean;
+  /** The lock that it was waiting for, if it has started before. */
+  readonly awaited: LockRequest | undefined;
+  /** Once it's set, no more locks are taken. Waiting is too common in a search to be thrown. */
+  interruption: Interruption | undefined = undefined;
+
+  constructor(env: Environment, attempt: Attempt, statement: Statement) {
+    super(env, attempt.request, attempt);
+    const { box } = statement.query.table;
+    const { level, isInnoDb } = env.program.stores.get(box)!;
+    this.attempt = attempt;
+    this.statement = statement;
+    this.isInnoDb = isInnoDb;
+    this.transaction = attempt.transactions.find((each) => each.box === box) ?? begin(attempt, box, level, true);
+    this.awaited = this.transaction.wants;
+  }
+
+  interrupt(reason: Interruption): void {
+    this.interruption ??= reason;
+  }
+
+  choose(count: number, variant: Variant): number {
+    return this.statement.isPlanned && !this.interruption ? this.env.choose(count, variant) : 0;
+  }
+
+  takes(variant: Variant): boolean {
+    return this.choose(2, variant) === 1;
+  }
+
+  /** Sorted rows one by one. Among those that the order leaves open, a limit can get any. */
+  *inSomeOrder(query: Query, sorted: readonly Found[]): Generator<Found> {
+    if (query.limit === undefined || query.limit >= sorted.length) return yield* sorted;
+    for (let rest = sorted; rest.length > 0;) {
+      const [first] = rest;
+      const ties = rest.filter((each) => this.compareRows(query, first!, each) === 0);
+      const next = ties[this.choose(ties.length, 'other row')]!;
+      yield next;
+      rest = rest.filter((each) => each !== next);
+    }
+  }
+
+  limited(query: Query, sorted: readonly Found[]): readonly Found[] {
+    if (query.limit === undefined || query.isAggregate) return sorted;
+    const found: Found[] = [];
+    for (const each of this.inSomeOrder(query, sorted)) if (found.push(each) === query.limit) break;
+    return found;
+  }
+
+  /** The newest version: its own, or else the committed one. */
+  latest(slot: number): Row | undefined {
+    const { program, world, replica } = this.env;
+    return program.slots.row(versionAt(this.transaction.writes, slot)?.row ?? (replica ?? world.rows)[slot]);
+  }
+
+  /** The version in its snapshot, unless it has written a newer one. */
+  visible(slot: number): Row | undefined {
+    const version = versionAt(this.transaction.writes, slot) ?? versionAt(this.transaction.snapshot, slot);
+    return version ? this.env.program.slots.row(version.row) : this.latest(slot);
+  }
+
+  /** What another transaction has written there, and not committed. */
+  draftAt(slot: number): Version | undefined {
+    for (const { writes } of rivalsOf(this.env, this.transaction)) {
+      const draft = versionAt(writes, slot);
+      if (draft) return draft;
+    }
+    return undefined;
+  }
+
+  draftRowAt(slot: number): Row | undefined {
+    return this.env.program.slots.row(this.draftAt(slot)?.row);
+  }
+
+  /** The version that its snapshot has of a row that another has changed since. */
+  changeAt(slot: number): Version | undefined {
+    return versionAt(this.transaction.writes, slot) ? undefined : versionAt(this.transaction.snapshot, slot);
+  }
+
+  write(slot: number, row: Row | undefined, replaces: boolean): void {
+    const { writes } = this.transaction;
+    const earlier = versionAt(writes, slot);
+    const isReplaced = replaces || earlier?.isReplaced === true;
+    const version = { slot, row: this.env.program.slots.numberOfRow(row), isReplaced };
+    this.transaction.writes = earlier ? writes.with(writes.indexOf(earlier), version) : [...writes, version];
+  }
+
+  /** Notes a read for serializable snapshot isolation. */
+  watch(read: number | IndexRange): void {
+    const { level, reads } = this.transaction;
+    if (!level.watchesReads) return;
+    const entry = typeof read === 'number' ? read : -1 - this.env.program.slots.numberOfRange(read);
+    if (!reads.includes(entry)) this.transaction.reads = withEntry(reads, entry);
+  }
+
+  /** @returns whether it has the lock now */
+  lock(slot: number, mode: RowMode, ifLocked?: Query['ifLocked']): boolean {
+    if (!this.waitFor(slot, mode, ifLocked)) return false;
+    this.hold(slot, mode);
+    return true;
+  }
+
+  /** Waits until it could have a lock, without taking it. @returns whether nothing is in the way */
+  waitFor(target: number, mode: RowLock['mode'], ifLocked?: Query['ifLocked']): boolean {
+    if (this.interruption) return false;
+    if (this.has(target, mode)) return true;
+    const isBlocked = this.isBlocked(target, mode);
+    if (!isBlocked && !this.queues(target, mode)) return true;
+    if (ifLocked === 'fail') this.interrupt('locked');
+    if (ifLocked) return false;
+    this.interrupt('waits');
+    this.transaction.wants = { target, mode, isQueued: !isBlocked };
+    return false;
+  }
+
+  isBlocked(target: number, mode: RowLock['mode'], isQueued = false): boolean {
+    return blockersOf(this.env, this.transaction, { target, mode, isQueued }).length > 0;
+  }
+
+  has(target: number, mode: RowLock['mode']): boolean {
+    const needed = strengthOf(mode);
+    return this.transaction.locks.some(
+      (held) => held.target === target && (needed < 0 ? held.mode === mode : strengthOf(held.mode) >= needed),
+    );
+  }
+
+  hold(target: number, mode: RowLock['mode']): void {
+    if (!this.has(target, mode)) this.transaction.locks = [...this.transaction.locks, { target, mode }];
+  }
+
+  lockGap(range: IndexRange): void {
+    this.hold(this.env.program.slots.numberOfRange(range), 'gap');
+  }
+
+  /**
+   * InnoDB grants locks in the order of their requests. So a holder of a shared lock that wants to write waits behind a
+   * writer that waits for that very lock, which is a deadlock. A state doesn't say who asked first, so both are tried.
+   */
+  private queues(target: number, mode: RowLock['mode']): boolean {
+    if (!this.isInnoDb || (mode !== 'insert' && this.has(target, 'no key update'))) return false;
+    const wasQueued = this.awaited?.target === target && this.awaited.mode === mode && this.awaited.isQueued;
+    return this.isBlocked(target, mode, true) && (wasQueued || this.takes('queued'));
+  }
+}

@@ -1,0 +1,119 @@
+/** Values, how they compare, and exact decimal arithmetic. */
+
+export type Value = string | number | boolean | null;
+
+/** Thrown where a run leaves what the model covers. The search drops that run, and so can't end in "safe". */
+export class NotModeled extends Error {
+  readonly remedy: string | undefined;
+  /** Of the statement, once it's known. */
+  line: number | undefined = undefined;
+
+  constructor(reason: string, remedy?: string) {
+    super(reason);
+    this.remedy = remedy;
+  }
+}
+
+/** A value that doesn't fit its type. In a statement, that's an error which the flow can handle. */
+export class InvalidValue extends NotModeled {}
+
+/** Any time that comes from a clock. A search has no clock, so such a time can be stored, but not compared. */
+export const CLOCK_TIME = 'now()';
+
+export const isTrue = (value: Value | undefined): boolean => Boolean(value);
+
+export const isNumeric = (value: Value): boolean =>
+  typeof value === 'string' ? /^-?\d+(?:\.\d+)?$/.test(value) : value !== null;
+
+/** A total order, with null last. */
+export function compare(one: Value, other: Value): number {
+  if (one === other) return 0;
+  if (one === null || other === null) return one === null ? 1 : -1;
+  const areTexts = typeof one === 'string' && typeof other === 'string';
+  if (!areTexts && isNumeric(one) && isNumeric(other)) return Number(one) - Number(other);
+  return String(one) < String(other) ? -1 : Number(String(one) > String(other));
+}
+
+/** Compares two values for a flow, which mustn't depend on a clock. */
+export function compareKnown(one: Value, other: Value): number {
+  if (one !== null && other !== null && (one === CLOCK_TIME || other === CLOCK_TIME))
+    throw new NotModeled(
+      'the flow compares times',
+      'To model a deadline, let an operation "expire:" change a status. That covers any timing, but not two equal timestamps.',
+    );
+  return compare(one, other);
+}
+
+/** Which of two values comes first. For texts, that's only known where all usual collations agree. */
+export function order(one: Value, other: Value): number {
+  const result = compareKnown(one, other);
+  if (result === 0 || typeof one !== 'string' || typeof other !== 'string') return result;
+  let at = 0;
+  while (one[at] === other[at]) at++;
+  const isPlain = /^[a-z\d]*$/i.test((one[at] ?? '') + (other[at] ?? ''));
+  if (isPlain && compare(one.toLowerCase(), other.toLowerCase()) === result) return result;
+  throw new NotModeled(
+    `the order of '${one}' and '${other}' depends on the collation`,
+    'Use numbers, or lowercase letters.',
+  );
+}
+
+/** The value under MySQL's default collation, which ignores case and accents. */
+export function folded(value: Value): Value {
+  if (typeof value !== 'string') return value;
+  if (/^[ -~]*[!-~]$|^$/.test(value)) return value.toLowerCase();
+  const plain = value.normalize('NFD').replace(/\p{Mn}/gu, '');
+  if (plain !== value) return folded(plain);
+  throw new NotModeled(`how MySQL compares '${value}' depends on the collation`, 'Use ASCII without trailing spaces.');
+}
+
+/** Up to this many digits, a JavaScript number stands for exactly one decimal. */
+export const MAX_DIGITS = 15;
+
+const scaleOf = (number: number): number => String(number).split('.')[1]?.length ?? 0;
+
+/** Moves the decimal point to the right, without a rounding error. */
+const shifted = (number: number, places: number): number => Number(`${number}e${places}`);
+
+/** The decimal with these digits, of which `scale` follow the point. */
+function decimal(digits: number, scale: number): number {
+  if (!(Math.abs(digits) < shifted(1, MAX_DIGITS)))
+    throw new NotModeled(`a number has more than ${MAX_DIGITS} digits`, 'Use smaller numbers.');
+  return (scale === 0 ? digits : shifted(digits, -scale)) + 0;
+}
+
+function aligned(one: number, other: number, calculate: (one: number, other: number) => number): number {
+  if (Number.isInteger(one) && Number.isInteger(other) && Math.abs(one) + Math.abs(other) < 1e15)
+    return calculate(one, other) + 0;
+  const scale = Math.max(scaleOf(one), scaleOf(other));
+  return decimal(calculate(shifted(one, scale), shifted(other, scale)), scale);
+}
+
+export const add = (one: number, other: number): number => aligned(one, other, (left, right) => left + right);
+
+export const multiply = (one: number, other: number): number =>
+  decimal(shifted(one, scaleOf(one)) * shifted(other, scaleOf(other)), scaleOf(one) + scaleOf(other));
+
+/** PostgreSQL fails, and MySQL gives null or fails, depending on the statement and its settings. */
+function divisor(number: number): number {
+  if (number === 0) throw new NotModeled('a run divides by zero', 'Test the divisor first.');
+  return number;
+}
+
+export const remainder = (one: number, other: number): number =>
+  aligned(one, divisor(other), (left, right) => left % right);
+
+export const quotient = (one: number, other: number): number => Math.trunc(one / divisor(other)) + 0;
+
+/** MySQL keeps four more digits than the dividend has, and PostgreSQL many more. */
+const DIVISION_SCALE = 4;
+
+export function divide(one: number, other: number): number {
+  const result = Number((one / divisor(other)).toFixed(DIVISION_SCALE)) + 0;
+  if (multiply(result, other) === one) return result;
+  throw new NotModeled(`${one} / ${other} has to be rounded`, 'Multiply the other side instead, or use other numbers.');
+}
+
+/** Rounds half away from zero, as both servers do. */
+export const rounded = (number: number, scale: number): number =>
+  scaleOf(number) <= scale ? number : decimal(Math.sign(number) * Math.round(shifted(Math.abs(number), scale)), scale);

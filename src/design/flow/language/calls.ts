@@ -1,0 +1,105 @@
+/** Calls of functions and aggregates in an expression. */
+import { UserError } from '../../../shared/util/user-error.ts';
+import type { FunctionName } from '../engine/functions.ts';
+import type { Aggregate, Expression } from '../engine/program.ts';
+import { apply, constant } from './assembly.ts';
+import type { ExpressionReader } from './queries.ts';
+import { areCaseless, commonType, comparison, DECIMAL, INTEGER, requireOrder, typed, typeOf } from './typing.ts';
+
+export const AGGREGATES = ['count', 'sum', 'min', 'max', 'array_agg'] as const;
+
+/** These take any number of operands. */
+const FOLDS = new Map<string, FunctionName>([
+  ['coalesce', 'coalesce'],
+  ['ifnull', 'coalesce'],
+  ['if_not_exists', 'coalesce'],
+  ['greatest', 'greatest'],
+  ['max', 'greatest'],
+  ['least', 'least'],
+  ['min', 'least'],
+  ['concat', 'concat'],
+]);
+
+/** In MySQL, these give null if any operand is null. PostgreSQL skips such operands. */
+const STRICT_IN_MYSQL: Readonly<Partial<Record<FunctionName, FunctionName>>> = {
+  greatest: 'strict greatest',
+  least: 'strict least',
+  concat: 'strict concat',
+};
+
+const ARITIES: Readonly<Record<string, number>> = {
+  abs: 1,
+  lower: 1,
+  upper: 1,
+  int: 1,
+  hashtext: 1,
+  nullif: 2,
+  if: 3,
+  attribute_exists: 1,
+  attribute_not_exists: 1,
+};
+
+/** Only the statements that the checker writes itself have arrays. */
+const ON_ARRAYS = ['cardinality', 'contains', 'array_cat', 'array_remove'] as const;
+
+/** Reads what is between the parentheses of an aggregate. */
+export function readAggregate(parser: ExpressionReader, name: Aggregate): Expression {
+  const { tokens, scopes, server } = parser;
+  const isDistinct = name === 'count' && tokens.take('distinct');
+  const operand = tokens.take('*') ? constant(1) : parser.expression();
+  if (name === 'min' || name === 'max') requireOrder(operand);
+  const aggregate: Expression = {
+    kind: 'aggregate',
+    name: isDistinct ? 'count distinct' : name,
+    scope: scopes.length - 1,
+    operand: isDistinct && areCaseless([operand], server) ? apply('lower', operand) : operand,
+  };
+  const type = typeOf(operand);
+  if (name !== 'sum') return typed(aggregate, name === 'count' ? INTEGER : type);
+  // The sum of a bigint is a decimal.
+  return typed(aggregate, (type.below ?? 0) > 0x80_00_00_00 ? DECIMAL : commonType([operand]));
+}
+
+/** Reads what is between the parentheses of any other function. */
+export function readCall(parser: ExpressionReader, name: string, hasArrays: boolean): Expression {
+  const { tokens, server } = parser;
+  const onArrays = hasArrays ? ON_ARRAYS.find((each) => each === name) : undefined;
+  const fold = FOLDS.get(name);
+  if (!fold && !onArrays && !Object.hasOwn(ARITIES, name)) {
+    tokens.refuseUnsupported();
+    throw new UserError(
+      `There is no function "${name}".`,
+      'Use coalesce, nullif, greatest, least, abs, concat, lower, upper or uuid, or write the value itself.',
+    );
+  }
+  const operands = tokens.list(() => parser.expression());
+  const [first, second] = operands as [Expression, Expression];
+  if (name === 'if' || name === 'ifnull') parser.use('if, ifnull, div');
+  if (onArrays) return apply(onArrays, ...operands);
+  if (fold) {
+    const known = (server === 'MySQL' && STRICT_IN_MYSQL[fold]) || fold;
+    return typed(
+      operands.reduce((one, other) => apply(known, one, other)),
+      fold === 'concat' ? commonType([]) : commonType(operands),
+    );
+  }
+  if (operands.length !== ARITIES[name])
+    throw new UserError(`"${name}" has the wrong number of operands.`, `Give it ${ARITIES[name]}.`);
+  switch (name) {
+    case 'hashtext':
+      return first;
+    case 'int':
+      return typed(apply('div', first, constant(1)), INTEGER);
+    case 'nullif':
+      return typed(apply('if', comparison('=', first, second, server), constant(null), first), commonType([first]));
+    case 'attribute_not_exists':
+      return apply('is', first, constant(null));
+    case 'attribute_exists':
+      return apply('not', apply('is', first, constant(null)));
+    case 'lower':
+    case 'upper':
+      return typed(apply(name, first), typeOf(first));
+    default:
+      return typed(apply(name as FunctionName, ...operands), commonType(operands.slice(name === 'if' ? 1 : 0)));
+  }
+}

@@ -1,0 +1,115 @@
+/** Compiles Redis commands into steps. A sorted set can also be a table that a flow or its question declares. */
+import { UserError } from '../../../shared/util/user-error.ts';
+import { ROWS, type Expression, type Statement, type Table } from '../engine/program.ts';
+import { apply, constant, type Assembly } from './assembly.ts';
+import { ROW_COUNT, type Emitter } from './emitter.ts';
+import { queryOn } from './queries.ts';
+import { readRedisCommand, type RedisCall } from './redis.ts';
+
+/** A read that finds something counts as one row. */
+const READS_VALUE: ReadonlySet<string> = new Set([
+  'get',
+  'getdel',
+  'set',
+  'hget',
+  'zscore',
+  'incr',
+  'decr',
+  'hincrby',
+  'zincrby',
+]);
+
+/** @param target the variable for the reply */
+export function compileRedis(out: Emitter, text: string, target: string | undefined): void {
+  const parser = out.parser(text);
+  const { name, written, call } = readRedisCommand(out, parser)!;
+  const { table, command, operands } = call;
+  if (out.isParameter(written.toLowerCase()))
+    out.assume(`This key is the word "${written}" in every request. Write {${written}} for the parameter's value.`);
+  if (name === 'watch' && out.atomicIn !== undefined)
+    throw new UserError('WATCH comes before MULTI, and not in a script.', 'Move it up.');
+  out.step(table.box);
+  if (name === 'watch') {
+    refuseSortedSet(out.assembly, written, table.box);
+    out.emit({ kind: 'watch', table, key: operands[0]! });
+    if (parser.tokens.peek()) compileRedis(out, `watch ${parser.tokens.rest}`, undefined);
+    return;
+  }
+  parser.tokens.end();
+  const reply: Expression = { kind: 'variable', index: out.define('_reply') };
+  const declared = name.startsWith('z')
+    ? sortedSetOf(out.assembly, written, table.box)
+    : refuseSortedSet(out.assembly, written, table.box);
+  if (declared) compileOnTable(out, declared, call, reply.index);
+  else {
+    out.assign('_reply', { ...call, command: { ...command, isQueued: out.queued !== undefined } });
+    const isFound = READS_VALUE.has(command.name)
+      ? apply('not', apply('is', reply, constant(null)))
+      : apply('>', reply, constant(0));
+    out.emit({ kind: 'assign', index: ROWS, value: apply('if', isFound, constant(1), constant(0)) });
+  }
+  const variable = target ?? (name === 'get' && /^\w+$/.test(written) ? written.toLowerCase() : undefined);
+  out.assign(variable, reply);
+  if (variable) out.queued?.add(variable);
+  out.note(reply);
+}
+
+const isSortedSet = (table: Table | undefined, box: string): table is Table =>
+  table?.box === box && table.columns.length === 2 && table.key.length === 1 && table.key[0] === 0;
+
+const tableOf = (assembly: Assembly, key: string): Table | undefined =>
+  assembly.findTable(key.replace(/['"]/g, '').toLowerCase());
+
+function refuseSortedSet(assembly: Assembly, key: string, box: string): undefined {
+  if (!isSortedSet(tableOf(assembly, key), box)) return undefined;
+  throw new UserError(`In Redis, the table ${key} is a sorted set.`, 'Use ZADD, ZINCRBY, ZSCORE, or another key.');
+}
+
+/** The table of members and scores that a key names. Undefined if the flow declares no such tables. */
+function sortedSetOf(assembly: Assembly, key: string, box: string): Table | undefined {
+  const table = tableOf(assembly, key);
+  if (isSortedSet(table, box)) return table;
+  const known = assembly.tables.find((each) => isSortedSet(each, box));
+  if (!known && !table) return undefined;
+  const declaration = `declare one: table ranks (member primary key, points) in ${box}`;
+  throw new UserError(
+    `${assembly.boxes.label(box)} has no sorted set "${key}".`,
+    known ? `Use "${known.name}", or ${declaration}` : `Move the tables with "tables in ${box}", or ${declaration}`,
+  );
+}
+
+function compileOnTable(
+  out: Emitter,
+  table: Table,
+  { command: { name, options }, operands }: RedisCall['call'],
+  reply: number,
+): void {
+  const [member, score, excluded] = [
+    [0, 0],
+    [0, 1],
+    [1, 1],
+  ].map(([scope, index]): Expression => ({ kind: 'column', scope: scope!, index: index! })) as [
+    Expression,
+    Expression,
+    Expression,
+  ];
+  const written = operands.at(-1)!;
+  const key =
+    written.kind === 'value' && /^\d+$/.test(String(written.value)) ? constant(Number(written.value)) : written;
+  const row = queryOn(table, 0, apply('=', member, key), [score]);
+  const upsert = (value: Expression, into: readonly number[]): Statement => ({
+    kind: 'insert',
+    query: queryOn(table, 0, undefined, [score]),
+    values: [key, operands[1]!],
+    onConflict: { set: options.includes('nx') ? [] : [[1, value]] },
+    into,
+  });
+  if (options.some((option) => option !== 'nx'))
+    throw new UserError('On a declared table, ZADD takes only NX.', 'Compare the score with ZSCORE under "atomic:".');
+  if (name === 'zscore') return out.emit({ kind: 'select', query: row, into: [reply] });
+  if (name === 'zincrby') return out.emit(upsert(apply('+', score, excluded), [reply]));
+  if (name === 'zrem') out.emit({ kind: 'delete', query: { ...row, lock: 'update' }, into: [] });
+  else out.emit({ kind: 'select', query: name === 'zadd' ? row : queryOn(table, 0, undefined), into: [] });
+  out.emit({ kind: 'assign', index: reply, value: name === 'zadd' ? apply('-', constant(1), ROW_COUNT) : ROW_COUNT });
+  if (name === 'zadd') out.emit(upsert(excluded, []));
+}

@@ -1,0 +1,89 @@
+/** From a flow's block of comments to something that can be searched. */
+import { explainShorthand, hasStatements, prepareShorthand } from '../../compat/shorthand/prepare.ts';
+import type { IntendedEffect } from '../../shared/contract/flow.ts';
+import type { FlowBlock } from '../drawing/reading/flow-blocks.ts';
+import type { Boxes } from './boxes.ts';
+import { hasRules } from './effect-text.ts';
+import { codeOf, readEffect } from './flow-text.ts';
+import { invariantJudge, ruleJudge } from './judges.ts';
+import { compileStatements, type Compilation, type Source } from './language/compile.ts';
+import { sectionsOf } from './language/sections.ts';
+import { needsShorthand, possibleHoldings, tablesFor } from './rules/tables.ts';
+import type { Preparation, Runnable } from './runnable.ts';
+
+/** What a question or the flow's own rules supply to a flow of statements. */
+export const givenOf = (effect: IntendedEffect, units = 1): string =>
+  effect.given ?? (hasRules(effect) ? tablesFor(effect, units) : '');
+
+export function compileBlock(
+  block: FlowBlock,
+  boxes: Boxes,
+  effect: IntendedEffect,
+  units = 1,
+  extra?: Source['extra'],
+): Compilation {
+  const service = boxes.serviceFor(effect.operation) ?? '';
+  return compileStatements(
+    { lines: codeOf(block), given: givenOf(effect, units), effect, service, firstLine: block.firstLine, extra },
+    boxes,
+  );
+}
+
+/**
+ * Makes a flow ready for the search, or says why it can't run.
+ * @param asked a question's effect, which replaces any that the block states
+ */
+export function prepare(block: FlowBlock, boxes: Boxes, asked?: IntendedEffect, extra?: Source['extra']): Preparation {
+  const { effect, problems } = readEffect(block, asked);
+  if (problems.length > 0) return { kind: 'invalid', problems };
+  const { preamble, operations, declarations, invariants } = sectionsOf(codeOf(block));
+  const isEmpty = preamble.length === 0 && operations.every(({ body }) => body.length === 0);
+  if (isEmpty && (asked || effect.given !== undefined)) return { kind: 'no steps' };
+  // With one unit, only one request gets past the stock, so the steps after it would never race.
+  const hasMoreThanStock = effect.records.length > 1 && effect.records.some(({ rule }) => rule === 'limited stock');
+  const stocks = hasMoreThanStock && effect.requests > 1 ? [1, 2] : [1];
+  const isStatements = hasStatements(block, effect, boxes);
+  // Its tables may come from a question.
+  if (isStatements && givenOf(effect) === '' && declarations.length + invariants.length === 0)
+    return { kind: 'no goal' };
+  if (isStatements) return prepareStatements(block, boxes, effect, effect.given === undefined ? stocks : [1], extra);
+
+  return prepareShorthand(block, boxes, effect, stocks);
+}
+
+function prepareStatements(
+  block: FlowBlock,
+  boxes: Boxes,
+  effect: IntendedEffect,
+  stocks: readonly number[],
+  extra: Source['extra'],
+): Preparation {
+  const usesRules = effect.given === undefined && hasRules(effect);
+  if (usesRules && needsShorthand(effect)) {
+    const message =
+      'A goal with a deadline, a copy or an order of rows takes shorthand steps, such as "update" and "reply". Use those instead of statements.';
+    return { kind: 'invalid', problems: [{ message, line: block.firstLine }] };
+  }
+  const variants: Runnable[] = [];
+  for (const units of stocks) {
+    const { program, assembly, invariants, problems } = compileBlock(block, boxes, effect, units, extra);
+    if (!program) return { kind: 'invalid', problems: effect.given ? explainShorthand(block, problems) : problems };
+    if (program.requests.length === 0) return { kind: 'no steps' };
+    if (!usesRules && invariants.length === 0) return { kind: 'no goal' };
+    const rules = usesRules ? ruleJudge(effect, units, (env) => possibleHoldings(assembly, effect, env)) : undefined;
+    const judge = invariantJudge(program, invariants, effect, rules);
+    const doubled = givenOf(effect) === '' ? assembly.doubled : undefined;
+    variants.push({
+      program,
+      judge,
+      effect,
+      boxes,
+      notModeled: assembly.notModeled,
+      assumptions: assembly.assumptions,
+      invariants,
+      uncounted: givenOf(effect) === '' ? assembly.uncounted : new Set(),
+      doubled,
+    });
+  }
+  return { kind: 'ready', variants };
+}

@@ -1,0 +1,173 @@
+/**
+ * Finds out whether a pass is empty, as TLC's coverage does: a flow is trivially safe if the statements that could
+ * break it never ran, or if its invariant looks at the wrong thing.
+ */
+import { listed } from '../../shared/util/text.ts';
+import type { Coverage } from './engine/environment.ts';
+import { entryIn, isLease } from './engine/keyspace.ts';
+import { expressionsOf, within } from './engine/liveness.ts';
+import type { Branch, Expression, Program, Statement, Table } from './engine/program.ts';
+import type { Row } from './engine/slots.ts';
+import type { Value } from './engine/values.ts';
+import { FIRST_FREE_SCOPE, type Invariant } from './language/invariants.ts';
+
+export interface Finding {
+  readonly message: string;
+  readonly line: number;
+  /** Whether the pass says nothing about what the author meant. */
+  readonly isFatal?: boolean;
+}
+
+/** The blocks that no run has entered. A loop or a cleanup has several copies of one block. */
+export function unreachedIn(
+  { operations }: Program,
+  { instructions: covered }: Coverage,
+): readonly (Branch & { readonly operation: string })[] {
+  return operations.flatMap(({ name, instructions }) => {
+    const branches = instructions.filter((each) => each.kind === 'branch');
+    const copiesOf = ({ line, text }: Branch): Branch[] =>
+      branches.filter((each) => each.line === line && each.text === text);
+    const unreached = branches.filter(
+      (each) => copiesOf(each)[0] === each && !copiesOf(each).some((copy) => covered.has(copy)),
+    );
+    return unreached.map((branch) => ({ ...branch, operation: name }));
+  });
+}
+
+export function vacuityOf(program: Program, invariants: readonly Invariant[], coverage: Coverage): readonly Finding[] {
+  const own = invariants.filter(({ line, when }) => line !== undefined && when !== 'sometimes');
+  const idle = own.filter((invariant) => isUntouched(invariant, program, coverage));
+  return [
+    ...unreachedIn(program, coverage).map(({ text, line }) => ({
+      line,
+      message: `No run takes the branch "${text}".`,
+    })),
+    ...idleWrites(program, coverage),
+    ...lastingLeases(program, coverage, own[0]?.line),
+    ...own.flatMap((invariant) => unknownNames(invariant, program, coverage)),
+    ...idle.map(({ line }) => ({
+      line: line!,
+      message: 'No run changes anything that this invariant reads.',
+      isFatal: idle.length === invariants.filter(({ when }) => when !== 'sometimes').length,
+    })),
+  ];
+}
+
+function idleWrites({ operations }: Program, { instructions: covered }: Coverage): readonly Finding[] {
+  const writes = new Map<number, Statement[]>();
+  for (const { instructions } of operations) {
+    let line: number | undefined;
+    for (const each of instructions) {
+      if (each.kind === 'step') line = each.line;
+      const isWrite = each.kind === 'update' || each.kind === 'delete' || each.kind === 'insert';
+      if (isWrite && line !== undefined && !each.query.table.name.startsWith('_'))
+        writes.set(line, [...(writes.get(line) ?? []), each]);
+    }
+  }
+  const idle = [...writes].filter(([, statements]) => !statements.some((each) => covered.has(each)));
+  return idle.map(([line, statements]) => ({ line, message: `This ${statements.at(-1)!.kind} never changes a row.` }));
+}
+
+/** A lock with a TTL looks safe as long as it can't expire. */
+function lastingLeases(program: Program, coverage: Coverage, line: number | undefined): readonly Finding[] {
+  const keys = program.tables.flatMap((table) => (table.isKeyspace ? rowsOf(table, program, coverage) : []));
+  const lease = program.faults.includes('lock expiry') ? undefined : keys.find((row) => isLease(entryIn(row)));
+  return lease && line !== undefined
+    ? [{ line, message: `The key ${lease[0]} never expires in these runs. Add the fault "lock expiry".` }]
+    : [];
+}
+
+function isUntouched({ condition, tables }: Invariant, program: Program, coverage: Coverage): boolean {
+  const readsResults = within(condition).some(
+    ({ kind }) => kind === 'answers' || kind === 'published' || kind === 'fact',
+  );
+  const isChanged = ({ index }: Table): boolean => program.slots.of(index).some((slot) => coverage.versions.has(slot));
+  return !readsResults && !tables.some(isChanged);
+}
+
+/** Every row that the table has had in some run. */
+function rowsOf(table: Table, { slots }: Program, { versions }: Coverage): readonly Row[] {
+  const written = slots
+    .of(table.index)
+    .flatMap((slot) => [...(versions.get(slot) ?? [])].map((number) => slots.row(number)));
+  return [...table.rows, ...written.filter((row) => row !== undefined)];
+}
+
+/** A column or a key, and the literals that an invariant compares it with. */
+interface Comparison {
+  readonly table: Table;
+  readonly column: number;
+  readonly values: Value[];
+  /** Whether it picks rows by their key, so that a number can be wrong too. */
+  readonly isKey: boolean;
+}
+
+function comparisonsIn(condition: Expression, { tables }: Program): readonly Comparison[] {
+  const comparisons: Comparison[] = [];
+  const add = (table: Table, column: number, value: Value, isKey: boolean): void => {
+    const known = comparisons.find((each) => each.table === table && each.column === column && !isKey && !each.isKey);
+    if (known) known.values.push(value);
+    else comparisons.push({ table, column, values: [value], isKey });
+  };
+  const parts = within(condition);
+  const tableOf = (column: Expression & { kind: 'column' }): Table | undefined =>
+    tables[column.scope - FIRST_FREE_SCOPE] ??
+    parts
+      .flatMap((part) =>
+        'query' in part && part.query.scope === column.scope && within(part).includes(column) ? part.query.table : [],
+      )
+      .at(-1);
+  for (const part of parts) {
+    if (part.kind === 'redis' && part.operands[0]?.kind === 'value') add(part.table, 0, part.operands[0].value, true);
+    if (part.kind === 'query' && !part.query.isAggregate && part.query.key?.[0]?.kind === 'value')
+      add(part.query.table, part.query.table.key[0]!, part.query.key[0].value, true);
+    if (part.kind !== 'apply' || (part.name !== '=' && part.name !== 'is')) continue;
+    const literal = part.operands.find((each) => each.kind === 'value');
+    const other = part.operands.find((each) => each !== literal);
+    const subject = other?.kind === 'query' ? other.query.outputs[0] : other;
+    if (typeof literal?.value !== 'string') continue;
+    if (subject?.kind === 'redis' && subject.command.name === 'get') add(subject.table, 1, literal.value, false);
+    if (subject?.kind === 'column') add(tableOf(subject)!, subject.index, literal.value, false);
+  }
+  return comparisons;
+}
+
+/** A value that a guard keeps out is at least named by some statement. One that nothing names is likely a typo. */
+function unknownNames({ condition, line }: Invariant, program: Program, coverage: Coverage): readonly Finding[] {
+  const instructions = program.operations.flatMap((operation) => operation.instructions);
+  const writes = instructions.flatMap((each) =>
+    each.kind === 'update'
+      ? each.set.map(([, value]) => value)
+      : each.kind === 'select' || each.kind === 'jump'
+        ? []
+        : expressionsOf(each),
+  );
+  const named = [
+    ...writes.flatMap(within).flatMap((each) => (each.kind === 'value' ? [each.value] : [])),
+    ...program.requests.flatMap((request) => [...request.arguments.values()]),
+  ];
+  return comparisonsIn(condition, program).flatMap(({ table, column, values, isKey }) => {
+    const spelling = (value: Value): string =>
+      table.types[column]!.isCaseless ? String(value).toLowerCase() : String(value);
+    const known = new Set(
+      [
+        ...rowsOf(table, program, coverage).map((row) => row[column]!),
+        ...(isKey && !table.isKeyspace ? [] : named),
+      ].map(spelling),
+    );
+    const unknown = [...new Set(values)].filter((value) => !known.has(spelling(value)));
+    if (unknown.length === 0) return [];
+    const what = listed(
+      unknown.map((value) => (typeof value === 'string' ? `'${value}'` : String(value))),
+      'or',
+    );
+    const place = table.isKeyspace
+      ? `the ${column === 0 ? 'key' : 'value'} ${what}`
+      : `${what} to ${table.name}.${table.columns[column]}`;
+    return {
+      line: line!,
+      message: `Nothing writes ${place}, which this invariant names.`,
+      isFatal: values.every((value) => unknown.includes(value)),
+    };
+  });
+}

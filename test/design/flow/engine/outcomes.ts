@@ -1,0 +1,88 @@
+/** The outcomes that the model allows for a workload: each statement's result or kind of error, and what is stored. */
+import assert from 'node:assert/strict';
+import { withSteps } from '../../../../src/design/drawing/reading/flow-blocks.ts';
+import { Evaluator } from '../../../../src/design/flow/engine/evaluate.ts';
+import { Explorer } from '../../../../src/design/flow/engine/explorer.ts';
+import { reducedSearch } from '../../../../src/design/flow/engine/search.ts';
+import { examineTask, runnablesIn } from '../../../../src/design/flow/examine.ts';
+
+export const outcomeOf = (results, stored) =>
+  [...results.map((each) => each.map(String).join(' ')), ...stored]
+    .join(' | ')
+    .replaceAll('true', '1')
+    .replaceAll('false', '0');
+
+export const tellRows = (rows) => rows.map((row) => row.map(String).join('=')).join(' ');
+
+/** What a last session asks Redis, to see what is stored. */
+export const INSPECTION = ['k', 'l'].flatMap((key) =>
+  ['ttl', 'get', 'scard', 'hlen', 'zcard'].map((command) => `${command} ${key}`),
+);
+
+const seen = (value) => `seen = concat(seen, ' ', coalesce(${value}, 'null'))`;
+
+const tried = (...lines) => ['try:', ...lines.map((line) => `  ${line}`), 'catch:', `  ${seen('_error')}`];
+
+/** A snapshot can have two rows with one key, and the real result is also that of the first. */
+const firstRowOf = (sql) =>
+  sql.replace(/^x = select (?!exists|\w+\((?:\*|v\)|dis|t_id)).* from t where id = \d$/, '$& limit 1');
+
+function sqlSession(level, statements) {
+  const lines = statements.flatMap((sql) => tried(firstRowOf(sql), seen(sql.startsWith('x = ') ? 'x' : 'rows')));
+  return level ? [`begin ${level}`, ...lines, ...tried('commit', seen("'end'"))] : lines;
+}
+
+function redisSession(commands) {
+  const start = commands.includes('multi') ? commands.indexOf('multi') : commands.length;
+  const queued = commands.slice(start + 1, -1);
+  const plain = commands
+    .slice(0, start)
+    .flatMap((command) => (command.includes('watch') ? command : tried(`x = ${command}`, seen('x'))));
+  if (start === commands.length) return plain;
+  const replies = queued.map((_, at) => `if ran: ${seen(`x${at}`)}`);
+  return [
+    ...plain,
+    'multi',
+    ...queued.map((command, at) => `x${at} = ${command}`),
+    'ran = exec',
+    seen('ran'),
+    ...replies,
+  ];
+}
+
+export function flowOf(server, { level, schema, transactions }) {
+  const bodies = transactions.map((each) => (server === 'Redis' ? redisSession(each) : sqlSession(level, each)));
+  if (server === 'Redis') bodies.push(redisSession(INSPECTION));
+  const operations = bodies.flatMap((body, number) => [
+    `t${number}${number < transactions.length ? ' x1' : ', afterward'}:`,
+    ...["seen = ''", ...body, `insert into results values (${number}, :seen)`].map((line) => `  ${line}`),
+  ]);
+  const steps = [
+    ...schema,
+    'table results (id primary key, seen) in log',
+    ...operations,
+    'finally: true',
+    'faults: race',
+  ];
+  const drawing = `flowchart LR\n  u[Users] --> api[API] --> db[(${server})] & log[(MongoDB)]\n`;
+  return { text: withSteps(drawing, steps.join('\n')), sessions: bodies.length };
+}
+
+/** The outcomes, and why the model may lack some: then the checker's verdict is "undecided". */
+export function modelOutcomes(server, workload) {
+  const { text, sessions } = flowOf(server, workload);
+  const [runnable] = runnablesIn(text);
+  if (!runnable) assert.fail(`${examineTask(text).summary}\n${text}`);
+  assert.deepEqual(runnable.notModeled, []);
+  const explorer = new Explorer(runnable.program);
+  const { tables } = runnable.program;
+  const outcomes = new Set<string>();
+  for (const { env } of reducedSearch(explorer, 0, undefined)) {
+    if (env.world.attempts.length > 0) continue;
+    const rowsOf = (name) => new Evaluator(env).rowsOf(tables.find((table) => table.name === name));
+    const results = rowsOf('results').map(([, each]) => [each.trim()]);
+    const stored = tables.filter(({ name }) => name === 't' || name === 'c').map(({ name }) => tellRows(rowsOf(name)));
+    if (results.length === sessions) outcomes.add(outcomeOf(results, stored));
+  }
+  return { outcomes, gap: explorer.gap?.message };
+}

@@ -1,0 +1,75 @@
+/** The reduced search has to reach whatever the full one does, on generated flows. */
+import assert from 'node:assert/strict';
+import { Evaluator } from '../../../../src/design/flow/engine/evaluate.ts';
+import { Explorer } from '../../../../src/design/flow/engine/explorer.ts';
+import { Reduction } from '../../../../src/design/flow/engine/reduction.ts';
+import { fullSearch, reducedSearch } from '../../../../src/design/flow/engine/search.ts';
+import { runnablesIn } from '../../../../src/design/flow/examine.ts';
+import { drawingFor } from '../../../../src/design/flow/standalone.ts';
+import { Random } from '../../../../src/engine/sim/random.ts';
+import { seeds } from '../../../harness/seeds.ts';
+
+function flowOf(random) {
+  const statement = () => {
+    const [table, id] = [random.pick(['a', 'b', 'c']), random.pick([1, 1, 2])];
+    return random.pick([
+      `n = select v from ${table} where id = ${id}`,
+      `n = select v from ${table} where id = ${id} for update nowait`,
+      `n = select v from ${table} where id = 1 for update\nupdate ${table} set v = :n + 1 where id = 1`,
+      `update ${table} set v = 2 * v + :n where id = ${id}`,
+      'insert into c values (2, :n)',
+      'delete from c where v > 1',
+      'n = incr k\nexpire k 10',
+      'lock l in box0\nn = select sum(v) from b\nunlock l in box0',
+      'publish to work',
+    ]);
+  };
+  const block = () => {
+    const level = random.pick(['', 'repeatable read', 'serializable', undefined, undefined]);
+    const statements = Array.from({ length: random.pick([1, 2]) }, statement);
+    return level === undefined ? statements : [`begin in box0 ${level}`, ...statements, 'commit'];
+  };
+  const faults = random.pick(['', '', ', crash', ', timeout', ', lock expiry, redelivery']);
+  const operations = Array.from({ length: faults ? 2 : 3 }, (_, number) =>
+    [`op${number} x1:`, 'n = 1', ...block(), ...(number === 0 ? block() : []), 'if n > 2 return 409']
+      .join('\n')
+      .replaceAll('\n', '\n  '),
+  ).join('\n');
+  return [
+    `stores: ${random.pick(['PostgreSQL', 'MySQL'])}, Redis, Kafka`,
+    ...['a', 'b', 'c'].map((table) => `table ${table} (id int primary key, v int)\ninsert into ${table} values (1, 1)`),
+    operations,
+    operations.includes('publish') ? 'consumer of work:\n  update b set v = v + 5 where id = 1' : '',
+    random.pick(['finally: true', 'always: a[1].v + b[1].v']),
+    `faults: race${faults}`,
+  ].join('\n');
+}
+
+/** The ends of the runs, and each value that the invariant takes on the way. */
+function observed(visits, always) {
+  const seen = new Set();
+  for (const { env, isStuck } of visits) {
+    const { attempts, answers, log, victim } = env.world;
+    const evaluator = new Evaluator(env);
+    seen.add(JSON.stringify([always.map((each) => evaluator.valueOf(each)), isStuck]));
+    if (attempts.length === 0 && !answers.includes(0) && log.every(({ consumer, due }) => consumer < 0 || due === 0))
+      seen.add(JSON.stringify([env.program.tables.map((table) => evaluator.rowsOf(table)), answers, victim]));
+  }
+  return [...seen].toSorted();
+}
+
+describe('the reduced search', () => {
+  for (let seed = 1; seed <= seeds(60); seed++)
+    it(`sees what the full search sees, in flow ${seed}`, function () {
+      this.timeout(60_000);
+      const flow = flowOf(Random.fromSeed(seed));
+      const [{ program, judge }] = runnablesIn(drawingFor(flow).text);
+      const explorer = new Explorer(program);
+      const reduced = reducedSearch(explorer, 1, new Reduction(explorer, judge.always));
+      assert.deepEqual(
+        observed(reduced, judge.always),
+        observed(fullSearch(new Explorer(program), 1), judge.always),
+        flow,
+      );
+    });
+});

@@ -1,0 +1,69 @@
+/** Seeded workloads, expanded from the table of constructs. */
+import { CONSTRUCTS } from '../../../../src/design/flow/language/constructs.ts';
+import { Random } from '../../../../src/engine/sim/random.ts';
+
+const LEVELS = ['read committed', 'repeatable read', 'serializable'];
+
+export function workloadOf(server, seed) {
+  const random = Random.fromSeed(seed);
+  const used = new Set();
+  // Few keys make for many conflicts.
+  const literals = {
+    id: random.pick([[1], [2], [1, 3], [1, 2], [2, 4], [1, 2, 3, 5]]),
+    child: [1, 3],
+    n: [0, 2, 10, 15, 20, 30],
+    text: ["'a'", "'A'", "'b'", "'c'", "'abcd'"],
+    key: random.pick([['k'], ['k', 'l']]),
+  };
+  const sample = (part, pool = Object.entries(CONSTRUCTS)) => {
+    const [name, { samples }] = random.pick(
+      pool.filter(([, each]) => each.part === part && each.servers.includes(server)),
+    );
+    used.add(name);
+    return expand(random.pick(samples));
+  };
+  const expand = (text) =>
+    text.replace(/\{([\w ]+)\}/g, (_, part) => (literals[part] ? random.pick(literals[part]) : sample(part)));
+  const times = (counts, make) => Array.from({ length: random.pick(counts) }, make);
+  if (server === 'Redis') {
+    // Two families of commands at a time, so that most find a key of their type.
+    const pool = times([2], () => random.pick(Object.entries(CONSTRUCTS).filter(([, { part }]) => part === 'command')));
+    const commands = (counts) => times(counts, () => sample('command', pool));
+    const queued = () => commands([1, 2]).filter((command) => !command.includes('watch'));
+    const session = () =>
+      random.pick([
+        () => commands([2, 3]),
+        () => [expand('watch {key}'), ...commands([0, 1]), 'multi', ...queued(), 'exec'],
+      ])();
+    const [schema, transactions] = [
+      random.pick([[], [], ['set k 10'], ['set k 10 ex 7200']]),
+      times([2, 2, 3], session),
+    ];
+    return { schema, transactions, constructs: [...used] };
+  }
+  const [number, text] = [random.pick([() => 'int', () => sample('number type')])(), sample('text type')];
+  const schema = [
+    `create table t (id int primary key, v ${number}, s ${text})`,
+    `create table c (${['id int primary key', 't_id int', ...times([0, 1], () => sample('foreign key'))].join(', ')})`,
+    ...times([0, 1], () => sample('index')),
+    `insert into t values (1, 10, 'a'), (3, 30, 'b'), (5, ${number.includes('not null') ? 20 : 'null'}, null)`,
+    'insert into c values (1, 1), (2, null)',
+  ];
+  // The plain statements come up more often, since every flow has them.
+  const weighted = Object.entries(CONSTRUCTS).flatMap((each) =>
+    Array.from({ length: ['update', 'insert', 'delete', 'locking select'].includes(each[0]) ? 3 : 1 }, () => each),
+  );
+  const sessions = random.pick([2, 2, 3]);
+  const transactions = times([sessions], () =>
+    times(sessions === 2 ? [2, 3] : [1, 2], () => sample('statement', weighted)),
+  );
+  return { level: random.pick([...LEVELS, ...LEVELS, undefined]), schema, transactions, constructs: [...used] };
+}
+
+/** A random order of the sessions' turns: one for each statement, and one for a commit. */
+export function scheduleOf({ level, transactions }, random) {
+  const turns = transactions.flatMap((statements, who) =>
+    Array.from({ length: statements.length + (level ? 1 : 0) }, () => who),
+  );
+  return Array.from({ length: turns.length }, () => turns.splice(random.pick([...turns.keys()]), 1)[0]);
+}

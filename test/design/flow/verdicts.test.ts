@@ -1,0 +1,10 @@
+import { examineTask } from '../../../src/design/flow/examine.ts';
+import { drawingFor } from '../../../src/design/flow/standalone.ts';
+import { examples } from '../../harness/expected.ts';
+
+examples(new URL('verdicts.txt', import.meta.url), (input) => {
+  const { text, offset } = drawingFor(input);
+  const { verdict, summary, problems, notes = [] } = examineTask(text);
+  const located = [...problems, ...notes].map(({ line, message }) => `line ${line + offset + 1}: ${message}`);
+  return [verdict === 'invalid' ? verdict : `${verdict}: ${summary}`, ...located];
+});
