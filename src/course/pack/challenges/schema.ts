@@ -130,10 +130,20 @@ const coaching = {
   cost: text('The model answer to "What does the fix cost?"', 600),
 };
 
+const replaces = v.exactOptional(
+  list(
+    slug('The id of a responsibility.'),
+    'The responsibilities that it tests, including those that the question no longer lists.',
+    1,
+    12,
+  ),
+);
+
 const Run = v.strictObject({
   kind: kind('load', 'incident'),
   ...heading,
   ...coaching,
+  replaces,
   situation: text('What the interviewer says. {name} stands for a number.', 600),
   dive: v.exactOptional(text('The deep dive that "Something else" leads to.', 80)),
   numbers: v.optional(
@@ -162,7 +172,7 @@ const Run = v.strictObject({
   ),
 });
 
-const Race = v.strictObject({ kind: kind('race'), ...heading, ...coaching });
+const Race = v.strictObject({ kind: kind('race'), ...heading, ...coaching, replaces });
 const Dive = v.strictObject({ kind: kind('dive'), ...heading, dive: text("One of the scenario's deep dives.", 80) });
 
 export const ChallengesFile = v.pipe(

@@ -1,6 +1,9 @@
 import assert from 'node:assert/strict';
 import { counts, NOTHING_CONFIRMED } from '../../../../src/shared/contract/judgment.ts';
+import { assess } from '../../../../src/design/checks/assess.ts';
+import { checksOf } from '../../../../src/course/pack/design-checks.ts';
 import { examples } from '../../../harness/expected.ts';
+import { scenarios } from '../../../transcripts/kit/scenario-drawings.ts';
 import { questions } from './questions.ts';
 import { judgeDesign } from './judged.ts';
 
@@ -9,7 +12,8 @@ describe("drawings for the course's design questions", () => {
     const [id, quality] = title.split(/, |: /);
     const judgment = judgeDesign(drawing, questions.get(id).conditions, NOTHING_CONFIRMED);
     // Rewriting the file must not be able to accept a wrong verdict.
-    assert.notEqual(judgment.outcome, quality === 'good' ? 'flawed' : 'sound', judgment.reason);
+    const { outcome, reason } = assess({ text: drawing }, checksOf(scenarios.get(id)));
+    assert.notEqual(outcome, quality === 'good' ? 'flawed' : 'sound', reason);
 
     yield judgment.outcome;
     for (const { statement } of judgment.findings.filter(counts)) yield `finding: ${statement}`;

@@ -4,6 +4,7 @@ challenges:
     defining: true
     title: Every category page shows a list
     subject: Derived data
+    replaces: [serve-lists]
     dive: top-k
     situation: Shoppers view {views} lists a second, across 20,000 categories. In the last 24 hours, an average category had {sales} sales across 1,000 products, and each product's sales fell into 20 different minutes. Lists have to be fresh, so a cache of responses can answer only 90% of the views.
     numbers: { views: [30000, 25000, 35000], sales: [40000, 30000, 50000] }

@@ -1,7 +1,7 @@
 deepDives:
   - dive: top-k
     defining: true
-    about: [count-windows, serve-lists]
+    about: [count-windows]
     opening: Each category needs its top {k} products of the last 24 hours, and {items} different products sell in a day. How do you count the sales, and keep the lists at most a minute old?
     with:
       item: product

@@ -72,16 +72,6 @@ conditions:
       operations: [sale]
       words: [window, bucket, flink, stream process, kafka streams, spark streaming, aggregat, counting, counter, zincrby, rollup, druid, pinot, clickhouse]
       within: 60
-    - id: serve-lists
-      does: has the finished lists ready for shoppers
-      otherwise: Each of 30,000 views a second sorts a whole category.
-      remedy: Compute each list ahead of time, and serve it from a cache or a CDN.
-      area: scaling
-      operations: [view]
-      by: [cache, cdn, database, object store]
-      evident: [cache, cdn]
-      words: [precomput, materializ, top k, top 100, sorted set, zset, snapshot, leaderboard]
-      doubts: [group by + request, group by + view, order by + request]
     - id: count-once
       does: recognizes a sale that is reported twice
       otherwise: Every retry of the order system raises a product's rank.

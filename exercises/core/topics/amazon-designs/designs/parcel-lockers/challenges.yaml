@@ -5,6 +5,7 @@ challenges:
     kind: race
     title: Two customers want the last slot
     subject: Races
+    replaces: [never-overbook]
     hint: Which single statement decides who gets the slot? And what happens when the winner's app sends its request again?
     cost: Reservations for one site, size and day take turns on one row. You also store an ID for each, and wait for a standby before you confirm.
 

@@ -4,7 +4,6 @@ deepDives:
     about: [open-offline]
 
   - dive: reservations
-    about: [never-overbook]
     flow: true
     opening: Two customers want a site's last compartment at the same instant. Say you hold it for ten minutes while one of them finishes the checkout, which they may never do. How do you hold it, and how does it become free again?
     with:

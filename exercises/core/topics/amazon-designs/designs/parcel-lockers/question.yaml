@@ -53,11 +53,9 @@ conditions:
   goals: ['p99 of "search" below 300 ms', errors below 1%, '"door event" done within 60 s', no accepted reservation lost]
   failures:
     - { when: a store crashes }
-    - { when: an outside service is down, meanwhile: ['errors of "door event" below 1%'] }
   flow:
     ask: Two customers want a site's last slot at once, and apps retry. Walk me through one reservation.
     operation: reserve
-    replaces: [never-overbook]
     records: [{ name: capacity, rule: limited stock, example: the last slot }]
     faults: [race, crash with retry, lock expiry, failover]
     given: |
@@ -106,14 +104,6 @@ conditions:
       evident: [database]
       words: [reserv, booking, capacity, slot]
       doubts: [memory only]
-    - id: never-overbook
-      does: makes sure that a site isn't promised more parcels than fit
-      otherwise: Two customers both get the last slot, and a courier finds the site full.
-      remedy: Count bookings by site, size and day, and increment the count only while it's below the capacity.
-      operations: [reserve]
-      # Not "conditional write", whose "lock" would find every locker.
-      words: [conditional, condition expression, compare and set, compare and swap, cas, optimistic, for update, row lock, locking, skip locked, transact*, txn, tx, acid, serializable, atomic, constraint, version check, single writer]
-      doubts: ["read, then write"]
     - id: open-offline
       does: verifies a pickup code while the site is offline
       otherwise: Customers can't get their parcels until the connection is back.

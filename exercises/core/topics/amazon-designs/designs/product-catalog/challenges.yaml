@@ -71,6 +71,7 @@ challenges:
     kind: race
     title: A price changes twice in a second
     subject: Ordering
+    replaces: [propagate]
     hint: What tells search about a change if the server dies right after the commit? And what if the older change arrives last?
     cost: Search lags behind the database, every change carries a version, and a removed product needs a tombstone so that a late update can't bring it back.
 

@@ -4,7 +4,6 @@ deepDives:
     about: [absorb-views, keep-products]
 
   - dive: index-freshness
-    about: [propagate]
     flow: true
     with:
       record: product

@@ -83,16 +83,9 @@ conditions:
       remedy: Keep a search index with facets.
       operations: [search]
       words: [search index, opensearch, elasticsearch, inverted, solr]
-    - id: propagate
-      does: gets each update into the search index
-      otherwise: A crash between two writes leaves search wrong until the product changes again.
-      remedy: Feed the index from the database's change stream, with versioned writes.
-      area: failures
-      words: [change data capture, outbox, dynamodb streams]
   flow:
     ask: Two updates to one price arrive close together, and any server can crash. Walk me through the steps until search shows the right price.
     operation: update
-    replaces: [propagate]
     records: [{ name: price, rule: last write wins, copied: true }]
     faults: [race, crash without retry, redelivery]
     given: |

@@ -5,6 +5,7 @@ challenges:
     kind: incident
     title: Personalization stalls at the peak
     subject: Slow dependencies
+    replaces: [fall-back]
     dive: backpressure
     situation: After a bad release, getting a shopper's ranked products takes {slow} s. Pages still ask {pages} times a second, and each needs something useful within 150 ms.
     numbers: { pages: [10000, 8000, 12000], slow: [2, 1, 5] }

@@ -15,7 +15,6 @@ deepDives:
       rebuildRate: 50000
 
   - dive: backpressure
-    about: [fall-back]
     opening: You lose half of your scoring servers for a minute. Pages ask {arrivals} times a second, and the rest can score {capacity}. What happens to the other requests, and how does every page still load in time?
     with:
       work: requests

@@ -71,12 +71,6 @@ conditions:
       operations: [event]
       words: [recent, session, real time, realtime, online feature, online store, feature store, flink, stream process, streaming, last viewed]
       within: 60
-    - id: fall-back
-      does: supplies products when personalization is down
-      otherwise: A failure of the ranker leaves a hole in the page, or holds the page up.
-      remedy: After a timeout, return a cached list of popular products.
-      area: failures
-      words: [fallback, fall back, falls back, popular, best seller, bestseller, trending, default list, degrad, generic]
 mistakes:
   - answer: Score every product of the shopper's favorite categories on each request.
     why: Even 10,000 products take 200 ms of CPU time. Spreading the requests over more servers doesn't make any one of them faster, so this misses the latency goal.

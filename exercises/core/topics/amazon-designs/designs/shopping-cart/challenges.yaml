@@ -4,6 +4,7 @@ challenges:
     defining: true
     title: Three devices change one cart
     subject: Races
+    replaces: [concurrent-changes, add-once]
     hint: Writing back what you read can undo another device's change, and a plain increment runs again on a retry. Can one atomic write guard against both?
     cost: You store request IDs with the cart for as long as an app may retry. A version check adds a read and sometimes another attempt, and a transaction takes more capacity.
 

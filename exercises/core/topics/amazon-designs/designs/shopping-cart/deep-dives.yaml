@@ -1,7 +1,6 @@
 deepDives:
   - dive: concurrent-edits
     defining: true
-    about: [concurrent-changes]
     with:
       document: cart
       edit: change
@@ -11,7 +10,6 @@ deepDives:
       offlineEdits: [6, 8, 20]
 
   - dive: duplicates
-    about: [add-once]
     flow: true
     opening: A shopper adds an item. The app gets no answer, and sends the change again. How do you make sure that the item is added only once?
     with:

@@ -108,20 +108,6 @@ conditions:
       evident: [database]
       words: [cart, basket]
       doubts: [memory only, write behind]
-    - id: concurrent-changes
-      does: keeps two devices from overwriting each other's changes
-      otherwise: The later write erases the item that the other device has just added.
-      remedy: Store a row per item, check a version on each write, or merge concurrent versions.
-      operations: [change]
-      words: [conditional write, version, etag, per item, per line, item level, per sku, per product, sort key, crdt, or set, add wins, vector clock, sibling, append]
-      doubts: [last write + whole, lww + whole, overwrit, blob, "read, then write"]
-    - id: add-once
-      does: recognizes a change that is sent twice
-      otherwise: A retry after a timeout adds the item again.
-      remedy: Send an idempotency key with each change, or set the quantity instead of incrementing it.
-      area: failures
-      operations: [change]
-      words: [idempotency key, set quantity, set qty, absolute, op id, operation id, mutation id]
 mistakes:
   - answer: Store the cart as one document, and write it back after each change.
     why: Two devices read the same version, and the second write erases the first device's item.
@@ -166,13 +152,6 @@ interview:
     - { id: abuse, about: [abuse, security], question: Do we have to handle bots?, answer: "Bots create guest carts in bulk, and nobody may read another shopper's cart." }
   security: A guest's cart ID is a random token in a cookie. An account's cart is found through the session, never through an ID that the client may choose.
   cost: Requests cost more than storage. Create a guest's cart at the first add, so that visitors and crawlers cost nothing.
-  partitioning:
-    responsibility: keep-carts
-    table: [cart, item, basket]
-    operations: [view, change]
-    keys:
-      - { name: the cart, words: [cart, user, customer, session, shopper, owner, account], hottest: 0.0001 }
-      - { name: the product, words: [product, sku, asin], hottest: 0.3 }
   rubric:
     - { area: api-and-data, point: "Defines endpoints that read the cart and change one item, instead of replacing the whole cart." }
     - { area: scaling, point: "Removes abandoned carts automatically." }

@@ -4,6 +4,7 @@ challenges:
     defining: true
     title: An order is canceled halfway
     subject: Races
+    replaces: [reserve]
     hint: The cancellation can arrive before the reservation that it undoes, and either can arrive twice. What does a late reservation find?
     cost: You keep a tombstone for each canceled order while its request could still arrive. An order that fails also briefly holds units that another customer could have bought.
 
@@ -11,6 +12,7 @@ challenges:
     kind: incident
     title: A warehouse stops answering
     subject: Durable messaging
+    replaces: [hand-over]
     dive: side-effects
     situation: Your largest warehouse gets {orders} orders a second when its systems go down. That can last an hour, and here it lasts {outage} s. Customers have to keep ordering, and each confirmed order has to reach the warehouse in the end.
     numbers: { orders: [50, 80], outage: [20, 25] }

@@ -1,10 +1,8 @@
 deepDives:
   - dive: multi-item-orders
     defining: true
-    about: [reserve]
 
   - dive: side-effects
-    about: [hand-over]
     opening: You hand a confirmed order to a warehouse's system, and the call times out. Or your own server crashes in the middle of it. How do you make sure that the order ships exactly once?
     with:
       provider: warehouse's system
@@ -25,7 +23,6 @@ deepDives:
 
   - dive: contention
     retired: true
-    about: [reserve]
     flow: true
     opening: Two orders want the last unit in a warehouse at the same instant, on different servers. How do you make sure that only one gets it?
     with:

@@ -63,7 +63,6 @@ conditions:
   flow:
     ask: An order spans two shards. One is sold out, so you cancel the order while its request to the other shard is still under way. A second order wants that shard's last unit. Walk me through reserving and canceling there.
     operation: order
-    replaces: [reserve]
     records: [{ name: stock, rule: limited stock, example: the stock }]
     faults: [race, crash with retry, lock expiry, failover]
     given: |
@@ -141,22 +140,6 @@ conditions:
       evident: [database]
       words: [order]
       doubts: [memory only]
-    - id: reserve
-      does: makes sure that two orders never get the same unit
-      otherwise: Two customers both see the last unit, and both get a confirmation.
-      remedy: Reserve with a conditional write on the stock row of one product in one warehouse.
-      operations: [order]
-      words: [conditional write]
-      doubts: ["read, then write", last write, decrement + later, decrement + async]
-    - id: hand-over
-      does: keeps an order until its warehouse can take it
-      otherwise: An order that is placed while the warehouse is down fails or is never shipped.
-      remedy: Write shipments to an outbox with the order, and deliver them through a durable queue.
-      area: failures
-      by: [queue, database, server]
-      evident: [queue]
-      words: [change data capture, workflow, temporal, step functions]
-      doubts: [fire and forget, best effort, dual write]
     - id: order-once
       does: recognizes an order that is sent twice
       otherwise: A retry reserves the units again, or the warehouse ships two parcels.

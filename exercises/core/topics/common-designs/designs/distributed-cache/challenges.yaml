@@ -5,6 +5,7 @@ challenges:
     kind: load
     title: Every service wants the same entry
     subject: Hot keys
+    replaces: [hot-key]
     dive: hot-reads
     situation: One entry is read {gets} times a second by 1,000 application servers. Its value is {size} kB, and a node has a 10 Gbps link. The entry may be a second out of date.
     numbers: { gets: [45000, 60000, 40000], size: [100, 50, 200] }

@@ -4,7 +4,6 @@ deepDives:
     about: [place-keys]
 
   - dive: hot-reads
-    about: [hot-key]
     opening: One {key} is suddenly read {hotRate} times a second. Say its value is 100 kB, so its node's 10 Gbps link has room for only {nodeLimit} of those reads a second. What do you do?
     with:
       key: key

@@ -4,6 +4,7 @@ challenges:
     defining: true
     title: The restaurant accepts at the last second
     subject: Races
+    replaces: [charge-once]
     hint: The deadline can pass between reading an order's state and writing it. Which single statement picks the winner? For a new order, how do both you and the provider recognize a repeat?
     cost: The kitchen has to wait for your confirmation before it starts, and is sometimes told that it was too late. Each order and each call to the provider needs an idempotency key.
 

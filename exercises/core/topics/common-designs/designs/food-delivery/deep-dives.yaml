@@ -7,7 +7,6 @@ deepDives:
     about: [dispatch]
 
   - dive: side-effects
-    about: [charge-once]
     flow: true
     with:
       provider: payment provider

@@ -64,13 +64,6 @@ conditions:
       evident: [database]
       words: [order]
       doubts: [memory only]
-    - id: charge-once
-      does: prevents a second charge after a retry
-      otherwise: A second tap or a redelivered message charges the card again.
-      remedy: Use an idempotency key for the order, and at the provider.
-      area: failures
-      operations: [order]
-      words: [idempotency key]
     - id: advance
       does: moves an order on when a restaurant or a courier doesn't answer
       otherwise: The order is stuck, with a hold on the customer's card.
@@ -91,7 +84,6 @@ conditions:
   flow:
     ask: A restaurant accepts an order just as its three minutes run out. Another customer taps Order twice, and any server can crash. Walk me through accepting an order and placing one.
     operation: order
-    replaces: [charge-once]
     records: [{ name: order, rule: one per request }]
     calls: [{ name: authorization }]
     faults: [race, crash with retry, timeout, redelivery, failover]

@@ -4,6 +4,7 @@ challenges:
     defining: true
     title: The last room, and a payment at the deadline
     subject: Races
+    replaces: [last-room]
     hint: A stay needs all of its nights or none. And when the payment and the expiry both find the booking held, which single write decides between them?
     cost: Overlapping stays wait for each other's locks. A payment that stops the expiry can tie up a room, so it needs its own time limit. If you refund instead, a guest who paid can lose the room.
 
@@ -11,6 +12,7 @@ challenges:
     kind: load
     title: Everybody plans their summer
     subject: Indexing
+    replaces: [find-hotels]
     dive: index-freshness
     situation: Guests make {searches} searches a second, each for {nights} nights. A search matches 200 hotels with five room types each, and shows the cheapest that are free. Only one search in five repeats a recent one. You can afford 12 servers for availability.
     numbers: { searches: [4900, 4000, 6000], nights: [3, 5, 4] }

@@ -1,7 +1,7 @@
 deepDives:
   - dive: room-inventory
     defining: true
-    about: [last-room, release-holds]
+    about: [release-holds]
 
   - dive: side-effects
     about: [charge-once]
@@ -13,7 +13,6 @@ deepDives:
       at-least-once: Here, a duplicate is a second charge on a guest's card.
 
   - dive: index-freshness
-    about: [find-hotels]
     with:
       record: room rate
       index: search cache
@@ -23,7 +22,6 @@ deepDives:
 
   - dive: contention
     retired: true
-    about: [last-room]
     flow: true
     with:
       record: room type

@@ -66,25 +66,11 @@ conditions:
       evident: [database]
       words: [reservation, booking, inventory]
       doubts: [memory only]
-    - id: last-room
-      does: keeps two guests from booking the last room
-      otherwise: Both see one room left, and both are confirmed.
-      remedy: Increment each night's count only while it's below the limit, in one transaction.
-      operations: [book]
-      words: [conditional write, constraint]
-      unless: ["read, then write"]
     - id: release-holds
       does: releases a room that isn't paid for within ten minutes
       otherwise: Abandoned checkouts make the hotel look sold out.
       remedy: Give each hold an expiry, and let a sweeper return its nights.
       words: [expiry, sweep, "10 min"]
-    - id: find-hotels
-      does: keeps searches off the booking database
-      otherwise: Searches read 15 million inventory rows a second, and bookings queue behind them.
-      remedy: Serve searches from an index or a cache that follows the database.
-      area: scaling
-      operations: [search]
-      words: [search index, elasticsearch, opensearch, cache, redis, read replica]
     - id: charge-once
       does: prevents a second charge after a retry
       otherwise: A double click or a redelivered message charges the card again.
@@ -95,7 +81,6 @@ conditions:
   flow:
     ask: Two stays overlap on a night with one room left, and one guest retries. A third guest pays just as their hold expires. Walk me through booking and paying.
     operation: book
-    replaces: [last-room]
     records: [{ name: inventory, rule: limited stock }]
     faults: [race, crash with retry, timeout, failover]
     given: |

@@ -67,6 +67,7 @@ challenges:
     kind: race
     title: A game server reports a result again
     subject: Idempotency
+    replaces: [count-once]
     hint: An atomic increment still runs twice. What remembers the result, and what if the server crashes between remembering it and adding the points?
     cost: You keep a row for every result while it can still be retried, on the same shard as the player's score so that both commit together.
 

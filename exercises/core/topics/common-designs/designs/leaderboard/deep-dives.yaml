@@ -4,7 +4,6 @@ deepDives:
     about: [rank]
 
   - dive: duplicates
-    about: [count-once]
     flow: true
     with:
       request: result

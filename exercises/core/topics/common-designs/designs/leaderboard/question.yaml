@@ -72,17 +72,9 @@ conditions:
       area: scaling
       operations: [ranking]
       words: [sorted set, zset, zadd, zrank, zrevrank, skip list, segment tree, order statistic, histogram]
-    - id: count-once
-      does: keeps a retried result from counting twice
-      otherwise: A game server's retry adds the points again.
-      remedy: Insert the result under its match and player, in the transaction that updates the score.
-      area: failures
-      operations: [result]
-      words: [idempotency key, match id]
   flow:
     ask: Two results for one player arrive at once, and a game server retries one of them. Walk me through the steps that update the score.
     operation: result
-    replaces: [count-once]
     records: [{ name: score, rule: counter }]
     faults: [race, crash with retry, timeout, failover]
     given: |

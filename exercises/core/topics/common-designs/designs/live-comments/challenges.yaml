@@ -4,6 +4,7 @@ challenges:
     defining: true
     title: Everybody watches the final
     subject: Fan-out
+    replaces: [sample]
     dive: comment-fan-out
     situation: One stream has {viewers} viewers, who post {comments} comments a second. A comment is 200 bytes, and a server can send 100 MB a second. You can afford 120 servers.
     numbers: { viewers: [1000000, 1500000, 2000000], comments: [2000, 3000, 2500] }

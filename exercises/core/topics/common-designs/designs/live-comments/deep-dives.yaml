@@ -1,7 +1,7 @@
 deepDives:
   - dive: comment-fan-out
     defining: true
-    about: [fan-out, sample]
+    about: [fan-out]
 
   - dive: real-time
     about: [reach-viewers, fan-out]

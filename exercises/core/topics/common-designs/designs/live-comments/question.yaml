@@ -79,13 +79,6 @@ conditions:
       by: [pub/sub, queue, cache, cdn]
       evident: [pub/sub]
       words: [pub sub, subscri*, fan out, dispatch, relay, broadcast, channel, topic]
-    - id: sample
-      does: cuts the largest stream down to what a viewer can read
-      otherwise: The largest stream alone needs 2 billion deliveries a second.
-      remedy: Pick about ten comments a second for each stream before the fan-out, and send them in batches.
-      area: scaling
-      words: [sampl, downsampl, throttl, thinning, selector, curat, top 10, max 10, at most 10, cap, capped]
-      doubts: [every comment + every viewer, all comments + all viewers]
 mistakes:
   - answer: Send every comment to every viewer, and let the app drop what it can't show.
     why: That's 2 billion deliveries a second on one stream, and 400 kB a second for each phone.
@@ -133,13 +126,6 @@ interview:
     - { id: regions, about: [regions], question: Where are the viewers?, answer: "Viewers are worldwide, but start with one region." }
   security: Rate-limit by account and stream, filter before the fan-out, and render comments as plain text.
   cost: Outbound bandwidth dominates, so sampling and compression save more than anything in the store.
-  partitioning:
-    responsibility: keep-comments
-    table: [comment, message]
-    operations: [comment]
-    keys:
-      - { name: the stream and a shard number, words: [shard, suffix, salt], hottest: 0.025 }
-      - { name: the stream, words: [stream, video, broadcast, channel, room], hottest: 0.4 }
   rubric:
     - { area: api-and-data, point: "Defines posting, a live subscription, and history with a cursor." }
     - { area: requirements, point: "Asks whether every viewer has to see every comment." }

@@ -1,7 +1,6 @@
 deepDives:
   - dive: gpu-scheduling
     defining: true
-    about: [admit]
 
   - dive: rate-limits
     about: [limit-users]
@@ -29,7 +28,6 @@ deepDives:
 
   - dive: backpressure
     retired: true
-    about: [admit]
     opening: For ten minutes, {arrivals} messages a second arrive, and your GPUs can start {capacity} answers a second. New servers won't be ready before it's over. What happens to the rest, and how do you protect paying users?
     with:
       work: messages

@@ -72,13 +72,6 @@ conditions:
       remedy: Stream tokens over server-sent events or a WebSocket.
       words: [persistent connection, stream, chunked]
       doubts: [full answer, whole answer, complete answer, full response]
-    - id: admit
-      does: decides who gets a GPU when there aren't enough
-      otherwise: Everyone waits longer and longer, including paying users.
-      remedy: Put a bounded queue with priorities in front of the GPUs, and reject what can't start soon.
-      area: scaling
-      words: [admission, priorit, shed, paid, paying, tier, weighted fair, premium]
-      doubts: [unbounded, single fifo]
     - id: limit-users
       does: keeps one user from crowding out the others
       otherwise: One script can occupy the whole fleet.

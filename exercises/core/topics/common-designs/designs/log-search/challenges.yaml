@@ -68,6 +68,7 @@ challenges:
     defining: true
     title: One service logs a hundred times as much
     subject: Overload
+    replaces: [limit]
     dive: backpressure
     situation: A large service is stuck in an error loop, and sends {flood} batches a second instead of {usual}. The others send 2,000, and their lines still have to be searchable in 30 s. The broken service's team needs some of its logs too.
     numbers: { flood: [6000, 8000, 10000], usual: [60, 80, 100] }

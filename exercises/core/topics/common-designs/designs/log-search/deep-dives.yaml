@@ -4,7 +4,6 @@ deepDives:
     about: [narrow, retain]
 
   - dive: backpressure
-    about: [limit]
     opening: One service starts to flood you. For {burstSeconds} seconds, {arrivals} batches a second arrive, and storage takes {capacity}. What happens to the rest, and how do the other services' logs stay searchable?
     with:
       work: log batches

@@ -75,12 +75,6 @@ conditions:
       area: scaling
       operations: [search]
       words: [index, catalog, elasticsearch, opensearch, loki, clickhouse, partition + time]
-    - id: limit
-      does: keeps one noisy service from delaying the others' logs
-      otherwise: During an incident, every team's logs arrive late.
-      remedy: Give each service a quota, and sample or drop above it.
-      area: failures
-      words: [quota, rate limit, throttl, sampl, shed]
 mistakes:
   - answer: Have applications write each line directly to the search cluster.
     why: When the cluster slows down, every application either blocks or loses its logs, usually in the middle of an incident.

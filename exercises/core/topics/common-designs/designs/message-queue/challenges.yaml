@@ -5,6 +5,7 @@ challenges:
     kind: incident
     title: A storage server dies with its disk
     subject: Replication
+    replaces: [replicate]
     dive: replication
     situation: A server that takes {sends} sends a second dies for good, and another one takes over in {failover} s. Producers forget a message as soon as you confirm it.
     numbers: { sends: [800, 2000], failover: [3, 10] }
@@ -36,6 +37,7 @@ challenges:
     kind: load
     title: One queue has a third of the traffic
     subject: Hot keys
+    replaces: [spread-queue]
     dive: queue-storage
     situation: You get {sends} messages a second, and each is sent, received and deleted. A third of them are for one queue, and come from one producer. You can afford 30 storage servers.
     numbers: { sends: [20000, 24000, 30000] }

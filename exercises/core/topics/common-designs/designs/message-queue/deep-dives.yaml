@@ -1,10 +1,9 @@
 deepDives:
   - dive: queue-storage
     defining: true
-    about: [redeliver, spread-queue]
+    about: [redeliver]
 
   - dive: replication
-    about: [replicate]
     with:
       item: message
       writes: 20000

@@ -58,13 +58,6 @@ conditions:
     - { when: a store crashes }
   fleet: 100
   responsibilities:
-    - id: replicate
-      does: has a message in a second zone before the send is confirmed
-      otherwise: The loss of one server or zone loses confirmed messages.
-      remedy: Replicate each partition across three zones, and confirm once a majority has the message.
-      area: failures
-      words: [synchronous replication, 2 of 3, two of three, acks all, in sync replica, isr, chain replication]
-      doubts: [asynchronous replication, memory only]
     - id: redeliver
       does: gives a message to another consumer if the first one crashes
       otherwise: A message is lost with the consumer that received it.
@@ -72,13 +65,6 @@ conditions:
       area: failures
       words: [visib, invisib, lease, in flight, inflight, redeliver, requeue, ack timeout, ack deadline, unacked]
       unless: [delete on receive, delete on read, deleted on receive, remove on receive]
-    - id: spread-queue
-      does: spreads a busy queue over several servers
-      otherwise: One server gets a third of all requests.
-      remedy: Give a queue several partitions, and send each message to any of them.
-      area: scaling
-      words: [sharding]
-      doubts: [one partition per queue, one shard per queue, one node per queue, one server per queue]
 mistakes:
   - answer: Confirm a send once the leader has it, and replicate in the background.
     why: The producer has moved on when the leader dies, and the new leader has never seen the message.

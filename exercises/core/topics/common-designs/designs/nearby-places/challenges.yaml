@@ -4,6 +4,7 @@ challenges:
     defining: true
     title: Lunchtime downtown
     subject: Indexing
+    replaces: [find-by-location]
     dive: proximity
     situation: People run {searches} searches a second, 30% of them in and around New York. The average 2 km circle holds {inside} places, and {band} places worldwide lie in its range of latitudes. You have 16 servers for these searches.
     numbers: { searches: [10000, 8000, 11000], inside: [4000, 5000, 3500], band: [100000, 120000, 90000] }

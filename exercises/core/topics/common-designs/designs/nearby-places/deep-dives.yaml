@@ -1,7 +1,6 @@
 deepDives:
   - dive: proximity
     defining: true
-    about: [find-by-location]
     with:
       thing: place
       things: 100000000

@@ -65,14 +65,6 @@ conditions:
       evident: [database]
       words: [review, source of truth, primary]
       doubts: [memory only]
-    - id: find-by-location
-      does: finds the places in an area without scanning the rest
-      otherwise: Each search computes the distance to millions of places.
-      remedy: Use a geospatial index, such as geohashes, a quadtree or an R-tree.
-      area: scaling
-      operations: [search]
-      words: [geohash, geo index, geo point, geo distance, geo query, geo search, geo shard, redis geo*, geospatial, spatial, quadtree, r tree, kd tree, bkd, postgis, gist, s 2, h 3, grid, elasticsearch, opensearch]
-      doubts: [full scan, table scan, b tree + lat, btree + lat, between + lat]
     - id: update-index
       does: brings edits and ratings into search within five minutes
       otherwise: Search keeps showing closed places and old ratings.

@@ -4,6 +4,7 @@ challenges:
     defining: true
     title: Two bids arrive as the auction closes
     subject: Races
+    replaces: [decide-bids]
     hint: Both the price and the auction's state can change after you read them. Where do you check them, and what does the retry of an accepted bid get?
     cost: Bids on one auction take turns on its row, which limits it to a few hundred a second. A bid can miss the deadline while it waits for the lock.
 
@@ -11,6 +12,7 @@ challenges:
     kind: load
     title: A famous auction's last minute
     subject: Real-time delivery
+    replaces: [push-prices]
     dive: real-time
     situation: The price of one auction rises {bids} times a second, while {watchers} people watch it. The price on their screens may be a second old. You can afford 20 servers for the watchers.
     numbers: { bids: [200, 150, 100], watchers: [100000, 80000, 120000] }

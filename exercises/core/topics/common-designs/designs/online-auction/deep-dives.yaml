@@ -1,7 +1,6 @@
 deepDives:
   - dive: contention
     defining: true
-    about: [decide-bids]
     flow: true
     with:
       record: auction
@@ -11,7 +10,6 @@ deepDives:
       lockMs: 2
 
   - dive: real-time
-    about: [push-prices]
     with:
       update: highest bid
       client: watcher

@@ -66,20 +66,6 @@ conditions:
       evident: [database]
       words: [bid]
       doubts: [memory only, write behind]
-    - id: decide-bids
-      does: decides between bids that arrive at the same time
-      otherwise: Two bids both beat the old price, and the lower one overwrites the higher one.
-      remedy: Compare and update in one conditional write, or give each auction a single writer.
-      operations: [bid]
-      words: [conditional write, partition + auction + order, keyed by auction, per auction + order, serializ, sequencer, actor, where + amount]
-      doubts: ["read, then write", last write]
-    - id: push-prices
-      does: shows watchers a new highest bid within a second
-      otherwise: Watchers bid against an old price, or 500,000 of them poll every second.
-      remedy: Publish accepted bids to servers that hold the watchers' connections.
-      by: [server, gateway, cdn]
-      words: [persistent connection, push gateway, push server, real time gateway, realtime]
-      doubts: [short poll]
     - id: close
       does: closes each auction and names its winner
       otherwise: An auction that nobody looks at never ends, and its winner is never told.
@@ -88,7 +74,6 @@ conditions:
   flow:
     ask: Two people bid just as the auction closes, and an app retries if it gets no answer. Walk me through the steps of one bid.
     operation: bid
-    replaces: [decide-bids]
     records: [{ name: bid, rule: highest wins, example: the highest bid }]
     faults: [race, crash with retry, lock expiry, failover]
     given: |

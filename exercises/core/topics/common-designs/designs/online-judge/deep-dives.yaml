@@ -4,7 +4,6 @@ deepDives:
     about: [sandbox]
 
   - dive: leases
-    about: [buffer]
     opening: A worker goes silent while it judges a submission. It may be dead, or just slow, since a long run takes {longSeconds} seconds. How does the user still get exactly one verdict?
     with:
       task: submission

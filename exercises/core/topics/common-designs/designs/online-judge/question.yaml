@@ -64,15 +64,6 @@ conditions:
       evident: [database]
       words: [submission]
       doubts: [memory only]
-    - id: buffer
-      does: holds submissions until a runner is free
-      otherwise: A burst overloads the runners, and a crash loses the jobs in progress.
-      remedy: Put a work queue in front of the runners.
-      area: scaling
-      operations: [submission]
-      by: [queue, database]
-      evident: [queue]
-      words: [skip locked, job table]
     - id: sandbox
       does: isolates the submitted code
       otherwise: A submission can read the answers or take over the server.

@@ -4,6 +4,7 @@ challenges:
     defining: true
     title: Searching five years of posts
     subject: Partitioning
+    replaces: [match-words]
     dive: inverted-index
     situation: The index fills 1,000 shards, and you can afford 4,000 cores for it. Each second brings {searches} searches for the newest posts with two given words, and 3,000 new posts of 30 words each. For 95% of the searches, all 20 results are less than a week old.
     numbers: { searches: [4000, 5000, 3500] }

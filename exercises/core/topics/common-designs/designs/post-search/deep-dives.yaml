@@ -1,7 +1,6 @@
 deepDives:
   - dive: inverted-index
     defining: true
-    about: [match-words]
 
   - dive: index-freshness
     about: [feed-index]

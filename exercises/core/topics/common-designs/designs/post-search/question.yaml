@@ -68,13 +68,6 @@ conditions:
       evident: [database]
       words: [post db, posts db, post store, posts store, post table, posts table, source of truth]
       doubts: [memory only]
-    - id: match-words
-      does: finds the posts that contain a word
-      otherwise: Each search scans 55 TB of text.
-      remedy: Build an inverted index, sharded by time and document.
-      operations: [search]
-      words: [inverted, posting list, postings, elasticsearch, opensearch, lucene, solr, vespa, search index, index shard, full text, search cluster, hot index, recent index]
-      doubts: [full scan, table scan, ilike, sql like, like query]
     - id: feed-index
       does: gets every post into the index, even after an outage
       otherwise: Posts that are written while search is down never become searchable.

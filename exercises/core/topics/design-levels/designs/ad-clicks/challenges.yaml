@@ -4,6 +4,7 @@ challenges:
     defining: true
     title: A click arrives twice
     subject: Idempotency
+    replaces: [count-once]
     hint: Both the phone and the queue can repeat a click. What recognizes the repeat, and can a crash separate that record from the count?
     cost: You store every ID for as long as its click can come again, which is 32 GB for one day. The IDs and the counts also have to commit together.
 

@@ -1,7 +1,7 @@
 deepDives:
   - dive: click-counting
     defining: true
-    about: [count-once, late-clicks, keep-raw]
+    about: [late-clicks, keep-raw]
 
   - dive: hot-writes
     about: [aggregate]
@@ -12,7 +12,6 @@ deepDives:
 
   - dive: duplicates
     retired: true
-    about: [count-once]
     flow: true
     with:
       request: click

@@ -80,13 +80,6 @@ conditions:
       words: [flink, stream process, aggregat, spark streaming, kafka streams, window, counting, druid, pinot]
       unless: [per click + update, per click + increment]
       within: 60
-    - id: count-once
-      does: recognizes a click that arrives twice
-      otherwise: Advertisers pay for retries.
-      remedy: Give each click an ID on the device, and deduplicate by it.
-      area: failures
-      words: [idempotency key, click id, impression id, distinct]
-      crux: true
     - id: keep-raw
       does: keeps the raw clicks, so that an invoice can be audited
       otherwise: The sums can't be checked or recomputed.
@@ -106,7 +99,6 @@ conditions:
   flow:
     ask: A phone resends a click, and a worker crashes while it is counting. Walk me through the steps that make each click count exactly once.
     operation: click
-    replaces: [count-once]
     records: [{ name: count, rule: counter, example: "the ad's count" }]
     faults: [race, crash with retry, redelivery, failover]
     given: |

@@ -156,13 +156,6 @@ interview:
     - { id: technology, about: [technology], question: Which technology can I use?, words: [library], answer: "You may use a library for merging edits, but explain what it does." }
   security: Check the role on every change, and close the connection when access is revoked.
   cost: The log grows by about 6.5 TB a day at the peak rate, so compact old changes into snapshots.
-  partitioning:
-    responsibility: keep-changes
-    table: [changes, operations, ops, edits, log, documents]
-    operations: [change]
-    keys:
-      - { name: the document, words: [document, doc, id], hottest: 0.0001 }
-      - { name: the author, words: [author, user], hottest: 0.0001 }
   rubric:
     - { area: api-and-data, point: "Keys the log of changes by document and version." }
     - { area: trade-offs, point: "Checks who may read or edit a document, also on a connection that is already open." }

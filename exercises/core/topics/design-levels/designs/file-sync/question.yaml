@@ -187,13 +187,6 @@ interview:
     - { id: regions, about: [regions], question: Which regions does it run in?, answer: "Assume one region." }
   security: Knowing a hash must not grant access to a chunk, so scope chunks to their owner.
   cost: Storage dominates. Versions share their unchanged chunks, and old chunks move to a colder tier.
-  partitioning:
-    responsibility: keep-versions
-    table: [journal, files, versions, changes, metadata]
-    operations: [save, fetch]
-    keys:
-      - { name: the person, words: [user, owner, account, person, namespace], hottest: 0.001 }
-      - { name: the file, words: [file, id, path], hottest: 0.001 }
   rubric:
     - { area: api-and-data, point: "Partitions the metadata by user, so that one cursor covers all of their changes." }
     - { area: trade-offs, point: "Keeps a user from fetching another user's chunk by its hash." }

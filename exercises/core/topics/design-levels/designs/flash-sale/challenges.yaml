@@ -4,6 +4,7 @@ challenges:
     defining: true
     title: Everybody wants the same product
     subject: Hot keys
+    replaces: [spread-stock]
     dive: flash-stock
     situation: It's noon, and {orders} buyers a second try to reserve the console. They may wait their turn, but the sale has to move, and customers who order anything else must not notice it.
     numbers: { orders: [8300, 5000, 7000], row: [500, 400, 450] }
@@ -41,6 +42,7 @@ challenges:
     defining: true
     title: The last console
     subject: Races
+    replaces: [never-oversell]
     hint: Which single statement decides who has the console, and what does the loser do next?
     cost: A buyer whose payment is under way keeps the console past the deadline, so that state needs a time limit and a job that asks the provider what happened.
 

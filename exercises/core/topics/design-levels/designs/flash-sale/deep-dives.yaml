@@ -1,10 +1,9 @@
 deepDives:
   - dive: flash-stock
     defining: true
-    about: [spread-stock]
 
   - dive: reservations
-    about: [never-oversell, release]
+    about: [release]
     flow: true
     opening: Two buyers want the last console at the same instant. One gets five minutes to pay, and may never do so. How do you hold the console, and how does it go back on sale?
     with:
@@ -27,7 +26,6 @@ deepDives:
 
   - dive: hot-writes
     retired: true
-    about: [spread-stock]
     opening: Each second, {hotRate} buyers try to reserve a console, and the stock is one number. A row can change {keyLimit} times a second. What do you do?
     with:
       key: product

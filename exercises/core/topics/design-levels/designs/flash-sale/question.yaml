@@ -74,21 +74,6 @@ conditions:
       evident: [database]
       words: [order, stock, inventory, reserv]
       doubts: [memory only]
-    - id: never-oversell
-      does: reserves a console before the customer pays
-      otherwise: More people pay than there are consoles.
-      remedy: Decrement the stock with a conditional update, before the payment.
-      operations: [order]
-      words: [conditional write, decr, pop, token, claim]
-      unless: ["read, then write", after pay + decr, after pay + stock]
-    - id: spread-stock
-      does: keeps 8,000 buyers a second off one row
-      otherwise: The row takes 500 updates a second, so buyers queue on its lock and exhaust the connection pool.
-      remedy: Split the stock over many rows or tokens, count in memory, or admit buyers through a queue.
-      area: scaling
-      operations: [order]
-      words: [sharding, bucket, split, token, skip locked, waiting room, admission, redis + stock, redis + counter, redis + decr, redis + lua, redis + reserv, per unit, per console]
-      doubts: [single + row, one row, same row, "1 row"]
     - id: release
       does: puts an unpaid console back on sale
       otherwise: One buyer in five never pays, so 10,000 consoles stay unsold.
@@ -98,7 +83,6 @@ conditions:
   flow:
     ask: Two buyers want the last console, and one of them clicks again. A third pays just as their reservation expires. Walk me through reserving and paying.
     operation: order
-    replaces: [never-oversell]
     records: [{ name: stock, rule: limited stock, example: the last console }]
     faults: [race, crash with retry, lock expiry, failover]
     given: |

@@ -6,6 +6,7 @@ challenges:
     defining: true
     title: A customer and a thief enter the same code
     subject: Races
+    replaces: [count-once]
     hint: Which single statement decides who used the code? And how do you tell the winner's retry from the thief?
     cost: Every attempt is a write to the one database that owns the account, so its customers can't log in while it's unreachable. You also store who used each code, to recognize a retry.
 

@@ -4,7 +4,6 @@ deepDives:
     about: [keep-at-home, find-home]
 
   - dive: contention
-    about: [count-once]
     opening: An attacker sends many guesses for one account's code at the same instant, to different servers. How do you make sure that {rule}?
     with:
       record: account

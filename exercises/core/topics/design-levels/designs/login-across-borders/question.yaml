@@ -72,14 +72,6 @@ conditions:
       otherwise: Travelers can't log in.
       remedy: Look up the home region by a keyed hash of the email address, and forward the login there.
       words: [directory, home region + look up, forward, proxy, router, routing, travel]
-    - id: count-once
-      does: uses up a code and counts the wrong ones in one place
-      otherwise: A code works once in each region, and an attacker gets ten tries in each.
-      remedy: Check the code and count the attempt in one conditional update, in the home region.
-      area: failures
-      words: [conditional write, attempt, lockout, counter, single use, one time, fail count]
-      unless: [per region counter, async + counter, counter + eventual, counter + sync every]
-      doubts: [local counter]
   flow:
     ask: A customer and a thief enter the same one-time code at the same instant. Walk me through the steps that accept a code.
     operation: login at home

@@ -96,6 +96,7 @@ challenges:
     defining: true
     title: Two riders get the same nearest driver
     subject: Races
+    replaces: [one-rider]
     hint: Both requests can see a free driver. Which single write picks the rider, and what does the winner's own retry find?
     cost: Every offer is a write to a consistent store. The driver is unavailable to other riders while deciding, so the reservation has to expire.
 

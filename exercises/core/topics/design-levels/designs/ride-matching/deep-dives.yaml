@@ -17,7 +17,6 @@ deepDives:
       density: [60, 150, 200]
 
   - dive: reservations
-    about: [one-rider]
     flow: true
     opening: Two riders are matched to the same driver at the same instant. The driver has {holdSeconds} seconds to accept an offer, and may never answer. How do you hold the driver for one rider, and how do they become free again?
     with:

@@ -81,13 +81,6 @@ conditions:
       words: [geo, h 3, s 2, quadtree, spatial, postgis, cell, r tree, grid]
       unless: [scan all, table scan]
       doubts: [full scan, all drivers]
-    - id: one-rider
-      does: keeps a driver from being assigned to two riders
-      otherwise: Two matchers pick the same driver at the same moment.
-      remedy: Reserve the driver with a conditional write that expires after 15 s.
-      operations: [ride]
-      words: [conditional write, lease, reserv, claim]
-      unless: ["read, then write"]
     - id: keep-rides
       does: keeps the rides durably
       otherwise: A restart forgets who is driving whom.
@@ -101,7 +94,6 @@ conditions:
   flow:
     ask: Two riders on the same corner get the same nearest driver. Walk me through the steps that reserve that driver.
     operation: ride
-    replaces: [one-rider]
     records: [{ name: driver, rule: one holder, example: the nearest driver }]
     faults: [race, crash with retry, lock expiry]
     given: |

@@ -4,6 +4,7 @@ challenges:
     defining: true
     title: The provider has a bad day
     subject: Slow dependencies
+    replaces: [isolate]
     dive: slow-dependency
     situation: At {payments} payments a second, the provider starts to take {slow} s for each charge. Payments may wait or fail, but the checkout page and the status of orders have to stay fast.
     numbers: { payments: [300, 500, 400], slow: [20, 15, 10] }
@@ -35,6 +36,7 @@ challenges:
     defining: true
     title: The customer presses Pay again
     subject: Idempotency
+    replaces: [charge-once]
     hint: After a crash, only the provider knows whether the card was charged. How can it recognize the second call?
     cost: The client has to reuse its key, you store each key with its result, and the provider only remembers keys for a limited time.
 

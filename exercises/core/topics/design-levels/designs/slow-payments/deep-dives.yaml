@@ -1,7 +1,7 @@
 deepDives:
   - dive: side-effects
     defining: true
-    about: [charge-once, settle]
+    about: [settle]
     flow: true
     with:
       provider: payment provider
@@ -12,10 +12,9 @@ deepDives:
 
   - dive: slow-dependency
     defining: true
-    about: [isolate]
 
   - dive: duplicates
-    about: [charge-once, keep-orders]
+    about: [keep-orders]
     flow: true
     opening: After ten seconds without an answer, a customer presses Pay again. The first request may still be running. How do you make sure that there's only one order?
     with:
@@ -26,7 +25,6 @@ deepDives:
 
   - dive: backpressure
     retired: true
-    about: [isolate]
     opening: The provider slows to 20 seconds a call for ten minutes. Even with all 2,000 of your request slots, that's {capacity} payments a second, and {arrivals} arrive. What happens to the rest, and how do you keep the shop up?
     with:
       work: payments

@@ -80,25 +80,6 @@ conditions:
       by: [outside service, server]
       evident: [outside service]
       words: [payment provider]
-    - id: isolate
-      does: keeps a slow provider from using up the site's 2,000 request slots
-      otherwise: At 20 s a call, 300 payments a second need 6,000 requests at a time, so browsing stops, too.
-      remedy: Call the provider from workers behind a queue, or limit the calls with a bulkhead.
-      area: failures
-      operations: [pay]
-      by: [queue, server]
-      evident: [queue]
-      words: [bulkhead, outbox, async, semaphore, payment worker, own pool, separate pool, dedicated pool, breaker]
-      unless: [shared pool, shared thread]
-      doubts: [synchronous + charge, sync + charge, blocking]
-    - id: charge-once
-      does: stops a second charge when a customer presses Pay again, or a worker retries
-      otherwise: On a slow day, every impatient customer pays twice.
-      remedy: Use one idempotency key for all attempts to pay an order, at the provider too.
-      area: failures
-      operations: [pay]
-      words: [idempotency key]
-      unless: [new key, new idempoten, fresh key, new order + each, new order + every]
     - id: settle
       does: resolves a payment whose outcome is unknown
       otherwise: A charged order counts as failed, or an unpaid one is shipped.
@@ -111,7 +92,6 @@ conditions:
   flow:
     ask: A customer presses Pay, gets no answer, and presses it again. Any of your servers can crash along the way. Walk me through the steps, up to the charge.
     operation: pay
-    replaces: [charge-once]
     records: [{ name: order, rule: one per request }]
     calls: [{ name: charge }]
     faults: [crash with retry, timeout, redelivery, failover]

@@ -4,7 +4,6 @@ deepDives:
     about: [split, convert]
 
   - dive: video-delivery
-    about: [serve-nearby]
 
   - dive: large-uploads
     about: [keep-videos]
@@ -25,7 +24,6 @@ deepDives:
 
   - dive: hot-reads
     retired: true
-    about: [serve-nearby]
     opening: A video goes viral, and its first segment is requested {hotRate} times a second. Say the storage node that holds it can spare {nodeLimit} reads a second. What do you do?
     with:
       key: segment

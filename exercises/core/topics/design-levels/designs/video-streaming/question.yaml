@@ -69,14 +69,6 @@ conditions:
       operations: [watch a piece, upload a piece]
       by: [object store]
       evident: [object store]
-    - id: serve-nearby
-      does: sends the videos to the viewers
-      otherwise: Our origin has to serve about 1.4 Tbit/s, far from the viewers.
-      remedy: Serve the segments from a CDN.
-      area: scaling
-      operations: [watch a piece]
-      by: [cdn]
-      evident: [cdn]
     - id: convert
       does: transcodes an upload into all renditions
       otherwise: Viewers get the original, whatever their screen and connection.

@@ -5,6 +5,7 @@ challenges:
     kind: load
     title: Fifty links on every page
     subject: Capacity
+    replaces: [remember-urls]
     dive: seen-urls
     situation: You extract {links} links a second, and check each against 10 billion known URLs of 100 bytes each. Four in five turn out to be known. You can afford ten servers for this.
     numbers: { links: [19000, 25000, 30000] }

@@ -4,7 +4,6 @@ deepDives:
     about: [politeness, frontier]
 
   - dive: seen-urls
-    about: [remember-urls]
 
   - dive: leases
     about: [frontier, fetch]

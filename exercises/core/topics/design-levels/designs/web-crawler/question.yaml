@@ -83,12 +83,6 @@ conditions:
       remedy: Keep a queue for each host, and give each host to one worker at a time.
       words: [polite, per host, per site, per domain, each site, by host, by domain, host queue, domain queue, crawl delay, rate limit, throttl, back queue]
       crux: true
-    - id: remember-urls
-      does: remembers which URLs it has seen
-      otherwise: Pages link to each other, so the crawler fetches the same ones forever.
-      remedy: Check each link against a set of the hashes of seen URLs.
-      by: [database, cache]
-      words: [seen, dedup, bloom, visited, known url, url table, url db, url store, url set, if absent, if not exists]
     - id: keep-pages
       does: stores the pages
       otherwise: The pages are fetched and thrown away.

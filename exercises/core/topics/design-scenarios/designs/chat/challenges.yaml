@@ -4,6 +4,7 @@ challenges:
     defining: true
     title: Two people send at once
     subject: Ordering
+    replaces: [order]
     hint: Can message 8 become visible before message 7? And how does the store tell a resend from a new message?
     cost: A conversation's writes are serialized, so at 10 ms per commit it's limited to 100 messages a second. You also store and index the client's ID for every message.
 

@@ -1,7 +1,6 @@
 deepDives:
   - dive: ordering
     defining: true
-    about: [order]
     with:
       event: message
       scope: conversation

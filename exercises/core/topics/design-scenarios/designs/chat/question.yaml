@@ -156,14 +156,6 @@ conditions:
       by: [cache, pub/sub, database, queue]
       evident: [pub/sub]
       words: [session, presence, registry, connection, routing, router, pub sub, subscribe, who is, fan out]
-    - id: order
-      does: gives the messages of a conversation one order
-      otherwise: Members see the same messages in different orders.
-      remedy: Number each conversation's messages in one place, such as the partition that owns it.
-      operations: [send]
-      words: [seq, ordered, ordering, fifo, offset, by conversation, per conversation, conversation id, conv id, by chat, chat id, by conv*, key + conversation]
-      unless: [client clock, device clock, sender timestamp, round robin + partition, random partition]
-      doubts: [client timestamp, client time]
 mistakes:
   - answer: Sort messages by the sender's timestamp.
     why: Phone clocks are skewed. If one is two minutes slow, a reply appears above its question.
@@ -225,14 +217,6 @@ interview:
     - { id: auth, about: [auth], question: Is authentication part of it?, answer: "Sign-in exists. Only members may read or write a conversation." }
   security: Check membership on every send and read, and authenticate a WebSocket when it connects.
   cost: History grows by 88 TB a year for each copy, so move old messages to cheaper storage.
-  partitioning:
-    responsibility: keep-messages
-    table: [messages, history]
-    operations: [send, catch up]
-    keys:
-      - { name: the conversation, words: [conversation, conv, chat, channel, room, thread, group], hottest: 0.001 }
-      - { name: the user, words: [user, sender, recipient, receiver, author], hottest: 0.001 }
-      - { name: the message's ID, words: [message, msg, id], hottest: 0.0001 }
   rubric:
     - { area: api-and-data, point: "Partitions messages by conversation, and sorts them by sequence number." }
     - { area: api-and-data, point: "Defines how a device sends, receives, and pages through history." }

@@ -4,6 +4,7 @@ challenges:
     defining: true
     title: The clock strikes nine
     subject: Capacity
+    replaces: [share-peak]
     dive: scheduling
     situation: At 9:00, {runs} runs become due in the same second, a third of them for one customer's project. Here, a run is done once it starts. A worker makes 500 calls at a time, which take about a second each. You can afford 300 workers, but only those that are already running count.
     numbers: { runs: [830000, 750000, 800000] }
@@ -75,6 +76,7 @@ challenges:
     defining: true
     title: A worker wakes up too late
     subject: Leases
+    replaces: [survive-worker]
     hint: A paused worker doesn't know that it has lost the run. What can its last update compare to find out?
     cost: Fencing protects your record of the run, but the customer can still be called twice, and has to deduplicate by run ID. After a crash, the run waits until its lease expires.
 

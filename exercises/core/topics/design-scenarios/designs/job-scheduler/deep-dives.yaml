@@ -1,7 +1,7 @@
 deepDives:
   - dive: scheduling
     defining: true
-    about: [find-due, share-peak]
+    about: [find-due]
     with:
       task: job
       burst: 830000
@@ -10,7 +10,6 @@ deepDives:
       burst: hour
 
   - dive: leases
-    about: [survive-worker]
     flow: true
     with:
       task: job

@@ -129,14 +129,6 @@ conditions:
       remedy: Let schedulers scan an index of due times, each for its own partitions.
       by: [server, cache]
       words: [due, poll, scan, dispatcher, scheduler, timer, timing wheel, sweep, watcher]
-    - id: share-peak
-      does: spreads the top-of-the-hour jobs over several schedulers
-      otherwise: One scheduler has to start 830,000 jobs within ten seconds, and nothing starts while it's down.
-      remedy: Partition the jobs, give each scheduler some partitions, and load the next minutes ahead of time.
-      area: scaling
-      words: [sharding, bucket, prefetch, lookahead, ahead, skip locked]
-      unless: [single scheduler, one scheduler]
-      doubts: [single instance, single node, single server, one instance]
     - id: hand-over
       does: holds due jobs until a worker is free
       otherwise: A ten-minute job blocks the scheduler, and the jobs behind it start late.
@@ -146,14 +138,6 @@ conditions:
       by: [queue, database]
       evident: [queue]
       words: [claim, skip locked]
-    - id: survive-worker
-      does: gives a job to another worker when its worker dies
-      otherwise: A job whose worker dies is never finished.
-      remedy: Claim a job with a lease that the worker renews, and acknowledge it only when it's done.
-      area: failures
-      words: [lease, visibility, heartbeat, redeliver, requeue, reaper, stuck, ack after, retry, retries, at least once]
-      unless: [ack before, auto ack, at most once, ack on rec]
-      doubts: [delete on, fire and forget]
 mistakes:
   - answer: Each server keeps its jobs in memory and sets a timer.
     why: When a server restarts, its timers are gone, and those jobs never run. In-memory timers are fine for jobs that are due soon, as long as the jobs are also in a database.
@@ -222,13 +206,6 @@ interview:
     - { id: security, about: [security, auth, abuse], question: What are the security requirements?, words: [ssrf], answer: "Customers have API keys, and can enter any URL. They need to verify that a call came from us." }
   security: Refuse addresses inside our own network (SSRF), and sign each call.
   cost: The top-of-the-hour peak sizes the fleet, so spreading those jobs saves the most.
-  partitioning:
-    responsibility: keep-jobs
-    table: [runs, executions, jobs, schedules, tasks]
-    operations: [job]
-    keys:
-      - { name: the job's ID, words: [job, run, execution, task, id], hottest: 0.0001 }
-      - { name: the customer, words: [customer, tenant, user, account], hottest: 0.05 }
   rubric:
     - { area: api-and-data, point: "Separates a job's definition from its runs in the data model." }
     - { area: trade-offs, point: "Prevents SSRF by checking the resolved IP address of every call and redirect, or with an egress proxy." }

@@ -4,6 +4,7 @@ challenges:
     defining: true
     title: Two transfers want the same money
     subject: Races
+    replaces: [no-overdraft, move-once]
     hint: Can the balance change between your check and your debit? And what do you tell a retry whose first attempt has already spent the money?
     cost: Each account handles one transfer at a time, and you have to lock accounts in a fixed order to avoid deadlocks. You also store every transfer's idempotency key.
 

@@ -1,7 +1,6 @@
 deepDives:
   - dive: contention
     defining: true
-    about: [no-overdraft]
     flow: true
     opening: Two transfers from the same account arrive at the same instant, on different servers. The balance covers only one of them. How do you make sure that {rule}?
     with:
@@ -12,7 +11,6 @@ deepDives:
       lockMs: 5
 
   - dive: duplicates
-    about: [move-once]
     flow: true
     with:
       request: transfer

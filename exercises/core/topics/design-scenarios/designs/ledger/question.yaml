@@ -69,7 +69,6 @@ conditions:
   flow:
     ask: The balance covers only one of two concurrent transfers, and clients retry. Walk me through one transfer.
     operation: transfer
-    replaces: [no-overdraft, move-once]
     records: [{ name: balance, rule: limited stock, example: the balance }]
     faults: [race, crash with retry, timeout, lock expiry, failover]
     given: |
@@ -127,21 +126,6 @@ conditions:
       words: [ledger, entr, journal, account, transfer]
       doubts: [memory only, asynchronous replication]
       shardKey: account
-    - id: no-overdraft
-      does: checks the balance and moves the money in one step
-      otherwise: Two transfers at once both pass the check and overdraw the account, or a crash leaves money debited but never credited.
-      remedy: Check the balance and write both entries in one transaction, or use a saga across shards.
-      operations: [transfer]
-      words: [conditional write, saga, two phase, "2 pc"]
-      unless: ["read, then write", balance + stale]
-      doubts: [balance + replica, balance + eventual]
-    - id: move-once
-      does: stops a retried transfer from moving the money twice
-      otherwise: A customer whose request times out sends it again, and pays twice.
-      remedy: Let the client choose each transfer's ID, and store that ID with the entries.
-      area: failures
-      operations: [transfer]
-      words: [idempotency key, transfer id]
     - id: keep-history
       does: can show any account's balance on any day of the last ten years
       otherwise: Auditors get today's balances and nothing else.

@@ -155,14 +155,6 @@ interview:
     - { id: regions, about: [regions], question: Which regions does it run in?, answer: "The servers are in one region." }
     - { id: technology, about: [technology], question: Which technology can I use?, answer: "You may use an existing stream and time-series store, but explain how they scale." }
   cost: The year of rollups takes three times the space of the detailed data.
-  partitioning:
-    responsibility: keep-series
-    table: [samples, points, values, metrics]
-    operations: [report, chart]
-    keys:
-      - { name: the series, words: [series, id], hottest: 0.0001 }
-      - { name: the server, words: [server, host, instance], hottest: 0.0001 }
-      - { name: the metric's name, words: [metric, name], hottest: 0.002 }
   rubric:
     - { area: api-and-data, point: "Identifies a series by its metric name and labels, and partitions by series rather than by time." }
     - { area: api-and-data, point: "Defines a query by metric, labels, time range and step." }

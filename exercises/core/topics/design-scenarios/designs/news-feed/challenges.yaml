@@ -4,6 +4,7 @@ challenges:
     defining: true
     title: Awards night
     subject: Fan-out
+    replaces: [celebrities]
     dive: fan-out
     situation: During an awards show, people open {opens} feeds and write 350 posts a second. Once a second, the author is a celebrity with {followers} followers. An ordinary account has 200 followers and follows 200 accounts. You can afford 16 servers for the feeds.
     numbers: { opens: [18000, 15000, 20000], followers: [30000000, 10000000, 20000000] }

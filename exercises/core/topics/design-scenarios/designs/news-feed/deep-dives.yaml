@@ -1,7 +1,7 @@
 deepDives:
   - dive: fan-out
     defining: true
-    about: [precompute, celebrities]
+    about: [precompute]
     with:
       item: post
       source: account
@@ -20,7 +20,6 @@ deepDives:
       on-write/last-reader: 10
 
   - dive: hot-reads
-    about: [celebrities]
     opening: The most popular account posts, and that post is read {hotRate} times a second. Say the node that holds it can spare {nodeLimit} reads a second. What do you do?
     with:
       key: post

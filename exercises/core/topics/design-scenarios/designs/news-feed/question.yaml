@@ -90,14 +90,6 @@ conditions:
       by: [cache, database]
       words: [feed cache, timeline, feed list, feed store, feed table, feeds, inbox, precomput, fan out, feed + redis]
       doubts: [join]
-    - id: celebrities
-      does: handles a post by an account with 30 million followers
-      otherwise: One such post takes minutes to fan out, and everyone else's posts wait behind it.
-      remedy: Skip the fan-out for very popular accounts, and merge their posts in when a feed is read.
-      area: scaling
-      words: [celeb, popular, hybrid, influencer, hot account, big account, large account, threshold, pull, vip]
-      unless: ["30 m + fan out + includ"]
-      doubts: [all followers, every follower]
 mistakes:
   - answer: Fan out every post on write, and add workers until it's fast enough.
     why: The average hides the account with 30 million followers. One post from that account is as much work as 150,000 ordinary posts.
@@ -151,13 +143,6 @@ interview:
     - { id: regions, about: [regions], question: Which regions does it run in?, answer: "Assume one region." }
   security: Filter blocked accounts and deleted posts when the feed is read.
   cost: Memory for the feeds is the main cost, so keep only IDs, and only for active readers.
-  partitioning:
-    responsibility: keep-posts
-    table: [posts, tweets]
-    operations: [post]
-    keys:
-      - { name: the post's ID, words: [post, tweet, id], hottest: 0.0001 }
-      - { name: the author, words: [author, user, account, creator, poster], hottest: 0.001 }
   rubric:
     - { area: api-and-data, point: "Pages the feed with a cursor, because new posts would shift an offset." }
     - { area: api-and-data, point: "Stores follows so that both an account's followers and its followees can be listed." }

@@ -4,6 +4,7 @@ challenges:
     defining: true
     title: Sign-in codes during a campaign
     subject: Overload
+    replaces: [urgent-first]
     dive: urgent-notifications
     situation: Marketing starts a campaign, and hands you {campaign} emails a second. Meanwhile, {codes} customers a second are waiting for a sign-in code by email. Both use one account at the provider.
     numbers: { campaign: [4000, 5000, 6000], codes: [200, 300, 400], quota: [2000, 2200, 2500] }
@@ -39,6 +40,7 @@ challenges:
     kind: race
     title: A worker crashes while sending
     subject: Idempotency
+    replaces: [send-once]
     hint: What happens to the message if the worker dies just before the call, and what if it dies just after?
     cost: The provider takes no idempotency key, so sending at least once means that a customer occasionally gets the same email twice.
 

@@ -117,15 +117,6 @@ conditions:
       evident: [queue]
       words: [outbox]
       doubts: [memory only]
-    - id: urgent-first
-      does: keeps a sign-in code from waiting behind a campaign
-      otherwise: A code waits behind five million emails, for about 40 minutes.
-      remedy: Give urgent notifications their own queue and workers, and their own share of the provider's limit.
-      area: scaling
-      operations: [sign-in code]
-      by: [queue]
-      words: [otp, urgent, priorit, transactional, critical, high, sign in, fast lane]
-      unless: [single + queue, one queue, shared queue, single topic, one topic, same queue]
     - id: deliver
       does: delivers to phones and mailboxes
       otherwise: Nothing ever leaves the system.
@@ -134,12 +125,6 @@ conditions:
       by: [outside service, server]
       evident: [outside service]
       words: [provider, ses, sendgrid, twilio, apns, fcm]
-    - id: send-once
-      does: stops a notification from being sent twice
-      otherwise: Every retry, by a caller or by a worker, reaches the customer again.
-      remedy: Record each notification's idempotency key, and check it before sending.
-      area: failures
-      words: [idempotency key, conditional write, already sent, sent log]
     - id: unsubscribes
       does: checks whether a customer has unsubscribed
       otherwise: Customers get marketing after they have opted out.

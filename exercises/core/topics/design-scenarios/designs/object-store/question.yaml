@@ -199,12 +199,6 @@ interview:
     - { id: technology, about: [technology], question: Which technology can I use?, answer: "Build on our own servers and disks. You may use an existing database, but no cloud storage." }
   security: Authorize every request, share through signed URLs that expire, and encrypt at rest.
   cost: Erasure coding stores 1.7 bytes for each byte instead of 3, which saves about 640 disks.
-  partitioning:
-    responsibility: keep-names
-    table: [files, objects, metadata, names]
-    operations: [download, upload]
-    keys:
-      - { name: the file's name, words: [name, key, path, file, object, id], hottest: 0.001 }
   rubric:
     - { area: api-and-data, point: "Lists names in pages with a cursor, from an index that is sorted by name." }
     - { area: trade-offs, point: "Says how access to a file is authorized, for example with signed URLs." }

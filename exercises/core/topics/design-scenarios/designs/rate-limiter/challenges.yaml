@@ -69,6 +69,7 @@ challenges:
     kind: race
     title: Two servers want the last token
     subject: Races
+    replaces: [atomic-update]
     hint: What can the other server do between your read of the bucket and your write?
     cost: The check runs inside the store, which serializes a customer's updates. A Redis script blocks its whole shard, so it has to stay short.
 

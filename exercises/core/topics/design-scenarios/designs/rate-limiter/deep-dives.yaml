@@ -1,7 +1,7 @@
 deepDives:
   - dive: rate-limits
     defining: true
-    about: [share-count, atomic-update]
+    about: [share-count]
     flow: true
     opening: Each customer may send {limit} requests a second, and those land on any of {servers} servers. How do the servers enforce one limit together, within 5 ms?
     with:

@@ -61,7 +61,6 @@ conditions:
   flow:
     ask: A customer has one token left, and two servers want it at once. Walk me through one check.
     operation: call
-    replaces: [atomic-update]
     records: [{ name: bucket, rule: limited stock, mayOvercount: true, example: the last token }]
     faults: [race]
     given: |
@@ -119,13 +118,6 @@ conditions:
       words: [sharding, cluster + redis, batch, lease, sticky, gossip, periodic, local + sync]
       unless: [single redis]
       doubts: [single instance, single node, one node, one instance]
-    - id: atomic-update
-      does: keeps two servers from taking the same token
-      otherwise: Concurrent requests read the same count, so the limit leaks exactly under heavy load.
-      remedy: Update the bucket in one atomic step, such as INCR or a Lua script.
-      operations: [call]
-      words: [conditional write, incr, decr, eval, script, batch, lease, sticky, local + bucket]
-      unless: ["read, then write"]
 mistakes:
   - answer: Every server allows 100 requests a second divided by 50.
     why: Keep-alive connections pin a customer to a few servers. On five of them, the customer is throttled at a tenth of their limit.

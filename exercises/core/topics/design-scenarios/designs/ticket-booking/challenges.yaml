@@ -4,6 +4,7 @@ challenges:
     defining: true
     title: Two fans, one seat, and a late payment
     subject: Races
+    replaces: [one-buyer, charge-once]
     hint: A hold can expire between your check and the provider's answer. What keeps the seat during the charge, or returns the money if the seat is gone?
     cost: If paying stops the expiry, a silent provider ties up seats until a job resolves them. If you refund or void instead, a fan sees a charge and gets no seat.
 
@@ -11,6 +12,7 @@ challenges:
     kind: load
     title: The sale opens
     subject: Overload
+    replaces: [absorb-crowd]
     dive: backpressure
     situation: The sale opens, and fans try to hold {attempts} seats a second. Not all of them need an answer now, but the sale has to move, and fans who already have a hold must be able to check out.
     numbers: { attempts: [7000, 9000, 6000], capacity: [2000, 2500, 1500] }

@@ -1,7 +1,7 @@
 deepDives:
   - dive: reservations
     defining: true
-    about: [one-buyer, release-holds]
+    about: [release-holds]
     flow: true
     with:
       item: seat
@@ -12,7 +12,6 @@ deepDives:
       confirmSeconds: 60
 
   - dive: side-effects
-    about: [charge-once]
     flow: true
     with:
       provider: payment provider
@@ -22,7 +21,6 @@ deepDives:
       at-least-once: Here, a duplicate is a second charge on a buyer's card, and nobody may pay twice for a seat.
 
   - dive: backpressure
-    about: [absorb-crowd]
     opening: The sale opens, and 200,000 people go for the seats within {burstSeconds} seconds. Say the seat database can take {capacity} attempts a second. What happens to the rest, and how do you protect the buyers who are already paying?
     with:
       work: attempts to hold a seat

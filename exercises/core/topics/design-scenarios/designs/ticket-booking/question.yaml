@@ -55,11 +55,9 @@ conditions:
   goals: ['"hold" done within 2 s', errors below 1%, no accepted order lost, nobody charged twice]
   failures:
     - { when: a store crashes }
-    - { when: an outside service is slow }
   flow:
     ask: Two people click the same seat at once. A third pays for another seat just as their hold expires and the next fan takes it. Walk me through holding and paying.
     operation: pay
-    replaces: [one-buyer, charge-once]
     records: [{ name: seat, rule: one holder, example: seat 14C }]
     calls: [{ name: charge }]
     faults: [race, crash with retry, lock expiry, failover]
@@ -128,27 +126,12 @@ conditions:
       evident: [database]
       words: [seat, order, booking, ticket, inventory]
       doubts: [memory only]
-    - id: one-buyer
-      does: makes sure that only one buyer gets a seat
-      otherwise: Two buyers see the same free seat, and both pay for it.
-      remedy: Take the seat with one conditional update that succeeds only while it's free.
-      operations: [hold]
-      words: [conditional write, where status, if free, if available]
-      unless: ["read, then write"]
     - id: release-holds
       does: frees a seat that isn't paid for within five minutes
       otherwise: Abandoned holds keep seats off the market for good.
       remedy: Store an expiry time with each hold, and treat an expired hold as free.
       words: [expiry, "5 min", five min*, held until]
       unless: [never expir]
-    - id: absorb-crowd
-      does: keeps 200,000 waiting people away from the seat database
-      otherwise: The whole crowd hits the database in the first second, and buyers time out.
-      remedy: Admit buyers through a waiting room, and serve the seat map from a cache.
-      area: scaling
-      by: [cache, cdn, queue, gateway]
-      evident: [cache, cdn]
-      words: [waiting room, waiting queue, virtual queue, admission, admit]
     - id: charge
       does: takes the payment
       otherwise: Nobody ever pays for a seat.
@@ -157,13 +140,6 @@ conditions:
       by: [outside service, server]
       evident: [outside service]
       words: [payment provider]
-    - id: charge-once
-      does: stops a second charge when a payment call times out and is retried
-      otherwise: The provider sometimes doesn't answer, so a retry charges the buyer twice, or a buyer pays without getting the seat.
-      remedy: Send an idempotency key with each payment, and reconcile the ones whose outcome is unknown.
-      area: failures
-      operations: [pay]
-      words: [idempotency key, reconcil, void, refund, webhook]
 mistakes:
   - answer: A distributed lock per seat, in Redis.
     why: It adds a second source of truth. The lock can expire while its holder is paused, and then two people have the seat. The database needs a conditional update anyway, and at this load, that's enough on its own.

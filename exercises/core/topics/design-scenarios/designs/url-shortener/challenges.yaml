@@ -4,6 +4,7 @@ challenges:
     defining: true
     title: Two servers pick the same code
     subject: Races
+    replaces: [unique-codes]
     hint: What can happen between seeing that a code is free and storing it? And what does the loser do next?
     cost: One database has to decide who gets a code, so distant users wait for it, and retries grow as the codes fill up. A counter never collides, but its codes can be guessed.
 

@@ -1,10 +1,9 @@
 deepDives:
   - dive: short-codes
     defining: true
-    about: [unique-codes]
 
   - dive: multi-region
-    about: [serve-nearby, unique-codes]
+    about: [serve-nearby]
     opening: A link is created in the US, and opened in Europe a second later, {rttMs} ms away. Where do writes go, and what happens when a region is cut off?
     with:
       record: link

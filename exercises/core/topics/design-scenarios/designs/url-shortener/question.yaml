@@ -67,13 +67,6 @@ conditions:
       evident: [database]
       words: [url, link, address, mapping]
       doubts: [memory only]
-    - id: unique-codes
-      does: makes sure that two URLs never get the same code
-      otherwise: A new link can overwrite an older one, whose visitors then land on the wrong page.
-      remedy: Write a random code only if it's absent, or hand out disjoint ranges of a counter.
-      operations: [create]
-      words: [key gen*, keygen, kgs, id gen, id alloc, id service, code gen*, key service, key pool, counter, range, snowflake, ticket, sequence, zookeeper, collision, random, conditional write]
-      doubts: [overwrit, truncat, md 5]
     - id: serve-nearby
       does: answers redirects on the visitor's own continent
       otherwise: One of the two continents waits for a round trip across the Atlantic, which alone takes more than 50 ms.
@@ -166,13 +159,6 @@ interview:
     - { id: growth, about: [growth], question: How much growth should I plan for?, answer: "Plan for ten years of links at today's rate." }
   security: Rate-limit creation by account, check new URLs against a list of malicious sites, and limit 404s by client so that codes can't be enumerated.
   cost: The CDN's requests cost more than everything else, because the data is small.
-  partitioning:
-    responsibility: keep-links
-    table: [links, url, mapping, short]
-    operations: [redirect, create]
-    keys:
-      - { name: the short code, words: [code, short, slug, alias, hash, key, id], hottest: 0.05 }
-      - { name: the owner, words: [owner, user, customer, account, creator], hottest: 0.3 }
   rubric:
     - { area: api-and-data, point: "Defines an endpoint that creates a link and one that redirects, with their status codes." }
     - { area: api-and-data, point: "Makes the code the key of the links table, because every redirect looks up one code." }

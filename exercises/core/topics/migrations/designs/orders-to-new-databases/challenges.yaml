@@ -5,6 +5,7 @@ challenges:
     kind: load
     title: The first peak on 16 shards
     subject: Partitioning
+    replaces: [both-views]
     dive: shard-key
     situation: The move is done. Each second, {buyers} buyers and {sellers} sellers list their orders, which go back for years.
     numbers: { buyers: [20000, 24000, 18000], sellers: [2000, 2500, 3000] }

@@ -14,10 +14,8 @@ deepDives:
       dual-write: These are separate databases. A crash between the two writes, or two updates in different orders, makes them diverge again after any comparison.
 
   - dive: shard-key
-    about: [both-views]
 
   - dive: index-freshness
-    about: [both-views]
     opening: Say the orders are sharded by buyer, and sellers get their own index. How does each change to an order get there, even if that index was down at that moment?
     with:
       record: order
