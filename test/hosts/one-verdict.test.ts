@@ -87,7 +87,12 @@ const ENTRY_POINTS = {
 
   async 'the mock'(text) {
     const set = { dives: [] };
-    const { challenges } = agendaOf({ set, state: {}, scenario: { question }, entries: [{ design: text }] });
+    const { challenges } = agendaOf({
+      set,
+      state: { challenges: [] },
+      scenario: { question },
+      entries: [{ design: text }],
+    });
     const outcomes = {};
     for (const trial of challenges)
       outcomes[trial.id] = (await trial.play({ text, variant: 0, approach: AS_DRAWN }, localPool())).outcome;

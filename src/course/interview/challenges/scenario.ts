@@ -13,7 +13,7 @@ import type { Stages } from '../stages/stages.ts';
 import { roomIn } from '../stages/timetable.ts';
 import type { WrittenQuestion } from '../material.ts';
 import type { Agenda, Planned } from './agenda.ts';
-import { challengeOfDive } from './record.ts';
+import { BOXES, challengeOfDive } from './record.ts';
 import { trialOfBoxes, trialOfRace, trialOfRun } from './trials.ts';
 
 /** A candidate's own question gets all of its challenges, and no others. */
@@ -25,7 +25,7 @@ export function agendaOf(interview: Interview): Agenda {
   const room = set.posed ? ROOM_FOR_CHOSEN : roomIn(stages?.format);
   const flaw = set.posed ? [] : challengeOfFlaw(interview);
   return {
-    challenges: [...flaw, ...challenges],
+    challenges: challenges.toSpliced(room.challenges, 0, ...flaw),
     dives: set.dives,
     room: { ...room, challenges: room.challenges + flaw.length },
     mistakes: set.mistakes,
@@ -48,11 +48,16 @@ function plannedChallenges({ scenario: { question }, entries, set }: Interview):
   return question.challenges ? challenges : [trialOfBoxes(walkthroughOf(question)), ...challenges];
 }
 
-/** Beside a scenario's challenges, the boxes only come up if the drawing that was handed in shows a flaw. */
-function challengeOfFlaw({ scenario: { question }, entries }: Interview): Planned[] {
-  const design = entries[0]?.design;
+/**
+ * After a scenario's challenges, the boxes only come up if the drawing still shows a flaw. Once they have, they stay on
+ * the agenda, so that a fix doesn't end the challenge.
+ */
+function challengeOfFlaw({ scenario: { question }, entries, state }: Interview): Planned[] {
+  const design = state.design || entries[0]?.design;
   if (question.kind !== 'design' || !question.challenges || !design) return [];
-  return flawFinderFor(question)(design) ? [trialOfBoxes(walkthroughOf(question))] : [];
+  const isOpen = state.open?.kind === 'trial' && state.open.id === BOXES.id;
+  const hasBegun = isOpen || state.challenges.some(({ id }) => id === BOXES.id);
+  return hasBegun || flawFinderFor(question)(design) ? [trialOfBoxes(walkthroughOf(question))] : [];
 }
 
 /** The agenda is made again for every event and view. */
