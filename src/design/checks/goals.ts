@@ -2,9 +2,13 @@
 import { designIn } from '../drawing/reading/read-design.ts';
 import { overviewOf } from '../report/overview.ts';
 import type { Context, Found, GoalsCheck } from './check.ts';
+import { mechanismsLeftOutOf } from './unchecked.ts';
 
 /** @throws UserError that says why the drawing can't run */
 export function checkGoals(_check: GoalsCheck, { text }: Context): Found<'goals'> {
-  const overview = overviewOf(designIn(text));
-  return { outcome: overview.meetsGoals ? 'held' : 'broke', basis: 'assumed', fact: overview.summary, overview };
+  const measured = overviewOf(designIn(text));
+  const notChecked = mechanismsLeftOutOf(text);
+  const overview = { ...measured, notes: [...measured.notes, ...notChecked.map((each) => `Not checked: ${each}`)] };
+  const outcome = overview.meetsGoals ? 'held' : 'broke';
+  return { outcome, basis: 'assumed', fact: overview.summary, notChecked, overview };
 }

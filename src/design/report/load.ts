@@ -9,6 +9,7 @@ import { SECOND, type Micros } from '../../engine/sim/time.ts';
 import { loadOf, trafficOf } from './capacity/traffic.ts';
 import { SATURATED, Trial, type Span } from './trial.ts';
 import { about, duration, percent } from './words.ts';
+import { growthOf } from './backlog.ts';
 
 /** Simulated requests a second. The more there are, the truer the waits near a breaking point, and the longer it takes. */
 export const PACE = { exact: 20_000, fine: 10_000, medium: 1_000, coarse: 200 } as const;
@@ -133,15 +134,12 @@ export function busyShare({ trial, span }: LoadTest, part: Part): number {
 
 /** The growth of a queue's backlog, in messages a second; 0 if its consumers keep up. */
 export function backlogGrowth({ trial, span }: LoadTest, queue: Part): number {
+  if (queue.behavior !== 'queue') return 0;
   // Slow consumers take a while to fill up, and what they have taken is no backlog.
-  const backlogs = (queue.behavior === 'queue' ? trial.seconds(queue, span) : []).map(({ queue: all, arrows }) =>
-    Math.max(0, all - arrows.reduce((taken, { waiting }) => taken + waiting, 0)),
-  );
-  if (backlogs.length < 2) return 0;
-  const growth = (backlogs.at(-1)! - backlogs[0]!) / (backlogs.length - 1);
-  const isNoise =
-    backlogs.at(-1)! - backlogs[0]! < Math.max(20 * trial.scale, 4 * Math.sqrt(backlogs[0]! * trial.scale));
-  return isNoise || growth < 0.05 * trial.mean(queue, 'arrivals', span) ? 0 : growth;
+  const sizes = trial
+    .seconds(queue, span)
+    .map(({ queue: all, arrows }) => Math.max(0, all - arrows.reduce((taken, { waiting }) => taken + waiting, 0)));
+  return growthOf({ sizes, interval: 1, arrivals: trial.mean(queue, 'arrivals', span), scale: trial.scale });
 }
 
 /** The parts whose answers users wait for: not those behind a queue or a dotted arrow. */

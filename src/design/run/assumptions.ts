@@ -39,6 +39,7 @@ export const OFF = ours(false, 'off until somebody builds it');
 export const ONE = ours(1, 'one, unless the drawing says how many');
 export const UNLIMITED = ours(Infinity, 'no limit until somebody sets one');
 export const NO_REPLICAS = ours(0, 'none, unless the drawing shows them');
+export const UNSPLIT = ours(1, 'a key stays whole until somebody splits it');
 export const SIZE = ours(0, 'too small to matter, unless the drawing gives a size');
 
 export const CALLS = {
@@ -47,6 +48,8 @@ export const CALLS = {
   backoff: ours(0, 'a plain loop retries at once'),
   retryBudget: OFF,
   breaker: OFF,
+  bulkhead: UNLIMITED,
+  fallback: OFF,
   pool: UNLIMITED,
   idempotencyKey: OFF,
   fanOut: ours(1, 'one call for each request'),
@@ -62,6 +65,7 @@ export const FLEET = {
   healthCheck: ranging(ours(10 * SECOND, 'two failed health checks, 5 s apart'), 2 * SECOND, 60 * SECOND),
   rateLimit: UNLIMITED,
   ...QUEUEING,
+  priority: OFF,
   ...CALLS,
 } satisfies Assumptions;
 

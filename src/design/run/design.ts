@@ -30,18 +30,8 @@ export interface Box {
   readonly region?: string;
   /** What a store or a log is partitioned by, in the design's own words. */
   readonly shardKey?: string;
-  /** The calls a second that one key takes, and over how many keys the hottest one is split. */
-  readonly keyLimit?: { readonly rate: number; readonly parts: number };
-  /** Whether waiting calls and messages are served by their kind of request, the first kind first. */
-  readonly prioritizes?: boolean;
-}
-
-/** What contains the failure of a callee. */
-export interface Containment {
-  /** The most calls in flight from all servers together. Further ones fail at once. */
-  readonly bulkhead?: number;
-  /** Whether the request goes on with a default if the call fails. */
-  readonly hasFallback?: boolean;
+  /** The calls a second that one key takes, if a challenge states that. */
+  readonly keyRate?: number;
 }
 
 /** Points the way that requests travel, so an arrow leads from a queue to its consumer. */
@@ -62,7 +52,6 @@ export interface Arrow {
   readonly job?: string;
   /** Overrides the settings of the box that calls. */
   readonly settings: Partial<CallSettings>;
-  readonly containment?: Containment;
 }
 
 export interface RequestKind {

@@ -19,6 +19,7 @@ import {
   SCALING,
   SIZE,
   UNLIMITED,
+  UNSPLIT,
   type Assumptions,
 } from './assumptions.ts';
 import { completed } from './implied.ts';
@@ -211,6 +212,7 @@ const KIND_TABLE = {
       workers: RATE_LIMITED,
       rateLimit: ranging(ours(150, 'a provider allows some thousands of requests a minute'), 5_000, 10),
       ...QUEUEING,
+      priority: OFF,
     },
   },
   'outside-service': {
@@ -247,6 +249,7 @@ const KIND_TABLE = {
       queueLimit: REDIS.queueLimit,
       healthCheck: FLEET.healthCheck,
       ...CALLS,
+      keySplit: UNSPLIT,
     },
   },
   cdn: {
@@ -298,6 +301,7 @@ const KIND_TABLE = {
       ...MACHINES,
       ...QUEUEING,
       queueLimit: ours(5_000, 'the clients that a connection pooler lets wait'),
+      keySplit: UNSPLIT,
     },
   },
   'key-value-store': {
@@ -321,6 +325,7 @@ const KIND_TABLE = {
       failover: ranging(ours(3 * SECOND, "a new leader waits for the old one's lease to end"), SECOND, 10 * SECOND),
       size: SIZE,
       ...QUEUEING,
+      keySplit: UNSPLIT,
     },
     unit: BYTES_PER_UNIT,
   },
@@ -350,6 +355,7 @@ const KIND_TABLE = {
       ),
       ...MACHINES,
       ...QUEUEING,
+      keySplit: UNSPLIT,
     },
   },
   'in-memory-store': {
@@ -371,6 +377,7 @@ const KIND_TABLE = {
       ...MACHINES,
       ...QUEUEING,
       queueLimit: REDIS.queueLimit,
+      keySplit: UNSPLIT,
     },
   },
   'wide-column-store': {
@@ -398,6 +405,7 @@ const KIND_TABLE = {
       failover: ours(0, 'there is no leader, so the other copies go on answering'),
       ...MACHINES,
       ...QUEUEING,
+      keySplit: UNSPLIT,
     },
   },
   'object-store': {
@@ -465,6 +473,7 @@ const KIND_TABLE = {
       queueLimit: UNLIMITED,
       variation: QUEUEING.variation,
       idempotencyKey: OFF,
+      priority: OFF,
     },
   },
   log: {
@@ -493,6 +502,7 @@ const KIND_TABLE = {
       size: SIZE,
       variation: QUEUEING.variation,
       idempotencyKey: OFF,
+      keySplit: UNSPLIT,
     },
     unit: { read: 1_024, write: 1_024 },
   },

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../engine/sim/process.ts';
-import type { Box, Containment } from './design.ts';
+import type { Box } from './design.ts';
 import type { Behavior } from './kinds.ts';
 import type { Step } from './routes.ts';
 import type { CallSettings, Settings } from './settings.ts';
@@ -23,7 +23,7 @@ export interface Part {
   /** The users who hold a connection to it. */
   readonly clients: Clients;
   /** How it calls each of the nodes on its routes. */
-  readonly callees: ReadonlyMap<NodeId, CallSettings & Containment>;
+  readonly callees: ReadonlyMap<NodeId, CallSettings>;
   /** The boxes that it sends its writes to as their primary. */
   readonly replicas: readonly NodeId[];
   /** The boxes that it relays its changes to. */

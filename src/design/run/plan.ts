@@ -4,7 +4,7 @@ import { UserError } from '../../shared/util/user-error.ts';
 import type { NodeId } from '../../engine/sim/process.ts';
 import { SECOND } from '../../engine/sim/time.ts';
 import { clientsOf } from './connections.ts';
-import { requestsOf, type Containment, type Design, type RequestKind } from './design.ts';
+import { requestsOf, type Design, type RequestKind } from './design.ts';
 import { callSettingsOf, KINDS, settingsOf, type Behavior } from './kinds.ts';
 import { lockTimeOf } from './latency.ts';
 import type { Inflow, Part } from './part.ts';
@@ -43,9 +43,9 @@ function newPlanOf(design: Design): Plan {
     const targets = [...new Set(hops.map(({ to }) => to))];
     const outboxes = targets.filter((to) => hops.some((hop) => hop.to === to && hop.isOutbox));
     const leaving = arrows.filter(({ from }) => from === box.id);
-    const callee = (to: NodeId): CallSettings & Containment => {
+    const callee = (to: NodeId): CallSettings => {
       const arrow = leaving.find((each) => each.to === boxes[to]!.id);
-      const settings = arrow ? { ...callSettingsOf(box, arrow), ...arrow.containment } : settingsOf(box);
+      const settings = arrow ? callSettingsOf(box, arrow) : settingsOf(box);
       return outboxes.includes(to) ? { ...settings, timeout: RELAY_TIMEOUT } : settings;
     };
     const replicas = targets.filter((to) => replicasOf(design, box).includes(boxes[to]!.id));

@@ -303,7 +303,7 @@ class Router {
       options: arrows.map((arrow, place) => this.hop(arrow, shares[place]!)),
       standbys: standbys.map((to) => this.hop({ ...first, to }, 0)),
       onMiss: false,
-      isOptional: first.containment?.hasFallback ?? false,
+      isOptional: first.settings.fallback ?? this.box(first.from).settings.fallback ?? false,
     };
   }
 

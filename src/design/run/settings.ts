@@ -9,6 +9,10 @@ export interface CallSettings {
   readonly backoff: Micros;
   readonly retryBudget: boolean;
   readonly breaker: boolean;
+  /** The most calls in flight on one arrow, from all servers together. Further ones fail at once. */
+  readonly bulkhead: number;
+  /** Whether the request goes on with a default if the call fails. */
+  readonly fallback: boolean;
   /** Calls that each server may have under way on one arrow. Further ones wait for a connection. */
   readonly pool: number;
   /** Whether the callee can recognize a write that it has already carried out. */
@@ -57,6 +61,8 @@ export interface Settings extends CallSettings {
   readonly variation: number;
   /** Requests that may wait at each server. Further ones are refused. */
   readonly queueLimit: number;
+  /** Whether waiting calls and messages are served by their kind of request, the first kind first. */
+  readonly priority: boolean;
   /** Whether a request keeps its worker while it waits for a call, as it keeps a thread. */
   readonly blocking: boolean;
   /** Whether it makes all calls of a request at once and waits for the slowest, instead of one after the other. */
@@ -86,6 +92,9 @@ export interface Settings extends CallSettings {
   readonly writeBehind: boolean;
   /** How long it keeps writes before it passes them on. */
   readonly flushInterval: Micros;
+
+  /** Over how many keys the hottest one is split. */
+  readonly keySplit: number;
 
   /** Copies of each partition beside its primary. */
   readonly replicas: number;
@@ -143,6 +152,7 @@ export const SETTINGS: Readonly<Record<SettingName, Setting>> = {
   handshakeTime: duration('CPU time per new connection', 0),
   variation: share('Variation of times', 0.5),
   queueLimit: limit('Queue limit', 0),
+  priority: toggle('Strict priority'),
   blocking: toggle('Holds a thread during calls'),
   parallel: toggle('Makes its calls in parallel'),
   deadlines: toggle('Drops abandoned requests'),
@@ -157,6 +167,7 @@ export const SETTINGS: Readonly<Record<SettingName, Setting>> = {
   oneLoader: toggle('One loader per key'),
   writeBehind: toggle('Write-behind'),
   flushInterval: { ...duration('Flush interval', 1_000_000), least: 1_000 },
+  keySplit: { label: 'Parts of the hottest key', unit: 'count', neutral: 1, least: 1, most: 1e9 },
   replicas: { label: 'Replicas', unit: 'count', neutral: 0, least: 0, most: 15 },
   replicaReads: toggle('Reads from replicas'),
   lag: duration('Replication lag', 0),
@@ -172,6 +183,8 @@ export const SETTINGS: Readonly<Record<SettingName, Setting>> = {
   backoff: duration('Backoff', 0),
   retryBudget: toggle('Retry budget'),
   breaker: toggle('Circuit breaker'),
+  bulkhead: limit('Bulkhead', 1),
+  fallback: toggle('Fallback'),
   pool: limit('Connections per server', 1),
   idempotencyKey: toggle('Idempotency key'),
   fanOut: { label: 'Fan-out', unit: 'count', neutral: 1, least: 1, most: 10_000 },
@@ -185,6 +198,8 @@ export const CALL_SETTINGS = [
   'backoff',
   'retryBudget',
   'breaker',
+  'bulkhead',
+  'fallback',
   'pool',
   'idempotencyKey',
   'fanOut',

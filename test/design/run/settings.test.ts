@@ -16,7 +16,8 @@ describe('the settings of a box', () => {
     ));
 
   it('can be stated on an arrow if they are about a call', () => {
-    const expected = 'backoff breaker callShare fanOut idempotencyKey pool retries retryBudget size timeout';
+    const expected =
+      'backoff breaker bulkhead callShare fallback fanOut idempotencyKey pool retries retryBudget size timeout';
     assert.equal(CALL_SETTINGS.toSorted().join(' '), expected);
   });
 

@@ -3,8 +3,8 @@ import type { Approach, ChallengeQuestion, MechanismId } from '../../../shared/c
 import { formatNumber } from '../../../shared/util/numbers.ts';
 import type { Component, DesignModel } from '../../drawing/model/model.ts';
 import { readModel } from '../../drawing/model/read-model.ts';
-import type { Capacity, ChallengeInput, RunChallenge, Target } from './challenge.ts';
-import { drawnUses, MECHANISMS, parseAmount, tellUse, type Use } from './mechanisms.ts';
+import type { Amount, Capacity, ChallengeInput, RunChallenge, Target } from './challenge.ts';
+import { drawnUses, MECHANISMS, parseAmount, tellUse, type Placement, type Use } from '../mechanisms.ts';
 import { mismatchOf } from './needs.ts';
 import { Numbers } from './numbers.ts';
 import { Questions, tellReplication, type Replication } from './questions.ts';
@@ -97,11 +97,9 @@ export class Binding {
 
   /** Where a candidate can put a mechanism, whether or not it helps. */
   placesFor(mechanism: MechanismId): readonly Component[] {
-    if (MECHANISMS[mechanism].target !== 'path') return this.boxes.filter((box) => this.targetsAt(box).length > 0);
-    const needsCode = mechanism === 'local-copy' || mechanism === 'non-blocking';
-    return this.boxes.filter(({ role }) =>
-      needsCode ? ['client', 'gateway', 'server'].includes(role) : role !== 'client',
-    );
+    const { place } = MECHANISMS[mechanism];
+    if (place === 'code') return this.boxes.filter(({ role }) => ['client', 'gateway', 'server'].includes(role));
+    return this.boxes.filter((box) => (place === 'path' ? box.role !== 'client' : this.targetsAt(box).length > 0));
   }
 
   private useMechanisms({ mechanisms }: Approach): void {
@@ -117,9 +115,8 @@ export class Binding {
       if (box && value !== undefined) this.use({ mechanism, box, value });
     }
     for (const { mechanism, box } of fitting) {
-      if (this.uses.some((use) => use.mechanism === mechanism)) continue;
-      // Admission by priority needs no rate.
-      if (mechanism === 'rate-limit' && this.valueOf('priority', box) !== undefined) continue;
+      const standsIn = (use: Use): boolean => use.box === box && MECHANISMS[use.mechanism].standsInFor === mechanism;
+      if (this.uses.some((use) => use.mechanism === mechanism || standsIn(use))) continue;
       const text = `Your drawing suggests “${MECHANISMS[mechanism].label}” for ${box.name}. With what number? Type "none" if it doesn’t apply.`;
       for (const use of this.asking.askAmount(mechanism, box, text)) this.use(use);
     }
@@ -137,31 +134,30 @@ export class Binding {
     this.notes.push(`${tellUse(use)}. ${effect} ${reason}`.trim());
   }
 
-  /** 0 if it doesn't apply. A mechanism that changes the answers only applies where the challenge allows it. */
+  /** 0 if it doesn't apply. */
   private maxOf({ mechanism, box }: Use): number {
     if (!this.placesFor(mechanism).includes(box)) return 0;
-    const allows = this.targetsAt(box)[0]?.allows ?? {};
-    switch (mechanism) {
-      case 'servers':
-        return this.scalesOut(box) ? this.numbers.of(allows.servers ?? Infinity) : 0;
-      case 'split':
-      case 'batch':
-        return this.numbers.of(allows[mechanism] ?? 0);
-      case 'fallback':
-        return allows.fallback ? 1 : 0;
-      case 'local-copy':
-        return this.routes.some(mayCopyLocally) ? 1 : 0;
-      default:
-        return Infinity;
-    }
+    return MECHANISMS[mechanism].most?.(this.placementOf(box)) ?? Infinity;
   }
 
   private isMeantForThis(drawn: Use): boolean {
-    const { mechanism, box } = drawn;
-    if (this.maxOf(drawn) === 0) return false;
-    if (mechanism === 'timeout') return box === this.struck;
-    if (mechanism !== 'rate-limit') return true;
-    return this.routes.some(({ traffic, stops }) => traffic.mayWait && stops.some((stop) => stop.box === box));
+    return this.maxOf(drawn) > 0 && (MECHANISMS[drawn.mechanism].isMeant?.(this.placementOf(drawn.box)) ?? true);
+  }
+
+  private placementOf(box: Component): Placement {
+    const { routes, numbers } = this;
+    const allowed = Object.entries<Amount | boolean>(this.targetsAt(box)[0]?.allows ?? {});
+    return {
+      allows: Object.fromEntries(
+        allowed.map(([id, most]) => [id, typeof most === 'boolean' ? Number(most) : numbers.of(most)]),
+      ),
+      scalesOut: this.scalesOut(box),
+      isStruck: box === this.struck,
+      getsDeferrableWork: routes.some(
+        ({ traffic, stops }) => traffic.mayWait && stops.some((stop) => stop.box === box),
+      ),
+      mayCopyLocally: routes.some(mayCopyLocally),
+    };
   }
 
   private scalesOut(box: Component): boolean {

@@ -4,6 +4,8 @@ import { SECOND } from '../../../engine/sim/time.ts';
 import { listed } from '../../../shared/util/text.ts';
 import type { Span, Trial } from '../../report/trial.ts';
 import { about, duration, percent } from '../../report/words.ts';
+import { growthOf } from '../../report/backlog.ts';
+import { judge, type ServiceLevel } from '../../run/goals.ts';
 import type { Traffic } from './challenge.ts';
 import type { Numbers } from './numbers.ts';
 
@@ -19,87 +21,110 @@ export function patienceOf({ goals }: Traffic, numbers: Numbers): number {
   return Math.max(MIN_PATIENCE, 2 * numbers.of(goals.p99 ?? 0));
 }
 
-const seconds = (value: number): string => duration(value * SECOND);
-
 /** The id of the box that counts an operation's finished writes. A queue accepts more than gets done. */
 export function counterId({ name }: Traffic): string {
   return `counter ${name}`;
 }
 
-/** Boxes without a stated limit take no time, so a time that meets its goal would flatter the design. */
-const LEVELS = {
-  errors: {
-    goal: (limit: number) => `errors below ${percent(limit)}`,
-    met: (limit: number) => `errors stayed below ${percent(limit)}`,
-    missed: (value: number) => `${percent(value)} of requests failed or timed out`,
-  },
-  p99: {
-    goal: (limit: number) => `p99 below ${seconds(limit)}`,
-    met: (limit: number) => `p99 stayed below ${seconds(limit)}`,
-    missed: (value: number) => (value === Infinity ? 'no request succeeded' : `p99 was ${seconds(value)}`),
-  },
-  rate: {
-    goal: (limit: number) => `at least ${about(limit, 3)} completed a second`,
-    met: (_limit: number, value: number) => `${about(value)} were completed a second`,
-    missed: (value: number) => `only ${about(value)} were completed a second`,
-  },
-  done: {
-    goal: (limit: number) => `done within ${seconds(limit)}`,
-    met: (limit: number) => `work was done within ${seconds(limit)}`,
-    missed: (value: number) => `work was still pending after ${seconds(value)}`,
-  },
-};
+/** Only a challenge has a load that is fixed, so only there can a goal ask for a rate. */
+interface Throughput {
+  readonly kind: 'throughput';
+  readonly atLeast: number;
+}
 
-type Level = keyof typeof LEVELS;
+/** An operation's goals about many requests, as a drawing would state them. */
+function levelsOf({ name: request, goals }: Traffic, numbers: Numbers): readonly (ServiceLevel | Throughput)[] {
+  const { errors, p99, rate, done } = goals;
+  return [
+    errors !== undefined && ({ kind: 'errors', below: numbers.of(errors), request } as const),
+    p99 !== undefined && ({ kind: 'latency', percentile: 99, below: numbers.of(p99) * SECOND, request } as const),
+    rate !== undefined && ({ kind: 'throughput', atLeast: numbers.of(rate) } as const),
+    done !== undefined && ({ kind: 'done', below: numbers.of(done) * SECOND, request } as const),
+  ].filter((goal) => goal !== false);
+}
 
-function levelsOf({ goals }: Traffic, numbers: Numbers): readonly { level: Level; limit: number }[] {
-  return (Object.keys(LEVELS) as Level[]).flatMap((level) => {
-    const amount = goals[level];
-    return amount === undefined ? [] : { level, limit: numbers.of(amount) };
-  });
+/** Boxes without a stated limit take no time, so a time that meets its goal would flatter the design, and isn't told. */
+function wordsFor(goal: ServiceLevel | Throughput, value = 0): Record<'asked' | 'met' | 'missed', string> {
+  switch (goal.kind) {
+    case 'errors':
+      return {
+        asked: `errors below ${percent(goal.below)}`,
+        met: `errors stayed below ${percent(goal.below)}`,
+        missed: `${percent(value)} of requests failed or timed out`,
+      };
+    case 'latency':
+      return {
+        asked: `p${goal.percentile} below ${duration(goal.below)}`,
+        met: `p${goal.percentile} stayed below ${duration(goal.below)}`,
+        missed: value === Infinity ? 'no request succeeded' : `p${goal.percentile} was ${duration(value)}`,
+      };
+    case 'throughput':
+      return {
+        asked: `at least ${about(goal.atLeast, 3)} completed a second`,
+        met: `${about(value)} were completed a second`,
+        missed: `only ${about(value)} were completed a second`,
+      };
+    case 'done':
+      return {
+        asked: `done within ${duration(goal.below)}`,
+        met: `work was done within ${duration(goal.below)}`,
+        missed: `work was still pending after ${duration(value)}`,
+      };
+  }
 }
 
 /** An operation's goals in words. Empty for one that only adds load. */
 export function tellGoals(traffic: Traffic, numbers: Numbers): readonly string[] {
-  const levels = levelsOf(traffic, numbers).map(({ level, limit }) => LEVELS[level].goal(limit));
+  const levels = levelsOf(traffic, numbers).map((goal) => wordsFor(goal).asked);
   const goals = [...levels, ...(traffic.goals.kept ? ['no confirmed write lost'] : [])];
   return goals.length === 0 ? [] : [`“${traffic.name}”: ${listed(goals)}`];
 }
 
 /** Measures an operation's goals, and names the first miss, or else all. @param span in which requests count */
 export function measure(traffic: Traffic, numbers: Numbers, trial: Trial, span: Span): readonly Measurement[] {
-  const kind = trial.plan.requests.findIndex(({ name }) => name === traffic.name);
-  const users = experienceOf(trial.users(span), kind);
-  const succeeded = users.requests * (1 - users.errors);
+  const levels = levelsOf(traffic, numbers).map((goal) => {
+    const { value, isMet } = judgeLevel(goal, traffic, trial, span);
+    return { isMet, ...wordsFor(goal, value) };
+  });
+  const miss = levels.find(({ isMet }) => !isMet);
+  const seen = miss ? `${miss.missed} (goal: ${miss.asked})` : listed(levels.map(({ met }) => met));
+  return levels.length === 0 ? [] : [{ isMet: !miss, sentence: `For “${traffic.name}”, ${seen}.` }];
+}
+
+function judgeLevel(goal: ServiceLevel | Throughput, traffic: Traffic, trial: Trial, span: Span) {
+  // Work that is late counts whenever it was made.
+  if (goal.kind === 'done') return judge(trial.design, goal, trial.everywhere([0, trial.now]));
+  const { requests, errors } = experienceOf(trial.users(span), kindOf(traffic, trial));
+  const succeeded = requests * (1 - errors);
+  if (goal.kind !== 'throughput') {
+    // Without a single answer there is nothing to measure, which must not pass.
+    if (succeeded === 0) return { value: goal.kind === 'errors' ? 1 : Infinity, isMet: false };
+    return judge(trial.design, goal, trial.users(span));
+  }
   const counter = trial.plan.parts.find(({ box }) => box.id === counterId(traffic));
   // A job's writes count however long they have waited.
   const answered = counter && traffic.from !== undefined ? Infinity : succeeded / (span[1] - span[0]);
-  const values: Record<Level, number> = {
-    errors: succeeded > 0 ? users.errors : 1,
-    p99: succeeded > 0 ? users.percentile(99) / SECOND : Infinity,
-    rate: Math.min(answered, counter ? trial.mean(counter, 'arrivals', span) : Infinity),
-    done: oldestIn(trial.everywhere([0, trial.now]), kind) / SECOND,
-  };
-  const levels = levelsOf(traffic, numbers);
-  const missed = levels.find(({ level, limit }) => (level === 'rate' ? values.rate < limit : values[level] >= limit));
-  const seen = missed
-    ? [LEVELS[missed.level].missed(values[missed.level])]
-    : levels.map(({ level, limit }) => LEVELS[level].met(limit, values[level]));
-  const goal = missed ? ` (goal: ${LEVELS[missed.level].goal(missed.limit)})` : '';
-  return levels.length === 0 ? [] : [{ isMet: !missed, sentence: `For “${traffic.name}”, ${listed(seen)}${goal}.` }];
+  const value = Math.min(answered, counter ? trial.mean(counter, 'arrivals', span) : Infinity);
+  return { value, isMet: value >= goal.atLeast };
 }
 
-/** How many seconds older the oldest work has to get each second, before we call it growth and not chance. */
-const MIN_GROWTH = 0.08;
+function kindOf({ name }: Traffic, trial: Trial): number {
+  return trial.plan.requests.findIndex((request) => request.name === name);
+}
 
 /** A miss if an operation's backlog keeps growing. Under a load without end, that passes any deadline after the run. */
-export function measureGrowth({ name, goals }: Traffic, trial: Trial): readonly Measurement[] {
-  if (goals.done === undefined) return [];
-  const kind = trial.plan.requests.findIndex((request) => request.name === name);
-  const quarter = trial.now / 4;
-  const ageIn = (place: number): number =>
-    oldestIn(trial.everywhere([place * quarter, (place + 1) * quarter]), kind) / SECOND;
-  const grows = [2, 3].every((place) => ageIn(place) - ageIn(place - 1) > MIN_GROWTH * quarter);
-  const sentence = `For “${name}”, the backlog kept growing, and was ${seconds(ageIn(3))} behind at the end of the run.`;
+export function measureGrowth(traffic: Traffic, numbers: Numbers, trial: Trial): readonly Measurement[] {
+  if (traffic.goals.done === undefined) return [];
+  // It can wait at any box and among other operations, so its size comes from its age, by Little's law.
+  const [interval, arrivals] = [trial.now / 4, numbers.of(traffic.rate)];
+  const ages = [1, 2, 3].map((quarter) =>
+    oldestIn(trial.everywhere([quarter * interval, (quarter + 1) * interval]), kindOf(traffic, trial)),
+  );
+  const sizes = ages.map((age) => (arrivals * age) / SECOND);
+  // One slow request can raise one age, but not two in a row.
+  const grows = [sizes.slice(0, 2), sizes.slice(1)].every(
+    (pair) => growthOf({ sizes: pair, interval, arrivals, scale: trial.scale }) > 0,
+  );
+  const sentence = `For “${traffic.name}”, the backlog kept growing, and was ${duration(ages[2]!)} behind at the end of the run.`;
   return grows ? [{ isMet: false, sentence }] : [];
 }

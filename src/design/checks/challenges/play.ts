@@ -3,11 +3,11 @@ import { NO_BOX, SOMETHING_ELSE, type ChallengeResult } from '../../../shared/co
 import { listed } from '../../../shared/util/text.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
 import { SATURATED, Trial } from '../../report/trial.ts';
-import { about, duration, percent } from '../../report/words.ts';
+import { percent } from '../../report/words.ts';
 import { Binding } from './binding.ts';
 import type { ChallengeInput } from './challenge.ts';
 import { measure, measureGrowth, type Measurement } from './goals.ts';
-import { MECHANISMS } from './mechanisms.ts';
+import { MECHANISMS } from '../mechanisms.ts';
 import { playbackOf, tellIncident } from './playback.ts';
 import { Testbed, usersId } from './testbed.ts';
 import { obstacleIn } from './setup.ts';
@@ -48,7 +48,7 @@ function run(binding: Binding): ChallengeResult {
   ];
   const isEndless = !challenge.incident && challenge.traffic.every(({ seconds }) => seconds === undefined);
   if (isEndless && measurements.every(({ isMet }) => isMet))
-    measurements.push(...challenge.traffic.flatMap((traffic) => measureGrowth(traffic, trial)));
+    measurements.push(...challenge.traffic.flatMap((traffic) => measureGrowth(traffic, numbers, trial)));
   const missed = measurements.filter(({ isMet }) => !isMet);
   const held = missed.length === 0;
   const fact = [
@@ -79,9 +79,9 @@ function tellBasis({ targets }: Binding): string {
   return `We ran only the paths to ${boxes}, with the stated limits.`;
 }
 
-/** Never calling a dependency would contain any failure of it, so a guard has to let a normal day's calls through. */
+/** A guard of the box that the incident strikes has to let a normal day's calls through. */
 function checkGuards(binding: Binding): readonly Measurement[] {
-  const { struck, routes, numbers } = binding;
+  const { struck, routes, numbers, uses } = binding;
   const seconds = struck && binding.capacityOf(struck).seconds;
   if (!struck || seconds === undefined) return [];
   const callers = routes.filter(({ stops }) => stops.some(({ box }) => box === struck));
@@ -89,13 +89,11 @@ function checkGuards(binding: Binding): readonly Measurement[] {
     (sum, { traffic }) => sum + numbers.of(traffic.rate) * (1 - numbers.of(traffic.hitRate ?? 0)),
     0,
   );
-  const problems = [
-    (binding.valueOf('timeout', struck) ?? Infinity) <= seconds * SECOND &&
-      `Your timeout also cuts off healthy calls, which take ${duration(seconds * SECOND)}.`,
-    (binding.valueOf('bulkhead', struck) ?? Infinity) < rate * seconds &&
-      `Your bulkhead also rejects healthy calls: a normal day has ${about(rate * seconds)} in flight.`,
-  ];
-  return problems.flatMap((sentence) => (sentence ? { isMet: false, sentence } : []));
+  const healthy = { time: seconds * SECOND, inFlight: rate * seconds };
+  return uses.flatMap(({ mechanism, box, value }) => {
+    const sentence = box === struck && MECHANISMS[mechanism].objectionTo?.(value, healthy);
+    return sentence ? { isMet: false, sentence } : [];
+  });
 }
 
 /** Single writes can only be followed in an exact run, so this one has a trickle of them. */

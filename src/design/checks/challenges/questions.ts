@@ -12,7 +12,7 @@ import { KINDS, settingsOf } from '../../run/kinds.ts';
 import { affirms } from '../../drawing/model/mentions.ts';
 import { titleOf, type Component, type DesignModel } from '../../drawing/model/model.ts';
 import type { Choice, Option, Target } from './challenge.ts';
-import { MECHANISMS, parseAmount, type Use } from './mechanisms.ts';
+import { MECHANISMS, parseAmount, type Use } from '../mechanisms.ts';
 import { meets } from './needs.ts';
 import { roleIn } from './roles.ts';
 

@@ -15,7 +15,7 @@ import { duration } from '../../report/words.ts';
 import { Binding } from './binding.ts';
 import type { ChallengeInput } from './challenge.ts';
 import { tellGoals } from './goals.ts';
-import { MECHANISMS, parseAmount, tellUse } from './mechanisms.ts';
+import { MECHANISMS, parseAmount, tellUse } from '../mechanisms.ts';
 import { optionFor } from './questions.ts';
 
 export function setUpChallenge(input: ChallengeInput): ChallengeSetup {

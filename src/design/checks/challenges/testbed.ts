@@ -6,7 +6,9 @@ import type { Arrow, Box, Design, RequestKind } from '../../run/design.ts';
 import type { Kind } from '../../run/kinds.ts';
 import { SETTINGS, type Settings } from '../../run/settings.ts';
 import { MILLISECOND, SECOND, type Micros } from '../../../engine/sim/time.ts';
+import type { MechanismId } from '../../../shared/contract/challenge.ts';
 import type { Component } from '../../drawing/model/model.ts';
+import { MECHANISMS, settingsFor } from '../mechanisms.ts';
 import { drawnConcurrency, mayCopyLocally, type Binding } from './binding.ts';
 import type { Traffic } from './challenge.ts';
 import { counterId, patienceOf } from './goals.ts';
@@ -91,17 +93,21 @@ export class Testbed {
   }
 
   private boxFor(box: Component): Box {
-    const { binding } = this;
-    const { rate, keyRate } = binding.capacityOf(box);
+    const { rate, keyRate } = this.binding.capacityOf(box);
     const kind = this.kindOf(box);
+    const limits = { ...this.unlimited(kind), ...this.threadsOf(box), ...this.limitsOf(box), ...this.standbyOf(box) };
+    // Work beyond a rate waits in the caller's line, so only that part of an outside service is the candidate's.
+    const isOwn = box.role !== 'outside service' || rate !== undefined;
+    const uses = this.binding.uses.filter((use) => {
+      const { place, isGlobal } = MECHANISMS[use.mechanism];
+      return isGlobal ? isOwn : use.box === box && place !== 'call';
+    });
     return {
       id: box.id,
       label: box.name,
       kind,
-      settings: { ...this.unlimited(kind), ...this.threadsOf(box), ...this.limitsOf(box), ...this.standbyOf(box) },
-      // Work beyond a rate waits in the caller's line, which it can reorder even for an outside service.
-      prioritizes: this.hasPriority && (box.role !== 'outside service' || rate !== undefined),
-      ...(keyRate !== undefined && { keyLimit: { rate: keyRate, parts: binding.valueOf('split', box) ?? 1 } }),
+      settings: { ...limits, ...settingsFor(uses) },
+      ...(keyRate !== undefined && { keyRate }),
     };
   }
 
@@ -131,7 +137,7 @@ export class Testbed {
     const stops = binding.stops.filter((stop) => stop.box === box);
     const isAwaited = box.role === 'server' && box !== binding.struck && stops.some(({ buffer }) => !buffer);
     const workers = isAwaited && threads !== undefined ? binding.numbers.of(threads) : drawnConcurrency(stops[0]!);
-    return workers === undefined ? {} : { servers: 1, workers, blocking: !binding.valueOf('non-blocking', box) };
+    return workers === undefined ? {} : { servers: 1, workers, blocking: true };
   }
 
   /** All servers of a box share one line, so they run as one large server. */
@@ -176,10 +182,6 @@ export class Testbed {
     if (box !== struck || !replication || replication === 'none') return {};
     const failover = numbers.of(challenge.incident!.seconds) * SECOND;
     return { replicas: 1, replicaReads: false, synchronous: replication === 'synchronous', lag: SECOND, failover };
-  }
-
-  private get hasPriority(): boolean {
-    return this.binding.uses.some(({ mechanism }) => mechanism === 'priority');
   }
 
   /** In seconds, while nothing is broken. */
@@ -235,7 +237,8 @@ export class Testbed {
     const { box, buffer, caller } = stop;
     const limitOf = (each: Component): number | undefined => this.binding.valueOf('rate-limit', each);
     if (!buffer) {
-      const rateLimit = this.isExempt(traffic) || stops.some((each) => each.buffer === box) ? undefined : limitOf(box);
+      const rateLimit =
+        this.isSpared(traffic, 'rate-limit') || stops.some((each) => each.buffer === box) ? undefined : limitOf(box);
       return rateLimit === undefined ? [] : [this.addHidden(`limiter ${box.id}`, box, 'service', { rateLimit })];
     }
     if (buffer !== caller?.box) return [];
@@ -253,9 +256,10 @@ export class Testbed {
     ];
   }
 
-  /** Whether limits are meant for another operation. */
-  private isExempt({ mayWait }: Traffic): boolean {
-    return !mayWait && this.binding.challenge.traffic.some((other) => other.mayWait);
+  /** Whether a mechanism is meant for another operation. */
+  private isSpared({ mayWait }: Traffic, mechanism: MechanismId): boolean {
+    const isUrgent = !mayWait && this.binding.challenge.traffic.some((other) => other.mayWait);
+    return isUrgent && MECHANISMS[mechanism].sparesUrgentWork === true;
   }
 
   private callTo({ box, caller, buffer }: Stop, traffic: Traffic): Partial<Arrow> {
@@ -264,14 +268,12 @@ export class Testbed {
     const isDotted = binding.model.connections.some(
       ({ from, to, waits }) => from === caller.box.id && to === box.id && !waits,
     );
-    const timeout = binding.valueOf('timeout', box) ?? (buffer ? this.redelivery : NEVER);
+    const uses = binding.uses.filter(
+      (use) => use.box === box && MECHANISMS[use.mechanism].place === 'call' && !this.isSpared(traffic, use.mechanism),
+    );
     return {
       waits: !(isDotted && this.tracksLoss),
-      settings: { timeout, breaker: binding.valueOf('breaker', box) !== undefined },
-      containment: {
-        bulkhead: this.isExempt(traffic) ? Infinity : (binding.valueOf('bulkhead', box) ?? Infinity),
-        hasFallback: binding.valueOf('fallback', box) !== undefined,
-      },
+      settings: { timeout: buffer ? this.redelivery : NEVER, ...settingsFor(uses) },
     };
   }
 
@@ -292,13 +294,8 @@ export class Testbed {
 
   private addHidden(id: string, host: Component, kind: Kind, settings: Partial<Settings>): string {
     this.hosts.set(id, host.id);
-    this.boxes.set(id, {
-      id,
-      label: host.name,
-      kind,
-      settings: { ...this.unlimited(kind), ...settings },
-      prioritizes: this.hasPriority,
-    });
+    const global = settingsFor(this.binding.uses.filter(({ mechanism }) => MECHANISMS[mechanism].isGlobal));
+    this.boxes.set(id, { id, label: host.name, kind, settings: { ...this.unlimited(kind), ...settings, ...global } });
     return id;
   }
 }

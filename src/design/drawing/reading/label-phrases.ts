@@ -73,6 +73,7 @@ const PLAINLY: Readonly<Partial<Record<SettingName, RegExp>>> = {
   size: /size|payload/i,
   callShare: /^(?:only )?for\b/i,
   writeBehind: /behind|write-?back/i,
+  priority: /strict|by|queue/i,
   rate: NEVER,
   // In a label, this is nearly always a limit for each user.
   rateLimit: NEVER,
@@ -161,6 +162,8 @@ function statementOf(words: string, subject: Subject, place: Subject, isAlone: b
   const setting = settingIn(words, subject);
   const name = Object.keys(setting?.stated ?? {})[0] as SettingName | undefined;
   if (!name || PLAINLY[name]?.test(words) === false) return undefined;
+  // On a box, it doesn't say which call can fail.
+  if (name === 'fallback') return subject === 'arrow' ? setting : undefined;
   if (name === 'synchronous')
     return /repl|standby|commit/i.test(words) || (isAlone && !isOnArrow) ? setting : undefined;
   if (name !== 'time') return setting;

@@ -63,7 +63,7 @@ export class LabelSettings {
     // A box that calls nobody says how it is called: "Stripe (idempotency key)". One that stores keys serves all calls.
     if (this.leaving(id).length === 0 && KINDS[kind].behavior !== 'users')
       for (const { words, statement } of phrasesIn(label, [{ subject: 'arrow' }]).found) {
-        if (statement.stated.size !== undefined) continue;
+        if (statement.stated.size !== undefined || isStandIn(words, statement, kind)) continue;
         const isForAll = statement.stated.idempotencyKey === true && KINDS[kind].behavior !== 'server';
         for (const arrow of this.entering(id)) this.add(isForAll ? arrow.from : keyOf(arrow), statement, source(words));
         taken.add(words);
@@ -92,6 +92,7 @@ export class LabelSettings {
     const refused: string[] = [];
     for (const { owner, words, statement } of found) {
       if (statement.stated.synchronous !== undefined && isStore(from.subject)) continue;
+      if (isStandIn(words, statement, to.subject)) continue;
       if (statement.stated.callShare !== undefined && this.weighed.has(label)) continue;
       const used = callSettingsUsedBy(from.subject as Kind);
       if (owner.subject === 'arrow' && !namesIn(statement).some((name) => used.includes(name))) {
@@ -160,6 +161,11 @@ export class LabelSettings {
   private entering(id: string): readonly Pick<Edge, 'from' | 'to'>[] {
     return this.calls.flatMap(({ arrow }) => (arrow?.to === id ? arrow : []));
   }
+}
+
+/** "Fallback" at a store usually says that it stands in for a cache, and not that requests can do without it. */
+function isStandIn(words: string, { stated }: Statement, callee: Subject): boolean {
+  return stated.fallback === true && isStore(callee) && !/open/i.test(words);
 }
 
 const unitOf = (words: string): string => quantityIn(words.replace(/^x/, ''))?.unit ?? '';

@@ -20,6 +20,7 @@ const OF_A_FLEET: readonly Ceiling['resource'][] = ['cpu', 'threads', 'bandwidth
 const ADVICE: Readonly<Record<Limit['resource'], readonly [title: string, advice: string]>> = {
   primary: ['The single primary', 'Shard it, or send it less.'],
   partitions: ['The partition count', 'Add partitions.'],
+  bulkhead: ['The bulkhead', 'Raise it, or make the calls faster.'],
   'hot key': ['The hot key', 'Split the key, or cache its reads and batch its writes.'],
   'row lock': ['The hot row', 'Split the row, or batch its updates.'],
   'message groups': ['The order of messages', 'Use a message group for each key that needs an order.'],

@@ -14,6 +14,7 @@ export interface Limit {
     | 'cpu'
     | 'threads'
     | 'connections'
+    | 'bulkhead'
     | 'bandwidth'
     | 'primary'
     | 'partitions'
@@ -65,7 +66,8 @@ export function limitsOf(box: Loaded, all: readonly Loaded[]): readonly Limit[] 
   if (behavior === 'users') return [];
   if (drawn.service === 'SQS FIFO') return fifoLimits(box);
   if (behavior === 'queue') return [...partitionLimits(box), ...readerLimits(box, all), ...quotas(box)];
-  if (behavior === 'server') return [...serverLimits(box, all), ...rateLimits(box), ...quotas(box)];
+  if (behavior === 'server')
+    return [...serverLimits(box, all), ...bulkheads(box, all), ...rateLimits(box), ...quotas(box)];
   if (KINDS[drawn.kind].isManaged) return [...partitionLimits(box), ...quotas(box)];
   return [...(hasPrimary(box.part) ? primaryLimits(box) : clusterLimits(box)), ...rowLocks(box)];
 }
@@ -137,6 +139,15 @@ function serverLimits(box: Loaded, all: readonly Loaded[]): readonly Limit[] {
     of('bandwidth', total(traffic.bytes), bandwidth, 'of bandwidth'),
     pools,
   ].flat();
+}
+
+function bulkheads({ part, traffic }: Loaded, all: readonly Loaded[]): readonly Limit[] {
+  return [...traffic.inFlight].flatMap(([to, calls]): Limit | [] => {
+    const { bulkhead } = part.callees.get(to)!;
+    if (bulkhead === Infinity) return [];
+    const statement = `${part.box.label} has ${about(calls)} calls to ${all[to]!.part.box.label} in flight, and its bulkhead allows ${about(bulkhead)}.`;
+    return { resource: 'bulkhead', utilization: calls / bulkhead, remedy: 'quota', statement };
+  });
 }
 
 function rateLimits({ part, traffic }: Loaded): readonly Limit[] {

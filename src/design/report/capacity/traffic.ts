@@ -16,7 +16,7 @@ export interface Rates {
 }
 
 export interface Traffic extends Rates {
-  /** The calls for the hottest key, which all land on one server or partition. */
+  /** The calls for the hottest key, or for one of its parts, which all land on one server or partition. */
   readonly hot: Rates;
   /** Bytes a second that pass through it. */
   readonly bytes: Rates;
@@ -152,7 +152,8 @@ class Flow {
         // The calls of a fan-out are for different keys.
         const hot = stream.hot * call.share;
         traffic[to]![field] += rate;
-        if (!KINDS[plan.parts[to]!.box.kind].ignoresKeys) traffic[to]!.hot[field] += hot;
+        const { box, settings } = plan.parts[to]!;
+        if (!KINDS[box.kind].ignoresKeys) traffic[to]!.hot[field] += hot / settings.keySplit;
         traffic[to]!.bytes[field] += rate * plan.parts[to]!.bytes[kind]!;
         own.calls.set(to, (own.calls.get(to) ?? 0) + rate);
         if (waits) own.inFlight.set(to, (own.inFlight.get(to) ?? 0) + (made * this.timeOf(part, call)) / SECOND);

@@ -60,7 +60,7 @@ export class Cache extends Station {
   protected assign(from: NodeId, call: Call): Job {
     const { lost } = this.state;
     const { servers, replicas } = this.settings;
-    const { key } = call.request;
+    const key = this.partitionKeyOf(call.request);
     const arrivedAt = this.context.now();
     const hasMoved = key % servers < lost && replicas === 0 && this.isNoticed(key % servers) && this.isReachable;
     const server = hasMoved ? lost + (Math.floor(key / servers) % (servers - lost)) : key % servers;

@@ -4,7 +4,6 @@ import { RetryBudget } from '../../../engine/queueing/retry-budget.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
 import { Stateful, type Parts } from '../../../engine/sim/stateful.ts';
 import { SECOND, type Micros } from '../../../engine/sim/time.ts';
-import type { Containment } from '../design.ts';
 import { KINDS } from '../kinds.ts';
 import type { ArrowSecond } from '../measurements.ts';
 import { NO_DATA, type Call, type Reply, type ReplyStatus } from '../messages.ts';
@@ -13,6 +12,7 @@ import { Gauge } from '../../../engine/queueing/gauge.ts';
 import type { Progress } from './job.ts';
 import { Pool } from '../../../engine/queueing/pool.ts';
 import type { Site } from './site.ts';
+import { Bulkhead } from './bulkhead.ts';
 
 export interface Attempt {
   readonly call: Call;
@@ -46,10 +46,11 @@ export class Callee extends Stateful {
     timeouts: 0,
   };
   readonly node: NodeId;
-  readonly settings: CallSettings & Containment;
+  readonly settings: CallSettings;
   readonly pool: Pool<number> | undefined;
   private readonly site: Site;
   private readonly breaker: Breaker;
+  private readonly bulkhead: Bulkhead | undefined;
   private readonly budget: RetryBudget;
   private readonly waiting: Gauge;
   private readonly patience: Micros;
@@ -71,13 +72,14 @@ export class Callee extends Stateful {
     this.breaker = new Breaker((note) => context.note({ ...note, callee: node }));
     this.budget = new RetryBudget(() => context.note({ note: 'budget-spent', callee: node }));
     this.waiting = new Gauge(context.now());
+    if (this.settings.bulkhead < Infinity) this.bulkhead = new Bulkhead(this.settings.bulkhead, site.scale, time);
     const connections = this.settings.pool * part.settings.servers;
     if (connections < Infinity) this.pool = new Pool(site, -1 - node, connections, time, (id) => this.connect(id));
   }
 
   protected override get parts(): Parts {
-    const { breaker, budget, waiting, pool } = this;
-    return { breaker, budget, waiting, pool: pool ? [pool] : [] };
+    const { breaker, budget, waiting, pool, bulkhead } = this;
+    return { breaker, budget, waiting, pool: pool ? [pool] : [], bulkhead: bulkhead ? [bulkhead] : [] };
   }
 
   /** Sends a call that nobody waits for. */
@@ -90,13 +92,14 @@ export class Callee extends Stateful {
   ask(call: Call, progress: Progress, isInDoubt: boolean): boolean {
     const { state, pool, settings } = this;
     const now = this.site.context.now();
-    if (state.attempts.size * this.site.scale >= (settings.bulkhead ?? Infinity)) return false;
+    if (this.bulkhead?.isFull(now)) return false;
     const generation = settings.breaker ? this.breaker.admit(now) : 0;
     if (generation === null) return false;
     if (call.attempt > 1) state.retries++;
     state.attempts.set(call.id, { call, progress, isInDoubt, madeAt: now, sentAt: pool ? null : now, generation });
     state.silentSince ??= now;
     this.waiting.add(1, now);
+    this.bulkhead?.enter(now);
     if (!state.hasTimer) this.setTimer(settings.timeout);
     if (pool) pool.enter(call.id);
     else this.tell(call);
@@ -181,6 +184,7 @@ export class Callee extends Stateful {
     const now = this.site.context.now();
     state.attempts.delete(attempt.call.id);
     this.waiting.add(-1, now);
+    this.bulkhead?.leave(now, outcome === 'yes' ? now - attempt.madeAt : undefined);
     if (attempt.sentAt !== null) this.pool?.leave(attempt.sentAt);
     if (settings.breaker) this.breaker.record(attempt.generation, outcome !== 'yes', now);
     if (outcome !== 'yes') state.failures++;

@@ -149,13 +149,19 @@ export class Caller extends Stateful {
 
   private choose({ options, standbys }: Step, { key }: Request): Hop {
     if (options.length === 1 && standbys.length === 0) return options[0]!;
-    const seemsAlive = ({ to }: Hop): boolean => this.byNode[to]!.seemsAlive();
-    const alive = options.filter(seemsAlive);
-    if (alive.length === 0) return standbys.find(seemsAlive) ?? this.site.context.random.pick(options)!;
+    // A balancer may have dozens of options and chooses for every request, so this allocates only if one is silent.
+    let alive = options;
+    let total = 0;
+    for (const hop of options) {
+      if (this.byNode[hop.to]!.seemsAlive()) total += hop.share;
+      else alive = alive.filter((other) => other !== hop);
+    }
     const { context, part } = this.site;
-    const point = ROUTE_BY_KEY.has(part.box.kind) ? pointOf(key, part.node) : context.random.next();
-    let left = point * alive.reduce((sum, { share }) => sum + share, 0);
-    return alive.find(({ share }) => (left -= share) < 0) ?? alive[0]!;
+    if (alive.length === 0)
+      return standbys.find(({ to }) => this.byNode[to]!.seemsAlive()) ?? context.random.pick(options)!;
+    let left = total * (ROUTE_BY_KEY.has(part.box.kind) ? pointOf(key, part.node) : context.random.next());
+    for (const hop of alive) if ((left -= hop.share) < 0) return hop;
+    return alive[0]!;
   }
 
   private onEnd(callee: Callee, attempt: Attempt, outcome: ReplyStatus, version: number): void {

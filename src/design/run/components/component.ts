@@ -69,12 +69,12 @@ export abstract class Component extends Actor<DesignMessage, DesignNote> {
   }
 
   onTimer(name: string): void {
+    if (name === 'second') return this.finishSecond();
     const [purpose, number] = name.split(' ');
     if (purpose === 'timeout') this.caller.callee(Number(number))!.onTimeout();
     else if (purpose === 'retry') this.caller.onBackoffOver(name);
     else if (purpose === 'replicate') this.caller.onLagOver(name);
     else if (purpose === 'outbox') this.caller.relays.get(Number(number))!.onPauseOver();
-    else this.finishSecond();
   }
 
   /** A connection has rested. The pools of connections have negative ids. */

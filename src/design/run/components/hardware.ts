@@ -22,7 +22,7 @@ export class Hardware extends Stateful {
     this.state = { servers: [...servers] };
     this.processors = queues(settings.cores < Infinity);
     this.links = queues(settings.bandwidth < Infinity && bytes.some((size) => size > 0));
-    this.keys = box.keyLimit ? [new FluidQueue(site.context.now())] : [];
+    this.keys = box.keyRate !== undefined ? [new FluidQueue(site.context.now())] : [];
   }
 
   protected override get parts(): Parts {
@@ -45,8 +45,8 @@ export class Hardware extends Stateful {
 
   /** @returns how long these calls for the hottest key wait for their turn */
   useHotKey(now: Micros, calls: number): Micros {
-    const { keyLimit } = this.site.part.box;
-    return keyLimit ? this.keys[0]!.add(now, SECOND / (keyLimit.rate * keyLimit.parts), calls) : 0;
+    const { box, settings } = this.site.part;
+    return this.keys[0]?.add(now, SECOND / (box.keyRate! * settings.keySplit), calls) ?? 0;
   }
 
   waitForCore(pool: number, now: Micros): Micros {

@@ -124,7 +124,13 @@ export class Queue extends Station {
   }
 
   protected assign(from: NodeId, call: Call): Job {
-    return { call, from, arrivedAt: this.context.now(), server: call.request.key % this.settings.servers, pool: 0 };
+    return {
+      call,
+      from,
+      arrivedAt: this.context.now(),
+      server: this.partitionKeyOf(call.request) % this.settings.servers,
+      pool: 0,
+    };
   }
 
   protected isLost({ server }: Job): boolean {
@@ -179,7 +185,7 @@ export class Queue extends Station {
 
   private enqueue(message: Message): void {
     const backlog = this.backlogs[message.subscription]!;
-    if (this.site.part.box.prioritizes) backlog.push(message, ({ request }) => message.request.kind < request.kind);
+    if (this.settings.priority) backlog.push(message, ({ request }) => message.request.kind < request.kind);
     else backlog.push(message);
   }
 

@@ -26,11 +26,11 @@ export class RateLimits extends Stateful {
   constructor(site: Site, partitions: number) {
     super();
     const { part, plan, scale } = site;
-    const { rateLimit, writeRateLimit, autoscaling } = part.settings;
+    const { rateLimit, writeRateLimit, autoscaling, keySplit } = part.settings;
     this.site = site;
     this.splits = autoscaling && part.behavior === 'store';
     this.hasWriteLimit = writeRateLimit < Infinity;
-    const sizes = this.splits ? [1, otherKeysOf(plan)] : new Array<number>(partitions).fill(1);
+    const sizes = this.splits ? [keySplit, otherKeysOf(plan)] : new Array<number>(partitions).fill(1);
     this.partitions = sizes.length;
     const limits = this.hasWriteLimit ? [rateLimit, writeRateLimit] : [rateLimit].filter(Number.isFinite);
     this.rates = limits.flatMap((limit) =>

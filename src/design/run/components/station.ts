@@ -148,6 +148,11 @@ export abstract class Station extends Component {
     return this.settings.queueLimit;
   }
 
+  /** What decides a request's server or partition. Requests are made at random, so their times pick a part of a split key. */
+  protected partitionKeyOf({ key, at }: Request): number {
+    return key === 0 ? at % this.settings.keySplit : key;
+  }
+
   /** A fan-out or a herd is one simulated call that does the work of many. */
   protected weightOf({ kind, herd = 1 }: Request): number {
     return this.site.part.inflow[kind]!.weight * herd;
@@ -164,7 +169,7 @@ export abstract class Station extends Component {
     else if (this.site.part.oversized[call.request.kind]) this.refuse(job, 'too large');
     else if (!this.limits.admit(job, weight)) this.refuse(job, 'rate limit');
     else if (pool.isFull && pool.waiting.length * this.site.scale >= this.queueLimit) this.refuse(job, 'queue full');
-    else if (this.site.part.box.prioritizes) pool.enter(job, (other) => call.request.kind < other.call.request.kind);
+    else if (this.settings.priority) pool.enter(job, (other) => call.request.kind < other.call.request.kind);
     else pool.enter(job);
   }
 

@@ -98,7 +98,7 @@ export class Store extends Station {
     const { scale } = this.site;
     const forRow =
       request.key === 0
-        ? hottest.add(now, time, scale)
+        ? hottest.add(now, time / this.settings.keySplit, scale)
         : others.add(now, time / this.otherRows, scale * this.weightOf(request));
     return Math.max(stalled, forRow);
   }
@@ -151,8 +151,10 @@ export class Store extends Station {
   }
 
   /** Requests are made at random, so their times spread them evenly. */
-  private partitionOf({ at, key }: Request): number {
-    return (KINDS[this.site.part.box.kind].ignoresKeys ? at : key) % this.settings.servers;
+  private partitionOf(request: Request): number {
+    return (
+      (KINDS[this.site.part.box.kind].ignoresKeys ? request.at : this.partitionKeyOf(request)) % this.settings.servers
+    );
   }
 
   private replicasOf(partition: number): number {

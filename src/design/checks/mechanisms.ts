@@ -1,0 +1,260 @@
+/**
+ * The mechanisms that a candidate can add in a challenge. An entry says all about one: its words, where it applies,
+ * and the setting that carries it into a run, on the whiteboard as in a challenge.
+ */
+import { MECHANISM_IDS, type MechanismId } from '../../shared/contract/challenge.ts';
+import { formatNumber } from '../../shared/util/numbers.ts';
+import { parseNumber } from '../../shared/util/quantity.ts';
+import type { Micros } from '../../engine/sim/time.ts';
+import { affirms, clausesOf } from '../drawing/model/mentions.ts';
+import type { Component, DesignModel } from '../drawing/model/model.ts';
+import { quantityIn } from '../drawing/reading/quantities.ts';
+import { parseValue } from '../drawing/reading/values.ts';
+import { about, duration } from '../report/words.ts';
+import { SETTINGS, type SettingName, type Settings } from '../run/settings.ts';
+
+/** A mechanism at a box. One that guards calls is at their callee. */
+export interface Use {
+  readonly mechanism: MechanismId;
+  readonly box: Component;
+  /** 1 if it has no number. A timeout is in microseconds. */
+  readonly value: number;
+}
+
+/** What a challenge says about one of its boxes. */
+export interface Placement {
+  /** The most that it allows of the mechanisms that change the answers. */
+  readonly allows: { readonly [Id in MechanismId]?: number };
+  /** Whether it has a limit for each server, and the candidate chooses their number. */
+  readonly scalesOut: boolean;
+  readonly isStruck: boolean;
+  /** Whether it gets an operation that may wait. */
+  readonly getsDeferrableWork: boolean;
+  /** Whether an in-process cache may answer an operation. */
+  readonly mayCopyLocally: boolean;
+}
+
+/** The calls to a box while nothing is broken. */
+export interface HealthyCalls {
+  readonly time: Micros;
+  readonly inFlight: number;
+}
+
+interface Mechanism {
+  readonly label: string;
+  /** The label of the list of its boxes. */
+  readonly where: string;
+  /** A target box, the calls to one, any box on a path, or only those that run the candidate's code. */
+  readonly place: 'target' | 'call' | 'path' | 'code';
+  /** Of its number. Missing if it has none. */
+  readonly unit?: string;
+  readonly cost: string;
+  /** How a label names it, even without a number. */
+  readonly words?: readonly string[];
+  /** The setting with which a drawing states it, and a run gets it. */
+  readonly setting?: SettingName;
+  /** Whether it switches that setting off. */
+  readonly isInverse?: boolean;
+  /** Whether it changes a challenge's capacities or routes, so that testbed.ts builds it instead of setting it. */
+  readonly isBuilt?: boolean;
+  /** Whether a challenge gives it to all boxes, wherever it was put. */
+  readonly isGlobal?: boolean;
+  /** Whether a challenge with an operation that may wait applies it only to that one. */
+  readonly sparesUrgentWork?: boolean;
+  /** The mechanism that needs no number of its own beside this one. */
+  readonly standsInFor?: MechanismId;
+  /** The most that applies at a box, or 0. By default, any number does. */
+  most?(placement: Placement): number;
+  /** Whether a box's setting means this mechanism. By default, it does. */
+  isStatedAt?(box: Component): boolean;
+  /** Whether a label that names it is about this challenge. By default, it is. */
+  isMeant?(placement: Placement): boolean;
+  /** Never calling a dependency would contain any failure of it, so a guard has to let healthy calls through. */
+  objectionTo?(value: number, calls: HealthyCalls): string | false;
+}
+
+/** Buckets that aren't the parts of a key. */
+const OTHER_BUCKETS = /\b(?:token|leaky|time|minute|hour|hourly|s3)[ -]buckets?/gi;
+
+const ON_CALLS = { where: 'On calls to', place: 'call' } as const;
+
+export const MECHANISMS: Readonly<Record<MechanismId, Mechanism>> = {
+  servers: {
+    label: 'Scale out',
+    where: 'At',
+    place: 'target',
+    unit: 'servers or shards',
+    cost: 'You pay for the servers between peaks too.',
+    setting: 'servers',
+    isBuilt: true,
+    most: ({ scalesOut, allows }) => (scalesOut ? (allows.servers ?? Infinity) : 0),
+  },
+  split: {
+    label: 'Split or copy the hot key',
+    where: 'In',
+    place: 'target',
+    unit: 'keys',
+    cost: 'Whatever needs the whole value has to visit every key.',
+    words: ['split', 'salt', 'salted', 'bucket', 'suffix', 'sharded counter'],
+    setting: 'keySplit',
+    most: ({ allows }) => allows.split ?? 0,
+  },
+  batch: {
+    ...ON_CALLS,
+    label: 'Batch',
+    unit: 'requests in one call',
+    cost: 'Requests wait for their batch, and a crash affects all of them.',
+    words: ['batch', 'batches', 'batched'],
+    isBuilt: true,
+    most: ({ allows }) => allows.batch ?? 0,
+  },
+  'local-copy': {
+    label: 'In-process cache',
+    where: 'At',
+    place: 'code',
+    cost: 'Each server can serve stale data until its copy is refreshed.',
+    words: ['local cache', 'local copy', 'in process', 'near cache', 'local evaluation'],
+    isBuilt: true,
+    most: ({ mayCopyLocally }) => Number(mayCopyLocally),
+  },
+  'rate-limit': {
+    label: 'Rate limit',
+    where: 'At',
+    place: 'path',
+    unit: 'req/s',
+    cost: 'What exceeds the rate limit waits or is rejected.',
+    words: ['admit', 'admission', 'waiting room', 'paced', 'rate limited', 'throttled'],
+    setting: 'rateLimit',
+    isBuilt: true,
+    sparesUrgentWork: true,
+    // That of a provider is its quota, and that of a store is for each partition.
+    isStatedAt: ({ role }) => role === 'server' || role === 'gateway',
+    isMeant: ({ getsDeferrableWork }) => getsDeferrableWork,
+  },
+  priority: {
+    label: 'Strict priority',
+    where: 'At',
+    place: 'path',
+    cost: 'Low-priority work can starve.',
+    words: ['strict priority', 'priority queue', 'by priority'],
+    setting: 'priority',
+    isGlobal: true,
+    standsInFor: 'rate-limit',
+  },
+  timeout: {
+    ...ON_CALLS,
+    label: 'Timeout',
+    unit: 'ms',
+    cost: 'A call that times out may still take effect.',
+    setting: 'timeout',
+    isMeant: ({ isStruck }) => isStruck,
+    objectionTo: (timeout, { time }) =>
+      timeout <= time && `Your timeout also cuts off healthy calls, which take ${duration(time)}.`,
+  },
+  breaker: {
+    ...ON_CALLS,
+    label: 'Circuit breaker',
+    cost: 'An open breaker also rejects calls that would succeed.',
+    setting: 'breaker',
+  },
+  bulkhead: {
+    ...ON_CALLS,
+    label: 'Bulkhead',
+    unit: 'concurrent calls in total',
+    cost: 'Calls beyond the bulkhead fail, even while threads are idle.',
+    words: ['bulkhead'],
+    setting: 'bulkhead',
+    sparesUrgentWork: true,
+    objectionTo: (size, { inFlight }) =>
+      size < inFlight && `Your bulkhead also rejects healthy calls: a normal day has ${about(inFlight)} in flight.`,
+  },
+  fallback: {
+    ...ON_CALLS,
+    label: 'Fallback',
+    cost: 'Users get a degraded answer, from code that rarely runs.',
+    words: ['fallback', 'falls back', 'fail open', 'fails open'],
+    setting: 'fallback',
+    most: ({ allows }) => allows.fallback ?? 0,
+  },
+  'non-blocking': {
+    label: 'Non-blocking I/O',
+    where: 'At',
+    place: 'code',
+    cost: 'Waiting requests still hold memory and sockets, which this run doesn’t limit.',
+    setting: 'blocking',
+    isInverse: true,
+  },
+};
+
+function isDuration(mechanism: MechanismId): boolean {
+  const { setting } = MECHANISMS[mechanism];
+  return setting !== undefined && SETTINGS[setting].unit === 'duration';
+}
+
+/** The settings with which a run gets these mechanisms. */
+export function settingsFor(uses: readonly Use[]): Partial<Settings> {
+  const entries = uses.flatMap(({ mechanism, value }) => {
+    const { setting, isInverse, isBuilt } = MECHANISMS[mechanism];
+    if (setting === undefined || isBuilt) return [];
+    const { unit, most } = SETTINGS[setting];
+    return [[setting, unit === 'switch' ? !isInverse : Math.min(value, most)] as const];
+  });
+  return Object.fromEntries(entries);
+}
+
+/** The number that was typed for a mechanism. Undefined unless the mechanism can have it. */
+export function parseAmount(mechanism: MechanismId, typed: string): number | undefined {
+  const { unit, setting } = MECHANISMS[mechanism];
+  if (unit === undefined) return 1;
+  const value = isDuration(mechanism) ? parseValue(setting!, typed) : parseNumber(typed);
+  return typeof value === 'number' && value >= 1 && Number.isFinite(value) ? Math.round(value) : undefined;
+}
+
+/** A mechanism at a box in words, such as "Timeout on calls to Stripe: 2 s". */
+export function tellUse({ mechanism, box, value }: Use): string {
+  const { label, where, unit } = MECHANISMS[mechanism];
+  const amount = isDuration(mechanism) ? duration(value) : `${formatNumber(value)} ${unit}`;
+  return `${label} ${where.toLowerCase()} ${box.name}${unit === undefined ? '' : `: ${amount}`}`;
+}
+
+/** What the drawing states for a box, and for the calls of these boxes to it. A number that it leaves out is NaN. */
+export function drawnUses(
+  box: Component,
+  callers: readonly Component[],
+  { design, source }: DesignModel,
+): readonly Use[] {
+  const isCall = ({ from, to }: { from: string; to: string }): boolean =>
+    to === box.id && callers.some(({ id }) => id === from);
+  const calls: Partial<Settings>[] = [
+    ...(design?.arrows.filter(isCall).map(({ settings }) => settings) ?? []),
+    ...callers.map(({ drawnSettings }) => drawnSettings),
+  ];
+  const labelOf = ({ id }: Component): string => source?.chart.nodes.get(id)?.label ?? '';
+  const own = [labelOf(box), ...(source?.chart.edges.filter(isCall).map(({ link }) => link.label) ?? [])];
+  return MECHANISM_IDS.flatMap((mechanism) => {
+    const { place } = MECHANISMS[mechanism];
+    const labels = place === 'target' || place === 'call' ? [...own, ...callers.map(labelOf)] : own;
+    const value =
+      statedIn(place === 'call' ? calls : [box.drawnSettings], mechanism, box) ?? amountIn(labels, mechanism);
+    return value === undefined || value === Infinity ? [] : { mechanism, box, value };
+  });
+}
+
+function statedIn(all: readonly Partial<Settings>[], mechanism: MechanismId, box: Component): number | undefined {
+  const { setting, isInverse, isStatedAt } = MECHANISMS[mechanism];
+  if (setting === undefined || isStatedAt?.(box) === false) return undefined;
+  const value = all.map((each) => (isInverse ? each[setting] === false : each[setting])).find(Boolean);
+  return value === undefined ? undefined : Number(value);
+}
+
+/** The number that labels give a mechanism: NaN if they only name it, and undefined if they don't. */
+export function amountIn(labels: readonly string[], mechanism: MechanismId): number | undefined {
+  const { words = [], unit } = MECHANISMS[mechanism];
+  const phrases = labels.flatMap((label) => label.split(/[\n;()]|, /));
+  const naming = phrases.filter((phrase) => affirms(clausesOf(phrase.replaceAll(OTHER_BUCKETS, '')), words));
+  if (naming.length === 0) return undefined;
+  if (unit === undefined) return 1;
+  // In "Batch worker x4", the number counts servers.
+  const quantities = naming.flatMap((phrase) => quantityIn(phrase.replace(/\b[x×] ?\d+/, '')) ?? []);
+  return quantities.find((each) => each.amount > 1 && ['count', 'rate'].includes(each.unit))?.amount ?? NaN;
+}
