@@ -34,6 +34,15 @@ Failures by test case:
 0 of 2 submissions pass.`,
     ));
 
+  it('give no score, not even zero, to a submission that a busy machine could not run', () => {
+    const pending = { ...grades, grades: [{ ...BROKEN, problem: 'Busy.', isPending: true }] };
+    assert.match(tableOf(pending), /Ben +\?\/4 +\? of 4\.5 points +Busy\.\n[^]*too busy: Ben\. Grade them again\.$/);
+    const [{ passed, points }] = JSON.parse(jsonOf(pending)).submissions;
+    assert.deepEqual([passed, points], [null, null]);
+    const page = feedbackOf(EXERCISE, pending.grades, new Set()).get('Ben.md');
+    assert.match(page, /^# Counter: Ben\n\nYour submission has no grade yet[^\d]*$/);
+  });
+
   it('have the first failure in full, unless its case is hidden', () => {
     assert.match(firstFailureOf(grades), /^First failure \(counts\):\n.*\n {2}Where: counter.ts:3\n[^]*Seed: 7$/);
     assert.equal(firstFailureOf({ ...grades, grades: [{ ...HOSTILE, cases: HOSTILE.cases.slice(1) }] }), undefined);
