@@ -68,14 +68,14 @@ async function* playScene(topic: string, { id, title, description, cards }: List
 /** The pictures after a puzzle's solution, without and with its fix. */
 async function* solvePuzzle(scene: Scene): AsyncIterable<string> {
   if (!scene.puzzle) return;
-  const { moves, solution } = scene.puzzle;
-  const { choose, seek } = await played(scene);
+  const { choose, seek, consult, view: first } = await played(scene);
+  const { solution } = scene.puzzle.level ? await consult({ choices: [] }) : scene.puzzle;
   const { horizon } = await choose({ choices: [...solution], isPaired: true });
   const { play, main, twin, cursor, violations: own } = await seek({ time: horizon });
   const { puzzle, sides } = play;
   const broken = own.filter(({ step }) => step <= cursor.step).map(({ title }) => title);
-  yield `\n### The solution: ${solution.map((move) => moves[move]!.label).join(' → ')}`;
-  yield `Moves: ${moves.map(({ label }) => label).join(' | ')}`;
+  yield `\n### The solution: ${puzzle.made.join(' → ')}`;
+  yield `Moves: ${first.play.puzzle.moves.map(({ label }) => label).join(' | ')}`;
   for (const [side, { main: view, broken: violations }] of [{ main, broken }, ...(twin ? [twin] : [])].entries()) {
     yield `${sides[side] ?? 'Your run'}:`;
     yield* describeView(view).map((line) => `  ${line}`);

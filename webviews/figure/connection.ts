@@ -4,6 +4,7 @@ import * as v from 'valibot';
 import { Change, changed } from '../../src/shared/contract/changes.ts';
 import { messageOf } from '../../src/shared/contract/errors.ts';
 import { PLAYER_METHODS } from '../../src/shared/contract/figure-methods.ts';
+import { Ruling } from '../../src/shared/contract/playground.ts';
 import { SimulationView, Waypoint, type SimulationContract } from '../../src/shared/contract/simulation.ts';
 import type { Panel } from '../kit/panel.tsx';
 import type { FigureProps } from './api.ts';
@@ -21,6 +22,7 @@ export async function connectFigure({ target, request }: FigureProps, closing: A
     if (!v.is(v.picklist(PLAYER_METHODS), method)) throw new Error('This only works in the simulator.');
     const answer = await request('askFigure', { target, method, params }, options);
     if (method === 'waypoints') return v.parse(v.array(Waypoint), answer);
+    if (method === 'consult') return v.parse(Ruling, answer);
     // The extension has validated the whole view.
     return (state.value = changed(state.peek(), v.parse(v.nullable(Change), answer)) as SimulationView);
   };

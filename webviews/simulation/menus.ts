@@ -1,4 +1,5 @@
 /** What a click on the picture offers: on a node, on a message, and on the gap between two servers. */
+import type { MoveView } from '../../src/shared/contract/playground.ts';
 import type { Action, MessageView, NodeView, TwinView } from '../../src/shared/contract/simulation.ts';
 import type { MenuItem } from '../kit/menu.tsx';
 import type { SimulationModel } from './model.ts';
@@ -47,7 +48,6 @@ export function menuOf(model: SimulationModel, target: Target, scope: Scope): Ta
     const node = nodes[target.id];
     return node && menu(node.name, nodeMenu(model, node, scope));
   }
-  if (!offersFaults(model)) return undefined;
   if (target.kind === 'message') {
     const message = messages.find(({ id }) => id === target.id);
     return (
@@ -58,6 +58,7 @@ export function menuOf(model: SimulationModel, target: Target, scope: Scope): Ta
       )
     );
   }
+  if (!offersFaults(model)) return undefined;
   const [left, right] = [nodes[target.left]?.name, nodes[target.right]?.name];
   const isCut = isCutAt(target, scope.run);
   const action = isCut ? ({ kind: 'heal' } as const) : cutAt(target, scope.run);
@@ -72,17 +73,13 @@ export function menuOf(model: SimulationModel, target: Target, scope: Scope): Ta
 export function nodeMenu(model: SimulationModel, node: NodeView, scope = ownScope(model)): readonly MenuItem[] {
   const { play } = model.view.value;
   if (model.isStill) return [];
-  if (play?.puzzle) {
-    const { moves, explanation } = play.puzzle;
-    return moves.flatMap(({ label, nodes, isOffered }, move) =>
-      explanation === null && isOffered && nodes.includes(node.id) ? { label, run: () => model.move(move) } : [],
-    );
-  }
+  if (play?.puzzle) return movesOf(model, ({ label, nodes }) => nodes.includes(node.id) && label);
   const actions = [...commandsOf(node), ...(offersFaults(model) ? faultsOf(model, node, scope) : [])];
   return [...actions.map(itemsOf(model, scope)), ...(scope.isTwin || model.isFigure ? [] : toolsFor(model, node))];
 }
 
 export function messageMenu(model: SimulationModel, { id }: MessageView, scope = ownScope(model)): readonly MenuItem[] {
+  if (model.view.value.play?.puzzle) return movesOf(model, ({ message }) => message?.id === id && message.label);
   if (!offersFaults(model)) return [];
   const item = itemsOf(model, scope);
   const hasTools = model.look.tools.value && !scope.isTwin;
@@ -100,6 +97,15 @@ export function messageMenu(model: SimulationModel, { id }: MessageView, scope =
 
 export function describeMessage(message: MessageView, nameOf: (id: number) => string): string {
   return `${message.label}, ${nameOf(message.from)} to ${nameOf(message.to)}`;
+}
+
+/** @param labelOf false for a move that doesn't belong in this menu */
+function movesOf(model: SimulationModel, labelOf: (move: MoveView) => string | false): readonly MenuItem[] {
+  const { moves, explanation } = model.view.value.play!.puzzle!;
+  return moves.flatMap((move, position) => {
+    const label = explanation === null && move.isOffered && labelOf(move);
+    return label === false ? [] : { label, run: () => model.move(position) };
+  });
 }
 
 function ownScope(model: SimulationModel): Scope {

@@ -21,7 +21,7 @@ import {
 } from '../../src/shared/contract/simulation.ts';
 import { withOwnCards } from '../../src/shared/contract/cards.ts';
 import type { ArrangedOperation } from '../../src/shared/contract/elements.ts';
-import type { PlayInput } from '../../src/shared/contract/playground.ts';
+import type { PlayInput, Ruling } from '../../src/shared/contract/playground.ts';
 import type { SearchOrder } from '../../src/shared/contract/search.ts';
 import { reducedMotion } from '../kit/motion.ts';
 import type { Panel } from '../kit/panel.tsx';
@@ -637,8 +637,7 @@ export class SimulationModel {
 
   /** Takes back the latest action or move. */
   undo(): void {
-    if (this.view.value.play?.puzzle)
-      return this.choose((input) => ({ ...input, choices: input.choices.slice(0, -1), isPaired: false }));
+    if (this.view.value.play?.puzzle) return this.keepMoves(-1);
     if (this.view.value.undoes !== undefined) this.rerun(() => this.panel.attempt('undo', null));
   }
 
@@ -654,12 +653,28 @@ export class SimulationModel {
 
   /** A second click may come before the first has had its effect, so the move is checked when its turn comes. */
   move(move: number): void {
+    const { label } = this.view.value.play!.puzzle!.moves[move]!;
     this.choose((input) => {
+      // An earlier click may have changed what is offered since.
       const { explanation, moves } = this.view.value.play!.puzzle!;
-      return explanation === null && moves[move]!.isOffered
+      return explanation === null && moves[move]?.label === label && moves[move].isOffered
         ? { ...input, choices: [...input.choices, move] }
         : undefined;
     });
+  }
+
+  /** Takes back a puzzle's later moves. @param count from the end, if it's negative */
+  keepMoves(count: number): void {
+    this.choose((input) => ({ ...input, choices: input.choices.slice(0, count), isPaired: false }));
+  }
+
+  showSolution(choices: readonly number[]): void {
+    this.choose((input) => ({ ...input, choices: [...choices], isShown: true }));
+  }
+
+  /** It takes a while, so it doesn't wait in the queue. */
+  consult(choices: readonly number[]): Promise<Ruling> {
+    return this.panel.request('consult', { choices: [...choices] }).catch(() => ({ kind: 'unknown' }));
   }
 
   /** Runs the scene again with other choices. @param change undefined leaves all as it is */

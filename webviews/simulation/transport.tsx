@@ -35,8 +35,9 @@ export function Transport({
   const atStart = useComputed(() => view.cursor.step === 0 && view.cursor.time === 0).value;
   const atHead = useComputed(() => view.cursor.step === view.head.step).value;
   const atEnd = useComputed(() => view.nextTime === null).value;
-  const undoes = useComputed(
-    () => view.play?.puzzle?.moves[view.play.input.choices.at(-1) ?? -1]?.label ?? view.undoes,
+  // Null for a puzzle's move, which is listed next to the picture.
+  const undoes = useComputed(() =>
+    view.play?.puzzle && view.play.input.choices.length > 0 ? null : view.undoes,
   ).value;
   const {
     tools: { value: tools },
@@ -114,7 +115,7 @@ export function Transport({
         <Button
           appearance="icon"
           aria-label="Undo"
-          title={undoes === undefined ? 'Undo (U)' : `Undo “${undoes}” (U)`}
+          title={undoes ? `Undo “${undoes}” (U)` : 'Undo (U)'}
           aria-disabled={undoes === undefined}
           onClick={() => undoes !== undefined && model.undo()}
         >

@@ -150,6 +150,14 @@ export class SceneRun<Message> implements Director {
     return strand;
   }
 
+  /** Takes an action now, as a strand would. @throws UserError if it's impossible */
+  perform(action: Action): void {
+    this.spend();
+    this.run.act(this.time, action);
+    this.look();
+    this.wake();
+  }
+
   /** Ends it at the present moment, before its time. */
   conclude(): void {
     if (!this.hasEnded) this.end(this.time);

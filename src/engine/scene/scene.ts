@@ -106,8 +106,10 @@ export interface Puzzle {
     | { readonly kind: 'violation'; readonly property: string }
     | { readonly kind: 'when' | 'finally'; readonly condition: Condition };
   readonly hints: readonly string[];
-  /** Positions in `moves`. */
+  /** Positions in `moves`; none for a level. */
   readonly solution: readonly number[];
+  /** Only for a puzzle that is played in turns. */
+  readonly level?: Level;
   readonly explanation: string;
   /** The system that withstands the learner's moves, and why. */
   readonly fix: {
@@ -115,6 +117,28 @@ export interface Puzzle {
     readonly parameters: Move['parameters'];
     readonly explanation: string;
   } | null;
+}
+
+export interface Level {
+  /** The fewest interventions that win. */
+  readonly par: number;
+  readonly allowances: readonly Allowance[];
+  /** Types of messages, and timers whose messages and their replies, can't be touched and don't end a turn. */
+  readonly ignored: readonly string[];
+  readonly nearMisses: readonly { readonly text: string; readonly condition: Condition }[];
+}
+
+export const FAULT_KINDS = ['drop', 'hold', 'duplicate', 'crash', 'restart', 'timeout'] as const;
+export type FaultKind = (typeof FAULT_KINDS)[number];
+
+/** Faults of which the player may cause so many. */
+export interface Allowance {
+  readonly kinds: readonly FaultKind[];
+  /** Types of messages, or names of timers; empty for all. */
+  readonly names: readonly string[];
+  /** Empty for all. A message counts at both of its ends. */
+  readonly nodes: readonly NodeId[];
+  readonly times: number;
 }
 
 export interface Move extends Option {

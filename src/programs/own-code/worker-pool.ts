@@ -53,6 +53,7 @@ export function createPoolFor(options: PoolOptions, programs: () => Programs): W
     judge: (history, judging) => threads().judge(history, judging),
     examineFlow: (text, effect) => threads().examineFlow(text, effect),
     assess: (submission, checks, onProgress) => threads().assess(submission, checks, onProgress),
+    rule: (scene, choices) => threads().rule(scene, choices),
     whatBreaks: (design, onProgress) => threads().whatBreaks(design, onProgress),
     compare: (one, other, onProgress) => threads().compare(one, other, onProgress),
     playback: (design, of) => threads().playback(design, of),

@@ -10,6 +10,7 @@ export const PLAYER_METHODS = [
   'actOnTwin',
   'undo',
   'choose',
+  'consult',
   'restart',
   'setDown',
 ] as const;

@@ -5,16 +5,20 @@ const index = v.pipe(v.number(), v.integer(), v.minValue(0));
 
 /** An attempt runs again after every move, so its length is limited. */
 export const MAX_MOVES = 40;
+/** In a level, each step is a choice, too. */
+export const MAX_CHOICES = 200;
 
 /** All that the reader has chosen. The runs are a function of it, so taking a move back only has to drop it. */
 export const PlayInput = v.object({
   preset: index,
   /** The position of each control, or the puzzle's moves in order. */
-  choices: v.pipe(v.array(index), v.maxLength(MAX_MOVES)),
+  choices: v.pipe(v.array(index), v.maxLength(MAX_CHOICES)),
   /** The side of the comparison that is shown; null if the scene's own run is neither. */
   side: v.nullable(index),
   /** Whether the other side is shown next to it. In a puzzle, that is the fixed system. */
   isPaired: v.boolean(),
+  /** Whether the choices are the referee's solution, and not the learner's. */
+  isShown: v.exactOptional(v.boolean()),
 });
 export type PlayInput = v.InferOutput<typeof PlayInput>;
 
@@ -29,8 +33,21 @@ export const ControlView = v.object({
 });
 export type ControlView = v.InferOutput<typeof ControlView>;
 
+export const MoveView = v.object({
+  ...OptionView.entries,
+  isOffered: v.boolean(),
+  /** Whether only a click on the picture offers it, and no button. */
+  isOnPicture: v.exactOptional(v.boolean()),
+  /** The message that it acts on, and what it's called in that message's menu. */
+  message: v.exactOptional(v.object({ id: index, label: v.string() })),
+});
+export type MoveView = v.InferOutput<typeof MoveView>;
+
 export const PuzzleView = v.object({
-  moves: v.array(v.object({ ...OptionView.entries, isOffered: v.boolean() })),
+  /** In a level, the first two are a step and playing to the end. */
+  moves: v.array(MoveView),
+  /** The moves so far that count toward par. */
+  made: v.array(v.string()),
   par: index,
   hints: v.array(v.string()),
   /** Why the last move, or a part of it, had no effect. */
@@ -39,8 +56,27 @@ export const PuzzleView = v.object({
   explanation: v.nullable(v.string()),
   /** `holds` is null until the moves have run on the fixed system. */
   fix: v.nullable(v.object({ explanation: v.string(), holds: v.nullable(v.boolean()) })),
+  /** Only for a puzzle in turns: the faults that it allows, and what it says about this position. */
+  level: v.exactOptional(
+    v.object({ allowed: v.array(v.object({ text: v.string(), left: index })), nearMiss: v.nullable(v.string()) }),
+  ),
 });
 export type PuzzleView = v.InferOutput<typeof PuzzleView>;
+
+/** What the referee has found out about a position of a level. */
+export const Ruling = v.variant('kind', [
+  /** `solution` begins with the choices so far. Its next move comes after so many steps; null if playing on wins. */
+  v.object({
+    kind: v.literal('open'),
+    solution: v.array(index),
+    next: v.nullable(v.object({ steps: index, label: v.string() })),
+  }),
+  /** The first `keep` choices can still win, and the one after them was the mistake; null if it wasn't found in time. */
+  v.object({ kind: v.literal('lost'), mistake: v.nullable(v.object({ keep: index, label: v.string() })) }),
+  /** The search was cut short. */
+  v.object({ kind: v.literal('unknown') }),
+]);
+export type Ruling = v.InferOutput<typeof Ruling>;
 
 export const PlayView = v.object({
   input: PlayInput,

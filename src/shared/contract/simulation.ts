@@ -13,7 +13,7 @@ import { continueMethod, NextStep } from './next-step.ts';
 import { NodeIcon } from './node-icon.ts';
 import { Offers } from './offers.ts';
 import { ParameterView } from './parameters.ts';
-import { PlayInput, PlayView } from './playground.ts';
+import { PlayInput, PlayView, Ruling } from './playground.ts';
 import type { PanelContract } from './protocol.ts';
 import { SearchJob, SearchOrder } from './search.ts';
 import { Picture, SpaceTimePage, SpaceTimeRequest } from './space-time.ts';
@@ -669,6 +669,8 @@ export const simulationContract = {
     undo: { params: v.null(), result: SimulationView },
     /** Runs the scene again with these settings or moves. */
     choose: { params: PlayInput, result: SimulationView },
+    /** Asks a level's referee about the position after these choices. */
+    consult: { params: v.pick(PlayInput, ['choices']), result: Ruling, isConcurrent: true },
     /** Runs the scene from its beginning, without the learner's actions. */
     restart: { params: v.null(), result: SimulationView },
     /** Draws the run in another of the simulation's main views. */

@@ -8,6 +8,7 @@ import { PlayedRun, type Setup } from './played-run.ts';
 
 export interface Attempt {
   readonly played: PlayedRun;
+  readonly made: readonly Move[];
   readonly isWon: boolean;
   /** The moves that may come next. */
   readonly offered: readonly Move[];
@@ -48,7 +49,7 @@ export async function playMoves(
   const canMove = hasTimeLeft && moves.length < MAX_MOVES;
   const offered = puzzle.moves.filter((move) => canMove && isAvailable(move, played));
   if (puzzle.win.kind === 'finally') await played.runTo(scene.until);
-  return { played, isWon: hasWon(puzzle.win, played), offered, objection, changedAt, end: played.time };
+  return { played, made: moves, isWon: hasWon(puzzle.win, played), offered, objection, changedAt, end: played.time };
 }
 
 /** @param fixed the same moves on the fixed system, if they have run there */
@@ -56,6 +57,7 @@ export function describePuzzle(puzzle: Puzzle, own: Attempt, fixed: Attempt | un
   const { moves, solution, hints, explanation, fix } = puzzle;
   return {
     moves: moves.map((move) => ({ label: move.label, nodes: [...move.nodes], isOffered: own.offered.includes(move) })),
+    made: own.made.map(({ label }) => label),
     par: solution.length,
     hints: [...hints],
     objection: own.objection,
@@ -71,11 +73,11 @@ function findMove({ moves }: Puzzle, choice: number): Move {
 }
 
 /** A goal may hold for a single step, so the run watches for it as it does for a broken claim. */
-function watchFor(win: Puzzle['win']): readonly Claim[] {
+export function watchFor(win: Puzzle['win']): readonly Claim[] {
   return win.kind === 'when' ? [{ text: '', claim: { kind: 'never', condition: win.condition } }] : [];
 }
 
-function hasWon(win: Puzzle['win'], played: PlayedRun): boolean {
+export function hasWon(win: Puzzle['win'], played: PlayedRun): boolean {
   if (win.kind === 'violation') return played.run.violations.some(({ property }) => property === win.property);
   return played.holds(win.condition) || played.failures.some(({ kind }) => kind === 'claim');
 }

@@ -7,6 +7,7 @@ import { simulationOf } from '../catalog/registry.ts';
 import { controlsOf, hasVariations, vary } from '../scenario/controls.ts';
 import type { YieldToEventLoop } from '../sessions/runner.ts';
 import { playMoves } from './attempt.ts';
+import { checkLevel } from './levels/check.ts';
 import { PlayedRun, type Setup } from './played-run.ts';
 
 /**
@@ -19,6 +20,7 @@ export async function checkPlayground(
 ): Promise<string | undefined> {
   try {
     const setup = { definition: simulationOf(scene.system), pause };
+    if (scene.puzzle?.level) return await checkLevel(scene, setup);
     if (scene.puzzle) return await checkPuzzle(scene, scene.puzzle, setup);
     return hasVariations(scene) ? await checkControls(scene, setup) : undefined;
   } catch (error) {

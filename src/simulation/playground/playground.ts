@@ -5,7 +5,7 @@
 import type { Scene } from '../../engine/scene/scene.ts';
 import type { Micros } from '../../engine/sim/time.ts';
 import { NO_ELEMENTS } from '../../shared/contract/elements.ts';
-import { isSameRun, type PlayInput, type PlayView } from '../../shared/contract/playground.ts';
+import { isSameRun, type PlayInput, type PlayView, type Ruling } from '../../shared/contract/playground.ts';
 import type { Action, SceneView, SimulationView, TwinView } from '../../shared/contract/simulation.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import { definitionOf } from '../catalog/definitions.ts';
@@ -13,6 +13,8 @@ import { hasVariations } from '../scenario/controls.ts';
 import type { YieldToEventLoop } from '../sessions/runner.ts';
 import { resumedSession, type Session } from '../sessions/session.ts';
 import { record, repeat } from './acted.ts';
+import { Referee } from './levels/referee.ts';
+import { inSlices } from './levels/search.ts';
 import type { Setup } from './played-run.ts';
 import type { Acted, SavedPlay } from './saved-play.ts';
 import { initialInput, playVariant, type Script, type Variant } from './variants.ts';
@@ -35,6 +37,7 @@ export class Playground {
   /** The end of a puzzle's last move. Time passes only with further moves. */
   private limit = Infinity;
   private twin: Session | undefined;
+  private referee: Referee | undefined;
   private acted: readonly Acted[] = [];
   /** The branch and the parameters that the choices and actions have led to. */
   private place = '';
@@ -102,6 +105,7 @@ export class Playground {
       actOnTwin: (action: Action) => after(this.act(action, this.twin, this.session)),
       undo: () => after(this.undo()),
       choose: (input: PlayInput) => after(this.choose(input)),
+      consult: ({ choices }: Pick<PlayInput, 'choices'>) => this.consult(choices),
       restart: () => after(this.restart()),
       showView: ({ name }: { readonly name: string }) =>
         after(Promise.all([this.session.showView(name), this.twin?.showView(name)])),
@@ -116,13 +120,18 @@ export class Playground {
     const { input: before, puzzle } = this.shown;
     if (wanted.preset !== before.preset) return this.startOver(initialInput(this.script, this.setup, wanted.preset));
     const variant = await playVariant(this.script, this.setup, wanted);
-    if (puzzle)
-      return this.load(variant, [], wanted.choices.length < before.choices.length ? variant.to : variant.from);
+    if (puzzle) return this.load(variant, [], this.whereToShow(variant, before));
     if (isSameRun(wanted, before) && !this.isDetached) return this.adopt(variant, this.acted);
     const keepsTime = this.script.isLive || String(wanted.choices) === String(before.choices);
     return keepsTime
       ? this.load(variant, this.acted, this.session.save().cursor.time)
       : this.load(variant, [], variant.to);
+  }
+
+  /** Several moves at once, as in a solution, are shown from where the attempt stood. */
+  private whereToShow({ view: { input }, from, to }: Variant, before: PlayInput): Micros {
+    if (input.choices.length < before.choices.length) return to;
+    return input.isPaired ? from : Math.min(from, this.limit);
   }
 
   /** A simulator keeps its settings, but a story is only true of its own. */
@@ -148,6 +157,13 @@ export class Playground {
     // An action in the past replaces the ones that followed.
     this.acted = [...this.acted.filter(({ at }) => at <= acted.at), acted];
     this.place = placeOf(await this.session.snapshot());
+  }
+
+  /** Where there are threads, the host asks a referee there instead. */
+  private consult(choices: readonly number[]): Promise<Ruling> {
+    const scene = this.script.presets[0]!;
+    if (!scene.puzzle?.level) throw new UserError('Only a level has a referee.');
+    return inSlices((this.referee ??= new Referee(scene, this.setup)).rule(choices), this.setup);
   }
 
   private async undo(): Promise<unknown> {

@@ -6,6 +6,8 @@ import { UserError } from '../../shared/util/user-error.ts';
 import { valuesIn } from '../catalog/system.ts';
 import { controlsOf, vary } from '../scenario/controls.ts';
 import { describePuzzle, playMoves } from './attempt.ts';
+import { Game } from './levels/game.ts';
+import { describeGame } from './levels/words.ts';
 import { PlayedRun, type Setup } from './played-run.ts';
 
 /** The scenes that a player can run again. It's plain data, so a saved page can contain it. */
@@ -46,6 +48,7 @@ export async function playVariant(script: Script, setup: Setup, input: PlayInput
   const initial = initialInput(script, setup, input.preset);
   const presets = script.presets.length > 1 ? script.presets.map(({ title }) => title) : [];
   const view = { input, initial, presets, controls: [], sides: [], tip: null, puzzle: null };
+  if (scene.puzzle?.level) return playLevel(scene, setup, view);
   return scene.puzzle ? playPuzzle(scene, setup, view) : playControls(scene, script, setup, view);
 }
 
@@ -95,5 +98,20 @@ async function playPuzzle(scene: Scene, setup: Setup, view: PlayView): Promise<V
     twin: fixed?.played,
     from: fixed ? puzzle.from : own.changedAt,
     to: Math.max(own.end, fixed?.end ?? 0),
+  };
+}
+
+function playLevel(scene: Scene, setup: Setup, view: PlayView): Variant {
+  const { fix, from } = scene.puzzle!;
+  const { choices, isPaired } = view.input;
+  const own = Game.after(scene, setup, choices);
+  const fixed = isPaired && fix ? new Game(scene, setup, fix) : undefined;
+  fixed?.repeat(own.made);
+  return {
+    view: { ...view, sides: fixed ? ['Your run', fix!.label] : [], puzzle: describeGame(own, fixed) },
+    own: own.played,
+    twin: fixed?.played,
+    from: fixed ? from : own.changedAt,
+    to: Math.max(own.played.time, fixed?.lastNotableAt ?? 0),
   };
 }

@@ -15,6 +15,7 @@ export function methodsOfSession(session: Session, named: (view: Promise<Simulat
     act: (action) => named(session.act(action)),
     actOnTwin: withoutControls,
     choose: withoutControls,
+    consult: withoutControls,
     restart: withoutControls,
     undo: () => named(session.undo()),
     showView: ({ name }) => named(session.showView(name)),

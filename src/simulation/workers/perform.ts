@@ -5,6 +5,9 @@ import { whatBreaks } from '../../design/report/what-breaks.ts';
 import type { Scene } from '../../engine/scene/scene.ts';
 import { examineTask } from '../../design/flow/examine.ts';
 import { judgeHistory } from '../histories/judge.ts';
+import { simulationOf } from '../catalog/registry.ts';
+import { Referee } from '../playground/levels/referee.ts';
+import { finished } from '../playground/levels/search.ts';
 import { accountOf } from '../scenario/account.ts';
 import { carryOutBatch } from '../scenario/batch.ts';
 import { counterexampleOf } from '../scenario/failing/counterexample.ts';
@@ -31,6 +34,8 @@ export function perform(task: Task, scenes: readonly Scene[], onProgress?: OnPro
         const run = carryOut(scene, task.seed);
         return { kind: 'play', played: { scene: sceneView(scene, run), session: sessionOf(scene, task.seed, run) } };
       }
+      case 'ruling':
+        return { kind: 'ruling', ruling: finished(refereeOf(scenes[task.scene]!).rule(task.choices)) };
       case 'history': {
         const { finding, about, hint } = judgeHistory(task.text, task.options);
         return {
@@ -59,4 +64,14 @@ export function perform(task: Task, scenes: readonly Scene[], onProgress?: OnPro
   } catch (error) {
     return { kind: 'failed', error: serializeError(error) };
   }
+}
+
+/** A referee remembers its rulings, which often settle the next position. */
+const referees = new WeakMap<Scene, Referee>();
+
+function refereeOf(scene: Scene): Referee {
+  const referee =
+    referees.get(scene) ?? new Referee(scene, { definition: simulationOf(scene.system), pause: async () => {} });
+  referees.set(scene, referee);
+  return referee;
 }

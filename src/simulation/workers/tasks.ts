@@ -2,6 +2,7 @@
 import type { FlowReport } from '../../shared/contract/flow-report.ts';
 import type { IntendedEffect } from '../../shared/contract/flow.ts';
 import type { Playback } from '../../shared/contract/live.ts';
+import type { Ruling } from '../../shared/contract/playground.ts';
 import type { SceneView } from '../../shared/contract/simulation.ts';
 import type { SerializedError } from '../../shared/util/user-error.ts';
 import type { Breaks, Comparison, Progress, Replay } from '../../design/report/answers.ts';
@@ -29,6 +30,7 @@ export type Task =
   | { readonly kind: 'counterexample'; readonly of: FailureRef; readonly isShrunk: boolean }
   | { readonly kind: 'account'; readonly scene: number; readonly seed: number }
   | { readonly kind: 'play'; readonly scene: number; readonly seed: number }
+  | { readonly kind: 'ruling'; readonly scene: number; readonly choices: readonly number[] }
   | { readonly kind: 'history'; readonly text: string; readonly options: JudgeOptions }
   | { readonly kind: 'flow'; readonly text: string; readonly effect: IntendedEffect | undefined }
   | { readonly kind: 'breaks'; readonly design: Design }
@@ -65,6 +67,7 @@ export type Reply =
   | { readonly kind: 'counterexample'; readonly found: Counterexample }
   | { readonly kind: 'account'; readonly account: Account }
   | { readonly kind: 'play'; readonly played: Played }
+  | { readonly kind: 'ruling'; readonly ruling: Ruling }
   | { readonly kind: 'history'; readonly judged: JudgedHistory }
   | { readonly kind: 'flow'; readonly report: FlowReport }
   | { readonly kind: 'breaks'; readonly breaks: Breaks }

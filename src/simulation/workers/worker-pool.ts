@@ -1,6 +1,7 @@
 /** Distributes the runs of scenarios over several threads, and judges histories and designs there. */
 import type { FlowReport } from '../../shared/contract/flow-report.ts';
 import type { IntendedEffect } from '../../shared/contract/flow.ts';
+import type { Ruling } from '../../shared/contract/playground.ts';
 import type { Breaks, Comparison, Replay } from '../../design/report/answers.ts';
 import type { Experiment, Story } from '../../design/report/live/playback.ts';
 import { IN_PARTS } from '../../engine/check/import/events.ts';
@@ -54,6 +55,8 @@ export interface WorkerPool extends DesignPool {
   account(scene: number, seed: number): Promise<Account | undefined>;
   /** A run to open in a panel. Undefined if the pool was stopped. */
   play(scene: number, seed: number): Promise<Played | undefined>;
+  /** On a position of a level. Undefined if the pool was stopped. */
+  rule(scene: number, choices: readonly number[]): Promise<Ruling | undefined>;
   /** Undefined if the pool was stopped. @throws UserError that says what is wrong with the history */
   judge(history: string, options: JudgeOptions): Promise<JudgedHistory | undefined>;
   /** Searches the first flow of a drawing. Undefined if the pool was stopped. */
@@ -143,6 +146,11 @@ class Pool implements WorkerPool {
   async play(scene: number, seed: number): Promise<Played | undefined> {
     const reply = await this.do({ kind: 'play', scene, seed });
     return reply?.kind === 'play' ? reply.played : undefined;
+  }
+
+  async rule(scene: number, choices: readonly number[]): Promise<Ruling | undefined> {
+    const reply = await this.do({ kind: 'ruling', scene, choices });
+    return reply?.kind === 'ruling' ? reply.ruling : undefined;
   }
 
   async judge(text: string, options: JudgeOptions): Promise<JudgedHistory | undefined> {
@@ -262,6 +270,8 @@ function describeTask(task: Task): string {
       return `The run with seed ${task.seed}`;
     case 'history':
       return 'The history';
+    case 'ruling':
+      return 'The referee’s search';
     case 'flow':
       return 'The flow';
     case 'assessment':

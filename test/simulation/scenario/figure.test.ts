@@ -29,7 +29,7 @@ describe('views, controls and puzzles in a scenario', () => {
     'A switch needs one "default"': `${STORE} at 1s { ${SWITCH.replace('default', 'option')} }`,
     'A switch can’t be nested.': `${STORE} at 1s { repeat 2 times { ${SWITCH} } }`,
     'A puzzle has moves instead of controls.': `${puzzle()} at 1s { ${SWITCH} }`,
-    'A puzzle needs a "win" and a "solution".': `${STORE} puzzle { }`,
+    'A puzzle needs a "win", and a "par" or a "solution".': `${STORE} puzzle { }`,
     'There is no move "Fly".': puzzle({ solution: '"Fly"' }),
     'Another move has this label.': puzzle().replace('"Drop"', '"Wait"'),
   };

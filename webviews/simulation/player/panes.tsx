@@ -6,6 +6,7 @@ import { menuOf } from '../menus.ts';
 import type { SimulationModel } from '../model.ts';
 import { isViolationWithheld } from '../moments.ts';
 import { MainPicture } from '../views/main-picture.tsx';
+import type { Touch } from '../views/touch.tsx';
 import { shareScale } from '../views/traffic/plot.ts';
 
 export function Panes({ model, main }: { readonly model: SimulationModel; readonly main: MainView }) {
@@ -14,6 +15,7 @@ export function Panes({ model, main }: { readonly model: SimulationModel; readon
   const own: TwinView = { main, nodes, messages, elements, cuts, broken: brokenIn(model) };
   const runs = twin ? (play?.input.side === 1 ? [twin, own] : [own, twin]) : [own];
   const scaled = shareScale(runs.map((run) => run.main));
+  const { playback } = model;
   const isLive = model.isLive.value;
   const isTold = view.scene !== null && !play?.puzzle && !model.narrator.place.value.hasLeft;
   return (
@@ -35,9 +37,8 @@ export function Panes({ model, main }: { readonly model: SimulationModel; readon
               time={model.clock}
               touch={{
                 menuOf: (target) => menuOf(model, target, scope),
-                // A simulator's clients have to be within reach before they have done anything.
-                cast: isLive ? run.nodes.filter(({ requests }) => requests?.length).map(({ id }) => id) : [],
-                onOpen: () => model.playback.traveling.peek() && model.playback.pause(),
+                cast: castOf(model, run),
+                onOpen: () => (play?.puzzle ? playback.arrive() : playback.traveling.peek() && playback.pause()),
               }}
             />
             {hasTally ? <Tally operations={run.elements.operations} /> : <Broken titles={run.broken} />}
@@ -46,6 +47,15 @@ export function Panes({ model, main }: { readonly model: SimulationModel; readon
       })}
     </div>
   );
+}
+
+/** A simulator's clients have to be within reach before they have done anything, and so does each move of a level. */
+function castOf({ isLive, view, playback }: SimulationModel, { nodes }: TwinView): Touch['cast'] {
+  if (isLive.value) return nodes.filter(({ requests }) => requests?.length).map(({ id }) => ({ kind: 'node', id }));
+  const moves = playback.traveling.value ? [] : (view.value.play?.puzzle?.moves ?? []);
+  return moves
+    .filter(({ isOnPicture }) => isOnPicture)
+    .map(({ message, nodes: [node] }) => (message ? { kind: 'message', id: message.id } : { kind: 'node', id: node! }));
 }
 
 /** The guarantees that have broken so far. A lost order or a second charge shows nowhere else in the picture. */

@@ -1,12 +1,13 @@
 /** A puzzle's goal and moves, and what came of them. */
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { ComponentChildren } from 'preact';
-import type { PlayView, PuzzleView } from '../../../src/shared/contract/playground.ts';
+import type { PlayView, PuzzleView, Ruling } from '../../../src/shared/contract/playground.ts';
 import { narrationOf } from '../../../src/shared/contract/scene-questions.ts';
 import type { SceneView } from '../../../src/shared/contract/simulation.ts';
 import { WithCode } from '../../kit/with-code.tsx';
 import type { SimulationModel } from '../model.ts';
 import { Turn } from './turn.tsx';
+import { useRuling } from './use-ruling.ts';
 
 export function PuzzleGoal({ scene }: { readonly scene: SceneView }) {
   return (
@@ -27,9 +28,10 @@ interface PuzzleProps {
 export function Puzzle({ model, play, puzzle, next }: PuzzleProps) {
   const [hintsShown, setHintsShown] = useState(0);
   const status = useRef<HTMLDivElement>(null);
-  const made = play.input.choices.map((choice) => puzzle.moves[choice]!.label);
   const isPlayingOut = model.playback.traveling.value || model.isChoosing.value;
-  // The win is announced when the picture has shown it.
+  // What a move has led to is announced when the picture has shown it.
+  const ruling = useRuling(model, play);
+  const deadEnd = ruling?.kind === 'lost' && !isPlayingOut ? ruling : undefined;
   const isSolved = puzzle.explanation !== null && (!isPlayingOut || play.input.isPaired);
   const awaitsReplay = puzzle.fix?.holds === null;
   // The winning move's button disappears, and would take the focus with it.
@@ -38,18 +40,22 @@ export function Puzzle({ model, play, puzzle, next }: PuzzleProps) {
     if (isSolved && !wasSolved.current) status.current?.focus();
     wasSolved.current = isSolved;
   }, [isSolved]);
-  const remark = puzzle.explanation !== null && !isSolved ? '' : remarkOn(puzzle);
+  const remark = isPlayingOut && !isSolved ? '' : remarkOn(puzzle, deadEnd);
+  // The author's hints give the idea, so they come before the referee's, which gives the move.
+  const hasRefereeHint = puzzle.level !== undefined && hintsShown > puzzle.hints.length;
+  const hints = [...puzzle.hints.slice(0, hintsShown), ...(hasRefereeHint ? [hintFrom(ruling)] : [])];
+  const mistake = deadEnd?.mistake;
   return (
     <div class="narration puzzle">
       <div class="narration-text">
-        {!isSolved && <Moves model={model} moves={puzzle.moves} />}
+        {!isSolved && <Moves model={model} puzzle={puzzle} />}
         <div ref={status} role="status" tabIndex={-1}>
           <p>
-            <Score made={made.length} par={puzzle.par} isSolved={isSolved} />{' '}
-            <span class="muted">{made.join(' → ')}</span>
+            <Score puzzle={puzzle} isSolved={isSolved} isShown={play.input.isShown === true} />{' '}
+            <span class="muted">{puzzle.made.join(' → ')}</span>
           </p>
           <Remark text={remark} />
-          {!isSolved && hintsShown > 0 && <Remark text={`Hint: ${puzzle.hints.slice(0, hintsShown).join(' ')}`} />}
+          {!isSolved && !deadEnd && hints.length > 0 && <Remark text={`Hint: ${hints.join(' ')}`} />}
         </div>
       </div>
       <div class="narration-turns">
@@ -57,11 +63,19 @@ export function Puzzle({ model, play, puzzle, next }: PuzzleProps) {
           <Turn label="Replay on the fixed system" isPrimary={awaitsReplay} onClick={() => model.showSide('both')} />
         )}
         {isSolved && next(!awaitsReplay)}
-        {!isSolved && puzzle.hints.length > 0 && (
+        {mistake && <Turn label="Go back" isPrimary onClick={() => model.keepMoves(mistake.keep)} />}
+        {!isSolved && !hasRefereeHint && (puzzle.hints.length > 0 || puzzle.level) && (
           <Turn
             label="Hint"
-            isDisabled={hintsShown >= puzzle.hints.length}
+            isDisabled={!puzzle.level && hintsShown >= puzzle.hints.length}
             onClick={() => setHintsShown(hintsShown + 1)}
+          />
+        )}
+        {!isSolved && hasRefereeHint && (
+          <Turn
+            label="Show a solution"
+            isDisabled={ruling?.kind !== 'open'}
+            onClick={() => ruling?.kind === 'open' && model.showSolution(ruling.solution)}
           />
         )}
         {model.playback.traveling.value && <Turn label="Skip" onClick={() => model.playback.arrive()} />}
@@ -71,27 +85,50 @@ export function Puzzle({ model, play, puzzle, next }: PuzzleProps) {
 }
 
 /** Moves that aren't offered keep their place and can keep the focus. */
-function Moves({ model, moves }: { readonly model: SimulationModel } & Pick<PuzzleView, 'moves'>) {
+function Moves({ model, puzzle: { moves, level } }: Pick<PuzzleProps, 'model' | 'puzzle'>) {
   return (
-    <div class="setting" role="group" aria-label="Moves">
-      {moves.map(({ label, isOffered }, move) => (
-        <button
-          key={move}
-          type="button"
-          class="choice"
-          aria-disabled={!isOffered}
-          onClick={() => isOffered && model.move(move)}
-        >
-          {label}
-        </button>
-      ))}
-    </div>
+    <>
+      <div class="setting" role="group" aria-label="Moves">
+        {moves.map(
+          ({ label, isOffered, isOnPicture }, move) =>
+            !isOnPicture && (
+              <button
+                key={move}
+                type="button"
+                class={level && move === 0 ? 'choice choice-step' : 'choice'}
+                aria-disabled={!isOffered}
+                onClick={() => isOffered && model.move(move)}
+              >
+                {label}
+              </button>
+            ),
+        )}
+      </div>
+      {level && level.allowed.length > 0 && (
+        <p class="puzzle-allowed">
+          Click in the picture to{' '}
+          {level.allowed.map(({ text, left }, place) => (
+            <span key={place} class={left === 0 ? 'muted' : undefined}>
+              {place > 0 && ', or to '}
+              <strong>{text}</strong> ({left} left)
+            </span>
+          ))}
+          .
+        </p>
+      )}
+    </>
   );
 }
 
-function Score({ made, par, isSolved }: { readonly made: number; readonly par: number; readonly isSolved: boolean }) {
-  const score = `${made} ${made === 1 ? 'move' : 'moves'} (par ${par})`;
-  return isSolved ? <strong class="puzzle-solved">✓ Solved in {score}</strong> : <strong>{score}</strong>;
+interface ScoreProps extends Pick<PuzzleProps, 'puzzle'> {
+  readonly isSolved: boolean;
+  readonly isShown: boolean;
+}
+
+function Score({ puzzle: { made, par }, isSolved, isShown }: ScoreProps) {
+  const score = `${made.length} ${made.length === 1 ? 'move' : 'moves'} (par ${par})`;
+  if (!isSolved) return <strong>{score}</strong>;
+  return isShown ? <strong>A solution in {score}</strong> : <strong class="puzzle-solved">✓ Solved in {score}</strong>;
 }
 
 function Remark({ text }: { readonly text: string }) {
@@ -102,10 +139,24 @@ function Remark({ text }: { readonly text: string }) {
   );
 }
 
-function remarkOn({ moves, objection, explanation, fix }: PuzzleView): string {
+function remarkOn({ moves, objection, explanation, fix, level }: PuzzleView, deadEnd: Ruling | undefined): string {
   if (fix?.holds === true) return `The fix stops your moves. ${fix.explanation}`;
   if (fix?.holds === false) return 'Your moves reach the goal on the fixed system, too. This fix doesn’t cover them.';
   if (explanation !== null) return explanation;
-  if (moves.every(({ isOffered }) => !isOffered)) return 'No moves are left. Undo one, or start over.';
-  return objection === null ? '' : `Part of that move had no effect. ${objection}`;
+  const nearMiss = level?.nearMiss ? `${level.nearMiss} ` : '';
+  if (deadEnd?.kind === 'lost') {
+    const since = deadEnd.mistake ? ` It was still in reach before this move: ${deadEnd.mistake.label}.` : '';
+    return `${nearMiss}The goal is out of reach now.${since}`;
+  }
+  if (moves.every(({ isOffered }) => !isOffered)) return `${nearMiss}No moves are left. Undo one, or start over.`;
+  return objection === null ? nearMiss : `Part of that move had no effect. ${objection}`;
+}
+
+function hintFrom(ruling: Ruling | undefined): string {
+  if (!ruling) return 'The referee is searching…';
+  if (ruling.kind === 'lost') return '';
+  if (ruling.kind === 'unknown') return 'The referee couldn’t search all ways from here. Undo a move.';
+  if (!ruling.next) return 'You’ve done enough. Play to the end.';
+  const { steps, label } = ruling.next;
+  return steps === 0 ? `Now: ${label}.` : `Step ${steps === 1 ? 'once' : `${steps} times`}, and then: ${label}.`;
 }

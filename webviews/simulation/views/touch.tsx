@@ -8,8 +8,8 @@ import { selectorOf, targetOf, TARGETS, type Target, type TargetMenu } from './t
 export interface Touch {
   /** Undefined if a click there offers nothing. */
   menuOf(target: Target): TargetMenu | undefined;
-  /** Nodes that get a visible button while the view doesn't draw them. */
-  readonly cast: readonly number[];
+  /** What gets a visible button while the view doesn't draw it. */
+  readonly cast: readonly Exclude<Target, { readonly kind: 'gap' }>[];
   onOpen(): void;
 }
 
@@ -123,8 +123,8 @@ function listTargets(picture: Element, { menuOf, cast }: Touch): readonly Listed
     if (menu?.actsAtOnce) element.setAttribute('title', menu.label);
     if (menu) listed.set(selector, { selector, target, label: menu.label, isDrawn: true });
   }
-  for (const id of cast) {
-    const [selector, target] = [`[data-node="${id}"]`, { kind: 'node', id } as const];
+  for (const target of cast) {
+    const selector = `[data-${target.kind}="${target.id}"]`;
     const menu = listed.has(selector) ? undefined : menuOf(target);
     if (menu) listed.set(selector, { selector, target, label: menu.label, isDrawn: false });
   }

@@ -26,6 +26,7 @@ import type { ScenePlace } from './figures/handover.ts';
 import { hostFigures } from './figures/methods.ts';
 import type { Mentioned } from './mentioned.ts';
 import { missingSimulations } from './missing-simulations.ts';
+import type { Threads } from './simulation/referee.ts';
 
 export const LARGEST_LESSON = 512 * 1024;
 
@@ -33,6 +34,7 @@ export interface LessonPanelServices {
   readonly vscode: VsCode;
   readonly course: CourseService;
   readonly progress: ProgressService;
+  readonly runService: Threads;
   readonly next: Pick<NextStep, 'title' | 'open'>;
   readonly mentioned: Pick<Mentioned, 'onDidChange' | 'thingsOf' | 'pointAt'>;
   /** Opens the target of a lesson's link. @param place from the figure in which it has been playing */
@@ -84,7 +86,7 @@ function lessonContent(
   disposables.add(mentioned.onDidChange(() => changed.fire()));
   disposables.add(vscode.workspace.onDidGrantWorkspaceTrust(() => changed.fire()));
   const figures = hostFigures(vscode, disposables, async () =>
-    (await import('./figures/of-lesson.ts')).lessonFigures(vscode, course, progress, ref),
+    (await import('./figures/of-lesson.ts')).lessonFigures(vscode, course, progress, ref, services.runService),
   );
   let scenarios: readonly string[] = [];
   let hasFigures = false;

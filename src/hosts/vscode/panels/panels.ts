@@ -290,7 +290,7 @@ export function createPanels({
   disposables.add(registerRunEditor(vscode, simulation));
   const mentionedIn = (simulations: MentionedServices['simulations']): Mentioned =>
     new Mentioned({ vscode, course, simulations, column: () => lesson.nextColumn });
-  const lessonServices = { ...services, ...lessonScenarios, choose: () => openLesson() };
+  const lessonServices = { ...services, ...lessonScenarios, runService, choose: () => openLesson() };
   const lesson: Panels['lesson'] = disposables.add(
     new PanelManager(
       environment,

@@ -3,6 +3,7 @@ import type { Move, Puzzle } from '../../../engine/scene/scene.ts';
 import type { Values } from '../../catalog/kit/definition.ts';
 import * as ast from '../language/generated/ast.ts';
 import { compileCondition } from './conditions.ts';
+import { compileLevel } from './level.ts';
 import { duration, known, type Place } from './place.ts';
 import { onlyOne } from './problems.ts';
 import { compileOption } from './statements.ts';
@@ -16,13 +17,16 @@ export function compilePuzzle(puzzle: ast.Puzzle, place: Place): Puzzle {
   const solution = onlyOne(clauses.filter(ast.isSolution), '"solution"', problems);
   const moral = onlyOne(clauses.filter(ast.isMoral), '"because"', problems);
   const fix = onlyOne(clauses.filter(ast.isFix), '"fix"', problems);
-  if (problems.isWhole(puzzle) && !(win && solution)) problems.add(puzzle, 'A puzzle needs a "win" and a "solution".');
+  const level = compileLevel(puzzle, place);
+  if (problems.isWhole(puzzle) && !(win && (level || solution)))
+    problems.add(puzzle, 'A puzzle needs a "win", and a "par" or a "solution".');
   return {
     from: puzzle.from === undefined ? 0 : duration(puzzle, 'from', puzzle.from, place),
     moves,
     win: win ? compileWin(win, place) : { kind: 'violation', property: '' },
     hints: clauses.filter(ast.isHint).map((hint) => problems.text(hint, 'text', hint.text)),
     solution: solution ? compileSolution(solution, moves, place) : [],
+    ...(level && { level }),
     explanation: moral ? problems.text(moral, 'text', moral.text) : '',
     fix: fix ? compileFix(fix, place) : null,
   };

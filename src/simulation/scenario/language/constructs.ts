@@ -94,6 +94,19 @@ const CONSTRUCTS: Readonly<Record<string, readonly [form: string, meaning: strin
     'move "LABEL" at NODE when CONDITION set PARAMETER VALUE { STATEMENTS }',
     'A move that is offered while the condition holds. Time passes only by its waits. "set" applies to the whole run.',
   ],
+  Allow: [
+    'allow drop, hold of MESSAGE at NODE 2 times',
+    'Lets the player cause a fault on the picture: drop, hold, duplicate, crash, restart or timeout. Once by default.',
+  ],
+  Ignore: [
+    'ignore heartbeat',
+    'A type of message, or a timer with its messages and their replies. They can’t be touched, and no turn ends for them.',
+  ],
+  Par: ['par 2', 'Makes the puzzle a level that is played in turns. It’s the fewest moves that solve it.'],
+  NearMiss: [
+    'say "TEXT" when CONDITION',
+    'Tells the player of a level what is still missing, while the condition holds.',
+  ],
   Win: ['win violation of PROPERTY', 'The puzzle is solved once this property is violated.'],
   'Win when': ['win when CONDITION', 'The puzzle is solved once the condition is true.'],
   'Win finally': ['win finally CONDITION', 'After each move, the run plays to its end, where the condition must hold.'],

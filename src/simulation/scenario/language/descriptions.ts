@@ -31,7 +31,7 @@ const DESCRIPTIONS: Readonly<Record<string, string>> = {
   SweepValue: SWEPT,
   ControlValue: 'Expected a value for the parameter: a number, a time, a share, or the name of a choice.',
   Option: 'Expected "option" or "default", with a label and a block.',
-  PuzzleClause: 'A puzzle has "move", "win", "hint", "solution", "because" and "fix".',
+  PuzzleClause: 'A puzzle has "move", "allow", "ignore", "win", "par", "hint", "say", "solution", "because" and "fix".',
   Win: 'Expected "win violation of PROPERTY", "win when CONDITION" or "win finally CONDITION".',
   Sent: 'Expected something to count: "messages", "bytes", or a message such as AppendEntries.',
   Operations: 'Expected "completed operations", "shortest operation", "median operation" or "longest operation".',

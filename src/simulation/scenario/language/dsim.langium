@@ -103,10 +103,22 @@ Puzzle:
     {infer Puzzle} 'puzzle' ('from' from=DURATION)? '{' clauses+=PuzzleClause* '}';
 
 PuzzleClause:
-    Move | Win | Hint | Solution | Moral | Fix;
+    Move | Allow | Ignore | Win | Par | Hint | NearMiss | Solution | Moral | Fix;
 
 Move:
     'move' text=TEXT ('at' nodes=NodeSet)? ('when' condition=Condition)? ('set' parameters+=Parameter (',' parameters+=Parameter)*)? Block;
+
+Allow:
+    'allow' kinds+=Word (',' kinds+=Word)* ('of' names+=Word (',' names+=Word)*)? ('at' nodes=NodeSet)? (times=NUMBER 'times')?;
+
+Ignore:
+    'ignore' names+=Word (',' names+=Word)*;
+
+Par:
+    'par' count=NUMBER;
+
+NearMiss:
+    'say' text=TEXT 'when' condition=Condition;
 
 Win:
     'win' ('violation' 'of' property=Word | kind=('when' | 'finally') condition=Condition);
@@ -377,7 +389,7 @@ Quantity:
 /** The name of a node, a group, or a set that a statement has named. In quotes it may contain anything. */
 Name returns string:
     WORD | QUOTED | 'for' | 'each' | 'only' | 'slow-disk' |
-    'view' | 'label' | 'slider' | 'switch' | 'option' | 'default' | 'compare' | 'puzzle' | 'move' | 'set' | 'win' | 'hint' | 'solution' | 'fix';
+    'view' | 'label' | 'slider' | 'switch' | 'option' | 'default' | 'compare' | 'puzzle' | 'move' | 'set' | 'win' | 'hint' | 'solution' | 'fix' | 'par' | 'allow' | 'ignore';
 
 /** A word of the simulation's vocabulary. These keywords are allowed as well. */
 Word returns string:
@@ -386,7 +398,7 @@ Word returns string:
     'drop' | 'copy' | 'deliver' | 'delay' | 'fire' | 'wait' | 'nodes' | 'servers' | 'clients' | 'faults' | 'seeds' | 'schedule' | 'latency' | 'loss' | 'duplication' | 'reordering' |
     'bandwidth' | 'ordered' | 'unordered' | 'offset' | 'drift' | 'role' |
     'history' | 'consistent' | 'delivered' | 'lost' | 'bytes' | 'time' | 'last' | 'completed' | 'operations' | 'operation' | 'shortest' | 'median' | 'longest' | 'sweep' | 'plot' | 'for' | 'each' | 'only' |
-    'view' | 'label' | 'slider' | 'switch' | 'option' | 'default' | 'compare' | 'puzzle' | 'move' | 'set' | 'win' | 'hint' | 'solution' | 'fix';
+    'view' | 'label' | 'slider' | 'switch' | 'option' | 'default' | 'compare' | 'puzzle' | 'move' | 'set' | 'win' | 'hint' | 'solution' | 'fix' | 'par' | 'allow' | 'ignore';
 
 /** Where no keyword is possible, such as before a value or after "is", even more words are allowed. */
 Field returns string:

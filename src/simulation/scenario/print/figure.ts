@@ -1,5 +1,5 @@
 /** Writes a scene's view, labels, controls and puzzle as text. */
-import type { Alternatives, Move, Puzzle, Scene } from '../../../engine/scene/scene.ts';
+import type { Alternatives, Level, Move, Puzzle, Scene } from '../../../engine/scene/scene.ts';
 import { writeDuration, writeText } from '../quantities.ts';
 import { parameterName, type Setting } from '../setting.ts';
 import { writeField, writeWord } from '../spelling.ts';
@@ -25,16 +25,35 @@ function writeAlternatives({ parameter: name, options }: Alternatives, { definit
 }
 
 export function writePuzzle(puzzle: Puzzle, setting: Setting): readonly string[] {
-  const { from, moves, win, hints, solution, explanation, fix } = puzzle;
+  const { from, moves, win, hints, solution, level, explanation, fix } = puzzle;
   const goal = win.kind === 'violation' ? `of ${writeWord(win.property)}` : writeCondition(win.condition, setting);
   return block(`puzzle from ${writeDuration(from)}`, [
     ...moves.flatMap((move) => writeMove(move, setting)),
     `win ${win.kind} ${goal}`,
     ...hints.map((hint) => `hint ${writeText(hint)}`),
-    `solution ${solution.map((move) => writeText(moves[move]!.label)).join(', ')}`,
+    ...(level
+      ? writeLevel(level, setting)
+      : [`solution ${solution.map((move) => writeText(moves[move]!.label)).join(', ')}`]),
     ...(explanation === '' ? [] : [`because ${writeText(explanation)}`]),
     ...(fix ? [`fix ${writeText(fix.label)}${writeChanges(fix, setting)} because ${writeText(fix.explanation)}`] : []),
   ]);
+}
+
+function writeLevel({ par, allowances, ignored, nearMisses }: Level, setting: Setting): readonly string[] {
+  const list = (words: readonly string[]): string => words.map((word) => writeWord(word)).join(', ');
+  return [
+    ...allowances.map(({ kinds, names, nodes, times }) =>
+      [
+        `allow ${list(kinds)}`,
+        ...(names.length > 0 ? [`of ${list(names)}`] : []),
+        ...(nodes.length > 0 ? [`at ${writeNodes(nodes, setting)}`] : []),
+        ...(times > 1 ? [`${times} times`] : []),
+      ].join(' '),
+    ),
+    ...(ignored.length > 0 ? [`ignore ${list(ignored)}`] : []),
+    ...nearMisses.map(({ text, condition }) => `say ${writeText(text)} when ${writeCondition(condition, setting)}`),
+    `par ${par}`,
+  ];
 }
 
 function writeMove(move: Move, setting: Setting): readonly string[] {

@@ -13,6 +13,7 @@ import type { ProgressService } from '../../course/progress-service.ts';
 import type { TopicRef } from '../../course/refs.ts';
 import type { VsCode } from '../../host.ts';
 import { simulationRecord } from '../simulation/record.ts';
+import type { Threads } from '../simulation/referee.ts';
 import type { FindFigure } from './runs.ts';
 
 /** The figures of a lesson, in the order of the first link to each. */
@@ -37,6 +38,7 @@ export function lessonFigures(
   course: Pick<CourseService, 'current'>,
   progress: ProgressService,
   topic: TopicRef,
+  threads?: Threads,
 ): FindFigure {
   return (target) => {
     const found = course.current.topic(topic);
@@ -45,6 +47,7 @@ export function lessonFigures(
     const { title, cards } = scene;
     return {
       version: scene,
+      threads,
       record: simulationRecord(progress, topic, scene),
       async play(closing) {
         const { playedScene } = await import('./runs.ts');

@@ -18,6 +18,7 @@ import type { VsCode } from '../../host.ts';
 import { playHere } from '../../scenario/open.ts';
 import { EMPTY_NOTEBOOK, isAtEnd, newlyMissed } from '../simulation/notebook.ts';
 import type { SimulationRecord } from '../simulation/record.ts';
+import { RefereeThread, type Threads } from '../simulation/referee.ts';
 import type { ScenePlace } from './handover.ts';
 
 export interface Played {
@@ -34,6 +35,8 @@ export interface FigureSource {
   readonly startsOver?: boolean;
   /** Only for a scene of the course. */
   readonly record?: SimulationRecord;
+  /** Only for a scene that may be a level. */
+  readonly threads?: Threads | undefined;
   play(closing: AbortSignal): Promise<Played>;
 }
 
@@ -112,6 +115,7 @@ class FigureRun {
   private readonly session: Session;
   private readonly setting: Played['setting'];
   private readonly playground: Playground | undefined;
+  private readonly referee: RefereeThread | undefined;
   private notebook = EMPTY_NOTEBOOK;
   /** The view that the page has. */
   private shown: SimulationView | undefined;
@@ -122,10 +126,12 @@ class FigureRun {
     this.session = session;
     this.setting = setting;
     this.playground = playground;
+    this.referee = RefereeThread.of(source.threads, playground?.script.presets[0]);
     const named = (view: Promise<SimulationView>): Promise<SimulationView> => this.afterRequest(view);
     this.methods = {
       ...methodsOfSession(session, named),
       ...playground?.methods(named),
+      ...(this.referee && { consult: this.referee.consult }),
       setDown: (notebook: Notebook) => named(this.answer(notebook)),
     };
   }
@@ -162,6 +168,7 @@ class FigureRun {
   }
 
   close(): void {
+    this.referee?.dispose();
     this.session.close();
   }
 

@@ -15,6 +15,7 @@ import { sessionMethods } from '../session-methods.ts';
 import { isAtEnd, isEmpty, newlyMissed } from './notebook.ts';
 import type { Opened } from './opening.ts';
 import { outwardMethods } from './outward-methods.ts';
+import { RefereeThread } from './referee.ts';
 import type { SimulationPanelServices } from './services.ts';
 import type { SavedPanel } from './subject.ts';
 
@@ -86,6 +87,7 @@ export async function simulationContent(
   };
   const besideMethods = beside.methods(named);
   const playMethods = playground?.methods(named);
+  const referee = RefereeThread.of(runService, playground?.script.presets[0]);
   return {
     title: setting.title,
     async isOutdated() {
@@ -103,6 +105,7 @@ export async function simulationContent(
       ...outwardMethods(services, opened, search, exploration, () => notebook),
       ...besideMethods,
       ...playMethods,
+      ...(referee && { consult: referee.consult }),
       act: (action) => (playMethods && beside.companions === null ? playMethods : besideMethods).act(action),
       predict: async ({ from }) => (prediction = await session.predict(from)),
       setDown: (next) => {
@@ -157,6 +160,7 @@ export async function simulationContent(
       exploration.saved.measurements.length > 0,
     dispose: () => {
       progressing?.dispose();
+      referee?.dispose();
       beside.dispose();
       session.close();
       progress.dispose();

@@ -59,7 +59,7 @@ export function newlyMissed(
 export function isAtEnd({ scene, play, cursor, notebook }: SimulationView): boolean {
   const moments = scene?.moments ?? [];
   const last = moments.at(-1);
-  if (play?.puzzle) return play.puzzle.explanation !== null;
+  if (play?.puzzle) return play.puzzle.explanation !== null && !play.input.isShown;
   if (play && !isSameRun(play.input, play.initial)) return false;
   if (!last || cursor.step < last.step || cursor.time < last.time) return false;
   return askedIn(moments, notebook).every(({ outcome }) => outcome !== 'open');

@@ -37,6 +37,7 @@ export type DsimKeywordNames =
     | ">="
     | "after"
     | "all"
+    | "allow"
     | "always"
     | "and"
     | "are"
@@ -89,6 +90,7 @@ export type DsimKeywordNames =
     | "heal"
     | "hint"
     | "history"
+    | "ignore"
     | "is"
     | "label"
     | "last"
@@ -127,6 +129,7 @@ export type DsimKeywordNames =
     | "option"
     | "or"
     | "ordered"
+    | "par"
     | "partition"
     | "pause"
     | "plot"
@@ -192,7 +195,7 @@ export function isAction(item: unknown): item is Action {
 }
 
 export interface All extends langium.AstNode {
-    readonly $container: ChangeLink | Command | Count | Crash | Cut | Delay | Each | EachCondition | Except | FaultNodes | FieldOf | Fire | Group | Happening | Let | MessageAction | Move | NodeAction | NodesCondition | Occurrences | Operations | Option | Partition | Pick | Sent | SetClock | Slow | TimeOf | Union | View | Where;
+    readonly $container: Allow | ChangeLink | Command | Count | Crash | Cut | Delay | Each | EachCondition | Except | FaultNodes | FieldOf | Fire | Group | Happening | Let | MessageAction | Move | NodeAction | NodesCondition | Occurrences | Operations | Option | Partition | Pick | Sent | SetClock | Slow | TimeOf | Union | View | Where;
     readonly $type: 'All';
     of: 'client' | 'clients' | 'node' | 'nodes' | 'server' | 'servers';
 }
@@ -207,7 +210,7 @@ export function isAll(item: unknown): item is All {
 }
 
 export interface AllCondition extends langium.AstNode {
-    readonly $container: AllCondition | Always | AnyCondition | Await | EachCondition | Eventually | Finally | Move | Never | NotCondition | When | Win;
+    readonly $container: AllCondition | Always | AnyCondition | Await | EachCondition | Eventually | Finally | Move | NearMiss | Never | NotCondition | When | Win;
     readonly $type: 'AllCondition';
     of: Array<Condition>;
 }
@@ -219,6 +222,27 @@ export const AllCondition = {
 
 export function isAllCondition(item: unknown): item is AllCondition {
     return reflection.isInstance(item, AllCondition.$type);
+}
+
+export interface Allow extends langium.AstNode {
+    readonly $container: Puzzle;
+    readonly $type: 'Allow';
+    kinds: Array<Word>;
+    names: Array<Word>;
+    nodes?: NodeSet;
+    times?: string;
+}
+
+export const Allow = {
+    $type: 'Allow',
+    kinds: 'kinds',
+    names: 'names',
+    nodes: 'nodes',
+    times: 'times'
+} as const;
+
+export function isAllow(item: unknown): item is Allow {
+    return reflection.isInstance(item, Allow.$type);
 }
 
 export interface AllPredicate extends langium.AstNode {
@@ -275,7 +299,7 @@ export function isAnswer(item: unknown): item is Answer {
 }
 
 export interface AnyCondition extends langium.AstNode {
-    readonly $container: AllCondition | Always | AnyCondition | Await | EachCondition | Eventually | Finally | Move | Never | NotCondition | When | Win;
+    readonly $container: AllCondition | Always | AnyCondition | Await | EachCondition | Eventually | Finally | Move | NearMiss | Never | NotCondition | When | Win;
     readonly $type: 'AnyCondition';
     of: Array<Condition>;
 }
@@ -417,7 +441,7 @@ export function isBranching(item: unknown): item is Branching {
 }
 
 export interface ByRole extends langium.AstNode {
-    readonly $container: ChangeLink | Command | Count | Crash | Cut | Delay | Each | EachCondition | Except | FaultNodes | FieldOf | Fire | Group | Happening | Let | MessageAction | Move | NodeAction | NodesCondition | Occurrences | Operations | Option | Partition | Pick | Sent | SetClock | Slow | TimeOf | Union | View | Where;
+    readonly $container: Allow | ChangeLink | Command | Count | Crash | Cut | Delay | Each | EachCondition | Except | FaultNodes | FieldOf | Fire | Group | Happening | Let | MessageAction | Move | NodeAction | NodesCondition | Occurrences | Operations | Option | Partition | Pick | Sent | SetClock | Slow | TimeOf | Union | View | Where;
     readonly $type: 'ByRole';
     role: Field;
 }
@@ -559,7 +583,7 @@ export function isCompare(item: unknown): item is Compare {
 }
 
 export interface Comparison extends langium.AstNode {
-    readonly $container: AllCondition | Always | AnyCondition | Await | EachCondition | Eventually | Finally | Move | Never | NotCondition | When | Win;
+    readonly $container: AllCondition | Always | AnyCondition | Await | EachCondition | Eventually | Finally | Move | NearMiss | Never | NotCondition | When | Win;
     readonly $type: 'Comparison';
     by: Comparator;
     left: Term;
@@ -746,7 +770,7 @@ export function isEach(item: unknown): item is Each {
 }
 
 export interface EachCondition extends langium.AstNode {
-    readonly $container: AllCondition | Always | AnyCondition | Await | EachCondition | Eventually | Finally | Move | Never | NotCondition | When | Win;
+    readonly $container: AllCondition | Always | AnyCondition | Await | EachCondition | Eventually | Finally | Move | NearMiss | Never | NotCondition | When | Win;
     readonly $type: 'EachCondition';
     name: Name;
     nodes: NodeSet;
@@ -839,7 +863,7 @@ export function isEvery(item: unknown): item is Every {
 }
 
 export interface Except extends langium.AstNode {
-    readonly $container: ChangeLink | Command | Count | Crash | Cut | Delay | Each | EachCondition | Except | FaultNodes | FieldOf | Fire | Group | Happening | Let | MessageAction | Move | NodeAction | NodesCondition | Occurrences | Operations | Option | Partition | Pick | Sent | SetClock | Slow | TimeOf | Union | View | Where;
+    readonly $container: Allow | ChangeLink | Command | Count | Crash | Cut | Delay | Each | EachCondition | Except | FaultNodes | FieldOf | Fire | Group | Happening | Let | MessageAction | Move | NodeAction | NodesCondition | Occurrences | Operations | Option | Partition | Pick | Sent | SetClock | Slow | TimeOf | Union | View | Where;
     readonly $type: 'Except';
     of: NodeSet;
     without: NodeSet;
@@ -1057,7 +1081,7 @@ export function isGroup(item: unknown): item is Group {
 }
 
 export interface Happening extends langium.AstNode {
-    readonly $container: AllCondition | Always | AnyCondition | Await | EachCondition | Eventually | Finally | Move | Never | NotCondition | When | Win;
+    readonly $container: AllCondition | Always | AnyCondition | Await | EachCondition | Eventually | Finally | Move | NearMiss | Never | NotCondition | When | Win;
     readonly $type: 'Happening';
     event: Word;
     nodes?: NodeSet;
@@ -1120,7 +1144,7 @@ export function isHint(item: unknown): item is Hint {
 
 /** Whether the clients' history satisfies a consistency model. */
 export interface HistoryCondition extends langium.AstNode {
-    readonly $container: AllCondition | Always | AnyCondition | Await | EachCondition | Eventually | Finally | Move | Never | NotCondition | When | Win;
+    readonly $container: AllCondition | Always | AnyCondition | Await | EachCondition | Eventually | Finally | Move | NearMiss | Never | NotCondition | When | Win;
     readonly $type: 'HistoryCondition';
     consistent: boolean;
     model: Word;
@@ -1136,6 +1160,21 @@ export const HistoryCondition = {
 
 export function isHistoryCondition(item: unknown): item is HistoryCondition {
     return reflection.isInstance(item, HistoryCondition.$type);
+}
+
+export interface Ignore extends langium.AstNode {
+    readonly $container: Puzzle;
+    readonly $type: 'Ignore';
+    names: Array<Word>;
+}
+
+export const Ignore = {
+    $type: 'Ignore',
+    names: 'names'
+} as const;
+
+export function isIgnore(item: unknown): item is Ignore {
+    return reflection.isInstance(item, Ignore.$type);
 }
 
 export interface Is extends langium.AstNode {
@@ -1333,14 +1372,14 @@ export function isMove(item: unknown): item is Move {
 }
 
 /** The name of a node, a group, or a set that a statement has named. In quotes it may contain anything. */
-export type Name = 'compare' | 'default' | 'each' | 'fix' | 'for' | 'hint' | 'label' | 'move' | 'only' | 'option' | 'puzzle' | 'set' | 'slider' | 'slow-disk' | 'solution' | 'switch' | 'view' | 'win' | string;
+export type Name = 'allow' | 'compare' | 'default' | 'each' | 'fix' | 'for' | 'hint' | 'ignore' | 'label' | 'move' | 'only' | 'option' | 'par' | 'puzzle' | 'set' | 'slider' | 'slow-disk' | 'solution' | 'switch' | 'view' | 'win' | string;
 
 export function isName(item: unknown): item is Name {
-    return item === 'for' || item === 'each' || item === 'only' || item === 'slow-disk' || item === 'view' || item === 'label' || item === 'slider' || item === 'switch' || item === 'option' || item === 'default' || item === 'compare' || item === 'puzzle' || item === 'move' || item === 'set' || item === 'win' || item === 'hint' || item === 'solution' || item === 'fix' || (typeof item === 'string' && (/[A-Za-z_][A-Za-z0-9_]*(-[A-Za-z0-9_]+)*/.test(item) || /'(\\[^\n\r]|[^'\\\n\r])*'/.test(item)));
+    return item === 'for' || item === 'each' || item === 'only' || item === 'slow-disk' || item === 'view' || item === 'label' || item === 'slider' || item === 'switch' || item === 'option' || item === 'default' || item === 'compare' || item === 'puzzle' || item === 'move' || item === 'set' || item === 'win' || item === 'hint' || item === 'solution' || item === 'fix' || item === 'par' || item === 'allow' || item === 'ignore' || (typeof item === 'string' && (/[A-Za-z_][A-Za-z0-9_]*(-[A-Za-z0-9_]+)*/.test(item) || /'(\\[^\n\r]|[^'\\\n\r])*'/.test(item)));
 }
 
 export interface Named extends langium.AstNode {
-    readonly $container: ChangeLink | Command | Count | Crash | Cut | Delay | Each | EachCondition | Except | FaultNodes | FieldOf | Fire | Group | Happening | Let | MessageAction | Move | NodeAction | NodesCondition | Occurrences | Operations | Option | Partition | Pick | Sent | SetClock | Slow | TimeOf | Union | View | Where;
+    readonly $container: Allow | ChangeLink | Command | Count | Crash | Cut | Delay | Each | EachCondition | Except | FaultNodes | FieldOf | Fire | Group | Happening | Let | MessageAction | Move | NodeAction | NodesCondition | Occurrences | Operations | Option | Partition | Pick | Sent | SetClock | Slow | TimeOf | Union | View | Where;
     readonly $type: 'Named';
     name: Name;
 }
@@ -1352,6 +1391,23 @@ export const Named = {
 
 export function isNamed(item: unknown): item is Named {
     return reflection.isInstance(item, Named.$type);
+}
+
+export interface NearMiss extends langium.AstNode {
+    readonly $container: Puzzle;
+    readonly $type: 'NearMiss';
+    condition: Condition;
+    text: string;
+}
+
+export const NearMiss = {
+    $type: 'NearMiss',
+    condition: 'condition',
+    text: 'text'
+} as const;
+
+export function isNearMiss(item: unknown): item is NearMiss {
+    return reflection.isInstance(item, NearMiss.$type);
 }
 
 export interface Never extends langium.AstNode {
@@ -1372,7 +1428,7 @@ export function isNever(item: unknown): item is Never {
 }
 
 export interface Nobody extends langium.AstNode {
-    readonly $container: ChangeLink | Command | Count | Crash | Cut | Delay | Each | EachCondition | Except | FaultNodes | FieldOf | Fire | Group | Happening | Let | MessageAction | Move | NodeAction | NodesCondition | Occurrences | Operations | Option | Partition | Pick | Sent | SetClock | Slow | TimeOf | Union | View | Where;
+    readonly $container: Allow | ChangeLink | Command | Count | Crash | Cut | Delay | Each | EachCondition | Except | FaultNodes | FieldOf | Fire | Group | Happening | Let | MessageAction | Move | NodeAction | NodesCondition | Occurrences | Operations | Option | Partition | Pick | Sent | SetClock | Slow | TimeOf | Union | View | Where;
     readonly $type: 'Nobody';
 }
 
@@ -1402,7 +1458,7 @@ export function isNodeAction(item: unknown): item is NodeAction {
 }
 
 export interface NodesCondition extends langium.AstNode {
-    readonly $container: AllCondition | Always | AnyCondition | Await | EachCondition | Eventually | Finally | Move | Never | NotCondition | When | Win;
+    readonly $container: AllCondition | Always | AnyCondition | Await | EachCondition | Eventually | Finally | Move | NearMiss | Never | NotCondition | When | Win;
     readonly $type: 'NodesCondition';
     are: Predicate;
     nodes: NodeSet;
@@ -1432,7 +1488,7 @@ export function isNodeSet(item: unknown): item is NodeSet {
 }
 
 export interface NotCondition extends langium.AstNode {
-    readonly $container: AllCondition | Always | AnyCondition | Await | EachCondition | Eventually | Finally | Move | Never | NotCondition | When | Win;
+    readonly $container: AllCondition | Always | AnyCondition | Await | EachCondition | Eventually | Finally | Move | NearMiss | Never | NotCondition | When | Win;
     readonly $type: 'NotCondition';
     of: Condition;
 }
@@ -1517,6 +1573,21 @@ export function isOption(item: unknown): item is Option {
     return reflection.isInstance(item, Option.$type);
 }
 
+export interface Par extends langium.AstNode {
+    readonly $container: Puzzle;
+    readonly $type: 'Par';
+    count: string;
+}
+
+export const Par = {
+    $type: 'Par',
+    count: 'count'
+} as const;
+
+export function isPar(item: unknown): item is Par {
+    return reflection.isInstance(item, Par.$type);
+}
+
 export interface Parameter extends langium.AstNode {
     readonly $container: Fix | Move | Searched | System;
     readonly $type: 'Parameter';
@@ -1567,7 +1638,7 @@ export function isPartition(item: unknown): item is Partition {
 
 /** The nodes of a field, as in "term of n1". A "that" needs brackets here; otherwise it would include what follows. */
 export interface Pick extends langium.AstNode {
-    readonly $container: ChangeLink | Command | Count | Crash | Cut | Delay | Each | EachCondition | Except | FaultNodes | FieldOf | Fire | Group | Happening | Let | MessageAction | Move | NodeAction | NodesCondition | Occurrences | Operations | Option | Partition | Pick | Sent | SetClock | Slow | TimeOf | Union | View | Where;
+    readonly $container: Allow | ChangeLink | Command | Count | Crash | Cut | Delay | Each | EachCondition | Except | FaultNodes | FieldOf | Fire | Group | Happening | Let | MessageAction | Move | NodeAction | NodesCondition | Occurrences | Operations | Option | Partition | Pick | Sent | SetClock | Slow | TimeOf | Union | View | Where;
     readonly $type: 'Pick';
     count?: string;
     of: NodeSet;
@@ -1628,7 +1699,7 @@ export function isPuzzle(item: unknown): item is Puzzle {
     return reflection.isInstance(item, Puzzle.$type);
 }
 
-export type PuzzleClause = Fix | Hint | Moral | Move | Solution | Win;
+export type PuzzleClause = Allow | Fix | Hint | Ignore | Moral | Move | NearMiss | Par | Solution | Win;
 
 export const PuzzleClause = {
     $type: 'PuzzleClause'
@@ -2009,7 +2080,7 @@ export function isTerm(item: unknown): item is Term {
 }
 
 export interface TheRest extends langium.AstNode {
-    readonly $container: ChangeLink | Command | Count | Crash | Cut | Delay | Each | EachCondition | Except | FaultNodes | FieldOf | Fire | Group | Happening | Let | MessageAction | Move | NodeAction | NodesCondition | Occurrences | Operations | Option | Partition | Pick | Sent | SetClock | Slow | TimeOf | Union | View | Where;
+    readonly $container: Allow | ChangeLink | Command | Count | Crash | Cut | Delay | Each | EachCondition | Except | FaultNodes | FieldOf | Fire | Group | Happening | Let | MessageAction | Move | NodeAction | NodesCondition | Occurrences | Operations | Option | Partition | Pick | Sent | SetClock | Slow | TimeOf | Union | View | Where;
     readonly $type: 'TheRest';
 }
 
@@ -2060,7 +2131,7 @@ export function isTrait(item: unknown): item is Trait {
 
 /** "all servers except n1, n2" excludes both. */
 export interface Union extends langium.AstNode {
-    readonly $container: ChangeLink | Command | Count | Crash | Cut | Delay | Each | EachCondition | Except | FaultNodes | FieldOf | Fire | Group | Happening | Let | MessageAction | Move | NodeAction | NodesCondition | Occurrences | Operations | Option | Partition | Pick | Sent | SetClock | Slow | TimeOf | Union | View | Where;
+    readonly $container: Allow | ChangeLink | Command | Count | Crash | Cut | Delay | Each | EachCondition | Except | FaultNodes | FieldOf | Fire | Group | Happening | Let | MessageAction | Move | NodeAction | NodesCondition | Occurrences | Operations | Option | Partition | Pick | Sent | SetClock | Slow | TimeOf | Union | View | Where;
     readonly $type: 'Union';
     of: Array<NodeSet>;
 }
@@ -2163,7 +2234,7 @@ export function isWhen(item: unknown): item is When {
 
 /** The nodes of a set that match now. */
 export interface Where extends langium.AstNode {
-    readonly $container: ChangeLink | Command | Count | Crash | Cut | Delay | Each | EachCondition | Except | FaultNodes | FieldOf | Fire | Group | Happening | Let | MessageAction | Move | NodeAction | NodesCondition | Occurrences | Operations | Option | Partition | Pick | Sent | SetClock | Slow | TimeOf | Union | View | Where;
+    readonly $container: Allow | ChangeLink | Command | Count | Crash | Cut | Delay | Each | EachCondition | Except | FaultNodes | FieldOf | Fire | Group | Happening | Let | MessageAction | Move | NodeAction | NodesCondition | Occurrences | Operations | Option | Partition | Pick | Sent | SetClock | Slow | TimeOf | Union | View | Where;
     readonly $type: 'Where';
     are: Predicate;
     of: NodeSet;
@@ -2199,10 +2270,10 @@ export function isWin(item: unknown): item is Win {
 }
 
 /** A word of the simulation's vocabulary. These keywords are allowed as well. */
-export type Word = 'bandwidth' | 'bytes' | 'clients' | 'clock' | 'compare' | 'completed' | 'consistent' | 'copy' | 'corrupt-disk' | 'crash' | 'cut' | 'default' | 'delay' | 'deliver' | 'delivered' | 'drift' | 'drop' | 'duplication' | 'each' | 'faults' | 'fire' | 'fix' | 'for' | 'heal' | 'hint' | 'history' | 'label' | 'last' | 'latency' | 'link' | 'longest' | 'lose-disk' | 'loss' | 'lost' | 'median' | 'mend' | 'move' | 'network' | 'nodes' | 'offset' | 'only' | 'operation' | 'operations' | 'option' | 'ordered' | 'partition' | 'pause' | 'plot' | 'puzzle' | 'reordering' | 'restart' | 'resume' | 'role' | 'schedule' | 'seeds' | 'servers' | 'set' | 'shortest' | 'slider' | 'slow' | 'slow-disk' | 'solution' | 'sweep' | 'switch' | 'time' | 'unordered' | 'view' | 'wait' | 'win' | string;
+export type Word = 'allow' | 'bandwidth' | 'bytes' | 'clients' | 'clock' | 'compare' | 'completed' | 'consistent' | 'copy' | 'corrupt-disk' | 'crash' | 'cut' | 'default' | 'delay' | 'deliver' | 'delivered' | 'drift' | 'drop' | 'duplication' | 'each' | 'faults' | 'fire' | 'fix' | 'for' | 'heal' | 'hint' | 'history' | 'ignore' | 'label' | 'last' | 'latency' | 'link' | 'longest' | 'lose-disk' | 'loss' | 'lost' | 'median' | 'mend' | 'move' | 'network' | 'nodes' | 'offset' | 'only' | 'operation' | 'operations' | 'option' | 'ordered' | 'par' | 'partition' | 'pause' | 'plot' | 'puzzle' | 'reordering' | 'restart' | 'resume' | 'role' | 'schedule' | 'seeds' | 'servers' | 'set' | 'shortest' | 'slider' | 'slow' | 'slow-disk' | 'solution' | 'sweep' | 'switch' | 'time' | 'unordered' | 'view' | 'wait' | 'win' | string;
 
 export function isWord(item: unknown): item is Word {
-    return item === 'restart' || item === 'pause' || item === 'resume' || item === 'lose-disk' || item === 'corrupt-disk' || item === 'crash' || item === 'slow' || item === 'slow-disk' || item === 'clock' || item === 'partition' || item === 'heal' || item === 'cut' || item === 'mend' || item === 'link' || item === 'network' || item === 'drop' || item === 'copy' || item === 'deliver' || item === 'delay' || item === 'fire' || item === 'wait' || item === 'nodes' || item === 'servers' || item === 'clients' || item === 'faults' || item === 'seeds' || item === 'schedule' || item === 'latency' || item === 'loss' || item === 'duplication' || item === 'reordering' || item === 'bandwidth' || item === 'ordered' || item === 'unordered' || item === 'offset' || item === 'drift' || item === 'role' || item === 'history' || item === 'consistent' || item === 'delivered' || item === 'lost' || item === 'bytes' || item === 'time' || item === 'last' || item === 'completed' || item === 'operations' || item === 'operation' || item === 'shortest' || item === 'median' || item === 'longest' || item === 'sweep' || item === 'plot' || item === 'for' || item === 'each' || item === 'only' || item === 'view' || item === 'label' || item === 'slider' || item === 'switch' || item === 'option' || item === 'default' || item === 'compare' || item === 'puzzle' || item === 'move' || item === 'set' || item === 'win' || item === 'hint' || item === 'solution' || item === 'fix' || (typeof item === 'string' && (/[A-Za-z_][A-Za-z0-9_]*(-[A-Za-z0-9_]+)*/.test(item) || /'(\\[^\n\r]|[^'\\\n\r])*'/.test(item)));
+    return item === 'restart' || item === 'pause' || item === 'resume' || item === 'lose-disk' || item === 'corrupt-disk' || item === 'crash' || item === 'slow' || item === 'slow-disk' || item === 'clock' || item === 'partition' || item === 'heal' || item === 'cut' || item === 'mend' || item === 'link' || item === 'network' || item === 'drop' || item === 'copy' || item === 'deliver' || item === 'delay' || item === 'fire' || item === 'wait' || item === 'nodes' || item === 'servers' || item === 'clients' || item === 'faults' || item === 'seeds' || item === 'schedule' || item === 'latency' || item === 'loss' || item === 'duplication' || item === 'reordering' || item === 'bandwidth' || item === 'ordered' || item === 'unordered' || item === 'offset' || item === 'drift' || item === 'role' || item === 'history' || item === 'consistent' || item === 'delivered' || item === 'lost' || item === 'bytes' || item === 'time' || item === 'last' || item === 'completed' || item === 'operations' || item === 'operation' || item === 'shortest' || item === 'median' || item === 'longest' || item === 'sweep' || item === 'plot' || item === 'for' || item === 'each' || item === 'only' || item === 'view' || item === 'label' || item === 'slider' || item === 'switch' || item === 'option' || item === 'default' || item === 'compare' || item === 'puzzle' || item === 'move' || item === 'set' || item === 'win' || item === 'hint' || item === 'solution' || item === 'fix' || item === 'par' || item === 'allow' || item === 'ignore' || (typeof item === 'string' && (/[A-Za-z_][A-Za-z0-9_]*(-[A-Za-z0-9_]+)*/.test(item) || /'(\\[^\n\r]|[^'\\\n\r])*'/.test(item)));
 }
 
 export type DsimAstType = {
@@ -2210,6 +2281,7 @@ export type DsimAstType = {
     All: All
     AllCondition: AllCondition
     AllPredicate: AllPredicate
+    Allow: Allow
     Always: Always
     Answer: Answer
     AnyCondition: AnyCondition
@@ -2261,6 +2333,7 @@ export type DsimAstType = {
     Heal: Heal
     Hint: Hint
     HistoryCondition: HistoryCondition
+    Ignore: Ignore
     Is: Is
     Label: Label
     Labels: Labels
@@ -2273,6 +2346,7 @@ export type DsimAstType = {
     Moral: Moral
     Move: Move
     Named: Named
+    NearMiss: NearMiss
     Never: Never
     Nobody: Nobody
     NodeAction: NodeAction
@@ -2283,6 +2357,7 @@ export type DsimAstType = {
     Occurrences: Occurrences
     Operations: Operations
     Option: Option
+    Par: Par
     Parameter: Parameter
     Part: Part
     Partition: Partition
@@ -2362,6 +2437,29 @@ export class DsimAstReflection extends langium.AbstractAstReflection {
                 }
             },
             superTypes: [Predicate.$type]
+        },
+        Allow: {
+            name: Allow.$type,
+            properties: {
+                kinds: {
+                    name: Allow.kinds,
+                    defaultValue: []
+                },
+                names: {
+                    name: Allow.names,
+                    defaultValue: [],
+                    optional: true
+                },
+                nodes: {
+                    name: Allow.nodes,
+                    optional: true
+                },
+                times: {
+                    name: Allow.times,
+                    optional: true
+                }
+            },
+            superTypes: [PuzzleClause.$type]
         },
         Always: {
             name: Always.$type,
@@ -3066,6 +3164,16 @@ export class DsimAstReflection extends langium.AbstractAstReflection {
             },
             superTypes: [Condition.$type]
         },
+        Ignore: {
+            name: Ignore.$type,
+            properties: {
+                names: {
+                    name: Ignore.names,
+                    defaultValue: []
+                }
+            },
+            superTypes: [PuzzleClause.$type]
+        },
         Is: {
             name: Is.$type,
             properties: {
@@ -3244,6 +3352,18 @@ export class DsimAstReflection extends langium.AbstractAstReflection {
             },
             superTypes: [NodeSet.$type]
         },
+        NearMiss: {
+            name: NearMiss.$type,
+            properties: {
+                condition: {
+                    name: NearMiss.condition
+                },
+                text: {
+                    name: NearMiss.text
+                }
+            },
+            superTypes: [PuzzleClause.$type]
+        },
         Never: {
             name: Never.$type,
             properties: {
@@ -3363,6 +3483,15 @@ export class DsimAstReflection extends langium.AbstractAstReflection {
                 }
             },
             superTypes: []
+        },
+        Par: {
+            name: Par.$type,
+            properties: {
+                count: {
+                    name: Par.count
+                }
+            },
+            superTypes: [PuzzleClause.$type]
         },
         Parameter: {
             name: Parameter.$type,

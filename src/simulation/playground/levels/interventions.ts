@@ -1,0 +1,108 @@
+/** What a level lets the player do to a run right now: its named moves, and the faults that it allows. */
+import type { Allowance, FaultKind, Move, Puzzle } from '../../../engine/scene/scene.ts';
+import type { NodeId } from '../../../engine/sim/process.ts';
+import { objectionToNew } from '../../../engine/sim/objections.ts';
+import type { Action } from '../../../engine/sim/schedule.ts';
+import type { Simulator } from '../../../engine/sim/simulator.ts';
+import type { Micros } from '../../../engine/sim/time.ts';
+import type { Envelope } from '../../../engine/sim/trace.ts';
+
+export type Intervention =
+  | { readonly kind: 'move'; readonly move: Move }
+  | MessageFault
+  | { readonly kind: 'crash' | 'restart'; readonly node: NodeId; readonly allowance: Allowance }
+  | { readonly kind: 'timeout'; readonly node: NodeId; readonly timer: string; readonly allowance: Allowance };
+
+export type MessageFault = { readonly envelope: Envelope; readonly type: string } & (
+  | { readonly kind: 'drop' | 'hold' | 'duplicate'; readonly allowance: Allowance }
+  /** It belongs to the hold before it, so it's free. */
+  | { readonly kind: 'release' }
+);
+
+/** A run between two turns. */
+export interface Position {
+  readonly simulator: Simulator<unknown>;
+  readonly time: Micros;
+  /** A message that arrives after this is held. */
+  readonly end: Micros;
+  isIgnored(envelope: Envelope): boolean;
+  typeOf(message: unknown): string;
+}
+
+/** Those that are possible, and that no earlier allowance covers. */
+export function faultsAt(position: Position, allowances: readonly Allowance[]): readonly Intervention[] {
+  const { simulator, time, end } = position;
+  const allowed = (kind: FaultKind, name: string | null, ...nodes: NodeId[]): readonly Allowance[] =>
+    allowances.filter((allowance) => covers(allowance, kind, name, nodes)).slice(0, 1);
+  const onMessages = touchable(position).flatMap(({ envelope, type }): readonly Intervention[] => {
+    if (envelope.arrivesAt > end) return [{ kind: 'release', envelope, type }];
+    return (['drop', 'hold', 'duplicate'] as const).flatMap((kind) =>
+      allowed(kind, type, envelope.from, envelope.to).map((allowance) => ({ kind, envelope, type, allowance })),
+    );
+  });
+  const onNodes = simulator.nodes.flatMap((each): readonly Intervention[] => {
+    const { id: node } = each;
+    return [
+      ...(['crash', 'restart'] as const).flatMap((kind) =>
+        allowed(kind, null, node).map((allowance) => ({ kind, node, allowance })),
+      ),
+      ...each.timers().flatMap(({ name: timer }) =>
+        // A timer's name may go on with what it's for, as in "votes T1".
+        allowed('timeout', timer.split(' ')[0]!, node).map(
+          (allowance) => ({ kind: 'timeout', node, timer, allowance }) as const,
+        ),
+      ),
+    ];
+  });
+  return [...onMessages, ...onNodes].filter((fault) => {
+    const [first] = actionsOf(fault, position);
+    return objectionToNew(first!, simulator, time) === undefined;
+  });
+}
+
+/** The messages on their way, apart from those that the level ignores. */
+export function touchable({ simulator, time, isIgnored, typeOf }: Position): Pick<MessageFault, 'envelope' | 'type'>[] {
+  return simulator
+    .messagesInFlight()
+    .filter((envelope) => envelope.arrivesAt > time && !isIgnored(envelope))
+    .map((envelope) => ({ envelope, type: typeOf(envelope.message) }));
+}
+
+function covers({ kinds, names, nodes }: Allowance, kind: FaultKind, name: string | null, at: NodeId[]): boolean {
+  return (
+    kinds.includes(kind) &&
+    (name === null || names.length === 0 || names.includes(name)) &&
+    (nodes.length === 0 || at.some((node) => nodes.includes(node)))
+  );
+}
+
+/** None for a named move, which has statements. */
+export function actionsOf(intervention: Intervention, { simulator, end }: Position): readonly Action[] {
+  switch (intervention.kind) {
+    case 'move':
+      return [];
+    case 'drop':
+      return [{ kind: 'drop', message: intervention.envelope.id }];
+    case 'hold':
+      return [{ kind: 'delay', message: intervention.envelope.id, by: end }];
+    case 'release':
+      return [{ kind: 'deliver', message: intervention.envelope.id }];
+    case 'duplicate':
+      return [{ kind: 'copy', message: intervention.envelope.id }];
+    case 'crash':
+      return [{ kind: 'crash', node: intervention.node }];
+    case 'restart': {
+      const { node } = intervention;
+      const isDown = simulator.nodes[node]!.status === 'crashed';
+      return [...(isDown ? [] : [{ kind: 'crash', node } as const]), { kind: 'restart', node }];
+    }
+    case 'timeout':
+      return [{ kind: 'fire', node: intervention.node, timer: intervention.timer }];
+  }
+}
+
+/** What an intervention uses up; undefined if it's free. */
+export function sourceOf(intervention: Intervention): Puzzle['moves'][number] | Allowance | undefined {
+  if (intervention.kind === 'release') return undefined;
+  return intervention.kind === 'move' ? intervention.move : intervention.allowance;
+}

@@ -1,0 +1,85 @@
+/** A game in the words of its scene. */
+import type { Allowance, FaultKind } from '../../../engine/scene/scene.ts';
+import type { NameOf } from '../../../engine/sim/names.ts';
+import type { MoveView, PuzzleView } from '../../../shared/contract/playground.ts';
+import { FIRST_INTERVENTION, STEP, type Game } from './game.ts';
+import { sourceOf, type Intervention } from './interventions.ts';
+
+const VERBS = { drop: 'Drop', hold: 'Hold', release: 'Release', duplicate: 'Duplicate' } as const;
+
+const ALLOWED: Readonly<Record<FaultKind, string>> = {
+  drop: 'drop',
+  hold: 'hold',
+  duplicate: 'duplicate',
+  crash: 'crash',
+  restart: 'restart',
+  timeout: 'time out',
+};
+
+/** @param fixed the same interventions on the fixed system, if they have run there */
+export function describeGame(game: Game, fixed: Game | undefined): PuzzleView {
+  const { hints, explanation, fix, level } = game.puzzle;
+  const { par, allowances, nearMisses } = level!;
+  const view = (intervention: Intervention): MoveView => moveOf(intervention, game);
+  const passing = ['Step', 'Play to the end'].map((label) => ({ label, nodes: [], isOffered: !game.isOver }));
+  const nearMiss = game.isWon ? undefined : nearMisses.find(({ condition }) => game.played.holds(condition));
+  const made = game.made.map(({ intervention }) => intervention).filter((each) => sourceOf(each) !== undefined);
+  return {
+    moves: [...passing, ...game.offered.map(view)],
+    made: made.map((each) => view(each).label),
+    par,
+    hints: [...hints],
+    objection: null,
+    explanation: game.isWon ? explanation : null,
+    fix: fix && { explanation: fix.explanation, holds: fixed ? !fixed.isWon : null },
+    level: {
+      allowed: allowances.map((each) => ({
+        text: describeAllowance(each, game.nameOf),
+        left: each.times - game.timesUsed(each),
+      })),
+      nearMiss: nearMiss?.text ?? null,
+    },
+  };
+}
+
+export function labelOfChoice(choice: number, game: Game): string {
+  if (choice < FIRST_INTERVENTION) return choice === STEP ? 'Step' : 'Play to the end';
+  return moveOf(game.offered[choice - FIRST_INTERVENTION]!, game).label;
+}
+
+function moveOf(intervention: Intervention, { setup: { definition }, nameOf }: Game): MoveView {
+  if (intervention.kind === 'move') {
+    const { label, nodes } = intervention.move;
+    return { label, nodes: [...nodes], isOffered: true };
+  }
+  if ('envelope' in intervention) {
+    const { kind, envelope } = intervention;
+    const { label } = definition.describeMessage(envelope.message, nameOf);
+    return {
+      label: `${VERBS[kind]} “${label}” from ${nameOf(envelope.from)} to ${nameOf(envelope.to)}`,
+      nodes: [],
+      isOffered: true,
+      // A held message is drawn at its sender, where it's easy to forget.
+      ...(kind !== 'release' && { isOnPicture: true }),
+      message: { id: envelope.id, label: `${VERBS[kind]} it` },
+    };
+  }
+  const name = nameOf(intervention.node);
+  const label =
+    intervention.kind === 'timeout'
+      ? `Time out ${name} (${nameOf.command(intervention.timer)} timer)`
+      : `${intervention.kind === 'crash' ? 'Crash' : 'Restart'} ${name}`;
+  return { label, nodes: [intervention.node], isOffered: true, isOnPicture: true };
+}
+
+/** Such as "drop or hold a message", or "crash Ana or Ben". */
+function describeAllowance({ kinds, nodes }: Allowance, nameOf: NameOf): string {
+  const names = alternatives(nodes.map(nameOf));
+  const isOnMessages = kinds.every((kind) => kind in VERBS);
+  const target = isOnMessages ? `a message${names && ` to or from ${names}`}` : names || 'a node';
+  return `${alternatives(kinds.map((kind) => ALLOWED[kind]))} ${target}`;
+}
+
+function alternatives(words: readonly string[]): string {
+  return words.length < 2 ? words.join('') : `${words.slice(0, -1).join(', ')} or ${words.at(-1)}`;
+}

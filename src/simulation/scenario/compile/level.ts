@@ -1,0 +1,68 @@
+/** Compiles what only a puzzle in turns has: its par, the faults that it allows, and its near misses. */
+import { FAULT_KINDS, type Allowance, type Level } from '../../../engine/scene/scene.ts';
+import * as ast from '../language/generated/ast.ts';
+import { compileCondition } from './conditions.ts';
+import { compileNamedNodes } from './named-nodes.ts';
+import { count, known, type Place } from './place.ts';
+import { onlyOne } from './problems.ts';
+
+const MAX_PAR = 9;
+const ON_MESSAGES: readonly string[] = ['drop', 'hold', 'duplicate'];
+
+/** Undefined for a puzzle without a par, whose moves take time. */
+export function compileLevel({ clauses }: ast.Puzzle, place: Place): Level | undefined {
+  const { problems, setting } = place;
+  const { timers, messages } = setting.vocabulary;
+  const par = onlyOne(clauses.filter(ast.isPar), '"par"', problems);
+  if (!par) {
+    for (const clause of clauses.filter((each) => ast.isAllow(each) || ast.isIgnore(each) || ast.isNearMiss(each)))
+      problems.add(clause, 'This belongs to a puzzle in turns, which has a "par" instead of a "solution".');
+    return undefined;
+  }
+  for (const clause of clauses.filter(ast.isSolution))
+    problems.add(clause, 'The referee finds the solution of a puzzle with a "par". Leave this out.');
+  for (const move of clauses.filter(ast.isMove))
+    if (move.parameters.length > 0 || !move.statements.every((statement) => ast.isAction(statement)))
+      problems.add(
+        move,
+        'In a puzzle with a "par", a move only has actions. It can’t wait or set a parameter.',
+        'text',
+      );
+  return {
+    par: count(par, 'count', par.count, place, { least: 1, most: MAX_PAR }),
+    allowances: clauses.filter(ast.isAllow).map((allow) => compileAllowance(allow, place)),
+    ignored: clauses
+      .filter(ast.isIgnore)
+      .flatMap((ignore) => namesOf(ignore, ignore.names, 'timer or message', [...timers, ...messages], place)),
+    nearMisses: clauses.filter(ast.isNearMiss).map((nearMiss) => ({
+      text: problems.text(nearMiss, 'text', nearMiss.text),
+      condition: compileCondition(nearMiss.condition, place),
+    })),
+  };
+}
+
+function compileAllowance(allow: ast.Allow, place: Place): Allowance {
+  const { problems, setting } = place;
+  const words = FAULT_KINDS.map((name) => ({ name }));
+  const kinds = allow.kinds.flatMap((kind) => known(allow, 'kinds', kind, 'fault', words, place)?.name ?? []);
+  const isOnMessages = kinds.some((kind) => ON_MESSAGES.includes(kind));
+  if (isOnMessages && !kinds.every((kind) => ON_MESSAGES.includes(kind)))
+    problems.add(allow, 'Allow faults of messages and faults of nodes separately.', 'kinds');
+  const { messages, timers } = setting.vocabulary;
+  return {
+    kinds,
+    names: namesOf(allow, allow.names, isOnMessages ? 'message' : 'timer', isOnMessages ? messages : timers, place),
+    nodes: allow.nodes ? compileNamedNodes(allow.nodes, place) : [],
+    times: allow.times === undefined ? 1 : count(allow, 'times', allow.times, place, { least: 1, most: MAX_PAR }),
+  };
+}
+
+function namesOf(
+  clause: ast.Allow | ast.Ignore,
+  written: readonly string[],
+  what: string,
+  words: readonly { readonly name: string }[],
+  place: Place,
+): readonly string[] {
+  return written.flatMap((name) => known(clause, 'names', name, what, words, place)?.name ?? []);
+}
