@@ -82,9 +82,9 @@ describe('a saved page', () => {
       await page.keyboard.press(key);
       await page.getByText(`step ${step} of`).waitFor();
     }
+    await page.getByRole('button', { name: 'Tools' }).click();
     await page.getByRole('button', { name: 'Send' }).or(page.locator('.command vscode-button')).first().click();
     await page.getByRole('button', { name: /^Branch: / }).waitFor();
-    await page.getByRole('button', { name: 'Tools' }).click();
     await page.getByRole('tab', { name: 'Events' }).waitFor();
     assert.deepEqual(await page.getByRole('tab').allInnerTexts(), [
       'Events',
@@ -113,6 +113,8 @@ describe('a saved page', () => {
   it('keeps the picture of a scene in its place on a phone', async () => {
     const { session, scene } = played(scenarioOf('challenges', 'from-the-future'));
     const page = await open(await pageOf(session, scene), { viewport: { width: 360, height: 740 } });
+    // The page's own heading comes first.
+    await page.locator('.player').evaluate((player) => player.scrollIntoView({ block: 'end' }));
     await expectSteadyPicture(page, '.main-picture');
   });
 

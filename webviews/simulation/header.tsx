@@ -76,6 +76,9 @@ const PICTURES: readonly (readonly [Look['picture'], string, string])[] = [
   ['both', 'Both', 'The network and the run over time'],
 ];
 
+/** A simulation with more views has them for several subjects, so only the tools offer them all. */
+const FEW_VIEWS = 3;
+
 /** The simulation's main views and the network. The tools add the run over time. */
 function PictureChoice({ model }: { readonly model: SimulationModel }) {
   const { picture, tools } = model.look;
@@ -85,14 +88,16 @@ function PictureChoice({ model }: { readonly model: SimulationModel }) {
   const others = PICTURES.filter(([id]) => id === 'network' || id === other || tools.value);
   const isArranged = useComputed(() => model.view.value.elements.arrangement !== null).value;
   if (!views && (others.length === 1 || isArranged)) return null;
+  const all = views?.names ?? [];
+  const names = tools.value || all.length <= FEW_VIEWS ? all : [views?.shown ?? all[0]!];
   return (
     <span class="picture-choice" role="group" aria-label="Picture">
-      {views?.names.map((name) => (
+      {names.map((name) => (
         <button
           key={name}
           type="button"
           class="chip"
-          aria-pressed={showsMain && views.shown === name}
+          aria-pressed={showsMain && views?.shown === name}
           onClick={() => model.showView(name)}
         >
           {name.charAt(0).toUpperCase() + name.slice(1)}

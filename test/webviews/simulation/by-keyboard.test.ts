@@ -27,7 +27,7 @@ describe('the simulation panel: by keyboard alone', () => {
   it('returns to the node after its menu and its dialog, and continues from there', async () => {
     const { node, press, sees, untilNow } = await showLeader();
     await tabTo(node('n1'));
-    await press('Enter ArrowDown ArrowDown Enter');
+    await press('Enter End ArrowUp Enter');
     await sees('Faults on n1');
     await press('Escape');
     assert.ok(await isFocused(node('n1')), 'after the dialog');

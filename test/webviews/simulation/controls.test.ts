@@ -173,7 +173,7 @@ describe('the simulation panel: its controls', () => {
     await dialog.getByRole('button', { name: 'Cut' }).press('Enter');
     await untilText('Cut: n1 → n3.');
     await node('n2').focus();
-    await press('Enter ArrowDown ArrowDown Enter');
+    await press('Enter End ArrowUp Enter');
     await dialog.getByLabel('Time per message').focus();
     await press('ControlOrMeta+a 3 0 Enter');
     await untilNow('n2 slows down');

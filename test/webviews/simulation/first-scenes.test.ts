@@ -78,13 +78,13 @@ describe('a scene for a newcomer', () => {
     const heard = () => regions.evaluate((all) => all.map(({ textContent }) => textContent).join('\n'));
     await panel.page.evaluate('performance.now = () => 0');
     while (!(await panel.page.getByRole('region', { name: 'Violation' }).isVisible())) {
-      const before = await panel.step();
-      await panel.button('Next').click();
-      await panel.button('Skip').click();
-      await panel.until(async () => (await panel.step()) > before, 'the next moment');
-      const text = await panel.page.locator('.scene-text').first().innerText();
-      assert.ok((await heard()).includes(text), text);
-      if (await panel.button('Answer').isVisible()) await answer(panel);
+      const story = panel.page.getByRole('region', { name: 'Scene' });
+      const before = await story.innerText();
+      if (await panel.button('Answer').isVisible()) await story.locator('fieldset:enabled input').first().check();
+      await story.locator('.story-forward').click();
+      await panel.until(async () => (await story.innerText()) !== before, 'the next page');
+      for (const text of await story.locator('.scene-text').allInnerTexts())
+        assert.ok((await heard()).includes(text), text);
     }
     assert.match(await heard(), /\w in step \d+\. /);
   });

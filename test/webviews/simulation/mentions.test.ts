@@ -57,8 +57,11 @@ describe('the simulation panel: mentions', () => {
     assert.equal(await isPointedAt(), false);
     await panel.button('ledger of payment').click();
     assert.equal(await isPointedAt(), true);
-    const [place, bar] = [await ledger.boundingBox(), await panel.page.locator('.going').boundingBox()];
-    assert.ok(place!.y > 0 && place!.y + place!.height < bar!.y, JSON.stringify({ place, bar }));
+    const isInSight = await ledger.evaluate((element) => {
+      const { x, y, width, height } = element.getBoundingClientRect();
+      return element.contains(document.elementFromPoint(x + width / 2, y + height / 2));
+    });
+    assert.ok(isInSight);
     // By keyboard, the learner continues from there.
     await panel.button('stock').press('Enter');
     assert.ok(await panel.node('stock').evaluate((element) => element.matches(':focus')));

@@ -67,7 +67,7 @@ describe('a simulator’s picture', () => {
     const { page, press, sees } = await open('dynamodb');
     await page.getByRole('slider', { name: 'Load' }).focus();
     await press('ArrowLeft');
-    await sees('1,000 writes/s');
+    await sees('1,000 req/s');
     await page.locator('[role=img] [data-node="0"]').click();
     assert.deepEqual(
       (await page.getByRole('menuitem').allInnerTexts()).filter((item) => /Crash|Cut|Pause/.test(item)),

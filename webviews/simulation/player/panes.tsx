@@ -68,7 +68,7 @@ export function Broken({ titles }: { readonly titles: readonly string[] }) {
   return (
     <div class="pane-foot" aria-live="polite">
       {titles.map((title) => (
-        <span key={title} class="pane-violation">
+        <span key={title} class="pane-violation" title={title}>
           ✗ {title}
         </span>
       ))}
