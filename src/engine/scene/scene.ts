@@ -108,6 +108,8 @@ export interface Puzzle {
   readonly hints: readonly string[];
   /** Positions in `moves`; none for a level. */
   readonly solution: readonly number[];
+  /** The most moves, if the author limits them. */
+  readonly budget?: number;
   /** Only for a puzzle that is played in turns. */
   readonly level?: Level;
   readonly explanation: string;

@@ -32,7 +32,7 @@ export async function playMoves(
   fix?: Puzzle['fix'],
 ): Promise<Attempt> {
   const puzzle = scene.puzzle!;
-  const moves = choices.map((choice) => findMove(puzzle, choice));
+  const moves = choices.slice(0, puzzle.budget).map((choice) => findMove(puzzle, choice));
   const changes = Object.fromEntries([...moves, fix].flatMap((each) => Object.entries(each?.parameters ?? {})));
   const watched = withParameters({ ...scene, claims: watchFor(puzzle.win), plots: [] }, changes);
   const played = new PlayedRun(watched, setup);
@@ -46,7 +46,7 @@ export async function playMoves(
     hasTimeLeft = await played.runUntil(() => strand.hasEnded);
   }
   const objection = played.objections[0] ?? null;
-  const canMove = hasTimeLeft && moves.length < MAX_MOVES;
+  const canMove = hasTimeLeft && moves.length < (puzzle.budget ?? MAX_MOVES);
   const offered = puzzle.moves.filter((move) => canMove && isAvailable(move, played));
   if (puzzle.win.kind === 'finally') await played.runTo(scene.until);
   return { played, made: moves, isWon: hasWon(puzzle.win, played), offered, objection, changedAt, end: played.time };

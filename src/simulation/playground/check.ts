@@ -29,7 +29,11 @@ export async function checkPlayground(
   }
 }
 
-async function checkPuzzle(scene: Scene, { moves, solution, fix }: Puzzle, setup: Setup): Promise<string | undefined> {
+async function checkPuzzle(
+  scene: Scene,
+  { moves, solution, budget, fix }: Puzzle,
+  setup: Setup,
+): Promise<string | undefined> {
   const idle = await playMoves({ ...scene, puzzle: { ...scene.puzzle!, from: scene.until } }, [], setup);
   if (idle.isWon) return 'Doing nothing solves the puzzle.';
   let attempt = await playMoves(scene, [], setup);
@@ -41,6 +45,8 @@ async function checkPuzzle(scene: Scene, { moves, solution, fix }: Puzzle, setup
   }
   if (!attempt.isWon) return 'The solution doesn’t solve the puzzle.';
   if (fix && (await playMoves(scene, solution, setup, fix)).isWon) return 'The fix doesn’t stop the solution.';
+  if (budget !== undefined && (await playMoves(scene, [...moves.keys()], setup)).isWon)
+    return 'Taking the moves in the order shown solves the puzzle.';
   return undefined;
 }
 

@@ -23,6 +23,12 @@ describe('an attempt at a puzzle', () => {
     assert.equal((await play([CUT], { win: `finally ${split}` })).isWon, true);
   });
 
+  it('offers no move beyond its budget, and takes none', async () => {
+    const limited = { win: 'violation of no-lost-write allow 3 moves' };
+    assert.deepEqual((await play([CUT, WRITE, WAIT], limited)).offered, []);
+    assert.equal((await play([CUT, WRITE, WAIT, HEAL], limited)).isWon, false);
+  });
+
   it('lets time pass only by the waits of its moves', async () => {
     const { changedAt, end } = await play([CUT, WRITE, WAIT]);
     assert.deepEqual([changedAt, end], [1_200_000, 5_200_000]);

@@ -142,7 +142,17 @@ export class Game {
 
   private intervene(intervention: Intervention): void {
     this.perform(intervention);
-    if (!isPassive(intervention)) this.settle();
+    if (this.isSpent) this.playOn();
+    else if (!isPassive(intervention)) this.settle();
+  }
+
+  /** Whether the player has nothing left to decide. */
+  private get isSpent(): boolean {
+    return (
+      this.puzzle.moves.every((move) => this.timesUsed(move) > 0) &&
+      this.level.allowances.every((allowance) => this.timesUsed(allowance) === allowance.times) &&
+      touchable(this.position).every(({ envelope }) => envelope.arrivesAt <= this.end)
+    );
   }
 
   private perform(intervention: Intervention): void {
@@ -163,7 +173,7 @@ export class Game {
       this.hasEnded = !played.advance();
       while (played.advance(played.time + 1));
       for (let step = before + 1; step <= played.run.steps; step++)
-        isNotable ||= played.run.trace.eventsOf(step).some((event) => this.isNotable(event));
+        isNotable ||= this.isNotable(played.run.trace.eventsOf(step));
       if (isNotable) this.lastNotableAt = played.time;
     }
     this.settle();
@@ -173,8 +183,11 @@ export class Game {
     while (!this.isOver) this.step();
   }
 
-  private isNotable({ kind, payload }: TraceEvent): boolean {
-    return (kind === 'send' || kind === 'deliver') && !this.isIgnored(payload as Envelope);
+  /** @param events of one step, of which the first is its cause */
+  private isNotable(events: readonly TraceEvent[]): boolean {
+    const messages = events.filter(({ kind }) => kind === 'send' || kind === 'deliver');
+    if (messages.some(({ payload }) => !this.isIgnored(payload as Envelope))) return true;
+    return events[0]?.kind !== 'deliver' && events.some(({ kind }) => kind === 'note');
   }
 
   /** Lets the messages get halfway to the first arrival, where they can be seen and clicked. */

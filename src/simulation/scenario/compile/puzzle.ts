@@ -1,10 +1,11 @@
 /** Compiles a puzzle. */
 import type { Move, Puzzle } from '../../../engine/scene/scene.ts';
+import { MAX_MOVES } from '../../../shared/contract/playground.ts';
 import type { Values } from '../../catalog/kit/definition.ts';
 import * as ast from '../language/generated/ast.ts';
 import { compileCondition } from './conditions.ts';
 import { compileLevel } from './level.ts';
-import { duration, known, type Place } from './place.ts';
+import { count, duration, known, type Place } from './place.ts';
 import { onlyOne } from './problems.ts';
 import { compileOption } from './statements.ts';
 import { compileAssignments } from './system.ts';
@@ -18,6 +19,8 @@ export function compilePuzzle(puzzle: ast.Puzzle, place: Place): Puzzle {
   const moral = onlyOne(clauses.filter(ast.isMoral), '"because"', problems);
   const fix = onlyOne(clauses.filter(ast.isFix), '"fix"', problems);
   const level = compileLevel(puzzle, place);
+  const budget = onlyOne(clauses.filter(ast.isBudget), '"allow … moves"', problems);
+  if (budget && level) problems.add(budget, 'In a puzzle with a "par", each move and each fault has its own limit.');
   if (problems.isWhole(puzzle) && !(win && (level || solution)))
     problems.add(puzzle, 'A puzzle needs a "win", and a "par" or a "solution".');
   return {
@@ -26,6 +29,7 @@ export function compilePuzzle(puzzle: ast.Puzzle, place: Place): Puzzle {
     win: win ? compileWin(win, place) : { kind: 'violation', property: '' },
     hints: clauses.filter(ast.isHint).map((hint) => problems.text(hint, 'text', hint.text)),
     solution: solution ? compileSolution(solution, moves, place) : [],
+    ...(budget && { budget: count(budget, 'count', budget.count, place, { least: 1, most: MAX_MOVES }) }),
     ...(level && { level }),
     explanation: moral ? problems.text(moral, 'text', moral.text) : '',
     fix: fix ? compileFix(fix, place) : null,

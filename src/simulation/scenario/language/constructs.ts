@@ -94,6 +94,7 @@ const CONSTRUCTS: Readonly<Record<string, readonly [form: string, meaning: strin
     'move "LABEL" at NODE when CONDITION set PARAMETER VALUE { STATEMENTS }',
     'A move that is offered while the condition holds. Time passes only by its waits. "set" applies to the whole run.',
   ],
+  Budget: ['allow 3 moves', 'Limits the moves of a puzzle with a solution, so that making them all can’t win.'],
   Allow: [
     'allow drop, hold of MESSAGE at NODE 2 times',
     'Lets the player cause a fault on the picture: drop, hold, duplicate, crash, restart or timeout. Once by default.',

@@ -103,10 +103,13 @@ Puzzle:
     {infer Puzzle} 'puzzle' ('from' from=DURATION)? '{' clauses+=PuzzleClause* '}';
 
 PuzzleClause:
-    Move | Allow | Ignore | Win | Par | Hint | NearMiss | Solution | Moral | Fix;
+    Move | Budget | Allow | Ignore | Win | Par | Hint | NearMiss | Solution | Moral | Fix;
 
 Move:
     'move' text=TEXT ('at' nodes=NodeSet)? ('when' condition=Condition)? ('set' parameters+=Parameter (',' parameters+=Parameter)*)? Block;
+
+Budget:
+    'allow' count=NUMBER 'moves';
 
 Allow:
     'allow' kinds+=Word (',' kinds+=Word)* ('of' names+=Word (',' names+=Word)*)? ('at' nodes=NodeSet)? (times=NUMBER 'times')?;
@@ -389,7 +392,7 @@ Quantity:
 /** The name of a node, a group, or a set that a statement has named. In quotes it may contain anything. */
 Name returns string:
     WORD | QUOTED | 'for' | 'each' | 'only' | 'slow-disk' |
-    'view' | 'label' | 'slider' | 'switch' | 'option' | 'default' | 'compare' | 'puzzle' | 'move' | 'set' | 'win' | 'hint' | 'solution' | 'fix' | 'par' | 'allow' | 'ignore';
+    'view' | 'label' | 'slider' | 'switch' | 'option' | 'default' | 'compare' | 'puzzle' | 'move' | 'set' | 'win' | 'hint' | 'solution' | 'fix' | 'par' | 'allow' | 'ignore' | 'moves';
 
 /** A word of the simulation's vocabulary. These keywords are allowed as well. */
 Word returns string:
@@ -398,7 +401,7 @@ Word returns string:
     'drop' | 'copy' | 'deliver' | 'delay' | 'fire' | 'wait' | 'nodes' | 'servers' | 'clients' | 'faults' | 'seeds' | 'schedule' | 'latency' | 'loss' | 'duplication' | 'reordering' |
     'bandwidth' | 'ordered' | 'unordered' | 'offset' | 'drift' | 'role' |
     'history' | 'consistent' | 'delivered' | 'lost' | 'bytes' | 'time' | 'last' | 'completed' | 'operations' | 'operation' | 'shortest' | 'median' | 'longest' | 'sweep' | 'plot' | 'for' | 'each' | 'only' |
-    'view' | 'label' | 'slider' | 'switch' | 'option' | 'default' | 'compare' | 'puzzle' | 'move' | 'set' | 'win' | 'hint' | 'solution' | 'fix' | 'par' | 'allow' | 'ignore';
+    'view' | 'label' | 'slider' | 'switch' | 'option' | 'default' | 'compare' | 'puzzle' | 'move' | 'set' | 'win' | 'hint' | 'solution' | 'fix' | 'par' | 'allow' | 'ignore' | 'moves';
 
 /** Where no keyword is possible, such as before a value or after "is", even more words are allowed. */
 Field returns string:

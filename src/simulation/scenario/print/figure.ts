@@ -25,10 +25,11 @@ function writeAlternatives({ parameter: name, options }: Alternatives, { definit
 }
 
 export function writePuzzle(puzzle: Puzzle, setting: Setting): readonly string[] {
-  const { from, moves, win, hints, solution, level, explanation, fix } = puzzle;
+  const { from, moves, win, hints, solution, budget, level, explanation, fix } = puzzle;
   const goal = win.kind === 'violation' ? `of ${writeWord(win.property)}` : writeCondition(win.condition, setting);
   return block(`puzzle from ${writeDuration(from)}`, [
     ...moves.flatMap((move) => writeMove(move, setting)),
+    ...(budget === undefined ? [] : [`allow ${budget} moves`]),
     `win ${win.kind} ${goal}`,
     ...hints.map((hint) => `hint ${writeText(hint)}`),
     ...(level

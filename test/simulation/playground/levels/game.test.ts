@@ -46,8 +46,8 @@ describe('a level', () => {
     assert.ok(turns(raft('')) > 30);
   });
 
-  it('is won by the goal, and repeats the same faults on the fixed system', () => {
-    const { game, scene, setup } = gameOf(level(), 'Step', 'Step', DROP, 'Crash Coordinator', 'Play to the end');
+  it('plays to its end once nothing is left to decide, and repeats the same faults on the fixed system', () => {
+    const { game, scene, setup } = gameOf(level(), 'Step', 'Step', DROP, 'Crash Coordinator');
     const fixed = new Game(scene, setup, scene.puzzle.fix);
     fixed.repeat(game.made);
     assert.deepEqual([game.isWon, fixed.isWon, fixed.made.length], [true, false, 2]);

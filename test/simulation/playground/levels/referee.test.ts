@@ -16,7 +16,8 @@ describe('the referee of a level', () => {
   it('names the next move from where the player stands, and has a solution that wins', () => {
     assert.deepEqual(rulingOn().next, { steps: 2, label: DROP });
     assert.deepEqual(rulingOn('Step', 'Step', 'Crash Coordinator').next, { steps: 0, label: DROP });
-    assert.equal(rulingOn('Step', 'Step', DROP, 'Crash Coordinator').next, null);
+    const spare = gameOf(level('allow drop 2 times allow crash at c par 2'), 'Step', 'Step', DROP, 'Crash Coordinator');
+    assert.equal(finished(new Referee(spare.scene, spare.setup).rule(spare.game.choices)).next, null);
     const { scene, setup } = gameOf(level());
     assert.ok(Game.after(scene, setup, rulingOn('Step').solution).isWon);
   });

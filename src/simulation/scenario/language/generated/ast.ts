@@ -111,6 +111,7 @@ export type DsimKeywordNames =
     | "mixture"
     | "most"
     | "move"
+    | "moves"
     | "network"
     | "never"
     | "no"
@@ -438,6 +439,21 @@ export const Branching = {
 
 export function isBranching(item: unknown): item is Branching {
     return reflection.isInstance(item, Branching.$type);
+}
+
+export interface Budget extends langium.AstNode {
+    readonly $container: Puzzle;
+    readonly $type: 'Budget';
+    count: string;
+}
+
+export const Budget = {
+    $type: 'Budget',
+    count: 'count'
+} as const;
+
+export function isBudget(item: unknown): item is Budget {
+    return reflection.isInstance(item, Budget.$type);
 }
 
 export interface ByRole extends langium.AstNode {
@@ -1372,10 +1388,10 @@ export function isMove(item: unknown): item is Move {
 }
 
 /** The name of a node, a group, or a set that a statement has named. In quotes it may contain anything. */
-export type Name = 'allow' | 'compare' | 'default' | 'each' | 'fix' | 'for' | 'hint' | 'ignore' | 'label' | 'move' | 'only' | 'option' | 'par' | 'puzzle' | 'set' | 'slider' | 'slow-disk' | 'solution' | 'switch' | 'view' | 'win' | string;
+export type Name = 'allow' | 'compare' | 'default' | 'each' | 'fix' | 'for' | 'hint' | 'ignore' | 'label' | 'move' | 'moves' | 'only' | 'option' | 'par' | 'puzzle' | 'set' | 'slider' | 'slow-disk' | 'solution' | 'switch' | 'view' | 'win' | string;
 
 export function isName(item: unknown): item is Name {
-    return item === 'for' || item === 'each' || item === 'only' || item === 'slow-disk' || item === 'view' || item === 'label' || item === 'slider' || item === 'switch' || item === 'option' || item === 'default' || item === 'compare' || item === 'puzzle' || item === 'move' || item === 'set' || item === 'win' || item === 'hint' || item === 'solution' || item === 'fix' || item === 'par' || item === 'allow' || item === 'ignore' || (typeof item === 'string' && (/[A-Za-z_][A-Za-z0-9_]*(-[A-Za-z0-9_]+)*/.test(item) || /'(\\[^\n\r]|[^'\\\n\r])*'/.test(item)));
+    return item === 'for' || item === 'each' || item === 'only' || item === 'slow-disk' || item === 'view' || item === 'label' || item === 'slider' || item === 'switch' || item === 'option' || item === 'default' || item === 'compare' || item === 'puzzle' || item === 'move' || item === 'set' || item === 'win' || item === 'hint' || item === 'solution' || item === 'fix' || item === 'par' || item === 'allow' || item === 'ignore' || item === 'moves' || (typeof item === 'string' && (/[A-Za-z_][A-Za-z0-9_]*(-[A-Za-z0-9_]+)*/.test(item) || /'(\\[^\n\r]|[^'\\\n\r])*'/.test(item)));
 }
 
 export interface Named extends langium.AstNode {
@@ -1699,7 +1715,7 @@ export function isPuzzle(item: unknown): item is Puzzle {
     return reflection.isInstance(item, Puzzle.$type);
 }
 
-export type PuzzleClause = Allow | Fix | Hint | Ignore | Moral | Move | NearMiss | Par | Solution | Win;
+export type PuzzleClause = Allow | Budget | Fix | Hint | Ignore | Moral | Move | NearMiss | Par | Solution | Win;
 
 export const PuzzleClause = {
     $type: 'PuzzleClause'
@@ -2270,10 +2286,10 @@ export function isWin(item: unknown): item is Win {
 }
 
 /** A word of the simulation's vocabulary. These keywords are allowed as well. */
-export type Word = 'allow' | 'bandwidth' | 'bytes' | 'clients' | 'clock' | 'compare' | 'completed' | 'consistent' | 'copy' | 'corrupt-disk' | 'crash' | 'cut' | 'default' | 'delay' | 'deliver' | 'delivered' | 'drift' | 'drop' | 'duplication' | 'each' | 'faults' | 'fire' | 'fix' | 'for' | 'heal' | 'hint' | 'history' | 'ignore' | 'label' | 'last' | 'latency' | 'link' | 'longest' | 'lose-disk' | 'loss' | 'lost' | 'median' | 'mend' | 'move' | 'network' | 'nodes' | 'offset' | 'only' | 'operation' | 'operations' | 'option' | 'ordered' | 'par' | 'partition' | 'pause' | 'plot' | 'puzzle' | 'reordering' | 'restart' | 'resume' | 'role' | 'schedule' | 'seeds' | 'servers' | 'set' | 'shortest' | 'slider' | 'slow' | 'slow-disk' | 'solution' | 'sweep' | 'switch' | 'time' | 'unordered' | 'view' | 'wait' | 'win' | string;
+export type Word = 'allow' | 'bandwidth' | 'bytes' | 'clients' | 'clock' | 'compare' | 'completed' | 'consistent' | 'copy' | 'corrupt-disk' | 'crash' | 'cut' | 'default' | 'delay' | 'deliver' | 'delivered' | 'drift' | 'drop' | 'duplication' | 'each' | 'faults' | 'fire' | 'fix' | 'for' | 'heal' | 'hint' | 'history' | 'ignore' | 'label' | 'last' | 'latency' | 'link' | 'longest' | 'lose-disk' | 'loss' | 'lost' | 'median' | 'mend' | 'move' | 'moves' | 'network' | 'nodes' | 'offset' | 'only' | 'operation' | 'operations' | 'option' | 'ordered' | 'par' | 'partition' | 'pause' | 'plot' | 'puzzle' | 'reordering' | 'restart' | 'resume' | 'role' | 'schedule' | 'seeds' | 'servers' | 'set' | 'shortest' | 'slider' | 'slow' | 'slow-disk' | 'solution' | 'sweep' | 'switch' | 'time' | 'unordered' | 'view' | 'wait' | 'win' | string;
 
 export function isWord(item: unknown): item is Word {
-    return item === 'restart' || item === 'pause' || item === 'resume' || item === 'lose-disk' || item === 'corrupt-disk' || item === 'crash' || item === 'slow' || item === 'slow-disk' || item === 'clock' || item === 'partition' || item === 'heal' || item === 'cut' || item === 'mend' || item === 'link' || item === 'network' || item === 'drop' || item === 'copy' || item === 'deliver' || item === 'delay' || item === 'fire' || item === 'wait' || item === 'nodes' || item === 'servers' || item === 'clients' || item === 'faults' || item === 'seeds' || item === 'schedule' || item === 'latency' || item === 'loss' || item === 'duplication' || item === 'reordering' || item === 'bandwidth' || item === 'ordered' || item === 'unordered' || item === 'offset' || item === 'drift' || item === 'role' || item === 'history' || item === 'consistent' || item === 'delivered' || item === 'lost' || item === 'bytes' || item === 'time' || item === 'last' || item === 'completed' || item === 'operations' || item === 'operation' || item === 'shortest' || item === 'median' || item === 'longest' || item === 'sweep' || item === 'plot' || item === 'for' || item === 'each' || item === 'only' || item === 'view' || item === 'label' || item === 'slider' || item === 'switch' || item === 'option' || item === 'default' || item === 'compare' || item === 'puzzle' || item === 'move' || item === 'set' || item === 'win' || item === 'hint' || item === 'solution' || item === 'fix' || item === 'par' || item === 'allow' || item === 'ignore' || (typeof item === 'string' && (/[A-Za-z_][A-Za-z0-9_]*(-[A-Za-z0-9_]+)*/.test(item) || /'(\\[^\n\r]|[^'\\\n\r])*'/.test(item)));
+    return item === 'restart' || item === 'pause' || item === 'resume' || item === 'lose-disk' || item === 'corrupt-disk' || item === 'crash' || item === 'slow' || item === 'slow-disk' || item === 'clock' || item === 'partition' || item === 'heal' || item === 'cut' || item === 'mend' || item === 'link' || item === 'network' || item === 'drop' || item === 'copy' || item === 'deliver' || item === 'delay' || item === 'fire' || item === 'wait' || item === 'nodes' || item === 'servers' || item === 'clients' || item === 'faults' || item === 'seeds' || item === 'schedule' || item === 'latency' || item === 'loss' || item === 'duplication' || item === 'reordering' || item === 'bandwidth' || item === 'ordered' || item === 'unordered' || item === 'offset' || item === 'drift' || item === 'role' || item === 'history' || item === 'consistent' || item === 'delivered' || item === 'lost' || item === 'bytes' || item === 'time' || item === 'last' || item === 'completed' || item === 'operations' || item === 'operation' || item === 'shortest' || item === 'median' || item === 'longest' || item === 'sweep' || item === 'plot' || item === 'for' || item === 'each' || item === 'only' || item === 'view' || item === 'label' || item === 'slider' || item === 'switch' || item === 'option' || item === 'default' || item === 'compare' || item === 'puzzle' || item === 'move' || item === 'set' || item === 'win' || item === 'hint' || item === 'solution' || item === 'fix' || item === 'par' || item === 'allow' || item === 'ignore' || item === 'moves' || (typeof item === 'string' && (/[A-Za-z_][A-Za-z0-9_]*(-[A-Za-z0-9_]+)*/.test(item) || /'(\\[^\n\r]|[^'\\\n\r])*'/.test(item)));
 }
 
 export type DsimAstType = {
@@ -2292,6 +2308,7 @@ export type DsimAstType = {
     At: At
     Await: Await
     Branching: Branching
+    Budget: Budget
     ByRole: ByRole
     Call: Call
     ChangeLink: ChangeLink
@@ -2606,6 +2623,15 @@ export class DsimAstReflection extends langium.AbstractAstReflection {
                 }
             },
             superTypes: [Statement.$type]
+        },
+        Budget: {
+            name: Budget.$type,
+            properties: {
+                count: {
+                    name: Budget.count
+                }
+            },
+            superTypes: [PuzzleClause.$type]
         },
         ByRole: {
             name: ByRole.$type,
