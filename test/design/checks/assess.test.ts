@@ -239,6 +239,13 @@ describe('the verdict on a drawing and a challenge', () => {
   it('is open if our reading breaks, and flawed once that is confirmed', () =>
     assert.deepEqual([outcomeAfter({}), outcomeAfter({ 'rush.row': 'db' })], ['open', 'flawed']));
 
+  it('stays open while only some of our reading is confirmed', () => {
+    const entry = { id: 'entry', ask: 'Which?', by: ['server'], words: [], takes: {}, allows: {} };
+    const two = { ...rush, boxes: [...rush.boxes, entry] };
+    const outcomes = [{}, { 'rush.entry': 'api' }].map((more) => outcomeAfter({ 'rush.row': 'db', ...more }, two));
+    assert.deepEqual(outcomes, ['open', 'flawed']);
+  });
+
   it('is sound with a mechanism that holds', () => assert.equal(outcomeAfter({ 'rush.split db': '8' }), 'sound'));
 
   it('refuses an answer that the challenge does not take', () =>

@@ -40,6 +40,18 @@ describe('a mechanism on the whiteboard', () => {
         assert.equal(experience(split).errors, 0);
         assert.equal(utilizationOf(whole, 'db', resource) / utilizationOf(split, 'db', resource), 8);
       });
+
+    it("spreads a hot key's reads over the servers of a cache", () => {
+      const reading = (cache: string) =>
+        drawn(
+          `users --> api --> c[("${cache}")]`,
+          'users: 60 requests a second, hot key 100%',
+          'request "view": 100%, reads',
+          'c: cache, 8 servers, 50 ms',
+        );
+      assert.ok(experience(reading('Redis')).percentile(50) > 5e5);
+      assert.ok(experience(reading('Redis, key split 8')).percentile(50) < 2e5);
+    });
   });
 
   it('strict priority serves the first kind of request while the second starves', () => {

@@ -251,6 +251,24 @@ describe('urgent work beside a backlog', () => {
   });
 });
 
+describe('a rate limit beside urgent work', () => {
+  it('rejects only the operation that may wait', () => {
+    const operations = [traffic('code', 20, ['row']), traffic('campaign', 100, ['row'], { mayWait: true, goals: {} })];
+    const challenge = challengeOf([target('row', ['database'], { rate: 50, servers: 1 })], operations);
+    assertOutcome('broke', challenge, PLAIN);
+    assertOutcome('held', challenge, PLAIN, using(['rate-limit', 'api', '10']));
+  });
+});
+
+describe('an outage', () => {
+  it("counts the errors while it lasts, and doesn't dilute them with the rest of the run", () => {
+    const operations = [traffic('order', 10, ['row'], { goals: { errors: 0.15 } })];
+    const incident = { box: 'row', fault: 'down', seconds: 10 };
+    const challenge = challengeOf([target('row', ['database'])], operations, { incident, seconds: 150 });
+    assertOutcome('broke', challenge, PLAIN, using(['timeout', 'db', '100']));
+  });
+});
+
 describe('a slow provider', () => {
   const challenge = challengeOf(
     [target('provider', ['outside service'], { seconds: 0.5 }), target('shop', ['server'])],
