@@ -111,7 +111,8 @@ function unreliable(program: Instance): Instance {
 
 const visits: Readonly<Record<string, (terminal: Terminal) => AsyncIterable<string>>> = {
   async *help(terminal) {
-    for (const line of ['', '--help', '--version', 'walk goes.dsim', 'run --help', 'merge -h']) yield* terminal.runs(line);
+    for (const line of ['', '--help', '--version', 'walk goes.dsim', 'run --help', 'merge -h'])
+      yield* terminal.runs(line);
     for (const command of [
       'design',
       'page',
