@@ -8,7 +8,7 @@ const kilobyte = 1024;
 const PANELS = [
   'home',
   'simulation',
-  'simulators',
+  'gallery',
   'lesson',
   'questions',
   'interview',

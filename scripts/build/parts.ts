@@ -36,7 +36,7 @@ const webviewEntries: Readonly<Record<string, string>> = {
   toolkit: 'webviews/kit/toolkit.ts',
   home: 'webviews/home/main.tsx',
   simulation: 'webviews/simulation/main.tsx',
-  simulators: 'webviews/simulators/main.tsx',
+  gallery: 'webviews/gallery/main.tsx',
   lesson: 'webviews/lesson/main.tsx',
   figure: 'webviews/figure/main.tsx',
   questions: 'webviews/questions/main.tsx',

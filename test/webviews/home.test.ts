@@ -65,7 +65,7 @@ describe('the Home panel', () => {
   };
 
   it('offers only the two ways to begin and the shortcuts on the first visit', async () => {
-    const { panel, asked } = await show({ ...UNDER_WAY, welcome: { learn: 'learn', prepare: 'prepare' } });
+    const { panel, asked } = await show({ ...UNDER_WAY, welcome: { learn: 'learn', prepare: 'prepare', level: null } });
     await panel.page.getByRole('button', { name: 'Prepare for an interview' }).press('Enter');
     await until(() => asked.length > 0, 'the extension is asked');
     assert.deepEqual([asked, await panel.page.getByRole('button').count()], [['prepare'], 3]);

@@ -3,13 +3,6 @@ import type { FigureContract } from '../../src/shared/contract/figure-methods.ts
 import type { TermInText } from '../../src/shared/contract/lesson.ts';
 import type { Bridge } from '../kit/bridge.ts';
 
-/** The learner's next step in the course. */
-export interface NextStep {
-  /** Reports its title, or null, now and at each change. Returns a function that unsubscribes. */
-  subscribe(listener: (title: string | null) => void): () => void;
-  open(): void;
-}
-
 export interface FigureProps {
   /** The scene, as in a link of the lesson, or the id of a question. */
   readonly target: string;
@@ -18,8 +11,6 @@ export interface FigureProps {
   readonly request: Bridge<FigureContract>['request'];
   /** Splits each text at the terms of the glossary. */
   readonly explain?: ((texts: string[]) => Promise<(string | TermInText)[][]>) | undefined;
-  /** Where a solved puzzle leads. */
-  readonly next?: NextStep | undefined;
 }
 
 declare global {

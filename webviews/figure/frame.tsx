@@ -10,7 +10,7 @@ interface FrameProps extends FigureProps {
   readonly onOpen: () => void;
 }
 
-export function Figure({ target, title, request, explain, next, isStill = false, onOpen }: FrameProps) {
+export function Figure({ target, title, request, explain, isStill = false, onOpen }: FrameProps) {
   const frame = useRef<HTMLElement>(null);
   const holder = useRef<HTMLDivElement>(null);
   /** Why there is no picture; null once there is one. */
@@ -21,7 +21,7 @@ export function Figure({ target, title, request, explain, next, isStill = false,
       (entries) => {
         if (!entries.some(({ isIntersecting }) => isIntersecting)) return;
         observer.disconnect();
-        mount(holder.current!, { target, request, explain, next, isStill }, closing.signal).then(
+        mount(holder.current!, { target, request, explain, isStill }, closing.signal).then(
           () => setStatus(null),
           (error: unknown) => setStatus(messageOf(error)),
         );

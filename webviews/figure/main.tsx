@@ -1,12 +1,10 @@
 /** The player inside a lesson or a question. */
 import './figure.css';
 import { render } from 'preact';
-import { useLayoutEffect, useState } from 'preact/hooks';
 import { ErrorBanner } from '../kit/banner.tsx';
 import { SimulationModel } from '../simulation/model.ts';
+import { Onward } from '../simulation/onward.tsx';
 import { Player } from '../simulation/player/player.tsx';
-import { Turn } from '../simulation/player/turn.tsx';
-import type { NextStep } from './api.ts';
 import { connectFigure } from './connection.ts';
 import { tellerOf } from './terms.tsx';
 
@@ -19,7 +17,7 @@ globalThis.mountFigure = async (element, props, signal) => {
     <Player
       model={model}
       tell={tell}
-      next={(isPrimary) => props.next && <NextButton next={props.next} isPrimary={isPrimary} />}
+      next={(isPrimary) => <Onward model={model} isPrimary={isPrimary} />}
       notices={<ErrorBanner failure={panel.failure} />}
     />,
     element,
@@ -33,9 +31,3 @@ globalThis.mountFigure = async (element, props, signal) => {
     render(null, element);
   });
 };
-
-function NextButton({ next, isPrimary }: { readonly next: NextStep; readonly isPrimary: boolean }) {
-  const [title, setTitle] = useState<string | null>(null);
-  useLayoutEffect(() => next.subscribe(setTitle), [next]);
-  return title === null ? null : <Turn label={`Next: ${title}`} isPrimary={isPrimary} onClick={() => next.open()} />;
-}

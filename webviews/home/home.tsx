@@ -1,10 +1,11 @@
-import type { HomeContract, HomeState } from '../../src/shared/contract/home.ts';
+import type { HomeContract } from '../../src/shared/contract/home.ts';
 import { LONGEST_RUN_MS } from '../kit/bridge.ts';
 import type { Panel } from '../kit/panel.tsx';
 import type { Act } from './link.tsx';
 import { NextStep, Summary } from './next-step.tsx';
 import { Path } from './path.tsx';
 import { Interviews, Shortcuts, Solved, Targets, Today, Weakest } from './sections.tsx';
+import { Welcome } from './welcome.tsx';
 
 export function Home({ panel }: { readonly panel: Panel<HomeContract> }) {
   const state = panel.state.value;
@@ -13,7 +14,7 @@ export function Home({ panel }: { readonly panel: Panel<HomeContract> }) {
   const act: Act = (action) => {
     if (action !== null) void panel.attempt('act', { action }, { timeout: LONGEST_RUN_MS });
   };
-  if (welcome) return <Welcome {...welcome} shortcuts={state.shortcuts} act={act} />;
+  if (welcome) return <Welcome {...welcome} shortcuts={state.shortcuts} request={panel.request} act={act} />;
   return (
     <main class="home">
       <header>
@@ -37,26 +38,6 @@ export function Home({ panel }: { readonly panel: Panel<HomeContract> }) {
         <Targets title="Interview readiness" targets={state.readiness} act={act} />
         <Interviews {...state} act={act} />
       </div>
-    </main>
-  );
-}
-
-type WelcomeProps = NonNullable<HomeState['welcome']> & Pick<HomeState, 'shortcuts'> & { readonly act: Act };
-
-function Welcome({ learn, prepare, shortcuts, act }: WelcomeProps) {
-  return (
-    <main class="welcome">
-      <h1>What brings you here?</h1>
-      <button type="button" class="choice" onClick={() => act(learn)}>
-        <strong>Learn from the start</strong>
-        <span class="detail">One topic at a time: learn, play, build, check</span>
-      </button>
-      <button type="button" class="choice" onClick={() => act(prepare)}>
-        <strong>Prepare for an interview</strong>
-        <span class="detail">A daily plan up to your interview date</span>
-      </button>
-      <p class="detail">Or jump right in:</p>
-      <Shortcuts shortcuts={shortcuts} act={act} />
     </main>
   );
 }

@@ -1,5 +1,7 @@
 /** Home: the learner's next step, and their place on the path. */
 import '../kit/theme.css';
+import '../kit/options.css';
+import '../figure/frame.css';
 import './home.css';
 import { homeContract } from '../../src/shared/contract/home.ts';
 import { mountPanel } from '../kit/panel.tsx';

@@ -10,7 +10,6 @@ import {
   type MissingSimulation,
 } from '../../src/shared/contract/lesson.ts';
 import type { Thing } from '../../src/shared/contract/things.ts';
-import type { NextStep } from '../figure/api.ts';
 import { Figure } from '../figure/frame.tsx';
 import type { Bridge } from '../kit/bridge.ts';
 import { Html } from '../kit/html.tsx';
@@ -24,7 +23,6 @@ import type { LessonLook } from './look.ts';
 
 interface ArticleProps extends Pick<LessonState, 'html' | 'diagrams' | 'scenarios' | 'missing' | 'figures'> {
   readonly request: Bridge<LessonContract>['request'];
-  readonly next: NextStep;
   readonly drawing: Drawing;
   readonly reports: LessonLook['reports'];
   readonly scenarioActions: ScenarioActions;
@@ -44,7 +42,6 @@ export function Article({
   missing,
   figures,
   request,
-  next,
   drawing,
   reports,
   scenarioActions,
@@ -80,7 +77,6 @@ export function Article({
         target={target}
         title={title}
         request={request}
-        next={next}
         explain={(texts) => request('explain', { texts })}
         onOpen={() => onPackLink({ kind: 'simulation', target })}
       />
@@ -128,13 +124,6 @@ function figureOf({ kind, target }: LessonLink): HTMLElement | null {
 function goToFigure(figure: HTMLElement): void {
   figure.scrollIntoView({ block: 'start' });
   (figure.querySelector<HTMLElement>('.story-forward') ?? figure).focus({ preventScroll: true });
-}
-
-/** Goes to a figure, by the target of a link to it, or else to a heading. */
-export function goToPart(part: string): void {
-  const figure = figureOf({ kind: 'simulation', target: part });
-  if (figure) goToFigure(figure);
-  else goToHeading(part);
 }
 
 type Remove = () => void;

@@ -7,8 +7,8 @@ import { Button } from '../kit/button.tsx';
 import { LiveRegion } from '../kit/live-region.tsx';
 import type { Panel } from '../kit/panel.tsx';
 import { useReadingPlace } from '../kit/reading-place.ts';
-import { Article, goToPart } from './article.tsx';
-import { Contents, type Heading } from './contents.tsx';
+import { Article } from './article.tsx';
+import { Contents, goToHeading, type Heading } from './contents.tsx';
 import type { Drawing } from './diagram.tsx';
 import { lessonLook } from './look.ts';
 
@@ -34,7 +34,7 @@ export function Lesson({ panel, drawing }: LessonProps) {
   useLayoutEffect(() => {
     if (lesson.goTo === null || lesson.goTo.askedAt === look.wentTo.value) return;
     look.wentTo.value = lesson.goTo.askedAt;
-    goToPart(lesson.goTo.heading);
+    goToHeading(lesson.goTo.heading);
   }, [lesson.goTo]);
   const footer = useRef<HTMLElement>(null);
   const hasPressed = useRef(false);
@@ -45,11 +45,6 @@ export function Lesson({ panel, drawing }: LessonProps) {
     hasPressed.current = false;
   }, [lesson.state]);
   const isDone = useComputed(() => panel.state.value.state === 'done');
-  // While this lesson is itself the next step, the learner just reads on.
-  const afterPuzzle = useComputed(() => {
-    const { next, title } = panel.state.value;
-    return !isDone.value && next === title ? null : next;
-  });
   const openNext = (): void => void panel.attempt('continue', null);
 
   const toggleDone = async (): Promise<void> => {
@@ -76,7 +71,6 @@ export function Lesson({ panel, drawing }: LessonProps) {
           missing={lesson.missing}
           figures={lesson.figures}
           request={panel.request}
-          next={{ subscribe: (listener) => afterPuzzle.subscribe(listener), open: openNext }}
           reports={look.reports}
           scenarioActions={{
             run: (scenario, signal) => panel.request('runScenario', { scenario }, { signal, timeout: LONGEST_RUN_MS }),

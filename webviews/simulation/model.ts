@@ -24,6 +24,7 @@ import type { ArrangedOperation } from '../../src/shared/contract/elements.ts';
 import type { PlayInput, Ruling } from '../../src/shared/contract/playground.ts';
 import type { SearchOrder } from '../../src/shared/contract/search.ts';
 import { reducedMotion } from '../kit/motion.ts';
+import type { OnwardLink } from '../../src/shared/contract/next-step.ts';
 import type { Panel } from '../kit/panel.tsx';
 import { derived, partsOf, type Parts } from '../kit/parts.ts';
 import type { Picture } from '../../src/shared/contract/space-time.ts';
@@ -490,6 +491,12 @@ export class SimulationModel {
   continueCourse(): void {
     this.playback.stop();
     void this.panel.attempt('continue', null);
+  }
+
+  /** Leads on from a solved puzzle. */
+  goOn(to: OnwardLink['to']): void {
+    this.playback.stop();
+    void this.panel.attempt('goOn', { to });
   }
 
   compareWith(branch: number): void {

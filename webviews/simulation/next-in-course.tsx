@@ -2,19 +2,18 @@
 import { Button } from '../kit/button.tsx';
 import type { SimulationModel } from './model.ts';
 
-export function NextInCourse({ model, isPrimary }: { readonly model: SimulationModel; readonly isPrimary: boolean }) {
+export function NextInCourse({ model }: { readonly model: SimulationModel }) {
   const { inCourse } = model.view.value;
   if (inCourse === null) return null;
   const { isDone, next } = inCourse;
-  const appearance = isPrimary ? 'primary' : 'secondary';
   if (!isDone)
     return (
-      <Button appearance={appearance} onClick={() => model.markDone()}>
+      <Button appearance="primary" onClick={() => model.markDone()}>
         Mark as done
       </Button>
     );
   return next === null ? null : (
-    <Button appearance={appearance} onClick={() => model.continueCourse()}>
+    <Button appearance="primary" onClick={() => model.continueCourse()}>
       Next: {next}
     </Button>
   );

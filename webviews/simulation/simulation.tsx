@@ -30,6 +30,7 @@ import { LinkDialog, PartitionDialog } from './network-dialogs.tsx';
 import { NextInCourse } from './next-in-course.tsx';
 import { NodeFaults } from './node-faults.tsx';
 import { Now } from './now.tsx';
+import { Onward } from './onward.tsx';
 import { Parameters } from './parameters.tsx';
 import { Player } from './player/player.tsx';
 import { Prediction } from './prediction.tsx';
@@ -58,11 +59,11 @@ export function Simulation({ model }: { readonly model: SimulationModel }) {
       <Player
         model={model}
         tell={(text) => <Mentioning model={model} text={text} />}
-        next={(isPrimary) => <NextInCourse model={model} isPrimary={isPrimary} />}
+        next={(isPrimary) => <Onward model={model} isPrimary={isPrimary} />}
         ending={
           <>
             {scene && (tools || inCourse === null) && <Claims claims={scene.claims} />}
-            <NextInCourse model={model} isPrimary />
+            <NextInCourse model={model} />
           </>
         }
         notices={<Notices model={model} />}

@@ -7,7 +7,6 @@ import { folderOf, readText, type PackFiles } from '../../course/pack/files.ts';
 import { takeInventory } from '../../course/pack/inventory.ts';
 import { loadPack } from '../../course/pack/load-pack.ts';
 import { byPlace } from '../../course/pack/loading.ts';
-import { linkedSimulations } from '../../course/pack/linked-simulations.ts';
 import { renderLesson } from '../../course/pack/markdown.ts';
 import type {
   DistributedSystemsTopic,
@@ -227,13 +226,12 @@ async function contentOf(files: PackFiles, topic: DistributedSystemsTopic, repor
           folder: folderOf(lesson),
           imageUrl: (image) => image,
         });
-  const linked = rendered ? linkedSimulations(rendered, topic) : [];
   const scenes = await Promise.all(
     topic.examples
       .filter((example) => example.kind === 'scene')
-      .map(async ({ file, simulationId, isPuzzle }) => ({
+      .map(async ({ file, isPuzzle }) => ({
         ...inFile(files.root, file, await read(file)),
-        listing: { isPuzzle, isInLesson: linked.includes(`${topic.packId}/${topic.topicId}/${simulationId}`) },
+        listing: { isPuzzle },
       })),
   );
   const asked = topic.questions.some(({ kind }) => kind === 'what-happens-next')

@@ -16,8 +16,8 @@ export function checksOfPlaygrounds(subjects: readonly Subject[], report: Report
           'The scenario and topic.json disagree on whether this scene is a puzzle.',
           'A puzzle has a "puzzle" block here, and "puzzle": true there.',
         );
-      else if (scene.puzzle && !listing?.isInLesson)
-        complain('A puzzle plays in its lesson, which has no link to it.', 'List it under "scenes", and link to it.');
+      else if (scene.puzzle && !listing)
+        complain('No learner can find this puzzle, because topic.json has no entry for it.', 'List it under "scenes".');
       const problem = await checkPlayground(scene, yieldToEventLoop);
       if (problem !== undefined) complain(problem, 'Try it in a preview of the lesson, and correct the scenario.');
     });

@@ -216,6 +216,12 @@ const Scene = v.strictObject({
   puzzle: v.exactOptional(
     v.pipe(v.boolean(), v.description('Whether its scenario has a puzzle: a goal, and moves for the learner.')),
   ),
+  difficulty: v.exactOptional(
+    v.pipe(
+      difficulty,
+      v.description('Where a puzzle stands on the map: "beginner" is a warm-up. Left out, it is its topic\'s.'),
+    ),
+  ),
   replaces: v.exactOptional(
     list(
       slug('The id of an example or a scene that the topic no longer has.'),

@@ -32,6 +32,7 @@ export interface CommandArguments {
   skipStep: [item?: ItemKey];
   findRace: [drill?: ItemRef];
   openLesson: [topic?: TopicRef];
+  showPuzzles: [];
   showSimulators: [];
   openSimulation: [simulation?: ItemRef];
   openRun: [file?: vscode.Uri];
@@ -99,6 +100,7 @@ export const commandTable: Readonly<Record<CommandName, { readonly inPalette: bo
   skipStep: { inPalette: true },
   findRace: { inPalette: true },
   openLesson: { inPalette: true },
+  showPuzzles: { inPalette: true },
   showSimulators: { inPalette: true },
   openSimulation: { inPalette: true },
   openRun: { inPalette: true },

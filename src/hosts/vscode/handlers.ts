@@ -12,7 +12,6 @@ import type { CaseRef, CommandHandlers, TestMessageArgument } from './commands.t
 import { requireComputer } from './computer.ts';
 import type { CourseService } from './course/course-service.ts';
 import type { CourseIndex } from './course/course-index.ts';
-import { CourseSearch } from './course/course-search.ts';
 import { addPackFolder } from './course/pack-folders.ts';
 import { commandTo, type NextStep } from './course/next-step.ts';
 import type { ProgressFiles } from './course/progress-files.ts';
@@ -138,7 +137,6 @@ export function commandHandlers({
     await vscode.commands.executeCommand('workbench.action.focusActiveEditorGroup');
     await course.reload();
   };
-  const search = new CourseSearch(vscode, index);
   const openDrill = ({ packId, topicId, itemId }: ItemRef): Promise<void> => {
     const drill: QuestionsRef = { packId, topicId, drillId: itemId };
     return panels.openQuestions(drill);
@@ -154,8 +152,10 @@ export function commandHandlers({
     vscode.commands.executeCommand(command, ...(args as unknown[]));
   return {
     search: async () => {
-      const found = await search.ask();
-      if (found) await openFound(found);
+      const { CourseSearch } = await import('./course/course-search.ts');
+      const found = await new CourseSearch(vscode, index).ask();
+      if (found)
+        await ('freePlay' in found ? panels.simulation.open(found, vscode.ViewColumn.Active) : openFound(found));
     },
     openHome: () => panels.openHome(),
     continue: async (module) => {
@@ -183,7 +183,8 @@ export function commandHandlers({
       if (chosen) await openDrill(chosen);
     },
     openLesson: (ref) => panels.openLesson(ref),
-    showSimulators: () => panels.showSimulators(),
+    showPuzzles: () => panels.openGallery('puzzles'),
+    showSimulators: () => panels.openGallery('simulators'),
     openSimulation: (ref) => panels.openSimulation(ref),
     openRun: (file) => panels.openRun(file),
     openScenario: (file) => panels.openScenario(file),

@@ -1,7 +1,7 @@
 /** The methods of a panel that shows runs as figures: a lesson, or a question. */
 import * as v from 'valibot';
 
-/** The methods of the simulation panel that a figure has, too. None of them leads out of its run. */
+/** The methods of the simulation panel that a figure has, too. Only `goOn` leads out of its run. */
 export const PLAYER_METHODS = [
   'seek',
   'playOn',
@@ -13,6 +13,7 @@ export const PLAYER_METHODS = [
   'consult',
   'restart',
   'setDown',
+  'goOn',
 ] as const;
 export type PlayerMethod = (typeof PLAYER_METHODS)[number];
 

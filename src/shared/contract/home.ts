@@ -1,5 +1,6 @@
 /** The state and the methods of Home. */
 import * as v from 'valibot';
+import { figureMethods } from './figure-methods.ts';
 import type { PanelContract } from './protocol.ts';
 
 /** Names something that the extension offers to do. The page can't run any other command. */
@@ -23,7 +24,14 @@ const Target = v.object({ ...HomeLink.entries, isMet: v.boolean() });
 
 export const HomeState = v.object({
   /** The two ways to begin; null once the learner has begun. */
-  welcome: v.nullable(v.object({ learn: Action, prepare: Action })),
+  welcome: v.nullable(
+    v.object({
+      learn: Action,
+      prepare: Action,
+      /** The first puzzle, which plays as a figure. */
+      level: v.nullable(v.object({ target: v.string(), title: v.string(), open: Action })),
+    }),
+  ),
   /** Of the topic that the learner has just finished. */
   summary: v.nullable(
     v.object({
@@ -77,6 +85,6 @@ export type HomeState = v.InferOutput<typeof HomeState>;
 
 export const homeContract = {
   state: HomeState,
-  methods: { act: { params: v.object({ action: Action }), result: v.null() } },
+  methods: { act: { params: v.object({ action: Action }), result: v.null() }, ...figureMethods },
 } as const satisfies PanelContract;
 export type HomeContract = typeof homeContract;

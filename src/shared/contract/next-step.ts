@@ -6,3 +6,12 @@ export const NextStep = v.nullable(v.string());
 
 /** Opens the next step. */
 export const continueMethod = { continue: { params: v.null(), result: v.null() } } as const;
+
+const Destination = v.picklist(['level', 'lesson', 'exercise', 'map']);
+
+/** Leads on from a solved puzzle. */
+export const OnwardLink = v.object({ to: Destination, label: v.string() });
+export type OnwardLink = v.InferOutput<typeof OnwardLink>;
+
+/** Follows such a link. */
+export const goOnMethod = { goOn: { params: v.object({ to: Destination }), result: v.null() } } as const;

@@ -97,3 +97,8 @@ export type PlayView = v.InferOutput<typeof PlayView>;
 export function isSameRun(one: PlayInput, other: PlayInput): boolean {
   return one.preset === other.preset && one.side === other.side && String(one.choices) === String(other.choices);
 }
+
+/** Whether the learner has solved a puzzle, with no more moves than its par. */
+export function isAtPar({ puzzle, input }: PlayView): boolean {
+  return puzzle !== null && puzzle.explanation !== null && !input.isShown && puzzle.made.length <= puzzle.par;
+}

@@ -9,7 +9,7 @@ import { ExplorationJob, ExplorationOrder, ExplorationView, MeasuringRefusal, Tr
 import { SLOWDOWN_KINDS } from './slowdowns.ts';
 import { CheckedTable, Reference } from './figures.ts';
 import { InsetView } from './insets.ts';
-import { continueMethod, NextStep } from './next-step.ts';
+import { continueMethod, goOnMethod, NextStep, OnwardLink } from './next-step.ts';
 import { NodeIcon } from './node-icon.ts';
 import { Offers } from './offers.ts';
 import { ParameterView } from './parameters.ts';
@@ -528,7 +528,7 @@ export const SimulationView = v.object({
   pointedAt: v.exactOptional(v.object({ name: v.string(), askedAt: v.number() })),
   notebook: Notebook,
   /** Null unless the course offers this simulation. */
-  inCourse: v.nullable(v.object({ isDone: v.boolean(), next: NextStep })),
+  inCourse: v.nullable(v.object({ isDone: v.boolean(), next: NextStep, onward: v.exactOptional(v.array(OnwardLink)) })),
   /** Null if there are none. */
   companions: v.nullable(CompanionsView),
   /**
@@ -682,6 +682,7 @@ export const simulationContract = {
     /** Marks a simulation of the course as done. */
     markDone: { params: v.null(), result: SimulationView },
     ...continueMethod,
+    ...goOnMethod,
     selectBranch: { params: v.object({ branch: index }), result: SimulationView },
     /** Continues a run that was cut short. */
     extendRun: { params: v.null(), result: SimulationView },

@@ -1,11 +1,11 @@
 /** Turns a simulator's text into scenes, and runs one for the gallery's picture. */
-import type { SimulatorPicture } from '../../shared/contract/simulators.ts';
+import type { CardPicture } from '../../shared/contract/gallery.ts';
 import { simulationOf } from '../catalog/registry.ts';
+import { pictureAt } from '../playground/pictures.ts';
 import { PlayedRun } from '../playground/played-run.ts';
 import type { Script } from '../playground/variants.ts';
 import { sceneOf } from '../scenario/compile/compile.ts';
 import type { YieldToEventLoop } from '../sessions/runner.ts';
-import { resumedSession } from '../sessions/session.ts';
 import { simulatorOf } from './simulators.ts';
 
 /** @throws UserError if there is no such simulator */
@@ -17,11 +17,10 @@ export function liveScriptOf(id: string): Script {
 }
 
 /** How the first preset ends if its tip is followed; null without a main view. */
-export async function pictureOf(id: string, pause: YieldToEventLoop): Promise<SimulatorPicture | null> {
+export async function pictureOf(id: string, pause: YieldToEventLoop): Promise<CardPicture | null> {
   const scene = liveScriptOf(id).presets[0]!;
-  const definition = simulationOf(scene.system);
-  const played = new PlayedRun(scene, { definition, pause });
+  const setup = { definition: simulationOf(scene.system), pause };
+  const played = new PlayedRun(scene, setup);
   await played.runTo(scene.until);
-  const { main, cursor } = await resumedSession(definition, played.save(scene.until), pause).snapshot();
-  return main ? { view: main, time: cursor.time } : null;
+  return pictureAt(played, scene.until, setup);
 }

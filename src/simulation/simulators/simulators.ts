@@ -22,3 +22,18 @@ export function simulatorOf(id: string): Simulator {
   if (!simulator) throw new UserError(`There is no simulator "${id}".`, 'Choose one under Simulators.');
   return simulator;
 }
+
+/** The simulators whose names have all words of a query, besides "simulator". The last word may be incomplete. */
+export function simulatorsNamed(query: string): Simulator[] {
+  const wanted = wordsOf(query).filter((word) => !/^simulators?$/.test(word));
+  const last = wanted.pop();
+  if (last === undefined) return [];
+  return SIMULATORS.filter(({ title }) => {
+    const words = wordsOf(title);
+    return wanted.every((word) => words.includes(word)) && words.some((word) => word.startsWith(last));
+  });
+}
+
+function wordsOf(text: string): string[] {
+  return text.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? [];
+}

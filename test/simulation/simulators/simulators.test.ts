@@ -3,7 +3,7 @@ import { simulations } from '../../../src/simulation/catalog/registry.ts';
 import { Playground } from '../../../src/simulation/playground/playground.ts';
 import { carryOut } from '../../../src/simulation/scenario/trial.ts';
 import { liveScriptOf, pictureOf } from '../../../src/simulation/simulators/scripts.ts';
-import { SIMULATORS } from '../../../src/simulation/simulators/simulators.ts';
+import { SIMULATORS, simulatorsNamed } from '../../../src/simulation/simulators/simulators.ts';
 import { createSession } from '../../harness/sessions.ts';
 
 const pause = async () => {};
@@ -14,6 +14,14 @@ describe('the simulators', () => {
     assert.deepEqual(
       [...simulations.keys()].filter((type) => !ids.includes(type)),
       [],
+    );
+  });
+
+  it('are found by their names, also while the last word is being typed', () => {
+    const found = ['CAP', 'simulator cap', 'circuit br', 'two-phase commit over', 'simulator', 'raft log', ''];
+    assert.deepEqual(
+      found.map((query) => String(simulatorsNamed(query).map(({ title }) => title))),
+      ['CAP', 'CAP', 'Circuit breaker', 'Two-phase commit over Raft', '', '', ''],
     );
   });
 

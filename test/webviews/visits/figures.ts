@@ -78,7 +78,4 @@ export const puzzle = await lessonWith(scenes.puzzle(), [
   'click Heal',
   'click Skip',
   'click As text; click Replay on the fixed system',
-  ['then the lesson itself is the next step', { next: lesson.state.title }],
-  ['then the quiz is', { next: 'Questions' }],
-  'click Next: Questions',
 ]);

@@ -29,7 +29,7 @@ export const home: Script<typeof homeContract> = {
   panel: 'home',
   contract: homeContract,
   state: {
-    welcome: { learn: 'learn', prepare: 'prepare' },
+    welcome: { learn: 'learn', prepare: 'prepare', level: null },
     summary: null,
     next,
     interviewDate: link('Interview in 12 days', 'February 10'),

@@ -1,11 +1,14 @@
 /** The search through the whole course, which shows results while the user types. */
 import type * as vscode from 'vscode';
 import type { Entry, Hit } from '../../../course/pack/search.ts';
+import type { Simulator } from '../../../simulation/simulators/simulator.ts';
+import { simulatorsNamed } from '../../../simulation/simulators/simulators.ts';
 import type { VsCode } from '../host.ts';
+import type { FreePlay } from '../panels/simulation/subject.ts';
 import type { CourseIndex } from './course-index.ts';
 
 interface HitItem extends vscode.QuickPickItem {
-  readonly entry: Entry;
+  readonly found: Entry | FreePlay;
 }
 
 export class CourseSearch {
@@ -18,7 +21,7 @@ export class CourseSearch {
   }
 
   /** @returns the user's choice; undefined if they cancelled */
-  async ask(): Promise<Entry | undefined> {
+  async ask(): Promise<Entry | FreePlay | undefined> {
     const { window, l10n } = this.vscode;
     const input = window.createQuickPick<HitItem>();
     input.placeholder = l10n.t('Search the course, or describe a problem: "two cron jobs ran at the same time"');
@@ -26,14 +29,14 @@ export class CourseSearch {
     // yet.
     Object.assign(input, { sortByLabel: false });
     input.busy = true;
-    const chosen = new Promise<Entry | undefined>((resolve) => {
-      input.onDidAccept(() => resolve(input.selectedItems[0]?.entry));
+    const chosen = new Promise<Entry | FreePlay | undefined>((resolve) => {
+      input.onDidAccept(() => resolve(input.selectedItems[0]?.found));
       input.onDidHide(() => resolve(undefined));
     });
     input.show();
     try {
       const index = await this.index.get();
-      const search = (): void => void (input.items = index.find(input.value).map((hit) => this.item(hit)));
+      const search = (): void => void (input.items = this.items(input.value, index.find(input.value)));
       input.onDidChangeValue(search);
       search();
       input.busy = false;
@@ -41,6 +44,25 @@ export class CourseSearch {
     } finally {
       input.dispose();
     }
+  }
+
+  /** A simulator's name is also its lesson's, which stays first unless the query asks for a simulator. */
+  private items(query: string, hits: readonly Hit[]): HitItem[] {
+    const simulators = simulatorsNamed(query).map((simulator) => this.itemOfSimulator(simulator));
+    const place = hits[0]?.entry.kind === 'simulation' ? 0 : 1;
+    return hits.map((hit) => this.item(hit)).toSpliced(place, 0, ...simulators);
+  }
+
+  private itemOfSimulator({ id, title, about }: Simulator): HitItem {
+    const { ThemeIcon, l10n } = this.vscode;
+    return {
+      label: title,
+      description: l10n.t('Simulator'),
+      detail: about,
+      iconPath: new ThemeIcon('play-circle'),
+      alwaysShow: true,
+      found: { freePlay: id },
+    };
   }
 
   private item({ entry, excerpt }: Hit): HitItem {
@@ -53,7 +75,7 @@ export class CourseSearch {
       detail: excerpt,
       iconPath: new ThemeIcon(icon),
       alwaysShow: true,
-      entry,
+      found: entry,
     };
   }
 

@@ -78,9 +78,18 @@ export class NextStep {
 
   /** Opens it, or Home if nothing is left. */
   async open(): Promise<null> {
-    const { command, arguments: args = [] } = (await this.command()) ?? commandOf('openHome', '');
-    await this.vscode.commands.executeCommand(command, ...(args as unknown[]));
+    await this.run((await this.command()) ?? commandOf('openHome', ''));
     return null;
+  }
+
+  /** Opens another item of the course instead. */
+  async openItem(item: ItemKey): Promise<void> {
+    const found = this.course.current.topic(item);
+    if (found) await this.run(commandTo(this.vscode, found.topic, item));
+  }
+
+  private async run({ command, arguments: args = [] }: vscode.Command): Promise<void> {
+    await this.vscode.commands.executeCommand(command, ...(args as unknown[]));
   }
 
   /** Cached, because every line of the tree asks for it. */

@@ -3,7 +3,7 @@ import type * as vscode from 'vscode';
 import { commandOf } from '../commands.ts';
 import type { VsCode } from '../host.ts';
 
-export const SHORTCUTS = ['showSimulators', 'openExercise', 'findRace', 'drawDesign'] as const;
+export const SHORTCUTS = ['showPuzzles', 'showSimulators', 'openExercise', 'findRace', 'drawDesign'] as const;
 export type ShortcutName = (typeof SHORTCUTS)[number];
 
 interface Shortcut {
@@ -15,6 +15,7 @@ interface Shortcut {
 
 export function describeShortcut({ l10n }: VsCode, name: ShortcutName): Shortcut {
   const look = {
+    showPuzzles: { label: l10n.t('Puzzles'), detail: l10n.t('Find the moves that break a system'), icon: 'game' },
     showSimulators: {
       label: l10n.t('Simulators'),
       detail: l10n.t('Watch an algorithm, then break it'),

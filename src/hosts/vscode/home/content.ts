@@ -3,6 +3,7 @@ import { finishedRounds } from '../../../course/experience/round.ts';
 import { pastInterviews, type PastInterview } from '../../../course/interview/past.ts';
 import { countDue, interviewAhead, nextReviewAt } from '../../../course/practice/choose.ts';
 import { daysUntil } from '../../../course/practice/days.ts';
+import { hasOnlyPlayed } from '../../../course/progress/levels.ts';
 import { nextStep } from '../../../course/progress/next-step.ts';
 import { skipped } from '../../../course/progress/path.ts';
 import { idOf, type ItemKey } from '../../../course/progress/progress.ts';
@@ -18,6 +19,7 @@ import type { PanelContent } from '../panels/content.ts';
 import { pastRounds, type PastRound } from '../experience/past-rounds.ts';
 import { unfinishedIn, type Unfinished } from '../panels/interview/unfinished.ts';
 import { HomeActions, type Line } from './actions.ts';
+import { firstLevelOf, hostLevel } from './first-level.ts';
 import { PathView } from './path.ts';
 import type { PlanDay } from './plan.ts';
 import type { HomeServices } from './services.ts';
@@ -31,6 +33,7 @@ export function homeContent(services: HomeServices): PanelContent<HomeContract> 
   const changed = disposables.add(new vscode.EventEmitter<void>());
   for (const source of [course, progress, plan]) disposables.add(source.onDidChange(() => changed.fire()));
   const actions = new HomeActions(vscode);
+  const { methods, figureOf } = hostLevel(services, actions, disposables);
   let hasChosen = false;
   /** A candidate without a date goes on to the whole page, which has the mock interviews. */
   const prepare = async (): Promise<void> => {
@@ -43,11 +46,16 @@ export function homeContent(services: HomeServices): PanelContent<HomeContract> 
     onDidChange: changed.event,
     async state() {
       const state = await homeState(services, actions, hasChosen);
-      const isNewcomer = !hasChosen && Object.keys(progress.current.items).length + state.interviews.length === 0;
+      const first = firstLevelOf(await course.catalog());
+      // The level stays on the page after it's won, for its explanation and the replay.
+      const isNewcomer = !hasChosen && state.interviews.length === 0 && hasOnlyPlayed(progress.current, first);
       const learn = isNewcomer && state.next?.action;
-      return { welcome: learn ? { learn, prepare: actions.offer('prepare', prepare) } : null, ...state };
+      if (!learn) return { welcome: null, ...state };
+      const level = first ? await figureOf(first) : null;
+      return { welcome: { learn, prepare: actions.offer('prepare', prepare), level }, ...state };
     },
     methods: {
+      ...methods,
       async act({ action }) {
         await actions.run(action);
         return null;

@@ -1,10 +1,15 @@
 import type { CourseService } from '../course/course-service.ts';
 import type { InterviewPlan } from '../course/interview-plan.ts';
+import type { NextStep } from '../course/next-step.ts';
 import type { ProgressService } from '../course/progress-service.ts';
+import type { ItemRef } from '../course/refs.ts';
 import type { WrittenAnswers } from '../course/written-answers.ts';
 import type { VsCode } from '../host.ts';
+import type { ClosedPanels } from '../panels/closed-panels.ts';
+import type { ScenePlace } from '../panels/figures/handover.ts';
 import type { InterviewSubject } from '../panels/question-sets.ts';
 import type { SavedWork } from '../panels/saved-work.ts';
+import type { Threads } from '../panels/simulation/referee.ts';
 
 /** What the home panel needs from the rest of the extension. */
 export interface HomeServices {
@@ -14,6 +19,11 @@ export interface HomeServices {
   readonly written: Pick<WrittenAnswers, 'all'>;
   readonly work: Pick<SavedWork, 'all'>;
   readonly plan: Pick<InterviewPlan, 'days' | 'onDidChange'>;
+  readonly next: Pick<NextStep, 'openItem'>;
+  readonly runService: Threads;
+  readonly closed: ClosedPanels;
+  /** Opens a puzzle in the simulation panel. @param place from the figure in which it has been playing */
+  openLevel(level: ItemRef, place?: ScenePlace): Promise<void>;
   openInterview(subject: InterviewSubject): Promise<void>;
   choose(): Promise<void>;
 }

@@ -46,7 +46,7 @@ export interface PanelKind<C extends PanelContract, Subject> {
   readonly name:
     | 'home'
     | 'simulation'
-    | 'simulators'
+    | 'gallery'
     | 'lesson'
     | 'questions'
     | 'interview'

@@ -21,6 +21,7 @@ import type { ProgressService } from '../course/progress-service.ts';
 import type { TopicRef } from '../course/refs.ts';
 import { Disposables } from '../disposables.ts';
 import type { VsCode } from '../host.ts';
+import type { ClosedPanels } from './closed-panels.ts';
 import type { PanelContent, PanelKind } from './content.ts';
 import type { ScenePlace } from './figures/handover.ts';
 import { hostFigures } from './figures/methods.ts';
@@ -34,8 +35,9 @@ export interface LessonPanelServices {
   readonly vscode: VsCode;
   readonly course: CourseService;
   readonly progress: ProgressService;
+  readonly next: Pick<NextStep, 'title' | 'open' | 'openItem'>;
   readonly runService: Threads;
-  readonly next: Pick<NextStep, 'title' | 'open'>;
+  readonly closed?: ClosedPanels;
   readonly mentioned: Pick<Mentioned, 'onDidChange' | 'thingsOf' | 'pointAt'>;
   /** Opens the target of a lesson's link. @param place from the figure in which it has been playing */
   follow(link: LessonLink, place?: ScenePlace): Promise<void>;
@@ -86,7 +88,7 @@ function lessonContent(
   disposables.add(mentioned.onDidChange(() => changed.fire()));
   disposables.add(vscode.workspace.onDidGrantWorkspaceTrust(() => changed.fire()));
   const figures = hostFigures(vscode, disposables, async () =>
-    (await import('./figures/of-lesson.ts')).lessonFigures(vscode, course, progress, ref, services.runService),
+    (await import('./figures/of-lesson.ts')).lessonFigures(services, ref),
   );
   let scenarios: readonly string[] = [];
   let hasFigures = false;

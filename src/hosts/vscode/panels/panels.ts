@@ -4,12 +4,12 @@ import type { Question } from '../../../course/pack/model.ts';
 import type { CallsContract } from '../../../shared/contract/calls.ts';
 import type { DesignContract } from '../../../shared/contract/design.ts';
 import type { ProjectContract, StoriesContract } from '../../../shared/contract/experience.ts';
+import type { GalleryContract } from '../../../shared/contract/gallery.ts';
 import type { HomeContract } from '../../../shared/contract/home.ts';
 import type { InterviewContract } from '../../../shared/contract/interview.ts';
 import type { LessonContract, LessonLink } from '../../../shared/contract/lesson.ts';
 import type { PlotsContract } from '../../../shared/contract/plots.ts';
 import type { QuestionsContract } from '../../../shared/contract/questions.ts';
-import type { SimulatorsContract } from '../../../shared/contract/simulators.ts';
 import type { SimulationContract } from '../../../shared/contract/simulation.ts';
 import { lessonKey } from '../../../course/progress/progress.ts';
 import type { AssistantTools } from '../assistants/assistant-tools.ts';
@@ -39,6 +39,7 @@ import type { CallsSubject } from '../testing/calls-subject.ts';
 import type { FailingRuns } from '../testing/failing-runs.ts';
 import type { ClosedPanels } from './closed-panels.ts';
 import type { ScenePlace } from './figures/handover.ts';
+import { galleryPanel, type GallerySubject } from './gallery/kind.ts';
 import { interviewPanel } from './interview/kind.ts';
 import { lessonPanel } from './lesson.ts';
 import { PanelManager } from './manager.ts';
@@ -52,7 +53,6 @@ import { registerRunEditor } from './run-editor.ts';
 import { chooseRunFile } from './run-files.ts';
 import type { SavedWork } from './saved-work.ts';
 import { simulationPanel } from './simulation.ts';
-import { simulatorsPanel } from './simulators.ts';
 
 export interface PanelsServices {
   readonly vscode: VsCode;
@@ -77,7 +77,7 @@ export interface PanelsServices {
 
 export interface Panels extends Disposable {
   readonly home: PanelManager<HomeContract, HomeSubject>;
-  readonly simulators: PanelManager<SimulatorsContract, object>;
+  readonly gallery: PanelManager<GalleryContract, GallerySubject>;
   readonly simulation: PanelManager<SimulationContract, Previewable<SimulationSubject>>;
   readonly lesson: PanelManager<LessonContract, Previewable<TopicRef>>;
   readonly questions: PanelManager<QuestionsContract, Previewable<QuestionsSubject>>;
@@ -88,7 +88,7 @@ export interface Panels extends Disposable {
   readonly stories: PanelManager<StoriesContract, object>;
   readonly project: PanelManager<ProjectContract, { at: number }>;
   openHome(): Promise<void>;
-  showSimulators(): Promise<void>;
+  openGallery(of: GallerySubject['of']): Promise<void>;
   /** Each opens the given item, or asks the user. */
   openSimulation(ref?: ItemRef, column?: vscode.ViewColumn): Promise<void>;
   openRun(file?: vscode.Uri): Promise<void>;
@@ -143,17 +143,8 @@ export function createPanels({
   const linkBase = `${scheme}://${extensionId}`;
   const disposables = new Disposables();
 
-  /** A puzzle plays in its lesson. @returns its figure there; undefined for any other simulation */
-  const figureOfPuzzle = async (ref: ItemRef): Promise<string | undefined> => {
-    const found = (await course.catalog()).simulation(ref)?.simulation;
-    return found?.kind === 'scene' && found.isPuzzle ? `${ref.packId}/${ref.topicId}/${found.simulationId}` : undefined;
-  };
   const openSimulation = async (ref?: ItemRef, column: vscode.ViewColumn = Active): Promise<void> => {
     const chosen = ref ?? (await choices.simulation());
-    if (chosen && 'itemId' in chosen) {
-      const puzzle = await figureOfPuzzle(chosen);
-      if (puzzle !== undefined) return openLesson(chosen, puzzle);
-    }
     if (chosen) await simulation.open(chosen, column);
   };
   const openRun = async (file?: vscode.Uri): Promise<void> => {
@@ -248,13 +239,9 @@ export function createPanels({
     switch (kind) {
       case 'topic':
         return lesson.open(shown(topic), lesson.column ?? Active);
-      case 'simulation': {
+      case 'simulation':
         // Beside the lesson, the simulator would be smaller than the figure.
-        const column = lesson.column ?? Active;
-        if (place) return simulation.open(shown(item), column, place);
-        const puzzle = await figureOfPuzzle(item);
-        return puzzle ? lesson.open(shown(topic), column, puzzle) : simulation.open(shown(item), lesson.nextColumn);
-      }
+        return simulation.open(shown(item), place ? (lesson.column ?? Active) : lesson.nextColumn, place);
       case 'exercise':
         return inPreview ? exercises.preview(item) : exercises.open(item);
       case 'questions':
@@ -297,6 +284,7 @@ export function createPanels({
       previewable(
         lessonPanel({
           ...lessonServices,
+          closed,
           follow: (link, place) => follow(link, false, place),
           mentioned: mentionedIn(simulation),
         }),
@@ -396,17 +384,20 @@ export function createPanels({
         written,
         work,
         plan,
+        closed,
+        runService,
+        openLevel: (level, place) => simulation.open(level, Active, place),
         openInterview: (subject) => interview.open(subject, Active),
         choose: openHome,
       }),
     ),
   );
 
-  const showSimulators = (): Promise<void> => simulators.open({}, Active);
-  const simulators: Panels['simulators'] = disposables.add(
+  const openGallery = (of: GallerySubject['of']): Promise<void> => gallery.open({ of }, Active);
+  const gallery: Panels['gallery'] = disposables.add(
     new PanelManager(
       environment,
-      simulatorsPanel({ vscode, open: (freePlay) => simulation.open({ freePlay }, Active), choose: showSimulators }),
+      galleryPanel({ ...services, open: (subject) => simulation.open(subject, Active), choose: openHome }),
     ),
   );
 
@@ -420,8 +411,8 @@ export function createPanels({
   return {
     home,
     openHome,
-    simulators,
-    showSimulators,
+    gallery,
+    openGallery,
     simulation,
     lesson,
     questions,

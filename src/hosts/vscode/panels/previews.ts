@@ -73,20 +73,22 @@ export function learnerOfPreviews(
 ): {
   readonly progress: ProgressService;
   readonly written: WrittenAnswers;
-  readonly next: Pick<NextStep, 'title' | 'open'>;
+  readonly next: Pick<NextStep, 'title' | 'open' | 'openItem'>;
 } {
   const progress = new ProgressService(vscode, inMemory(), clock);
   const step = new NextStep(vscode, course, progress);
+  const openItem = ({ kind, packId, topicId, itemId }: ItemKey): Promise<void> =>
+    follow({ kind: LINKS[kind], target: `${packId}/${topicId}/${itemId}` });
   return {
     progress,
     written: new WrittenAnswers(inMemory()),
     next: {
       title: async () => (await step.command(false))?.title ?? null,
       async open() {
-        const { item } = step;
-        if (item) await follow({ kind: LINKS[item.kind], target: `${item.packId}/${item.topicId}/${item.itemId}` });
+        if (step.item) await openItem(step.item);
         return null;
       },
+      openItem,
     },
   };
 }

@@ -52,6 +52,6 @@ export async function lessonWithFigures(markdown: string, scenes: Record<string,
     progress,
     html: rendered.html,
     figures: await figuresOf(vscode, found, rendered),
-    runs: new FigureRuns(vscode, lessonFigures(vscode, { current: { topic: () => found } }, progress, ref)),
+    runs: new FigureRuns(vscode, lessonFigures({ vscode, course: { current: { topic: () => found } }, progress }, ref)),
   };
 }

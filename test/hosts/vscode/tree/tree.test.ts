@@ -89,6 +89,7 @@ describe('the topic tree', () => {
   it('begins with Home and the shortcuts, and hides modules without topics', () => {
     assert.deepEqual(labels(below()), [
       'Home',
+      'Puzzles',
       'Simulators',
       'Coding Exercises',
       'Find the Race',
@@ -96,9 +97,10 @@ describe('the topic tree', () => {
       'basics',
       'later',
     ]);
-    assert.deepEqual(below().slice(0, 5).map(target), [
+    assert.deepEqual(below().slice(0, 6).map(target), [
       'openHome',
-      'openSimulation',
+      'showPuzzles',
+      'showSimulators',
       'openExercise',
       'findRace',
       'drawDesign',

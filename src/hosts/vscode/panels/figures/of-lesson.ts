@@ -8,12 +8,14 @@ import type { Pack, SimulationScene } from '../../../../course/pack/model.ts';
 import type { Scene } from '../../../../engine/scene/scene.ts';
 import { inPack } from '../../computer.ts';
 import type { FoundTopic } from '../../course/catalog.ts';
-import type { CourseService } from '../../course/course-service.ts';
 import type { ProgressService } from '../../course/progress-service.ts';
 import type { TopicRef } from '../../course/refs.ts';
 import type { VsCode } from '../../host.ts';
+import type { ClosedPanels } from '../closed-panels.ts';
+import { onwardFrom, type OnwardServices, type Scope } from '../simulation/onward.ts';
 import { simulationRecord } from '../simulation/record.ts';
 import type { Threads } from '../simulation/referee.ts';
+import { keptAttempt } from './attempts.ts';
 import type { FindFigure } from './runs.ts';
 
 /** The figures of a lesson, in the order of the first link to each. */
@@ -33,25 +35,33 @@ export async function figuresOf(
   return figures;
 }
 
-export function lessonFigures(
-  vscode: VsCode,
-  course: Pick<CourseService, 'current'>,
-  progress: ProgressService,
-  topic: TopicRef,
-  threads?: Threads,
-): FindFigure {
+export interface FigureServices extends OnwardServices {
+  readonly progress: ProgressService;
+  readonly runService?: Threads;
+  /** Keeps attempts at puzzles. A preview has none. */
+  readonly closed?: ClosedPanels;
+}
+
+export function lessonFigures(services: FigureServices, topic: TopicRef, scope: Scope = 'topic'): FindFigure {
+  const { vscode, course, progress, closed, runService: threads } = services;
   return (target) => {
     const found = course.current.topic(topic);
     const scene = found && inlineScenesOf(found).get(target);
     if (!scene) return undefined;
-    const { title, cards } = scene;
+    const { simulationId, title, cards, isPuzzle } = scene;
     return {
       version: scene,
       threads,
       record: simulationRecord(progress, topic, scene),
+      ...(isPuzzle && { onward: onwardFrom(services, { ...topic, itemId: simulationId }, scope) }),
+      ...(isPuzzle && closed && { attempt: keptAttempt(closed, target) }),
       async play(closing) {
         const { playedScene } = await import('./runs.ts');
-        const { setting, ...played } = await playedScene(vscode, await compiled(vscode, found.pack, scene), closing);
+        const { setting, ...played } = await playedScene(
+          vscode,
+          await compiledScene(vscode, found.pack, scene),
+          closing,
+        );
         return { ...played, setting: { ...setting, title, ...(cards && { cards: [...cards] }) } };
       },
     };
@@ -68,15 +78,16 @@ function inlineScenesOf({ pack, topic }: FoundTopic): ReadonlyMap<string, Simula
 }
 
 /** The compiler takes a while to load, so other packs don't wait for it. A scene that can't be compiled counts, too. */
-async function runsCodeOfPack(vscode: VsCode, pack: Pack, scene: SimulationScene): Promise<boolean> {
+export async function runsCodeOfPack(vscode: VsCode, pack: Pack, scene: SimulationScene): Promise<boolean> {
   if (!pack.simulations?.length) return false;
-  return compiled(vscode, pack, scene).then(
+  return compiledScene(vscode, pack, scene).then(
     ({ system }) => system.program !== undefined,
     () => true,
   );
 }
 
-async function compiled(vscode: VsCode, pack: Pack, { file }: SimulationScene): Promise<Scene> {
+/** @throws UserError with a message for users if its scenario has mistakes */
+export async function compiledScene(vscode: VsCode, pack: Pack, { file }: SimulationScene): Promise<Scene> {
   const { compileScenario } = await import('../../scenario/open.ts');
   const source = inPack(vscode, pack, file);
   return compileScenario(vscode, decode(await vscode.workspace.fs.readFile(source)), source);

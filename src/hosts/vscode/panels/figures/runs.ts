@@ -2,9 +2,11 @@
  * The runs behind a panel's figures. A figure loads by itself, and only people start programs, so nothing here can
  * start one.
  */
+import { dequal } from 'dequal/lite';
 import * as v from 'valibot';
 import { changeOf } from '../../../../shared/contract/changes.ts';
 import type { PlayerMethod } from '../../../../shared/contract/figure-methods.ts';
+import type { OnwardLink } from '../../../../shared/contract/next-step.ts';
 import { isSameRun } from '../../../../shared/contract/playground.ts';
 import { simulationContract, SimulationView, type Notebook } from '../../../../shared/contract/simulation.ts';
 import type { Scene } from '../../../../engine/scene/scene.ts';
@@ -17,8 +19,10 @@ import type { Session } from '../../../../simulation/sessions/session.ts';
 import type { VsCode } from '../../host.ts';
 import { playHere } from '../../scenario/open.ts';
 import { EMPTY_NOTEBOOK, isAtEnd, newlyMissed } from '../simulation/notebook.ts';
+import type { Onward } from '../simulation/onward.ts';
 import type { SimulationRecord } from '../simulation/record.ts';
 import { RefereeThread, type Threads } from '../simulation/referee.ts';
+import type { KeptAttempt } from './attempts.ts';
 import type { ScenePlace } from './handover.ts';
 
 export interface Played {
@@ -37,6 +41,9 @@ export interface FigureSource {
   readonly record?: SimulationRecord;
   /** Only for a scene that may be a level. */
   readonly threads?: Threads | undefined;
+  /** Only for a puzzle of the course. */
+  readonly onward?: Onward;
+  readonly attempt?: KeptAttempt;
   play(closing: AbortSignal): Promise<Played>;
 }
 
@@ -75,7 +82,7 @@ export class FigureRuns {
     const { version } = source;
     if (this.runs.get(target)?.version !== version) {
       this.close(target);
-      const run = source.play(this.closing.signal).then((played) => new FigureRun(source, played));
+      const run = source.play(this.closing.signal).then((played) => new FigureRun(source, played).resume());
       this.runs.set(target, { version, run });
     }
     return (await this.opened(target)).show();
@@ -133,7 +140,20 @@ class FigureRun {
       ...playground?.methods(named),
       ...(this.referee && { consult: this.referee.consult }),
       setDown: (notebook: Notebook) => named(this.answer(notebook)),
+      goOn: async ({ to }: Pick<OnwardLink, 'to'>) => source.onward?.follow(to) ?? null,
     };
+  }
+
+  /** Repeats the moves of an earlier window. If the puzzle no longer has them, it starts afresh. */
+  async resume(): Promise<this> {
+    const input = this.source.attempt?.take();
+    try {
+      const view = input && ((await this.methods.choose(input as never)) as SimulationView);
+      if (view) await this.session.seek({ time: view.head.time });
+    } catch (error) {
+      if (!(error instanceof UserError)) throw error;
+    }
+    return this;
   }
 
   async show(): Promise<SimulationView> {
@@ -181,17 +201,24 @@ class FigureRun {
 
   /** Only what the learner does can finish a scene, and loading it can't. */
   private async afterRequest(ofSession: Promise<SimulationView>): Promise<SimulationView> {
-    const { record } = this.source;
+    const { record, attempt } = this.source;
     const view = await this.viewOf(await ofSession);
-    if (!record || record.isDone() || !isAtEnd(view)) return view;
-    await record.markDone();
-    return { ...view, inCourse: { isDone: true, next: null } };
+    if (record?.isDone() === false && isAtEnd(view)) await record.markDone();
+    if (view.play && !dequal(view.play.input, this.shown?.play?.input)) {
+      await record?.notePar(view.play);
+      await attempt?.keep(view.play);
+    }
+    return { ...view, inCourse: this.inCourse };
+  }
+
+  private get inCourse(): SimulationView['inCourse'] {
+    const { record, onward } = this.source;
+    return record ? { isDone: record.isDone(), next: null, ...(onward && { onward: onward.links() }) } : null;
   }
 
   /** Properties and later violations would give away how a scene ends, and any violation a question's answer. */
   private async viewOf(ofSession: SimulationView): Promise<SimulationView> {
-    const { setting, notebook, source } = this;
-    const inCourse = source.record ? { isDone: source.record.isDone(), next: null } : null;
+    const { setting, notebook, source, inCourse } = this;
     const violations = source.record ? ofSession.violations.filter(({ step }) => step <= ofSession.cursor.step) : [];
     const view = (await this.playground?.complete(ofSession)) ?? ofSession;
     return v.parse(SimulationView, { ...view, ...setting, notebook, inCourse, properties: [], violations });

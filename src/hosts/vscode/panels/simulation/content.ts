@@ -1,5 +1,6 @@
 /** The state of an open simulation panel: its session's view, and what only the panel knows. */
 import { dequal } from 'dequal/lite';
+import type { PlayInput } from '../../../../shared/contract/playground.ts';
 import type {
   Notebook,
   PredictionView,
@@ -57,6 +58,7 @@ export async function simulationContent(
   let notebook = kept;
   let prediction: PredictionView | null = null;
   let hasFinished = false;
+  let judged: PlayInput | undefined;
   let pointedAt: SimulationView['pointedAt'];
   // Most progress changes nothing in this panel, and each update sends the whole state.
   let toldInCourse: SimulationView['inCourse'];
@@ -82,6 +84,9 @@ export async function simulationContent(
       hasFinished = true;
       await inCourse.markDone();
     }
+    // The learner may mark a solved puzzle as not done, and only another move undoes that.
+    if (!dequal(view.play?.input, judged)) await inCourse.notePar(view.play);
+    judged = view.play?.input;
     toldInCourse = await inCourse.state();
     return { ...view, inCourse: toldInCourse };
   };

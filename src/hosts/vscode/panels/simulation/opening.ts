@@ -4,6 +4,7 @@ import type * as vscode from 'vscode';
 import * as v from 'valibot';
 import type { SceneView, SimulationView } from '../../../../shared/contract/simulation.ts';
 import { UserError } from '../../../../shared/util/user-error.ts';
+import { isPuzzle } from '../../../../course/pack/core.ts';
 import { decode } from '../../../../course/pack/files.ts';
 import type { GuidedSimulation, Pack, SimulationScene } from '../../../../course/pack/model.ts';
 import { yieldToEventLoop } from '../../../../shared/os/platform.ts';
@@ -18,7 +19,8 @@ import type { LearnerRun } from '../../testing/failing-runs.ts';
 import type { CarriedRun } from '../beside.ts';
 import { nameOf, replay, replayFile } from '../run-files.ts';
 import type { Foreseen } from './notebook.ts';
-import { simulationRecord } from './record.ts';
+import { onwardFrom, type Onward } from './onward.ts';
+import { simulationRecord, type SimulationRecord } from './record.ts';
 import type { SimulationPanelServices as Services } from './services.ts';
 import type { Found, PlayedScenario, SavedPanel, SharedRun, SimulationSubject } from './subject.ts';
 
@@ -41,18 +43,18 @@ export interface Opened {
   askedAgain?(): Promise<void>;
   /** Only for a topic's simulation. */
   readonly inCourse?: InCourse;
+  /** Only for a topic's puzzle. */
+  readonly onward?: Onward | undefined;
   /** The learner made a wrong prediction in a topic's simulation. */
   missed?(asked: Foreseen): void;
 }
 
-interface InCourse {
+interface InCourse extends Pick<SimulationRecord, 'markStarted' | 'markDone' | 'notePar'> {
   /** Fires when the learner's progress changes. */
   readonly onDidChange: vscode.Event<void>;
   /** Whether reaching the last moment completes it. A guide may have only one, and leave the work to the learner. */
   readonly isDoneAtEnd: boolean;
   state(): Promise<SimulationView['inCourse']>;
-  markStarted(): Promise<void>;
-  markDone(): Promise<void>;
 }
 
 /** Undefined for a new panel. */
@@ -80,14 +82,22 @@ async function openItem(services: Services, ref: ItemRef, saved: Saved): Promise
   else if (saved?.scene === null) opened = await openRetiredGuide(services, simulation, saved);
   else opened = await openScene(services, pack, simulation, saved);
   const record = simulationRecord(progress, ref, simulation);
+  const onward = isPuzzle(simulation)
+    ? onwardFrom(services, { ...ref, itemId: simulation.simulationId }, 'course')
+    : undefined;
   return {
     ...opened,
+    onward,
     missed: (asked) => inBackground(vscode, record.missed(asked, opened.session.save())),
     inCourse: {
       ...record,
       onDidChange: progress.onDidChange,
       isDoneAtEnd: simulation.kind === 'scene',
-      state: async () => ({ isDone: record.isDone(), next: await next.title() }),
+      state: async () => ({
+        isDone: record.isDone(),
+        next: await next.title(),
+        ...(onward && { onward: onward.links() }),
+      }),
     },
   };
 }

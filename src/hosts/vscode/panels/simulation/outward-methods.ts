@@ -12,13 +12,14 @@ import type { SimulationPanelServices } from './services.ts';
 
 export function outwardMethods(
   { vscode, next, linkBase, open, savePage }: SimulationPanelServices,
-  { setting, session, playground, code }: Opened,
+  { setting, session, playground, code, onward }: Opened,
   search: PanelSearch,
   exploration: PanelExploration,
   notebook: () => Notebook,
 ) {
   return {
     continue: () => next.open(),
+    goOn: async ({ to }) => onward?.follow(to) ?? null,
     savePicture: async (picture) => {
       savePicture(vscode, picture, `${session.searched.type}-space-time`);
       return true;

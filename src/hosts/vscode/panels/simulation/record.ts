@@ -1,6 +1,8 @@
 /** What a simulation of the course leaves in the learner's progress, whether it plays in a panel or in a lesson. */
 import type { SimulationScene } from '../../../../course/pack/model.ts';
+import { resultOf, solvedAtPar } from '../../../../course/progress/levels.ts';
 import { answered, itemState, marked, started } from '../../../../course/progress/progress.ts';
+import { isAtPar, type PlayView } from '../../../../shared/contract/playground.ts';
 import type { SavedSession } from '../../../../simulation/catalog/saved.ts';
 import { missedId } from '../../course/missed-predictions.ts';
 import type { ProgressService } from '../../course/progress-service.ts';
@@ -11,6 +13,8 @@ export interface SimulationRecord {
   isDone(): boolean;
   markStarted(): Promise<void>;
   markDone(): Promise<void>;
+  /** Records an attempt at a puzzle if it's the first at par. */
+  notePar(play: PlayView | undefined): Promise<void>;
   /** Keeps a wrong prediction for review. @param session at the moment of the question */
   missed(asked: Foreseen, session: SavedSession): Promise<void>;
 }
@@ -28,6 +32,10 @@ export function simulationRecord(
       if (itemState(progress.current, key) === 'new') await progress.update((before, now) => started(before, key, now));
     },
     markDone: () => progress.update((before, now) => marked(before, key, true, now)),
+    async notePar(play) {
+      if (play && isAtPar(play) && resultOf(progress.current, key) !== 'at-par')
+        await progress.update((before, now) => solvedAtPar(before, key, now));
+    },
     async missed(asked, session) {
       const prediction = { packId, topicId, simulation: title, ...asked, ...(cards && { cards }), session };
       await progress.missed.keep(prediction);

@@ -1,28 +1,29 @@
-/** A card for each simulator, with a picture that its own view draws. */
+/** A card for each simulator or puzzle, with a picture that its own view draws. */
 import { signal } from '@preact/signals';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import type { SimulatorCard, SimulatorPicture, SimulatorsContract } from '../../src/shared/contract/simulators.ts';
+import type { CardPicture, GalleryCard, GalleryContract } from '../../src/shared/contract/gallery.ts';
 import type { Panel } from '../kit/panel.tsx';
 import { MainPicture } from '../simulation/views/main-picture.tsx';
 
-type GalleryPanel = Panel<SimulatorsContract>;
+type GalleryPanel = Panel<GalleryContract>;
 
 /** The first picture waits for the simulations to load. */
 const TIMEOUT_MS = 120_000;
 
+const MARKS = { solved: '✓ Solved', 'at-par': '★ At par' };
+
 export function Gallery({ panel }: { readonly panel: GalleryPanel }) {
+  const { state } = panel;
   return (
     <main class="gallery">
-      <h1>Simulators</h1>
-      <p class="muted">
-        Each runs the real algorithm. Click its picture to send requests, crash servers and cut the network.
-      </p>
-      {panel.state.value.sections.map(({ title, simulators }) => (
+      <h1>{state.value.title}</h1>
+      <p class="muted">{state.value.intro}</p>
+      {state.value.sections.map(({ title, cards }) => (
         <section key={title} aria-label={title}>
           <h2>{title}</h2>
           <ul>
-            {simulators.map((simulator) => (
-              <Card key={simulator.id} panel={panel} simulator={simulator} />
+            {cards.map((card) => (
+              <Card key={card.id} panel={panel} {...card} />
             ))}
           </ul>
         </section>
@@ -32,15 +33,9 @@ export function Gallery({ panel }: { readonly panel: GalleryPanel }) {
 }
 
 /** Its picture loads when it comes near the window. */
-function Card({
-  panel,
-  simulator: { id, title, about },
-}: {
-  readonly panel: GalleryPanel;
-  readonly simulator: SimulatorCard;
-}) {
+function Card({ panel, id, title, about, topic, result = 'unsolved' }: GalleryCard & { readonly panel: GalleryPanel }) {
   const card = useRef<HTMLLIElement>(null);
-  const [picture, setPicture] = useState<SimulatorPicture | null>(null);
+  const [picture, setPicture] = useState<CardPicture | null>(null);
   useLayoutEffect(() => {
     const observer = new IntersectionObserver(
       (entries) => {
@@ -55,14 +50,20 @@ function Card({
     return () => observer.disconnect();
   }, [id]);
   return (
-    <li ref={card} class="simulator">
-      <div class="simulator-picture" inert>
+    <li ref={card} class="gallery-card">
+      <div class="gallery-picture" inert>
         {picture && <MainPicture view={picture.view} time={signal(picture.time)} />}
       </div>
       <button type="button" onClick={() => void panel.attempt('open', { id })}>
         {title}
       </button>
       <p class="muted">{about}</p>
+      {topic !== undefined && (
+        <p class="gallery-foot">
+          <span class="muted">{topic}</span>
+          {result !== 'unsolved' && <span class={`gallery-mark gallery-${result}`}>{MARKS[result]}</span>}
+        </p>
+      )}
     </li>
   );
 }

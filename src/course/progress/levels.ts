@@ -1,0 +1,46 @@
+/** Which levels a learner has solved, and which comes next. */
+import type { Level } from '../pack/levels.ts';
+import type { Tally } from './mastery.ts';
+import { idOf, itemState, marked, type ItemKey, type Progress } from './progress.ts';
+
+type PuzzleKey = ItemKey & { kind: 'simulation' };
+
+export function levelKey({ topic: { packId, topicId }, scene }: Level): PuzzleKey {
+  return { kind: 'simulation', packId, topicId, itemId: scene.simulationId };
+}
+
+/** The learner solves a puzzle at par. A longer solution later on doesn't take that back. */
+export function solvedAtPar(progress: Progress, key: PuzzleKey, now: number): Progress {
+  return marked(marked(progress, key, true, now), parKey(key), true, now);
+}
+
+export function resultOf(progress: Progress, key: PuzzleKey): 'unsolved' | 'solved' | 'at-par' {
+  if (itemState(progress, key) !== 'done') return 'unsolved';
+  return itemState(progress, parKey(key)) === 'done' ? 'at-par' : 'solved';
+}
+
+/** Par is an item of its own, because earlier versions keep unknown items, but drop unknown fields. */
+function parKey(key: PuzzleKey): PuzzleKey {
+  return { ...key, itemId: `${key.itemId}/par` };
+}
+
+export function countSolved(progress: Progress, levels: readonly Level[]): Tally {
+  return { done: levels.filter((level) => isSolved(progress, level)).length, of: levels.length };
+}
+
+/** The first unsolved level after this one, or else before it. Undefined if all others are solved. */
+export function levelAfter(progress: Progress, levels: readonly Level[], key: PuzzleKey): Level | undefined {
+  const place = levels.findIndex((level) => idOf(levelKey(level)) === idOf(key));
+  const others = [...levels.slice(place + 1), ...levels.slice(0, Math.max(0, place))];
+  return others.find((level) => !isSolved(progress, level));
+}
+
+/** Whether the progress has nothing but this level. */
+export function hasOnlyPlayed({ items }: Progress, level: Level | undefined): boolean {
+  const own = level ? [levelKey(level), parKey(levelKey(level))].map(idOf) : [];
+  return Object.keys(items).every((id) => own.includes(id));
+}
+
+function isSolved(progress: Progress, level: Level): boolean {
+  return resultOf(progress, levelKey(level)) !== 'unsolved';
+}

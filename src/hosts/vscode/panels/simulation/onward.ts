@@ -1,0 +1,63 @@
+/** Where a solved puzzle leads: to the next level, to its topic's lesson, and to the exercise that builds the fix. */
+import { coreOf } from '../../../../course/pack/core.ts';
+import { levelsOf } from '../../../../course/pack/levels.ts';
+import { countSolved, levelAfter, levelKey } from '../../../../course/progress/levels.ts';
+import { itemState, lessonKey, type ItemKey } from '../../../../course/progress/progress.ts';
+import type { OnwardLink } from '../../../../shared/contract/next-step.ts';
+import { commandId } from '../../commands.ts';
+import type { CourseService } from '../../course/course-service.ts';
+import type { NextStep } from '../../course/next-step.ts';
+import type { ProgressService } from '../../course/progress-service.ts';
+import type { ItemRef } from '../../course/refs.ts';
+import type { VsCode } from '../../host.ts';
+
+export interface OnwardServices {
+  readonly vscode: VsCode;
+  readonly course: Pick<CourseService, 'current'>;
+  readonly progress: Pick<ProgressService, 'current'>;
+  readonly next: Pick<NextStep, 'openItem'>;
+}
+
+export interface Onward {
+  /** The main one first. */
+  links(): OnwardLink[];
+  follow(to: OnwardLink['to']): Promise<null>;
+}
+
+/** A reader of a lesson has more of it ahead, so there the way on stays within the topic. */
+export type Scope = 'course' | 'topic';
+
+/** Only the map isn't an item of the course. */
+type Way = OnwardLink & { readonly item?: ItemKey };
+
+export function onwardFrom(services: OnwardServices, puzzle: ItemRef, scope: Scope): Onward {
+  return {
+    links: () => waysFrom(services, puzzle, scope).map(({ to, label }) => ({ to, label })),
+    async follow(to) {
+      const { item } = waysFrom(services, puzzle, scope).find((way) => way.to === to) ?? {};
+      await (item ? services.next.openItem(item) : services.vscode.commands.executeCommand(commandId('showPuzzles')));
+      return null;
+    },
+  };
+}
+
+function waysFrom({ vscode: { l10n }, course, progress }: OnwardServices, puzzle: ItemRef, scope: Scope): Way[] {
+  const topic = course.current.topic(puzzle)?.topic;
+  if (!topic) return [];
+  const { current } = progress;
+  const levels = levelsOf(scope === 'topic' ? [topic] : course.current.topics.map((found) => found.topic));
+  const level = levelAfter(current, levels, { ...puzzle, kind: 'simulation' });
+  const exercises = coreOf(topic).exercises.map(({ title, exerciseId }) => ({
+    title,
+    item: { kind: 'exercise', packId: topic.packId, topicId: topic.topicId, itemId: exerciseId } as const,
+  }));
+  const exercise = exercises.find(({ item }) => itemState(current, item) !== 'done');
+  const { done, of } = countSolved(current, levels);
+  const ways: Way[] = [];
+  if (level) ways.push({ to: 'level', label: l10n.t('Next puzzle: {0}', level.scene.title), item: levelKey(level) });
+  if (scope === 'course' && topic.lesson !== null)
+    ways.push({ to: 'lesson', label: l10n.t('Lesson: {0}', topic.title), item: lessonKey(topic) });
+  if (exercise) ways.push({ to: 'exercise', label: l10n.t('Build it: {0}', exercise.title), item: exercise.item });
+  if (scope === 'course') ways.push({ to: 'map', label: l10n.t('All puzzles ({0} of {1} solved)', done, of) });
+  return ways;
+}

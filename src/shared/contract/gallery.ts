@@ -1,0 +1,32 @@
+/** The state and the methods of a gallery: that of the simulators, or the map of the puzzles. */
+import * as v from 'valibot';
+import type { PanelContract } from './protocol.ts';
+import { MainView } from './views/main-view.ts';
+
+export const GalleryCard = v.object({
+  id: v.string(),
+  title: v.string(),
+  about: v.string(),
+  /** Only a puzzle has these. */
+  topic: v.exactOptional(v.string()),
+  result: v.exactOptional(v.picklist(['unsolved', 'solved', 'at-par'])),
+});
+export type GalleryCard = v.InferOutput<typeof GalleryCard>;
+
+/** A moment of a run that shows what a card is about. */
+export const CardPicture = v.object({ view: MainView, time: v.number() });
+export type CardPicture = v.InferOutput<typeof CardPicture>;
+
+export const galleryContract = {
+  state: v.object({
+    title: v.string(),
+    intro: v.string(),
+    sections: v.array(v.object({ title: v.string(), cards: v.array(GalleryCard) })),
+  }),
+  methods: {
+    /** Null for a run without a main view, or of a program. */
+    picture: { params: v.object({ id: v.string() }), result: v.nullable(CardPicture), isConcurrent: true },
+    open: { params: v.object({ id: v.string() }), result: v.null() },
+  },
+} as const satisfies PanelContract;
+export type GalleryContract = typeof galleryContract;

@@ -1,0 +1,48 @@
+import assert from 'node:assert/strict';
+import { levelsOf } from '../../../src/course/pack/levels.ts';
+import { hasOnlyPlayed, levelAfter, levelKey, resultOf, solvedAtPar } from '../../../src/course/progress/levels.ts';
+import { marked, merged, NO_PROGRESS, parseProgress } from '../../../src/course/progress/progress.ts';
+
+const puzzle = (simulationId: string, difficulty?: string) => ({
+  kind: 'scene',
+  simulationId,
+  isPuzzle: true,
+  difficulty,
+});
+const topic = (topicId: string, difficulty: string, examples) => ({ packId: 'pack', topicId, difficulty, examples });
+
+describe('the levels of a course', () => {
+  const levels = levelsOf([
+    topic('first', 'advanced', [puzzle('hard'), { ...puzzle('story'), isPuzzle: false }, puzzle('easy', 'beginner')]),
+    topic('second', 'beginner', [puzzle('hardest', 'expert'), puzzle('also-easy')]),
+  ]);
+  const [easy, alsoEasy, hard, hardest] = levels.map(levelKey);
+  const solved = (...keys) => keys.reduce((progress, key) => marked(progress, key, true, 1), NO_PROGRESS);
+
+  it('rise in difficulty, which is their topic’s by default, and otherwise follow the course', () =>
+    assert.deepEqual(
+      levels.map(({ scene }) => scene.simulationId),
+      ['easy', 'also-easy', 'hard', 'hardest'],
+    ));
+
+  it('lead to the next unsolved one, then to those that were left out, and never to the same', () => {
+    const after = (key, progress) => levelAfter(progress, levels, key)?.scene.simulationId;
+    assert.equal(after(alsoEasy, solved(hard)), 'hardest');
+    assert.equal(after(alsoEasy, solved(hard, hardest)), 'easy');
+    assert.equal(after(alsoEasy, solved(easy, hard, hardest)), undefined);
+  });
+
+  it('count as solved, not at par, if they are only done', () =>
+    assert.deepEqual([resultOf(solved(easy), easy), resultOf(solved(easy), hard)], ['solved', 'unsolved']));
+
+  it('stay at par through a longer solution, storage and a merge', () => {
+    const stored = JSON.parse(JSON.stringify(marked(solvedAtPar(NO_PROGRESS, easy, 1), easy, true, 2)));
+    assert.equal(resultOf(merged(solved(easy), parseProgress(stored).progress), easy), 'at-par');
+  });
+
+  it('leave a learner a newcomer until they do anything besides the first', () => {
+    const won = solvedAtPar(NO_PROGRESS, easy, 1);
+    assert.equal(hasOnlyPlayed(won, levels[0]), true);
+    assert.equal(hasOnlyPlayed(marked(won, hard, false, 2), levels[0]), false);
+  });
+});

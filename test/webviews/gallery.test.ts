@@ -1,0 +1,50 @@
+import assert from 'node:assert/strict';
+import { simulatorGallery } from '../../src/hosts/vscode/panels/gallery/simulators.ts';
+import { galleryContract } from '../../src/shared/contract/gallery.ts';
+import { createFake } from '../hosts/vscode/fake.ts';
+import { eventually, panelOpener } from './panels.ts';
+
+describe('a gallery', () => {
+  const open = panelOpener();
+
+  it('draws the simulators that are in sight, and opens one by keyboard', async () => {
+    const opened = [];
+    const model = simulatorGallery({
+      vscode: createFake().vscode,
+      open: async ({ freePlay }) => void opened.push(freePlay),
+    });
+    const { page, button, audit } = await open({
+      panel: 'gallery',
+      contract: galleryContract,
+      model,
+      height: 400,
+    });
+    const cards = page.getByRole('listitem');
+    await cards.first().getByText('stale read').first().waitFor();
+    await cards.first().locator('.cluster-view').waitFor();
+    assert.equal(await cards.last().locator('.main-picture').count(), 0);
+    await audit();
+    await button('Raft').press('Enter');
+    await eventually(() => assert.deepEqual(opened, ['raft']));
+  });
+
+  it('says in words which puzzles are solved', async () => {
+    const cards = ['unsolved', 'solved', 'at-par'].map((result) => ({
+      id: result,
+      title: 'It',
+      about: 'Do.',
+      topic: 'CAP',
+      result,
+    }));
+    const state = async () => ({ title: 'Puzzles', intro: 'Play.', sections: [{ title: 'Warm-ups', cards }] });
+    const model = { state, methods: { picture: async () => null }, restoreData: () => undefined };
+    const { page, audit } = await open({ panel: 'gallery', contract: galleryContract, model });
+    await page.getByText('At par').waitFor();
+    assert.deepEqual(await page.getByRole('listitem').allTextContents(), [
+      'ItDo.CAP',
+      'ItDo.CAP✓ Solved',
+      'ItDo.CAP★ At par',
+    ]);
+    await audit();
+  });
+});

@@ -1,0 +1,8 @@
+/** The gallery of simulators, and the map of puzzles. */
+import '../kit/theme.css';
+import './gallery.css';
+import { galleryContract } from '../../src/shared/contract/gallery.ts';
+import { mountPanel } from '../kit/panel.tsx';
+import { Gallery } from './gallery.tsx';
+
+mountPanel(galleryContract, (panel) => <Gallery panel={panel} />);

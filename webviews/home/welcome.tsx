@@ -1,0 +1,32 @@
+/** The first visit: two ways to begin, and a puzzle to play at once. */
+import type { HomeContract, HomeState } from '../../src/shared/contract/home.ts';
+import { Figure } from '../figure/frame.tsx';
+import type { Panel } from '../kit/panel.tsx';
+import type { Act } from './link.tsx';
+import { Shortcuts } from './sections.tsx';
+
+interface WelcomeProps extends NonNullable<HomeState['welcome']>, Pick<HomeState, 'shortcuts'> {
+  readonly request: Panel<HomeContract>['request'];
+  readonly act: Act;
+}
+
+export function Welcome({ learn, prepare, level, shortcuts, request, act }: WelcomeProps) {
+  return (
+    <main class="welcome">
+      <h1>What brings you here?</h1>
+      <div class="ways">
+        <button type="button" class="way" onClick={() => act(learn)}>
+          <strong>Learn from the start</strong>
+          <span class="detail">One topic at a time: learn, play, build, check</span>
+        </button>
+        <button type="button" class="way" onClick={() => act(prepare)}>
+          <strong>Prepare for an interview</strong>
+          <span class="detail">A daily plan up to your interview date</span>
+        </button>
+      </div>
+      {level && <Figure target={level.target} title={level.title} request={request} onOpen={() => act(level.open)} />}
+      <p class="detail">Or jump right in:</p>
+      <Shortcuts shortcuts={shortcuts} act={act} />
+    </main>
+  );
+}
