@@ -1,5 +1,4 @@
 /** The run of a design on the design's own whiteboard, in place of the stage with its nodes. */
-import type { ComponentChildren } from 'preact';
 import { useMemo } from 'preact/hooks';
 import type { DesignView } from '../../src/shared/contract/elements.ts';
 import { Whiteboard, type Action, type Dot } from '../drawing/whiteboard.tsx';
@@ -16,10 +15,9 @@ const FASTEST_WITH_DOTS = 0.25;
 interface DesignStageProps {
   readonly model: SimulationModel;
   readonly design: DesignView;
-  readonly insets?: ComponentChildren;
 }
 
-export function DesignStage({ model, design, insets }: DesignStageProps) {
+export function DesignStage({ model, design }: DesignStageProps) {
   const view = model.view.value;
   const nameOf = (node: number): string => model.nameOf(node);
   return (
@@ -33,7 +31,6 @@ export function DesignStage({ model, design, insets }: DesignStageProps) {
           ● call ○ answer
         </span>
       </div>
-      {insets}
     </div>
   );
 }

@@ -1,9 +1,8 @@
 /** The picture in words and tables. Screen readers always have it, and everybody else can show it. */
 import type { LogWords, NodeView, PropertyView } from '../../src/shared/contract/simulation.ts';
-import { drawnAmong } from '../../src/shared/contract/insets.ts';
 import { conditionsOf } from './conditions.ts';
 import { describeUnseen } from './message-list.tsx';
-import { ElementsText, InsetText } from './elements/text.tsx';
+import { ElementsText } from './elements/text.tsx';
 import type { SimulationModel } from './model.ts';
 import { describeChanges, describeCuts } from './stage/legend.tsx';
 import { describeMajorities } from './stage/majorities.tsx';
@@ -64,9 +63,6 @@ export function TextEquivalent({ model, shown }: { readonly model: SimulationMod
         </tbody>
       </table>
       <WhatKeepsThem nodes={view.nodes} />
-      {drawnAmong(view.insets).map((inset, place) => (
-        <InsetText key={place} inset={inset} />
-      ))}
       <ElementsText elements={view.elements} nameOf={nameOf} />
       <table class="data">
         <caption>Messages in flight</caption>

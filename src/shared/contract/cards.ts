@@ -3,7 +3,6 @@
  * scene may name those that belong to its point. The others wait among the tools.
  */
 import * as v from 'valibot';
-import type { InsetView } from './insets.ts';
 import type { NodeView, SimulationView } from './simulation.ts';
 
 const KINDS = [
@@ -37,7 +36,6 @@ export function withOwnCards(view: SimulationView): SimulationView {
   return {
     ...view,
     nodes: shows('clocks') ? view.nodes : view.nodes.map(withoutClock),
-    insets: view.insets && ownInsets(view.insets, cards),
     elements: {
       ...elements,
       groups: shows('notes') ? elements.groups : elements.groups.map((group) => ({ ...group, note: '' })),
@@ -56,19 +54,6 @@ export function withOwnCards(view: SimulationView): SimulationView {
     properties: properties.filter(({ id }) => showsViolation(id)),
     violations: violations.filter(({ property }) => showsViolation(property)),
   };
-}
-
-/** The charts that a scene names replace those that its simulation would show. */
-function ownInsets(insets: readonly InsetView[], cards: readonly string[]): InsetView[] {
-  const isChart = (card: string): boolean => card.startsWith('chart:');
-  const isShown = (card: string): boolean =>
-    cards.includes(isChart(card) ? 'charts' : card) || (card === 'operations' && cards.includes('verdict'));
-  const charts = cards.filter(isChart);
-  const isReplaced = (card: string): boolean => isChart(card) && charts.length > 0;
-  return [
-    ...insets.filter((inset) => inset.kind !== 'card' || (isShown(inset.card) && !isReplaced(inset.card))),
-    ...charts.map((card) => ({ kind: 'card' as const, card })),
-  ];
 }
 
 /** The events of a step that are told until the tools are open. Routine is, only if nothing else would be said. */

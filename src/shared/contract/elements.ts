@@ -135,8 +135,6 @@ export const LaneEntryView = v.object({
   settled: v.boolean(),
   /** Lost, repeated or otherwise not as it should be. The label says how. */
   isWrong: v.exactOptional(v.boolean()),
-  /** The state after this entry, which a reader can ask for; omitted if entries have no combined state. */
-  after: v.exactOptional(v.string()),
 });
 
 /** An ordered sequence with its readers, such as a log, a queue or a stream. */

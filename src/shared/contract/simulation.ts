@@ -8,7 +8,6 @@ import { ArrangedOperation, ElementsView } from './elements.ts';
 import { ExplorationJob, ExplorationOrder, ExplorationView, MeasuringRefusal, TrialChoice } from './exploration.ts';
 import { SLOWDOWN_KINDS } from './slowdowns.ts';
 import { CheckedTable, Reference } from './figures.ts';
-import { InsetView } from './insets.ts';
 import { continueMethod, goOnMethod, NextStep, OnwardLink } from './next-step.ts';
 import { NodeIcon } from './node-icon.ts';
 import { Offers } from './offers.ts';
@@ -517,7 +516,6 @@ export const SimulationView = v.object({
   undoes: v.exactOptional(v.string()),
   /** Set if the subject is load and capacity, so that a click on the picture offers no faults. */
   isFaultless: v.exactOptional(v.literal(true)),
-  insets: v.optional(v.array(InsetView)),
   /** The cards that belong to the point of the scene (cards.ts); all if omitted. */
   cards: v.optional(v.array(v.string())),
   /** Whether the simulation has cards at any time, so the panel keeps room for them from the start. */

@@ -43,7 +43,6 @@ type RunView = Pick<
   | 'nodes'
   | 'elements'
   | 'main'
-  | 'insets'
   | 'hasCards'
   | 'logWords'
   | 'messages'
@@ -85,7 +84,6 @@ export function describeRun(
   const { simulator, elements } = moment;
   const events = step > 0 ? trace.eventsOf(step) : [];
   const described = simulator.nodes.map(describeNode);
-  const insets = definition.insets?.(moment);
   const main = drawMainView(definition, system, moment);
   const inFlight = messagesInFlight(definition, simulator, nameOf);
   return {
@@ -111,7 +109,6 @@ export function describeRun(
     })),
     elements: past?.size ? { ...elements, series: withPast(past, elements.series) } : elements,
     ...(main && { main }),
-    ...(insets && { insets: [...insets] }),
     hasCards: definition.elements !== undefined,
     logWords: definition.logWords,
     messages: inFlight.messages,

@@ -26,6 +26,7 @@ export const DATA: readonly Simulator[] = [
       'DynamoDB transactions': `
       system dynamodb-transactions { latency-min 40ms, latency-max 40ms }
       until 1500ms
+      view sequence
       label app1 "Ana", app2 "Ben"
       at 100ms {
         say "Let Ana book the seat, and Ben before she has her answer. Then crash the coordinator halfway."

@@ -3,8 +3,6 @@ import { SLOWDOWN_KINDS, SLOWDOWNS } from '../../../src/shared/contract/slowdown
 import type { ElementsView, OperationView, SeriesView } from '../../../src/shared/contract/elements.ts';
 import type { NodeView, SimulationView } from '../../../src/shared/contract/simulation.ts';
 import { formatValue, latestOf } from '../../../webviews/simulation/elements/values.ts';
-import { drawnAmong } from '../../../src/shared/contract/insets.ts';
-import { linesOf } from '../../../webviews/simulation/insets/words.ts';
 import { describeView } from '../../../webviews/simulation/views/text.ts';
 import { formatMoment, formatSpan } from '../../../webviews/simulation/time.ts';
 
@@ -38,10 +36,6 @@ export function* factsOf(view: SimulationView): Iterable<Fact> {
     if (apart) yield ['majorities apart', apart.map((side) => side.map(nameOf).join(', ')).join(' | ')];
   }
   if (view.main) yield [`${view.main.kind} view`, describeView(view.main).join(' | ')];
-  for (const inset of drawnAmong(view.insets)) {
-    const lines = linesOf(inset).map((line) => joined(line, ': '));
-    yield [`inset ${inset.title}`, joined([lines.join(' | '), inset.note], ' — ')];
-  }
   yield* elementFacts(view.elements, nameOf);
   for (const { title, violation, openUntil } of view.properties) {
     if (violation) yield [`VIOLATED ${title}`, violation.message];

@@ -55,7 +55,6 @@ at 1s { partition s1, c1 from the rest c1 does "write x 1" wait 4s heal wait 1s 
 /** Without a main view, a figure has the network, and cards beside it. */
 export const network = await lessonWith(LOST_WRITE, ['click The scene'], {
   main: undefined,
-  insets: [{ kind: 'card', card: 'operations' }],
 });
 
 export const controls = await lessonWith(scenes.WITH_CONTROLS, [

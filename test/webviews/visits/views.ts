@@ -1,4 +1,4 @@
-/** The four main views and the insets, each as a picture and as text, and the calls of a failed test. */
+/** The main views, each as a picture and as text, and the calls of a failed test. */
 import { callsContract } from '../../../src/shared/contract/calls.ts';
 import { simulation } from './made-up.ts';
 import type { Script } from './visit.ts';
@@ -193,41 +193,12 @@ const ring = {
   legend: 'Keys go clockwise.',
 };
 
-const insets = [
-  {
-    kind: 'cells',
-    title: 'Votes',
-    note: 'Two win.',
-    columns: ['A', 'B'],
-    rows: [{ name: 'n1', cells: [null, { ...words('yes', 'good'), hue: 1, meaning: 'Granted' }] }],
-  },
-  {
-    kind: 'bars',
-    title: 'Load',
-    note: '',
-    isUpright: false,
-    bars: [{ name: 'n1', ...words('80%', 'bad'), length: 0.8, limit: 0.5 }],
-  },
-  {
-    kind: 'rings',
-    title: 'Keys',
-    note: '',
-    rings: [
-      [
-        { name: 'n1', hue: 0, from: 0, to: 0.25 },
-        { name: 'n2', hue: 1, from: 0.25, to: 1 },
-      ],
-    ],
-  },
-];
-
 export const views = simulation(
   {},
   {
     kept: { look: { tools: false } },
     steps: [
-      ['then it has insets', { insets }],
-      ['then it is a sequence', { insets: undefined, main: sequence }],
+      ['then it is a sequence', { main: sequence }],
       ['then a message is late, and steps repeat', { main: repeated }],
       ['then it is a log', { main: log }],
       ['then it is traffic', { main: traffic('closed') }],

@@ -1,7 +1,5 @@
 /** The same content in sentences and lists, for the text version of the picture. */
 import type { ElementsView } from '../../../src/shared/contract/elements.ts';
-import type { DrawnInset } from '../../../src/shared/contract/insets.ts';
-import { linesOf } from '../insets/words.ts';
 import { describeOperation } from './describe-operation.ts';
 import { describeRange } from './ranges.tsx';
 import { formatValue, latestOf } from './values.ts';
@@ -67,15 +65,6 @@ export function ElementsText({
         )}
       />
     </>
-  );
-}
-
-export function InsetText({ inset }: { readonly inset: DrawnInset }) {
-  const lines = linesOf(inset).map((line) => `${line.filter(Boolean).join(': ')}.`);
-  return (
-    <p>
-      <strong>{inset.title}.</strong> {lines.join(' ')} {inset.note}
-    </p>
   );
 }
 

@@ -1,9 +1,7 @@
 /** What the player draws of a run: a main view, a design's whiteboard or the network, and the cards that go with it. */
 import type { ComponentChildren } from 'preact';
-import { drawnAmong } from '../../../src/shared/contract/insets.ts';
 import { DesignStage } from '../design-stage.tsx';
 import { Elements } from '../elements/elements.tsx';
-import { Insets } from '../insets/insets.tsx';
 import type { SimulationModel } from '../model.ts';
 import { Stage } from '../stage/stage.tsx';
 import { Broken, brokenIn, Panes } from './panes.tsx';
@@ -49,15 +47,10 @@ export function Cards({ model }: { readonly model: SimulationModel }) {
 }
 
 function Network({ model }: { readonly model: SimulationModel }) {
-  const { elements, insets } = model.view.value;
-  const beside = <Insets insets={drawnAmong(insets)} />;
+  const { elements } = model.view.value;
   return (
     <>
-      {elements.design ? (
-        <DesignStage model={model} design={elements.design} insets={beside} />
-      ) : (
-        <Stage model={model} insets={beside} />
-      )}
+      {elements.design ? <DesignStage model={model} design={elements.design} /> : <Stage model={model} />}
       {model.isFigure && <Broken titles={brokenIn(model)} />}
     </>
   );

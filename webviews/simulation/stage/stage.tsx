@@ -3,7 +3,6 @@
  * partition.
  */
 import { useSignal } from '@preact/signals';
-import type { ComponentChildren } from 'preact';
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { NodeView } from '../../../src/shared/contract/simulation.ts';
 import { Menu, type MenuEnd, type MenuItem } from '../../kit/menu.tsx';
@@ -30,7 +29,6 @@ const SHORTEST_CUT = 24;
 
 interface StageProps {
   readonly model: SimulationModel;
-  readonly insets?: ComponentChildren;
 }
 
 interface OpenMenu {
@@ -46,7 +44,7 @@ interface Line {
   readonly end: Point;
 }
 
-export function Stage({ model, insets }: StageProps) {
+export function Stage({ model }: StageProps) {
   const drawing = model.isDrawing.value;
   const frame = useRef<HTMLDivElement>(null);
   const svg = useRef<SVGSVGElement>(null);
@@ -224,7 +222,6 @@ export function Stage({ model, insets }: StageProps) {
         showsLogs={layout.captions === 'full'}
         nameOf={(id) => model.nameOf(id)}
       />
-      {insets}
     </div>
   );
 }

@@ -9,7 +9,6 @@ import type { System } from '../../../engine/sim/system.ts';
 import { MINUTE, SECOND } from '../../../engine/sim/time.ts';
 import { defineSimulation } from '../kit/definition.ts';
 import { elementsOfBalancing } from './elements.ts';
-import { insetsOfBalancing } from './insets.ts';
 import { offersOfBalancing } from './offers.ts';
 import { BALANCING_PARAMETERS, balancingParameters } from './parameters.ts';
 import { BALANCING_VIEWS } from './traffic.ts';
@@ -30,7 +29,6 @@ export const balancingSimulation = defineSimulation<BalancingMessage>({
   build: (values) => balancingSystem(balancingParameters(values)),
   icons: { lb: ['balancer', 'balancer'], s: ['service', 'server'] },
   views: BALANCING_VIEWS,
-  insets: insetsOfBalancing,
   describeNode: describeBalancingNode,
   elements: elementsOfBalancing,
   leavesOut: [

@@ -9,7 +9,6 @@ import { readSetting } from '../../../engine/models/calls-under-load/settings.ts
 import { MINUTE, SECOND } from '../../../engine/sim/time.ts';
 import { defineSimulation } from '../kit/definition.ts';
 import { elementsOfCaching } from './elements.ts';
-import { insetsOfCaching } from './insets.ts';
 import { offersOfCaching } from './offers.ts';
 import { CACHING_PARAMETERS, cachingParameters } from './parameters.ts';
 import { CACHING_PREVENTION } from './prevention.ts';
@@ -31,7 +30,6 @@ export const cachingSimulation = defineSimulation<CachingMessage>({
   prevention: CACHING_PREVENTION,
   icons: { c: ['client', 'client'], cache: 'cache', database: 'database' },
   views: { traffic: trafficOfCaching, queries: queriesOfCaching, sequence: sequenceOfCaching },
-  insets: insetsOfCaching,
   describeNode: describeCachingNode,
   elements: elementsOfCaching,
   leavesOut: [

@@ -9,7 +9,6 @@ import type { Schedule } from '../../../engine/sim/schedule.ts';
 import { MINUTE, SECOND } from '../../../engine/sim/time.ts';
 import { defineSimulation, type Values } from '../kit/definition.ts';
 import { elementsOfCalls } from './elements.ts';
-import { insetsOfCalls } from './insets.ts';
 import { offersOfCalls } from './offers.ts';
 import { WORKERS, CALLS_PARAMETERS, callsParameters } from './parameters.ts';
 import { trafficOfCalls } from './traffic.ts';
@@ -30,7 +29,6 @@ export const callsSimulation = defineSimulation<CallsMessage>({
   schedule: trigger,
   icons: { database: 'database' },
   views: { traffic: trafficOfCalls },
-  insets: insetsOfCalls,
   describeNode: describeCallsNode,
   elements: elementsOfCalls,
   leavesOut: [

@@ -14,7 +14,6 @@ import { commonDefinition, type Roles } from '../atomic-commitment/definition.ts
 import { defineSimulation, type Values } from '../kit/definition.ts';
 import { beyondMajorities, preventionByRules } from '../kit/remedies.ts';
 import { elementsOfGroups } from './elements.ts';
-import { insetsOfGroups } from './insets.ts';
 import { GROUP_PARAMETERS, groupFlaw, groupParameters } from './parameters.ts';
 import { predictCommitOverGroups } from './predictions.ts';
 import { GROUP_SEARCH } from './search.ts';
@@ -58,7 +57,6 @@ export const commitOverGroupsSimulation = defineSimulation<GroupMessage>({
   logWords: { mark: 'Kind', settled: 'Committed' },
   icons: { a: 'database', b: 'database', c: 'database' },
   elements: elementsOfGroups,
-  insets: insetsOfGroups,
   views: { sequence: sequenceOfGroups },
   describeNode: describeMember,
   standing: standingOfMember,

@@ -45,7 +45,11 @@ export const consistencyLadderSimulation = defineSimulation<NoMessage>({
       log: [],
     };
   },
-  offers: () => requestsOf({ 'Write x = 2': 'write x 2 for 100 ms', 'Read x, and get 1': 'read x 1 for 100 ms' }),
+  offers: (_, { nameOf: { word } }) =>
+    requestsOf({
+      [`Write ${word('x')} = 2`]: 'write x 2 for 100 ms',
+      [`Read ${word('x')}, and get 1`]: 'read x 1 for 100 ms',
+    }),
   commandForm: () => ({ verb: 'Do', label: 'What the client does, and the result', suggestion: 'read x 1 for 100 ms' }),
   checkCommand: ({ command }) => void parseScripted(command),
   about: 'Which consistency model allows what some clients read and wrote. You arrange each operation yourself.',

@@ -13,7 +13,6 @@ import { defineSimulation, type SimulationDefinition, type Values } from '../kit
 import { inWords } from '../kit/format.ts';
 import { DESIGN } from '../saved.ts';
 import { elementsOfDesign } from './elements.ts';
-import { insetsOfDesign } from './insets.ts';
 import { designParameters, designWith, scaleIn } from './parameters.ts';
 import { preventionOf } from './prevention.ts';
 import { isRoutine, situationOf } from './situation.ts';
@@ -63,7 +62,6 @@ function simulationOfDesign(text: string, design: Design): SimulationDefinition<
       simpler: lighter,
     },
     prevention: preventionOf(design),
-    insets: (moment) => insetsOfDesign(named, scaleIn(design, moment.values), moment),
     describeNode: (node, nameOf) => describeBox(plan, fields, node, nameOf),
     isRoutine,
     situation: (moment) => situationOf(named, moment),

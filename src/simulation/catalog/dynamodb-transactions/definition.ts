@@ -11,9 +11,9 @@ import { defineSimulation } from '../kit/definition.ts';
 import { drawFaults } from '../kit/fault-level.ts';
 import { linksThrough } from '../kit/links.ts';
 import { watchedFor } from '../kit/watching.ts';
-import { insetsOfItems } from './insets.ts';
 import { offersOfTransactions } from './offers.ts';
 import { TRANSACTION_PARAMETERS, transactionParameters } from './parameters.ts';
+import { sequenceOfItems } from './sequence.ts';
 import { describeNode, groupsOf, standingOf } from './view.ts';
 import { TRANSACTION_WORDS } from './words.ts';
 
@@ -36,7 +36,8 @@ export const transactionsSimulation = defineSimulation<TransactionMessage>({
   }),
   ...TRANSACTION_WORDS,
   icons: { leader: 'database' },
-  insets: insetsOfItems,
+  defaultView: 'sequence',
+  views: { sequence: sequenceOfItems },
   describeNode,
   standing: standingOf,
   elements: ({ simulator }) => {

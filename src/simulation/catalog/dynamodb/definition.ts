@@ -8,7 +8,6 @@ import { defineSimulation } from '../kit/definition.ts';
 import { drawFaults } from '../kit/fault-level.ts';
 import { watchedFor } from '../kit/watching.ts';
 import { elementsOfDynamo } from './elements.ts';
-import { insetsOfDynamo } from './insets.ts';
 import { offersOfDynamo } from './offers.ts';
 import { DYNAMO_PARAMETERS, dynamoParameters } from './parameters.ts';
 import { trafficOfDynamo } from './traffic.ts';
@@ -41,7 +40,6 @@ export const dynamoSimulation = defineSimulation<DynamoMessage>({
   ...DYNAMO_WORDS,
   icons: { router: 'balancer', storage: 'database' },
   views: { traffic: trafficOfDynamo },
-  insets: insetsOfDynamo,
   describeNode: describeDynamoNode,
   standing: standingOfDynamo,
   elements: elementsOfDynamo,

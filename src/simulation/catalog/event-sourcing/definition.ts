@@ -9,7 +9,6 @@ import { defineSimulation, type Remedy } from '../kit/definition.ts';
 import { watchedFor } from '../kit/watching.ts';
 import { preventionByRules } from '../kit/remedies.ts';
 import { bankElements } from './elements.ts';
-import { insetsOfBank } from './insets.ts';
 import { readSideOf } from './read-side.ts';
 import { offersOfBank } from './offers.ts';
 import { writeSideOf } from './write-side.ts';
@@ -68,7 +67,7 @@ export const eventSourcingSimulation = defineSimulation<BankMessage>({
   },
   checkCommand: ({ node, command }) => void (node === READ_MODEL ? parseRebuild(command) : parseRequest(command)),
   icons: { h: ['service', 'handler'], store: 'log', view: 'database' },
-  insets: insetsOfBank,
+  defaultView: 'projection',
   views: { handlers: writeSideOf, formats: (moment) => writeSideOf(moment, true), projection: readSideOf },
   describeNode: describeBankNode,
   standing: standingOfBank,

@@ -1,27 +1,14 @@
-/** Shows the log with its readers, each account's stream, requests, and the read model's lag. */
-import type { ElementsView, LaneView, OperationView, SeriesView } from '../../../shared/contract/elements.ts';
-import {
-  ACCOUNTS,
-  dollars,
-  upcast,
-  type Account,
-  type AccountName,
-  type Recorded,
-} from '../../../engine/protocols/event-sourcing/account.ts';
+/** Shows requests and the read model's lag. */
+import type { ElementsView, OperationView, SeriesView } from '../../../shared/contract/elements.ts';
+import { dollars, upcast, type Recorded } from '../../../engine/protocols/event-sourcing/account.ts';
 import { formatRequest } from '../../../engine/protocols/event-sourcing/client.ts';
-import { eventsIn, snapshotCell } from '../../../engine/protocols/event-sourcing/event-store.ts';
 import type { BankMessage, BankNote } from '../../../engine/protocols/event-sourcing/messages.ts';
-import { accountAt } from '../../../engine/protocols/event-sourcing/properties.ts';
-import { ReadModel } from '../../../engine/protocols/event-sourcing/read-model.ts';
 import { HANDLERS, HISTORY, READ_MODEL, STORE } from '../../../engine/protocols/event-sourcing/system.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
 import type { TracedMoment } from '../kit/definition.ts';
 import { linksThrough } from '../kit/links.ts';
 import { notesUntil, type Noted } from '../kit/notes.ts';
 import { bankParameters } from './parameters.ts';
-
-/** A lane shows only its newest entries. */
-const SHOWN = 16;
 
 const SIGNS = { deposited: '+', withdrawn: '−', declined: '×' } as const;
 
@@ -31,72 +18,12 @@ export function bankElements(moment: TracedMoment<BankMessage>): Partial<Element
   const clients = moment.simulator.nodes.flatMap(({ id, kind }) => (kind === 'client' ? id : []));
   return {
     links: linksThrough(clients, [...HANDLERS, READ_MODEL], [STORE]),
-    lanes: lanesOf(moment, lag.points.at(-1)![1]),
     operations: [...requestsIn(notes, bankParameters(moment.values).usesTokens)],
     series: [lag],
   };
 }
 
-/** @param lag tells which events are counted while the read model is down */
-function lanesOf({ simulator: { nodes } }: TracedMoment<BankMessage>, lag: number): LaneView[] {
-  const { disk, id } = nodes[STORE]!;
-  const events = eventsIn(disk);
-  const { life } = nodes[READ_MODEL]!;
-  const tables = life instanceof ReadModel ? life.tables : [];
-  const lane = (
-    name: string,
-    all: readonly Recorded[],
-    entry: (recorded: Recorded) => LaneView['entries'][number],
-    cursors: LaneView['cursors'],
-  ): LaneView => {
-    const first = Math.max(0, all.length - SHOWN);
-    return {
-      name,
-      node: id,
-      first,
-      entries: all.slice(first).map(entry),
-      cursors: cursors.map((cursor) => ({ ...cursor, position: Math.max(first, cursor.position) })),
-    };
-  };
-  const balanceAt = (name: AccountName, last: Recorded) => accountAt(events.slice(0, last.position + 1), name).balance;
-  return [
-    lane(
-      'log',
-      events,
-      (recorded) => ({
-        ...describe(recorded),
-        mark: `${recorded.account}${markOf(recorded)}`,
-        settled: recorded.position < (tables[0]?.position ?? events.length - lag),
-        after: ACCOUNTS.map((name) => `${name} has ${dollars(balanceAt(name, recorded))}`).join(', '),
-      }),
-      tables.map(({ number, position }) => ({ name: `read model v${number}`, position })),
-    ),
-    ...ACCOUNTS.map((name) => {
-      const version = (disk.get(snapshotCell(name)) as Account | undefined)?.version ?? 0;
-      const entry = (recorded: Recorded) => ({
-        ...describe(recorded),
-        mark: markOf(recorded),
-        settled: recorded.version <= version,
-        after: `${dollars(balanceAt(name, recorded))} at version ${recorded.version}`,
-      });
-      return lane(
-        `account ${name}`,
-        events.filter(({ account }) => account === name),
-        entry,
-        version > 0 ? [{ name: 'snapshot', position: version }] : [],
-      );
-    }),
-  ];
-}
-
 export const markOf = ({ event }: Recorded): string => `${SIGNS[upcast(event).type]}${upcast(event).amount}`;
-
-function describe({ account, event }: Recorded) {
-  const { type, amount } = upcast(event);
-  return {
-    label: `${account}: ${type} ${dollars(amount)}${event.type === 'paid' ? `, stored as “paid ${event.cents} cents”` : ''}`,
-  };
-}
 
 function requestsIn(notes: readonly Noted<BankNote>[], hasTokens: boolean): Iterable<OperationView> {
   const requests = new Map<string, OperationView>();

@@ -11,7 +11,6 @@ import { defineSimulation, type RunMoment, type Values } from '../kit/definition
 import { drawFaults } from '../kit/fault-level.ts';
 import { watchedFor } from '../kit/watching.ts';
 import { detectorElements } from './elements.ts';
-import { insetsOfDetectors } from './insets.ts';
 import { clusterParameters, DETECTOR_PARAMETERS } from './parameters.ts';
 import { clusterOfDetectors } from './cluster.ts';
 import { sequenceOfDetectors } from './sequence.ts';
@@ -42,7 +41,6 @@ export const detectorsSimulation = defineSimulation<DetectorMessage>({
     },
   }),
   icons: { n: ['service', 'member'] },
-  insets: insetsOfDetectors,
   views: { cluster: clusterOfDetectors, sequence: sequenceOfDetectors },
   describeNode,
   standing,

@@ -8,7 +8,6 @@ import { defineSimulation } from '../kit/definition.ts';
 import { drawFaults } from '../kit/fault-level.ts';
 import { networkOf } from '../kit/network-parameters.ts';
 import { watchedFor } from '../kit/watching.ts';
-import { card } from '../kit/insets.ts';
 import { requestsOf } from '../kit/offers.ts';
 import { replicasOf } from './log.ts';
 import { KAFKA_PARAMETERS, kafkaSettings, recordsToSend, SEND } from './parameters.ts';
@@ -47,7 +46,7 @@ export const kafkaSimulation = defineSimulation<KafkaMessage>({
       throw new UserError(`The producer knows one command, "${SEND}", which sends the next record.`);
   },
   icons: { b: 'log', controller: 'worker' },
-  insets: () => [card('lanes')],
+  defaultView: 'log',
   views: { log: replicasOf },
   describeNode: describeKafkaNode,
   nameTimer: (name, { command }) => (name === 'heartbeat' ? undefined : command(name)),

@@ -1,5 +1,5 @@
-/** Describes the nodes, what they are waiting for, and the three logs beside the producer's acknowledgments. */
-import type { ElementsView, LaneView } from '../../../shared/contract/elements.ts';
+/** Describes the nodes and what they are waiting for. */
+import type { ElementsView } from '../../../shared/contract/elements.ts';
 import { Broker } from '../../../engine/protocols/kafka/broker.ts';
 import { metadataIn } from '../../../engine/protocols/kafka/controller.ts';
 import { logIn, recordName, type Log } from '../../../engine/protocols/kafka/log.ts';
@@ -84,43 +84,6 @@ export function standingOfKafka(node: KafkaNode, moment: RunMoment<KafkaMessage>
   return behind.length === 0 ? [] : [`${name} can't commit its last record without ${awaited(id, behind, moment)}.`];
 }
 
-/** A lane shows only its newest entries. */
-const SHOWN = 20;
-
-export function kafkaElements({ simulator: { nodes } }: RunMoment<KafkaMessage>): Partial<ElementsView> {
-  const acknowledged = acknowledgedIn(nodes[PRODUCER]!.disk);
-  const stored = new Set(BROKERS.flatMap((broker) => logIn(nodes[broker]!.disk).map(({ sequence }) => sequence)));
-  return {
-    links: [...linksBetween(BROKERS, [...BROKERS, CONTROLLER, PRODUCER]), [PRODUCER, CONTROLLER]],
-    lanes: [
-      laneOf(
-        'acknowledged',
-        PRODUCER,
-        acknowledged.map(({ sequence }) => {
-          const name = recordName(sequence);
-          return stored.has(sequence)
-            ? { mark: name, label: name, settled: true }
-            : { mark: `✗ ${name}`, label: `${name}, on no broker`, settled: false, isWrong: true };
-        }),
-      ),
-      ...BROKERS.map((broker) => replicaLane(nodes[broker]!)),
-    ],
-  };
-}
-
-function replicaLane({ id, label: name, life, disk }: KafkaNode): LaneView {
-  const highWatermark = life instanceof Broker ? life.state.highWatermark : 0;
-  const entries = logIn(disk).map(({ sequence, leaderEpoch }, offset) => ({
-    mark: recordName(sequence),
-    label: `${recordName(sequence)}, epoch ${leaderEpoch}`,
-    settled: offset < highWatermark,
-  }));
-  const lane = laneOf(`log of ${name}`, id, entries);
-  const cursor = { name: 'high watermark', position: Math.max(lane.first, highWatermark) };
-  return life instanceof Broker && life.isLeader ? { ...lane, cursors: [cursor] } : lane;
-}
-
-function laneOf(name: string, node: NodeId, entries: LaneView['entries']): LaneView {
-  const first = Math.max(0, entries.length - SHOWN);
-  return { name, node, first, entries: entries.slice(first), cursors: [] };
+export function kafkaElements(): Partial<ElementsView> {
+  return { links: [...linksBetween(BROKERS, [...BROKERS, CONTROLLER, PRODUCER]), [PRODUCER, CONTROLLER]] };
 }

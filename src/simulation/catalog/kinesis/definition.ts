@@ -9,7 +9,6 @@ import { MINUTE, SECOND } from '../../../engine/sim/time.ts';
 import { defineSimulation } from '../kit/definition.ts';
 import { watchedFor } from '../kit/watching.ts';
 import { elementsOfKinesis } from './elements.ts';
-import { insetsOfKinesis } from './insets.ts';
 import { orderOf } from './log-order.ts';
 import { workersOf } from './log-workers.ts';
 import { writesOf } from './log-writes.ts';
@@ -43,7 +42,6 @@ export const kinesisSimulation = defineSimulation<KinesisMessage>({
   }),
   ...KINESIS_WORDS,
   icons: { stream: 'log', leases: 'lock', results: 'database', a: 'worker', b: 'worker' },
-  insets: insetsOfKinesis,
   views: { writes: writesOf, order: orderOf, workers: workersOf },
   describeNode: describeKinesisNode,
   standing: standingOfKinesis,

@@ -4,7 +4,6 @@
  * no new panel. `defineSimulation` asks only for the parts that every simulation needs.
  */
 import type { ArrangedOperation, ElementsView } from '../../../shared/contract/elements.ts';
-import type { InsetView } from '../../../shared/contract/insets.ts';
 import type { NodeIcon } from '../../../shared/contract/node-icon.ts';
 import type { Offers } from '../../../shared/contract/offers.ts';
 import type {
@@ -263,11 +262,6 @@ export interface SimulationDefinition<Message> {
   readonly leavesOut?: readonly string[];
   /** Everything that the panel shows besides nodes and messages. */
   elements?(moment: TracedMoment<Message>): Partial<ElementsView>;
-  /**
-   * The state that the simulation is about, drawn beside the network, the most telling first. A run has drawings at
-   * every moment or at none, because the network would otherwise change its size.
-   */
-  insets?(moment: PicturedMoment<Message>): readonly InsetView[];
   /** The pictures that a scene can pick instead of the network, by name. */
   readonly views?: Readonly<Record<string, DrawView<Message>>>;
   /** The view of a run for which no scene has picked one; the network by default. */

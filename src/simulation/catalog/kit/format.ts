@@ -35,3 +35,5 @@ export const onOff = (isOn: boolean): string => (isOn ? 'on' : 'off');
 export function inWords(words: readonly string[], last: 'and' | 'or'): string {
   return listed(words, last) || 'nobody';
 }
+
+export const percent = (share: number): string => `${whole(100 * share)}%`;

@@ -9,7 +9,6 @@ import { MINUTE, SECOND } from '../../../engine/sim/time.ts';
 import { defineSimulation } from '../kit/definition.ts';
 import { watchedFor } from '../kit/watching.ts';
 import { elementsOfLambda } from './elements.ts';
-import { insetsOfLambda } from './insets.ts';
 import { offersOfLambda } from './offers.ts';
 import { LAMBDA_PARAMETERS, lambdaParameters } from './parameters.ts';
 import { messagesOfQueue } from './queue-log.ts';
@@ -43,7 +42,6 @@ export const lambdaSimulation = defineSimulation<LambdaMessage>({
   ...LAMBDA_WORDS,
   icons: { lambda: 'function', database: 'database', queue: 'queue', stream: 'log' },
   views: { traffic: trafficOfLambda, tenants: tenantsOfLambda, queue: messagesOfQueue },
-  insets: insetsOfLambda,
   describeNode: describeLambdaNode,
   standing: standingOfLambda,
   elements: elementsOfLambda,

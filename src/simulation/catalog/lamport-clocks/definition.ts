@@ -1,5 +1,4 @@
 /** The simulation of processes that order their events with Lamport clocks. */
-import type { LaneView } from '../../../shared/contract/elements.ts';
 import {
   LamportProcess,
   lamportSystem,
@@ -8,9 +7,8 @@ import {
   type StampedEvent,
 } from '../../../engine/protocols/lamport-clocks/lamport-clocks.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
-import { emptyRow, EVENT_CODES } from '../../../engine/sim/trace.ts';
 import { count, SEED_PARAMETER } from '../kit/common-parameters.ts';
-import { defineSimulation, type TracedMoment, type Values } from '../kit/definition.ts';
+import { defineSimulation, type Values } from '../kit/definition.ts';
 import { wordsFrom } from '../kit/dictionary.ts';
 import { drawFaults, FAULT_PARAMETERS } from '../kit/fault-level.ts';
 import { fieldsOf, rowsOf } from '../kit/fields.ts';
@@ -26,8 +24,6 @@ const FIELDS = [
 ];
 const TIMESTAMP = [number('timestamp', 'The event’s Lamport timestamp.')];
 const VERBS: Readonly<Record<StampedEvent['note'], string>> = { worked: 'work', posted: 'send', merged: 'receive' };
-/** Only the newest events are shown. */
-const SHOWN_EVENTS = 12;
 
 const processesOf = ({ processes = 0 }: Values) => Array.from({ length: processes }, (_, node) => node);
 
@@ -35,25 +31,6 @@ const processesOf = ({ processes = 0 }: Values) => Array.from({ length: processe
 function sumOf(event: StampedEvent): string {
   const before = event.note === 'merged' ? `max(${event.own}, ${event.carried})` : event.timestamp - 1;
   return `${before} + 1 = ${event.timestamp}`;
-}
-
-/** Each process's events, in its own order. */
-function lanesOf({ simulator, trace, step }: TracedMoment<Stamped>): LaneView[] {
-  const events = simulator.nodes.map((): string[] => []);
-  const row = emptyRow();
-  for (let event = 0; event < trace.eventsUntil(step); event++) {
-    trace.read(event, row);
-    if (row.code !== EVENT_CODES.note) continue;
-    const { note, timestamp } = row.detail as StampedEvent;
-    events[row.node]!.push(`${timestamp}: ${VERBS[note]}`);
-  }
-  return simulator.nodes.map(({ id, label }) => ({
-    name: `events of ${label}`,
-    node: id,
-    first: Math.max(0, events[id]!.length - SHOWN_EVENTS),
-    entries: events[id]!.slice(-SHOWN_EVENTS).map((label) => ({ label, mark: label, settled: true })),
-    cursors: [],
-  }));
 }
 
 export const lamportSimulation = defineSimulation<Stamped>({
@@ -114,6 +91,7 @@ export const lamportSimulation = defineSimulation<Stamped>({
     suggestion: `send p${((node + 1) % nodes.length) + 1}`,
   }),
   checkCommand: ({ node, command }, { nodes }) => void receiverOf(command, node, nodes.length),
+  defaultView: 'sequence',
   views: {
     sequence: (moment) =>
       sequenceOf<Stamped, StampedEvent>(moment, {
@@ -130,7 +108,6 @@ export const lamportSimulation = defineSimulation<Stamped>({
     const summary = last === null ? 'no event yet' : `${VERBS[last.note]} · ${sumOf(last)}`;
     return { ...described, summary, timekeeping: { logical: String(life.clock), stamped: summary } };
   },
-  elements: (moment) => ({ lanes: lanesOf(moment) }),
   leavesOut: ['Ties: a total order also compares process IDs when two timestamps are equal.'],
   about: 'How logical clocks order events without real time, and what a timestamp can’t tell.',
   example: `

@@ -11,7 +11,6 @@ import { defineSimulation, type Values } from '../kit/definition.ts';
 import { drawFaults, faultsStop } from '../kit/fault-level.ts';
 import { watchedFor } from '../kit/watching.ts';
 import { requestsOf } from '../kit/offers.ts';
-import { insetsOfLease } from './insets.ts';
 import { LEASE_PARAMETERS, LEASE_SEARCH, leaseFlaw, leaseParameters, piecesOfWork } from './parameters.ts';
 import { predictLease } from './predictions.ts';
 import { LEASE_PREVENTION } from './prevention.ts';
@@ -60,7 +59,6 @@ export const leaseSimulation = defineSimulation<LeaseMessage>({
   },
   logWords: { mark: 'Token', settled: 'On disk' },
   icons: { lock: 'lock', store: 'database' },
-  insets: insetsOfLease,
   views: { sequence: sequenceOfLease },
   describeNode: describeLeaseNode,
   standing: standingOfLease,

@@ -5,7 +5,6 @@ import { MESSAGING_PROPERTIES, MessagingSafety } from '../../../engine/protocols
 import { messagingSystem, placesOf, PRODUCER } from '../../../engine/protocols/messaging/system.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
 import { defineSimulation } from '../kit/definition.ts';
-import { card } from '../kit/insets.ts';
 import { requestsOf } from '../kit/offers.ts';
 import { pipelineOf } from './log.ts';
 import { MESSAGING_PARAMETERS, messagingParameters, messagingSchedule } from './parameters.ts';
@@ -36,7 +35,7 @@ export const messagingSimulation = defineSimulation<MessagingMessage>({
       : undefined,
   checkCommand: ({ command }) => void parseOrder(command),
   icons: { producer: 'service', c: 'worker', database: 'database', queue: 'queue', log: 'log' },
-  insets: () => [card('lanes')],
+  defaultView: 'log',
   views: { log: pipelineOf, sequence: sequenceOfMessaging },
   describeNode: describeMessagingNode,
   standing: standingOfMessaging,

@@ -1,14 +1,14 @@
-/** Describes the nodes, and the content of the producer's database, the brokers and the consumers' database. */
-import type { ElementsView, LaneView } from '../../../shared/contract/elements.ts';
+/** Describes the nodes and what they are waiting for. */
+import type { ElementsView } from '../../../shared/contract/elements.ts';
 import { deadLettersIn } from '../../../engine/protocols/messaging/broker.ts';
 import type { Hold } from '../../../engine/protocols/messaging/hold.ts';
 import { Consumer } from '../../../engine/protocols/messaging/consumer.ts';
-import { resultsIn, type Result } from '../../../engine/protocols/messaging/database.ts';
+import { resultsIn } from '../../../engine/protocols/messaging/database.ts';
 import { logIn } from '../../../engine/protocols/messaging/log.ts';
 import type { MessagingMessage, Order } from '../../../engine/protocols/messaging/messages.ts';
-import { ordersIn, outboxIn, Producer } from '../../../engine/protocols/messaging/producer.ts';
+import { ordersIn, Producer } from '../../../engine/protocols/messaging/producer.ts';
 import { queueIn } from '../../../engine/protocols/messaging/queue.ts';
-import { placesOf, PRODUCER, type Places, type Reader } from '../../../engine/protocols/messaging/system.ts';
+import { placesOf, PRODUCER } from '../../../engine/protocols/messaging/system.ts';
 import type { Node } from '../../../engine/sim/node.ts';
 import type { NameOf, NodeDescription, RunMoment, TracedMoment } from '../kit/definition.ts';
 import { fieldsOf, fieldsOnDisk, orElse, rowsOf } from '../kit/fields.ts';
@@ -98,17 +98,9 @@ function heldAt({
     : [];
 }
 
-/** A lane shows only its newest entries. */
-const SHOWN = 20;
-
-type Entry = LaneView['entries'][number];
-
 export function messagingElements(moment: TracedMoment<MessagingMessage>): Partial<ElementsView> {
   const parameters = messagingParameters(moment.values);
   const places = placesOf(parameters);
-  const { nodes } = moment.simulator;
-  const { disk } = nodes[PRODUCER]!;
-  const results = resultsIn(nodes[places.database]!.disk);
   return {
     links: [
       ...linksBetween(
@@ -117,121 +109,5 @@ export function messagingElements(moment: TracedMoment<MessagingMessage>): Parti
       ),
       ...places.consumers.flatMap(({ node, broker }) => linksBetween([node], [broker.node, places.database])),
     ],
-    lanes: [
-      laneOf(
-        'saved',
-        PRODUCER,
-        ordersIn(disk).map(({ id }) => entry(id, `${id}, saved`, true)),
-        parameters.publishing === 'outbox'
-          ? [{ name: 'relay', position: ordersIn(disk).length - outboxIn(disk).length }]
-          : [],
-      ),
-      ...places.brokers.flatMap(({ kind, node }) => [
-        ...(kind === 'queue' ? queueLanes(node, moment) : logLanes(node, places, moment)),
-        ...deadLanes(node, moment),
-      ]),
-      ...places.groups.map((reader) => handledLane(reader, places, results)),
-    ],
   };
-}
-
-/** Marks duplicate results and draws them as a problem. */
-function handledLane(reader: Reader, { database, groups }: Places, results: readonly Result[]): LaneView {
-  const own = results.flatMap(({ order, group }) => (group === reader.group ? [order] : []));
-  const shown = own.map((order, place) =>
-    own.indexOf(order) < place
-      ? { ...entry(`${order} again`, `${order}, handled again`, false), isWrong: true }
-      : entry(order, `${order}, handled`, true),
-  );
-  return laneOf(groups.length === 1 ? 'handled' : `handled, ${nameOfReader(reader, groups)}`, database, shown);
-}
-
-/** The broker's name if it has only one group. */
-function nameOfReader({ group, broker }: Reader, groups: readonly Reader[]): string {
-  const siblings = groups.filter((other) => other.broker === broker);
-  return siblings.length === 1 ? broker.kind : `group ${siblings.findIndex((other) => other.group === group) + 1}`;
-}
-
-function entry(mark: string, label: string, settled: boolean): Entry {
-  return { mark, label, settled };
-}
-
-function entryOf({ id, isMalformed }: Order, state: string, settled: boolean): Entry {
-  if (!isMalformed) return entry(id, `${id}, ${state}`, settled);
-  return { ...entry(`✗ ${id}`, `${id}, malformed, ${state}`, settled), isWrong: true };
-}
-
-function laneOf(name: string, node: number, entries: readonly Entry[], cursors: LaneView['cursors'] = []): LaneView {
-  const first = Math.max(0, entries.length - SHOWN);
-  return {
-    name,
-    node,
-    first,
-    entries: entries.slice(first),
-    cursors: cursors.map((cursor) => ({ ...cursor, position: Math.max(first, cursor.position) })),
-  };
-}
-
-/** Draws each consumer in front of the order that it has. */
-function queueLanes(
-  node: number,
-  { simulator: { nodes, now }, nameOf }: TracedMoment<MessagingMessage>,
-): readonly LaneView[] {
-  const { entries } = queueIn(nodes[node]!.disk);
-  const held = entries.map(({ hold }) => (hold && hold.until > now ? hold : null));
-  const shown = entries.map(({ order }, place) =>
-    entryOf(order, held[place] ? `invisible until ${formatTime(held[place].until)}` : 'waiting', false),
-  );
-  return [
-    laneOf(
-      'queue',
-      node,
-      shown,
-      held.flatMap((hold, position) => (hold ? [{ name: nameOf(hold.consumer), position }] : [])),
-    ),
-  ];
-}
-
-/** Each group's committed offset, marked by the consumer that has the next order. */
-function logLanes(
-  node: number,
-  { groups }: Places,
-  { simulator: { nodes }, nameOf }: TracedMoment<MessagingMessage>,
-): readonly LaneView[] {
-  const { partitions, cursors } = logIn(nodes[node]!.disk);
-  const readers = groups.filter(({ broker }) => broker.node === node);
-  return partitions.map((orders, partition) => {
-    const own = cursors.filter((cursor) => cursor.partition === partition);
-    const done = own.length < readers.length ? 0 : Math.min(...own.map(({ offset }) => offset));
-    const nameFor = ({ group, hold }: (typeof own)[number]): string => {
-      const name =
-        readers.length === 1
-          ? 'offset'
-          : nameOfReader(
-              readers.find((reader) => reader.group === group)!,
-              groups,
-            );
-      return hold ? `${name} (${nameOf(hold.consumer)})` : name;
-    };
-    return laneOf(
-      `partition ${partition}`,
-      node,
-      orders.map((order, offset) => entryOf(order, offset < done ? 'read' : 'to be read', offset < done)),
-      own.map((cursor) => ({ name: nameFor(cursor), position: cursor.offset })),
-    );
-  });
-}
-
-function deadLanes(node: number, { simulator: { nodes } }: TracedMoment<MessagingMessage>): readonly LaneView[] {
-  const { disk, name } = nodes[node]!;
-  const dead = deadLettersIn(disk);
-  return dead.length === 0
-    ? []
-    : [
-        laneOf(
-          `dead letters of the ${name}`,
-          node,
-          dead.map(({ order }) => entryOf(order, 'in the DLQ', false)),
-        ),
-      ];
 }

@@ -32,6 +32,7 @@ export const migrationSimulation = defineSimulation<MigrationMessage>({
   monitor: () => new MigrationSafety(),
   prevention: MIGRATION_PREVENTION,
   icons: { old: 'database', new: 'database', backfill: 'worker' },
+  defaultView: 'log',
   views: { log: logOfMigration },
   describeNode: describeMigrationNode,
   elements: elementsOfMigration,

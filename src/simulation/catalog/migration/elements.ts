@@ -1,16 +1,15 @@
-/** Shows which table each application server reads, both tables row by row, and the pages that customers get. */
-import type { ElementsView, GroupView, LaneView, RateView, SeriesView } from '../../../shared/contract/elements.ts';
+/** Shows which table each application server reads, and the pages that customers get. */
+import type { ElementsView, GroupView, RateView, SeriesView } from '../../../shared/contract/elements.ts';
 import { Application } from '../../../engine/models/migration/application.ts';
 import { Customers, type Pages } from '../../../engine/models/migration/customers.ts';
-import type { MigrationMessage, Row } from '../../../engine/models/migration/messages.ts';
+import type { MigrationMessage } from '../../../engine/models/migration/messages.ts';
 import { BACKFILL, CUSTOMERS, keysOf, SERVERS, TABLES } from '../../../engine/models/migration/system.ts';
 import { rowsIn } from '../../../engine/models/migration/table.ts';
 import { itemsOf } from '../../../engine/protocols/past.ts';
-import type { NameOf, TracedMoment } from '../kit/definition.ts';
+import type { TracedMoment } from '../kit/definition.ts';
 import { seriesOver } from '../kit/series.ts';
 
 export function elementsOfMigration({
-  nameOf,
   simulator: { nodes },
   values,
 }: TracedMoment<MigrationMessage>): Partial<ElementsView> {
@@ -35,10 +34,6 @@ export function elementsOfMigration({
       const perSecond = pages ? pages.right + pages.outdated + pages.missing : 0;
       return [{ from: id, to: TABLES[release.reads], perSecond, latency: null, label: 'reads' }];
     }),
-    lanes: [
-      laneOf('Old table', TABLES.old, keys, old, fresh, nameOf),
-      laneOf('New table', TABLES.new, keys, fresh, old, nameOf),
-    ],
     tables: [
       {
         name: 'Pages in the last second',
@@ -69,35 +64,4 @@ function groupsOf(differences: number): GroupView[] {
     },
     { kind: 'tier', name: 'Job', nodes: [BACKFILL], note: '' },
   ];
-}
-
-type Rows = Readonly<Record<string, Row>>;
-
-/** An entry for each row, filled if both tables have the same version. */
-function laneOf(
-  name: string,
-  node: number,
-  keys: readonly string[],
-  own: Rows,
-  others: Rows,
-  { word }: NameOf,
-): LaneView {
-  return {
-    name,
-    node,
-    first: 0,
-    entries: keys.map((key) => {
-      const version = own[key]?.version;
-      const settled = version !== undefined && version === others[key]?.version;
-      const isOutdated = version !== undefined && version < (others[key]?.version ?? 0);
-      const content = version === undefined ? 'not there' : `version ${version}`;
-      return {
-        label: `${word(key)}: ${content}${settled ? ', the same in both tables' : ''}`,
-        mark: version === undefined ? '–' : String(version),
-        settled,
-        ...(isOutdated && { isWrong: true }),
-      };
-    }),
-    cursors: [],
-  };
 }

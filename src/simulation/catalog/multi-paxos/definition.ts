@@ -15,7 +15,6 @@ import { defineSimulation, type Values } from '../kit/definition.ts';
 import { drawFaults, whereRepaired } from '../kit/fault-level.ts';
 import { watchedFor } from '../kit/watching.ts';
 import { offersOfRaft } from '../raft/offers.ts';
-import { insetsOfMultiPaxos } from './insets.ts';
 import { MULTI_PAXOS_PARAMETERS, multiPaxosFlaw, multiPaxosParameters } from './parameters.ts';
 import { MULTI_PAXOS_PREVENTION } from './prevention.ts';
 import { predictMultiPaxos } from './predictions.ts';
@@ -62,7 +61,6 @@ export const multiPaxosSimulation = defineSimulation<MultiPaxosMessage>({
       : undefined,
   checkCommand,
   logWords: { mark: 'Ballot', settled: 'Known to be chosen' },
-  insets: insetsOfMultiPaxos,
   views: { log: logOfMultiPaxos, sequence: sequenceOfMultiPaxos },
   describeNode: describeMultiPaxosNode,
   standing: standingOfMultiPaxos,

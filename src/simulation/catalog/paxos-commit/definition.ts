@@ -9,7 +9,6 @@ import { commitProtocol } from '../atomic-commitment/definition.ts';
 import { PAXOS_COMMIT } from '../atomic-commitment/prevention.ts';
 import { beyondMajorities, preventionByRules } from '../kit/remedies.ts';
 import { defineSimulation, type Values } from '../kit/definition.ts';
-import { insetsOfPaxosCommit } from './insets.ts';
 import { standingOfPaxosCommit, stuckPaxosCommit } from './standing.ts';
 import { PAXOS_COMMIT_PARAMETERS, paxosCommitFlaw, paxosCommitParameters } from './parameters.ts';
 import { predictPaxosCommit } from './predictions.ts';
@@ -35,7 +34,6 @@ export const paxosCommitSimulation = defineSimulation<PaxosCommitMessage>({
   search: PAXOS_COMMIT_SEARCH,
   prevention: preventionByRules({ flawOf: paxosCommitFlaw, beyond: beyondMajorities(PAXOS_COMMIT) }),
   icons: { r: 'database' },
-  insets: insetsOfPaxosCommit,
   views: { sequence: sequenceOfPaxosCommit },
   describeNode: describePaxosCommitNode,
   standing: standingOfPaxosCommit,

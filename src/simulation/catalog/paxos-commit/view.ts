@@ -25,7 +25,7 @@ import { fieldsFrom, fieldsOf, NOT_STARTED, rowsOf } from '../kit/fields.ts';
 export const isServer = (name: string): boolean => name.startsWith('s');
 
 /** The records of a server, one for each transaction. Unreadable ones are left out. */
-export function acceptorRecords({ disk }: Node<unknown>): readonly (readonly [TransactionId, AcceptorRecord])[] {
+function acceptorRecords({ disk }: Node<unknown>): readonly (readonly [TransactionId, AcceptorRecord])[] {
   return [...disk.capture().cells.keys()].flatMap((transaction) => {
     const record = disk.get(transaction) as AcceptorRecord | undefined;
     return record ? [[transaction, record] as const] : [];

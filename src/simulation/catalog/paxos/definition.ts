@@ -18,7 +18,6 @@ import { defineSimulation, type Values } from '../kit/definition.ts';
 import { drawFaults, faultsStop, whereRepaired } from '../kit/fault-level.ts';
 import { watchedFor } from '../kit/watching.ts';
 import { checkCommand, commandForm } from './commands.ts';
-import { insetsOfPaxos } from './insets.ts';
 import { offersOfPaxos } from './offers.ts';
 import { isTogether, PAXOS_PARAMETERS, paxosFlaw, paxosParameters, TOGETHER } from './parameters.ts';
 import { predictPaxos } from './predictions.ts';
@@ -58,7 +57,6 @@ export const paxosSimulation = defineSimulation<PaxosMessage>({
   checkCommand,
   logWords: null,
   views: { sequence: sequenceOfPaxos },
-  insets: insetsOfPaxos,
   describeNode: describePaxosNode,
   standing: standingOfPaxos,
   stuck: stuckPaxos,

@@ -15,7 +15,6 @@ import { defineSimulation, type Values } from '../kit/definition.ts';
 import { drawFaults } from '../kit/fault-level.ts';
 import { watchedFor } from '../kit/watching.ts';
 import { raftCluster } from './cluster.ts';
-import { insetsOfRaft } from './insets.ts';
 import { raftLogs } from './logs.ts';
 import { majoritiesOfRaft } from './majorities.ts';
 import { offersOfRaft } from './offers.ts';
@@ -56,7 +55,6 @@ export const raftSimulation = defineSimulation<RaftMessage>({
       : undefined,
   checkCommand,
   logWords: { mark: 'Term', settled: 'Committed' },
-  insets: insetsOfRaft,
   views: { cluster: raftCluster, log: raftLogs },
   describeNode: describeRaftNode,
   standing: standingOfRaft,

@@ -18,7 +18,6 @@ import type { System } from '../../../engine/sim/system.ts';
 import { MILLISECOND, SECOND } from '../../../engine/sim/time.ts';
 import { defineSimulation, type Values } from '../kit/definition.ts';
 import { drawFaults } from '../kit/fault-level.ts';
-import { card } from '../kit/insets.ts';
 import { storeCluster } from './cluster.ts';
 import { storeElements } from './elements.ts';
 import { offersOfStore } from './offers.ts';
@@ -57,7 +56,6 @@ export const replicatedStoreSimulation = defineSimulation<StoreMessage>({
   elements: storeElements,
   logWords: { mark: 'Value', settled: 'On disk' },
   icons: { s: 'database' },
-  insets: () => [card('operations')],
   views: {
     cluster: storeCluster,
     quorums: storeQuorums,

@@ -12,7 +12,6 @@ import { drawFaults, faultsStop } from '../kit/fault-level.ts';
 import { watchedFor } from '../kit/watching.ts';
 import { sequenceOfDisks } from './disk-sequence.ts';
 import { s3Elements } from './elements.ts';
-import { insetsOfS3 } from './insets.ts';
 import { offersOfS3 } from './offers.ts';
 import { S3_PARAMETERS, s3Parameters } from './parameters.ts';
 import { S3_PREVENTION } from './prevention.ts';
@@ -55,7 +54,6 @@ export const s3Simulation = defineSimulation<S3Message>({
   ...S3_WORDS,
   icons: { index: 'database', disk: 'object-store' },
   views: { sequence: sequenceOfS3, disks: sequenceOfDisks, traffic: trafficOfS3 },
-  insets: insetsOfS3,
   describeNode: describeS3Node,
   standing: standingOfS3,
   elements: s3Elements,

@@ -11,7 +11,6 @@ import { defineSimulation } from '../kit/definition.ts';
 import { watchedFor } from '../kit/watching.ts';
 import { preventionByRules } from '../kit/remedies.ts';
 import { sagaElements } from './elements.ts';
-import { insetsOfSaga } from './insets.ts';
 import { offersOfSaga } from './offers.ts';
 import { nodesOf, SAGA_PARAMETERS, sagaFlaw, sagaParameters, sagaSchedule } from './parameters.ts';
 import { sequenceOfSaga } from './sequence.ts';
@@ -80,7 +79,6 @@ export const sagaSimulation = defineSimulation<SagaMessage>({
   logWords: { mark: 'Kind', settled: 'On disk' },
   icons: { orchestrator: 'worker' },
   views: { sequence: sequenceOfSaga },
-  insets: insetsOfSaga,
   describeNode: describeSagaNode,
   nameTimer(name, nameOf) {
     const [timer, order] = name.split(' ');

@@ -10,7 +10,6 @@ import { defineSimulation } from '../kit/definition.ts';
 import { drawFaults } from '../kit/fault-level.ts';
 import { preventionByRules } from '../kit/remedies.ts';
 import { sqlElements } from './elements.ts';
-import { insetsOfSql } from './insets.ts';
 import { offersOfSql } from './offers.ts';
 import { SQL_PARAMETERS, sqlParameters } from './parameters.ts';
 import { sequenceOfSql } from './sequence.ts';
@@ -34,7 +33,6 @@ export const shardedSqlSimulation = defineSimulation<SqlMessage>({
   prevention: preventionByRules({ flawOf: (values) => flawIn(SQL_FLAWS, values), remedies: [] }),
   elements: sqlElements,
   icons: { db: ['database', 'database'], r: 'balancer', admin: 'client', c: ['client', 'client'] },
-  insets: insetsOfSql,
   views: { sequence: sequenceOfSql },
   describeNode,
   standing,

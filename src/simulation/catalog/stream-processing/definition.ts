@@ -27,6 +27,7 @@ export const streamSimulation = defineSimulation<StreamMessage>({
   monitor: (values) => new StreamSafety(streamParameters(values)),
   prevention: STREAM_PREVENTION,
   icons: { log: 'log', job: 'worker', bill: 'database' },
+  defaultView: 'windows',
   views: { windows: windowsOf },
   describeNode: describeStreamNode,
   standing: standingOfStream,

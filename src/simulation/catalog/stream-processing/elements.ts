@@ -1,22 +1,22 @@
-/** Shows the log with the job's positions, the bill for each window, and the progress of event time. */
-import type { ElementsView, GroupView, LaneView, SeriesView, TableView } from '../../../shared/contract/elements.ts';
-import { billedIn, bookOn, clicksIn, type Entry } from '../../../engine/models/stream-processing/bill.ts';
-import { checkpointOn, Job } from '../../../engine/models/stream-processing/job.ts';
-import { partitionsIn, type Partitions } from '../../../engine/models/stream-processing/log.ts';
+/** Shows the bill for each window and the progress of event time. */
+import type { ElementsView, GroupView, SeriesView, TableView } from '../../../shared/contract/elements.ts';
+import { billedIn, bookOn, type Entry } from '../../../engine/models/stream-processing/bill.ts';
+import { Job } from '../../../engine/models/stream-processing/job.ts';
+import { partitionsIn } from '../../../engine/models/stream-processing/log.ts';
 import type { Click, StreamMessage } from '../../../engine/models/stream-processing/messages.ts';
 import { clicksOn } from '../../../engine/models/stream-processing/phone.ts';
 import { windowOf } from '../../../engine/models/stream-processing/settings.ts';
 import { BILL, JOB, LOG, PHONES } from '../../../engine/models/stream-processing/system.ts';
 import { itemsOf } from '../../../engine/protocols/past.ts';
-import { MINUTE, SECOND, type Micros } from '../../../engine/sim/time.ts';
+import type { Micros } from '../../../engine/sim/time.ts';
 import type { TracedMoment } from '../kit/definition.ts';
 import { linksThrough } from '../kit/links.ts';
 import { seriesOver } from '../kit/series.ts';
 import { streamParameters } from './parameters.ts';
 import { inSeconds } from './view.ts';
 
-/** Only the newest clicks of a partition and the newest windows are shown. */
-const SHOWN = { clicks: 24, windows: 8 } as const;
+/** Only the newest windows are shown. */
+const SHOWN_WINDOWS = 8;
 
 /** The way of a click. */
 const GROUPS: GroupView[] = [
@@ -30,12 +30,8 @@ export function elementsOfStream(moment: TracedMoment<StreamMessage>): Partial<E
   const partitions = partitionsIn(nodes[LOG]!.disk);
   const { entries } = bookOn(nodes[BILL]!.disk);
   const billed = billedIn(entries, parameters);
-  const { life, disk } = nodes[JOB]!;
+  const { life } = nodes[JOB]!;
   const job = life instanceof Job ? life : undefined;
-  const cursors = (partition: number): LaneView['cursors'] => [
-    { name: 'checkpoint', position: checkpointOn(disk)?.state.inputs[partition]!.position ?? 0 },
-    ...(job ? [{ name: 'job', position: job.state.operator.inputs[partition]!.position }] : []),
-  ];
   // A phone keeps its clicks until it hears that the log has them, so both may have the same ones.
   const waiting = nodes.slice(0, PHONES).flatMap((phone) => clicksOn(phone.disk).waiting);
   const clicks = new Map([...partitions.flat(), ...waiting].map((click) => [click.id, click]));
@@ -43,7 +39,6 @@ export function elementsOfStream(moment: TracedMoment<StreamMessage>): Partial<E
     comesFirst: true,
     groups: GROUPS,
     links: linksThrough(GROUPS[0]!.nodes, [LOG], [JOB], [BILL]),
-    lanes: lanesOf(partitions, billed, cursors),
     tables: [
       windowsOf(
         [...clicks.values()],
@@ -56,32 +51,6 @@ export function elementsOfStream(moment: TracedMoment<StreamMessage>): Partial<E
     series: parameters.usesEventTime && job ? progressOf(job, now) : [],
   };
 }
-
-function lanesOf(
-  partitions: Partitions,
-  billed: readonly Entry[],
-  cursorsOf: (partition: number) => LaneView['cursors'],
-): LaneView[] {
-  const done = new Set(clicksIn(billed));
-  return partitions.map((clicks, partition) => {
-    const first = Math.max(0, clicks.length - SHOWN.clicks);
-    return {
-      name: partitions.length === 1 ? 'log' : `partition ${partition + 1}`,
-      node: LOG,
-      first,
-      entries: clicks.slice(first).map(({ id, time }) => ({
-        mark: markOf(time),
-        label: `click of ${inSeconds(time)}, ${done.has(id) ? 'on the bill' : 'not on the bill'}`,
-        settled: done.has(id),
-      })),
-      cursors: cursorsOf(partition).map(({ name, position }) => ({ name, position: Math.max(first, position) })),
-    };
-  });
-}
-
-/** The second of a time, or its minute if that would be too long for a small square. */
-const markOf = (time: Micros): string =>
-  time < 1_000 * SECOND ? String(Math.floor(time / SECOND)) : `${Math.floor(time / MINUTE)}m`;
 
 /** @param open results of transactions that aren't committed yet; null if there are no transactions */
 function windowsOf(
@@ -108,7 +77,7 @@ function windowsOf(
   return {
     name: 'Window',
     columns: columns.map(([name]) => name),
-    rows: windows.slice(-SHOWN.windows).map((window) => ({
+    rows: windows.slice(-SHOWN_WINDOWS).map((window) => ({
       name: `from ${inSeconds(window)}`,
       cells: columns.map(([, counts]) => String(counts.get(window) || '')),
     })),

@@ -7,7 +7,6 @@ import { threePhaseSystem } from '../../../engine/protocols/three-phase-commit/s
 import { SECOND, type Micros } from '../../../engine/sim/time.ts';
 import { commitProtocol } from '../atomic-commitment/definition.ts';
 import { defineSimulation, type Values } from '../kit/definition.ts';
-import { insetsOfCommit } from '../atomic-commitment/insets.ts';
 import { standingOfThreePhase, stuckThreePhase } from './standing.ts';
 import { THREE_PHASE_PARAMETERS, threePhaseFlaw, threePhaseParameters } from './parameters.ts';
 import { THREE_PHASE_PREVENTION } from './prevention.ts';
@@ -34,7 +33,6 @@ export const threePhaseSimulation = defineSimulation<ThreePhaseMessage>({
   search: THREE_PHASE_SEARCH,
   prevention: THREE_PHASE_PREVENTION,
   icons: { p: 'database' },
-  insets: insetsOfCommit,
   views: { sequence: sequenceOfThreePhase },
   describeNode: describeThreePhaseNode,
   standing: standingOfThreePhase,

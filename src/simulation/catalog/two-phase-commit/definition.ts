@@ -4,7 +4,6 @@ import { twoPhaseSystem } from '../../../engine/protocols/two-phase-commit/syste
 import { SECOND, type Micros } from '../../../engine/sim/time.ts';
 import { commitProtocol } from '../atomic-commitment/definition.ts';
 import { defineSimulation, type Values } from '../kit/definition.ts';
-import { insetsOfCommit } from '../atomic-commitment/insets.ts';
 import { standingOfTwoPhase, stuckTwoPhase } from './standing.ts';
 import { TWO_PHASE_PARAMETERS, twoPhaseFlaw, twoPhaseParameters } from './parameters.ts';
 import { predictTwoPhase } from './predictions.ts';
@@ -32,7 +31,6 @@ export const twoPhaseSimulation = defineSimulation<TwoPhaseMessage>({
   prevention: TWO_PHASE_PREVENTION,
   icons: { p: 'database' },
   views: { sequence: sequenceOfTwoPhase },
-  insets: insetsOfCommit,
   describeNode: describeTwoPhaseNode,
   standing: standingOfTwoPhase,
   stuck: stuckTwoPhase,

@@ -13,8 +13,7 @@ import type {
 import { singular } from '../../../../shared/util/text.ts';
 import type { NodeId } from '../../../../engine/sim/process.ts';
 import type { RunMoment } from '../definition.ts';
-import { whole } from '../format.ts';
-import { percent } from '../insets.ts';
+import { percent, whole } from '../format.ts';
 
 /** An amount of things, with the words that follow the number. */
 export type Counted = readonly [mark: Mark, amount: number, words: string];

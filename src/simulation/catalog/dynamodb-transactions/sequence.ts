@@ -1,0 +1,28 @@
+/** Draws the requests to the items' leaders, and each item's value with the one that a transaction has prepared. */
+import type { SequenceView } from '../../../shared/contract/views/sequence.ts';
+import { itemsOn, pendingOn } from '../../../engine/protocols/dynamodb-transactions/item-leader.ts';
+import type { TransactionMessage, TransactionNote } from '../../../engine/protocols/dynamodb-transactions/messages.ts';
+import type { Node } from '../../../engine/sim/node.ts';
+import type { NameOf, PicturedMoment } from '../kit/definition.ts';
+import { sequenceOf, type Wording } from '../kit/views/sequence.ts';
+import { isLeader } from './view.ts';
+import { TRANSACTION_WORDS } from './words.ts';
+
+export function sequenceOfItems(moment: PicturedMoment<TransactionMessage>): SequenceView {
+  const { nameOf } = moment;
+  return sequenceOf<TransactionMessage, TransactionNote>(moment, {
+    messages: (message) => TRANSACTION_WORDS.describeMessage(message, nameOf).label,
+    notes: {
+      answered: ({ result }) =>
+        result.startsWith('TransactionCanceled') ? { text: '✗ canceled', tone: 'warning' } : result,
+    },
+    status: (node) => (isLeader(node) ? itemsAt(node, nameOf) : undefined),
+  });
+}
+
+function itemsAt({ disk }: Node<TransactionMessage>, { word }: NameOf): Wording {
+  const committed = Object.entries(itemsOn(disk)).map(([key, { value }]) => `${word(key)} = ${value}`);
+  const pending = Object.entries(pendingOn(disk)).map(([key, { put }]) => `pending: ${word(key)} = ${put.value}`);
+  const text = [...committed, ...pending].join(', ') || 'no items';
+  return pending.length > 0 ? { text, tone: 'warning' } : text;
+}
