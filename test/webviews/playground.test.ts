@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { level } from '../simulation/playground/levels/scenes.ts';
 import { puzzle, WITH_CONTROLS } from '../simulation/playground/scenes.ts';
 import { lessonOf } from './figure-lesson.ts';
 import { panelOpener } from './panels.ts';
@@ -44,4 +45,37 @@ describe('a figure’s playground', () => {
       );
       await expectAccessible();
     });
+
+  it('plays a level on its picture, where a click means the nearest message, and leads out of a dead end', async () => {
+    const { page, button, sees, audit } = await open({ ...(await lessonOf(level())), reducedMotion: true });
+    const choose = (name: string) => page.getByRole('menuitem', { name }).click();
+    const step = async (to: string) => {
+      await button('Step').click();
+      await page.locator('.seq-texts', { hasText: to }).waitFor();
+      await button('Skip').waitFor({ state: 'detached' });
+    };
+    await step('vote yes');
+    await step('commit');
+    const dot = (await page.locator('.seq-packet').first().boundingBox())!;
+    await page.mouse.click(dot.x + dot.width / 2, dot.y + dot.height / 2);
+    await choose('Drop it');
+    await sees('It was still in reach before this move: Drop “commit T1” from Coordinator to Flights.');
+    await audit();
+    await button('Go back').click();
+    await button('commit T1, Coordinator to Hotels').press('Enter');
+    await choose('Drop it');
+    await sees('1 move (par 2)');
+    await button('Coordinator').press('Enter');
+    await choose('Crash Coordinator');
+    await sees('✓ Solved in 2 moves (par 2)');
+  });
+
+  it('gives the author’s hint before the referee’s, and doesn’t call its own solution the learner’s', async () => {
+    const { button, sees } = await open({ ...(await lessonOf(level())), reducedMotion: true });
+    await button('Hint').click();
+    await button('Hint').click();
+    await sees('Hint: Let phase 1 finish. Step 2 times, and then: Drop “commit T1” from Coordinator to Hotels.');
+    await button('Show a solution').click();
+    await sees('A solution in 2 moves (par 2)');
+  });
 });

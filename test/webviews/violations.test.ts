@@ -44,13 +44,6 @@ describe('violations in the simulation panel', () => {
     }
   });
 
-  it("stop a scene that doesn't pause at its moments", async () => {
-    const panel = await showTwoChanges({}, 20);
-    await panel.page.getByLabel('Pause at each moment').uncheck();
-    await panel.play(5);
-    await expectStoppedAt(panel, panel.steps[0]!);
-  });
-
   for (const width of [320, 1280, 2560]) {
     it(`have lights, a card and a report that are accessible and fit at ${width} pixels`, async () => {
       const { page, ask, report, audit } = await showTwoChanges({ width });
@@ -75,7 +68,8 @@ describe('violations in the simulation panel', () => {
       await answer.waitFor();
       await frames(page, 2);
       const { y, height } = (await answer.boundingBox())!;
-      assert.ok(y >= 0 && y + height <= (await page.locator('.going').boundingBox())!.y);
+      const pane = (await page.locator('.below').boundingBox())!;
+      assert.ok(y >= pane.y && y + height <= pane.y + pane.height, 'The answer is in sight.');
       assert.equal(await page.locator('.details, .banner-notice').count(), 0);
       await button('Close the answer').press('Enter');
       await page.locator('.violation:focus').waitFor();

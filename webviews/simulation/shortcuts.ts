@@ -4,6 +4,7 @@ import type { SimulationModel } from './model.ts';
 
 const TYPES_TEXT = 'input:not([type=range]), textarea, select, dialog';
 const USES_SPACE = 'button, vscode-button, input[type=checkbox], summary, a, [role=button], [role=menuitem]';
+const MOVES_SLIDER = /^(Arrow|Page|Home|End)/;
 
 /** Controls that don't need the keyboard after a click. */
 const DONE_ONCE_CLICKED = ['button', 'vscode-button', 'input[type=checkbox]', 'summary', 'select']
@@ -27,6 +28,7 @@ export function listenForShortcuts(model: SimulationModel, openHelp: () => void)
     const run = commandOf(event.key, model, openHelp);
     if (run === null) return;
     if (event.key === ' ' && within(USES_SPACE)) return;
+    if (MOVES_SLIDER.test(event.key) && within('.setting input')) return;
     event.preventDefault();
     run();
   };

@@ -38,3 +38,15 @@ export function targetOf(element: Element): Target {
   const [near = [], far = []] = gap.split('|').map((side) => side.split(',').map(Number));
   return { kind: 'gap', left: near[0]!, right: far[0]!, near, far };
 }
+
+/** Messages share their way for a stretch, so of those under the pointer, the one with the nearest dot is meant. */
+export function clickedBy({ target, clientX, clientY }: MouseEvent): Element | null {
+  const element = (target as Element).closest(TARGETS);
+  if (!element?.matches('[data-message]')) return element;
+  const distanceOf = (message: Element): number => {
+    const { x, y, width, height } = ([...message.querySelectorAll('circle')].at(-1) ?? message).getBoundingClientRect();
+    return Math.hypot(x + width / 2 - clientX, y + height / 2 - clientY);
+  };
+  const under = document.elementsFromPoint(clientX, clientY).flatMap((each) => each.closest('[data-message]') ?? []);
+  return under.toSorted((one, other) => distanceOf(one) - distanceOf(other))[0] ?? element;
+}

@@ -3,7 +3,7 @@ import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { Menu, type MenuEnd } from '../../kit/menu.tsx';
 import { Toolbar } from '../../kit/toolbar.tsx';
-import { selectorOf, targetOf, TARGETS, type Target, type TargetMenu } from './targets.ts';
+import { clickedBy, selectorOf, targetOf, TARGETS, type Target, type TargetMenu } from './targets.ts';
 
 export interface Touch {
   /** Undefined if a click there offers nothing. */
@@ -50,9 +50,9 @@ export function Touchable({ label, touch, children }: TouchableProps) {
     if (how === 'chosen' || how === 'dismissed') (isGone ? buttons[0] : opener)?.focus();
     setMenu(null);
   };
-  const click = ({ target, clientX, clientY }: MouseEvent): void => {
-    const element = (target as Element).closest(TARGETS);
-    if (element) open(selectorOf(element), targetOf(element), clientX, clientY);
+  const click = (event: MouseEvent): void => {
+    const element = clickedBy(event);
+    if (element) open(selectorOf(element), targetOf(element), event.clientX, event.clientY);
   };
   return (
     <div ref={frame} class="main-picture">
