@@ -51,7 +51,7 @@ describe('a figure’s playground', () => {
     const choose = (name: string) => page.getByRole('menuitem', { name }).click();
     const step = async (to: string) => {
       await button('Step').click();
-      await page.locator('.seq-texts', { hasText: to }).waitFor();
+      await page.locator('.seq-texts', { hasText: to }).first().waitFor();
       await button('Skip').waitFor({ state: 'detached' });
     };
     await step('vote yes');

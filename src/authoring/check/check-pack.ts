@@ -229,9 +229,9 @@ async function contentOf(files: PackFiles, topic: DistributedSystemsTopic, repor
   const scenes = await Promise.all(
     topic.examples
       .filter((example) => example.kind === 'scene')
-      .map(async ({ file, isPuzzle }) => ({
+      .map(async ({ file, isPuzzle, difficulty }) => ({
         ...inFile(files.root, file, await read(file)),
-        listing: { isPuzzle },
+        listing: { isPuzzle, isWarmUp: difficulty === 'beginner' },
       })),
   );
   const asked = topic.questions.some(({ kind }) => kind === 'what-happens-next')

@@ -18,7 +18,7 @@ export function checksOfPlaygrounds(subjects: readonly Subject[], report: Report
         );
       else if (scene.puzzle && !listing)
         complain('No learner can find this puzzle, because topic.json has no entry for it.', 'List it under "scenes".');
-      const problem = await checkPlayground(scene, yieldToEventLoop);
+      const problem = await checkPlayground(scene, yieldToEventLoop, listing?.isWarmUp);
       if (problem !== undefined) complain(problem, 'Try it in a preview of the lesson, and correct the scenario.');
     });
 }

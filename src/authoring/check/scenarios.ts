@@ -28,7 +28,7 @@ export interface PackScenario {
    */
   readonly locate?: (what: string, why: string) => { readonly file: string; readonly at: Position } | undefined;
   /** Only for a scene of a topic. */
-  readonly listing?: { readonly isPuzzle: boolean };
+  readonly listing?: { readonly isPuzzle: boolean; readonly isWarmUp: boolean };
   /** The possible answers of a question: claims, some of which come true. */
   readonly outcomes: readonly { readonly claim: string; readonly at: Position }[];
 }

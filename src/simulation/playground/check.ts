@@ -12,15 +12,17 @@ import { PlayedRun, type Setup } from './played-run.ts';
 
 /**
  * Checks a scene's puzzle or controls.
+ * @param isWarmUp whether a level may fall to blind play
  * @returns the first problem in a sentence, or undefined if there is none
  */
 export async function checkPlayground(
   scene: Scene,
   pause: YieldToEventLoop = async () => {},
+  isWarmUp = false,
 ): Promise<string | undefined> {
   try {
     const setup = { definition: simulationOf(scene.system), pause };
-    if (scene.puzzle?.level) return await checkLevel(scene, setup);
+    if (scene.puzzle?.level) return await checkLevel(scene, setup, isWarmUp);
     if (scene.puzzle) return await checkPuzzle(scene, scene.puzzle, setup);
     return hasVariations(scene) ? await checkControls(scene, setup) : undefined;
   } catch (error) {

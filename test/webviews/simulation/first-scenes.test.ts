@@ -77,7 +77,7 @@ describe('a scene for a newcomer', () => {
     const regions = await panel.page.evaluateHandle(() => [...document.querySelectorAll('[aria-live], [role=status]')]);
     const heard = () => regions.evaluate((all) => all.map(({ textContent }) => textContent).join('\n'));
     await panel.page.evaluate('performance.now = () => 0');
-    while (!(await panel.page.getByRole('region', { name: 'Violation' }).isVisible())) {
+    while ((await panel.page.locator('.pane-violation').count()) === 0) {
       const story = panel.page.getByRole('region', { name: 'Scene' });
       const before = await story.innerText();
       if (await panel.button('Answer').isVisible()) await story.locator('fieldset:enabled input').first().check();

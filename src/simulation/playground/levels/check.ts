@@ -9,7 +9,7 @@ import { inSlices, searchFrom } from './search.ts';
 export const BLIND_TRIES = 200;
 
 /** @returns the first problem in a sentence, or undefined if there is none */
-export async function checkLevel(scene: Scene, setup: Setup): Promise<string | undefined> {
+export async function checkLevel(scene: Scene, setup: Setup, isWarmUp: boolean): Promise<string | undefined> {
   const { level, fix } = scene.puzzle!;
   const outcome = await inSlices(searchFrom(scene, setup, [], { steps: STEPS_PER_RULING }), setup);
   if (outcome.kind === 'lost') return 'No moves reach the goal.';
@@ -22,8 +22,7 @@ export async function checkLevel(scene: Scene, setup: Setup): Promise<string | u
     fixed.repeat(Game.after(scene, setup, outcome.choices).made);
     if (fixed.isWon) return 'The fix doesn’t stop the solution.';
   }
-  // A level with one move is a warm-up.
-  if (level!.par === 1) return undefined;
+  if (isWarmUp) return undefined;
   if (playBlindly(scene, setup, () => 0)) return 'Taking the moves in the order shown solves the puzzle.';
   const wins = await inSlices(blindWins(scene, setup), setup);
   return wins * 10 < BLIND_TRIES ? undefined : `Random moves solve the puzzle in ${wins} of ${BLIND_TRIES} tries.`;

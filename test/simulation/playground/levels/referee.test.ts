@@ -70,11 +70,11 @@ describe('the check of a level', () => {
     });
 
   it('rejects a level that falls to blind play', async () => {
-    const check = (clauses) =>
-      checkPlayground(
-        sceneOf(level(`${clauses} par 2 win when p1 is crashed and p2 is crashed`).replace(/fix .*/, '')),
-      );
+    const goal = 'par 2 win when p1 is crashed and p2 is crashed';
+    const check = (clauses, isWarmUp = false) =>
+      checkPlayground(sceneOf(level(`${clauses} ${goal}`).replace(/fix .*/, '')), undefined, isWarmUp);
     assert.match(await check('allow crash at p1, p2 2 times'), /in the order shown/);
     assert.match(await check('allow crash 2 times'), /Random moves solve the puzzle in \d+ of 200/);
+    assert.equal(await check('allow crash 2 times', true), undefined, 'A warm-up may.');
   });
 });
