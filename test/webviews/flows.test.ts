@@ -32,6 +32,18 @@ describe('the flow on the whiteboard', () => {
     await page.getByRole('tab', { name: 'Flow ✓' }).waitFor();
   });
 
+  it('marks the line that makes a pass empty', async () => {
+    const { page, field, verdict, ...panel } = await flowOf(withFlow());
+    await field.fill(
+      'update seat set holder = :user where holder is null\nif rows = 0 return 409\nif rows > 5 return 500',
+    );
+    await verdict('No run takes the branch "if rows > 5".');
+    await page.getByText('Line 3: No run takes the branch').waitFor();
+    assert.equal(await page.locator('[data-note]').textContent(), 'if rows > 5 return 500');
+    await page.screenshot({ path: '/tmp/flows/shot.png' });
+    await panel.audit();
+  });
+
   it('opens at a flow that fails, and plays its counterexample row by row', async () => {
     const { page, button } = await show(withFlow('read seat', 'check seat', 'write seat', 'reply'));
     await page.getByText('Unsafe. Ana and Ben both hold seat 14C.').waitFor();

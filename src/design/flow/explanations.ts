@@ -1,15 +1,15 @@
 /** Says what went wrong in a counterexample, and explains what surprises people whose steps look right. */
+import type { Boxes } from './boxes.ts';
+import { traitsOf } from './capabilities.ts';
 import { nextStepOf } from './engine/attempts.ts';
 import type { Counterexample as Run } from './engine/check.ts';
-import { Evaluator } from './engine/evaluate.ts';
 import { Environment } from './engine/environment.ts';
+import { Evaluator } from './engine/evaluate.ts';
 import type { StepEvent } from './engine/events.ts';
 import { entryIn } from './engine/keyspace.ts';
 import type { Table } from './engine/program.ts';
 import { membersIn } from './engine/redis.ts';
 import type { Row } from './engine/slots.ts';
-import type { Boxes } from './boxes.ts';
-import { traitsOf } from './capabilities.ts';
 import type { Flaw } from './judges.ts';
 import type { Runnable } from './runnable.ts';
 import { readsStale, writesStale } from './stores.ts';
@@ -21,6 +21,7 @@ type Counterexample = Run<Flaw>;
 /** Why a run can go a way that a quick test on a server may never show. */
 const VARIANTS: Readonly<Partial<Record<NonNullable<StepEvent['variant']>, string>>> = {
   'other row': 'Unless "order by" decides between them, a statement can take its rows in any order.',
+  'last row': 'Without "order by", PostgreSQL locks rows in the order in which they are stored, which updates change.',
   'other plan': 'MySQL may pick another index or scan the table, and it locks what it scans.',
   'unpurged row': 'InnoDB still locks a deleted row until it has purged it.',
   'cautious abort': 'PostgreSQL may abort a serializable transaction that only shares a table with another.',

@@ -1,13 +1,13 @@
 /** What counts as damage: a broken invariant, a broken rule of a record, or work that can't finish. */
 import type { IntendedEffect } from '../../shared/contract/flow.ts';
 import type { DamageFinding, Judge } from './engine/check.ts';
+import { Environment } from './engine/environment.ts';
+import { Evaluator } from './engine/evaluate.ts';
 import { expiringIn } from './engine/keyspace.ts';
 import { within } from './engine/liveness.ts';
-import type { CheckedState } from './engine/search.ts';
-import { Evaluator } from './engine/evaluate.ts';
-import { Environment } from './engine/environment.ts';
 import { dueSweeps, isWaitingForResult, unsent } from './engine/moves.ts';
 import type { Program } from './engine/program.ts';
+import type { CheckedState } from './engine/search.ts';
 import { ABSENT } from './engine/slots.ts';
 import { GONE, hasDueMessages, isSuccess, PENDING, UNSENT, WAITING } from './engine/world.ts';
 import type { Invariant } from './language/invariants.ts';

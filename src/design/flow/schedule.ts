@@ -8,8 +8,9 @@ import type { FlowEvent } from './engine/events.ts';
 import { after, Explorer, type Reached } from './engine/explorer.ts';
 import { faultMoves, ordinaryMoves, type Move } from './engine/moves.ts';
 import { firstWorld, type World } from './engine/world.ts';
-import { reportOnFailure, runnablesIn } from './examine.ts';
+import { runnablesIn } from './examine.ts';
 import { tellTables } from './explanations.ts';
+import { reportOnFailure } from './report.ts';
 import type { Runnable } from './runnable.ts';
 import { draftOf, storyOf } from './story.ts';
 

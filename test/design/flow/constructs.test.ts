@@ -53,7 +53,7 @@ describe('the table of constructs', () => {
     ['select distinct v from t', 'operations on sets of rows'],
     ['select id from t order by id limit 1 offset 1', 'offsets'],
     ["delete from t where v like 'a%'", 'patterns'],
-    ['delete from t where id = any(array[1, 2])', 'arrays'],
+    ['delete from t where id > all(array[1, 2])', 'arrays'],
     ['savepoint a', 'savepoints'],
     ['lock table t in exclusive mode', 'table locks'],
     ['replace into t values (1, 2)', 'REPLACE and MERGE'],

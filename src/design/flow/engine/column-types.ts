@@ -23,7 +23,7 @@ export const comparable = ({ isCaseless }: ColumnType, value: Value): Value => (
 const BOOLEANS = new Map<Value, boolean>(
   Object.entries({ t: true, true: true, 1: true, f: false, false: false, 0: false }),
 );
-const ISO_TIME = /^(\d{4}-\d\d-\d\d)(?:[ T](\d\d:\d\d)(:\d\d)?)?$/;
+const ISO_TIME = /^(\d{4}-\d\d-\d\d)(?:[ T](\d\d:\d\d)(:\d\d)?(?:\.(\d*?)0*)?(?:Z| ?UTC|\+00(?::00)?)?)?$/;
 
 /**
  * The value as a column of this type holds it.
@@ -73,10 +73,12 @@ function storedText({ length = Infinity }: ColumnType, value: NonNullable<Value>
 }
 
 /** A number serves as a point in time, such as the third night. A date has the `length` 10. */
-function storedTime({ length }: ColumnType, value: NonNullable<Value>): Value {
+function storedTime({ length, scale = Infinity }: ColumnType, value: NonNullable<Value>): Value {
   if (typeof value === 'number') return value;
-  const [, day, minute = '00:00', second = ':00'] = ISO_TIME.exec(String(value)) ?? [];
-  if (day) return `${day} ${minute}${second}`.slice(0, length).replace(' 00:00:00', '');
+  const [, day, minute = '00:00', second = ':00', fraction = ''] = ISO_TIME.exec(String(value)) ?? [];
+  if (fraction.length > scale)
+    throw new NotModeled(`'${value}' is rounded to fit its column`, 'Write the rounded time.');
+  if (day) return `${day} ${minute}${second}${fraction && `.${fraction}`}`.slice(0, length).replace(/ 00:00:00$/, '');
   if (/^\d\d:\d\d(?::\d\d)?$/.test(String(value))) return `${value}:00`.slice(0, 8);
   throw new NotModeled(`'${value}' is read as a time`, "Write it like '2026-01-31 09:30:00'.");
 }

@@ -1,9 +1,9 @@
 /** Types, checks, unique keys and foreign keys, with the locks that a server takes to enforce them. */
 import { comparable, stored } from './column-types.ts';
 import type { Found } from './evaluate.ts';
-import { isFalse } from './functions.ts';
+import { FUNCTIONS, isFalse } from './functions.ts';
 import { entryOf, pointAt, PRIMARY } from './index-ranges.ts';
-import type { ForeignKey, Table } from './program.ts';
+import type { ForeignKey, Index, Table } from './program.ts';
 import type { RowAccess } from './row-access.ts';
 import { locksGaps } from './row-locks.ts';
 import type { Row } from './slots.ts';
@@ -59,12 +59,14 @@ export function duplicateIn(
   own: number,
   lock: 'share' | 'update',
 ): Found | undefined {
-  const { columns, where } = table.indexes[index] ?? { columns: table.key, where: undefined };
+  const { columns, where, lowered = [] }: Index = table.indexes[index] ?? { columns: table.key, isUnique: true };
+  const asIndexed = (each: Row): Row =>
+    each.map((value, column) => (lowered.includes(column) ? FUNCTIONS.lower(value, null, null) : value));
   const isIndexed = (each: Row): boolean => !where || Boolean(access.valueAt(each, 0, where));
-  const values = valuesAt(row, columns);
+  const values = valuesAt(asIndexed(row), columns);
   const collides = (other: Row | undefined): other is Row =>
     other !== undefined &&
-    (index === PRIMARY || (agree(table, columns, other, values) && isIndexed(other) && isIndexed(row)));
+    (index === PRIMARY || (agree(table, columns, asIndexed(other), values) && isIndexed(other) && isIndexed(row)));
   const mode = index === PRIMARY ? (lock === 'share' ? lock : 'no key update') : lock === 'share' ? 'key share' : lock;
   const lockGap = (): void => access.lockGap(prefixOf(table, index, row, columns.length));
   const others = index === PRIMARY ? [own] : access.env.program.slots.of(table.index).filter((slot) => slot !== own);

@@ -50,6 +50,8 @@ export type Expression =
 export interface Index {
   readonly columns: readonly number[];
   readonly isUnique: boolean;
+  /** The columns that it has in lowercase. */
+  readonly lowered?: readonly number[];
   /** The rows that a partial index has. */
   readonly where?: Expression | undefined;
 }

@@ -145,10 +145,7 @@ export const COMMANDS = {
     return { reply: 1, written: ttl > 0 ? { ...entry, ttl } : null };
   },
   persist: (entry) => (entry?.ttl ? { reply: 1, written: { ...entry, ttl: null } } : { reply: 0 }),
-  ttl(entry, _, options) {
-    if (!entry?.ttl) return { reply: entry ? -1 : -2 };
-    return { reply: Math.round(entry.ttl * (options.includes('px') ? 1_000 : 1)) };
-  },
+  ttl: (entry) => ({ reply: entry ? Math.round(entry.ttl ?? -1) : -2 }),
   sadd: (entry, [name]) => putMember(entry, 'set', nameOf(name), 1, []),
   srem: removeMember('set'),
   sismember: hasMember('set'),

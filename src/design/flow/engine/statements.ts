@@ -9,6 +9,7 @@ import {
   ROWS,
   type Assignment,
   type Conflict,
+  type Index,
   type Query,
   type RowMode,
   type Statement,
@@ -216,7 +217,8 @@ export class Execution extends RowAccess {
 
   /** Only a change to a column that others can refer to, or in InnoDB to any index, needs the strongest lock. */
   private modeFor(before: Row, row: Row): RowMode {
-    const isKey = ({ isUnique, where }: Table['indexes'][number]): boolean => this.isInnoDb || (isUnique && !where);
+    const isKey = ({ isUnique, where, lowered }: Index): boolean =>
+      this.isInnoDb || (isUnique && !where && !lowered?.length);
     const { indexes } = this.statement.query.table;
     return indexes.some((index) => isKey(index) && changes(index.columns, before, row)) ? 'update' : 'no key update';
   }

@@ -1,16 +1,16 @@
 /** A program while it's being compiled. */
+import { LEVELS } from '../../../engine/protocols/isolation/levels.ts';
 import type { FlowCall, FlowFault } from '../../../shared/contract/flow.ts';
 import { listed } from '../../../shared/util/text.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
+import type { Boxes } from '../boxes.ts';
+import { isLabeled } from '../capabilities.ts';
 import { UNTYPED } from '../engine/column-types.ts';
 import type { FunctionName } from '../engine/functions.ts';
-import { NotModeled, type Value } from '../engine/values.ts';
 import { liveVariables } from '../engine/liveness.ts';
 import type { Assignment, Expression, Fact, Operation, Program, Request, Store, Table } from '../engine/program.ts';
 import { Slots } from '../engine/slots.ts';
-import { LEVELS } from '../../../engine/protocols/isolation/levels.ts';
-import type { Boxes } from '../boxes.ts';
-import { isLabeled } from '../capabilities.ts';
+import { NotModeled, type Value } from '../engine/values.ts';
 import { isMySql, storeOf } from '../stores.ts';
 import { CONSTRUCTS, type Construct, type ConstructName, type Server } from './constructs.ts';
 
@@ -62,6 +62,8 @@ export class Assembly {
   readonly assumptions: Remark[] = [];
   /** The labels of each enum. */
   readonly enums = new Map<string, readonly string[]>();
+  /** The columns of each unique constraint that has a name. */
+  readonly constraints = new Map<string, readonly number[]>();
   /** MySQL's "on update current_timestamp". */
   readonly touched: { readonly table: Table; readonly assignment: Assignment }[] = [];
   readonly variables = ['rows', 'error'];

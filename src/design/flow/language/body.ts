@@ -3,12 +3,11 @@ import { UserError } from '../../../shared/util/user-error.ts';
 import { arrayOf } from '../engine/functions.ts';
 import { within } from '../engine/liveness.ts';
 import { FAILURES, type Expression, type Failure, type Label, type Step } from '../engine/program.ts';
-import { hasInteractiveTransactions } from '../capabilities.ts';
-import { levelOf, type Isolation } from '../stores.ts';
-import { apply, constant, OUTSIDE } from './assembly.ts';
+import { levelOf } from '../stores.ts';
+import { apply, constant } from './assembly.ts';
 import { readCondition, type Condition } from './conditions.ts';
 import { compileItemCall, isItemCall, readItemCall, requireDistinctItems } from './dynamodb.ts';
-import { LAST_ERROR, ROW_COUNT, type Emitter } from './emitter.ts';
+import { LAST_ERROR, ROW_COUNT, type Emitter, type Guard } from './emitter.ts';
 import { readLoop, type Loop } from './loops.ts';
 import { OPENER, outlineOf, splitAt, type Sentence } from './outline.ts';
 import { compileRedis } from './redis-steps.ts';
@@ -16,16 +15,12 @@ import { COMMAND_NAMES, keysOf, takeCommand } from './redis.ts';
 import { ADVISORY_LOCK, compileLock, compilePublish, NAMED_LOCK, readCall } from './services.ts';
 import { compileSql } from './sql.ts';
 import { Tokens } from './tokens.ts';
-
-/** Runs a part of the compilation, and records its problem at this line. */
-export type Guard = (line: number | undefined, compile: () => void) => void;
+import { BEGIN, Transactions } from './transactions.ts';
 
 export const MAX_RETRIES = 3;
 const MAX_CLEANUPS = 3;
 
 const ASSIGNMENT = /^(?:(?:let|var|const) )?\(?([:@$]?\w+(?:, ?:?\w+)*)\)? ?(:=|<-|[+-]?=)(?!=) ?(?:await )?(.+)$/i;
-const BEGIN =
-  /^(?:begin|start(?= trans)|(set)(?= trans))(?: (?:transaction|work|tx|txn))?,?(?: (?:in|on) (\w+))?(?: \(?(?:with )?(?:isolation )?(?:level )?(read committed|repeatable read|serializable|snapshot)\)?)?(?: transaction)?(?: (?:in|on) (\w+))?:?$/i;
 const SQL = /^(?:select|insert|update|delete(?= from| \w+ where)|with(?= \S+ as\b))\b/i;
 const CALL = /^(?:call|refund|charge|send)\b(?! ?[=<>+*-]|$)|^refund$/i;
 const ELSE = /^(?:else|otherwise|el(?=if)|els(?=if))/i;
@@ -77,27 +72,12 @@ interface Round {
   readonly depth: number;
 }
 
-interface Setting {
-  readonly isolation: Isolation | undefined;
-  readonly line: number | undefined;
-  /** Where the next instruction went. */
-  readonly at: number;
-}
-
 export class Body {
   private readonly out: Emitter;
   private readonly guard: Guard;
   private last: Fallible | undefined = undefined;
-  /** Each "begin", whose box is known only once a statement follows it. */
-  private readonly begins: {
-    readonly at: number;
-    readonly step: Step;
-    isolation: Isolation | undefined;
-    setting?: Setting | undefined;
-  }[] = [];
+  private readonly transactions: Transactions;
   private hasProblems = false;
-  /** A "set transaction" that waits for its "begin". */
-  private setting: Setting | undefined = undefined;
   /** Those around the current statement, the outermost first. */
   private cleanups: readonly Cleanup[] = [];
   private round: Round | undefined = undefined;
@@ -113,6 +93,7 @@ export class Body {
           throw error;
         }
       });
+    this.transactions = new Transactions(out, this.guard);
   }
 
   /** Compiles a whole operation, which succeeds if it reaches its end. */
@@ -124,8 +105,7 @@ export class Body {
     out.emit({ kind: 'answer', status: constant(200) }, { kind: 'stop' });
     // A statement that couldn't be read would make its transaction look empty.
     if (this.hasProblems) return;
-    if (this.setting) this.guard(this.setting.line, () => refuseSetting());
-    for (const begin of this.begins) this.guard(begin.step.line, () => this.placeTransaction(begin));
+    this.transactions.finish();
     if (out.atomicIn !== undefined) throw new UserError('MULTI has no EXEC.', 'Add it after the commands.');
   }
 
@@ -450,9 +430,9 @@ export class Body {
     const [, verb = '', rest = ''] = /^(roll back|\w+) ?(.*)$/.exec(text.toLowerCase()) ?? [];
     if (out.queued && /^(?:return|retry|break|continue|abort|raise|throw|stop|exit|skip|reply|respond)$/.test(verb))
       throw new UserError('This would leave MULTI without its EXEC.', 'Decide before MULTI, after a WATCH.');
-    if (BEGIN.test(text)) this.begin(text);
+    if (BEGIN.test(text)) this.transactions.begin(text);
     else if (['commit', 'rollback', 'roll back'].includes(verb) && /^(?:transaction|work|tx|txn)?$/.test(rest)) {
-      if (this.begins.length === 0)
+      if (!this.transactions.hasBegun)
         throw new UserError(`"${text}" needs an open transaction.`, 'Add "begin" before it.');
       out.step(undefined, true);
       out.emit({ kind: verb === 'commit' ? 'commit' : 'rollback' });
@@ -503,69 +483,6 @@ export class Body {
     this.answer('return', '503');
   }
 
-  private begin(text: string): void {
-    const { out } = this;
-    const [, sets, early, level, place = early] = BEGIN.exec(text.toLowerCase())!;
-    const isolation = (level === 'snapshot' ? 'repeatable read' : level) as Isolation | undefined;
-    const open = this.begins.at(-1);
-    if (sets) {
-      const setting = { isolation, line: out.source.line, at: out.instructions.length };
-      if (open && open.step === out.steps.at(-1)) open.setting = setting;
-      else this.setting = setting;
-      return;
-    }
-    const { setting } = this;
-    this.setting = undefined;
-    if (setting && setting.at !== out.instructions.length) this.guard(setting.line, () => refuseSetting());
-    const box = place === undefined ? undefined : out.assembly.boxes.named(place);
-    if (place && !box)
-      throw new UserError(`There is no box "${place}".`, 'Write "begin" alone to use the box of the next statement.');
-    out.step(box?.id, true);
-    const step = Object.assign(out.steps.at(-1)!, { leads: true });
-    this.begins.push({ at: out.instructions.length, step, isolation, setting });
-    out.emit({ kind: 'rollback' });
-  }
-
-  private placeTransaction({ at, step, isolation, setting }: Body['begins'][number]): void {
-    const { instructions, assembly } = this.out;
-    const later = instructions.slice(at, this.begins.find((each) => each.at > at)?.at);
-    const tables = later.flatMap((each) =>
-      'query' in each && !each.query.table.name.startsWith('_') ? each.query.table : [],
-    );
-    const box = assembly.boxes.get(step.box ?? tables[0]?.box ?? OUTSIDE);
-    // A question's own transaction has to run on whichever store the learner has drawn.
-    const isSupplied = step.line === undefined;
-    if (!box || !(isSupplied || hasInteractiveTransactions(box.kind)))
-      throw new UserError(
-        '"begin" needs a statement on a SQL database after it.',
-        'In DynamoDB, indent the writes under "TransactWriteItems:", and in Redis under "atomic:".',
-      );
-    if (!later.some(({ kind }) => kind === 'commit'))
-      throw new UserError('This transaction is never committed.', 'Add "commit".');
-    const level = levelOf(box, (setting && this.isolationFrom(setting, setting.at > at, box.id)) ?? isolation);
-    instructions[at] = { kind: 'begin', box: box.id, level };
-    step.box = box.id;
-    for (const [position, each] of later.entries()) {
-      if (each.kind !== 'step') continue;
-      if (['commit', 'rollback'].includes(later[position + 1]?.kind ?? '')) each.box ??= box.id;
-    }
-  }
-
-  /** PostgreSQL takes "set transaction" only after "begin", and MySQL only before. */
-  private isolationFrom({ isolation, line }: Setting, isInside: boolean, box: string): Isolation | undefined {
-    const { assembly } = this.out;
-    if (isInside && assembly.isLabeledAs(box, 'MySQL'))
-      this.guard(line, () => {
-        throw new UserError('MySQL rejects "set transaction" inside a transaction.', 'Move it before "begin".');
-      });
-    if (isInside || !assembly.isLabeledAs(box, 'PostgreSQL')) return isolation;
-    assembly.assumptions.push({
-      message: 'PostgreSQL ignores "set transaction" before "begin". Move it after "begin".',
-      line,
-    });
-    return undefined;
-  }
-
   /** What only the expansions of commands and shorthand steps use. */
   private internal(text: string): boolean {
     const { out } = this;
@@ -598,11 +515,4 @@ export class Body {
     this.out.emit(step);
     return step;
   }
-}
-
-function refuseSetting(): never {
-  throw new UserError(
-    '"set transaction" has to stand next to its "begin".',
-    'Write the level there, as in "begin serializable".',
-  );
 }

@@ -83,6 +83,11 @@ export const CONSTRUCTS = {
     'select id from t {order} limit 2 {lock}',
     'x = select id from t where {test} limit 1 {lock}',
   ),
+  'fetch first': only(
+    'PostgreSQL',
+    sql('statement', 'x = select id from t {order} fetch first 1 rows only'),
+    'Write "limit".',
+  ),
   'limit after a lock': only(
     'PostgreSQL',
     sql('statement', 'x = select id from t {order} {lock} limit 1'),
@@ -104,6 +109,7 @@ export const CONSTRUCTS = {
     sql(
       'statement',
       'insert into t values ({id}, {n}, {text}) on conflict do nothing',
+      'insert into t as old values ({id}, {n}, {text}) on conflict on constraint t_pkey do update set v = old.v + 1',
       'insert into t values ({id}, {n}, {text}) on conflict (id) do update set v = t.v + excluded.v where t.v < 30',
     ),
     'Write "insert ignore" or "on duplicate key update".',
@@ -220,6 +226,8 @@ export const CONSTRUCTS = {
     'v between 10 and {n}',
     'id not between 2 and {id}',
   ),
+  '= any': only('PostgreSQL', sql('test', 'id = any(array[{id}, {id}])'), 'Write "in (…)".'),
+  binary: only('MySQL', sql('test', 's = binary {text}'), 'PostgreSQL always compares with case.'),
   'is distinct from': only(
     'PostgreSQL',
     sql('test', 'v is distinct from {n}', 's is not distinct from {text}'),
@@ -242,7 +250,13 @@ export const CONSTRUCTS = {
     'abs(v - {n})',
     '-v',
   ),
-  'coalesce, nullif, case': sql('value', 'coalesce(v, 0) + 1', 'nullif(v, {n})', 'case when v > {n} then 1 else v end'),
+  'coalesce, nullif, case': sql(
+    'value',
+    'coalesce(v, 0) + 1',
+    'nullif(v, {n})',
+    'case v when {n} then 1 end',
+    'case when v > {n} then 1 else v end',
+  ),
   'greatest, least': sql('value', 'greatest(v - {n}, 0)', 'least(v, {n})'),
   casts: only(
     'PostgreSQL',
@@ -276,6 +290,11 @@ export const CONSTRUCTS = {
     sql('index', 'create unique index i on t (s) where v > 15'),
     'Make a column unique that is null for the other rows.',
   ),
+  'index on lower': only(
+    'PostgreSQL',
+    sql('index', 'create unique index i on t (lower(s))'),
+    'MySQL ignores case by default.',
+  ),
   references: sql('foreign key', 'foreign key (t_id) references t (id)'),
   'on delete': sql(
     'foreign key',
@@ -284,7 +303,7 @@ export const CONSTRUCTS = {
   ),
 
   'GET, GETDEL, EXISTS': redis('get {key}', 'getdel {key}', 'exists {key}'),
-  'SET, SETNX, SETEX, GETSET': redis(
+  'SET, SETNX, SETEX, PSETEX, GETSET': redis(
     'set {key} {n}',
     'set {key} {text} nx',
     'set {key} {n} xx',
@@ -293,10 +312,11 @@ export const CONSTRUCTS = {
     'set {key} {n} keepttl',
     'set {key} {n} get',
     'setnx {key} {n}',
+    'psetex {key} 7200000 {n}',
     'setex {key} 7200 {n}',
     'getset {key} {n}',
   ),
-  'DEL, UNLINK, DELEX': redis('del {key}', 'unlink {key}', 'delex {key} ifeq {n}'),
+  'DEL, UNLINK, DELEX': redis('del {key}', 'del k l', 'unlink {key}', 'delex {key} ifeq {n}'),
   'INCR, DECR, INCRBY, DECRBY': redis('incr {key}', 'decr {key}', 'incrby {key} {n}', 'decrby {key} {n}'),
   'EXPIRE, PEXPIRE, PERSIST, TTL': redis(
     'expire {key} 8000',
@@ -309,6 +329,7 @@ export const CONSTRUCTS = {
   ),
   'SADD, SREM, SISMEMBER, SCARD': redis(
     'sadd {key} {text}',
+    'sadd {key} {text} {text}',
     'srem {key} {text}',
     'sismember {key} {text}',
     'scard {key}',
@@ -316,6 +337,7 @@ export const CONSTRUCTS = {
   'HGET, HSET, HSETNX, HINCRBY, HDEL, HEXISTS, HLEN': redis(
     'hget {key} {text}',
     'hset {key} {text} {n}',
+    'hset {key} {text} {n} {text} {n}',
     'hsetnx {key} {text} {n}',
     'hincrby {key} {text} -1',
     'hdel {key} {text}',
@@ -362,7 +384,7 @@ export const REFUSALS: readonly Refusal[] = [
   },
   { words: ['over ('], subject: 'window functions', remedy: 'Use a subquery with an aggregate.' },
   {
-    words: ['offset', 'fetch first'],
+    words: ['offset'],
     subject: 'offsets',
     remedy: 'Use "limit", and a condition on the sorted column.',
   },
@@ -388,7 +410,7 @@ export const REFUSALS: readonly Refusal[] = [
     remedy: "Write their statements out, inside the operation's transaction.",
   },
   {
-    words: ['exclude using', 'nulls not distinct', 'deferrable', 'partition by', 'myisam'],
+    words: ['exclude using', 'nulls not distinct', 'partition by', 'myisam'],
     subject: 'other kinds of constraints and tables',
     remedy: NO_EQUIVALENT,
   },

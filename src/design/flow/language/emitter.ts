@@ -16,6 +16,9 @@ import { Parser, type Names } from './expressions.ts';
 import type { SourceLine } from './outline.ts';
 import { Tokens } from './tokens.ts';
 
+/** Runs a part of the compilation, and records its problem at this line. */
+export type Guard = (line: number | undefined, compile: () => void) => void;
+
 export const ROW_COUNT: Expression = { kind: 'variable', index: ROWS };
 export const LAST_ERROR: Expression = { kind: 'variable', index: ERROR };
 

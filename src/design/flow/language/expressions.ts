@@ -32,7 +32,7 @@ const LITERALS = new Map<string, Value>(
   Object.entries({ null: null, nil: null, none: null, true: true, false: false }),
 );
 const CLAUSES =
-  'where order limit for lock into on in via set as join left right inner cross group returning from using consistent with union'.split(
+  'where order limit for lock into on in via set as join left right inner cross group returning from using consistent with union fetch force use'.split(
     ' ',
   );
 const UNITS = ['second', 'minute', 'hour', 'day'].flatMap((unit) => [unit, `${unit}s`]);
@@ -48,6 +48,10 @@ const CLOCKS = [
   'transaction_timestamp',
   'unix_timestamp',
   'curdate',
+  'date_add',
+  'date_sub',
+  'date_trunc',
+  'timezone',
 ];
 
 export class Parser implements ExpressionReader {
@@ -226,6 +230,7 @@ export class Parser implements ExpressionReader {
     }
     const bound = tokens.take('at most', 'at least', 'exactly');
     if (bound) return apply(({ 'at most': '<=', 'at least': '>=', exactly: '=' } as const)[bound], left, this.times());
+    if (tokens.take('= any ( array [')) return this.membership(left, '] )');
     const range = tokens.take('between', 'not between', 'in (', 'not in (');
     if (range) {
       const isWithin = range.endsWith('(') ? this.membership(left) : this.between(left);
@@ -256,12 +261,13 @@ export class Parser implements ExpressionReader {
     return apply('and', this.compare('>=', left, low), this.compare('<=', left, this.sum()));
   }
 
-  private membership(item: Expression): Expression {
+  private membership(item: Expression, end = ')'): Expression {
+    if (end !== ')') this.use('= any');
     const { tokens } = this;
     const isAmong = tokens.take('select')
       ? this.among(item, this.select().query)
       : tokens.list(() => this.equals(item, this.sum())).reduce((one, other) => apply('or', one, other));
-    tokens.expect(')');
+    tokens.expect(end);
     return isAmong;
   }
 
@@ -360,7 +366,9 @@ export class Parser implements ExpressionReader {
       tokens.expect(')');
       return this.nested('exists', query);
     }
-    if (tokens.take('case')) return this.cases();
+    if (tokens.take('case')) return this.cases(tokens.sees('when') ? undefined : this.sum());
+    if (this.isSql && tokens.peek(1)?.kind !== 'symbol' && tokens.take('binary'))
+      return (this.use('binary'), cast(this.primary(), { kind: 'text' }));
     if (this.time()) return constant(CLOCK_TIME);
     if (tokens.peek()?.kind === 'symbol' || tokens.sees('where', 'from', 'and')) tokens.fail();
     const token = tokens.next();
@@ -381,6 +389,7 @@ export class Parser implements ExpressionReader {
     if (tokens.sees(...CLOCKS) && !this.column(tokens.peek()!.value)) {
       tokens.next();
       if (tokens.take('(')) tokens.position = (tokens.find(')') ?? tokens.fail()) + 1;
+      if (tokens.take('at time zone')) tokens.next();
       return true;
     }
     const isInterval = tokens.sees('interval') && !this.column('interval');
@@ -434,15 +443,15 @@ export class Parser implements ExpressionReader {
     return constant(value);
   }
 
-  private cases(): Expression {
+  private cases(subject: Expression | undefined): Expression {
     if (!this.tokens.take('when')) {
       const otherwise = this.tokens.take('else') ? this.expression() : constant(null);
       this.tokens.expect('end');
       return otherwise;
     }
-    const condition = this.expression();
+    const condition = subject ? this.equals(subject, this.sum()) : this.expression();
     this.tokens.expect('then');
-    const results = [this.expression(), this.cases()];
+    const results = [this.expression(), this.cases(subject)];
     return typed(apply('if', condition, ...results), commonType(results));
   }
 

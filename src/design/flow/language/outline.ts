@@ -37,17 +37,20 @@ export function splitAt(text: string, pattern: RegExp): readonly [before: string
 export const indentOf = ({ text }: SourceLine): number => text.search(/\S/);
 
 const CLAUSE =
-  /^(?:(?:where|from|values|and|or|returning|order by|group by|limit|offset|using|(?:left |inner )?join|add (?:constraint|column|foreign|unique|primary)|references|on (?:delete|update) (?:cascade|restrict|set|no)|for (?:no key )?(?:update|share)|lock in share|skip locked|nowait|on conflict (?:do|\(.*\))|on duplicate key update|do (?:update|nothing)|condition\w*)(?!\w| *=)|\))/i;
+  /^(?:(?:where|from|values|and|or|returning|order by|group by|limit|offset|using|(?:left |inner )?join|add (?:constraint|column|foreign|unique|primary)|references|on (?:delete|update) (?:cascade|restrict|set|no)|for (?:no key )?(?:update|share)|lock in share|skip locked|nowait|on conflict(?: do| ?\(.*\)| on constraint|$)|fetch first|on duplicate key update|do (?:update|nothing)|condition\w*)(?!\w| *=)|\))/i;
 
 function continues(before: string, line: string): boolean {
   if (/^(?:finally|always|sometimes):/i.test(line)) return false;
   const bare = unquoted(before);
   if (
     bare.split('(').length > bare.split(')').length ||
-    /(?:,|\b(?:and|or|where|set|select|from|values|returning))$/i.test(bare)
+    /(?:,|\b(?:and|or|where|set|select|from|(?<!default )values|returning|order by|limit|(?<=^ *)(?:update|delete|insert into)))$/i.test(
+      bare,
+    )
   )
     return true;
   if (/(?:^ *|= ?)with [\w~]+ as (?:materialized )?\(~*\)$/i.test(masked(before))) return true;
+  if (line.startsWith('(')) return /^ *(?:create table|table|insert)\b/i.test(bare);
   if (/^set\b/i.test(line)) return /\bupdate(?: [\w.`~]+){0,3}$/i.test(bare);
   return /^select\b/i.test(line) ? /insert (?:ignore )?into [\w.`~]+ ?(?:\([^)]*\))?$/i.test(bare) : CLAUSE.test(line);
 }

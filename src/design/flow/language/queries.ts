@@ -113,8 +113,11 @@ function readSortKey(parser: ExpressionReader, scope: number): SortKey {
 
 function readLimit(parser: ExpressionReader): number | undefined {
   const { tokens } = parser;
-  if (!tokens.take('limit')) return undefined;
+  const word = tokens.take('limit', 'fetch first');
+  if (!word) return undefined;
   const limit = parser.count();
+  if (word !== 'limit') parser.use('fetch first');
+  if (word !== 'limit') tokens.expect('rows only', 'row only');
   if (limit === 0) throw new UserError('"limit 0" finds nothing.', 'Write "limit 1".');
   if (tokens.take('offset') && parser.count() > 0) tokens.fail();
   return limit;

@@ -19,6 +19,8 @@ const READS_VALUE: ReadonlySet<string> = new Set([
   'zincrby',
 ]);
 
+const VARIADIC: ReadonlySet<string> = new Set(['del', 'unlink', 'sadd', 'srem', 'hset', 'hdel']);
+
 /** @param target the variable for the reply */
 export function compileRedis(out: Emitter, text: string, target: string | undefined): void {
   const parser = out.parser(text);
@@ -35,7 +37,8 @@ export function compileRedis(out: Emitter, text: string, target: string | undefi
     if (parser.tokens.peek()) compileRedis(out, `watch ${parser.tokens.rest}`, undefined);
     return;
   }
-  parser.tokens.end();
+  const more = VARIADIC.has(name) && parser.tokens.rest;
+  if (!more) parser.tokens.end();
   const reply: Expression = { kind: 'variable', index: out.define('_reply') };
   const declared = name.startsWith('z')
     ? sortedSetOf(out.assembly, written, table.box)
@@ -47,6 +50,15 @@ export function compileRedis(out: Emitter, text: string, target: string | undefi
       ? apply('not', apply('is', reply, constant(null)))
       : apply('>', reply, constant(0));
     out.emit({ kind: 'assign', index: ROWS, value: apply('if', isFound, constant(1), constant(0)) });
+  }
+  if (more) {
+    // The other keys or members are part of the same step, and the replies add up.
+    const sum: Expression = { kind: 'variable', index: out.define(`_sum${out.instructions.length}`) };
+    out.emit({ kind: 'assign', index: sum.index, value: reply });
+    const box = out.assembly.boxes.get(table.box)!.id;
+    out.expand(() => compileRedis(out, `${box} ${name} ${command.name === 'del' ? '' : written} ${more}`, '_reply'));
+    out.assign('_reply', apply('+', sum, reply));
+    out.assign('rows', reply);
   }
   const variable = target ?? (name === 'get' && /^\w+$/.test(written) ? written.toLowerCase() : undefined);
   out.assign(variable, reply);

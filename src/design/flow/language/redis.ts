@@ -43,6 +43,7 @@ const SYNTAX: Readonly<Record<string, Syntax>> = {
   ),
   set: { command: 'set', operands: ['value'], options: ['nx', 'xx', 'get', 'keepttl'] },
   setex: { command: 'set', operands: ['ttl', 'value'] },
+  psetex: { command: 'set', operands: ['ttl', 'value'], implied: ['px'] },
   getset: { command: 'set', operands: ['value'], implied: ['get'] },
   incrby: { command: 'incr', operands: ['value'] },
   decrby: { command: 'decr', operands: ['value'] },
@@ -85,6 +86,7 @@ export interface Caller {
   /** The variable or parameter of this name. */
   lookUp(name: string): Expression | undefined;
   resolve(name: string, parser: Parser): Expression;
+  assume?(message: string): void;
 }
 
 /**
@@ -153,7 +155,6 @@ export function readRedisCommand(caller: Caller, parser: Parser): RedisCall | un
   const { name, place } = takeCommand(tokens, caller.assembly) ?? {};
   if (name === undefined) return undefined;
   const syntax = SYNTAX[name]!;
-  const { form } = tokens;
   tokens.form = [
     name,
     'KEY',
@@ -166,7 +167,6 @@ export function readRedisCommand(caller: Caller, parser: Parser): RedisCall | un
   const { command, operands } = reader.rest();
   if (isEnclosed) tokens.expect(')');
   const box = tokens.peek(2) === undefined && tokens.take('in', 'from', 'on') && tokens.name();
-  tokens.form = form;
   return {
     name,
     written,
@@ -248,7 +248,13 @@ class OperandReader {
   private value(): Expression {
     const { tokens } = this.parser;
     const isLeftOut = this.syntax.command.startsWith('set') && (!tokens.peek() || tokens.sees(')', 'nx', 'ex', 'px'));
-    return isLeftOut ? constant(1) : this.parser.sum();
+    if (isLeftOut) return constant(1);
+    const { kind, value } = tokens.peek() ?? tokens.fail();
+    const isAlone = tokens.peek(1)?.kind !== 'symbol' && !['true', 'false', 'null', 'now'].includes(value);
+    if (kind !== 'name' || !isAlone || !this.caller.assume || this.caller.lookUp(value)) return this.parser.sum();
+    const word = tokens.word();
+    this.caller.assume(`No variable is called ${word}, so this is the text '${word}'.`);
+    return constant(word);
   }
 
   private flags(): void {

@@ -1,10 +1,11 @@
 /** Sorts a flow's lines into its setup, its operations and its invariants, and reads the operations' headings. */
 import { UserError } from '../../../shared/util/user-error.ts';
 import type { Value } from '../engine/values.ts';
+import { constantOf } from './constants.ts';
 import type { Emitter } from './emitter.ts';
 import { INVARIANT } from './invariants.ts';
 import { indentOf, joined, masked, OPENER, splitAt, type SourceLine } from './outline.ts';
-import { constantOf, DECLARATION } from './schema.ts';
+import { DECLARATION } from './schema.ts';
 
 export interface Section extends SourceLine {
   readonly body: SourceLine[];

@@ -8,6 +8,7 @@ import { apply, constant, OUTSIDE, quoted, type Assembly } from './assembly.ts';
 import { ROW_COUNT, type Emitter } from './emitter.ts';
 import { splitAt } from './outline.ts';
 import { keyOf } from './redis.ts';
+import { bindPlaceholders } from './sql.ts';
 
 const KEY =
   /[,(]? ?(?:with |using )?\b(?:idempotency[ _-]?|dedup\w*[ _-]?)?(?:key|(?<=dedup\w*[ _-]?)id)\b ?(?:=|: )? ?/i;
@@ -123,14 +124,15 @@ export function compilePublish(out: Emitter, text: string): void {
 }
 
 export const ADVISORY_LOCK =
-  /^(?:select )?(pg_(?:try_)?advisory_(?:xact_)?(?:un)?lock|get_lock|release_lock) ?\((.+)\)$/i;
+  /^(?:select )?(pg_(?:try_)?advisory_(?:xact_)?(?:un)?lock|get_lock|release_lock) ?\((.+)\)(?: as (\w+))?$/i;
 export const NAMED_LOCK =
   /^(?:redis )?(lock|unlock|(?:acquire|release)(?: redis)?(?: lock)?) (?!table )(\S+?)(?: (?:in|on) (\w+))?(?:,? (?:with )?(?:ttl|ex|for) ?\w* ?\w*)?$/i;
 
 export function compileLock(out: Emitter, text: string, target: string | undefined): void {
   const { boxes } = out.assembly;
   const isAdvisory = ADVISORY_LOCK.test(text);
-  const [, verb = '', written = '', place] = (isAdvisory ? ADVISORY_LOCK : NAMED_LOCK).exec(text)!;
+  const [, verb = '', written = '', last] = (isAdvisory ? ADVISORY_LOCK : NAMED_LOCK).exec(text)!;
+  const [place, alias] = isAdvisory ? [undefined, last?.toLowerCase()] : [last];
   const able = boxes.fitting('lock', out.service).filter(({ kind }) => !isAdvisory || kind === 'database');
   const box = place ? able.find((each) => each === boxes.named(place)) : able[0];
   if (!box)
@@ -139,6 +141,7 @@ export function compileLock(out: Emitter, text: string, target: string | undefin
       able.length > 0 ? `Use ${quoted(able.map(({ id }) => id))}.` : 'Draw one that can.',
     );
   const parser = out.parser(written);
+  bindPlaceholders(out, parser);
   const operands = isAdvisory ? parser.tokens.list(() => parser.expression()) : [keyOf(written, out, parser)];
   if (isAdvisory) parser.tokens.end();
   const [name, patience] = /^pg_/i.test(verb)
@@ -155,5 +158,5 @@ export function compileLock(out: Emitter, text: string, target: string | undefin
     lasts: /xact/i.test(verb) ? 'transaction' : box.kind === 'database' ? 'session' : 'lease',
   });
   if (!/try/i.test(verb) && seconds !== 0) out.when(out.expression('rows = 0'), () => out.emit({ kind: 'wait' }));
-  out.assign(target, ROW_COUNT);
+  out.assign(target ?? alias, ROW_COUNT);
 }

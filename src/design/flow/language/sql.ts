@@ -1,12 +1,12 @@
 /** Compiles select, insert, update and delete. */
 import { UserError } from '../../../shared/util/user-error.ts';
+import { traitsOf } from '../capabilities.ts';
 import { uniqueKeysOf } from '../engine/constraints.ts';
 import { expressionsOf, within } from '../engine/liveness.ts';
 import type { Assignment, Conflict, Expression, Query, Statement, Table } from '../engine/program.ts';
 import { CLOCK_TIME } from '../engine/values.ts';
-import { traitsOf } from '../capabilities.ts';
 import { readsStale, writesStale } from '../stores.ts';
-import { apply, constant } from './assembly.ts';
+import { apply, constant, type Assembly } from './assembly.ts';
 import { ROW_COUNT, type Emitter } from './emitter.ts';
 import type { Parser } from './expressions.ts';
 import { splitAt, unquoted } from './outline.ts';
@@ -79,11 +79,27 @@ export function compileSql(out: Emitter, written: string, targets: readonly stri
  * Gives the placeholders the values after "using", or else the heading's parameters.
  * @returns the position of that "using"
  */
-function bindPlaceholders(out: Emitter, parser: Parser): number | undefined {
+export function bindPlaceholders(out: Emitter, parser: Parser): number | undefined {
   const { tokens } = parser;
   const last = tokens.all.findLastIndex(({ kind }) => kind === 'placeholder');
   if (last < 0) return undefined;
   const using = tokens.all.findLastIndex(({ kind, value }) => kind === 'name' && value === 'using');
+  // Rails logs the values as [["id", 1], ["LIMIT", 1]].
+  const logged = tokens.all.findIndex(
+    ({ value }, at) => at > last && value === '[' && tokens.all[at + 1]?.value === '[',
+  );
+  if (logged >= 0) {
+    const pair = (): Expression => {
+      tokens.expect('[');
+      tokens.name();
+      tokens.expect(',');
+      const value = parser.sum();
+      tokens.expect(']');
+      return value;
+    };
+    parser.bound = tokens.at(logged + 1, () => tokens.list(pair));
+    return logged;
+  }
   if (using > last) {
     parser.bound = tokens.at(using + 1, () => {
       const values = tokens.list(() => parser.sum());
@@ -191,15 +207,19 @@ export function parseInsert(parser: Parser, { assembly }: Emitter): readonly (St
   parser.isSql = true;
   parser.box = table.box;
   if (ignores) parser.use('insert ignore');
+  const alias = tokens.take('as') && tokens.name();
   const columns = tokens.sees('(')
     ? tokens.enclosed(() => tokens.list(() => columnOf(table, tokens.name())))
     : undefined;
   const { rows, where } = parseRows(parser);
-  parser.scopes.push({ table }, { table, alias: tokens.take('as') ? tokens.name() : 'excluded', isExcluded: true });
+  parser.scopes.push(
+    { table, alias },
+    { table, alias: tokens.take('as') ? tokens.name() : 'excluded', isExcluded: true },
+  );
   const onConflict =
     ignores || tokens.take('if not exists')
       ? { set: [], ignoresErrors: ignores !== undefined }
-      : parseConflict(parser, table);
+      : parseConflict(parser, table, assembly);
   parser.scopes.pop();
   const query = { ...queryOn(table, 0, undefined), where };
   return rows.map((row) => {
@@ -222,7 +242,8 @@ function parseRows(parser: Parser): {
   const { tokens } = parser;
   const row = (): (Expression | undefined)[] =>
     tokens.list(() => (tokens.take('default') ? undefined : parser.expression()));
-  const isSelect = tokens.expect('values', 'select') === 'select';
+  if (tokens.take('default values')) return { rows: [[]], where: undefined };
+  const isSelect = tokens.expect('values', 'value', 'select') === 'select';
   if (isSelect && tokens.find('from') !== tokens.find('from dual')) {
     const { query } = parser.select();
     const values = query.outputs.map((output): Expression => ({
@@ -237,15 +258,17 @@ function parseRows(parser: Parser): {
   };
 }
 
-function parseConflict(parser: Parser, table: Table): Conflict | undefined {
+function parseConflict(parser: Parser, table: Table, { constraints }: Assembly): Conflict | undefined {
   const { tokens } = parser;
   const form = tokens.take('on duplicate key update', 'on conflict');
   if (!form) return undefined;
   parser.use(form);
   if (form !== 'on conflict') return { set: parseAssignments(parser, table), countsTwice: true };
-  const columns = tokens.sees('(')
-    ? tokens.enclosed(() => tokens.list(() => columnOf(table, tokens.name())))
-    : undefined;
+  const name = tokens.take('on constraint') && tokens.name();
+  const named = name === `${table.name}_pkey` ? table.key : constraints.get(name ?? '');
+  if (name && !named)
+    throw new UserError(`There is no unique constraint "${name}".`, 'List its columns: on conflict (a, b)');
+  const columns = tokens.sees('(') ? tokens.enclosed(() => tokens.list(() => columnOf(table, tokens.name()))) : named;
   const isTarget = (key: readonly number[]): boolean =>
     key.length === columns!.length && key.every((each) => columns!.includes(each));
   if (columns && !uniqueKeysOf(table).some((key) => isTarget(key.columns))) {

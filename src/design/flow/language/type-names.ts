@@ -63,7 +63,7 @@ function readElementType(
   const created = enums.get(tokens.peek()?.value.toLowerCase().split('.').at(-1) ?? '');
   if (created) return (tokens.next(), { kind: 'opaque', labels: created });
   const [kind, ...names] = KINDS.find(([, ...each]) => tokens.sees(...each)) ?? [];
-  if (!kind) return undefined;
+  if (!kind || tokens.sees('character set')) return undefined;
   const name = tokens.expect(...names);
   if (name === 'enum')
     return { kind, labels: tokens.enclosed(() => tokens.list(() => tokens.next().value)), isCaseless: isMySql };
@@ -89,7 +89,9 @@ function readElementType(
       const length = size ?? (name === 'char' || name === 'character' ? 1 : undefined);
       return { kind, isCaseless: isMySql && name !== 'varbinary', ...(length !== undefined && { length }) };
     }
+    case 'time':
+      return name === 'date' ? { kind, length: DATE_LENGTH } : { kind, scale: size ?? (isMySql ? 0 : 6) };
     default:
-      return name === 'date' ? { kind, length: DATE_LENGTH } : { kind };
+      return { kind };
   }
 }

@@ -80,3 +80,24 @@ describe('an anomaly at read committed, repeatable read and serializable:', () =
         );
       });
 });
+
+/** As in the tests read-write-unique, -2 and -4 of PostgreSQL's isolation suite. */
+describe('two serializable inserts of one key in PostgreSQL', () => {
+  const INSERT = 'insert into t values (4, 0)';
+  const errorsOf = (...transactions) => {
+    const outcomes = [...modelOutcomes('PostgreSQL', { level: 'serializable', transactions })];
+    // Only those in which the loser hasn't seen the winner's row.
+    const overlapping = outcomes.filter((outcome) => !outcome.includes('found'));
+    return [...new Set(overlapping.flatMap((outcome) => outcome.match(/duplicate|serialization/g)))];
+  };
+
+  for (const read of ['id = 4', 'id > 3'].map(
+    (test) => `x = select case when count(*) > 0 then 'found' end from t where ${test}`,
+  )) {
+    it(`fail to serialize if both have read: ${read}`, () =>
+      assert.deepEqual(errorsOf([read, INSERT], [read, INSERT]), ['serialization']));
+
+    it(`are a duplicate if one hasn't read: ${read}`, () =>
+      assert.deepEqual(errorsOf([read, INSERT], [INSERT]), ['duplicate']));
+  }
+});

@@ -1,0 +1,28 @@
+/** Values that are known before a run. */
+import { UserError } from '../../../shared/util/user-error.ts';
+import { stored } from '../engine/column-types.ts';
+import { lastSerialOf } from '../engine/evaluate.ts';
+import { FUNCTIONS } from '../engine/functions.ts';
+import type { Expression } from '../engine/program.ts';
+import { NotModeled, type Value } from '../engine/values.ts';
+
+/**
+ * Evaluates a constant expression.
+ * @param id what a generated ID stands for
+ * @throws UserError if it isn't known before a run
+ */
+export function constantOf(expression: Expression, id?: string): Value {
+  if (expression.kind === 'value') return expression.value;
+  if (expression.kind === 'serial') return lastSerialOf(expression.table, expression.column) + 1;
+  if (expression.kind === 'fact' && id !== undefined) return id;
+  try {
+    if (expression.kind === 'cast') return stored(expression.type, constantOf(expression.operand, id));
+    if (expression.kind === 'apply') {
+      const [first = null, second = null, third = null] = expression.operands.map((each) => constantOf(each, id));
+      return FUNCTIONS[expression.name](first, second, third);
+    }
+  } catch (error) {
+    if (!(error instanceof NotModeled)) throw error;
+  }
+  throw new UserError('This value has to be known before any request runs.', 'Write a number or a text.');
+}

@@ -1,0 +1,152 @@
+/** Turns the result of a search into a verdict, which says no more than the search has covered. */
+import type { FlowProblem, FlowReport } from '../../shared/contract/flow-report.ts';
+import { DAMAGE_KINDS } from '../../shared/contract/flow.ts';
+import { NO_EFFECT } from './effect-text.ts';
+import { plainRun, type Counterexample, type FlowResult } from './engine/check.ts';
+import type { NotModeled } from './engine/values.ts';
+import { explanationsOf, tellFlaw } from './explanations.ts';
+import type { Flaw } from './judges.ts';
+import type { Remark } from './language/assembly.ts';
+import type { Runnable } from './runnable.ts';
+import { isMySql, isOtherSql, isRelative } from './stores.ts';
+import { probeOf, storyOf } from './story.ts';
+import { terminalsOf } from './terminals.ts';
+import { vacuityOf } from './vacuity.ts';
+import { tellBounds, tellFaults, tellRepairs, tellStates } from './wording.ts';
+
+const NOTHING = { details: [], problems: [], failure: null };
+
+export const MISSING: FlowReport = { ...NOTHING, verdict: 'missing', summary: 'The flow has no steps yet.' };
+
+const OTHER_SQL_REMEDY =
+  'To get a result, replace that name in the label with "PostgreSQL" or "MySQL", whichever isolation you rely on.';
+
+export const invalid = (problems: readonly FlowProblem[]): FlowReport => ({
+  ...NOTHING,
+  verdict: 'invalid',
+  summary: problems[0]!.message,
+  problems,
+});
+
+const undecided = (summary: string): FlowReport => ({
+  ...NOTHING,
+  verdict: 'undecided',
+  summary: `Undecided: ${summary}`,
+});
+
+function beyondModel({
+  message,
+  remedy = 'Test this flow on your database.',
+  line,
+}: Pick<NotModeled, 'message' | 'remedy' | 'line'>): FlowReport {
+  const report = undecided(`${message}, which the checker doesn't model. ${remedy}`);
+  return line === undefined
+    ? report
+    : { ...report, notes: [{ message: `No verdict, because here ${message}.`, line }] };
+}
+
+export function reportOnFailure(counterexample: Counterexample<Flaw>, runnable: Runnable): FlowReport {
+  const { damage, events } = counterexample;
+  const terminals = terminalsOf(events, runnable);
+  const notes = located(runnable.assumptions);
+  return {
+    verdict: 'unsafe',
+    summary: tellFlaw(damage, runnable),
+    details: explanationsOf(counterexample, runnable),
+    problems: [],
+    ...(notes.length > 0 && { notes }),
+    failure: {
+      probe: probeOf(counterexample, runnable),
+      damage: DAMAGE_KINDS.find((kind) => kind === damage?.kind) ?? null,
+      story: storyOf(events, runnable),
+      ...(terminals && { terminals }),
+    },
+  };
+}
+
+/** Each remark once, in the order of the lines. */
+function located(remarks: readonly Remark[]): FlowProblem[] {
+  const all = remarks.flatMap(({ message, line }) => (line === undefined ? [] : { message, line }));
+  return [...new Map(all.map((each) => [`${each.line} ${each.message}`, each])).values()].toSorted(
+    (one, other) => one.line - other.line,
+  );
+}
+
+/** Whether a statement runs in this box. Shorthand steps name their isolation themselves. */
+function isUsed(box: string, { program, translation }: Runnable): boolean {
+  const instructions = program.operations.flatMap((operation) => operation.instructions);
+  return !translation && instructions.some((each) => 'query' in each && each.query.table.box === box);
+}
+
+/** @param isOwn whether the flow's author has chosen the faults */
+export function reportOn(result: FlowResult<Flaw>, runnable: Runnable, isOwn: boolean): FlowReport {
+  const { effect, program, notModeled, boxes } = runnable;
+  const { verdict } = result;
+  if (verdict === 'unsafe') return reportOnFailure(result.counterexample, runnable);
+  const otherSql = boxes.all.find((box) => isOtherSql(box) && isUsed(box.id, runnable));
+  if (otherSql)
+    return beyondModel({
+      message: `${boxes.label(otherSql.id)} has isolation rules of its own`,
+      remedy: OTHER_SQL_REMEDY,
+      line: undefined,
+    });
+  if (notModeled[0]) return beyondModel(notModeled[0]);
+  if (verdict === 'undecided' && result.gap) return beyondModel(result.gap);
+  const clients = program.requests.filter(({ operation }) => program.operations[operation]!.trigger.kind === 'request');
+  const requests = Math.max(...clients.map(({ group }) => clients.filter((each) => each.group === group).length));
+  const bounds = { requests, faults: effect.faults.filter((each) => each === 'race' || result.applied.has(each)) };
+  const covered = [
+    `Searched ${tellStates(result.states)}, with these faults: ${tellFaults({ faults: effect.faults.filter((each) => result.applied.has(each)) })}.`,
+  ];
+  if (verdict === 'undecided') {
+    const partly = result.faults > 0 ? [`It found no failure for ${tellBounds(bounds, result.faults - 1)}.`] : [];
+    const remedy =
+      'Check each kind of fault in a flow of its own, or with fewer requests. A pass then covers only those.';
+    return {
+      ...undecided(`the search stopped at its limit of ${tellStates(result.states)}.`),
+      details: [...partly, remedy],
+    };
+  }
+  const findings = runnable.translation ? [] : vacuityOf(program, runnable.invariants, result.coverage);
+  const notes = located([...runnable.assumptions, ...findings]);
+  const fatal = findings.find(({ isFatal }) => isFatal);
+  const isUnchallenged =
+    isOwn &&
+    runnable.invariants.length > 0 &&
+    result.applied.size === 0 &&
+    effect.faults.length < NO_EFFECT.faults.length &&
+    effect.faults.some((fault) => fault !== 'race');
+  const relatives = boxes.all.filter((box) => isRelative(box) && isUsed(box.id, runnable));
+  const details = [
+    ...covered,
+    ...relatives.map(
+      (box) =>
+        `${boxes.label(box.id)} was checked by ${isMySql(box) ? 'MySQL' : 'PostgreSQL'}'s rules, from which it may differ.`,
+    ),
+  ];
+  const passed = {
+    ...NOTHING,
+    details,
+    example: storyOf(plainRun(program), runnable),
+    ...(notes.length > 0 && { notes }),
+  };
+  if (fatal)
+    return {
+      ...passed,
+      verdict: 'undecided',
+      summary: `Undecided: nothing that could break "${runnable.invariants.find(({ line }) => line === fatal.line)!.text}" ever happened.`,
+    };
+  if (isUnchallenged)
+    return {
+      ...passed,
+      verdict: 'undecided',
+      summary: `Undecided: none of its faults (${tellFaults(effect)}) can strike in this flow.`,
+    };
+  if (verdict === 'safe') return { ...passed, verdict, summary: `Safe for ${tellBounds(bounds)}.` };
+  return {
+    ...passed,
+    verdict,
+    summary: `Eventually right for ${tellBounds(bounds)}.`,
+    details: [tellRepairs(result.repairs), ...details],
+  };
+}
