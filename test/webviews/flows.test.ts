@@ -40,7 +40,6 @@ describe('the flow on the whiteboard', () => {
     await verdict('No run takes the branch "if rows > 5".');
     await page.getByText('Line 3: No run takes the branch').waitFor();
     assert.equal(await page.locator('[data-note]').textContent(), 'if rows > 5 return 500');
-    await page.screenshot({ path: '/tmp/flows/shot.png' });
     await panel.audit();
   });
 

@@ -10,10 +10,10 @@ import { Explorer } from './engine/explorer.ts';
 import { fullSearch } from './engine/search.ts';
 import { tellFlaw } from './explanations.ts';
 import type { Flaw } from './judges.ts';
+import { withMoreRequests, type Searched } from './more-requests.ts';
 import { prepare } from './prepare.ts';
 import { invalid, MISSING, reportOn } from './report.ts';
-import type { Preparation, Runnable } from './runnable.ts';
-import { unreachedIn } from './vacuity.ts';
+import type { Runnable } from './runnable.ts';
 
 export interface ExaminedFlow {
   /** Where it begins in the drawing, from 0. */
@@ -95,50 +95,24 @@ function examine(
     return prepared.kind === 'no steps' ? MISSING : invalid([{ message: NO_GOAL, line: block.firstLine }]);
   const warnings = reading.problems.map(({ message, line }) => ({ message, line }));
   const first = worstOf(prepared.variants, limits);
-  const { runnable, result } = withMoreRequests(first, (extra) => prepare(block, boxes, asked, extra), limits);
-  const report = reportOn(result, runnable, asked === undefined);
+  const searchWith = (extra: ReadonlyMap<string, number>): Searched | undefined => {
+    const more = prepare(block, boxes, asked, extra);
+    return more.kind === 'ready'
+      ? worstOf(more.variants, { ...limits, states: Math.min(limits.states, MAX_SIDE_STATES) })
+      : undefined;
+  };
+  const { runnable, result, remarks = [] } = withMoreRequests(first, searchWith);
+  const report = reportOn(
+    result,
+    { ...runnable, assumptions: [...runnable.assumptions, ...remarks] },
+    asked === undefined,
+  );
   const variants = runnable === first.runnable ? prepared.variants : [runnable];
   const faults =
     report.verdict === 'undecided' ? [] : runnable.effect.faults.map(resultsByFault(variants, result, limits));
   const more =
-    runnable === first.runnable
-      ? []
-      : ['With fewer requests, no run reaches a limit that the flow tests, so the checker added some.'];
+    runnable === first.runnable ? [] : ['The checker added requests, since fewer never get past a limit of this flow.'];
   return { ...report, details: [...report.details, ...more], faults, ...(warnings.length > 0 && { warnings }) };
-}
-
-interface Searched {
-  readonly runnable: Runnable;
-  readonly result: FlowResult<Flaw>;
-}
-
-/**
- * Two requests can't oversell two seats. While no run reaches a limit, its operation gets another request, unless its
- * heading has a count. An invariant that was written for fewer requests breaks even if they take turns, and that
- * doesn't count.
- */
-function withMoreRequests(
-  first: Searched,
-  prepareWith: (extra: ReadonlyMap<string, number>) => Preparation,
-  limits: FlowLimits,
-): Searched {
-  const unreached = ({ runnable, result }: Searched): readonly string[] =>
-    unreachedIn(runnable.program, result.coverage).flatMap(({ isLimit, operation }) =>
-      isLimit && runnable.uncounted.has(operation) ? operation : [],
-    );
-  const extra = new Map<string, number>();
-  let best = first;
-  for (let last = first; last.result.verdict === 'safe' && unreached(last)[0] !== undefined;) {
-    const [operation] = unreached(last) as [string];
-    const prepared = prepareWith(extra.set(operation, (extra.get(operation) ?? 0) + 1));
-    if (prepared.kind !== 'ready') break;
-    last = worstOf(prepared.variants, { ...limits, states: Math.min(limits.states, MAX_SIDE_STATES) });
-    const { result } = last;
-    if (result.verdict === 'unsafe')
-      return result.counterexample.needsRace || result.counterexample.events.some(({ fault }) => fault) ? last : best;
-    if (result.verdict === 'safe' && unreached(last).length < unreached(best).length) best = last;
-  }
-  return best;
 }
 
 function worstOf(variants: readonly Runnable[], limits: FlowLimits): Searched {

@@ -1,7 +1,7 @@
 /** A flow without a drawing: its statements, and a line such as "store: PostgreSQL" that names the boxes. */
 import { UserError } from '../../shared/util/user-error.ts';
 
-const STORES = /^\s*(?:(?:--|#|\/\/)\s*)?stores?\s*:(.*)$/i;
+const STORES = /^\s*(?:(?:--|#|\/\/)\s*)?stores?\s*:\s*(\S.*?)\s*$/i;
 
 /** Whether the text is a flow's statements by themselves. */
 export const isStandalone = (text: string): boolean =>

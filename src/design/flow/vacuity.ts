@@ -44,6 +44,7 @@ export function vacuityOf(program: Program, invariants: readonly Invariant[], co
     })),
     ...idleWrites(program, coverage),
     ...lastingLeases(program, coverage, own[0]?.line),
+    ...own.flatMap(nullComparisons),
     ...own.flatMap((invariant) => unknownNames(invariant, program, coverage)),
     ...idle.map(({ line }) => ({
       line: line!,
@@ -75,6 +76,14 @@ function lastingLeases(program: Program, coverage: Coverage, line: number | unde
   return lease && line !== undefined
     ? [{ line, message: `The key ${lease[0]} never expires in these runs. Add the fault "lock expiry".` }]
     : [];
+}
+
+function nullComparisons({ condition, line }: Invariant): readonly Finding[] {
+  const isNull = (each: Expression): boolean => each.kind === 'value' && each.value === null;
+  const comparesNull = within(condition).some(
+    (each) => each.kind === 'apply' && each.name === '=' && each.operands.some(isNull),
+  );
+  return comparesNull ? [{ line: line!, message: 'In SQL, no row equals null. Write "is null".', isFatal: true }] : [];
 }
 
 function isUntouched({ condition, tables }: Invariant, program: Program, coverage: Coverage): boolean {
