@@ -20,8 +20,9 @@ import {
 import { within } from './liveness.ts';
 import type { Expression, Query, RowMode, Table } from './program.ts';
 import type { RowAccess } from './row-access.ts';
-import { locksGaps } from './row-locks.ts';
+import { locksGaps, rivalsOf } from './row-locks.ts';
 import type { IndexRange, Row } from './slots.ts';
+import type { RowLock } from './world.ts';
 
 interface Plan {
   readonly index: number;
@@ -43,12 +44,45 @@ interface Entry {
 /** A locking read, or the search of an update or a delete. */
 export function lockLatest(access: RowAccess, query: Query, isExclusive: boolean): readonly Found[] {
   if (query.key) return lockByKey(access, query, isExclusive ? 'no key update' : 'share');
+  const shortcut = shortcutFor(query);
+  if (shortcut && access.takes('other plan')) return lockLatest(access, shortcut, isExclusive);
   const plan = planFor(access, query);
   const direction = directionOf(query, plan);
   const scan = new Scan(access, query, plan, modeOf(query, plan, isExclusive), direction);
   for (const range of direction === -1 ? plan.ranges.toReversed() : plan.ranges) scan.walk(range);
   // Rows that the index doesn't deliver in order are all locked first, and then sorted.
   return direction === undefined ? access.limited(query, access.sorted(query, scan.found)) : scan.found;
+}
+
+/** For an aggregate of an indexed column, MySQL can skip the nulls, and for "min" or "max" read just one end. */
+function shortcutFor(query: Query): Query | undefined {
+  const { table, where, outputs } = query;
+  const [aggregate, ...others] = new Set(outputs.flatMap(within).filter((each) => each.kind === 'aggregate'));
+  if (
+    !query.isAggregate ||
+    !aggregate ||
+    others.length > 0 ||
+    !['min', 'max', 'count distinct'].includes(aggregate.name)
+  )
+    return undefined;
+  const by = within(aggregate.operand).find((each) => each.kind === 'column');
+  const isPlain = by === aggregate.operand || aggregate.name === 'count distinct';
+  if (
+    !by ||
+    !isPlain ||
+    ![table.key, ...table.indexes.map(({ columns }) => columns)].some((columns) => columns.includes(by.index))
+  )
+    return undefined;
+  const isNull: Expression = { kind: 'apply', name: 'is', operands: [by, { kind: 'value', value: null }] };
+  const isSet: Expression = { kind: 'apply', name: 'not', operands: [isNull] };
+  const rows: Query = {
+    ...query,
+    isAggregate: false,
+    where: where ? { kind: 'apply', name: 'and', operands: [where, isSet] } : isSet,
+  };
+  const isCaseless = table.types[by.index]!.isCaseless === true;
+  const order = [{ by, isDescending: aggregate.name === 'max', isNullFirst: false, isCaseless }];
+  return aggregate.name === 'count distinct' ? { ...rows, limit: undefined } : { ...rows, order, limit: 1 };
 }
 
 function lockByKey(access: RowAccess, query: Query, mode: RowMode): readonly Found[] {
@@ -84,12 +118,11 @@ function planFor(access: RowAccess, query: Query): Plan {
   });
   const unique = plans.find(({ isUnique, isLookup }) => isUnique && isLookup);
   if (unique) return unique;
-  const mayScanAll = !plans[0]!.isNarrowed && !plans.some(({ isLookup }) => isLookup);
+  const hasLookup = plans.some(({ isLookup }) => isLookup);
+  const onlyReads = access.statement.kind === 'select' || query !== access.statement.query;
   const isLikely = (plan: Plan): boolean =>
     plan.isNarrowed ||
-    (mayScanAll &&
-      (plan.index === PRIMARY ||
-        ((access.statement.kind === 'select' || query !== access.statement.query) && isCovering(query, plan)))) ||
+    (!hasLookup && (plan.index === PRIMARY || (onlyReads && isCovering(query, plan)))) ||
     (limit !== undefined && order !== undefined && directionOf(query, plan) !== undefined);
   const likely = plans.filter(isLikely).toSorted((one, other) => Number(other.isNarrowed) - Number(one.isNarrowed));
   if (hasSemiJoin(query.where)) likely.push({ ...plans[0]!, isSemiJoin: true });
@@ -216,6 +249,9 @@ class Scan {
     const { access, query, mode, keepsAll } = this;
     const { transaction } = access;
     if (this.found.some((each) => each.slot === slot)) return;
+    // A subquery in the condition may run before the first row is locked, or after.
+    const isFirst = keepsAll && !this.hasLocked && !access.has(slot, mode) && query === access.statement.query;
+    if (isFirst && access.statement.mayPause && access.takes('other plan')) access.lock(slot, mode, query.ifLocked);
     const row = access.latest(slot);
     const isMatch = access.matches(query, row);
     const isNew = !access.has(slot, mode);
@@ -229,8 +265,22 @@ class Scan {
     const { locks } = transaction;
     const isLocked = access.lock(slot, mode, query.ifLocked);
     if (isLocked && row && isMatch) this.found.push({ slot, row });
-    else if (!keepsAll) transaction.locks = locks;
-    this.hasLocked ||= transaction.locks !== locks;
+    else if (!keepsAll)
+      transaction.locks = locks.filter((lock) => lock.target !== access.awaited?.target || lock.mode !== 'key share');
+    if (access.interruption === 'waits') this.holdEntry(slot);
+    this.hasLocked ||= isNew && access.has(slot, mode);
+  }
+
+  /**
+   * A scan of a secondary index has the entry there while it waits for the row. If the row's owner then deletes it or
+   * changes that column, they deadlock.
+   */
+  private holdEntry(slot: number): void {
+    const { access, plan } = this;
+    const hasEntry = ({ target, mode }: RowLock): boolean =>
+      target === slot && (mode === 'key share' || mode === 'update');
+    const isFree = !rivalsOf(access.env, access.transaction).some(({ locks }) => locks.some(hasEntry));
+    if (plan.index !== PRIMARY && isFree && access.transaction.wants?.target === slot) access.hold(slot, 'key share');
   }
 }
 

@@ -72,7 +72,12 @@ export const CONSTRUCTS = {
   ),
   'locking aggregate': only(
     'MySQL',
-    sql('statement', 'x = select sum(v) from t where {test} for update'),
+    sql(
+      'statement',
+      'x = select max(id) from t for update',
+      'x = select min(v) from t for update',
+      'x = select sum(v) from t where {test} for update',
+    ),
     'Select the rows themselves for update, and use "rows" for their number.',
   ),
   'select exists': sql('statement', 'x = select exists (select 1 from t where {test})'),
