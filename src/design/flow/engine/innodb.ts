@@ -116,7 +116,7 @@ function planFor(access: RowAccess, query: Query): Plan {
       isLookup: ranges !== undefined && ranges.length < 2 && fixes(ranges, 1),
     };
   });
-  const unique = plans.find(({ isUnique, isLookup }) => isUnique && isLookup);
+  const unique = plans.find(({ index, isUnique, isLookup }) => isUnique && (isLookup || index === PRIMARY));
   if (unique) return unique;
   const hasLookup = plans.some(({ isLookup }) => isLookup);
   const onlyReads = access.statement.kind === 'select' || query !== access.statement.query;
