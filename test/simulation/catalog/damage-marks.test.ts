@@ -1,5 +1,6 @@
 /** Views mark damage where there is some, and nowhere else. */
 import assert from 'node:assert/strict';
+import { namesOf } from '../../../src/engine/sim/names.ts';
 import { describeCall } from '../../../src/simulation/catalog/multi-paxos/requests.ts';
 import { sceneOf } from '../../../src/simulation/scenario/compile/compile.ts';
 import { sessionOf } from '../../../src/simulation/scenario/session.ts';
@@ -47,7 +48,7 @@ describe('a read in the log view of Multi-Paxos', () => {
     start,
     end,
   });
-  const answerAfter = (...writes) => describeCall(call('get', 1, 10, 12), writes).text;
+  const answerAfter = (...writes) => describeCall(call('get', 1, 10, 12), writes, namesOf({ nodes: [] })).text;
 
   it('is stale if it misses a confirmed write', () =>
     assert.equal(answerAfter(call('set', 2, 1, 9)), '✗ x = 1, stale'));

@@ -10,6 +10,7 @@ import type { Node } from '../../../../src/engine/sim/node.ts';
 import { Run } from '../../../../src/engine/sim/run.ts';
 import { sceneOf } from '../../../../src/simulation/scenario/compile/compile.ts';
 import { carryOut } from '../../../../src/simulation/scenario/trial.ts';
+import { namesOf } from '../../../../src/engine/sim/names.ts';
 import { formatValue } from '../../../../src/simulation/catalog/multi-paxos/format.ts';
 import { valuesOf } from '../../../../src/simulation/catalog/parameters.ts';
 import { nextPrediction } from '../../../../src/simulation/catalog/kit/predictions.ts';
@@ -184,7 +185,9 @@ const oracles: Readonly<Record<string, Oracle>> = {
         const [chosen] = knowing(now).flatMap(({ name: other, server }) =>
           server.state.role === 'leader' && !before.includes(other) ? [server.log.at(Number(slot))!] : [],
         );
-        return chosen && (formatValue(chosen.value) === value.replace('a no-op', 'no-op') ? 0 : 1);
+        return (
+          chosen && (formatValue(chosen.value, namesOf({ nodes: [] })) === value.replace('a no-op', 'no-op') ? 0 : 1)
+        );
       };
     }
     const before = leadersOf(asked);
