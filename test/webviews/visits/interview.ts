@@ -87,6 +87,12 @@ const scorecard = {
 };
 
 const posing = { ...BLANK_QUESTION, prompt: 'A kiosk', subjects: [{ id: 'hot', title: 'Hot keys' }] };
+const reviewedDive = {
+  ...{ dive: 'retries', title: 'Retries', topic: 'retries', rating: 'weak', ownWords: '' },
+  ...{ answers: [], hints: [], contradictions: [] },
+  comparison: [{ name: 'Backoff', when: 'For short spikes.', topic: 'retries', isChosen: true }],
+  references: [{ title: 'On backoff', url: 'https://example.com/backoff' }, { title: 'A book' }],
+};
 const report = {
   headline: '2 challenges: 1 held and 1 unsolved.',
   caveat: 'The rest is unread.',
@@ -181,6 +187,11 @@ export const interview = script(
     ['then it had no design', { interview: { ...going, isOver: true }, runs: undefined }],
     ['then it had challenges', { report }],
     'audit; click Open the lesson; click Compare answers; audit',
+    [
+      'then one was a deep dive',
+      { report: { ...report, challenges: [{ ...report.challenges[1], dive: 'retries' }] }, dives: [reviewedDive] },
+    ],
+    'click Result; click Show your answers: The slow bank',
     ['then a question is posed', { report: undefined, interview: going, posing }],
     'fill Peak load = 5k; click Hot keys; audit; click Start',
     ['then a model can talk', { posing: undefined, interview: going, ...to(0), ...talk({ said: [] }) }],
