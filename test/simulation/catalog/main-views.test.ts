@@ -1,5 +1,6 @@
 /** What the main views claim about a run. The transcripts of the topics have them at every moment of every scene. */
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import * as v from 'valibot';
 import { MainView } from '../../../src/shared/contract/views/main-view.ts';
 import { sceneOf } from '../../../src/simulation/scenario/compile/compile.ts';
@@ -94,5 +95,28 @@ describe('the race of the enactors', () => {
     const words = await endWith('a-check-at-the-write');
     assert.match(words, /rejects plan 11/);
     assert.doesNotMatch(words, /overwrites|no addresses/);
+  });
+});
+
+describe('the traffic of a design', () => {
+  const textOf = (scene: string) => {
+    const file = new URL(`../../../exercises/core/topics/${scene}`, import.meta.url);
+    return JSON.stringify(readFileSync(file, 'utf8'));
+  };
+  const partitionsOf = async (design: string) => {
+    const { stations } = await viewAfter(`system design ${textOf(design)} until 7s view traffic of db
+      at 1s { users does "load 3x" }`);
+    return stations[1].parts[0].branches;
+  };
+
+  it('puts all writes on one partition if they share a key', async () => {
+    const [hot, ...others] = await partitionsOf('data-modeling/scenarios/by-day.mmd');
+    assert.match(hot.status.text, /throttled/);
+    assert.deepEqual(new Set(others.map(({ load }) => load)), new Set([0]));
+  });
+
+  it('keeps every partition in use and below its limit if they don’t', async () => {
+    for (const { load } of await partitionsOf('data-modeling/scenarios/by-customer.mmd'))
+      assert.ok(load > 0 && load < 1);
   });
 });

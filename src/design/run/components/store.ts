@@ -151,7 +151,7 @@ export class Store extends Station {
   }
 
   /** Requests are made at random, so their times spread them evenly. */
-  private partitionOf(request: Request): number {
+  partitionOf(request: Request): number {
     return (
       (KINDS[this.site.part.box.kind].ignoresKeys ? request.at : this.partitionKeyOf(request)) % this.settings.servers
     );

@@ -16,6 +16,7 @@ import { elementsOfDesign } from './elements.ts';
 import { designParameters, designWith, scaleIn } from './parameters.ts';
 import { preventionOf } from './prevention.ts';
 import { isRoutine, situationOf } from './situation.ts';
+import { trafficOfDesign } from './traffic.ts';
 import { describeBox, fieldsOfDesign } from './view.ts';
 import { wordsOfDesign } from './words.ts';
 
@@ -45,6 +46,9 @@ function simulationOfDesign(text: string, design: Design): SimulationDefinition<
   const parameters = designParameters(design);
   const fields = fieldsOfDesign(plan);
   const properties = goalsOf(design).map(propertyOf);
+  const [p99] = goalsOf(design).flatMap((goal) =>
+    goal.kind === 'latency' && goal.percentile === 99 ? goal.below : [],
+  );
   return defineSimulation<DesignMessage>({
     ...wordsOfDesign(plan, fields),
     type: DESIGN,
@@ -62,6 +66,11 @@ function simulationOfDesign(text: string, design: Design): SimulationDefinition<
       simpler: lighter,
     },
     prevention: preventionOf(design),
+    views: {
+      traffic: (moment) => trafficOfDesign(named, scaleIn(design, moment.values), { kind: 'results' }, moment),
+      latency: (moment) =>
+        trafficOfDesign(named, scaleIn(design, moment.values), { kind: 'latency', goal: p99 }, moment),
+    },
     describeNode: (node, nameOf) => describeBox(plan, fields, node, nameOf),
     isRoutine,
     situation: (moment) => situationOf(named, moment),

@@ -49,7 +49,7 @@ export function stateOf({ settings }: Part, { life, disk, status }: Node<unknown
   };
 }
 
-function lostBy(life: unknown): number {
+export function lostBy(life: unknown): number {
   if (life instanceof Store) return life.state.headless.size;
   return life instanceof Server || life instanceof Cache ? life.state.lost : 0;
 }
