@@ -16,3 +16,6 @@ export function restoreSession(data: unknown, yieldToEventLoop?: YieldToEventLoo
   const saved = readSavedSession(data);
   return resumedSession(simulationOf(saved), saved, yieldToEventLoop);
 }
+
+/** A view as it is after a reload, which forgets what could be undone. */
+export const asRestored = ({ undoes: _, ...view }) => view;

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { MILLISECOND, SECOND } from '../../../src/engine/sim/time.ts';
 import type { Values } from '../../../src/simulation/catalog/kit/definition.ts';
-import { createSession, replayRun, restoreSession } from '../../harness/sessions.ts';
+import { asRestored, createSession, replayRun, restoreSession } from '../../harness/sessions.ts';
 import { endOfJob, STEADY, viewAfter, violated } from './sessions.ts';
 
 const TRANSACTIONS = { transactionsEvery: 150 * MILLISECOND };
@@ -39,7 +39,7 @@ describe('random faults', () => {
       const view = await session.seek({ time: 3 * SECOND });
       const { text } = await session.exportRun({ format: 'run', from: 1, to: 1 });
       const { session: again, deviation } = await replayRun(JSON.parse(text));
-      assert.deepEqual([deviation, await again.snapshot()], [null, view]);
+      assert.deepEqual([deviation, await again.snapshot()], [null, asRestored(view)]);
     });
   }
 
@@ -141,7 +141,7 @@ describe('a run that random faults have broken', () => {
       const view = await endOfJob(session);
       assert.equal(view.job?.outcome?.split('. ')[0], LEFT[type]);
       assert.equal(view.properties.find(({ id }) => id === property)?.violation?.step, view.cursor.step);
-      assert.deepEqual(await restoreSession(session.save()).snapshot(), { ...view, job: null });
+      assert.deepEqual(await restoreSession(session.save()).snapshot(), { ...asRestored(view), job: null });
     });
   }
 });

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { restoreSession } from '../../harness/sessions.ts';
+import { asRestored, restoreSession } from '../../harness/sessions.ts';
 import { twoPhaseSimulation } from '../../../src/simulation/catalog/two-phase-commit/definition.ts';
 import { foundIn } from './searches.ts';
 import { fieldOf, learnerAfter, STEADY, viewAfter } from './sessions.ts';
@@ -41,7 +41,7 @@ describe('the simulation of two-phase commit', () => {
     const values = { ...TWO, transactionsEvery: 100_000 };
     const { session, view } = await learnerAfter('two-phase-commit', values, 'go 0.5; crash p2; restart p2; go 3');
     assert.match(fieldOf(view, P1, 'decided') ?? '', /u2\d committed/);
-    assert.deepEqual(await restoreSession(session.save()).snapshot(), view);
+    assert.deepEqual(await restoreSession(session.save()).snapshot(), asRestored(view));
   });
 });
 

@@ -136,11 +136,11 @@ describe('the explanation of a carried-over run', () => {
   it('names the omitted parts with their reasons, and the nodes that correspond to each other', () => {
     const drops = Array.from({ length: 7 }, (_, index) => at(1_000 * index, { kind: 'drop', message: index } as const));
     const run = recorded('raft', {}, [...drops, at(20_000, { kind: 'command', node: 5, command: 'add n4' })]);
-    const { title, instruction } = tellCarriedOver(run, carryToCounterpart(run, 'multi-paxos'), 'My Raft');
+    const { title, text } = tellCarriedOver(run, carryToCounterpart(run, 'multi-paxos'), 'My Raft');
     assert.equal(title, 'The same faults as in “My Raft”');
     const size = (nodes: string) =>
       `It has ${nodes}, as in that run, and the same values for all parameters that both have, such as the seed.`;
-    assert.deepEqual(instruction.split(/(?<=\.) (?=Each|0 of|Left)/), [
+    assert.deepEqual(text.split(/(?<=\.) (?=Each|0 of|Left)/), [
       size('5 servers and 1 client'),
       'Each node stands for the one in the same position: s1 for n1, s2 for n2, s3 for n3, s4 for n4, s5 for n5.',
       '0 of 8 faults and commands are carried over, at the same times.',
@@ -149,7 +149,7 @@ describe('the explanation of a carried-over run', () => {
     ]);
     const commit = recorded('two-phase-commit');
     assert.equal(
-      tellCarriedOver(commit, carryToCounterpart(commit, 'three-phase-commit'), 'x').instruction,
+      tellCarriedOver(commit, carryToCounterpart(commit, 'three-phase-commit'), 'x').text,
       `${size('4 servers and 0 clients')} The run has no faults or commands yet.`,
     );
   });

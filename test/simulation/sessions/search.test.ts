@@ -5,7 +5,7 @@ import { searchTask, type SearchEnd } from '../../../src/simulation/sessions/sea
 import type { Values } from '../../../src/simulation/catalog/kit/definition.ts';
 import { valuesOf } from '../../../src/simulation/catalog/parameters.ts';
 import { raftSimulation } from '../../../src/simulation/catalog/raft/definition.ts';
-import { replayRun, restoreSession } from '../../harness/sessions.ts';
+import { asRestored, replayRun, restoreSession } from '../../harness/sessions.ts';
 import { foundIn, searchIn } from '../catalog/searches.ts';
 
 /** Positions of Raft's choices of a rule to leave out. */
@@ -103,7 +103,7 @@ describe('a run that a search has found', () => {
       ['n1', 'n2', 'n3'],
     );
     assert.equal(view.bounds?.find(({ name }) => name === 'commands')?.value, 0);
-    assert.deepEqual(await restoreSession(session.save()).snapshot(), view);
+    assert.deepEqual(await restoreSession(session.save()).snapshot(), asRestored(view));
   });
 
   it('can be continued, and branches like any other', async () => {
@@ -118,7 +118,7 @@ describe('a run that a search has found', () => {
     const { text } = await restoreSession(saved).exportRun({ format: 'run', from: 1, to: 1 });
     const { session, deviation } = await replayRun(JSON.parse(text));
     assert.equal(deviation, null);
-    assert.deepEqual(await session.snapshot(), await restoreSession(saved).snapshot());
+    assert.deepEqual(asRestored(await session.snapshot()), await restoreSession(saved).snapshot());
   });
 });
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import type { Action } from '../../../src/shared/contract/simulation.ts';
-import { createSession, restoreSession } from '../../harness/sessions.ts';
+import { asRestored, createSession, restoreSession } from '../../harness/sessions.ts';
 import { acted, firstLeader, learnerAfter } from '../catalog/sessions.ts';
 
 const CLIENT = 5;
@@ -140,7 +140,7 @@ describe('a session', () => {
         ({ kind, cause }) => kind === 'deliver' && cause === message,
       );
       assert.equal(delivery?.time, arrivesAt + 80_000);
-      assert.deepEqual(await restoreSession(session.save()).snapshot(), end);
+      assert.deepEqual(await restoreSession(session.save()).snapshot(), asRestored(end));
     });
 
     it('refuses to delay a message that already waits at a paused node, and says why', async () => {
@@ -227,7 +227,7 @@ describe('a session', () => {
             const { cursor } = await session.seek({ step: step + 40 });
             const before = await session.seek({ time: cursor.time + later });
             const restored = restoreSession(JSON.parse(JSON.stringify(session.save())));
-            assert.deepEqual(await restored.snapshot(), before);
+            assert.deepEqual(await restored.snapshot(), asRestored(before));
           },
         ),
         { numRuns: 30 },

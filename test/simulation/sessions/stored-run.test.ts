@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import * as v from 'valibot';
 import type { ExportFormat } from '../../../src/shared/contract/simulation.ts';
-import { createSession, replayRun, type Session } from '../../harness/sessions.ts';
+import { asRestored, createSession, replayRun, type Session } from '../../harness/sessions.ts';
 import { StoredRun } from '../../../src/simulation/sessions/stored-run.ts';
 
 /** Two branches, the second of which is shown, at a moment in its middle. */
@@ -34,7 +34,7 @@ describe('a stored run', () => {
     const before = await made.snapshot();
     const { session: again, deviation } = await replayRun(await written('run', made));
     assert.equal(deviation, null);
-    assert.deepEqual(await again.snapshot(), before);
+    assert.deepEqual(await again.snapshot(), asRestored(before));
     assert.deepEqual(await again.events(0, 500), await made.events(0, 500));
     assert.deepEqual(await written('run', again), await written('run', made));
   });

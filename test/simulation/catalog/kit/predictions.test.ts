@@ -10,7 +10,6 @@ import type { Node } from '../../../../src/engine/sim/node.ts';
 import { Run } from '../../../../src/engine/sim/run.ts';
 import { sceneOf } from '../../../../src/simulation/scenario/compile/compile.ts';
 import { carryOut } from '../../../../src/simulation/scenario/trial.ts';
-import { namesOf } from '../../../../src/engine/sim/names.ts';
 import { formatValue } from '../../../../src/simulation/catalog/multi-paxos/format.ts';
 import { valuesOf } from '../../../../src/simulation/catalog/parameters.ts';
 import { nextPrediction } from '../../../../src/simulation/catalog/kit/predictions.ts';

@@ -2,16 +2,21 @@ import assert from 'node:assert/strict';
 import * as v from 'valibot';
 import { MainView } from '../../../../../src/shared/contract/views/main-view.ts';
 import { dividersOf, sidesOf } from '../../../../../src/simulation/catalog/kit/views/cluster-faults.ts';
+import { simulationOf } from '../../../../../src/simulation/catalog/registry.ts';
 import { PlayedRun } from '../../../../../src/simulation/playground/played-run.ts';
 import { sceneOf } from '../../../../../src/simulation/scenario/compile/compile.ts';
 import { describeView } from '../../../../../webviews/simulation/views/text.ts';
 import { examples } from '../../../../harness/expected.ts';
+import { restoreSession } from '../../../../harness/sessions.ts';
 
 async function playToEnd(text: string) {
   const scene = sceneOf(`scenario "Test" ${text}`);
-  const played = new PlayedRun('', scene, async () => {});
+  const played = new PlayedRun(scene, { definition: simulationOf(scene.system), pause: async () => {} });
   await played.runTo(scene.until);
-  return { view: v.parse(MainView, played.paneAt(scene.until).view), objections: played.objections };
+  return {
+    view: v.parse(MainView, (await restoreSession(played.save(scene.until)).snapshot()).main),
+    objections: played.objections,
+  };
 }
 
 describe('the views of stores and of Raft', () => {

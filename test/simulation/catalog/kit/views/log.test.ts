@@ -1,10 +1,12 @@
 import assert from 'node:assert/strict';
 import { Timeline } from '../../../../../src/simulation/catalog/kinesis/batches.ts';
 import { bracket, cursor, inOrder, logLabel, logView } from '../../../../../src/simulation/catalog/kit/views/log.ts';
+import { simulationOf } from '../../../../../src/simulation/catalog/registry.ts';
 import { PlayedRun } from '../../../../../src/simulation/playground/played-run.ts';
 import { sceneOf } from '../../../../../src/simulation/scenario/compile/compile.ts';
 import { placeMarkers, thinHeadings, widthsOf } from '../../../../../webviews/simulation/views/log/layout.ts';
 import { describeLog } from '../../../../../webviews/simulation/views/log/text.ts';
+import { restoreSession } from '../../../../harness/sessions.ts';
 
 const row = (texts: string, markers = []) => ({
   name: 'log',
@@ -81,8 +83,8 @@ describe('the log view', () => {
         until 2s
         view projection
         at 400ms { c1 does "deposit A 30" wait until counted happens within 1s crash view restart view }`);
-      const run = new PlayedRun('', scene, async () => {});
+      const run = new PlayedRun(scene, { definition: simulationOf(scene.system), pause: async () => {} });
       await run.runTo(scene.until);
-      assert.match(describeLog(run.paneAt(scene.until).view).at(-1), expected);
+      assert.match(describeLog((await restoreSession(run.save(scene.until)).snapshot()).main).at(-1), expected);
     });
 });
