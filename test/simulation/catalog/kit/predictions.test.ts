@@ -225,7 +225,7 @@ describe('what a new leader does', () => {
         asked.push(`${next.question} ${next.outcomes[next.right]}`);
       assert.ok(
         asked.some((text) =>
-          /^s\d asks for promises in ballot \d+, for slot 1 and all after it\. What happens\? s\d becomes leader and has to fill a hole with a no-op/.test(
+          /^Server \d asks for promises in ballot \d+, for slot 1 and all after it\. What happens\? Server \d becomes leader and has to fill a hole with a no-op/.test(
             text,
           ),
         ),
@@ -233,7 +233,7 @@ describe('what a new leader does', () => {
       );
       assert.ok(
         asked.some((text) =>
-          /^s\d proposes a no-op in slot 1, in ballot \d+\. What is chosen there\? The no-op\.$/.test(text),
+          /^Server \d proposes a no-op in slot 1, in ballot \d+\. What is chosen there\? The no-op\.$/.test(text),
         ),
         asked.join('\n'),
       );
