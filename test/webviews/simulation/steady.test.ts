@@ -13,8 +13,8 @@ const WIDTHS = { 'beside a lesson': 465, alone: 930 };
 describe('the picture of a scene', () => {
   const { show } = simulationPanels();
 
-  async function open(topic: string, name: string, width: number) {
-    const scene = sceneOfFile(inProject(`exercises/core/topics/${topic}/scenarios/${name}.dsim`));
+  async function open(topic: string, name: string, width: number, changes = {}) {
+    const scene = { ...sceneOfFile(inProject(`exercises/core/topics/${topic}/scenarios/${name}.dsim`)), ...changes };
     const run = carryOut(scene, scene.seeds.first);
     const session = restoreSession(sessionOf(scene, scene.seeds.first, run));
     return show(session, { width, height: 700, kept: { look: { tools: false } } }, { scene: sceneView(scene, run) });
@@ -32,7 +32,8 @@ describe('the picture of a scene', () => {
     });
 
     it(`does so on the whiteboard of a design: ${where}`, async () => {
-      await expectSteadyPicture((await open('api-design', 'slow-export', width)).page, '.whiteboard-frame');
+      const { page } = await open('api-design', 'slow-export', width, { presentation: undefined });
+      await expectSteadyPicture(page, '.whiteboard-frame');
     });
   }
 });
