@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict';
 import { homeContract, type HomeState } from '../../src/shared/contract/home.ts';
 import { until } from '../harness/until.ts';
+import { puzzle } from '../simulation/playground/scenes.ts';
+import { lessonOf } from './figure-lesson.ts';
 import { panelOpener } from './panels.ts';
 
 const link = (label: string, detail = '') => ({ label, detail, action: `open ${label}` });
@@ -70,6 +72,16 @@ describe('the Home panel', () => {
     await until(() => asked.length > 0, 'the extension is asked');
     assert.deepEqual([asked, await panel.page.getByRole('button').count()], [['prepare'], 3]);
     await panel.audit();
+  });
+
+  it('lets a newcomer play the first level in place', async () => {
+    const { model } = await lessonOf(puzzle());
+    const level = { target: 'pack/topic/scene', title: 'Your first puzzle', open: 'play' };
+    const state = async () => ({ ...UNDER_WAY, welcome: { learn: 'learn', prepare: 'prepare', level } });
+    const { button, sees, audit } = await open({ panel: 'home', contract: homeContract, model: { ...model, state } });
+    await button('Write').press('Enter');
+    await sees('1 move (par 4)');
+    await audit();
   });
 
   it('continues with the next step', async () => {

@@ -68,13 +68,23 @@ export const controls = await lessonWith(scenes.WITH_CONTROLS, [
   'click .main-picture [data-gap]',
 ]);
 
-export const puzzle = await lessonWith(scenes.puzzle(), [
-  'enter Restart; click Write',
-  'click Hint; click Drop',
-  'click Undo',
-  'click Start over',
-  'click .main-picture [data-node="0"]; press Enter; click Write; click Wait',
-  'click Heal',
-  'click Skip',
-  'click As text; click Replay on the fixed system',
-]);
+const onward = [
+  { to: 'level', label: 'Next puzzle: Hard' },
+  { to: 'exercise', label: 'Build it: Counter' },
+];
+
+export const puzzle = await lessonWith(
+  scenes.puzzle(),
+  [
+    'enter Restart; click Write',
+    'click Hint; click Drop',
+    'click Undo',
+    'click Start over',
+    'click .main-picture [data-node="0"]; press Enter; click Write; click Wait',
+    'click Heal',
+    'click Skip',
+    'click As text; click Replay on the fixed system',
+    'click Next puzzle; enter Build it',
+  ],
+  { inCourse: { isDone: false, next: null, onward } },
+);

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { graded, NO_PROGRESS } from '../../../../src/course/progress/progress.ts';
 import { Catalog } from '../../../../src/hosts/vscode/course/catalog.ts';
 import { ProgressService } from '../../../../src/hosts/vscode/course/progress-service.ts';
+import { homeContent } from '../../../../src/hosts/vscode/home/content.ts';
 import { ClosedPanels } from '../../../../src/hosts/vscode/panels/closed-panels.ts';
 import { lessonFigures } from '../../../../src/hosts/vscode/panels/figures/of-lesson.ts';
 import { FigureRuns } from '../../../../src/hosts/vscode/panels/figures/runs.ts';
@@ -80,6 +81,13 @@ describe('the map of puzzles', () => {
     assert.equal(await map.methods.picture(hard), null);
   });
 
+  it('doesn’t count the referee’s solution', async () => {
+    const { figure, results } = await learner();
+    const { first, run } = await figure();
+    await run.ask('choose', { ...first.play.input, choices: ATTACK, isShown: true });
+    assert.deepEqual(await results(), ['unsolved', 'unsolved']);
+  });
+
   for (const place of ['figure', 'panel'])
     it(`tells a win at par in a ${place} from a longer one`, async () => {
       const { results, [place]: play } = await learner();
@@ -115,6 +123,20 @@ describe('a solved puzzle', () => {
     assert.deepEqual(labels(await run.show()), ['Next puzzle: Hard', 'Build it: Counter']);
     await progress.update(() => graded(NO_PROGRESS, { ...TOPIC, kind: 'exercise', itemId: 'counter' }, [], [], 1));
     assert.deepEqual(labels(await run.show()), ['Next puzzle: Hard']);
+  });
+});
+
+describe('the first visit to Home', () => {
+  it('has the easiest level, which stays after it’s won and leads to the rest of the course', async () => {
+    const services = await learner();
+    const plan = { days: async () => undefined, onDidChange: services.course.onDidChange };
+    const home = homeContent({ ...services, plan, written: { all: {} }, work: { all: () => [] } });
+    const { target, title } = (await home.state()).welcome.level;
+    assert.equal(title, 'Your first puzzle: Easy');
+    const { input } = (await home.methods.openFigure({ target })).play;
+    await home.methods.askFigure({ target, method: 'choose', params: { ...input, choices: ATTACK } });
+    assert.equal((await home.state()).welcome.level.target, target);
+    assert.equal(labels(await home.methods.openFigure({ target })).at(-1), 'All puzzles (1 of 2 solved)');
   });
 });
 
