@@ -7,9 +7,14 @@ import type { Script } from './visit.ts';
 
 type LessonScript = Script<typeof lessonContract>;
 
+const ONWARD = [
+  { to: 'level', label: 'Next puzzle: Hard' },
+  { to: 'exercise', label: 'Build it: Counter' },
+];
+
 /** @param changes of the figure's first view */
 async function lessonWith(scene: string, steps: LessonScript['steps'], changes = {}): Promise<LessonScript> {
-  const { html, figures, runs } = await lessonWithFigures('[The scene](simulation:scene)', { scene });
+  const { html, figures, runs } = await lessonWithFigures('[The scene](simulation:scene)', { scene }, [], ONWARD);
   return {
     ...lesson,
     reducedMotion: true,
@@ -68,23 +73,14 @@ export const controls = await lessonWith(scenes.WITH_CONTROLS, [
   'click .main-picture [data-gap]',
 ]);
 
-const onward = [
-  { to: 'level', label: 'Next puzzle: Hard' },
-  { to: 'exercise', label: 'Build it: Counter' },
-];
-
-export const puzzle = await lessonWith(
-  scenes.puzzle(),
-  [
-    'enter Restart; click Write',
-    'click Hint; click Drop',
-    'click Undo',
-    'click Start over',
-    'click .main-picture [data-node="0"]; press Enter; click Write; click Wait',
-    'click Heal',
-    'click Skip',
-    'click As text; click Replay on the fixed system',
-    'click Next puzzle; enter Build it',
-  ],
-  { inCourse: { isDone: false, next: null, onward } },
-);
+export const puzzle = await lessonWith(scenes.puzzle(), [
+  'enter Restart; click Write',
+  'click Hint; click Drop',
+  'click Undo',
+  'click Start over',
+  'click .main-picture [data-node="0"]; press Enter; click Write; click Wait',
+  'click Heal',
+  'click Skip',
+  'click As text; click Replay on the fixed system',
+  'click Next puzzle; enter Build it',
+]);

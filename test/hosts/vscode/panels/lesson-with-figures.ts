@@ -29,8 +29,14 @@ export async function predict(runs: FigureRuns, answer: 'Yes.' | 'No.') {
 /**
  * @param scenes the texts of the scenarios by id. All of them are core, except `deeper`
  * @param simulations the pack's own
+ * @param onward the links that a solved puzzle offers
  */
-export async function lessonWithFigures(markdown: string, scenes: Record<string, string>, simulations = []) {
+export async function lessonWithFigures(
+  markdown: string,
+  scenes: Record<string, string>,
+  simulations = [],
+  onward = undefined,
+) {
   const { vscode, files } = createFake();
   for (const [id, text] of Object.entries(scenes)) files.set(`/pack/${id}.dsim`, text);
   const ids = Object.keys(scenes);
@@ -48,10 +54,12 @@ export async function lessonWithFigures(markdown: string, scenes: Record<string,
   const ref = { packId: 'pack', topicId: 'topic' };
   const rendered = renderLesson(markdown, { ...ref, folder: '', imageUrl: (file) => file });
   const progress = new ProgressService(vscode, createMemento());
+  const find = lessonFigures({ vscode, course: { current: { topic: () => found } }, progress }, ref);
+  const leadingOn = (target) => ({ ...find(target), onward: { links: () => onward, follow: async () => null } });
   return {
     progress,
     html: rendered.html,
     figures: await figuresOf(vscode, found, rendered),
-    runs: new FigureRuns(vscode, lessonFigures({ vscode, course: { current: { topic: () => found } }, progress }, ref)),
+    runs: new FigureRuns(vscode, onward ? leadingOn : find),
   };
 }

@@ -67,7 +67,7 @@ describe('the map of puzzles', () => {
     const { intro, sections } = await map.state();
     assert.equal(intro, '0 of 2 solved, 0 at par. Play them in any order.');
     assert.deepEqual(
-      sections.map(({ title, cards }) => `${title}: ${cards.map((card) => card.title)}`),
+      sections.map(({ title, cards }) => `${title}: ${cards.map((card) => card.title).join()}`),
       ['Warm-ups: Easy', 'Expert: Hard'],
     );
     await map.methods.open(sections[1].cards[0]);

@@ -1,22 +1,11 @@
 /** The panel with a card for each simulator, or for each puzzle. Its content is loaded when it first opens. */
 import * as v from 'valibot';
 import type { GalleryContract } from '../../../../shared/contract/gallery.ts';
-import type { CourseService } from '../../course/course-service.ts';
-import type { ProgressService } from '../../course/progress-service.ts';
-import type { VsCode } from '../../host.ts';
 import type { PanelKind } from '../content.ts';
-import type { SimulationSubject } from '../simulation/subject.ts';
+import type { GalleryServices } from './services.ts';
 
 const GallerySubject = v.object({ of: v.picklist(['simulators', 'puzzles']) });
 export type GallerySubject = v.InferOutput<typeof GallerySubject>;
-
-export interface GalleryServices {
-  readonly vscode: VsCode;
-  readonly course: Pick<CourseService, 'catalog' | 'onDidChange'>;
-  readonly progress: Pick<ProgressService, 'current' | 'onDidChange'>;
-  open(subject: SimulationSubject): Promise<void>;
-  choose(): Promise<void>;
-}
 
 export function galleryPanel(services: GalleryServices): PanelKind<GalleryContract, GallerySubject> {
   return {

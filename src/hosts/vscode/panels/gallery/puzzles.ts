@@ -10,7 +10,7 @@ import { UserError } from '../../../../shared/util/user-error.ts';
 import { Disposables } from '../../disposables.ts';
 import type { VsCode } from '../../host.ts';
 import type { PanelContent } from '../content.ts';
-import type { GalleryServices } from './kind.ts';
+import type { GalleryServices } from './services.ts';
 
 /** The page asks again whenever its tab comes back. A pack that has changed has new scenes. */
 const pictures = new WeakMap<SimulationScene, Promise<CardPicture | null>>();

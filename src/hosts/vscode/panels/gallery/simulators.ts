@@ -3,7 +3,7 @@ import type { GalleryContract } from '../../../../shared/contract/gallery.ts';
 import { yieldToEventLoop } from '../../../../shared/os/platform.ts';
 import { SECTIONS } from '../../../../simulation/simulators/simulators.ts';
 import type { PanelContent } from '../content.ts';
-import type { GalleryServices } from './kind.ts';
+import type { GalleryServices } from './services.ts';
 
 export function simulatorGallery({ vscode, open }: GalleryServices): PanelContent<GalleryContract> {
   const { l10n } = vscode;
