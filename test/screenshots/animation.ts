@@ -25,6 +25,8 @@ export async function* playCap(workbench: Workbench): AsyncGenerator<number, voi
     yield STEP;
     await frame.getByRole('menuitem', { name: request }).click();
     await consistent.getByText(outcome).waitFor();
+    // A request sets the time going, and a picture has to stand still.
+    await frame.getByRole('button', { name: 'Pause', exact: true }).click();
     yield client === 'Cleo' ? TO_READ : STEP;
   }
 }
