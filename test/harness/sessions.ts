@@ -1,4 +1,5 @@
 /** Creates sessions synchronously, because all definitions are loaded. */
+import type { SimulationView } from '../../src/shared/contract/simulation.ts';
 import type { Values } from '../../src/simulation/catalog/kit/definition.ts';
 import { readSavedSession } from '../../src/simulation/sessions/opening.ts';
 import { simulationOf, simulationOfType } from '../../src/simulation/catalog/registry.ts';
@@ -18,4 +19,4 @@ export function restoreSession(data: unknown, yieldToEventLoop?: YieldToEventLoo
 }
 
 /** A view as it is after a reload, which forgets what could be undone. */
-export const asRestored = ({ undoes: _, ...view }) => view;
+export const asRestored = ({ undoes: _, ...view }: SimulationView) => view;
