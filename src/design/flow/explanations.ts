@@ -23,6 +23,8 @@ const VARIANTS: Readonly<Partial<Record<NonNullable<StepEvent['variant']>, strin
   'other row': 'Unless "order by" decides between them, a statement can take its rows in any order.',
   'last row': 'Without "order by", PostgreSQL locks rows in the order in which they are stored, which updates change.',
   'other plan': 'MySQL may pick another index or scan the table, and it locks what it scans.',
+  'other index':
+    '"on conflict" covers only the index that it names. Of two inserts at the same moment, one can fail on another.',
   'unpurged row': 'InnoDB still locks a deleted row until it has purged it.',
   'cautious abort': 'PostgreSQL may abort a serializable transaction that only shares a table with another.',
   'other reply': 'That reply depends on the timing, or on a setting of the driver.',

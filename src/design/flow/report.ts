@@ -3,10 +3,11 @@ import type { FlowProblem, FlowReport } from '../../shared/contract/flow-report.
 import { DAMAGE_KINDS } from '../../shared/contract/flow.ts';
 import { NO_EFFECT } from './effect-text.ts';
 import { plainRun, type Counterexample, type FlowResult } from './engine/check.ts';
-import type { NotModeled } from './engine/values.ts';
+import { OtherDialect, type NotModeled } from './engine/values.ts';
 import { explanationsOf, tellFlaw } from './explanations.ts';
 import type { Flaw } from './judges.ts';
 import type { Remark } from './language/assembly.ts';
+import { omittedLocksIn, relianceOnIdOrder, tellOmissions } from './omissions.ts';
 import type { Runnable } from './runnable.ts';
 import { isMySql, isOtherSql, isRelative } from './stores.ts';
 import { probeOf, storyOf } from './story.ts';
@@ -48,7 +49,7 @@ function beyondModel({
 export function reportOnFailure(counterexample: Counterexample<Flaw>, runnable: Runnable): FlowReport {
   const { damage, events } = counterexample;
   const terminals = terminalsOf(events, runnable);
-  const notes = located(runnable.assumptions);
+  const notes = located([...runnable.assumptions, ...omittedLocksIn(runnable.program)]);
   return {
     verdict: 'unsafe',
     summary: tellFlaw(damage, runnable),
@@ -82,6 +83,8 @@ function isUsed(box: string, { program, translation }: Runnable): boolean {
 export function reportOn(result: FlowResult<Flaw>, runnable: Runnable, isOwn: boolean): FlowReport {
   const { effect, program, notModeled, boxes } = runnable;
   const { verdict } = result;
+  const rejected = notModeled.find((each) => each instanceof OtherDialect);
+  if (verdict === 'unsafe' && rejected) return beyondModel(rejected);
   if (verdict === 'unsafe') return reportOnFailure(result.counterexample, runnable);
   const otherSql = boxes.all.find((box) => isOtherSql(box) && isUsed(box.id, runnable));
   if (otherSql)
@@ -90,7 +93,8 @@ export function reportOn(result: FlowResult<Flaw>, runnable: Runnable, isOwn: bo
       remedy: OTHER_SQL_REMEDY,
       line: undefined,
     });
-  if (notModeled[0]) return beyondModel(notModeled[0]);
+  const open = notModeled[0] ?? relianceOnIdOrder(program);
+  if (open) return beyondModel(open);
   if (verdict === 'undecided' && result.gap) return beyondModel(result.gap);
   const clients = program.requests.filter(({ operation }) => program.operations[operation]!.trigger.kind === 'request');
   const requests = Math.max(...clients.map(({ group }) => clients.filter((each) => each.group === group).length));
@@ -108,7 +112,7 @@ export function reportOn(result: FlowResult<Flaw>, runnable: Runnable, isOwn: bo
     };
   }
   const findings = runnable.translation ? [] : vacuityOf(program, runnable.invariants, result.coverage);
-  const notes = located([...runnable.assumptions, ...findings]);
+  const notes = located([...runnable.assumptions, ...omittedLocksIn(program), ...findings]);
   const fatal = findings.find(({ isFatal }) => isFatal);
   const isUnchallenged =
     isOwn &&
@@ -119,6 +123,7 @@ export function reportOn(result: FlowResult<Flaw>, runnable: Runnable, isOwn: bo
   const relatives = boxes.all.filter((box) => isRelative(box) && isUsed(box.id, runnable));
   const details = [
     ...covered,
+    ...tellOmissions(program),
     ...relatives.map(
       (box) =>
         `${boxes.label(box.id)} was checked by ${isMySql(box) ? 'MySQL' : 'PostgreSQL'}'s rules, from which it may differ.`,

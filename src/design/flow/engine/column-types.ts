@@ -13,6 +13,9 @@ export interface ColumnType {
   readonly labels?: readonly string[];
   /** Whether its texts compare without case and accents. */
   readonly isCaseless?: boolean;
+  readonly isUuid?: boolean;
+  /** Whether a float has only 32 bits. */
+  readonly isSingle?: boolean;
 }
 
 export const UNTYPED: ColumnType = { kind: 'untyped' };
@@ -46,7 +49,7 @@ export function stored(type: ColumnType, value: Value): Value {
     case 'time':
       return storedTime(type, value);
     case 'opaque':
-      if (!type.labels) return value;
+      if (!type.labels) return type.isUuid ? storedUuid(value) : value;
       return type.labels.find((label) => comparable(type, label) === comparable(type, value)) ?? invalid(value);
   }
 }
@@ -55,9 +58,20 @@ function invalid(value: Value): never {
   throw new InvalidValue(`${value} doesn't fit its type`);
 }
 
-function storedNumber({ kind, scale, above = -Infinity, below = Infinity }: ColumnType, number: number): number {
+/** A UUID has several spellings. Any other value stands for a UUID of its own. */
+function storedUuid(value: NonNullable<Value>): Value {
+  const digits = String(value).replace(/[{}-]/g, '').toLowerCase();
+  return /^[\da-f]{32}$/.test(digits) ? digits.replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-') : value;
+}
+
+function storedNumber(
+  { kind, isSingle, scale, above = -Infinity, below = Infinity }: ColumnType,
+  number: number,
+): number {
   if (kind === 'float' && !Number.isInteger(number))
     throw new NotModeled(`${number} is stored as a binary float`, 'Use whole numbers, such as cents.');
+  if (isSingle && Math.fround(number) !== number)
+    throw new NotModeled(`${number} is rounded to fit a 32-bit float`, 'Use "bigint" or "numeric".');
   const result = scale === undefined ? number : rounded(number, scale);
   const isNegativeUnsigned = above === -1 && number < 0;
   return result > above && result < below && !isNegativeUnsigned ? result : invalid(number);

@@ -7,7 +7,7 @@ import type { ForeignKey, Index, Table } from './program.ts';
 import type { RowAccess } from './row-access.ts';
 import { locksGaps } from './row-locks.ts';
 import type { Row } from './slots.ts';
-import { compareKnown, NotModeled } from './values.ts';
+import { compareKnown, NotModeled, type Value } from './values.ts';
 
 /** The row as the table's types hold it, once it has passed the constraints that concern only itself. */
 export function checked(access: RowAccess, table: Table, values: Row): Row {
@@ -17,6 +17,12 @@ export function checked(access: RowAccess, table: Table, values: Row): Row {
     access.interrupt('not null');
   for (const check of table.checks) if (isFalse(access.valueAt(row, 0, check))) access.interrupt('constraint');
   return row;
+}
+
+/** Whether MySQL takes this value of an insert as a request for the next ID. */
+export function generatesId({ defaults }: Table, column: number, value: Value): boolean {
+  const otherwise = defaults[column];
+  return otherwise?.kind === 'serial' && !otherwise.isImplied && (value === null || value === 0 || value === '0');
 }
 
 export const changes = (columns: readonly number[], before: Row, row: Row): boolean =>
@@ -36,11 +42,13 @@ const valuesAt = (row: Row, columns: readonly number[]): Row => columns.map((col
 const prefixOf = (table: Table, index: number, row: Row, length: number) =>
   pointAt(table, index, entryOf(table, index, row).slice(0, length));
 
+export interface UniqueKey {
+  readonly index: number;
+  readonly columns: readonly number[];
+}
+
 /** The unique indexes of a table, in the order in which a server checks them. */
-export function uniqueKeysOf({
-  key,
-  indexes,
-}: Table): readonly { readonly index: number; readonly columns: readonly number[] }[] {
+export function uniqueKeysOf({ key, indexes }: Table): readonly UniqueKey[] {
   const others = indexes.flatMap(({ columns, isUnique }, index) => (isUnique ? { index, columns } : []));
   return key.length > 0 ? [{ index: PRIMARY, columns: key }, ...others] : others;
 }
@@ -69,7 +77,13 @@ export function duplicateIn(
     (index === PRIMARY || (agree(table, columns, asIndexed(other), values) && isIndexed(other) && isIndexed(row)));
   const mode = index === PRIMARY ? (lock === 'share' ? lock : 'no key update') : lock === 'share' ? 'key share' : lock;
   const lockGap = (): void => access.lockGap(prefixOf(table, index, row, columns.length));
-  const others = index === PRIMARY ? [own] : access.env.program.slots.of(table.index).filter((slot) => slot !== own);
+  const { program, world } = access.env;
+  const slots = index === PRIMARY ? [own] : program.slots.of(table.index);
+  // An entry that this transaction has deleted is still in the index. InnoDB locks the gaps around it, at any level.
+  const isDeleted = (slot: number): boolean =>
+    collides(program.slots.row(world.rows[slot])) && !collides(access.latest(slot));
+  if (access.isInnoDb && index !== PRIMARY && !access.interruption && slots.some(isDeleted)) lockGap();
+  const others = index === PRIMARY ? slots : slots.filter((slot) => slot !== own);
   for (const slot of others) {
     const [latest, draft] = [access.latest(slot), access.draftAt(slot)];
     const isInDoubt = draft !== undefined && (collides(latest) || collides(access.draftRowAt(slot)));

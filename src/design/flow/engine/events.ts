@@ -15,6 +15,8 @@ export type Variant =
   /** It takes another of the rows that its order leaves open, or goes through another index. */
   | 'other row'
   | 'other plan'
+  /** An upsert meets a new row in a unique index that its "on conflict" doesn't name. */
+  | 'other index'
   /** It waits behind a lock that is only requested, or that covers a neighboring key. */
   | 'queued'
   /** It locks a deleted row that InnoDB hasn't purged yet. */

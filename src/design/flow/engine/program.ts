@@ -182,7 +182,7 @@ export type Statement = {
   readonly into: readonly number[];
   /** Whether a SQL server plans and runs it, so that it has choices. Otherwise, it's a single action of its store. */
   readonly isPlanned?: boolean;
-  /** Whether others can act between its snapshot and its locks, which only a subquery can notice. */
+  /** Whether others can act between its snapshot and its locks, which only a subquery or an upsert can notice. */
   readonly mayPause?: boolean;
 } & (
   | { readonly kind: 'select' | 'delete' }

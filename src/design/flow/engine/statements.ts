@@ -1,6 +1,15 @@
 /** Runs one select, insert, update or delete in a transaction, as PostgreSQL or InnoDB does. */
 import { stored, UNTYPED } from './column-types.ts';
-import { changes, checked, deleteRow, duplicateIn, lockParents, uniqueKeysOf } from './constraints.ts';
+import {
+  changes,
+  checked,
+  deleteRow,
+  duplicateIn,
+  generatesId,
+  lockParents,
+  uniqueKeysOf,
+  type UniqueKey,
+} from './constraints.ts';
 import type { Found } from './evaluate.ts';
 import { PRIMARY } from './index-ranges.ts';
 import { enterIndexes, lockLatest } from './innodb.ts';
@@ -116,8 +125,8 @@ export class Execution extends RowAccess {
 
   private perform(): readonly Found[] {
     const { statement } = this;
-    const { table, where } = statement.query;
-    if (statement.kind === 'insert') return this.holds(where) ? this.insert(statement) : [];
+    const { table } = statement.query;
+    if (statement.kind === 'insert') return this.insert(statement);
     // PostgreSQL converts the values that it knows beforehand, even if no row matches.
     if (statement.kind === 'update' && statement.isPlanned && !this.isInnoDb)
       for (const [column, value] of statement.set)
@@ -137,13 +146,20 @@ export class Execution extends RowAccess {
     return ordered.map(({ before, row }) => this.update(before, row));
   }
 
-  private insert({ query: { table }, values, onConflict }: Statement & { kind: 'insert' }): readonly Found[] {
+  private insert({ query: { table, where }, values, onConflict }: Statement & { kind: 'insert' }): readonly Found[] {
+    const { locks } = this.transaction;
+    if (!this.holds(where)) return [];
     try {
-      const found = this.insertRow(
-        table,
-        values.map((value) => this.valueOf(value)),
-        onConflict,
-      );
+      const row = values.map((expression, column) => {
+        const value = this.valueOf(expression);
+        return this.isInnoDb && generatesId(table, column, value) ? this.valueOf(table.defaults[column]!) : value;
+      });
+      // InnoDB has its subqueries' shared locks before it inserts, so two such statements can block each other.
+      if (this.isInnoDb && this.transaction.locks.length > locks.length && this.takes('slow')) {
+        this.interrupt('under way');
+        return [];
+      }
+      const found = this.insertRow(table, row, onConflict);
       const isError = this.interruption && !['waits', 'under way'].includes(this.interruption);
       if (!isError || !onConflict?.ignoresErrors) return found;
     } catch (error) {
@@ -160,7 +176,7 @@ export class Execution extends RowAccess {
     if (this.interruption) return [];
     const slot = (this.newSlot = this.slotFor(table, row));
     const keys = uniqueKeysOf(table);
-    const isExpected = ({ columns }: (typeof keys)[number]): boolean =>
+    const isExpected = ({ columns }: UniqueKey): boolean =>
       onConflict !== undefined && (onConflict.columns?.every((column) => columns.includes(column)) ?? true);
     const lock = onConflict?.set.length ? 'update' : 'share';
     // Since 9.6, MySQL checks foreign keys first.
@@ -170,7 +186,11 @@ export class Execution extends RowAccess {
     for (const key of onConflict?.columns ? [...keys.filter(isExpected), ...keys] : keys) {
       const duplicate = duplicateIn(this, table, key.index, row, slot, lock);
       if (this.interruption) return [];
-      if (duplicate && isExpected(key)) return this.resolve(duplicate, row, onConflict!);
+      const isHandled =
+        duplicate &&
+        isExpected(key) &&
+        !keys.some((other) => !isExpected(other) && this.meetsIn(other, duplicate, row));
+      if (isHandled) return this.resolve(duplicate, row, onConflict!);
       if (duplicate) this.interrupt('duplicate');
       // InnoDB stores the row itself first, and others wait for it while it waits at another index.
       else if (this.isInnoDb && key.index === PRIMARY) this.enterTable(table, slot, row);
@@ -181,6 +201,15 @@ export class Execution extends RowAccess {
     this.write(slot, row, true);
     lockParents(this, table, row);
     return [{ slot, row }];
+  }
+
+  /** PostgreSQL may miss a row that arrives after its look at the conflict's index, and meet it in another one. */
+  private meetsIn({ index, columns }: UniqueKey, duplicate: Found, row: Row): boolean {
+    const { statement, transaction } = this;
+    if (this.isInnoDb || this.awaited || transaction.level.reads !== 'latest' || this.visible(duplicate.slot))
+      return false;
+    const collides = columns.every((column) => row[column] !== null && row[column] === duplicate.row[column]);
+    return collides && !statement.query.table.indexes[index]?.where && this.takes('other index');
   }
 
   /** Whoever waits for a gap has no row yet, so it takes the row's lock last. */
@@ -239,9 +268,11 @@ export class Execution extends RowAccess {
       if (isNewEntry && duplicateIn(this, table, index, row, slot, 'share')) this.interrupt('duplicate');
     }
     if (this.isInnoDb) enterIndexes(this, table, row, [...table.indexes.keys()], before);
+    // PostgreSQL checks even an unchanged foreign key if this transaction has written the row before.
+    const checksAll = !this.isInnoDb && versionAt(this.transaction.writes, slot) !== undefined;
     // InnoDB writes no version for an update that changes nothing, so the snapshot goes on showing the old row.
     if (!this.isInnoDb || changes([...row.keys()], before, row)) this.write(slot, row, false);
-    lockParents(this, table, row, before);
+    lockParents(this, table, row, checksAll ? undefined : before);
     return { slot, row };
   }
 

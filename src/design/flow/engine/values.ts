@@ -17,6 +17,9 @@ export class NotModeled extends Error {
 /** A value that doesn't fit its type. In a statement, that's an error which the flow can handle. */
 export class InvalidValue extends NotModeled {}
 
+/** SQL that only the other server has. This one would reject it, so not even a failure counts. */
+export class OtherDialect extends NotModeled {}
+
 /** Any time that comes from a clock. A search has no clock, so such a time can be stored, but not compared. */
 export const CLOCK_TIME = 'now()';
 

@@ -10,7 +10,7 @@ import type { FunctionName } from '../engine/functions.ts';
 import { liveVariables } from '../engine/liveness.ts';
 import type { Assignment, Expression, Fact, Operation, Program, Request, Store, Table } from '../engine/program.ts';
 import { Slots } from '../engine/slots.ts';
-import { NotModeled, type Value } from '../engine/values.ts';
+import { NotModeled, OtherDialect, type Value } from '../engine/values.ts';
 import { isMySql, storeOf } from '../stores.ts';
 import { CONSTRUCTS, type Construct, type ConstructName, type Server } from './constructs.ts';
 
@@ -93,7 +93,8 @@ export class Assembly {
     const { servers, instead }: Construct = CONSTRUCTS[name];
     const server = this.serverOf(box);
     if (line === undefined || !server || servers.includes(server) || !this.isLabeledAs(box, server)) return;
-    this.leaveOpen(`the flow uses ${servers[0]}'s "${name}" in ${server}`, instead!, line);
+    const reason = `the flow uses ${servers[0]}'s "${name}" in ${server}`;
+    this.notModeled.push(Object.assign(new OtherDialect(reason, instead), { line }));
   }
 
   leaveOpen(reason: string, remedy: string, line: number | undefined): void {

@@ -3,7 +3,7 @@ import { UserError } from '../../../shared/util/user-error.ts';
 import { KINDS } from '../../run/kinds.ts';
 import { can } from '../capabilities.ts';
 import { comparable } from '../engine/column-types.ts';
-import { uniqueKeysOf } from '../engine/constraints.ts';
+import { generatesId, uniqueKeysOf, type UniqueKey } from '../engine/constraints.ts';
 import type { Table } from '../engine/program.ts';
 import type { Row } from '../engine/slots.ts';
 import type { Value } from '../engine/values.ts';
@@ -105,9 +105,13 @@ export function addFirstRows(out: Emitter, text: string): Table {
   const { table } = inserts[0]!.query;
   for (const { values } of inserts) {
     const id = `id-0-${table.index}-${table.rows.length}`;
-    const row = values.map((value, column) => literalFor(table.types[column]!, constantOf(value, id)));
+    const row = values.map((expression, column) => {
+      const value = constantOf(expression, id);
+      const isGenerated = parser.server === 'MySQL' && generatesId(table, column, value);
+      return literalFor(table.types[column]!, isGenerated ? constantOf(table.defaults[column]!) : value);
+    });
     const valueOf = (each: Row, column: number): Value => comparable(table.types[column]!, each[column]!);
-    const isTaken = ({ index, columns }: ReturnType<typeof uniqueKeysOf>[number]): boolean =>
+    const isTaken = ({ index, columns }: UniqueKey): boolean =>
       !table.indexes[index]?.where &&
       table.rows.some((other) =>
         columns.every((column) => row[column] !== null && valueOf(other, column) === valueOf(row, column)),

@@ -340,6 +340,16 @@ function isCompareAndSet({ query, set }: Statement & { kind: 'update' }): boolea
   return compares && set.every(([, value]) => within(value).every(({ kind }) => kind !== 'column'));
 }
 
+/** Whether two inserts can collide in a unique index that their "on conflict" doesn't name. */
+function hasUncoveredKey(statement: Statement): boolean {
+  if (statement.kind !== 'insert') return false;
+  const { query, values, onConflict } = statement;
+  const isGenerated = (column: number): boolean => ['serial', 'fact'].includes(values[column]!.kind);
+  return uniqueKeysOf(query.table).some(
+    ({ columns }) => onConflict?.columns?.some((column) => !columns.includes(column)) && !columns.some(isGenerated),
+  );
+}
+
 /** The statement with what its store may do to it: read a replica, choose a plan, or pause halfway. */
 export function describeFor(
   out: Emitter,
@@ -381,6 +391,7 @@ export function describeFor(
   return {
     ...statement,
     isPlanned: true,
-    mayPause: subqueries.length > 0 && !isPlainRead && !traitsOf(box).isAlwaysSerializable,
+    mayPause:
+      (subqueries.length > 0 || hasUncoveredKey(statement)) && !isPlainRead && !traitsOf(box).isAlwaysSerializable,
   };
 }

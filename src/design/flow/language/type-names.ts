@@ -91,7 +91,12 @@ function readElementType(
     }
     case 'time':
       return name === 'date' ? { kind, length: DATE_LENGTH } : { kind, scale: size ?? (isMySql ? 0 : 6) };
+    case 'float': {
+      // The size of a "float" is the bits of its significand, unless it has a scale too.
+      const isShort = size === undefined || scale > 0 ? isMySql : size <= 24;
+      return { kind, isSingle: name === 'float4' || (name === 'real' && !isMySql) || (name === 'float' && isShort) };
+    }
     default:
-      return { kind };
+      return name === 'uuid' ? { kind, isUuid: true } : { kind };
   }
 }

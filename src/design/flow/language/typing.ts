@@ -113,6 +113,7 @@ function adapted(operand: Expression, other: ColumnType): Expression {
       'This compares a number with something else, which PostgreSQL rejects and MySQL converts.',
       'Give both sides the same type.',
     );
+  if (other.isUuid && operand.kind !== 'value' && operand.kind !== 'column') return cast(operand, other);
   if (operand.kind !== 'value') return other.kind === 'time' && own.kind !== 'time' ? cast(operand, TIME) : operand;
   if (typeof operand.value !== 'string' || other.kind === 'text') return operand;
   return isNumber(other)
