@@ -87,6 +87,7 @@ function PictureChoice({ model }: { readonly model: SimulationModel }) {
   const other = picture.value === 'main' ? 'network' : picture.value;
   const others = PICTURES.filter(([id]) => id === 'network' || id === other || tools.value);
   const isArranged = useComputed(() => model.view.value.elements.arrangement !== null).value;
+  const isDesign = useComputed(() => model.view.value.elements.design !== undefined).value;
   if (!views && (others.length === 1 || isArranged)) return null;
   const all = views?.names ?? [];
   const names = tools.value || all.length <= FEW_VIEWS ? all : [views?.shown ?? all[0]!];
@@ -112,7 +113,7 @@ function PictureChoice({ model }: { readonly model: SimulationModel }) {
           aria-pressed={!showsMain && other === id}
           onClick={() => (picture.value = id)}
         >
-          {label}
+          {id === 'network' && isDesign ? 'Whiteboard' : label}
         </button>
       ))}
     </span>

@@ -78,7 +78,7 @@ const CIRCUIT_BREAKER: Simulator = {
   about: 'Slow a dependency down, and watch the breaker open, probe and close.',
   presets: {
     'Circuit breaker': `
-      system calls-under-load { dependency for-pages, load 70, queue-limit 50, workers-lost 0, breaker at-the-dependency }
+      system calls-under-load { dependency for-pages, load 70, queue-limit 20, timeout 500ms, workers-lost 0, breaker at-the-dependency }
       until 12s
       view traffic
       label callers "Shoppers", service "Shop", dependency "Recommender"
@@ -87,7 +87,9 @@ const CIRCUIT_BREAKER: Simulator = {
         say "Drag the recommender's latency up until the breaker opens. Then switch the breaker off, and see what the same slowdown does to the shop."
         wait 1s
         dependency does "latency 800"
-      }`,
+      }
+      eventually "The breaker opens.": opened happens
+      never "The shop stays up.": collapsed happens`,
   },
 };
 
