@@ -220,7 +220,7 @@ export class SimulationModel {
       after.cursor.time === before.cursor.time;
     // Between two steps, the picture is ahead of the cursor.
     if (!isSameMoment || !this.playback.playing.value) this.clock.value = after.cursor.time;
-    if (after.branch !== before.branch) this.forgetEvents();
+    if (after.branch !== before.branch) this.forgetEvents(after.branch);
     if (after.nodes[this.look.node.value] === undefined) this.look.node.value = 0;
     if (after.branch !== before.branch) this.foreseeAnew();
     if (before.companions?.leads && !after.companions?.leads) this.playback.stop();
@@ -741,12 +741,13 @@ export class SimulationModel {
     this.look.node.value = node;
   }
 
-  private forgetEvents(): void {
+  /** @param branch if only the branch has changed. The diagram may have begun to load that one already */
+  private forgetEvents(branch?: number): void {
     this.look.event.value = null;
     this.look.stretch.value = null;
     this.look.why.value = null;
     this.events.clear();
-    this.history.clear();
+    if (this.history.branch !== branch) this.history.clear();
   }
 
   private async showBranch(branch: number): Promise<boolean> {

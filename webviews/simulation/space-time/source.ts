@@ -32,6 +32,10 @@ export class HistorySource {
     this.load = load;
   }
 
+  get branch(): number {
+    return this.wanted.branch;
+  }
+
   /** Discards everything, because another branch or run is shown. */
   clear(): void {
     this.history = new History(this.wanted.nodes);
