@@ -27,6 +27,7 @@ describe('a level', () => {
     const way = '“prepare T1” from Coordinator to Hotels';
     const held = gameOf(level('allow hold par 1'), `Hold ${way}`, 'Step');
     assert.deepEqual(held.offered, [`Release ${way}`]);
+    assert.match(describeGame(held.game, undefined).level.nearMiss, /when you release it/);
     const { game } = gameOf(level('allow hold par 1'), `Hold ${way}`, 'Step', `Release ${way}`);
     const { made, level: told } = describeGame(game, undefined);
     assert.deepEqual([made, told.nearMiss], [[`Hold ${way}`], 'Hotels knows.']);
