@@ -5,7 +5,7 @@ import { illustrated, openPool } from '../../../course/practice/sample-pictures.
 describe('the thread for a solution’s picture', () => {
   async function serve(signal: AbortSignal) {
     let isStopped = false;
-    const create = async () => ({ ...(await openPool()), stop: () => (isStopped = true) });
+    const create = async () => Object.assign(await openPool(), { stop: () => (isStopped = true) });
     const outcome = await servePicture({ create }, illustrated(), 1, signal).then(
       ({ kind }) => kind,
       ({ name }) => name,
