@@ -23,7 +23,8 @@ export function describeGame(game: Game, fixed: Game | undefined): PuzzleView {
   const view = (intervention: Intervention): MoveView => moveOf(intervention, game);
   const passing = ['Step', 'Play to the end'].map((label) => ({ label, nodes: [], isOffered: !game.isOver }));
   const nearMiss = game.isWon ? undefined : nearMisses.find(({ condition }) => game.played.holds(condition));
-  const count = (kind: Intervention['kind']): number => game.made.filter(({ intervention }) => intervention.kind === kind).length;
+  const count = (kind: Intervention['kind']): number =>
+    game.made.filter(({ intervention }) => intervention.kind === kind).length;
   const isHolding = !game.isWon && count('hold') > count('release');
   const made = game.made.map(({ intervention }) => intervention).filter((each) => sourceOf(each) !== undefined);
   return {
