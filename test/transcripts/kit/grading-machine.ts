@@ -25,7 +25,7 @@ export async function onMachine(asked: GradeRequest, { takes = [], built, debug 
     return [...log, JSON.stringify('job' in prepared ? { ...prepared.job, tests: undefined } : prepared.outcome)];
   let now = 1_000;
   const clock = mock.method(performance, 'now', () => now);
-  const open = (real = openSandbox(prepared.job, () => undefined)): Sandbox => ({
+  const open = (real = openSandbox({ ...prepared.job, memory: null }, () => undefined)): Sandbox => ({
     ...real,
     slowdown: 2,
     inTime(work) {
