@@ -2,6 +2,7 @@
 import type { Allowance, FaultKind } from '../../../engine/scene/scene.ts';
 import type { NameOf } from '../../../engine/sim/names.ts';
 import type { MoveView, PuzzleView } from '../../../shared/contract/playground.ts';
+import { listed } from '../../../shared/util/text.ts';
 import { FIRST_INTERVENTION, STEP, type Game } from './game.ts';
 import { sourceOf, type Intervention } from './interventions.ts';
 
@@ -77,12 +78,9 @@ function moveOf(intervention: Intervention, { setup: { definition }, nameOf }: G
 
 /** Such as "drop or hold a message", or "crash Ana or Ben". */
 function describeAllowance({ kinds, nodes }: Allowance, nameOf: NameOf): string {
-  const names = alternatives(nodes.map(nameOf));
+  const names = listed(nodes.map(nameOf), 'or');
   const isOnMessages = kinds.every((kind) => kind in VERBS);
   const target = isOnMessages ? `a message${names && ` to or from ${names}`}` : names || 'a node';
-  return `${alternatives(kinds.map((kind) => ALLOWED[kind]))} ${target}`;
-}
-
-function alternatives(words: readonly string[]): string {
-  return words.length < 2 ? words.join('') : `${words.slice(0, -1).join(', ')} or ${words.at(-1)}`;
+  const verbs = kinds.map((kind) => ALLOWED[kind]);
+  return `${listed(verbs, 'or')} ${target}`;
 }
