@@ -31,12 +31,23 @@ const FlowCall = v.strictObject({
   withoutKeys: flag('Whether the provider lacks idempotency keys.'),
 });
 
+const PlainWords = v.strictObject({
+  operations: v.pipe(
+    v.record(v.string(), text('What it has to do, or does. Backticks mark code.', 300)),
+    v.description('By the name in its heading.'),
+  ),
+  must: list(text('A sentence.', 200), 'What has to hold. Together, they cover every invariant.', 1, 5),
+});
+
 export const IntendedEffect = v.strictObject({
   records: v.optional(list(FlowRecord, 'What each accepted request changes once.', 0, 5), []),
   calls: v.optional(list(FlowCall, 'The side effects that each accepted request has at a provider.', 0, 3), []),
   event: v.exactOptional(text('What each accepted request publishes, such as "order placed".', 60)),
   given: v.exactOptional(
     text('Tables, operations and invariants. The learner writes the operations that have no statements.', 5_000),
+  ),
+  plain: v.exactOptional(
+    v.pipe(PlainWords, v.description('What "given" says, in sentences. Learners see these first.')),
   ),
   faults: list(v.picklist(FLOW_FAULTS), 'What the flow has to survive.', 0, FLOW_FAULTS.length),
   requests: v.optional(v.pipe(v.picklist([1, 2]), v.description('How many requests are searched.')), 2),

@@ -64,6 +64,8 @@ export interface IntendedEffect {
   readonly event?: string;
   /** Tables, operations and invariants. They replace the records' rules, and take statements only. */
   readonly given?: string;
+  /** What `given` says, in sentences. */
+  readonly plain?: { readonly operations: Readonly<Record<string, string>>; readonly must: readonly string[] };
   /** The name of the request. */
   readonly operation?: string;
   readonly faults: readonly FlowFault[];

@@ -22,12 +22,12 @@ const ADD_ONCE = 'report on api:\n  atomic:\n    added = sadd seen :request_id\n
 const TAKE = 'update bucket set taken = 1 where id = 1 and taken = 0\nif rows = 0 return 429';
 
 describe("a scenario's race", () => {
-  it('always has invariants, and flows that test them', () => {
+  it('always has invariants, sentences that state them, and flows that test them', () => {
     const races = filesOf('*', 'challenges.yaml').filter((file) => readFileSync(file, 'utf8').includes('kind: race'));
     assert.ok(races.length > 0);
     for (const file of races) {
-      const { given, tests } = read(file.replace('challenges.yaml', 'question.yaml')).conditions.flow;
-      assert.ok(given && tests.fail.length > 0 && tests.pass.length > 0, file);
+      const { given, plain, tests } = read(file.replace('challenges.yaml', 'question.yaml')).conditions.flow;
+      assert.ok(given && plain && tests.fail.length > 0 && tests.pass.length > 0, file);
     }
   });
 

@@ -58,6 +58,12 @@ conditions:
     operation: reserve
     records: [{ name: capacity, rule: limited stock, example: the last slot }]
     faults: [race, crash with retry, lock expiry, failover]
+    plain:
+      operations:
+        reserve: Ana and Ben each ask for the site's last slot. Add one to `taken` in row 1, or refuse.
+      must:
+        - Only one of them gets the slot.
+        - The slot counts as taken if, and only if, a customer was promised it.
     given: |
       table capacity (id primary key, taken, allotment)
       insert into capacity values (1, 0, 1)

@@ -88,6 +88,12 @@ conditions:
     operation: update
     records: [{ name: price, rule: last write wins, copied: true }]
     faults: [race, crash without retry, redelivery]
+    plain:
+      operations:
+        reprice: Ana sets product 1's price to 10, and Ben to 20. Store `:new_price`, and get it into `search_entry`. A block under `consumer of product:` runs for each committed change.
+      must:
+        - An accepted price is stored, and either update can replace the other.
+        - In the end, search shows the price that the product has.
     given: |
       table product (id primary key, price, version)
       insert into product values (1, 5, 0)

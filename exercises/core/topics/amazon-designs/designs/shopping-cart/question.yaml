@@ -63,6 +63,13 @@ conditions:
     operation: change
     records: [{ name: item, rule: one per request }]
     faults: [race, crash with retry, failover]
+    plain:
+      operations:
+        add: The phone and the laptop each add one unit to item 1.
+        remove: The tablet removes the units that are in the cart at that moment, and raises `version`.
+      must:
+        - Each accepted add counts exactly once, and both devices can add.
+        - A unit that was removed doesn't come back.
     given: |
       table item (id primary key, quantity, version, removed)
       insert into item values (1, 1, 1, null)

@@ -65,6 +65,14 @@ conditions:
     operation: order
     records: [{ name: stock, rule: limited stock, example: the stock }]
     faults: [race, crash with retry, lock expiry, failover]
+    plain:
+      operations:
+        reserve: Orders `o1` and `o2` each want this shard's last unit. Take it, with a reservation for `:order_id` whose state is `'held'`, or refuse.
+        cancel: Another shard has refused `o1`, so cancel it here. This can arrive before its reservation does.
+      must:
+        - Each unit is either available or held by one order, and the stock never goes below zero.
+        - In the end, the canceled order holds nothing, and its unit can go to `o2`.
+        - A refused order holds nothing, and `o2` holds the unit if it was accepted.
     given: |
       # One shard. No transaction reaches the order or its other items.
       table stock (id primary key, available)

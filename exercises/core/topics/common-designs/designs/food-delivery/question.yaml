@@ -88,6 +88,15 @@ conditions:
     calls: [{ name: authorization }]
     faults: [race, crash with retry, timeout, redelivery, failover]
     requests: 1
+    plain:
+      operations:
+        accept: The restaurant accepts order `o1`. Mark it `'accepted'`, or refuse. If you succeed, the kitchen starts cooking.
+        deadline: The three minutes run out. If `o1` is still `'authorized'`, it's canceled and its payment is voided.
+        place: In a separate run, a customer taps Order, and may retry. Store a new order, and make a call named `authorization`.
+      must:
+        - The kitchen never cooks an order whose payment was voided.
+        - The stored orders match what the restaurant and the customer were told.
+        - A placed order has exactly one card authorization, and a refused one has none.
     given: |
       table orders (id primary key, state, voided default false)
       insert into orders values ('o1', 'authorized', false)

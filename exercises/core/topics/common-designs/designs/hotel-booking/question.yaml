@@ -83,6 +83,16 @@ conditions:
     operation: book
     records: [{ name: inventory, rule: limited stock }]
     faults: [race, crash with retry, timeout, failover]
+    plain:
+      operations:
+        book: Ana books nights 1 and 2, and Ben nights 2 and 3. Night 2 has one room left. Take `:arrival` and `:arrival + 1`, and store a booking, or refuse.
+        pay: In a separate run, the guest of `b1` pays. Make a call named `charge`, and mark the booking `'confirmed'`.
+        expire: Meanwhile, the hold runs out. If `b1` is still `'held'`, it becomes `'expired'`, and its room on night 2 is released.
+      must:
+        - Only one of Ana and Ben gets the last room.
+        - An accepted stay has one booking and both of its nights. A refused one has neither.
+        - The rooms taken match the bookings that haven't expired.
+        - The paying guest ends up confirmed and charged once, or neither. Your reply says which, or is 202 for "pending".
     given: |
       table inventory (night primary key, taken, allotment)
       insert into inventory values (1, 0, 2), (2, 1, 2), (3, 0, 2)

@@ -77,6 +77,12 @@ conditions:
     operation: result
     records: [{ name: score, rule: counter }]
     faults: [race, crash with retry, timeout, failover]
+    plain:
+      operations:
+        report: Two results each add one point for player 1. In Redis, the table is the sorted set `score`.
+      must:
+        - Each accepted result adds exactly one point, also if it's retried.
+        - Both results can be accepted.
     given: |
       table score (id primary key, total)
       insert into score values (1, 0)

@@ -76,6 +76,14 @@ conditions:
     operation: bid
     records: [{ name: bid, rule: highest wins, example: the highest bid }]
     faults: [race, crash with retry, lock expiry, failover]
+    plain:
+      operations:
+        bid: Ana bids 110 and Ben 120. Raise the price to `:amount` and add a row to `bids`, or refuse.
+        close: The deadline passes. The auction is marked as `ended`, and its current price is announced.
+      must:
+        - No bid is accepted after the winner was announced.
+        - The bid history has each accepted bid once, and no other.
+        - The price is the highest accepted bid, and a higher bid can follow a lower one.
     given: |
       # There is no clock here, so "ended" says whether the deadline has passed.
       table auction (id primary key, price, ended, announced)

@@ -101,6 +101,12 @@ conditions:
     operation: click
     records: [{ name: count, rule: counter, example: "the ad's count" }]
     faults: [race, crash with retry, redelivery, failover]
+    plain:
+      operations:
+        click: Two clicks on ad 1 each add one to its `total`. A click that is resent has the same `:request_id`.
+      must:
+        - Each accepted click is counted, and both can be.
+        - No click is counted twice, because the advertiser pays for each.
     given: |
       table ad (id primary key, total)
       insert into ad values (1, 0)

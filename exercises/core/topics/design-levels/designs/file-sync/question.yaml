@@ -101,6 +101,13 @@ conditions:
     ask: Two laptops edited the same version of a file, and both commit at once. One of them gets no answer and retries. Walk me through one commit.
     operation: save
     faults: [race, crash with retry, timeout]
+    plain:
+      operations:
+        save: Two laptops have both edited version `:base`. Store `:edit` as the content, or return 409, and that laptop keeps a conflicted copy.
+      must:
+        - At most one save is confirmed, so no edit is silently overwritten.
+        - The file changes if, and only if, a laptop is told that it saved.
+        - The version goes up by one for each confirmed save.
     given: |
       table file (id primary key, version, content)
       insert into file values (1, 1, 'old')

@@ -85,6 +85,16 @@ conditions:
     operation: order
     records: [{ name: stock, rule: limited stock, example: the last console }]
     faults: [race, crash with retry, lock expiry, failover]
+    plain:
+      operations:
+        reserve: Ana and Ben both want the last console. Take it from the stock and store a reservation, or refuse.
+        pay: In a separate run, the buyer of `r1` pays. Make a call named `charge`, and mark the reservation `'sold'`.
+        expire: Meanwhile, the reservation runs out. If `r1` is still `'held'`, it becomes `'expired'`, and its console returns to the stock.
+      must:
+        - Only one of Ana and Ben gets the last console.
+        - An accepted buyer has one reservation, and a refused one has none.
+        - Each console is either in stock or in a reservation that hasn't expired.
+        - The paying buyer gets the console and one charge, or neither. Your reply says which, or is 202 for "pending".
     given: |
       table stock (id primary key, available)
       insert into stock values (1, 1)

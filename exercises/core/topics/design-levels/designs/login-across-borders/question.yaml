@@ -77,6 +77,12 @@ conditions:
     operation: login at home
     records: [{ name: code, rule: one holder, example: the one-time code }]
     faults: [race, crash with retry, lock expiry]
+    plain:
+      operations:
+        login: Two devices enter code 1. Use it up for `:user`, in this table or in a Redis key, or refuse.
+      must:
+        - Only one device logs in with the code.
+        - The code was valid, so one of them does get in, also after a retry.
     given: |
       table code (id primary key, holder)
       insert into code values (1, null)

@@ -96,6 +96,12 @@ conditions:
     operation: ride
     records: [{ name: driver, rule: one holder, example: the nearest driver }]
     faults: [race, crash with retry, lock expiry]
+    plain:
+      operations:
+        reserve: Ana and Ben both ask for driver 1. Reserve the driver for `:user`, in this table or in a Redis key, or refuse.
+      must:
+        - Only one rider gets the driver.
+        - The driver was free, so one of them does get the ride, also after a retry.
     given: |
       table driver (id primary key, holder)
       insert into driver values (1, null)

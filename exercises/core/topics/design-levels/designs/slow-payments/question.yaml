@@ -96,6 +96,12 @@ conditions:
     calls: [{ name: charge }]
     faults: [crash with retry, timeout, redelivery, failover]
     requests: 1
+    plain:
+      operations:
+        pay: Store the order, and make a call named `charge`. A second press has the same `:request_id`.
+      must:
+        - An accepted order is stored once and charged once.
+        - A refused order is neither stored nor charged.
     given: |
       table orders (id primary key)
       # Store the order, and charge the card. A second press has the same :request_id.

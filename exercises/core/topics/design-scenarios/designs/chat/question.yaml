@@ -78,6 +78,14 @@ conditions:
     operation: send
     records: [{ name: message, rule: one per request, ordered: true }]
     faults: [race, crash with retry, timeout, failover]
+    plain:
+      operations:
+        post: Ana and Ben each send a message. Store it with its sequence number, counting from 1.
+        fetch: A third phone fetches between the two messages. From then on, it asks only for what follows `seen_seq`.
+      must:
+        - Both messages can be accepted, and each is stored once, with a number of its own.
+        - No message appears behind the phone's cursor, where the phone would never fetch it.
+        - A message keeps its number once the phone has fetched it.
     given: |
       table conversation (id primary key, last_seq)
       insert into conversation values (1, 0)

@@ -67,6 +67,14 @@ conditions:
     calls: [{ name: endpoint, atLeastOnce: true }]
     faults: [race, crash with retry, redelivery]
     requests: 1
+    plain:
+      operations:
+        work: Two workers find run 1 due. Mark it `'running'`, make a call named `endpoint`, and mark it `'done'`. Return 409 if it isn't yours.
+        takeover: The lease runs out. If the run is `'running'`, Kim's worker becomes its owner, and raises `attempt`.
+      must:
+        - A worker can claim the run and finish it, but only one of them does.
+        - A worker that has lost its lease no longer changes the run.
+        - The run is done only if the endpoint was called. Calling it twice is fine.
     given: |
       table run (id primary key, state, owner, attempt)
       insert into run values (1, 'due', null, 0)

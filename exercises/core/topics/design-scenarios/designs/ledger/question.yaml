@@ -71,6 +71,13 @@ conditions:
     operation: transfer
     records: [{ name: balance, rule: limited stock, example: the balance }]
     faults: [race, crash with retry, timeout, lock expiry, failover]
+    plain:
+      operations:
+        transfer: Account 1 has 100. Two transfers each move 80 from it to account 2. Make the transfer, or refuse.
+      must:
+        - No account is overdrawn, not even for a moment.
+        - No money is created or lost.
+        - An accepted transfer moves the money once, and a refused one doesn't move it.
     given: |
       table account (id primary key, balance)
       insert into account values (1, 100), (2, 0)

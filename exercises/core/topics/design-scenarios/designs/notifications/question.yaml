@@ -70,6 +70,12 @@ conditions:
     calls: [{ name: email, atLeastOnce: true, withoutKeys: true }]
     faults: [crash with retry, redelivery]
     requests: 1
+    plain:
+      operations:
+        notify: The same notification, `:id`, arrives twice. Send it with a call named `email`. The provider has no idempotency keys.
+      must:
+        - The code is always sent.
+        - A rare duplicate is fine, but a notification that arrives twice isn't always sent twice.
     given: |
       table notification (id primary key, state)
       # The same notification arrives twice. Send it with a call named 'email'.

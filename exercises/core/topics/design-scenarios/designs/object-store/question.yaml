@@ -110,6 +110,13 @@ conditions:
     ask: One client replaces a file while another downloads it, and your server can crash halfway through. Walk me through the upload.
     operation: upload
     faults: [race, crash with retry, crash without retry]
+    plain:
+      operations:
+        upload: Replace file 1 with two parts, at positions 1 and 2, whose bytes are `'new'`.
+        download: Another client reads the file's version, and then that version's two parts.
+      must:
+        - A download gets the whole old file or the whole new one, never a part or a mix.
+        - Once the upload is confirmed, the file has both new parts.
     given: |
       table file (id primary key, version)
       insert into file values (1, 'v1')

@@ -63,6 +63,12 @@ conditions:
     operation: call
     records: [{ name: bucket, rule: limited stock, mayOvercount: true, example: the last token }]
     faults: [race]
+    plain:
+      operations:
+        admit: Two servers each want the last token. Take it from bucket 1, or refuse. To keep it in a Redis key instead, write `set tokens 1` above your heading.
+      must:
+        - Only one of the requests is admitted.
+        - A token was left, so they aren't both refused.
     given: |
       table bucket (id primary key, taken, allotment)
       insert into bucket values (1, 0, 1)

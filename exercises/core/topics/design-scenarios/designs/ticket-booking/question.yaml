@@ -61,6 +61,15 @@ conditions:
     records: [{ name: seat, rule: one holder, example: seat 14C }]
     calls: [{ name: charge }]
     faults: [race, crash with retry, lock expiry, failover]
+    plain:
+      operations:
+        hold: Ana and Ben both click seat 1. Make `:user` its holder, or refuse.
+        pay: In a separate run, Kim pays for seat 2. Make a call named `charge`, and mark the seat `'sold'`.
+        takeover: Meanwhile, Kim's hold runs out. If seat 2 is still `'held'`, Lee becomes its holder.
+      must:
+        - Only one of Ana and Ben gets seat 1, and it has a holder only if one of them was told so.
+        - Once Lee holds seat 2, Kim's payment can't take it away.
+        - Kim gets the seat and one charge, or neither. Your reply says which, or is 202 for "pending".
     given: |
       table seat (id primary key, state, holder)
       insert into seat values (1, 'free', null), (2, 'held', 'Kim')

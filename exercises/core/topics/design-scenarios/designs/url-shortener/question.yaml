@@ -83,6 +83,12 @@ conditions:
     ask: Two people shorten different URLs at the same instant, and both servers come up with the same code. Walk me through the steps that give each a link of their own.
     operation: create
     faults: [race]
+    plain:
+      operations:
+        shorten: Ana and Ben each shorten their `:url`. Both servers draw the same `:code` first, and `:spare` next. You may also make your own codes.
+      must:
+        - Each link that is handed out leads to its own URL.
+        - Both get a link, and neither gets an error.
     given: |
       table link (code primary key, url)
       # Both draw :code first, and :spare next. You may also make your own codes.
