@@ -127,6 +127,7 @@ const heading = {
 
 const coaching = {
   hint: text('Points toward the fix.', 400),
+  fix: v.exactOptional(text('The fix in a sentence or two, for the page "Before the Interview".', 400)),
   cost: text('The model answer to "What does the fix cost?"', 600),
 };
 
@@ -172,7 +173,12 @@ const Run = v.strictObject({
   ),
 });
 
-const Race = v.strictObject({ kind: kind('race'), ...heading, ...coaching, replaces });
+const drills = optional(
+  v.record(v.string(), list(text('A drill, as "topic/question".', 150), 'The closest is chosen.', 1, 6)),
+  'By operation: the drills that Practice asks after it broke.',
+);
+
+const Race = v.strictObject({ kind: kind('race'), ...heading, ...coaching, replaces, drills });
 const Dive = v.strictObject({ kind: kind('dive'), ...heading, dive: text("One of the scenario's deep dives.", 80) });
 
 export const ChallengesFile = v.pipe(

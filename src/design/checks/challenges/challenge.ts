@@ -14,6 +14,8 @@ interface Heading {
 
 interface Coaching {
   readonly hint: string;
+  /** The fix itself, which the candidate sees only after the interview. */
+  readonly fix?: string;
   /** The model answer to "What does it cost?" */
   readonly cost: string;
 }
@@ -26,6 +28,8 @@ interface Replacing {
 /** A challenge that searches the scenario's flow. */
 export interface RaceChallenge extends Heading, Partial<Coaching>, Replacing {
   readonly kind: 'race';
+  /** By operation: the drills on the same idea, each as "topic/question". */
+  readonly drills?: Readonly<Record<string, readonly string[]>>;
 }
 
 export interface DiveChallenge extends Heading {

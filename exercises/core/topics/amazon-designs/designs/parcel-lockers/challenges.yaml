@@ -7,6 +7,9 @@ challenges:
     subject: Races
     replaces: [never-overbook]
     hint: Which single statement decides who gets the slot? And what happens when the winner's app sends its request again?
+    fix: In one transaction, insert the reservation under its request ID, and take the slot with an update that checks the allotment. A retry finds its own row.
+    drills:
+      reserve: [isolation/saleor-oversells, idempotency/retry-finds-its-own-seat]
     cost: Reservations for one site, size and day take turns on one row. You also store an ID for each, and wait for a standby before you confirm.
 
   - id: texts-down

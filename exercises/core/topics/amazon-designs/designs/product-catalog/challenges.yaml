@@ -73,6 +73,9 @@ challenges:
     subject: Ordering
     replaces: [propagate]
     hint: What tells search about a change if the server dies right after the commit? And what if the older change arrives last?
+    fix: Raise a version with each price, and feed search from the table's change stream. The indexer writes only if the version is newer.
+    drills:
+      reprice: [cqrs/index-follows-the-database]
     cost: Search lags behind the database, every change carries a version, and a removed product needs a tombstone so that a late update can't bring it back.
 
   - { id: fresh-pages, kind: dive, title: Fast pages with changing prices, subject: Caching, dive: catalog-reads }

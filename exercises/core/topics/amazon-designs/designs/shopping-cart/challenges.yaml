@@ -6,6 +6,9 @@ challenges:
     subject: Races
     replaces: [concurrent-changes, add-once]
     hint: Writing back what you read can undo another device's change, and a plain increment runs again on a retry. Can one atomic write guard against both?
+    fix: Write the item only if its version is unchanged, and record the request ID in the same write, so that a retry changes nothing.
+    drills:
+      add: [isolation/lago-lost-credit, idempotency/top-up-exactly-once]
     cost: You store request IDs with the cart for as long as an app may retry. A version check adds a read and sometimes another attempt, and a transaction takes more capacity.
 
   - id: failover

@@ -6,6 +6,10 @@ challenges:
     subject: Races
     replaces: [reserve]
     hint: The cancellation can arrive before the reservation that it undoes, and either can arrive twice. What does a late reservation find?
+    fix: Key the reservation by order, and change it together with the stock. A cancellation leaves a tombstone, which a late reservation finds.
+    drills:
+      reserve: [isolation/saleor-oversells, saga/workflow-repeats-an-activity]
+      cancel: [saga/woocommerce-cancels-paid-order, saga/workflow-repeats-an-activity]
     cost: You keep a tombstone for each canceled order while its request could still arrive. An order that fails also briefly holds units that another customer could have bought.
 
   - id: warehouse-down

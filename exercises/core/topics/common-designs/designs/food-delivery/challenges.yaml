@@ -6,6 +6,10 @@ challenges:
     subject: Races
     replaces: [charge-once]
     hint: The deadline can pass between reading an order's state and writing it. Which single statement picks the winner? For a new order, how do both you and the provider recognize a repeat?
+    fix: Accept with an update that checks the state. Store a new order under its request ID with an outbox row, and authorize with that ID as the idempotency key.
+    drills:
+      accept: [saga/woocommerce-cancels-paid-order, idempotency/retry-finds-its-own-seat]
+      place: [idempotency/key-saved-after-the-charge]
     cost: The kitchen has to wait for your confirmation before it starts, and is sometimes told that it was too late. Each order and each call to the provider needs an idempotency key.
 
   - id: dinner-rush

@@ -6,6 +6,10 @@ challenges:
     subject: Races
     replaces: [last-room]
     hint: A stay needs all of its nights or none. And when the payment and the expiry both find the booking held, which single write decides between them?
+    fix: Store the booking under its request ID and take all nights in one transaction, with an update that checks the allotment. Before you charge, move the hold to a state that can't expire, and use an idempotency key.
+    drills:
+      book: [isolation/saleor-oversells, idempotency/retry-finds-its-own-seat]
+      pay: [saga/woocommerce-cancels-paid-order, idempotency/key-saved-after-the-charge]
     cost: Overlapping stays wait for each other's locks. A payment that stops the expiry can tie up a room, so it needs its own time limit. If you refund instead, a guest who paid can lose the room.
 
   - id: search-peak

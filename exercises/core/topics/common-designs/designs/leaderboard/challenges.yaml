@@ -69,6 +69,9 @@ challenges:
     subject: Idempotency
     replaces: [count-once]
     hint: An atomic increment still runs twice. What remembers the result, and what if the server crashes between remembering it and adding the points?
+    fix: Record the result's ID and add the points in one transaction or script, on a store that doesn't lose confirmed writes.
+    drills:
+      report: [isolation/lago-lost-credit, idempotency/top-up-exactly-once]
     cost: You keep a row for every result while it can still be retried, on the same shard as the player's score so that both commit together.
 
   - id: failover

@@ -6,6 +6,9 @@ challenges:
     subject: Races
     replaces: [decide-bids]
     hint: Both the price and the auction's state can change after you read them. Where do you check them, and what does the retry of an accepted bid get?
+    fix: Check the price and the deadline in the update itself, and store the bid under its request ID in the same transaction.
+    drills:
+      bid: [isolation/bid-at-the-deadline, idempotency/retry-finds-its-own-seat]
     cost: Bids on one auction take turns on its row, which limits it to a few hundred a second. A bid can miss the deadline while it waits for the lock.
 
   - id: last-minute

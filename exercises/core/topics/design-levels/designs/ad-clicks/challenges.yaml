@@ -6,6 +6,9 @@ challenges:
     subject: Idempotency
     replaces: [count-once]
     hint: Both the phone and the queue can repeat a click. What recognizes the repeat, and can a crash separate that record from the count?
+    fix: Record the click's ID and raise the count in one transaction, and acknowledge the message only after the commit.
+    drills:
+      click: [kafka/offsets-and-producer-retries]
     cost: You store every ID for as long as its click can come again, which is 32 GB for one day. The IDs and the counts also have to commit together.
 
   - id: popular-ad

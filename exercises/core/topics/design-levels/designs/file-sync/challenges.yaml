@@ -7,6 +7,9 @@ challenges:
     title: Two laptops save the same file
     subject: Races
     hint: Can the version change between your check and your write? And what does the winner hear when it retries?
+    fix: Write only if the version is still the one that was edited, and record the request ID in the same transaction, so that the winner's retry succeeds.
+    drills:
+      save: [isolation/lago-lost-credit, idempotency/retry-finds-its-own-seat]
     cost: The loser gets a conflicted copy, which a person has to merge. You also have to remember each commit, so that a retry isn't mistaken for a conflict.
 
   - id: saved-version

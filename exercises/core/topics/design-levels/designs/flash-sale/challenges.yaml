@@ -44,6 +44,10 @@ challenges:
     subject: Races
     replaces: [never-oversell]
     hint: Which single statement decides who has the console, and what does the loser do next?
+    fix: Store the reservation under its request ID and decrement the stock conditionally, in one transaction. Before you charge, move the reservation to a state that can't expire, and use an idempotency key.
+    drills:
+      reserve: [isolation/saleor-oversells, idempotency/retry-finds-its-own-seat]
+      pay: [saga/woocommerce-cancels-paid-order, idempotency/key-saved-after-the-charge]
     cost: A buyer whose payment is under way keeps the console past the deadline, so that state needs a time limit and a job that asks the provider what happened.
 
   - id: failover

@@ -8,6 +8,9 @@ challenges:
     subject: Races
     replaces: [count-once]
     hint: Which single statement decides who used the code? And how do you tell the winner's retry from the thief?
+    fix: Use up the code with one conditional write that records the device, and accept that device's own retry.
+    drills:
+      login: [isolation/last-seat-in-a-transaction, idempotency/retry-finds-its-own-seat]
     cost: Every attempt is a write to the one database that owns the account, so its customers can't log in while it's unreachable. You also store who used each code, to recognize a retry.
 
   - id: failover

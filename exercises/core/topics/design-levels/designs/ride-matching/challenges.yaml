@@ -98,6 +98,9 @@ challenges:
     subject: Races
     replaces: [one-rider]
     hint: Both requests can see a free driver. Which single write picks the rider, and what does the winner's own retry find?
+    fix: Claim the driver with one conditional write that records the rider, and accept that rider's own retry.
+    drills:
+      reserve: [isolation/last-seat-in-a-transaction, idempotency/retry-finds-its-own-seat]
     cost: Every offer is a write to a consistent store. The driver is unavailable to other riders while deciding, so the reservation has to expire.
 
   - id: failover

@@ -38,6 +38,9 @@ challenges:
     subject: Idempotency
     replaces: [charge-once]
     hint: After a crash, only the provider knows whether the card was charged. How can it recognize the second call?
+    fix: Store the order under its request ID, and send the same ID to the provider as the idempotency key. An outbox finishes the charge after a crash.
+    drills:
+      pay: [idempotency/key-saved-after-the-charge]
     cost: The client has to reuse its key, you store each key with its result, and the provider only remembers keys for a limited time.
 
   - { id: unknown-outcome, kind: dive, title: A charge with an unknown outcome, subject: Idempotency, dive: side-effects }

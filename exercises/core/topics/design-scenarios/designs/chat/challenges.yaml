@@ -6,6 +6,9 @@ challenges:
     subject: Ordering
     replaces: [order]
     hint: Can message 8 become visible before message 7? And how does the store tell a resend from a new message?
+    fix: Take the sequence number and store the message in one transaction, so that numbers become visible in order. The request ID is the message's key.
+    drills:
+      post: [real-time-delivery/number-messages-in-commit-order]
     cost: A conversation's writes are serialized, so at 10 ms per commit it's limited to 100 messages a second. You also store and index the client's ID for every message.
 
   - { id: delivery, kind: dive, defining: true, title: The recipient is on another server, subject: Real-time delivery, dive: real-time }

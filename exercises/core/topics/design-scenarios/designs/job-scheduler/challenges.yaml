@@ -78,6 +78,9 @@ challenges:
     subject: Leases
     replaces: [survive-worker]
     hint: A paused worker doesn't know that it has lost the run. What can its last update compare to find out?
+    fix: Claim the run with a conditional update that raises the attempt number. That number is a fencing token, which the final update checks.
+    drills:
+      work: [leases-and-fencing/paused-lock-holder]
     cost: Fencing protects your record of the run, but the customer can still be called twice, and has to deduplicate by run ID. After a crash, the run waits until its lease expires.
 
   - { id: unknown-outcome, kind: dive, title: The customer's endpoint doesn't answer, subject: Idempotency, dive: side-effects }

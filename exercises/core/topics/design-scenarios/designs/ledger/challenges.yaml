@@ -6,6 +6,9 @@ challenges:
     subject: Races
     replaces: [no-overdraft, move-once]
     hint: Can the balance change between your check and your debit? And what do you tell a retry whose first attempt has already spent the money?
+    fix: In one transaction, record the request ID, debit with an update that checks the balance, and credit. Lock the accounts in a fixed order.
+    drills:
+      transfer: [isolation/overdraft-by-write-skew, idempotency/top-up-exactly-once]
     cost: Each account handles one transfer at a time, and you have to lock accounts in a fixed order to avoid deadlocks. You also store every transfer's idempotency key.
 
   - id: payday

@@ -42,6 +42,9 @@ challenges:
     subject: Idempotency
     replaces: [send-once]
     hint: What happens to the message if the worker dies just before the call, and what if it dies just after?
+    fix: Store the notification under its ID, and skip it once it's marked as sent. Mark it and acknowledge the message only after the provider's call.
+    drills:
+      notify: [messaging/ack-before-the-work]
     cost: The provider takes no idempotency key, so sending at least once means that a customer occasionally gets the same email twice.
 
   - { id: unknown-outcome, kind: dive, title: The provider doesn't answer, subject: Idempotency, dive: side-effects }

@@ -71,6 +71,9 @@ challenges:
     subject: Races
     replaces: [atomic-update]
     hint: What can the other server do between your read of the bucket and your write?
+    fix: Check and take the token in one atomic step, such as a conditional update, a Redis script or INCR.
+    drills:
+      admit: [overload/last-slot-of-a-rate-limit]
     cost: The check runs inside the store, which serializes a customer's updates. A Redis script blocks its whole shard, so it has to stay short.
 
   - { id: bursts, kind: dive, title: A customer sends in bursts, subject: Overload, dive: limit-algorithm }

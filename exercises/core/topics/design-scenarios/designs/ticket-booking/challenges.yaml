@@ -6,6 +6,10 @@ challenges:
     subject: Races
     replaces: [one-buyer, charge-once]
     hint: A hold can expire between your check and the provider's answer. What keeps the seat during the charge, or returns the money if the seat is gone?
+    fix: Hold the seat with one conditional write that accepts the holder's own retry. Charge with an idempotency key, sell only if the holder is unchanged, and refund otherwise.
+    drills:
+      hold: [isolation/last-seat-in-a-transaction, idempotency/retry-finds-its-own-seat]
+      pay: [saga/woocommerce-cancels-paid-order, idempotency/key-saved-after-the-charge]
     cost: If paying stops the expiry, a silent provider ties up seats until a job resolves them. If you refund or void instead, a fan sees a charge and gets no seat.
 
   - id: on-sale

@@ -6,6 +6,9 @@ challenges:
     subject: Races
     replaces: [unique-codes]
     hint: What can happen between seeing that a code is free and storing it? And what does the loser do next?
+    fix: "Let a unique key decide: insert the code without checking first, and take another one after a conflict."
+    drills:
+      shorten: [isolation/calcom-double-booking]
     cost: One database has to decide who gets a code, so distant users wait for it, and retries grow as the codes fill up. A counter never collides, but its codes can be guessed.
 
   - { id: new-link, kind: dive, title: A new link crosses the Atlantic, subject: Multi-region, dive: multi-region }
