@@ -47,7 +47,7 @@ function framesOf(entries: readonly TraceEntry[]): readonly TraceEntry[] {
 export async function steadyFrames(page: Page): Promise<void> {
   await page.evaluate(`{
     const next = window.requestAnimationFrame.bind(window);
-    let [real, steady] = [0, 0];
+    let [real, steady] = [0, performance.now()];
     window.requestAnimationFrame = (draw) => next((now) => {
       if (now !== real) [real, steady] = [now, steady + 1000 / 60];
       draw(steady);
