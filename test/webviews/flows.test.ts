@@ -46,7 +46,7 @@ describe('the flow on the whiteboard', () => {
   it('opens at a flow that fails, and plays its counterexample row by row', async () => {
     const { page, button } = await show(withFlow('read seat', 'check seat', 'write seat', 'reply'));
     await page.getByText('Unsafe. Ana and Ben both hold seat 14C.').waitFor();
-    const rows = page.getByRole('group', { name: 'Counterexample' }).getByRole('listitem');
+    const rows = page.getByRole('group', { name: 'Counterexample' }).getByRole('listitem').locator('span:visible');
     const all = await rows.count();
     await button('Next step').click();
     await button('Next step').click();

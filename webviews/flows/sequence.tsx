@@ -1,6 +1,8 @@
-/** A counterexample as a sequence diagram. It's a list, so a screen reader tells it in order. */
-import { useLayoutEffect, useRef } from 'preact/hooks';
+/** A flow's run in the sequence view. */
+import { useMemo } from 'preact/hooks';
 import type { Story, StoryRow } from '../../src/shared/contract/flow-report.ts';
+import type { Phrase, SequenceRow, SequenceView } from '../../src/shared/contract/views/sequence.ts';
+import { ScrollingSequence } from '../simulation/views/sequence/scrolling.tsx';
 
 interface SequenceProps {
   readonly story: Story;
@@ -9,79 +11,36 @@ interface SequenceProps {
   readonly label?: string;
 }
 
-export function Sequence({ story: { lanes, boxes, rows }, at, label = 'Counterexample' }: SequenceProps) {
-  const list = useRef<HTMLOListElement>(null);
-  useLayoutEffect(() => list.current!.children[at ?? -1]?.scrollIntoView({ block: 'nearest' }), [at]);
-  return (
-    <div class="flow-sequence" style={{ '--lanes': lanes.length }} tabIndex={0} role="group" aria-label={label}>
-      <div class="flow-lanes" aria-hidden="true">
-        {lanes.map((lane, position) => (
-          <span
-            key={position}
-            title={lane}
-            data-request={boxes[position] === null ? requestOf(position, rows) : undefined}
-          >
-            {lane}
-          </span>
-        ))}
-      </div>
-      <ol ref={list}>
-        {rows.map((row, position) => (
-          <li
-            key={position}
-            data-request={row.request}
-            data-later={(at !== null && position > at) || undefined}
-            aria-current={position === at ? 'step' : undefined}
-          >
-            <Message row={row} lanes={lanes} isClient={(lane) => boxes[lane] === null} />
-          </li>
-        ))}
-      </ol>
-    </div>
-  );
+/** By the number of the request. */
+const TONES: readonly Phrase['tone'][] = ['active', 'rival'];
+
+export function Sequence({ story, at, label = 'Counterexample' }: SequenceProps) {
+  const view = useMemo(() => viewOf(story), [story]);
+  return <ScrollingSequence view={view} label={label} current={at} />;
 }
 
-function requestOf(clientLane: number, rows: readonly StoryRow[]): number | null | undefined {
-  return rows.find(({ from, to }) => from === clientLane || to === clientLane)?.request;
+function viewOf(story: Story): SequenceView {
+  return {
+    kind: 'sequence',
+    lanes: story.lanes.map((name) => ({ name, node: null, status: null })),
+    rows: story.rows.map((row, id): SequenceRow => {
+      const { from, to } = row;
+      const phrase = phraseOf(row, story);
+      const drawn: Pick<SequenceRow, 'label' | 'arrows' | 'marks'> =
+        from === to
+          ? { label: null, arrows: [], marks: [{ ...phrase, lane: from }] }
+          : { label: phrase, arrows: [{ from, to, fate: 'arrived', sentAt: 0, arrivesAt: 0 }], marks: [] };
+      return { id, ...drawn, remark: null, weight: 'normal', states: [] };
+    }),
+  };
 }
 
-interface MessageProps {
-  readonly row: StoryRow;
-  readonly lanes: readonly string[];
-  readonly isClient: (lane: number) => boolean;
-}
-
-function Message({ row: { from, to, who, label, result, isFault }, lanes, isClient }: MessageProps) {
-  const direction = from === to ? 'none' : from < to ? 'right' : 'left';
-  const [first, span] = [Math.min(from, to), Math.abs(to - from)];
-  // A label that is longer than its arrow grows toward the middle.
-  const side = 2 * first + span > lanes.length - 1 ? 'right' : 'left';
-  const named = who !== '' && !((isClient(from) || isClient(to)) && lanes.includes(who));
-  const befallsBox = isFault && from === to;
-  return (
-    <div
-      class="flow-message"
-      style={{
-        '--first': first,
-        '--span': span,
-        '--room': side === 'left' ? lanes.length - first - 0.5 : first + span + 0.5,
-      }}
-      data-direction={direction}
-      data-side={side}
-      data-fault={isFault || undefined}
-    >
-      <span class="visually-hidden">{from === to ? `At ${lanes[from]}: ` : `${lanes[from]} to ${lanes[to]}: `}</span>
-      <span class="flow-label" title={label}>
-        {isFault && (
-          <span role="img" aria-label="Fault:">
-            ↯{' '}
-          </span>
-        )}
-        {named && !befallsBox && <b>{who}: </b>}
-        <span>{label}</span>
-        {named && befallsBox && <b> ({who})</b>}
-        {result && <i> → {result}</i>}
-      </span>
-    </div>
-  );
+function phraseOf({ from, to, who, request, label, result, isFault }: StoryRow, { lanes, boxes }: Story): Phrase {
+  // On a client's own lane, its name goes without saying.
+  const isNamed = who !== '' && !((boxes[from] === null || boxes[to] === null) && lanes.includes(who));
+  const named = isFault && from === to ? `${label} (${who})` : `${who}: ${label}`;
+  return {
+    text: `${isFault ? '↯ ' : ''}${isNamed ? named : label}${result && ` → ${result}`}`,
+    tone: isFault ? 'bad' : (TONES[request ?? -1] ?? 'plain'),
+  };
 }

@@ -225,7 +225,7 @@ export const calls: Script<typeof callsContract> = {
     leadsWithStory: false,
   },
   steps: [
-    'click .calls-diagram button',
+    'click .seq-scroller button',
     [
       'then the story matters most',
       { leadsWithStory: true, hint: 'Is the write synced before the reply?', expected: null, actual: '' },

@@ -3,8 +3,8 @@ import * as v from 'valibot';
 
 const position = v.pipe(v.number(), v.integer(), v.minValue(0));
 
-/** A text with a tone, which only stresses what the text already says. */
-const Phrase = v.object({ text: v.string(), tone: v.picklist(['plain', 'active', 'good', 'warning', 'bad']) });
+/** A text with a tone, which only stresses what the text already says. `rival` is a second active party. */
+const Phrase = v.object({ text: v.string(), tone: v.picklist(['plain', 'active', 'rival', 'good', 'warning', 'bad']) });
 export type Phrase = v.InferOutput<typeof Phrase>;
 
 const LaneState = v.picklist(['up', 'waiting', 'paused', 'down']);

@@ -1,0 +1,62 @@
+/** A sequence diagram that is as tall as its rows need, and scrolls under the names of its lanes. */
+import { signal } from '@preact/signals';
+import type { ComponentChildren } from 'preact';
+import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
+import type { SequenceView } from '../../../../src/shared/contract/views/sequence.ts';
+import { rulerFor } from '../../../kit/paragraphs.ts';
+import { useSize } from '../size.ts';
+import { layOut } from './layout.ts';
+import { Sequence } from './sequence.tsx';
+import { describeSequence } from './text.ts';
+
+interface ScrollingSequenceProps {
+  readonly view: SequenceView;
+  readonly label: string;
+  /** The position of the row to mark and scroll to. */
+  readonly current?: number | null;
+  /** Lies over a row. The words are for screen readers. */
+  readonly overlayOf?: (position: number, words: ComponentChildren) => ComponentChildren;
+}
+
+/** Every message has arrived, so nothing moves. */
+const STILL = signal(0);
+const ROW_GAP = 7;
+
+export function ScrollingSequence({ view, label, current, overlayOf = (_, words) => words }: ScrollingSequenceProps) {
+  const diagram = useRef<HTMLDivElement>(null);
+  const { width } = useSize(diagram);
+  const { height, rows } = useMemo(() => {
+    const ruler = rulerFor(getComputedStyle(document.body).fontFamily);
+    const spread = layOut(view, width, Number.MAX_SAFE_INTEGER, ruler).rows;
+    const needed = spread.reduce((sum, { above, below }) => sum + above + below + ROW_GAP, spread[0]?.y ?? 0);
+    return { height: needed, rows: layOut(view, width, needed, ruler).rows };
+  }, [view, width]);
+  useLayoutEffect(
+    () => diagram.current!.querySelector('[aria-current]')?.scrollIntoView({ block: 'nearest' }),
+    [current, height],
+  );
+  const lines = describeSequence(view);
+  return (
+    <div class="seq-scroller" role="group" aria-label={label} tabIndex={0}>
+      <div ref={diagram} style={{ height: `${height}px` }}>
+        <div class="seq-heads" aria-hidden="true">
+          {view.lanes.map(({ name }, lane) => (
+            <span key={lane}>{name}</span>
+          ))}
+        </div>
+        <Sequence view={view} time={STILL} />
+        <ol>
+          {rows.map(({ y, above, below }, position) => (
+            <li
+              key={position}
+              style={{ top: `${y - above - 2}px`, height: `${above + below + 4}px` }}
+              aria-current={position === current ? 'step' : undefined}
+            >
+              {overlayOf(position, <span class="visually-hidden">{lines[position]}</span>)}
+            </li>
+          ))}
+        </ol>
+      </div>
+    </div>
+  );
+}
