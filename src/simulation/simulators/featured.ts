@@ -31,7 +31,7 @@ const PAXOS: Simulator = {
   title: 'Paxos',
   about: 'Start two proposers, and follow each acceptor’s promise and value.',
   presets: {
-    Paxos: `
+    'You propose': `
       system paxos { learners 0, latency-min 60ms, latency-max 70ms, retry-timeout 400ms, back-off 300ms }
       until 1s
       view sequence of p1, a1, a2, a3, p2
@@ -46,6 +46,21 @@ const PAXOS: Simulator = {
         p2 does "sushi"
       }
       finally "An acceptor has made a promise to each of them.": sent prepare at p2 >= 3`,
+    'Dueling proposers': `
+      system paxos { learners 0, latency-min 60ms, latency-max 60ms, message-time 60ms, retry-timeout 1s, back-off 0s }
+      until 5s
+      view sequence of p1, a1, a2, a3, p2
+      label p1 "Ana", p2 "Ben", a1 "Acceptor 1", a2 "Acceptor 2", a3 "Acceptor 3"
+      switch "Back-off" back-off 0s "None", 1s "Random"
+      switch "Leader" distinguished none "None", the-first "Ana"
+      at 1ms {
+        p1 does "pizza"
+        wait 200ms
+        p2 does "sushi"
+        wait 1ms
+        say "Ana and Ben keep interrupting each other with higher ballots. End the duel: delay a message, crash a proposer, or change a setting."
+      }
+      never "Left alone, neither gets a value accepted.": accepted happens`,
   },
 };
 
