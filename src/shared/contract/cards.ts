@@ -11,6 +11,7 @@ const KINDS = [
   'violations',
   'charts',
   'tables',
+  // Released packs name it. Log views draw what it showed.
   'lanes',
   'ranges',
   'notes',
@@ -43,7 +44,6 @@ export function withOwnCards(view: SimulationView): SimulationView {
       verdict: shows('verdict') ? elements.verdict : null,
       series: elements.series.filter(({ chart, name }) => shows('charts') || cards.includes(`chart:${chart || name}`)),
       tables: shows('tables') ? elements.tables : [],
-      lanes: shows('lanes') ? elements.lanes : [],
       ranges: shows('ranges') ? elements.ranges : [],
     },
     now: now.map((event) => ({

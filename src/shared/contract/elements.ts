@@ -125,31 +125,6 @@ export const ArrangementView = v.object({
 });
 export type ArrangementView = v.InferOutput<typeof ArrangementView>;
 
-/**
- * An entry in a lane. `mark` must fit into a small square. A `settled` entry is drawn filled, because it is done or
- * safe.
- */
-export const LaneEntryView = v.object({
-  label: v.string(),
-  mark: v.string(),
-  settled: v.boolean(),
-  /** Lost, repeated or otherwise not as it should be. The label says how. */
-  isWrong: v.exactOptional(v.boolean()),
-});
-
-/** An ordered sequence with its readers, such as a log, a queue or a stream. */
-export const LaneView = v.object({
-  name: v.string(),
-  /** The node to which it belongs; null if there is none. */
-  node: v.nullable(index),
-  /** The position of the first entry shown. */
-  first: index,
-  entries: v.array(LaneEntryView),
-  /** Each cursor is in front of the entry at its position. */
-  cursors: v.array(v.object({ name: v.string(), position: index })),
-});
-export type LaneView = v.InferOutput<typeof LaneView>;
-
 /** A key space, and who owns which part of it. */
 export const RangesView = v.object({
   name: v.string(),
@@ -208,7 +183,6 @@ export const ElementsView = v.object({
   tables: v.array(TableView),
   /** Null if learners can't arrange the clients' operations. */
   arrangement: v.nullable(ArrangementView),
-  lanes: v.array(LaneView),
   ranges: v.array(RangesView),
   rates: v.array(RateView),
 });
@@ -222,7 +196,6 @@ export const NO_ELEMENTS: ElementsView = {
   verdict: null,
   tables: [],
   arrangement: null,
-  lanes: [],
   ranges: [],
   rates: [],
 };

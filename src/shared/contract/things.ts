@@ -1,5 +1,5 @@
 /**
- * The things that a simulation panel shows and a text can mention: nodes and their groups, tables, ledgers, charts and
+ * The things that a simulation panel shows and a text can mention: nodes and their groups, tables, charts and
  * ranges.
  */
 import * as v from 'valibot';
@@ -21,7 +21,7 @@ export function thingsIn(
   { nodes, elements }: Pick<SimulationView, 'nodes' | 'elements'>,
   hasStage = true,
 ): readonly Thing[] {
-  const { groups, series, tables, lanes, ranges, arrangement, design } = elements;
+  const { groups, series, tables, ranges, arrangement, design } = elements;
   const charts = series.filter(({ points }) => points.length > 0);
   const isDrawn = hasStage && arrangement === null;
   const drawn = (node: number): string =>
@@ -30,7 +30,6 @@ export function thingsIn(
     ...(isDrawn ? nodes.map(({ id, name }) => ({ names: [name], selector: drawn(id) })) : []),
     ...(isDrawn ? groups.map(({ name }) => ({ names: [name], selector: shown(name) })) : []),
     ...tables.map(({ name }) => ({ names: [name], selector: shown(name) })),
-    ...lanes.map(({ name }) => ({ names: [name, ...turned(name)], selector: shown(name) })),
     // A line for each node has the node's name, which means the node.
     ...charts.map(({ name, chart }) => ({
       names: [chart, name].filter((each) => each !== '' && nodes.every((node) => node.name !== each)),
@@ -43,10 +42,4 @@ export function thingsIn(
 
 function shown(name: string): string {
   return `[data-shows=${JSON.stringify(name)}]`;
-}
-
-/** “payment ledger” is also “the ledger of payment” and “payment's ledger”. */
-function turned(name: string): readonly string[] {
-  const [owner, thing, ...more] = name.split(' ');
-  return thing === undefined || more.length > 0 ? [] : [`${thing} of ${owner}`, `${owner}'s ${thing}`];
 }

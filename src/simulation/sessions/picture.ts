@@ -53,7 +53,6 @@ export function momentAt(
     step,
     elements: elementsAt(definition, pictured, step),
     logOf: (node) => definition.describeNode(simulator.nodes[node]!, nameOf).log,
-    label: nameOf.word,
     // Other parameters may have removed nodes.
     shown: system.presentation?.nodes?.filter((node) => node < system.nodes.length),
   };

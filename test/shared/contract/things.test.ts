@@ -22,7 +22,6 @@ describe('the things that a text can mention', () => {
       listed({
         groups: [{ name: 'Oregon' }],
         tables: [{ name: 'Sides' }],
-        lanes: [{ name: 'log' }, { name: 'payment ledger' }, { name: 'Pages in memory' }],
         series: [line('', 'Lag'), line('Latency', 'p99'), line('Load', 'n1'), line('', 'Empty', [])],
         ranges: [{ name: 'Ring' }],
       }),
@@ -31,9 +30,6 @@ describe('the things that a text can mention', () => {
         'n2: [data-node="1"]',
         'Oregon: [data-shows="Oregon"]',
         'Sides: [data-shows="Sides"]',
-        'log: [data-shows="log"]',
-        `payment ledger | ledger of payment | payment's ledger: [data-shows="payment ledger"]`,
-        'Pages in memory: [data-shows="Pages in memory"]',
         'Lag: [data-shows="Lag"]',
         'Latency | p99: [data-shows="Latency"]',
         'Load: [data-shows="Load"]',

@@ -120,3 +120,24 @@ describe('the traffic of a design', () => {
       assert.ok(load > 0 && load < 1);
   });
 });
+
+describe('the writes view of a design', () => {
+  const markersAfter = async (arrows: string, fault: string) => {
+    const design = `flowchart LR\n users[Users] --> api[API] --> db[(PostgreSQL)]\n ${arrows}
+      %% users: 10 requests a second\n %% api: timeout 1 s, no retries\n %% request "save": 100%, writes`;
+    const { rows } = await viewAfter(
+      `system design ${JSON.stringify(design)} until 15s view writes at 2s { ${fault} }`,
+    );
+    return rows.flatMap(({ name, markers }) => markers.map(({ text }) => `${name}: ${text.replace(/\d+/, 'N')}`));
+  };
+  const OUTAGE = 'crash queue\n wait 2s\n restart queue';
+
+  it('marks the writes that a queue has missed for good', async () =>
+    assert.deepEqual(await markersAfter('api --> queue[[Queue]] --> worker[Worker]', OUTAGE), [
+      'Queue: was down',
+      'Queue: ✗ N missing',
+    ]));
+
+  it('marks none if the queue catches up', async () =>
+    assert.deepEqual(await markersAfter('db --> queue[[Queue]] --> worker[Worker]', OUTAGE), ['Queue: was down']));
+});

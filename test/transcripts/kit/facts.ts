@@ -83,7 +83,7 @@ function entries(all: readonly { label: string; mark: string; settled: boolean }
 }
 
 function* elementFacts(elements: ElementsView, nameOf: NameOf): Iterable<Fact> {
-  const { groups, operations, verdict, series, tables, lanes, ranges, rates } = elements;
+  const { groups, operations, verdict, series, tables, ranges, rates } = elements;
   for (const { kind, name, nodes, note } of groups)
     yield [`${kind} ${name}`, joined([nodes.map(nameOf).join(', '), note], ' — ')];
   for (const { id, text, change, trouble } of elements.design?.snapshot.boxes ?? [])
@@ -98,10 +98,6 @@ function* elementFacts(elements: ElementsView, nameOf: NameOf): Iterable<Fact> {
   for (const { name, columns, rows } of tables) {
     yield [`table ${name}`, columns.join(' | ')];
     for (const row of rows) yield [`table ${name} / ${row.name}`, row.cells.join(' | ')];
-  }
-  for (const { name, first, entries: all, cursors } of lanes) {
-    yield [`lane ${name}`, joined([first > 0 && `from ${first}`, entries(all) || 'empty'], ': ')];
-    for (const cursor of cursors) yield [`lane ${name} / ${cursor.name}`, `at ${cursor.position}`];
   }
   for (const space of ranges) yield* rangeFacts(space, nameOf);
   for (const { from, to, label, perSecond, latency } of rates)

@@ -1,16 +1,15 @@
 /** Everything that a simulation shows besides nodes and messages. */
 import type { SimulationModel } from '../model.ts';
 import { Arrangement } from './arrangement.tsx';
-import { Lanes } from './lanes.tsx';
 import { Operations } from './operations.tsx';
 import { Ranges } from './ranges.tsx';
 import { Charts } from './series.tsx';
 import { Tables } from './tables.tsx';
 
 export function Elements({ model }: { readonly model: SimulationModel }) {
-  const { series, operations, isStepwise, verdict, tables, arrangement, lanes, ranges } = model.view.value.elements;
+  const { series, operations, isStepwise, verdict, tables, arrangement, ranges } = model.view.value.elements;
   if (arrangement !== null) return <Arrangement model={model} arrangement={arrangement} verdict={verdict} />;
-  if (series.length + operations.length + tables.length + lanes.length + ranges.length === 0) return null;
+  if (series.length + operations.length + tables.length + ranges.length === 0) return null;
   return (
     <div class="elements">
       {tables.length === 0 ? null : <Tables tables={tables} />}
@@ -18,7 +17,6 @@ export function Elements({ model }: { readonly model: SimulationModel }) {
         <Operations model={model} operations={operations} isStepwise={isStepwise} verdict={verdict} />
       )}
       {ranges.length === 0 ? null : <Ranges spaces={ranges} />}
-      {lanes.length === 0 ? null : <Lanes lanes={lanes} />}
       {series.length === 0 ? null : <Charts series={series} now={model.view.value.cursor.time} />}
     </div>
   );

@@ -12,7 +12,7 @@ export function ElementsText({
   readonly elements: ElementsView;
   readonly nameOf: (node: number) => string;
 }) {
-  const { groups, series, operations, verdict, tables, lanes, ranges, rates } = elements;
+  const { groups, series, operations, verdict, tables, ranges, rates } = elements;
   return (
     <>
       <Items
@@ -55,13 +55,6 @@ export function ElementsText({
         items={rates.map(
           ({ from, to, label, perSecond }) =>
             `${nameOf(from)} to ${nameOf(to)}: ${formatValue(perSecond, 'per second')} ${label}`,
-        )}
-      />
-      <Items
-        title="Sequences"
-        items={lanes.map(
-          ({ name, first, entries, cursors }) =>
-            `${name}: ${entries.length === 0 ? 'empty' : entries.map(({ label }) => label).join(', ')}${cursors.map((cursor) => `; ${cursor.name} is before entry ${Math.max(first, cursor.position) + 1}`).join('')}`,
         )}
       />
     </>

@@ -12,11 +12,11 @@ import { USERS, WEB_SERVERS } from './elements.ts';
 const KEY = 'k1';
 
 export function sequenceOfCaching(moment: PicturedMoment<CachingMessage>): SequenceView {
-  const { simulator, nameOf, label } = moment;
+  const { simulator, nameOf } = moment;
   const [first, second] = USERS.map((user, place) => ({ name: nameOf(user), nodes: [user, WEB_SERVERS[place]!] }));
-  const keysOf = (items: readonly Pick<Row, 'key'>[]): string => summarize(items.map(({ key }) => label(key)));
+  const keysOf = (items: readonly Pick<Row, 'key'>[]): string => summarize(items.map(({ key }) => nameOf.word(key)));
   const rowsOf = (rows: readonly Row[]): string =>
-    summarize(rows.map(({ key, version }) => `${label(key)} v${version}`));
+    summarize(rows.map(({ key, version }) => `${nameOf.word(key)} v${version}`));
   const stored = versionIn(simulator.nodes[DATABASE]!.disk, KEY);
   return sequenceOf<CachingMessage, CachingNote>(moment, {
     lanes: [first!, CACHE, DATABASE, second!],

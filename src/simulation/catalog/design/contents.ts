@@ -40,7 +40,12 @@ export function contentsOf(
 
 function gauge(title: string, share: number, tone: 'plain' | 'bad' = share >= SATURATED ? 'bad' : 'plain'): Meter {
   const capped = Math.min(1, share);
-  return { kind: 'meter', title, share: capped, status: status(tone, percent(capped)) };
+  return {
+    kind: 'meter',
+    title,
+    share: capped,
+    status: status(tone, capped > 0 && capped < 0.01 ? '<1%' : percent(capped)),
+  };
 }
 
 /** Its servers or partitions, if they aren't as they were drawn. */

@@ -19,6 +19,7 @@ import { isRoutine, situationOf } from './situation.ts';
 import { trafficOfDesign } from './traffic.ts';
 import { describeBox, fieldsOfDesign } from './view.ts';
 import { wordsOfDesign } from './words.ts';
+import { writesOfDesign } from './writes.ts';
 
 const LEAVES_OUT = [
   'Servers that get slower under load: there is no garbage collection, and no limit of memory or disk.',
@@ -70,6 +71,7 @@ function simulationOfDesign(text: string, design: Design): SimulationDefinition<
       traffic: (moment) => trafficOfDesign(named, scaleIn(design, moment.values), { kind: 'results' }, moment),
       latency: (moment) =>
         trafficOfDesign(named, scaleIn(design, moment.values), { kind: 'latency', goal: p99 }, moment),
+      writes: (moment) => writesOfDesign(named, scaleIn(design, moment.values), moment),
     },
     describeNode: (node, nameOf) => describeBox(plan, fields, node, nameOf),
     isRoutine,

@@ -51,7 +51,7 @@ export function trafficOfDynamo(moment: Moment): TrafficView {
     .sort((one, other) => one.range.from - other.range.from);
   const limit = (partitions[0]?.range.share ?? PARTITION_CEILING)[budget] / units;
   const branchOf = (each: Partition): Branch => {
-    const [name, demand] = [moment.label(each.range.name), each.demandAt(now, budget) / units];
+    const [name, demand] = [moment.nameOf.word(each.range.name), each.demandAt(now, budget) / units];
     // A partition with a share of its own may exceed it from its burst capacity.
     if (each.range.share && !cause && demand > limit)
       return { name, load: 1, status: status('warning', `${formatRate(demand)}, bursting`) };
@@ -89,7 +89,7 @@ export function trafficOfDynamo(moment: Moment): TrafficView {
       events: eventsOf(moment, {
         commands: { load: (load) => formatRate(Number(load)), keys: (pattern) => KEYS[pattern as Pattern] },
         note(note: DynamoNote) {
-          if (note.note === 'split') return `${moment.label(note.partition)} splits in two`;
+          if (note.note === 'split') return `${moment.nameOf.word(note.partition)} splits in two`;
           return note.note === 'burst-spent' ? 'burst capacity used up' : undefined;
         },
       }),

@@ -114,7 +114,7 @@ function storeRow(
   });
   return nodeRow(moment, store, {
     isSource: true,
-    status: logLabel(`account ${moment.label(account)}`),
+    status: logLabel(`account ${moment.nameOf.word(account)}`),
     records: inOrder(boxes),
     markers: snapshot ? [cursor(snapshot.version, `snapshot: ${dollars(snapshot.balance)}`)] : [],
     result: trueBalance(stream, account),

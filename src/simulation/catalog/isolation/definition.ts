@@ -12,6 +12,7 @@ import { ISOLATION_PARAMETERS, isolationParameters } from './parameters.ts';
 import { ISOLATION_PREVENTION } from './prevention.ts';
 import { sequenceOfIsolation } from './sequence.ts';
 import { describeIsolationNode, standingOfIsolation } from './view.ts';
+import { versionsOf } from './versions.ts';
 import { ISOLATION_WORDS } from './words.ts';
 
 export const isolationSimulation = defineSimulation<IsolationMessage>({
@@ -30,7 +31,7 @@ export const isolationSimulation = defineSimulation<IsolationMessage>({
   describeNode: describeIsolationNode,
   standing: standingOfIsolation,
   elements: elementsOfIsolation,
-  views: { sequence: sequenceOfIsolation },
+  views: { sequence: sequenceOfIsolation, versions: versionsOf },
   leavesOut: [
     'SQL: rows have a key and a number. A sum stands for any query that looks for rows, and a write that adds a row stands for an insert.',
     'Deletes, and indexes: a real database locks ranges of an index. InnoDB takes gap locks between rows, and without a suitable index, locks, the whole table.',

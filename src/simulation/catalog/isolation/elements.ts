@@ -1,18 +1,10 @@
-/** Shows the transactions side by side, the cycle that rules out any serial order, and the versions of each row. */
-import type {
-  ElementsView,
-  LaneView,
-  OperationView,
-  RungView,
-  VerdictView,
-} from '../../../shared/contract/elements.ts';
+/** Shows the transactions side by side, and the cycle that rules out any serial order. */
+import type { ElementsView, OperationView, RungView, VerdictView } from '../../../shared/contract/elements.ts';
 import { judge, type IsolationAnomaly, type IsolationVerdict } from '../../../engine/protocols/isolation/anomalies.ts';
-import { Database, rowsOn, type OpenTransaction } from '../../../engine/protocols/isolation/database.ts';
 import { withNote, type Step, type Steps } from '../../../engine/protocols/isolation/history.ts';
-import { LEVELS } from '../../../engine/protocols/isolation/levels.ts';
 import type { IsolationMessage, IsolationNote } from '../../../engine/protocols/isolation/messages.ts';
 import { isOfDatabase, titleOf } from '../../../engine/protocols/isolation/properties.ts';
-import type { Key, Range } from '../../../engine/protocols/isolation/statements.ts';
+import type { Range } from '../../../engine/protocols/isolation/statements.ts';
 import { emptyRow, EVENT_CODES } from '../../../engine/sim/trace.ts';
 import type { NameOf, TracedMoment } from '../kit/definition.ts';
 import { isolationParameters } from './parameters.ts';
@@ -35,7 +27,6 @@ export function elementsOfIsolation(moment: Moment): Partial<ElementsView> {
       steps.length === 0
         ? null
         : verdictOf(judge(steps, isolationParameters(moment.values).example.rows, moment.nameOf.word), present),
-    lanes: lanesOf(moment),
   };
 }
 
@@ -141,40 +132,4 @@ function summaryOf({ phenomenon, transactions, arrows }: IsolationAnomaly, prese
 
 function circleOf({ arrows }: IsolationAnomaly): Pick<RungView, 'operations' | 'arrows'> {
   return { operations: [...new Set(arrows.flatMap(({ from, to }) => [from, to]))], arrows: [...arrows] };
-}
-
-/** Each snapshot is a cursor in front of the first version that it doesn't see. */
-function lanesOf({ simulator, nameOf }: Moment): LaneView[] {
-  const { life, disk } = simulator.nodes.at(-1)!;
-  const open = life instanceof Database ? [...life.state.open.values()] : [];
-  const rows = rowsOn(disk);
-  const keys = [...new Set([...Object.keys(rows), ...open.flatMap(({ writes }) => [...writes.keys()])])];
-  return keys.map((key): LaneView => {
-    const versions = rows[key] ?? [];
-    return {
-      name: nameOf.word(key),
-      node: null,
-      first: 0,
-      entries: [
-        ...versions.map(({ value }) => ({
-          label: `${nameOf.word(key)} = ${value}`,
-          mark: String(value),
-          settled: true,
-        })),
-        ...open.flatMap((transaction) => uncommitted(transaction, key, nameOf)),
-      ],
-      cursors: open.flatMap(({ id, level, snapshot }) =>
-        snapshot === null || LEVELS[level].reads !== 'snapshot'
-          ? []
-          : [{ name: `T${id}`, position: versions.filter(({ commit }) => commit <= snapshot).length }],
-      ),
-    };
-  });
-}
-
-function uncommitted({ id, writes }: OpenTransaction, key: Key, { word }: NameOf): LaneView['entries'] {
-  const written = writes.get(key);
-  return written
-    ? [{ label: `${word(key)} = ${written.value}, if T${id} commits`, mark: String(written.value), settled: false }]
-    : [];
 }

@@ -4,11 +4,11 @@ import type { Node } from '../../../engine/sim/node.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { requestsOf } from '../kit/offers.ts';
 
-export function offersOfIsolation({ kind }: Node<unknown>, { label }: PicturedMoment<unknown>): Offers {
+export function offersOfIsolation({ kind }: Node<unknown>, { nameOf }: PicturedMoment<unknown>): Offers {
   if (kind !== 'client') return {};
   return requestsOf({
-    [`Begin, and read ${label('balance')}`]: 'begin, read balance',
-    [`Begin, and read ${label('balance')} with FOR UPDATE`]: 'begin, read balance for update',
+    [`Begin, and read ${nameOf.word('balance')}`]: 'begin, read balance',
+    [`Begin, and read ${nameOf.word('balance')} with FOR UPDATE`]: 'begin, read balance for update',
     'Write 10 less than was read': 'write balance = balance - 10',
     Commit: 'commit',
     'Roll back': 'rollback',

@@ -41,7 +41,7 @@ export function sequenceOfIsolation(moment: Moment): SequenceView {
     // A statement takes one row: a read is drawn as its answer, and a write as its request.
     messages: {
       write: ({ key, value, isRelative }) =>
-        isRelative ? `adds ${value} to ${moment.label(key)}` : `writes ${moment.label(key)} = ${value}`,
+        isRelative ? `adds ${value} to ${moment.nameOf.word(key)}` : `writes ${moment.nameOf.word(key)} = ${value}`,
       end: ({ commits }) => (commits ? 'commits' : undefined),
       done(_, { event }) {
         const cause = notes.findLast((each) => each.event < event);
@@ -68,8 +68,8 @@ export function sequenceOfIsolation(moment: Moment): SequenceView {
   });
 }
 
-function sayRows(rows: readonly Pick<FoundRow, 'key' | 'value'>[], { label }: Moment): string {
-  return rows.map(({ key, value }) => `${label(key)} = ${value ?? 'nothing'}`).join(', ') || 'no rows';
+function sayRows(rows: readonly Pick<FoundRow, 'key' | 'value'>[], { nameOf }: Moment): string {
+  return rows.map(({ key, value }) => `${nameOf.word(key)} = ${value ?? 'nothing'}`).join(', ') || 'no rows';
 }
 
 /** The anomalies in words, each at the commit that completes it. */

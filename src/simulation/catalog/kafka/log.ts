@@ -17,6 +17,7 @@ import { counted } from '../kit/format.ts';
 import { notesUntil } from '../kit/notes.ts';
 import { copiesInFlight } from '../kit/views/log-replicas.ts';
 import { cursor, inOrder, logLabel, logView, nodeRow, type Box } from '../kit/views/log.ts';
+import { kafkaSettings } from './parameters.ts';
 
 type Moment = PicturedMoment<KafkaMessage>;
 
@@ -24,6 +25,7 @@ const COLUMNS = 4;
 const MAX_REQUESTS = 3;
 
 export function replicasOf(moment: Moment): LogView {
+  const { acks, minInSyncReplicas } = kafkaSettings(moment.values);
   const rows = BROKERS.map((broker) => replicaRow(moment, broker));
   const arrows = copiesInFlight(moment, rows, (message) =>
     message.type === 'records' ? message.records.map((_, place) => message.position.offset + place) : [],
@@ -34,6 +36,7 @@ export function replicasOf(moment: Moment): LogView {
     headingOf: (offset) => `offset ${offset}`,
     rows,
     arrows,
+    legend: `acks=${acks}, min.insync.replicas=${minInSyncReplicas}. Records before the high watermark are committed.`,
   });
 }
 

@@ -85,8 +85,6 @@ export interface TracedMoment<Message> extends RunMoment<Message> {
 export interface PicturedMoment<Message> extends TracedMoment<Message> {
   readonly elements: ElementsView;
   logOf(node: NodeId): readonly LogEntryView[];
-  /** What the scene calls a word, such as a key. `nameOf` does the same for nodes. */
-  label(word: string): string;
   /** The nodes that the scene wants to see, in order; undefined if the view may choose. */
   readonly shown: readonly NodeId[] | undefined;
 }

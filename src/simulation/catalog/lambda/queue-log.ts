@@ -25,6 +25,7 @@ export function messagesOfQueue(moment: PicturedMoment<LambdaMessage>): LogView 
   const receives = Math.max(0, ...waiting.map(({ received }) => received));
   const queued = rowOf('Queue', total(waiting), badWaiting, logLabel('ok', 'active'));
   const dead = rowOf('Dead letters', deadLetters, badDead, logLabel('ok', 'warning'));
+  const collateral = `✗ healthy, but delivered ${counted(moment.values['receives']!, 'time')} in batches that failed`;
   return logView({
     width: MESSAGES_PER_BATCH,
     rows: [
@@ -36,7 +37,7 @@ export function messagesOfQueue(moment: PicturedMoment<LambdaMessage>): LogView 
       rowOf('Done', handled, 0, logLabel('✓', 'good')),
       {
         ...dead,
-        markers: bracket(Math.round(badDead), dead.records.length, '✗ healthy, but their batch failed', 'bad'),
+        markers: bracket(Math.round(badDead), dead.records.length, collateral, 'bad'),
       },
     ],
     legend: 'A box is a message.',

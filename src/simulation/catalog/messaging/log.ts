@@ -56,9 +56,10 @@ export function unpublishedOrders(moment: Moment): Record<'pending' | 'lost', re
 function producerRow(moment: Moment): LogRow {
   const producer = moment.simulator.nodes[PRODUCER]!;
   const { pending, lost } = unpublishedOrders(moment);
-  const boxes = ordersIn(producer.disk).map(({ id }) => {
+  const boxes = ordersIn(producer.disk).map(({ id, isMalformed }) => {
     if (lost.includes(id)) return logLabel(`✗ ${id}`, 'bad', 'never published');
-    return pending.includes(id) ? logLabel(id, 'active', 'saved') : logLabel(id, 'plain', 'published');
+    if (pending.includes(id)) return logLabel(id, 'active', 'saved');
+    return isMalformed ? logLabel(id, 'warning', moment.nameOf.word('malformed')) : logLabel(id, 'plain', 'published');
   });
   return nodeRow(moment, producer, { records: inOrder(boxes) });
 }
@@ -80,7 +81,8 @@ function queueRow(moment: Moment, queue: Part): LogRow {
     if (!entry.hold || entry.hold.until <= moment.simulator.now) return logLabel(order.id, 'active', 'waiting');
     return { ...logLabel(order.id, 'active', `invisible, delivery ${entry.hold.attempt}`), state: 'open' };
   });
-  return nodeRow(moment, queue, { isSource: true, records: inOrder(boxes) });
+  const result = logLabel(String(entries.length), 'plain', 'in the queue');
+  return nodeRow(moment, queue, { isSource: true, records: inOrder(boxes), result });
 }
 
 function partitionRows(moment: Moment, log: Part): LogRow[] {
@@ -97,7 +99,7 @@ function partitionRows(moment: Moment, log: Part): LogRow[] {
     });
     const isBlocked = boxes[done]?.tone === 'bad';
     return nodeRow(moment, log, {
-      name: `${moment.label('Partition')} ${partition}`,
+      name: `${moment.nameOf.word('Partition')} ${partition}`,
       isSource: true,
       records: inOrder(boxes),
       markers: [
@@ -109,7 +111,7 @@ function partitionRows(moment: Moment, log: Part): LogRow[] {
 }
 
 function resultsRow(moment: Moment, database: Part): LogRow {
-  const handled = moment.label('handled');
+  const handled = moment.nameOf.word('handled');
   const boxes = notesUntil<MessagingNote>(moment).flatMap(({ node, note }): Box[] => {
     if (node !== database.id) return [];
     if (note.note === 'recognized') return [{ ...logLabel(note.order, 'good', 'duplicate, ignored'), state: 'void' }];

@@ -13,7 +13,7 @@ import { messagingParameters } from './parameters.ts';
 export function sequenceOfMessaging(moment: PicturedMoment<MessagingMessage>): SequenceView {
   const parameters = messagingParameters(moment.values);
   const { brokers, consumers, database } = placesOf(parameters);
-  const handled = moment.label('handled');
+  const handled = moment.nameOf.word('handled');
   const { lost } = unpublishedOrders(moment);
   const receivers = deliveriesUntil(moment).flatMap(({ to, message }) => (message.type === 'delivery' ? to : []));
   return sequenceOf<MessagingMessage, MessagingNote>(moment, {
@@ -22,7 +22,7 @@ export function sequenceOfMessaging(moment: PicturedMoment<MessagingMessage>): S
       publish: ({ order }) => `publish ${order.id}`,
       published: () => 'got it',
       delivery: ({ order, attempt }) => `${attempt > 1 ? 'redeliver' : 'deliver'} ${order.id}`,
-      result: ({ order }) => `${moment.label('handle')} ${order}`,
+      result: ({ order }) => `${moment.nameOf.word('handle')} ${order}`,
       saved: () => ({ text: 'ok', isMinor: true }),
       acknowledge: ({ order }) => ({ text: `ack ${order}`, isMinor: true }),
     },

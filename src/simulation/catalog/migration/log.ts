@@ -64,7 +64,7 @@ function backfillRow(moment: Moment, keys: readonly Key[]): LogRow {
   const records = waiting
     .filter(({ key }) => keys.includes(key))
     .map(({ key, version }) => ({ ...logLabel(`v${version}`), state: 'open' as const, column: keys.indexOf(key) }));
-  const atRest = logLabel(copied > 0 ? 'done' : 'idle');
+  const atRest = logLabel(copied > 0 ? 'done' : node.lives > 1 ? 'idle since its crash' : 'idle');
   return nodeRow(moment, node, { records, status: waiting.length > 0 ? logLabel('copying', 'active') : atRest });
 }
 

@@ -4,11 +4,11 @@ import type { Node } from '../../../engine/sim/node.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { requestsOf } from '../kit/offers.ts';
 
-export function offersOfMigration({ name }: Node<unknown>, { label }: PicturedMoment<unknown>): Offers {
+export function offersOfMigration({ name }: Node<unknown>, { nameOf }: PicturedMoment<unknown>): Offers {
   if (name === 'old' || name === 'new') return {};
   if (name === 'backfill') return requestsOf({ 'Copy the old rows': 'copy' });
   if (name === 'customers')
-    return requestsOf({ [`Change ${label('k1')}`]: 'change k1', [`Read ${label('k1')}`]: 'read k1' });
+    return requestsOf({ [`Change ${nameOf.word('k1')}`]: 'change k1', [`Read ${nameOf.word('k1')}`]: 'read k1' });
   return requestsOf({
     'Deploy: use only the old table': 'deploy old-only',
     'Deploy: write to both': 'deploy write-both',

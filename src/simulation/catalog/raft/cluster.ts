@@ -140,6 +140,10 @@ function eventsOf({ event, node, note }: Noted<RaftNote>): ClusterEvent[] {
   if (note.note === 'stepped-down' && note.was === 'leader')
     return [{ event, node, text: 'steps down', tone: 'warning' }];
   if (note.note === 'pre-election') return [{ event, node, text: 'asks for pre-votes', tone: 'plain' }];
+  if (note.note === 'appended' && note.truncated > 0)
+    return [
+      { event, node, text: `log repaired: drops ${counted(note.truncated, 'entry', 'entries')}`, tone: 'warning' },
+    ];
   return [];
 }
 

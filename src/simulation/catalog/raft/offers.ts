@@ -4,12 +4,12 @@ import type { Command } from '../../../engine/scene/vocabulary.ts';
 import type { Node } from '../../../engine/sim/node.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 
-export function offersOfRaft(_: Node<unknown>, { label }: PicturedMoment<unknown>, told: readonly Command[]): Offers {
+export function offersOfRaft(_: Node<unknown>, { nameOf }: PicturedMoment<unknown>, told: readonly Command[]): Offers {
   const value = told.length + 1;
   return {
     requests: [
-      { label: `Set ${label('x')} to ${value}`, command: `set x ${value}` },
-      { label: `Read ${label('x')}`, command: 'get x' },
+      { label: `Set ${nameOf.word('x')} to ${value}`, command: `set x ${value}` },
+      { label: `Read ${nameOf.word('x')}`, command: 'get x' },
     ],
   };
 }

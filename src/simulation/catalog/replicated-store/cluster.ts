@@ -29,7 +29,7 @@ const DAMAGE: Partial<Record<Problem, Remark>> = {
 
 /** The cluster view of a store. @param detailOf what to say of a completed request; its latency by default */
 export function storeCluster(moment: Moment, detailOf?: (round: Round) => string | undefined): ClusterView {
-  const { nameOf, label } = moment;
+  const { nameOf } = moment;
   const replicas = moment.simulator.nodes.length / 2;
   const rounds = roundsUntil(moment);
   const problems = moment.elements.operations.map(({ problem }) => problem?.kind);
@@ -37,14 +37,14 @@ export function storeCluster(moment: Moment, detailOf?: (round: Round) => string
   return clusterView(moment, {
     describeServer: (node) => describeReplica(node, surviving, moment),
     serverOf: ({ id }) => id - replicas,
-    describeMessage: (message) => describePeerMessage(message, label),
+    describeMessage: (message) => describePeerMessage(message, nameOf.word),
     linger: 400 * MILLISECOND,
     requests: rounds.map((round, position) => {
       const problem = problems[position];
       return {
         event: round.event,
         node: round.client - replicas,
-        text: `${nameOf(round.client)} ${sayCommand(round.command, label, 's')}`,
+        text: `${nameOf(round.client)} ${sayCommand(round.command, nameOf.word, 's')}`,
         result: resultOf(round, detailOf?.(round), moment),
         damage: (problem && DAMAGE[problem]) ?? null,
         answers: answersTo(round, moment),
@@ -69,9 +69,9 @@ function describeReplica({ id, life }: Node<StoreMessage>, rounds: readonly Roun
   };
 }
 
-function holdingsOf(replica: Replica, rounds: readonly Round[], { label }: Moment): Holding[] {
+function holdingsOf(replica: Replica, rounds: readonly Round[], { nameOf }: Moment): Holding[] {
   if (replica instanceof QuorumReplica && !replica.isHome) {
-    const hints = new Set(replica.hints.all.map(({ key, value }) => sayEntry(key, value, label)));
+    const hints = new Set(replica.hints.all.map(({ key, value }) => sayEntry(key, value, nameOf.word)));
     return [...hints].map((text) => ({ text, remark: { text: 'hint', tone: 'active' } }));
   }
   const stale: Remark = { text: 'stale', tone: 'warning' };
@@ -79,10 +79,13 @@ function holdingsOf(replica: Replica, rounds: readonly Round[], { label }: Momen
     return stampedValuesOf(replica).map(({ key, value, stamp }) => {
       const isTimed = replica instanceof LastWriterWinsReplica;
       const stamped: Remark = { text: isTimed ? `timestamp ${stamp}` : stamp, tone: 'plain' };
-      return { text: sayEntry(key, value, label), remark: isTimed && isStale(key, value, rounds) ? stale : stamped };
+      return {
+        text: sayEntry(key, value, nameOf.word),
+        remark: isTimed && isStale(key, value, rounds) ? stale : stamped,
+      };
     });
   return Array.from(replica.contents(), ([key, value]) => ({
-    text: sayEntry(key, value, label),
+    text: sayEntry(key, value, nameOf.word),
     remark: isStale(key, value, rounds) ? stale : null,
   }));
 }
@@ -100,27 +103,27 @@ function conflictsOf(replica: Replica): Remark[] {
   return registers.some(({ entries }) => entries.length > 1) ? [{ text: 'conflict', tone: 'warning' }] : [];
 }
 
-function staleCacheOf(replica: Replica, { label }: Moment): Remark[] {
+function staleCacheOf(replica: Replica, { nameOf }: Moment): Remark[] {
   if (!(replica instanceof CachedReads)) return [];
   return [...replica.contents()].flatMap(([key, value]): Remark[] => {
     const cached = replica.cached(key);
     if (!cached || cached.value === value) return [];
-    return [{ text: `cache still has ${sayValue(key, cached.value, label)}`, tone: 'warning' }];
+    return [{ text: `cache still has ${sayValue(key, cached.value, nameOf.word)}`, tone: 'warning' }];
   });
 }
 
-function resultOf({ command, invoked, outcome }: Round, detail: string | undefined, { label }: Moment): Remark {
+function resultOf({ command, invoked, outcome }: Round, detail: string | undefined, { nameOf }: Moment): Remark {
   if (!outcome) return { text: 'waiting…', tone: 'active' };
   if (outcome.kind === 'failed')
     return { text: ERRORS[outcome.why], tone: outcome.why === 'no-answer' ? 'warning' : 'bad' };
-  const told = command.op === 'read' ? `gets ${sayValue(command.key, outcome.value, label)}` : 'OK';
+  const told = command.op === 'read' ? `gets ${sayValue(command.key, outcome.value, nameOf.word)}` : 'OK';
   return { text: `${told} (${detail ?? `${Math.ceil((outcome.at - invoked) / MILLISECOND)} ms`})`, tone: 'good' };
 }
 
-function answersTo({ command, outcome, asked, answered }: Round, { label }: Moment): Answer[] {
+function answersTo({ command, outcome, asked, answered }: Round, { nameOf }: Moment): Answer[] {
   const counted = Array.from(answered, ([node, value]) => ({
     node,
-    text: value === undefined ? 'stored it' : `has ${sayValue(command.key, value, label)}`,
+    text: value === undefined ? 'stored it' : `has ${sayValue(command.key, value, nameOf.word)}`,
     counts: true,
   }));
   if (outcome?.kind !== 'failed' || outcome.why === 'conflict') return counted;
@@ -128,13 +131,13 @@ function answersTo({ command, outcome, asked, answered }: Round, { label }: Mome
   return [...counted, ...silent.map((node) => ({ node, text: 'no answer', counts: false }))];
 }
 
-function eventsOf({ event, node, note }: Noted<StoreNote>, { label, nameOf }: Moment): ClusterEvent[] {
+function eventsOf({ event, node, note }: Noted<StoreNote>, { nameOf }: Moment): ClusterEvent[] {
   switch (note.note) {
     case 'takes-over':
       return [{ event, node, text: 'elected leader', tone: 'active' }];
     case 'dropped':
     case 'discarded':
-      return [{ event, node, text: `drops ${sayEntry(note.key, note.value, label)}`, tone: 'bad' }];
+      return [{ event, node, text: `drops ${sayEntry(note.key, note.value, nameOf.word)}`, tone: 'bad' }];
     case 'overruled':
       return [{ event, node, text: 'ignores it: earlier timestamp', tone: 'bad' }];
     case 'repairs':

@@ -9,7 +9,7 @@ import { storeOf } from './parameters.ts';
 
 export function offersOfStore(
   { kind }: Node<unknown>,
-  { simulator, values, label }: PicturedMoment<unknown>,
+  { simulator, values, nameOf }: PicturedMoment<unknown>,
   told: readonly Command[],
 ): Offers {
   if (kind !== 'client') return {};
@@ -21,8 +21,11 @@ export function offersOfStore(
   // A value that nobody has used yet shows whose write a read has seen.
   const fresh = 1 + Math.max(0, ...earlier.map((command) => ('value' in command ? command.value : 0)));
   const writes = updates.map((update) => ({
-    label: update === 'write' ? `Set ${label(key)} to ${fresh}` : `${capitalized(update)} ${label(key)}: ${fresh}`,
+    label:
+      update === 'write'
+        ? `Set ${nameOf.word(key)} to ${fresh}`
+        : `${capitalized(update)} ${nameOf.word(key)}: ${fresh}`,
     command: `${update} ${key} ${fresh}`,
   }));
-  return { requests: [{ label: `Read ${label(key)}`, command: `read ${key}` }, ...writes] };
+  return { requests: [{ label: `Read ${nameOf.word(key)}`, command: `read ${key}` }, ...writes] };
 }

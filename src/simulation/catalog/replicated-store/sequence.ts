@@ -17,7 +17,7 @@ const DUPLICATE: Phrase = { text: 'The same request is applied again', tone: 'ba
 /** The sequence of all messages but routine ones. */
 export function storeSequence(moment: Moment): SequenceView {
   return drawSequence(moment, (message) => {
-    const look = describePeerMessage(message, moment.label);
+    const look = describePeerMessage(message, moment.nameOf.word);
     return look?.kind === 'routine' ? undefined : look?.label;
   });
 }
@@ -28,7 +28,7 @@ export function requestSequence(moment: Moment): SequenceView {
 }
 
 function drawSequence(moment: Moment, describeOther: (message: StoreMessage) => Wording): SequenceView {
-  const { label, nameOf, elements } = moment;
+  const { nameOf, elements } = moment;
   const { idempotencyKeys } = storeParameters(moment.values);
   const rounds = roundsUntil(moment);
   const effects = effectsOf(rounds, moment);
@@ -38,12 +38,12 @@ function drawSequence(moment: Moment, describeOther: (message: StoreMessage) => 
       if (message.type === 'failure') return { text: ERRORS[message.why], tone: 'bad' };
       if (message.type === 'request') {
         const prefix = roundOf(rounds, node, message.serial, event).isRetry ? 'retry: ' : '';
-        return `${prefix}${sayCommand(message.command, label)}${idempotencyKeys ? `, key #${message.serial}` : ''}`;
+        return `${prefix}${sayCommand(message.command, nameOf.word)}${idempotencyKeys ? `, key #${message.serial}` : ''}`;
       }
       if (message.type !== 'reply') return describeOther(message);
       const round = roundOf(rounds, to, message.serial, event);
       const { command, outcome } = round;
-      const text = command.op === 'read' ? sayValue(command.key, message.value, label) : 'OK';
+      const text = command.op === 'read' ? sayValue(command.key, message.value, nameOf.word) : 'OK';
       if (outcome?.kind === 'failed' && outcome.at <= at) return { text: `${text}, after timeout`, tone: 'warning' };
       if (elements.operations[rounds.indexOf(round)]?.problem?.kind !== 'wrong') return text;
       return { text, tone: 'bad', remark: { text: `Stale read: ${nameOf(to)} misses an earlier write`, tone: 'bad' } };
@@ -52,8 +52,8 @@ function drawSequence(moment: Moment, describeOther: (message: StoreMessage) => 
     notes: {
       failed: ({ why }) => (why === 'no-answer' ? { text: 'timeout', tone: 'warning' } : undefined),
       'takes-over': () => 'elected leader',
-      dropped: ({ key, value }) => ({ text: `drops ${sayEntry(key, value, label)}`, tone: 'bad' }),
-      discarded: ({ key, value }) => ({ text: `drops ${sayEntry(key, value, label)}`, tone: 'bad' }),
+      dropped: ({ key, value }) => ({ text: `drops ${sayEntry(key, value, nameOf.word)}`, tone: 'bad' }),
+      discarded: ({ key, value }) => ({ text: `drops ${sayEntry(key, value, nameOf.word)}`, tone: 'bad' }),
       overruled: () => ({ text: 'ignored: earlier timestamp', tone: 'bad' }),
     },
     status: ({ id, life }) =>
@@ -69,7 +69,7 @@ function roundOf(rounds: readonly Round[], client: NodeId, serial: number, befor
 }
 
 /** What replicas did about the writes that they answered at once, by the event that delivered the request. */
-function effectsOf(rounds: readonly Round[], { trace, step, label }: Moment): Map<EventId, Caption> {
+function effectsOf(rounds: readonly Round[], { trace, step, nameOf }: Moment): Map<EventId, Caption> {
   const effects = new Map<EventId, Caption>();
   const applied = new Set<Round>();
   const row = emptyRow();
@@ -85,7 +85,7 @@ function effectsOf(rounds: readonly Round[], { trace, step, label }: Moment): Ma
     const first = rounds.findLast((round) => round.client === client && round.event <= invoked && !round.isRetry)!;
     const caused = trace.eventsOf(each);
     if (!caused.some(isReply)) continue;
-    const text = sayCommand(message.command, label, 's');
+    const text = sayCommand(message.command, nameOf.word, 's');
     if (!caused.some(({ kind }) => kind === 'sync')) effects.set(event, { text: 'duplicate: skips it', tone: 'good' });
     else effects.set(event, applied.has(first) ? { text, tone: 'bad', remark: DUPLICATE } : { text, tone: 'good' });
     applied.add(first);
@@ -97,17 +97,17 @@ function isReply({ kind, payload }: TraceEvent): boolean {
   return kind === 'send' && (payload as Envelope<StoreMessage>).message.type === 'reply';
 }
 
-function contentsOf(replica: Replica, { label }: Moment): string {
-  const entries = Array.from(replica.contents(), ([key, value]) => sayEntry(key, value, label));
+function contentsOf(replica: Replica, { nameOf }: Moment): string {
+  const entries = Array.from(replica.contents(), ([key, value]) => sayEntry(key, value, nameOf.word));
   return `${replica.isLeader ? 'leader: ' : ''}${entries.join(', ') || 'nothing saved'}`;
 }
 
 /** What a client knows of its last operation. */
-function knowledgeOf(id: NodeId, rounds: readonly Round[], { label }: Moment): Wording {
+function knowledgeOf(id: NodeId, rounds: readonly Round[], { nameOf }: Moment): Wording {
   const last = rounds.findLast(({ client }) => client === id);
   if (!last) return undefined;
   const { command, outcome } = last;
   if (!outcome) return { text: 'waiting…', tone: 'active' };
   if (outcome.kind === 'failed') return { text: 'outcome unknown', tone: 'warning' };
-  return command.op === 'read' ? `sees ${sayValue(command.key, outcome.value, label)}` : 'got OK';
+  return command.op === 'read' ? `sees ${sayValue(command.key, outcome.value, nameOf.word)}` : 'got OK';
 }

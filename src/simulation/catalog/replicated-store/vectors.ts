@@ -16,13 +16,13 @@ interface Version {
 
 /** A row for each write, with its vector. A counter stands out if it makes the write concurrent with another. */
 export function storeVectors(moment: PicturedMoment<StoreMessage>): LogView {
-  const { simulator, nameOf, label } = moment;
+  const { simulator, nameOf } = moment;
   const width = simulator.nodes.length / 2;
   const versions = roundsUntil(moment).flatMap(({ client, command, written }) => {
     if (!written) return [];
     const counts = { ...written.knew, [written.replica]: written.count };
     const vector = Array.from({ length: width }, (_, replica) => counts[replica] ?? 0);
-    return { client, key: command.key, text: sayEntry(command.key, written.value, label), vector };
+    return { client, key: command.key, text: sayEntry(command.key, written.value, nameOf.word), vector };
   });
   const rows = versions.slice(-MAX_WRITES).map((version): LogRow => {
     const others = versions.filter((other) => other !== version && other.key === version.key);

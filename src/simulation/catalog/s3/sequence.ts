@@ -27,7 +27,7 @@ export function sequenceOfS3(moment: PicturedMoment<S3Message>): SequenceView {
   const { nodes } = moment.simulator;
   const notes = notesUntil<S3Note>(moment);
   const values = notes.flatMap(({ note }) => (note.note === 'called' ? (note.value ?? []) : []));
-  const contents = new Map(values.map((value) => [etagOf(value), moment.label(value)]));
+  const contents = new Map(values.map((value) => [etagOf(value), moment.nameOf.word(value)]));
   const contentOf: ContentOf = (etag) => contents.get(etag) ?? etag;
   const remarks = new Map([...anomaliesIn(notes)].map((each) => [each.event, describeAnomaly(each, moment.nameOf)]));
   const applications = nodes.filter(({ name }) => name.startsWith('app')).map(({ id }) => id);

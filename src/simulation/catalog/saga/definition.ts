@@ -11,6 +11,7 @@ import { defineSimulation } from '../kit/definition.ts';
 import { watchedFor } from '../kit/watching.ts';
 import { preventionByRules } from '../kit/remedies.ts';
 import { sagaElements } from './elements.ts';
+import { ledgersOfSaga } from './ledgers.ts';
 import { offersOfSaga } from './offers.ts';
 import { nodesOf, SAGA_PARAMETERS, sagaFlaw, sagaParameters, sagaSchedule } from './parameters.ts';
 import { sequenceOfSaga } from './sequence.ts';
@@ -78,7 +79,7 @@ export const sagaSimulation = defineSimulation<SagaMessage>({
   checkCommand: ({ command }) => void parseOrder(command),
   logWords: { mark: 'Kind', settled: 'On disk' },
   icons: { orchestrator: 'worker' },
-  views: { sequence: sequenceOfSaga },
+  views: { sequence: sequenceOfSaga, ledgers: ledgersOfSaga },
   describeNode: describeSagaNode,
   nameTimer(name, nameOf) {
     const [timer, order] = name.split(' ');

@@ -1,12 +1,11 @@
-/** Shows the orchestrator's log, the services' ledgers, and the customers' orders. */
-import type { ElementsView, LaneView, OperationView } from '../../../shared/contract/elements.ts';
+/** Shows who talks to whom, and the customers' orders. */
+import type { ElementsView, OperationView } from '../../../shared/contract/elements.ts';
 import type { OrderId, SagaMessage, SagaNote } from '../../../engine/protocols/saga/messages.ts';
 import { theOrder } from '../../../engine/protocols/saga/order-names.ts';
 import { ORCHESTRATOR, PAYMENT, SHIPPING, STOCK } from '../../../engine/protocols/saga/system.ts';
 import { emptyRow, EVENT_CODES } from '../../../engine/sim/trace.ts';
 import type { TracedMoment } from '../kit/definition.ts';
 import { linksBetween } from '../kit/links.ts';
-import { logOf } from './view.ts';
 import { WHY_REFUSED } from './words.ts';
 import { OUTCOMES } from './outcomes.ts';
 
@@ -15,24 +14,8 @@ export function sagaElements(moment: TracedMoment<SagaMessage>): Partial<Element
   return {
     // The services never talk to each other.
     links: [...linksBetween([ORCHESTRATOR], [PAYMENT, STOCK, SHIPPING, ...customers])],
-    lanes: [...lanesOf(moment)],
     operations: [...ordersOf(moment)],
   };
-}
-
-function lanesOf({ simulator, nameOf }: TracedMoment<SagaMessage>): readonly LaneView[] {
-  return [ORCHESTRATOR, PAYMENT, STOCK, SHIPPING].map((id): LaneView => {
-    const node = simulator.nodes[id]!;
-    const log = logOf(node, nameOf);
-    const entries = log.map(({ label, settled }) => ({ label, mark: label, settled }));
-    return {
-      name: id === ORCHESTRATOR ? 'log' : `${node.label} ledger`,
-      node: id,
-      first: (log[0]?.index ?? 1) - 1,
-      entries,
-      cursors: [],
-    };
-  });
 }
 
 /** An order lasts from when a customer places it until they learn the result. */

@@ -1,15 +1,11 @@
-/** Shows both engines side by side: their throughput, their costs, and the contents of their files. */
-import type { ElementsView, LaneView, SeriesView } from '../../../shared/contract/elements.ts';
-import { BTreeEngine } from '../../../engine/models/storage-engines/btree.ts';
+/** Shows both engines side by side: their throughput and their costs. */
+import type { ElementsView, SeriesView } from '../../../shared/contract/elements.ts';
 import { StorageClients, type ClientSecond } from '../../../engine/models/storage-engines/clients.ts';
 import { StorageEngine } from '../../../engine/models/storage-engines/engine.ts';
-import { LsmEngine } from '../../../engine/models/storage-engines/lsm.ts';
 import type { StorageMessage } from '../../../engine/models/storage-engines/messages.ts';
-import { ROWS_PER_PAGE } from '../../../engine/models/storage-engines/settings.ts';
 import { itemsOf } from '../../../engine/protocols/past.ts';
 import type { Node } from '../../../engine/sim/node.ts';
 import type { TracedMoment } from '../kit/definition.ts';
-import { counted } from '../kit/format.ts';
 import { seriesOver, type Line } from '../kit/series.ts';
 import { placesIn } from './places.ts';
 import { readAmplification, spaceAmplification, writeAmplification, type Engine } from './amplification.ts';
@@ -34,7 +30,6 @@ export function elementsOfStorage({ simulator: { nodes } }: TracedMoment<Storage
       ),
     ],
     tables: [tableOf(engines)],
-    lanes: engines.flatMap(lanesOf),
   };
 }
 
@@ -55,33 +50,4 @@ function tableOf(engines: readonly Node<StorageMessage>[]): ElementsView['tables
       row('copies of a row on disk', spaceAmplification),
     ],
   };
-}
-
-function lanesOf({ id, life }: Node<StorageMessage>): readonly LaneView[] {
-  if (life instanceof LsmEngine)
-    return life.levels.map((runs, level) => ({
-      name: `Level ${level}`,
-      node: id,
-      first: 0,
-      entries: runs.map(({ keys }) => ({
-        label: `a file of ${counted(Math.ceil(keys.length / ROWS_PER_PAGE), 'page')}, with ${counted(keys.length, 'row')}`,
-        mark: String(Math.ceil(keys.length / ROWS_PER_PAGE)),
-        settled: true,
-      })),
-      cursors: [],
-    }));
-  if (!(life instanceof BTreeEngine)) return [];
-  return [
-    {
-      name: 'Pages in memory',
-      node: id,
-      first: 0,
-      entries: [...life.state.pages].map(([page, { isDirty }]) => ({
-        label: `page ${page}, ${isDirty ? 'changed' : 'as on disk'}`,
-        mark: String(page),
-        settled: !isDirty,
-      })),
-      cursors: [],
-    },
-  ];
 }

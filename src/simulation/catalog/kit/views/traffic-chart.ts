@@ -88,7 +88,8 @@ const INPUTS: ReadonlySet<number> = new Set([EVENT_CODES.command, EVENT_CODES.cr
 /** Every frame asks, and a trace only grows, so each event is read once. */
 const scans = new WeakMap<TraceView, { events: number; readonly inputs: TraceEvent[] }>();
 
-function inputsUntil({ trace, step }: Pick<TracedMoment<unknown>, 'trace' | 'step'>): TraceEvent[] {
+/** The commands, crashes and restarts so far. */
+export function inputsUntil({ trace, step }: Pick<TracedMoment<unknown>, 'trace' | 'step'>): TraceEvent[] {
   const scan = scans.get(trace) ?? { events: 0, inputs: [] };
   scans.set(trace, scan);
   const end = trace.eventsUntil(step);

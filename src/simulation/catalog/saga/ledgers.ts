@@ -1,0 +1,24 @@
+/** Draws the orchestrator's log above the services' ledgers. */
+import type { LogRow, LogTone, LogView } from '../../../shared/contract/views/log.ts';
+import type { SagaMessage } from '../../../engine/protocols/saga/messages.ts';
+import { ORCHESTRATOR, PAYMENT, SHIPPING, STOCK } from '../../../engine/protocols/saga/system.ts';
+import type { PicturedMoment } from '../kit/definition.ts';
+import { inOrder, logLabel, logView, nodeRow, type Box } from '../kit/views/log.ts';
+
+const COLUMNS = 6;
+const TONES: Readonly<Record<string, LogTone>> = { '↩': 'warning', '×': 'bad', '?': 'bad' };
+
+export function ledgersOfSaga(moment: PicturedMoment<SagaMessage>): LogView {
+  const rows = [ORCHESTRATOR, PAYMENT, STOCK, SHIPPING].map((id): LogRow => {
+    const boxes = moment.logOf(id).map(({ label, mark, settled }): Box => ({
+      ...logLabel(mark, TONES[mark], label),
+      ...(!settled && { state: 'open' }),
+    }));
+    return nodeRow(moment, moment.simulator.nodes[id]!, {
+      status: logLabel(id === ORCHESTRATOR ? 'log' : 'ledger'),
+      isSource: id === ORCHESTRATOR,
+      records: inOrder(boxes.slice(-COLUMNS)),
+    });
+  });
+  return logView({ rows, width: COLUMNS, legend: 'The latest entries on each disk. A dashed one isn’t synced yet.' });
+}
