@@ -110,7 +110,7 @@ export const restrictions: readonly Restriction[] = [
   webview('project', ['webviews/drawing', 'webviews/experience']),
   webview('home', figureClient),
   webview('gallery', ['webviews/simulation/views']),
-  webview('flows', ['webviews/drawing']),
+  webview('flows', ['webviews/drawing', 'webviews/simulation/views']),
   webview('design', ['webviews/drawing', 'webviews/flows']),
   webview('solution', ['webviews/whiteboard', 'webviews/flows']),
   webview('questions', ['webviews/drawing', 'webviews/flows', 'webviews/solution/api.ts', ...figureClient]),
