@@ -83,12 +83,17 @@ for (const hasApi of [true, false])
 
 async function talk(interview: Frame): Promise<void> {
   await interview.getByRole('combobox', { name: 'Model' }).selectOption({ label: 'interviews' });
+  await interview.getByRole('combobox', { name: 'Length' }).selectOption('35');
   await button(interview, 'Talk with interviews').click();
   await interview.locator('.said-interviewer').waitFor();
   await interview.getByRole('textbox', { name: 'Your answer' }).fill('A CDN answers most redirects.');
   await interview.getByRole('button', { name: 'Send', exact: true, disabled: false }).click();
-  await interview.getByRole('button', { name: 'On to the challenges', disabled: false }).click();
-  await giveUpUntil(interview, button(interview, 'Copy for an assistant'));
+  await interview.locator('.said-interviewer').nth(1).waitFor();
+  for (const name of ['Estimates', 'API', 'Data model', 'High-level design'])
+    await button(interview, `Next: ${name}`).click();
+  await button(interview, 'Hand in the design').click();
+  await giveUpUntil(interview, button(interview, 'Finish and get the review'));
+  await button(interview, 'Finish and get the review').click();
 }
 
 async function write(interview: Frame): Promise<void> {

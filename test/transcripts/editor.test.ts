@@ -297,22 +297,28 @@ const visits: Readonly<Record<string, (editor: Editor) => AsyncIterable<string>>
     const review = { points, hire: false, summary: 'Say how it fails.', practice: ['order', 'magic'] };
     lendModel(
       editor,
-      'We need a shop.',
       new Error('The line is dead.'),
       'Five thousand.',
       'And then?',
+      { answers: [] },
       'I am only a language model.',
       'I really am.',
       review,
     );
     yield* editor.runs('mockInterview', 'Design a shop');
+    const say = (text: string, design = '') => waitsFor(editor, 'say', { text, design, model: 'stand-in' });
+    const ends = (stage: string) => briefly(waitsFor(editor, 'endStage', { stage, text: '', design: SHOP }));
+    yield* briefly(editor.asks('begin', { mode: 'mock', minutes: 45 }));
     yield* waitsFor(editor, 'converse', { model: 'stand-in', level: 'senior' });
-    yield* waitsFor(editor, 'say', { text: 'First I ask who buys there.\n2 TB / 1 TB = 20.', sketch: SHOP });
-    yield* waitsFor(editor, 'say', { text: '', sketch: '' });
+    yield* say('First I ask who buys there.\n2 TB / 1 TB = 20.', SHOP);
+    yield* waitsFor(editor, 'askAgain', {});
     yield* editor.reloads();
-    yield* waitsFor(editor, 'say', { text: 'I would add more servers behind it.', sketch: '' });
-    yield* editor.asks('finish');
+    for (const stage of ['requirements', 'estimates', 'api', 'data-model']) yield* ends(stage);
+    yield* say('I would add more servers behind it.', SHOP);
+    yield* ends('design');
     yield* challenges(editor);
+    yield* briefly(editor.asks('answer', { kind: 'text', text: 'Ten times the servers.', design: SHOP }));
+    yield* ends('wrap-up');
     await editor.waitsUntil(({ reader }: QuestionsState) => !reader?.isReading);
     yield* editor.asks('show', { question: 0 });
     yield* waitsFor(editor, 'read', { model: 'stand-in', level: 'mid' });

@@ -59,21 +59,32 @@ describe('an interview with a language model', () => {
   });
 
   const button = (name: string): Locator => page.getByRole('button', { name, exact: true });
+  const answer = (): Locator => page.getByRole('textbox', { name: 'Your answer' });
+  /** Begins the conversation with a question, which gets this reply. */
   const begin = async (...parts: (string | Promise<string>)[]): Promise<void> => {
     replies.push(parts);
     await button('Talk with Stand-in').click();
+    await answer().fill('Who buys there?');
+    await button('Send').click();
   };
 
-  it('keeps the question and the clock in view', async () => {
-    await begin('We need a shop.');
-    await page.locator('.said').getByText('We need a shop.').waitFor();
-    replies.push(['Go on.\n\n'.repeat(60)]);
-    await page.getByRole('textbox', { name: 'Your answer' }).fill('How many orders?');
+  it('keeps the latest reply, the field and the board in view, side by side', async () => {
+    await page.setViewportSize({ width: 1000, height: 700 });
+    await begin('Go on.\n\n'.repeat(60));
+    await page.getByText('Go on.').last().waitFor();
+    replies.push(['Why a queue?']);
+    await answer().fill('A queue.');
     await page.getByRole('button', { name: 'Send', disabled: false }).click();
-    await page.getByText('Go on.').last().scrollIntoViewIfNeeded();
-    const header = page.locator('main > header');
-    assert.match(await header.innerText(), /(?:minutes left|Time is up)[^]*We need a shop\./u);
-    assert.equal(Math.round((await header.boundingBox())!.y), 0);
+    await page.getByText('2 of 24 requests').waitFor();
+    await eventually(async () => {
+      const parts = [page.getByText('Why a queue?'), answer(), page.locator('.whiteboard-frame')];
+      const [reply, field, board] = await Promise.all(parts.map((part) => part.boundingBox()));
+      assert.ok(reply.y > 0 && reply.y + reply.height < field.y, 'The reply is out of view.');
+      assert.ok(field.y + field.height < 700 && board.y + board.height <= 700, 'The page is too tall.');
+      assert.ok(board.x > field.x + field.width, "The board isn't beside the conversation.");
+    });
+    await panel.expectNoSidewaysScroll();
+    await panel.expectAccessible();
   });
 
   it('goes on with another model', async () => {
@@ -85,13 +96,11 @@ describe('an interview with a language model', () => {
   });
 
   it('shows messages as they arrive, with Markdown but without HTML or links, and accepts answers', async () => {
-    assert.equal(await page.getByText('5000 orders').count(), 0);
     const rest = Promise.withResolvers<string>();
     await begin('We need <b>a shop</b>. ', rest.promise);
     await page.getByText('We need <b>a shop</b>.', { exact: true }).waitFor();
-    const answer = page.getByRole('textbox', { name: 'Your answer' });
-    await answer.fill('How many orders?');
-    await answer.press('Control+Enter');
+    await answer().fill('How many orders?');
+    await answer().press('Control+Enter');
     await page.getByText('Not sent yet: the interviewer is still talking.', { exact: true }).waitFor();
     rest.resolve('[Where do **you** start?](command:x) ![With 2*3*4?](https://example.com/a.png)');
     await page
@@ -103,80 +112,54 @@ describe('an interview with a language model', () => {
     replies.push(['5,000 a second.']);
     await page.getByRole('button', { name: 'Send', disabled: false }).waitFor();
     assert.equal(await page.getByText('Not sent yet').count(), 0);
-    await answer.press('Control+Enter');
+    await answer().press('Control+Enter');
     await page.getByText('5,000 a second.').waitFor();
-    assert.deepEqual(await page.locator('.said').allInnerTexts(), [
+    assert.deepEqual((await page.locator('.said').allInnerTexts()).slice(2), [
       'Interviewer\n\nWe need <b>a shop</b>. Where do you start? (command:x) With 2*3*4?',
       'You\n\nHow many orders?',
       'Interviewer\n\n5,000 a second.',
     ]);
-    assert.equal(await answer.inputValue(), '');
+    assert.equal(await answer().inputValue(), '');
   });
 
   it('sends an answer once, however long the keys are held, and keeps text typed in the meantime', async () => {
-    await begin('We need a shop.');
+    await begin('Everybody does.');
+    await page.getByText('Everybody does.').waitFor();
     replies.push(['5,000 a second.'], ['Said twice.']);
-    const answer = page.getByRole('textbox', { name: 'Your answer' });
-    await answer.fill('How many orders?');
+    await answer().fill('How many orders?');
     await page.getByRole('button', { name: 'Send', disabled: false }).waitFor();
     // All of it before the extension can answer.
-    await answer.evaluate((field: HTMLTextAreaElement) => {
+    await answer().evaluate((field: HTMLTextAreaElement) => {
       for (const repeat of [false, true])
         field.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', ctrlKey: true, bubbles: true, repeat }));
       field.value += ' From where?';
       field.dispatchEvent(new InputEvent('input', { bubbles: true }));
     });
     await page.getByText('5,000 a second.').waitFor();
-    assert.deepEqual(await page.locator('.said-candidate p').allInnerTexts(), ['How many orders?']);
-    assert.equal(await answer.inputValue(), ' From where?');
+    assert.deepEqual(await page.locator('.said-candidate p').allInnerTexts(), ['Who buys there?', 'How many orders?']);
+    assert.equal(await answer().inputValue(), ' From where?');
   });
 
-  it('has a drawing beside the answer, which the candidate walks through before the interviewer goes on', async () => {
-    await begin('We need a shop.');
-    await button('Start with users, an API and a database').click();
-    const servers = page.getByRole('group', { name: 'Selection' }).getByLabel('Servers', { exact: true });
-    await servers.fill('3');
-    await servers.press('Enter');
-    await button('Mermaid text').click();
-    const text = page.getByRole('textbox', { name: 'Your design as a Mermaid flowchart' });
-    await eventually(async () => assert.match(await text.inputValue(), /3 servers/));
-    await button('Undo').click();
-    await eventually(async () => assert.doesNotMatch(await text.inputValue(), /3 servers/));
-    await text.fill('flowchart LR\n  users[100 users] --> api --> db[(Orders)]');
-    await page.getByRole('group', { name: /^Orders/ }).waitFor();
-    replies.push(['Why one database?']);
-    await button('Send').click();
-    await page.getByText('Why one database?').waitFor();
-    await page
-      .getByRole('application', { name: 'Your sketch' })
-      .getByRole('group', { name: /^Orders/ })
-      .waitFor();
-    await panel.expectNoSidewaysScroll();
-    await panel.expectAccessible();
-    await page.getByRole('button', { name: 'Send', disabled: true }).waitFor();
-  });
-
-  it('can be stopped, and continues in writing with everything said so far', async () => {
+  it('can be stopped, and continues in writing with what was said in the stage', async () => {
     await begin('We need', new Promise<string>(() => undefined));
     await page.getByText('We need', { exact: true }).waitFor();
     await button('Stop').click();
-    await page.getByRole('textbox', { name: 'Your answer' }).fill('I ask who buys there.');
-    await button('Send').click();
+    await answer().fill('I assume one country.');
+    await page.getByRole('button', { name: 'Send', disabled: false }).click();
     await page.getByText('The language model gave no answer. What you said is kept.').waitFor();
     await button('Go on in writing').click();
-    await page.getByText('Design a shop for 5000 orders a second.').waitFor();
-    assert.equal(await page.getByRole('textbox', { name: 'Your answer' }).inputValue(), 'I ask who buys there.');
+    const written = page.getByRole('textbox', { name: 'Sum up the requirements' });
+    assert.equal(await written.inputValue(), 'Who buys there?\n\nI assume one country.');
   });
 
-  it('ends with the review', async () => {
-    await begin('We need a shop.');
-    await page.getByRole('textbox', { name: 'Your answer' }).fill('I ask who buys there.');
-    replies.push(['And then?']);
-    await button('Send').click();
+  it('goes through the stages, and ends with the review', async () => {
+    await begin('And then?');
     await page.getByText('And then?').waitFor();
-    const points = [{ point: 1, verdict: 'met', quote: 'I ask who buys there.' }];
+    const points = [{ point: 1, verdict: 'met', quote: 'Who buys there?' }];
     replies.push([JSON.stringify({ points, hire: true, summary: 'You ask first.' })]);
-    await button('On to the challenges').click();
+    for (const stage of ['Estimates', 'API', 'Data model', 'High-level design']) await button(`Next: ${stage}`).click();
+    await button('Hand in the design').click();
+    await button('Finish and get the review').click();
     await page.getByText(/^The language model's own opinion/).waitFor();
     await page.getByText('You ask first.').waitFor();
     await page.getByRole('tab', { name: 'Solution and rubric' }).click();

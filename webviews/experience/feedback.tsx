@@ -11,10 +11,8 @@ export const WITH_DIALOG = { timeout: 3_600_000 };
 
 export function ModelFeedback({ panel, feedback }: { readonly panel: AnswerPanel; readonly feedback: Feedback }) {
   const seen = useSignal<string | null>(null);
-  const chosen = useSignal('');
   if (!feedback || (feedback.models.length === 0 && feedback.text === '')) return null;
   const { models, isReading, problem, text } = feedback;
-  const model = models.find(({ id }) => id === chosen.value) ?? models[0];
   const prompt = seen.value;
   const close = (): void => void (seen.value = null);
   const preview = async (): Promise<void> => void (seen.value = await panel.attempt('preview', null));
@@ -25,46 +23,70 @@ export function ModelFeedback({ panel, feedback }: { readonly panel: AnswerPanel
         {isReading ? <p class="muted">The model is reading…</p> : text && <Markdown class="card" text={text} />}
         {problem && <p class="banner banner-error">{problem}</p>}
       </div>
-      {model && (
+      {models.length > 0 && (
         <p class="actions">
           <Button appearance="secondary" onClick={() => void (isReading ? panel.attempt('stop', null) : preview())}>
             {isReading ? 'Stop' : 'See what would be sent…'}
           </Button>
         </p>
       )}
-      {model && prompt !== null && (
-        <Dialog title="Send this text?" onClose={close}>
-          <p>All of it goes to the provider of the model. Leave out anything that is confidential.</p>
-          <pre class="said card">{prompt}</pre>
-          <div class="dialog-actions">
-            {models.length > 1 && (
-              <select
-                aria-label="Model"
-                value={model.id}
-                onChange={({ currentTarget }) => (chosen.value = currentTarget.value)}
-              >
-                {models.map(({ id, name }) => (
-                  <option key={id} value={id}>
-                    {name}
-                  </option>
-                ))}
-              </select>
-            )}
-            <Button appearance="secondary" onClick={close}>
-              Cancel
-            </Button>
-            <Button
-              onClick={() => {
-                close();
-                void panel.attempt('review', { model: model.id, seen: prompt });
-              }}
-            >
-              Send to {model.name}
-            </Button>
-          </div>
-        </Dialog>
+      {prompt !== null && (
+        <SendDialog
+          prompt={prompt}
+          models={models}
+          onClose={close}
+          onSend={(model) => void panel.attempt('review', { model, seen: prompt })}
+        >
+          All of it goes to the provider of the model.
+        </SendDialog>
       )}
     </section>
+  );
+}
+
+interface SendDialogProps extends Pick<NonNullable<Feedback>, 'models'> {
+  readonly prompt: string;
+  readonly onSend: (model: string) => void;
+  readonly onClose: () => void;
+  /** Says what is sent. */
+  readonly children: string;
+}
+
+export function SendDialog({ prompt, models, onSend, onClose, children }: SendDialogProps) {
+  const chosen = useSignal('');
+  const model = models.find(({ id }) => id === chosen.value) ?? models[0];
+  if (!model) return null;
+  return (
+    <Dialog title="Send this text?" onClose={onClose}>
+      <p>{children} Leave out anything that is confidential.</p>
+      <pre class="said card">{prompt}</pre>
+      <div class="dialog-actions">
+        {models.length > 1 && (
+          <select
+            aria-label="Model"
+            value={model.id}
+            onChange={({ currentTarget }) => (chosen.value = currentTarget.value)}
+          >
+            {models.map(({ id, name }) => (
+              <option key={id} value={id}>
+                {name}
+              </option>
+            ))}
+          </select>
+        )}
+        <Button appearance="secondary" onClick={onClose}>
+          Cancel
+        </Button>
+        <Button
+          onClick={() => {
+            onClose();
+            onSend(model.id);
+          }}
+        >
+          Send to {model.name}
+        </Button>
+      </div>
+    </Dialog>
   );
 }
 

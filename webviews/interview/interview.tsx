@@ -12,26 +12,24 @@ import { Navigation } from '../questions/navigation.tsx';
 import { Question } from '../questions/question.tsx';
 import { AnyQuestion } from './any-question.tsx';
 import { Challenge } from './challenge/challenge.tsx';
-import { Conversation, PinnedQuestion, Transcript } from './conversation.tsx';
 import { Review } from './review/review.tsx';
 import { FormatChoice } from './stages/format-choice.tsx';
 import { StageBar } from './stages/stage-bar.tsx';
 import { CurrentStage } from './stages/stages.tsx';
+import { TalkedChallenge } from './talk/challenge.tsx';
+import { Transcript } from './talk/transcript.tsx';
+import { UsageCount } from './talk/usage.tsx';
 import { TimeLeft } from './time-left.tsx';
 
 /** The drawing keeps its layout from screen to screen, and when a run puts loads into its boxes. */
 const SAME_LAYOUT = { layoutRoom: { width: 600, height: 440 }, loads: [] };
 
 export function Interview({ panel }: { readonly panel: Panel<InterviewContract> }) {
-  const { title, questions, interview, conversation, stages, challenge, posing, report, endsAt, current } =
-    panel.state.value;
+  const { title, questions, interview, usage, stages, challenge, posing, report, endsAt, current } = panel.state.value;
   const [drafts] = useState(() => new Drafts(panel));
   const moves = useMoves(answeringPart(panel), challenge !== undefined || Boolean(stages?.stage));
-  const typed = (name: string) => drafts.textOf(`${questions[current]!.id}/${name}`);
   const talk = challenge ? (
     <CurrentChallenge panel={panel} view={challenge} drafts={drafts} />
-  ) : conversation ? (
-    <Conversation panel={panel} conversation={conversation} text={typed('said')} sketch={typed('sketch')} />
   ) : posing ? (
     <AnyQuestion panel={panel} posing={posing} drafts={drafts} />
   ) : stages === null ? (
@@ -46,7 +44,7 @@ export function Interview({ panel }: { readonly panel: Panel<InterviewContract> 
         <h1 class={stages?.stage || report ? 'visually-hidden' : undefined}>{title}</h1>
         {stages?.stage && <StageBar stages={stages} />}
         {endsAt === null || stages === null ? null : <TimeLeft endsAt={endsAt} />}
-        {conversation && <PinnedQuestion said={conversation.said} />}
+        {usage && <UsageCount usage={usage} />}
         {talk || interview.isOver || questions.length === 1 ? null : (
           <Navigation questions={questions} current={current} onShow={(position) => void moves.show(position)} />
         )}
@@ -67,7 +65,8 @@ function CurrentChallenge({ panel, view, drafts }: Omit<QuestionsProps, 'moves'>
   const design = typed('design');
   // Their walkthrough kept an edit under the name of its step, until it was handed in.
   const revision = drafts.findText((id) => id.endsWith('/revision'));
-  return (
+  const { conversation } = panel.state.value;
+  const screen = (
     <Challenge
       key={view.position}
       panel={answeringPart(panel)}
@@ -78,6 +77,12 @@ function CurrentChallenge({ panel, view, drafts }: Omit<QuestionsProps, 'moves'>
       move={(move) => void panel.attempt('move', { step: view.id, move, design: design.value })}
       fetchPlayback={() => panel.attempt('playback', null)}
     />
+  );
+  if (!conversation) return screen;
+  return (
+    <TalkedChallenge panel={panel} conversation={conversation} drafts={drafts} view={view} design={design}>
+      {screen}
+    </TalkedChallenge>
   );
 }
 
@@ -95,7 +100,7 @@ function Questions({ panel, drafts, moves }: QuestionsProps) {
   const record = interview.record && (
     <details open={current === 0}>
       <summary>The conversation</summary>
-      <Transcript said={interview.record} panel={panel} />
+      <Transcript said={interview.record} sketches={answeringPart(panel)} />
     </details>
   );
   return (

@@ -6,31 +6,42 @@ import { CopyForAssistant } from '../questions/copy-for-assistant.tsx';
 import type { StoriesPanel } from './panel.ts';
 import { Exits, Tick, Transcript } from './parts.tsx';
 
-const OUTCOMES = { told: 'Words found', 'when-asked': 'Only when asked', missing: 'Not found' } as const;
+const OUTCOMES = {
+  told: 'Words found',
+  'when-asked': 'Only when asked',
+  missing: 'Not found',
+  retracted: 'Taken back',
+} as const;
 
 export function Review({ panel, view }: { readonly panel: StoriesPanel; readonly view: ReviewView }) {
   return (
     <>
       <h1 tabIndex={-1}>{view.title}: self-review</h1>
       <p class="banner banner-notice">
-        This is a structured self-review without a language model. The checks only match English words, so there is no
-        score, and the rest is for you to judge.
+        {view.answers.some(({ isHeard }) => isHeard)
+          ? "What the interviewer heard is a language model's opinion. We checked only that its quotes are your words, so there is no score."
+          : 'This is a structured self-review without a language model. The checks only match English words, so there is no score, and the rest is for you to judge.'}
       </p>
       <p class="actions">
         <CopyForAssistant panel={panel} what="the questions and your answers" />
       </p>
-      {view.answers.map(({ question, principle, length, said, probes, points, isInBank }, place) => (
+      {view.answers.map(({ question, principle, length, said, isHeard, probes, points, isInBank }, place) => (
         <section key={question}>
           <h2>{question}</h2>
           <p class="muted">
             {principle} · {length}
           </p>
-          <h3>What the words show</h3>
+          <h3>{isHeard ? 'What the interviewer heard' : 'What the words show'}</h3>
           <ul class="plain">
             {probes.map(({ title, outcome, finding }) => (
               <li key={title}>
-                {title} <span class={outcome === 'told' ? 'tag' : 'tag unmet'}>{OUTCOMES[outcome]}</span>{' '}
-                <span class="muted">{outcome === 'when-asked' ? 'Move your answer into the story.' : finding}</span>
+                {title}{' '}
+                <span class={outcome === 'told' ? 'tag' : 'tag unmet'}>
+                  {isHeard && outcome === 'told' ? 'In the story' : OUTCOMES[outcome]}
+                </span>{' '}
+                <span class="muted">
+                  {outcome === 'when-asked' && !isHeard ? 'Move your answer into the story.' : finding}
+                </span>
               </li>
             ))}
           </ul>

@@ -1,13 +1,15 @@
 /** A behavioral round that is under way. Like an interviewer, it gives no feedback. */
+import { useSignal } from '@preact/signals';
 import type { QuestionView } from '../../src/shared/contract/experience.ts';
 import { Answer } from '../experience/answer.tsx';
+import { SendDialog } from '../experience/feedback.tsx';
 import { Button } from '../kit/button.tsx';
 import { TimeLeft } from '../interview/time-left.tsx';
 import type { StoriesPanel } from './panel.ts';
 import { Exits, Transcript } from './parts.tsx';
 
 export function Question({ panel, view }: { readonly panel: StoriesPanel; readonly view: QuestionView }) {
-  const { title, step, position, endsAt, question, said, fields, stories } = view;
+  const { title, position, endsAt, question, said, fields, stories, interviewer } = view;
   return (
     <>
       <div class="heading">
@@ -36,10 +38,49 @@ export function Question({ panel, view }: { readonly panel: StoriesPanel; readon
           <Answer key={field.id} panel={panel} field={field} />
         ))}
       </div>
-      <p class="actions">
-        <Button onClick={() => void panel.attempt('next', { step })}>Continue</Button>
+      {interviewer?.isLeading && (
+        <p role="status" class={interviewer.problem ? 'banner banner-error' : 'muted'}>
+          {interviewer.isReading
+            ? 'The interviewer is thinking…'
+            : (interviewer.problem ?? 'Continue sends this answer to the language model.')}
+        </p>
+      )}
+      <div class="actions">
+        <Continue panel={panel} view={view} />
         <Exits panel={panel} what="round" />
-      </p>
+      </div>
+    </>
+  );
+}
+
+function Continue({ panel, view }: { readonly panel: StoriesPanel; readonly view: QuestionView }) {
+  const { step, interviewer } = view;
+  const seen = useSignal<string | null>(null);
+  const prompt = seen.value;
+  const preview = async (): Promise<void> => void (seen.value = await panel.attempt('previewFollowUp', null));
+  return (
+    <>
+      <Button disabled={interviewer?.isReading === true} onClick={() => void panel.attempt('next', { step })}>
+        Continue
+      </Button>
+      {interviewer && (
+        <Button
+          appearance="secondary"
+          onClick={() => void (interviewer.isLeading ? panel.attempt('dismiss', { step }) : preview())}
+        >
+          {interviewer.isLeading ? 'Continue without the model' : 'Continue with a language model…'}
+        </Button>
+      )}
+      {interviewer && prompt !== null && (
+        <SendDialog
+          prompt={prompt}
+          models={interviewer.models}
+          onClose={() => (seen.value = null)}
+          onSend={(model) => void panel.attempt('lead', { step, model, seen: prompt })}
+        >
+          The model asks the follow-ups. Its provider gets this text, and your later answers in this round.
+        </SendDialog>
+      )}
     </>
   );
 }

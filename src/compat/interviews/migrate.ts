@@ -4,12 +4,13 @@ import { Level, type Decision } from '../../shared/contract/questions.ts';
 import { Stage } from '../../shared/contract/stages.ts';
 import { Probing, roundFrom, Walkthroughs } from './round.ts';
 import { agendaOf } from '../../course/interview/challenges/scenario.ts';
+import { withConversation } from './conversation.ts';
 import { earlierDecision, Flaw } from './decision.ts';
 import { Interview } from '../../course/interview/interview.ts';
 import { SavedReview } from '../../course/interview/model-review.ts';
 import { SavedStages } from '../../course/interview/stages/stages.ts';
 import { INITIAL_STATE, State, VERSION, type Context } from '../../course/interview/state.ts';
-import { CONVERSATION_STEPS, stagedSteps, WRITTEN_STEPS, type Step } from '../../course/interview/steps.ts';
+import { stagedSteps, WRITTEN_STEPS, type Step } from '../../course/interview/steps.ts';
 
 /** The first versions with language models kept the verdict in the model's review. */
 const ModelDecision = v.object({
@@ -22,6 +23,9 @@ const ModelDecision = v.object({
 
 /** How many changes a round had, by its minutes. */
 const TURNS = { plain: { 35: 1, 45: 2, 60: Infinity }, probed: { 35: 0, 45: 1, 60: 2 } };
+
+/** In version 3, a conversation was an interview of its own, with two more kinds of steps. */
+const Third = v.looseObject({ version: v.literal(3), steps: v.array(v.looseObject({ kind: v.string() })) });
 
 /** All formats through version 2. Each added fields. */
 const Earlier = v.object({
@@ -55,7 +59,18 @@ type Earlier = v.InferOutput<typeof Earlier>;
  */
 export function migrate(stored: unknown, context: Context): State {
   if (v.is(v.object({ version: v.literal(VERSION) }), stored)) return v.parse(State, stored);
-  const old = v.parse(Earlier, stored);
+  if (!v.is(Third, stored)) return withConversation(...fromSecond(v.parse(Earlier, stored), context), context);
+  const steps = stored.steps.map((step) => (step.kind === 'invitation' ? { kind: 'choosing' } : step));
+  const left = steps.filter(({ kind }) => kind !== 'conversation');
+  return withConversation(
+    v.parse(State, { ...stored, version: VERSION, steps: left }),
+    left.length < steps.length,
+    context,
+  );
+}
+
+/** @returns the state, and whether its conversation is still going on */
+function fromSecond(old: Earlier, context: Context): [State, boolean] {
   const walkthroughs = old.deepDive ?? old.walkthroughs;
   const written = v.parse(State, {
     ...old,
@@ -70,16 +85,13 @@ export function migrate(stored: unknown, context: Context): State {
   const endsWithAnswers = !hadWalkthroughs || interview.entries.length === 0;
   const stated = old.decision ?? decisionOfModel(old);
   const isFinished = stated !== undefined || (endsWithAnswers && interview.answers.areComplete);
-  if (!isFinished) return { ...content, steps: stepsLeft(old, interview) };
+  const isTalking = !old.stages && (old.isTalking ?? old.mode === 'conversation');
+  if (!isFinished) return [{ ...content, steps: stepsLeft(old, isTalking, interview) }, isTalking];
   const decision = stated ?? decisionOfRuns(old, interview);
   // Without points, such a grade was only the best that was still possible.
   const isOpen = decision?.points === null && !decision.scorecard && !decision.grade.endsWith('no-hire');
-  return {
-    ...content,
-    open: undefined,
-    steps: [{ kind: 'review' }],
-    decision: isOpen ? { ...decision, grade: 'undecided' } : decision,
-  };
+  const frozen = isOpen ? ({ ...decision, grade: 'undecided' } as const) : decision;
+  return [{ ...content, open: undefined, steps: [{ kind: 'review' }], decision: frozen }, false];
 }
 
 /** A walkthrough kept the candidate's fixes to itself. */
@@ -100,15 +112,14 @@ function stagesOf({ stages }: Earlier, { set, now }: Context): SavedStages | und
   return { ...stages, turns: Math.min(turns, question.turns.length), since: now };
 }
 
-function stepsLeft({ mode, isTalking, stages }: Earlier, { hasBegun }: Interview): Step[] {
+function stepsLeft({ mode, stages }: Earlier, isTalking: boolean, { hasBegun }: Interview): Step[] {
   if (stages)
     return stagedSteps(stages.format).filter((step) => {
       if (step.kind === 'feedback') return !stages.read.includes(step.stage);
       if (step.kind === 'challenges') return !stages.ended.some(({ stage }) => stage === 'deep-dives');
       return step.kind !== 'stage' || !stages.ended.some(({ stage }) => stage === step.stage);
     });
-  if (isTalking ?? mode === 'conversation') return hasBegun ? CONVERSATION_STEPS : [{ kind: 'invitation' }];
-  if (!hasBegun && (stages === null || mode === 'choosing')) return [{ kind: 'choosing' }];
+  if (!hasBegun && (isTalking || stages === null || mode === 'choosing')) return [{ kind: 'choosing' }];
   return WRITTEN_STEPS;
 }
 

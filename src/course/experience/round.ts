@@ -1,5 +1,5 @@
 /** A behavioral round: two questions, each with follow-ups that depend on the answers, and then a self-review. */
-import { probesOf, starOf, type Principle, type StoryProbe } from './stories.ts';
+import { PROBE_TITLES, probesOf, starOf, type Principle, type StoryProbe } from './stories.ts';
 import { ROUNDS, textOf, type Asked, type Round } from './work.ts';
 
 export const BEHAVIORAL_MINUTES = 20;
@@ -56,7 +56,8 @@ export function isFinished(round: Round): boolean {
 }
 
 export function followUpsOn(round: Round, question: number): FollowUp[] {
-  return probingsOf(round, question).flatMap(({ followUps }) => followUps);
+  const asked = round.heard?.[question]?.followUps.map((ask, place) => ({ field: `${question}/asked/${place}`, ask }));
+  return asked ?? probingsOf(round, question).flatMap(({ followUps }) => followUps);
 }
 
 export function probingsOf(round: Round, question: number): Probing[] {
@@ -73,6 +74,12 @@ export function probingsOf(round: Round, question: number): Probing[] {
 
 /** Whether every point came out, and no follow-up was left without an answer. It says nothing about their quality. */
 export function isFullyAnswered(round: Round, question: number): boolean {
+  const heard = round.heard?.[question];
+  if (heard) {
+    const shown = heard.findings.filter(({ outcome }) => outcome === 'told' || outcome === 'when-asked');
+    const isAnswered = followUpsOn(round, question).every(({ field }) => textOf(round, field) !== '');
+    return shown.length === PROBE_TITLES.length && isAnswered;
+  }
   return probingsOf(round, question).every(
     ({ outcome, followUps }) => outcome !== 'missing' && textOf(round, followUps.at(-1)!.field) !== '',
   );

@@ -12,6 +12,13 @@ export const STAR = [
 
 export type Star = Readonly<Record<(typeof STAR)[number]['id'], string>>;
 
+export const PROBE_TITLES = [
+  'Your own part in the action',
+  'Numbers in the result',
+  'What went wrong',
+  'What you would change',
+] as const;
+
 export interface Principle {
   /** With its pack. */
   readonly id: string;
@@ -65,25 +72,25 @@ export function storiesShowing({ id }: Principle, stories: readonly Story[]): St
 export function probesOf({ action, result }: Star): StoryProbe[] {
   return [
     {
-      title: 'Your own part in the action',
+      title: PROBE_TITLES[0],
       ...ownership(action),
       isSuppliedBy: saysI,
       pushback: "I still can't tell your part from the team's. What wouldn't have happened without you?",
     },
     {
-      title: 'Numbers in the result',
+      title: PROBE_TITLES[1],
       ...numbers(result),
       isSuppliedBy: hasNumber,
       pushback: 'A rough figure will do. How many users, hours or dollars are we talking about?',
     },
     {
-      title: 'What went wrong',
+      title: PROBE_TITLES[2],
       ...setback(`${result}\n${action}`),
       isSuppliedBy: namesSomething,
       pushback: 'Few projects go entirely to plan. What took longer than you expected, or who objected?',
     },
     {
-      title: 'What you would change',
+      title: PROBE_TITLES[3],
       ...change(result),
       isSuppliedBy: namesSomething,
       pushback: 'Suppose a colleague starts the same project tomorrow. What do you warn them about?',

@@ -23,6 +23,20 @@ export type Story = v.InferOutput<typeof Story>;
 const Asked = v.object({ principle: v.string(), title: v.string(), evidence: v.string(), question: v.string() });
 export type Asked = v.InferOutput<typeof Asked>;
 
+/** What a language model has asked about one story, and what it found in the answers. */
+const Heard = v.object({
+  followUps: v.array(v.string()),
+  findings: v.array(
+    v.object({
+      title: v.string(),
+      outcome: v.picklist(['told', 'when-asked', 'missing', 'retracted']),
+      quote: v.string(),
+      note: v.string(),
+    }),
+  ),
+});
+export type Heard = v.InferOutput<typeof Heard>;
+
 export const Round = v.looseObject({
   ...Work.entries,
   asked: v.optional(v.array(Asked), []),
@@ -30,6 +44,10 @@ export const Round = v.looseObject({
   step: v.optional(v.number(), 0),
   /** Whether the interviewer insists, and asks what to change. A round of an earlier version keeps its steps. */
   isProbed: v.optional(v.boolean()),
+  /** The language model that asks the follow-ups. Without one, the words of a story choose them. */
+  model: v.optional(v.string()),
+  /** By the position of each question that it has listened to. */
+  heard: v.optional(v.record(v.string(), Heard)),
   /** Missing unless a design follows the behavioral questions. */
   design: v.optional(v.picklist(['ahead', 'begun', 'skipped'])),
   /** The ids of the points of the self-review that the candidate has ticked. */

@@ -3,7 +3,6 @@ import type { ChallengeMove, TrialResult } from '../../shared/contract/challenge
 import type { Answer, Level } from '../../shared/contract/questions.ts';
 import type { Format, StageWork } from '../../shared/contract/stages.ts';
 import type { Asked } from './answers.ts';
-import type { SavedConversation } from './conversation.ts';
 import type { Marks } from './coverage.ts';
 import type { Review } from './review.ts';
 
@@ -16,15 +15,23 @@ export type InterviewEvent =
   | { kind: 'endStage'; work: StageWork }
   | { kind: 'goOn' }
   | { kind: 'answer'; answer: Answer }
-  | { kind: 'talk'; conversation: SavedConversation }
-  | { kind: 'finish' }
+  | { kind: 'converse'; model: string; level: Level }
+  | { kind: 'say'; text: string; design: string; model: string }
+  /** Asks a language model for what it still has to do, whatever the budget says. */
+  | { kind: 'askAgain'; model?: string | undefined }
+  /** Answers "Is this what you meant?" */
+  | { kind: 'confirm'; isAccepted: boolean }
   | { kind: 'write' }
   | { kind: 'move'; step: string; move: ChallengeMove; design: string }
   /** The run of a challenge has ended, or its thread has failed. */
   | { kind: 'ran'; result: TrialResult | undefined }
   | { kind: 'mark'; marks: Marks }
-  // What a language model has replied:
-  | { kind: 'diveRead'; reply: string }
+  // From a language model:
+  /** A request has left, with so many input tokens. */
+  | { kind: 'sent'; tokens: number }
+  /** What it says or runs before its reply. */
+  | { kind: 'interject'; from: 'interviewer' | 'run'; text: string }
+  | { kind: 'replied'; text: string }
   | { kind: 'reviewed'; review: Review; level: Level | null; practice: string[] };
 
 export type Effect =
@@ -32,7 +39,7 @@ export type Effect =
   /** `isRight` is null for an answer that still has to be marked. */
   | { kind: 'record'; asked: Asked; isRight: boolean | null }
   | { kind: 'keepInterview' }
-  /** Leads to `diveRead`. */
-  | { kind: 'readDive'; model: string; prompt: string }
+  /** Sends the request for what the conversation awaits, which leads to `replied`. */
+  | { kind: 'ask' }
   /** Leads to `reviewed`. */
   | { kind: 'review'; model: string; level: Level };

@@ -2,13 +2,13 @@
 import type { Level, Said } from '../../shared/contract/questions.ts';
 import { Answers, type Asked } from './answers.ts';
 import type { ChallengeRecord } from './challenges/record.ts';
-import { answerOf, designOf } from './conversation.ts';
 import type { Entry } from './entry.ts';
 import { isWritten } from './material.ts';
 import { areDecisive } from './report/standings.ts';
 import { Stages } from './stages/stages.ts';
 import type { Context, InterviewSet, State } from './state.ts';
 import type { Step } from './steps.ts';
+import { answerOf, designOf } from './talk/conversation.ts';
 
 export class Interview {
   readonly state: State;
@@ -66,13 +66,22 @@ export class Interview {
     return this.state.conversation?.said ?? [];
   }
 
-  get isTalking(): boolean {
-    return this.awaits('invitation') || this.awaits('conversation');
+  /** Whether a language model could take over, which it can until the first stage has ended. */
+  get canTalk(): boolean {
+    const isAtStart = this.phase.kind === 'stage' && this.stages?.ended.length === 0;
+    return isAtStart && this.context.hasModel && !this.state.conversation;
   }
 
-  /** Whether a conversation was held to its end, and not continued in writing. */
+  /** Whether a language model leads the interview, or has led it to its end. */
   get isSpoken(): boolean {
-    return this.said.length > 0 && this.answers.areSpoken;
+    const { conversation } = this.state;
+    return conversation !== undefined && !conversation.isLeft;
+  }
+
+  /** Whether the conversation is on the screen. A deep dive has its own. */
+  get isListening(): boolean {
+    const { phase, state } = this;
+    return this.isSpoken && ['stage', 'questions', 'challenges'].includes(phase.kind) && state.open?.kind !== 'dive';
   }
 
   get isGuided(): boolean {
@@ -97,7 +106,7 @@ export class Interview {
   get canHaveStages(): boolean {
     const { own, posed } = this.set;
     const isScenario = (own === undefined || posed !== undefined) && this.scenario.question.kind === 'design';
-    return isScenario && ['invitation', 'choosing'].includes(this.phase.kind);
+    return isScenario && this.phase.kind === 'choosing';
   }
 
   get level(): Level {

@@ -7,9 +7,8 @@ import { checkEstimates } from '../practice/estimates.ts';
 import { isCovered } from '../practice/questions.ts';
 import type { Asked } from './answers.ts';
 import { finishRun } from './challenges/attempts.ts';
-import { addReading, advance, idOfStep, makeMove, promptOfReading } from './challenges/round.ts';
+import { advance, idOfStep, makeMove } from './challenges/round.ts';
 import { agendaOf } from './challenges/scenario.ts';
-import { answerOf } from './conversation.ts';
 import type { Effect, InterviewEvent } from './events.ts';
 import { Interview } from './interview.ts';
 import { isWritten } from './material.ts';
@@ -18,21 +17,19 @@ import { areDecisive, isCleared } from './report/standings.ts';
 import { metPoints } from './review.ts';
 import { turnsIn } from './stages/timetable.ts';
 import type { Context, State } from './state.ts';
-import { CONVERSATION_STEPS, stagedSteps, WRITTEN_STEPS, type Step } from './steps.ts';
+import { stagedSteps, WRITTEN_STEPS, type Step } from './steps.ts';
 import { withPoints } from './score.ts';
+import { answerOf } from './talk/conversation.ts';
+import { followed, inConversation, withLastWords } from './talk/turns.ts';
 
 /** Returns undefined for an event that its phase doesn't take. It adds to `effects`. */
 type Handler = (interview: Interview, event: InterviewEvent, effects: Effect[]) => Interview | undefined;
 
 const HANDLERS: Readonly<Record<Step['kind'], Handler>> = {
-  invitation: (interview, event, effects) =>
-    inConversation(interview, event, effects) ?? atStart(interview, event, effects),
   choosing: atStart,
-  conversation: inConversation,
   stage: inStage,
   feedback: inFeedback,
-  questions: (interview, event, effects) =>
-    event.kind === 'answer' ? give(interview, event.answer, effects) : undefined,
+  questions: inQuestions,
   challenges: inChallenges,
   review: inReview,
 };
@@ -44,9 +41,10 @@ const HANDLERS: Readonly<Record<Step['kind'], Handler>> = {
 export function step(state: State, event: InterviewEvent, context: Context): { state: State; effects: Effect[] } {
   const before = new Interview(state, context);
   const effects: Effect[] = [];
-  const handled = inAnyPhase(before, event) ?? HANDLERS[before.phase.kind](before, event, effects);
+  const handled =
+    inAnyPhase(before, event) ?? inConversation(before, event) ?? HANDLERS[before.phase.kind](before, event, effects);
   if (!handled) return { state, effects };
-  const after = settle(handled);
+  const after = followed(before, event, settle(handled), effects);
   const hasEnded = after.phase.kind === 'review' && before.phase.kind !== 'review';
   return { state: (hasEnded ? beginReview(after, effects) : after).state, effects };
 }
@@ -55,10 +53,6 @@ export function step(state: State, event: InterviewEvent, context: Context): { s
 function settle(interview: Interview): Interview {
   const { phase, state, context, stages, answers } = interview;
   switch (phase.kind) {
-    case 'invitation': {
-      const canTalk = context.hasModel && answers.asked.every(({ question }) => question.kind === 'design');
-      return canTalk && !context.set.posed ? interview : settle(interview.with({ steps: [{ kind: 'choosing' }] }));
-    }
     case 'choosing':
       return interview.canHaveStages ? interview : interview.with({ steps: WRITTEN_STEPS });
     case 'stage': {
@@ -118,35 +112,28 @@ function give(interview: Interview, answer: Answer, effects: Effect[]): Intervie
   return show(answered, open.find((place) => place > state.current) ?? open[0] ?? 0);
 }
 
-function inConversation(interview: Interview, event: InterviewEvent, effects: Effect[]): Interview | undefined {
-  const { said, scenario } = interview;
-  if (event.kind === 'write')
-    return said.length > 0 ? leave(interview) : interview.with({ steps: [{ kind: 'choosing' }] });
-  if (event.kind === 'talk') {
-    const { conversation } = event;
-    const steps: Step[] = conversation.said.length > 0 ? CONVERSATION_STEPS : [{ kind: 'invitation' }];
-    return interview.with({ conversation, steps });
-  }
-  const text = answerOf(said);
-  if (event.kind !== 'finish' || text === '') return undefined;
-  effects.push({ kind: 'keepText', asked: scenario, text });
-  const answers = Object.fromEntries(interview.answers.asked.map(({ id }) => [id, { kind: 'text', text } as const]));
-  return leave(interview, { answers });
+function inQuestions(interview: Interview, event: InterviewEvent, effects: Effect[]): Interview | undefined {
+  if (event.kind !== 'answer') return undefined;
+  if (!interview.isSpoken || event.answer.kind !== 'text') return give(interview, event.answer, effects);
+  const [heard, text] = withLastWords(interview, event.answer.text);
+  const { design = '' } = event.answer;
+  return give(heard, { kind: 'text', text, design }, effects);
 }
 
 function inStage(interview: Interview, event: InterviewEvent, effects: Effect[]): Interview | undefined {
   const stages = interview.stages!;
   if (event.kind === 'ask') return interview.with({ stages: stages.afterAsking(event.question) });
   if (event.kind !== 'endStage' || event.work.stage !== stages.current) return undefined;
-  const { work } = event;
+  const [heard, written] = withLastWords(interview, event.work.text);
+  const work = { ...event.work, text: written };
   if (work.stage === 'estimates') checkEstimates(stages.question.estimates, work.numbers, new Map());
-  const ended = leave(interview, { stages: stages.afterEnding(work, interview.context.now) });
+  const ended = leave(heard, { stages: stages.afterEnding(work, interview.context.now) });
   if (work.stage === 'design' && ended.awaits('review')) return handIn(ended, work, effects);
   const { scenario, state } = ended;
   const answer = state.answers[scenario.id];
   if (answer?.kind !== 'text') return ended;
   // What is written after the design extends the answer.
-  const text = ended.stages!.text || answer.text;
+  const text = textOf(ended) || answer.text;
   effects.push({ kind: 'keepText', asked: scenario, text });
   return ended.with({ answers: { ...state.answers, [scenario.id]: { ...answer, text } } });
 }
@@ -154,9 +141,21 @@ function inStage(interview: Interview, event: InterviewEvent, effects: Effect[])
 /** The stages up to the design make one answer to the scenario. */
 function handIn(interview: Interview, { design }: StageWork, effects: Effect[]): Interview | undefined {
   const stages = interview.stages!;
-  if (stages.text === '' && isBlank(design)) throw new UserError('Draw your design first, or explain it.');
+  const text = textOf(interview);
+  if (text === '' && isBlank(design)) throw new UserError('Draw your design first, or explain it.');
   const { numbers = [] } = stages.workOf('estimates') ?? {};
-  return give(interview, { kind: 'text', text: stages.text || '(Said aloud.)', numbers, design }, effects);
+  // A conversation has no fields for numbers. Its reviewer finds them in what was said.
+  const answer = {
+    kind: 'text',
+    text: text || '(Said aloud.)',
+    ...(!interview.isSpoken && { numbers }),
+    design,
+  } as const;
+  return give(interview, answer, effects);
+}
+
+function textOf({ isSpoken, said, stages }: Interview): string {
+  return isSpoken ? answerOf(said) : stages!.text;
 }
 
 function inFeedback(interview: Interview, event: InterviewEvent): Interview | undefined {
@@ -166,17 +165,13 @@ function inFeedback(interview: Interview, event: InterviewEvent): Interview | un
   return leave(interview, { stages: state.stages && { ...state.stages, since: context.now } });
 }
 
-function inChallenges(interview: Interview, event: InterviewEvent, effects: Effect[]): Interview | undefined {
+function inChallenges(interview: Interview, event: InterviewEvent): Interview | undefined {
   const { state } = interview;
-  const { open, conversation } = state;
+  const { open } = state;
   const agenda = agendaOf(interview);
   if (event.kind === 'ran' && open?.kind === 'trial') return interview.with({ open: finishRun(open, event.result) });
-  if (event.kind === 'diveRead') return interview.with(addReading(agenda, state, event.reply));
   if (event.kind !== 'move' || event.step !== idOfStep(state)) return undefined;
-  const round = makeMove(agenda, state, event.move, event.design);
-  const prompt = event.move.kind === 'say' && agenda.isSpoken && promptOfReading(agenda, round);
-  if (prompt && conversation) effects.push({ kind: 'readDive', model: conversation.model, prompt });
-  return interview.with(round);
+  return interview.with(makeMove(agenda, state, event.move, event.design));
 }
 
 /** Results are recorded only now, because the tree shows them at once. */
@@ -189,7 +184,7 @@ function beginReview(interview: Interview, effects: Effect[]): Interview {
   if (scenario.question.kind === 'design' && !isGuided)
     effects.push({ kind: 'record', asked: scenario, isRight: areDecisive(challenges) ? isCleared(challenges) : null });
   const ended = conclude(interview.with({ current: 0, level }), effects);
-  if (isSpoken && state.conversation)
+  if (isSpoken && state.conversation && interview.said.some(({ from }) => from === 'candidate'))
     effects.push({ kind: 'review', model: state.conversation.model, level: state.conversation.level });
   return ended;
 }

@@ -1,14 +1,14 @@
 /**
- * A language model reads answers and proposes which sentence covers which point. Nothing that it says counts
+ * A language model reads answers and proposes which words cover which point. Nothing that it says counts
  * unchecked.
  */
 import * as v from 'valibot';
 import type { Level, ReviewedPoint } from '../../shared/contract/questions.ts';
 import type { DistributedSystemsTopic } from '../pack/model.ts';
 import { controlPoints } from './controls.ts';
-import { Evidence } from './evidence.ts';
+import { Evidence, type Finding } from './evidence.ts';
 import { ABOUT_QUOTES, materialOf, pointsOf, quoted, type Answered } from './material.ts';
-import { claimsIn, type ClaimedPoint } from './review-reply.ts';
+import { claimsIn, type ClaimedPoint, type Claims } from './review-reply.ts';
 import { askForEstimates, estimatesFound } from './spoken-estimates.ts';
 
 /** Whether the model would hire the candidate, or that it was caught awarding a control point. */
@@ -70,7 +70,7 @@ Reply with one JSON object and nothing else:
 
 - "points" has one entry for each numbered point, in order.
 - "verdict" is "met" if the candidate says it, correctly and with the reason or the number that the point asks for. It is "partly" if half of that is there, or if the candidate only names a technique. It is "missed" if nothing says it, or if what is said is wrong.
-- "quote" is the one sentence that you go by, copied letter by letter from the candidate's lines, without the ">". Leave it empty if the point is missed. We search for it in the answer, and a point without it doesn't count. A sentence counts for one point only, so choose another one for each. A question counts only for a point about asking.
+- "quote" has the few words that make the point, at least three, copied letter by letter from one place in the candidate's lines, without the ">". Leave it empty if the point is missed. We search for it in the answer, and a point without it doesn't count. One sentence can make several points, but their quotes must not overlap. A question counts only for a point about asking.
 - "note" tells the candidate in one short sentence what is missing or wrong, or what makes it good.
 - "summary" tells the candidate in two or three short sentences what is right, what is missing, and what is wrong. Name the most expensive mistake, and the calculation if a number is wrong.${
     level === null
@@ -103,8 +103,11 @@ ${lines.join('\n')}`;
 export function gapsInReview(replies: readonly string[], { answers, level }: ReviewRequest): string[] {
   const { points, hire, summary } = claimsIn(replies);
   const numbers = answers.flatMap(({ question }) => question.rubric).map((_, place) => place + 1);
+  const findings = findingsOn(answers, points);
+  const taken = numbers.filter((number) => 'isTaken' in (findings.get(number) ?? {}));
   return [
     ...numbers.filter((number) => !points.has(number)).map((number) => `point ${number}`),
+    ...taken.map((number) => `point ${number} (its quote overlaps that of another point, so shorten both)`),
     ...(level !== null && hire === undefined ? ['"hire"'] : []),
     ...(summary === '' ? ['"summary"'] : []),
   ];
@@ -122,14 +125,11 @@ export function readReview(replies: readonly string[], { answers: steps }: Revie
   const control = controlPoints(steps).find(
     (_, place) => (entryFor(rubric.length + place)?.verdict ?? 'missed') !== 'missed',
   );
-  const evidence = new Evidence(steps);
-  const points: ReviewedPoint[] = [];
-  // Essential points get the first pick of the sentences.
-  const inTurn = [...rubric.entries()].toSorted(([, one], [, other]) => +other.isEssential - +one.isEssential);
-  for (const [place, { text }] of inTurn) {
-    const point = checked(entryFor(place), text, evidence);
-    points[place] = control === undefined || point.quote === '' ? point : { ...point, verdict: 'partly', note: '' };
-  }
+  const findings = findingsOn(steps, claimed);
+  const points = rubric.map((_, place): ReviewedPoint => {
+    const point = checked(entryFor(place), findings.get(place + 1));
+    return control === undefined || point.quote === '' ? point : { ...point, verdict: 'partly', note: '' };
+  });
   const opinion = hire === undefined ? undefined : hire ? 'hire' : 'no-hire';
   let first = 0;
   return {
@@ -144,14 +144,25 @@ export function readReview(replies: readonly string[], { answers: steps }: Revie
   };
 }
 
-function checked(entry: ClaimedPoint | undefined, point: string, evidence: Evidence): ReviewedPoint {
+/** What the quotes of the awarded points show, by the points' numbers. Essential points get the first pick. */
+function findingsOn(steps: readonly Answered[], claimed: Claims['points']): Map<number, Finding> {
+  const evidence = new Evidence(steps);
+  const rubric = [...steps.flatMap(({ question }) => pointsOf(question)).entries()];
+  const findings = new Map<number, Finding>();
+  for (const [place, { text }] of rubric.toSorted(([, one], [, other]) => +other.isEssential - +one.isEssential)) {
+    const entry = claimed.get(place + 1);
+    if (entry && entry.verdict !== 'missed') findings.set(entry.point, evidence.take(text, entry.quote));
+  }
+  return findings;
+}
+
+function checked(entry: ClaimedPoint | undefined, finding: Finding | undefined): ReviewedPoint {
   if (!entry) return { verdict: null, quote: '', note: 'The model left this point out.' };
-  const { note } = entry;
-  if (entry.verdict === 'missed') return { verdict: 'missed', quote: '', note };
-  const finding = evidence.take(point, entry.quote);
-  return 'sentence' in finding
-    ? { verdict: entry.verdict, quote: finding.sentence, note }
-    : { verdict: 'missed', quote: '', note: finding.objection };
+  const { verdict, note } = entry;
+  if (!finding) return { verdict, quote: '', note };
+  if ('quote' in finding) return { verdict, quote: finding.quote, note };
+  // A quote that is too long is the model's fault, and doesn't show that the point is missing.
+  return { verdict: finding.isTaken ? null : 'missed', quote: '', note: finding.objection };
 }
 
 /** The positions of the points that are fully met. */

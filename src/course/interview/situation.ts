@@ -1,38 +1,29 @@
-/** Where an interview stands, for the language model that leads or reviews it. */
-import type { Situation } from './briefing.ts';
+/** What a reviewer gets of an interview. */
+import type { ChallengeRecord } from './challenges/record.ts';
 import { ownWordsIn } from './challenges/round.ts';
-import { transcriptOf } from './conversation.ts';
 import { quoted, type Answered } from './material.ts';
 import type { Interview } from './interview.ts';
-
-const MINUTE = 60_000;
-
-export function situationOf(interview: Interview): Situation {
-  const { dives, endsAt } = interview.set;
-  const minutesLeft = Math.ceil(((endsAt ?? 0) - interview.context.now) / MINUTE);
-  return { minutesLeft, dives, findings: interview.design === '' ? undefined : findingsIn(interview) };
-}
-
-function findingsIn({ challenges }: Interview): string {
-  const results = challenges.map(({ title, standing, fact }) => `${title}: ${standing}. ${fact}`);
-  return results.join('\n') || 'Nothing has checked the drawing yet.';
-}
+import { answerOf, transcriptOf } from './talk/conversation.ts';
 
 /** The written answers, for somebody who reviews them. What was typed in the deep dives belongs to the scenario's. */
 export function writtenIn(interview: Interview): Answered[] {
-  const { entries } = interview;
-  const { conversation } = interview.state;
+  const { entries, said, isSpoken, challenges } = interview;
   const inDives = ownWordsIn(interview.state);
-  const spoken = conversation && transcriptOf(conversation.said) + (inDives && `\n\n${quoted(inDives)}`);
-  return interview.answers.written(spoken).map((step, place) => {
+  const transcript = isSpoken ? transcriptOf(said) + (inDives && `\n\n${quoted(inDives)}`) : undefined;
+  return interview.answers.written(transcript).map((step, place) => {
     const design = place === 0 ? interview.design : entries.find(({ id }) => id === step.id)?.design;
+    const answer = step.transcript === undefined ? step.answer : answerOf(said);
     const hasDives = inDives !== '' && (place === 0 || step.transcript !== undefined);
-    const isChecked = place === 0 && interview.challenges.length > 0;
     return {
       ...step,
-      ...(hasDives && { answer: `${step.answer}\n\n${inDives}` }),
+      answer: hasDives ? `${answer}\n\n${inDives}` : answer,
       ...(design && { design }),
-      ...(isChecked && { happened: findingsIn(interview) }),
+      ...(place === 0 && challenges.length > 0 && { happened: challenges.map(tellChallenge).join('\n') }),
     };
   });
+}
+
+function tellChallenge({ title, standing, fact, mistake }: ChallengeRecord): string {
+  const before = mistake === undefined || fact.includes(mistake) ? '' : ` What went wrong first: ${mistake}`;
+  return `${title}: ${standing}. ${fact}${before}`;
 }

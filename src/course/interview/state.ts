@@ -7,13 +7,13 @@ import type { TopicQuestion } from '../practice/topic-question.ts';
 import { SavedAnswers, type Outcomes } from './answers.ts';
 import type { Agenda } from './challenges/agenda.ts';
 import { Round } from './challenges/round.ts';
-import { SavedConversation } from './conversation.ts';
 import type { Mistakes } from './mistakes.ts';
 import { SavedReview } from './model-review.ts';
 import { SavedStages } from './stages/stages.ts';
 import { Step } from './steps.ts';
+import { Conversation } from './talk/conversation.ts';
 
-export const VERSION = 3;
+export const VERSION = 4;
 
 /** The stored state of an interview. Only `migrate` knows the earlier formats. */
 export const State = v.object({
@@ -24,7 +24,7 @@ export const State = v.object({
   current: v.optional(v.number(), 0),
   ...SavedAnswers.entries,
   stages: v.optional(SavedStages),
-  conversation: v.optional(SavedConversation),
+  conversation: v.optional(Conversation),
   ...Round.entries,
   review: v.optional(SavedReview),
   /** The level that the learner was preparing for when it ended. */
@@ -34,7 +34,7 @@ export const State = v.object({
 });
 export type State = v.InferOutput<typeof State>;
 
-export const INITIAL_STATE: State = v.parse(State, { version: VERSION, steps: [{ kind: 'invitation' }] });
+export const INITIAL_STATE: State = v.parse(State, { version: VERSION, steps: [{ kind: 'choosing' }] });
 
 /** What an interview is about. */
 export interface InterviewSet {

@@ -4,10 +4,7 @@ import { Stage, type Format } from '../../shared/contract/stages.ts';
 import { timetableOf } from './stages/timetable.ts';
 
 export const Step = v.variant('kind', [
-  /** A language model could lead the interview, and nothing has been said yet. */
-  v.object({ kind: v.literal('invitation') }),
   v.object({ kind: v.literal('choosing') }),
-  v.object({ kind: v.literal('conversation') }),
   v.object({ kind: v.literal('stage'), stage: Stage }),
   v.object({ kind: v.literal('feedback'), stage: Stage }),
   /** All unanswered questions. After the stages, those are the changes to the scenario. */
@@ -19,9 +16,6 @@ export type Step = v.InferOutput<typeof Step>;
 
 /** The steps of an interview without stages. A technical round has no challenges, so that step ends at once. */
 export const WRITTEN_STEPS: Step[] = [{ kind: 'questions' }, { kind: 'challenges' }, { kind: 'review' }];
-
-/** The steps of an interview with a language model. The questions remain in case the conversation breaks off. */
-export const CONVERSATION_STEPS: Step[] = [{ kind: 'conversation' }, ...WRITTEN_STEPS];
 
 /** The steps of a mock, a guided round or a drill. */
 export function stagedSteps(format: Format): Step[] {

@@ -1,10 +1,9 @@
 /** What the panel shows of a mock interview. Its solutions appear at the end. */
 import type { InterviewState } from '../../shared/contract/interview.ts';
-import type { ConversationState, QuestionView, ReaderState, TryoutsState } from '../../shared/contract/questions.ts';
+import type { QuestionView, ReaderState, TryoutsState } from '../../shared/contract/questions.ts';
 import { briefOf } from './brief.ts';
 import { agendaOf } from './challenges/scenario.ts';
 import { viewOfChallenge } from './challenges/view.ts';
-import { answerOf } from './conversation.ts';
 import { questionView } from '../practice/questions.ts';
 import { estimatesOf } from './answers.ts';
 import type { Interview } from './interview.ts';
@@ -12,10 +11,13 @@ import { viewOfReview } from './model-review.ts';
 import { reportOn } from './report/report.ts';
 import { isCleared } from './report/standings.ts';
 import { viewOfStages } from './stages/view.ts';
+import { answerOf } from './talk/conversation.ts';
+import { viewOfConversation, type Speaking } from './talk/view.ts';
 
 /** What only the host knows. */
 export interface Viewer {
-  readonly conversation: ConversationState | undefined;
+  /** Undefined while no language model has been asked. */
+  readonly speaking?: Speaking;
   /** Those that an earlier version stored with its review. */
   readonly runs: TryoutsState | undefined;
   /** Why the latest run of a challenge has failed. */
@@ -28,23 +30,26 @@ export interface Viewer {
 
 export function viewOfInterview(
   interview: Interview,
-  { conversation, runs, learnerId, reader, complaint }: Viewer,
+  { speaking = { partial: undefined, problem: null }, runs, learnerId, reader, complaint }: Viewer,
 ): InterviewState {
   const { set, phase, answers, shown, entries, said, stages, challenges } = interview;
-  const { current, review, decision, design } = interview.state;
+  const { current, review, decision, design, conversation } = interview.state;
   const isOver = phase.kind === 'review';
   const told = isOver ? answers.feedback : [];
   const report = isOver ? reportOn(interview) : undefined;
   const isRight = report && !interview.isDecidedByMarks ? isCleared(challenges) : decision && decision.grade === 'hire';
   const challenge = phase.kind === 'challenges' && viewOfChallenge(agendaOf(interview), interview.state);
-  const isReading = reader?.isReading;
+  const models = reader?.models ?? [];
+  // In a deep dive, and for the feedback on estimates, the model reads without a conversation on the screen.
+  const unseen = interview.isListening ? undefined : speaking;
+  const isReading = unseen?.partial !== undefined;
   const canRead = isOver && answers.hasWritten;
   const questions = answers.asked.slice(0, answers.reached).map((asked, place): QuestionView => {
     const { id, topic, question } = asked;
     const isMissed = isOver && !(isRight ?? answers.isRight(asked, told[place] ?? null));
     const state = answers.to(asked) === null ? 'new' : isMissed ? 'in-progress' : 'done';
-    // If a conversation has broken off, the candidate continues in writing with everything said so far.
-    const written = place === 0 && !conversation ? answerOf(said) : '';
+    // If a conversation of an earlier version has broken off, the candidate continues in writing with everything said so far.
+    const written = place === 0 && !stages ? answerOf(said) : '';
     const entry = entries.find((each) => each.id === id);
     // The rates after a change are what its estimates ask for.
     const hidesRates = asked.isTurn && state === 'new' && estimatesOf(question).length > 0;
@@ -53,7 +58,6 @@ export function viewOfInterview(
     const hasFixes = design !== '' && entry?.design === entries[0]?.design;
     return {
       ...questionView(question, state, { id: learnerId, written }),
-      ...(conversation && { prompt: '' }),
       id,
       topic: set.own === undefined ? topic.title : '',
       ...(entry && { design: hasFixes ? design : entry.design }),
@@ -78,11 +82,14 @@ export function viewOfInterview(
     current,
     answer: answers.to(shown),
     feedback: told[current] ?? null,
-    ...(conversation && { conversation }),
+    ...((interview.canTalk || interview.canHaveStages) && models.length > 0 && { interviewers: models }),
+    ...(interview.isListening && { conversation: viewOfConversation(interview, speaking, models) }),
+    ...(conversation && conversation.usage.requests > 0 && { usage: conversation.usage }),
     ...(interview.canHaveStages && { stages: null }),
     ...(interview.canHaveStages && set.posed && { posing: { ...set.posed, subjects } }),
     ...(stages && { stages: viewOfStages(stages, phase.kind === 'feedback' ? phase.stage : undefined) }),
-    ...(challenge && { challenge: { ...challenge, isReading, problem: complaint ?? reader?.problem } }),
+    ...(phase.kind === 'feedback' && conversation?.awaited && { unread: { isReading, problem: speaking.problem } }),
+    ...(challenge && { challenge: { ...challenge, isReading, problem: complaint ?? unseen?.problem } }),
     ...(report && { report }),
     ...(isOver && entries.length > 0 && { dives: challenges.flatMap(({ dive }) => dive ?? []) }),
     ...(canRead && reader && { reader }),

@@ -4,6 +4,16 @@ import * as v from 'valibot';
 export const DiveLine = v.object({ by: v.picklist(['interviewer', 'candidate']), text: v.string() });
 export type DiveLine = v.InferOutput<typeof DiveLine>;
 
+/** What a language model found in the candidate's words. It counts once they confirm it. */
+export const DiveReading = v.object({
+  /** Missing for an answer that the dive doesn't foresee. */
+  option: v.optional(v.string()),
+  quote: v.string(),
+  /** On such an answer: whether the model finds it right, and why. */
+  opinion: v.optional(v.object({ isRight: v.boolean(), why: v.string() })),
+});
+export type DiveReading = v.InferOutput<typeof DiveReading>;
+
 export const DiveStep = v.object({
   /**
    * The move that answers it: `say` for `open`, `pick` for `approach` and `choice`, `number` for `number`, and `check`
@@ -16,8 +26,8 @@ export const DiveStep = v.object({
   /** Of a number, such as `ms`. */
   unit: v.optional(v.string()),
   canHint: v.boolean(),
-  /** The option that a language model found in the candidate's words. It counts once they pick it. */
-  reading: v.optional(v.object({ option: v.string(), quote: v.string() })),
+  /** The options that a language model found in the candidate's words. Empty if it found none. */
+  readings: v.optional(v.array(v.object({ option: v.string(), quote: v.string() }))),
 });
 export type DiveStep = v.InferOutput<typeof DiveStep>;
 
@@ -44,6 +54,8 @@ export const DiveAnswer = v.object({
   said: v.array(v.string()),
   /** Their own words that a language model took for the first attempt. */
   quote: v.optional(v.string()),
+  /** A language model's reason to accept an answer that the dive doesn't foresee, with its label. */
+  opinion: v.optional(v.string()),
   /** A second attempt counts as hinted. */
   result: v.picklist(['unaided', 'hinted', 'missed']),
   /** The right answer, and why. */
@@ -69,6 +81,8 @@ export const DiveOutcome = v.object({
   rating: v.picklist(['strong', 'solid', 'weak']),
   /** Nothing has checked these. */
   ownWords: v.string(),
+  /** A language model's, with its label, on an approach that the dive doesn't know. */
+  opinion: v.optional(v.string()),
   answers: v.array(DiveAnswer),
   hints: v.array(v.string()),
   contradictions: v.array(Contradiction),

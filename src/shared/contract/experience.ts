@@ -15,15 +15,14 @@ export const LONGEST_ANSWER = 20_000;
 const Field = v.object({ id: text, label: text, hint: text, text });
 export type Field = v.InferOutput<typeof Field>;
 
+const Reading = v.object({
+  models: v.array(v.object({ id: text, name: text })),
+  isReading: flag,
+  problem: v.nullable(text),
+});
+
 /** Null if the user wants no language model. */
-const Feedback = v.nullable(
-  v.object({
-    models: v.array(v.object({ id: text, name: text })),
-    isReading: flag,
-    problem: v.nullable(text),
-    text,
-  }),
-);
+const Feedback = v.nullable(v.object({ ...Reading.entries, text }));
 export type Feedback = v.InferOutput<typeof Feedback>;
 
 function answerMethods<State extends v.GenericSchema>(state: State) {
@@ -90,6 +89,8 @@ const QuestionView = v.object({
   fields: v.array(Field),
   /** Stories of the bank to start from. */
   stories: v.array(Entry),
+  /** Omitted unless a language model asks the follow-ups, or could. */
+  interviewer: v.exactOptional(v.object({ ...Reading.entries, isLeading: flag })),
 });
 export type QuestionView = v.InferOutput<typeof QuestionView>;
 
@@ -104,7 +105,11 @@ const ReviewView = v.object({
       principle: text,
       length: text,
       said: v.array(Exchange),
-      probes: v.array(v.object({ title: text, outcome: v.picklist(['told', 'when-asked', 'missing']), finding: text })),
+      /** Whether the probes are a language model's findings. */
+      isHeard: v.exactOptional(v.literal(true)),
+      probes: v.array(
+        v.object({ title: text, outcome: v.picklist(['told', 'when-asked', 'missing', 'retracted']), finding: text }),
+      ),
       points: v.array(v.object({ id: text, text, isMarked: flag })),
       isInBank: flag,
     }),
@@ -133,6 +138,12 @@ export const storiesContract = {
     retell: storiesAfter(v.object({ at: number })),
     /** `step` is the one that is answered, so a double click skips none. */
     next: storiesAfter(v.object({ step: number })),
+    /** What `lead` would send first. */
+    previewFollowUp: { params: nothing, result: text },
+    /** Like `next`, and a language model asks from here on. Refused unless `seen` is exactly what is sent. */
+    lead: storiesAfter(v.object({ step: number, model: text, seen: text })),
+    /** Like `next`, without the language model from here on. */
+    dismiss: storiesAfter(v.object({ step: number })),
     handOver: storiesAfter(v.object({ toDesign: flag })),
     mark: storiesAfter(v.object({ point: text, isMarked: flag })),
     addToBank: storiesAfter(v.object({ question: number })),

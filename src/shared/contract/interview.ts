@@ -5,11 +5,12 @@ import { ChallengeMove, ChallengeView } from './challenge-step.ts';
 import { DiveOutcome } from './dives.ts';
 import { Playback } from './live.ts';
 import type { PanelContract } from './protocol.ts';
-import { answering, answeringMethods, ConversationState, InterviewReview, Level } from './questions.ts';
+import { answering, answeringMethods, InterviewReview, Level, ReaderState } from './questions.ts';
 import { Report } from './report.ts';
 import { Exercise } from './scorecard.ts';
 import { SolutionPicture } from './solution-picture.ts';
 import { Format, StagesState, StageWork } from './stages.ts';
+import { ConversationState, Usage } from './talk.ts';
 
 const MAX_CHARACTERS_OF_A_QUESTION = 500;
 
@@ -18,8 +19,13 @@ export const InterviewState = v.object({
   interview: InterviewReview,
   /** When an interview without stages ends, in milliseconds since 1970; null once it is over. */
   endsAt: v.nullable(v.number()),
-  /** Comes first, and hides the questions. Omitted if the interview is in writing, and once the conversation is over. */
+  /** The language models that could lead the interview, until its first stage has ended. */
+  interviewers: v.exactOptional(ReaderState.entries.models),
+  /** Takes the place of the fields. Omitted in writing, and during a deep dive, feedback or the review. */
   conversation: v.exactOptional(ConversationState),
+  /** While the feedback on a stage waits for a language model to find the estimates. */
+  unread: v.exactOptional(v.omit(ReaderState, ['models'])),
+  usage: v.exactOptional(Usage),
   /** Null until the candidate has chosen a format. Omitted if the interview has no stages. */
   stages: v.exactOptional(v.nullable(StagesState)),
   /** The open challenge, which hides the questions. */
@@ -57,15 +63,14 @@ export const interviewContract = {
     practice: { params: Exercise, result: v.null() },
     /** Repeats the last run of a challenge in the review. */
     replay: { params: v.object({ id: v.string() }), result: SolutionPicture, isConcurrent: true },
-    /** Begins the conversation. */
+    /** Has a language model lead the interview. Send it after `begin`. */
     converse: { params: v.object({ model: v.string(), level: Level }), result: InterviewState },
-    /** Without a text and a sketch, asks the interviewer to answer once more. `model` replaces the interviewer. */
-    say: {
-      params: v.object({ text: v.string(), sketch: v.string(), model: v.optional(v.string()) }),
-      result: InterviewState,
-    },
-    /** Ends the conversation. The challenges follow, and then the review. */
-    finish: { params: v.null(), result: InterviewState },
+    /** With the text of the board. `model` leads the interview from here on. */
+    say: { params: v.object({ text: v.string(), design: v.string(), model: v.string() }), result: InterviewState },
+    /** Repeats a request that has failed or was stopped, or sends one that the budget has held back. */
+    askAgain: { params: v.object({ model: v.optional(v.string()) }), result: InterviewState },
+    /** Fills in what the language model has heard, or discards it. */
+    confirm: { params: v.object({ isAccepted: v.boolean() }), result: InterviewState },
     /** Goes on in writing. */
     write: { params: v.null(), result: InterviewState },
     /** Starts the same scenario over, or another technical round. */

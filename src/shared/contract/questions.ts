@@ -139,7 +139,7 @@ export type Level = v.InferOutput<typeof Level>;
 export const ReviewedPoint = v.object({
   /** Null if the model left the point out. */
   verdict: v.nullable(v.picklist(['met', 'partly', 'missed'])),
-  /** The learner's own sentence; empty if the point is missed. */
+  /** The learner's own words; empty if the point is missed. */
   quote: v.string(),
   note: v.string(),
 });
@@ -222,7 +222,7 @@ export const ReaderState = v.object({
 });
 export type ReaderState = v.InferOutput<typeof ReaderState>;
 
-/** Something said in an interview, or shown by a run that the interviewer has started. */
+/** Something said in an interview, or shown by a run. */
 export const Said = v.object({
   from: v.picklist(['interviewer', 'candidate', 'run']),
   text: v.string(),
@@ -232,18 +232,6 @@ export const Said = v.object({
   changes: v.exactOptional(v.string()),
 });
 export type Said = v.InferOutput<typeof Said>;
-
-/** An interview with a language model. Nothing is said until the candidate begins it. */
-export const ConversationState = v.object({
-  said: v.array(Said),
-  isAnswering: v.boolean(),
-  /** Why the interviewer says nothing more; null if nothing went wrong. */
-  problem: v.nullable(v.string()),
-  models: v.array(v.object({ id: v.string(), name: v.string() })),
-  /** The id of the one that leads the interview. */
-  model: v.string(),
-});
-export type ConversationState = v.InferOutput<typeof ConversationState>;
 
 /** How hard it was to find the right answer. */
 export const Ease = v.picklist(['hard', 'good', 'easy']);

@@ -15,6 +15,9 @@ const probed = { ...stages, isProbed: true };
 const drawn = { seats: { ...text, design: DESIGN } };
 const drill = { ...stages, format: { mode: 'drill', stage: 'api' }, ended: [ended[2]] };
 const conversation = { model: 'gone', level: 'mid', said: [{ from: 'candidate', text: TEXT, sketch: '' }] };
+const sketched = { ...conversation, said: [{ ...conversation.said[0], sketch: DESIGN }], probed: 'races' };
+const third = (...steps) => ({ version: 3, steps: steps.map((kind) => ({ kind })) });
+const FROM_DESIGN = 'design challenges questions deep-dives wrap-up review';
 const decision = { level: 'senior', grade: 'hire', points: 3, needed: 2, of: 3, reasons: [] };
 
 describe('an interview that an earlier version stored', () => {
@@ -26,7 +29,13 @@ describe('an interview that an earlier version stored', () => {
     ['only its questions', {}, 'questions challenges review'],
     ['some answers', { answers: first }, 'questions challenges review'],
     ['all answers, and no walkthrough', { answers }, 'review'],
-    ['a conversation', { isTalking: true, conversation, stages: null }, 'conversation questions challenges review'],
+    [
+      'a conversation',
+      { isTalking: true, conversation, stages: null },
+      `requirements estimates api data-model ${FROM_DESIGN}`,
+    ],
+    ['an invitation to talk', third('invitation'), 'choosing'],
+    ['a conversation with a drawing', { ...third('conversation', 'review'), conversation: sketched }, FROM_DESIGN],
     ['no format yet', { deepDive: {}, stages: null }, 'choosing'],
     ['all answers, before the wrap-up', { answers, deepDive: {}, stages }, 'wrap-up review'],
     ['a finished drill', { version: 2, stages: drill }, 'feedback'],
@@ -39,6 +48,19 @@ describe('an interview that an earlier version stored', () => {
       assert.deepEqual([steps().join(' '), effects], [left, []]);
       assert.deepEqual(migrate(interview().state, context), interview().state, 'A second migration has changed it.');
     });
+
+  it('goes on with all that was said and drawn in its conversation', () => {
+    const { conversation: shown, questions } = reopen({
+      ...third('conversation', 'review'),
+      conversation: sketched,
+    }).view();
+    assert.deepEqual([shown.said, questions[0].design], [sketched.said, DESIGN]);
+  });
+
+  it('stays in writing if its conversation broke off', () => {
+    const { conversation: shown, questions } = reopen({ ...third('questions', 'review'), conversation }).view();
+    assert.deepEqual([shown, questions[0].written], [undefined, TEXT]);
+  });
 
   it('keeps the fixes and the defenses of its walkthrough', () => {
     const design = `${DESIGN}\n  api --> cache`;

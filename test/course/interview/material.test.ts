@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { chatPrompt, quoted } from '../../../src/course/interview/material.ts';
-import { conversationPrompt } from '../../../src/course/interview/briefing.ts';
+import { conversationPrompt } from '../../../src/course/interview/talk/briefing.ts';
 import { ownSystem } from '../../../src/course/interview/own-system.ts';
 import { reviewPrompts } from '../../../src/course/interview/review.ts';
 import { expectText } from '../../harness/expected.ts';
@@ -47,8 +47,9 @@ describe('the prompts for a model', () => {
       'Its shortest form': shortest.slice(shortest.indexOf('## Question 1'), shortest.indexOf('## Question 2')),
       'A review outside an interview': reviewPrompts({ answers: [second], level: null, topics })[0],
       'A chat': chatPrompt([second]),
-      'A conversation': conversationPrompt([question, question], 'senior', { minutesLeft: 45, dives: [] }),
-      'Its deep dives': conversationPrompt([question, question], 'senior', { minutesLeft: 20, dives: [] }),
+      'The requirements': conversationPrompt(question, 'senior', { kind: 'stage', stage: 'requirements', later: [] }),
+      'The design': conversationPrompt(question, 'senior', { kind: 'stage', stage: 'design', later: ['A hot key'] }),
+      'A challenge': conversationPrompt(question, 'senior', { kind: 'challenge' }),
     };
     const lines = Object.entries(prompts).flatMap(([name, prompt]) => [`=== ${name}`, prompt, '']);
     await expectText(new URL('./prompts.txt', import.meta.url), lines);

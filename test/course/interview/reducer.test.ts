@@ -146,13 +146,4 @@ describe('the reducer of an interview', () => {
     send(end('requirements'));
     assert.equal(view().stages.pace[0].spent, MINUTE);
   });
-
-  it('challenges the drawing of a conversation once that is over', () => {
-    const { send, steps } = open({ ...context, hasModel: true });
-    const said = [{ from: 'candidate', text: TEXT, sketch: DESIGN }];
-    send({ kind: 'talk', conversation: { model: 'any', level: 'mid', said } });
-    assert.deepEqual(steps(), ['conversation', 'questions', 'challenges', 'review']);
-    send({ kind: 'finish' });
-    assert.deepEqual(steps(), ['challenges', 'review']);
-  });
 });

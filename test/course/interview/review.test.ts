@@ -30,7 +30,7 @@ describe('a review', () => {
     step('Use Redis.', 'Store'),
   ];
 
-  it("quotes the candidate's sentences for the points that they cover", () => {
+  it("quotes the candidate's words for the points that they cover", () => {
     const { points, summary, opinion } = readReview(
       [
         reply(
@@ -48,7 +48,7 @@ describe('a review', () => {
     assert.deepEqual(points, [
       [
         { verdict: 'met', quote: 'Each customer has a “token bucket”.', note: 'Right.' },
-        { verdict: 'partly', quote: steps[0]?.answer.split('\n')[1], note: '' },
+        { verdict: 'partly', quote: 'takes a token, so no two servers', note: '' },
         { verdict: 'missed', quote: '', note: 'Clients have to know.' },
       ],
       [{ verdict: 'met', quote: 'Use Redis.', note: '' }],
@@ -73,12 +73,29 @@ describe('a review', () => {
     );
   });
 
-  it('counts a sentence for one point, however long it is, and for an essential one first', () => {
+  it("lets one sentence make several points, with quotes that don't overlap", () =>
+    assert.deepEqual(judged(steps[0]!, 'One script refills it', 'and takes a token', 'so no two servers'), [
+      'met',
+      'met',
+      'met',
+    ]));
+
+  it('counts words for one point, and for an essential one first', () => {
     const { question, ...rest } = steps[0]!;
-    const quotes = Array<string>(3).fill('One script refills it');
-    const used = 'That sentence already counts for another point.';
+    const quotes = ['One script refills it', 'it and takes a token', 'One script refills'];
+    const used = 'Those words count for another point, so judge this one.';
     assert.deepEqual(judged(steps[0]!, ...quotes), ['met', used, used]);
-    assert.deepEqual(judged({ ...rest, question: { ...question, essential: [2] } }, ...quotes), [used, 'met', used]);
+    assert.deepEqual(judged({ ...rest, question: { ...question, essential: [2] } }, ...quotes), [used, 'met', 'met']);
+  });
+
+  it('asks again about quotes that overlap, and never calls their point missed', () => {
+    const request = { answers: [step('One script refills it.', 'Refills', 'Atomic')], level: null, topics: [] };
+    const text = reply(Array(2).fill({ verdict: 'met', quote: 'One script refills it.' }));
+    assert.match(gapsInReview([text], request).join(), /^point 2 \(its quote overlaps/u);
+    assert.deepEqual(
+      readReview([text], request).points[0].map(({ verdict }) => verdict),
+      ['met', null],
+    );
   });
 
   it('counts a question only for a point about asking, or together with its answer', () => {

@@ -47,7 +47,6 @@ export class Interviews {
     const { parts, window } = this.editor;
     const scenario = { packId: 'core', topicId: 'design-scenarios', questionId };
     await parts.panels.interview.open({ interview: 'design', scenario }, window.fake.vscode.ViewColumn.Active);
-    await this.ask('write');
     for (const [place, text] of answers.entries()) {
       await this.ask('answer', { kind: 'text', text, numbers: numbers[place] ?? [], ...(place === 0 && { design }) });
     }

@@ -33,8 +33,20 @@ const over = (changes: Partial<Decision>, rest: object = {}) => ({
 const result = (headline: string, isFine: boolean) => ({ headline, isFine, details: 'Seen.', hasRun: !isFine });
 const runs = { tryouts: [], progress: null, gap: null, canRun: false };
 const said = (['interviewer', 'candidate', 'run'] as const).map((from) => ({ from, text: `By ${from}.`, sketch: '' }));
+const models = [{ id: 'A', name: 'Ada' }];
+const heard = { lines: [{ text: 'Split the key', quote: 'over ten rows' }], leftOut: ['A timeout'], isCode: false };
 const talk = (changes: object = {}) => ({
-  conversation: { said, isAnswering: false, problem: null, models: [{ id: 'A', name: 'Ada' }], model: 'A', ...changes },
+  conversation: {
+    said,
+    answer: '',
+    awaited: null,
+    isAnswering: false,
+    isSaving: false,
+    problem: null,
+    models,
+    model: 'A',
+    ...changes,
+  },
 });
 
 const brief = {
@@ -194,15 +206,18 @@ export const interview = script(
     'click Result; click Show your answers: The slow bank',
     ['then a question is posed', { report: undefined, interview: going, posing }],
     'fill Peak load = 5k; click Hot keys; audit; click Start',
-    ['then a model can talk', { posing: undefined, interview: going, ...to(0), ...talk({ said: [] }) }],
-    ['click Talk with Ada', talk({ isAnswering: true })],
-    ['click Stop', talk({ problem: 'No quota.' })],
-    'click Try again',
-    ['fill Your answer = How many?; click Send', talk({ said: said.slice(0, 2) })],
-    'click Let the interviewer answer; click On to the challenges',
+    ['then a model can talk', { posing: undefined, interview: going, ...to(0), stages: null, interviewers: models }],
+    'audit; click Talk with Ada',
+    ['then it fills in a load', { stages: undefined, ...load(), ...talk({ awaited: 'form', isAnswering: true }) }],
+    ['click Stop', talk({ awaited: 'form', problem: 'No quota.' })],
+    ['click Try again', { ...talk({ heard }), usage: { requests: 3, tokens: 4200 } }],
+    'audit',
+    ['click Yes, use it', talk()],
+    ['fill Your answer = How many?; click Send', talk({ said: said.slice(0, 2), awaited: 'reply', isSaving: true })],
+    'audit; click Let the interviewer answer',
     ['then a deep dive begins', { conversation: undefined, ...dive('open', { kind: 'open' }) }],
     ['fill Your answer = One by one.; press Control+Enter', dive('said', choice, { isReading: true })],
-    ['then it is read', dive('said', { ...choice, reading: { option: 'A lock', quote: 'One by one.' } })],
+    ['then it is read', dive('said', { ...choice, readings: [{ option: 'A lock', quote: 'One by one.' }] })],
     'audit; click No, something else; click A queue',
   ],
 );

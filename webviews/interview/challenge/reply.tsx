@@ -2,6 +2,7 @@
 import { useSignal, type Signal } from '@preact/signals';
 import type { ChallengeView } from '../../../src/shared/contract/challenge-step.ts';
 import type { DiveMove, DiveStep } from '../../../src/shared/contract/dives.ts';
+import { listed } from '../../../src/shared/util/text.ts';
 import { Button } from '../../kit/button.tsx';
 
 interface ReplyProps {
@@ -13,9 +14,10 @@ interface ReplyProps {
 
 export function Reply({ view: { isReading, problem }, step, text, move }: ReplyProps) {
   const showsAll = useSignal(false);
-  const { kind, options, unit, canHint, reading } = step;
-  const isNarrowed = !showsAll.value && (isReading === true || reading !== undefined);
-  const offered = isNarrowed ? options.filter(({ id }) => id === reading?.option) : options;
+  const { kind, options, unit, canHint, readings } = step;
+  const isRead = readings !== undefined && readings.length > 0;
+  const isNarrowed = !showsAll.value && options.length > 0 && (isReading === true || isRead);
+  const offered = isNarrowed ? options.filter(({ id }) => readings?.some(({ option }) => option === id)) : options;
   const isTyped = kind === 'open' || kind === 'number';
   const isEmpty = text.value.trim() === '';
   const isAloud = kind === 'open' && isEmpty;
@@ -43,13 +45,7 @@ export function Reply({ view: { isReading, problem }, step, text, move }: ReplyP
           )}
         </label>
       )}
-      <p role="status">
-        {isNarrowed
-          ? reading
-            ? `You said “${reading.quote}” Do you mean this?`
-            : 'The interviewer is reading…'
-          : problem}
-      </p>
+      <p role="status">{problem ?? (showsAll.value ? '' : statusOf(step, isReading))}</p>
       {offered.map((option) => (
         <button key={option.id} type="button" class="option" onClick={() => move({ kind: 'pick', id: option.id })}>
           {option.text}
@@ -63,7 +59,7 @@ export function Reply({ view: { isReading, problem }, step, text, move }: ReplyP
         )}
         {isNarrowed && (
           <Button appearance="secondary" onClick={() => (showsAll.value = true)}>
-            {reading ? 'No, something else' : 'Show the options'}
+            {isRead ? 'No, something else' : 'Show the options'}
           </Button>
         )}
         {canHint && (
@@ -77,4 +73,12 @@ export function Reply({ view: { isReading, problem }, step, text, move }: ReplyP
       </div>
     </form>
   );
+}
+
+function statusOf({ kind, readings }: DiveStep, isReading = false): string {
+  if (isReading) return kind === 'open' ? 'The interviewer is checking their notes…' : 'The interviewer is reading…';
+  if (!readings) return '';
+  const quotes = listed(readings.map(({ quote }) => `“${quote}”`));
+  if (readings.length === 0) return "The interviewer couldn't tell which of these you mean.";
+  return `You said ${quotes} ${readings.length === 1 ? 'Do you mean this?' : 'Which one shall we go into?'}`;
 }

@@ -6,17 +6,19 @@ import { ExerciseLink, type PanelProps } from './exercise-link.tsx';
 const OUTCOMES = { unaided: 'met', hinted: 'partly', missed: 'missed' } as const;
 
 export function DiveReview({ panel, dive }: PanelProps & { readonly dive: DiveOutcome }) {
-  const { topic, ownWords, mistake, answers, hints, comparison, references } = dive;
+  const { topic, ownWords, opinion, mistake, answers, hints, comparison, references } = dive;
   return (
     <div class="review-dive">
       {ownWords !== '' && <p>In your words, which weren't checked: “{ownWords}”</p>}
-      {answers.map(({ probe, question, said, quote = said[0], result, explanation }) => (
+      {opinion && <p>{opinion}</p>}
+      {answers.map(({ probe, question, said, quote = said[0], result, explanation, opinion: reason }) => (
         <div key={probe}>
           <strong>{question}</strong>
           <Evidence
-            outcome={OUTCOMES[result]}
+            outcome={reason ? 'unchecked' : OUTCOMES[result]}
             text={`${quote ? `You said “${quote}”` : 'You gave no answer'}${result === 'hinted' ? ' (solved with help)' : ''}`}
           />
+          {reason && <p>{reason}</p>}
           <p class="muted">{explanation}</p>
         </div>
       ))}

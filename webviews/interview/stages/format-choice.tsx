@@ -5,6 +5,7 @@ import type { InterviewContract } from '../../../src/shared/contract/interview.t
 import { DRILL_MINUTES, DRILLS, LENGTHS, STAGE_TITLES, type Format } from '../../../src/shared/contract/stages.ts';
 import { Button } from '../../kit/button.tsx';
 import type { Panel } from '../../kit/panel.tsx';
+import { Invitation } from '../talk/invitation.tsx';
 
 const MODES = [
   ['mock', 'Mock', 'As in the room: the review comes at the end.'],
@@ -18,13 +19,17 @@ export function FormatChoice({ panel }: { readonly panel: Panel<InterviewContrac
   const stage = useSignal<(typeof DRILLS)[number]>('requirements');
   const form = useRef<HTMLFormElement>(null);
   useLayoutEffect(() => void (document.hasFocus() && form.current!.querySelector('input')!.focus()), []);
-  const begin = (event: Event): void => {
-    event.preventDefault();
+  const { interviewers } = panel.state.value;
+  const start = () => {
     const chosen = mode.value;
-    void panel.attempt(
+    return panel.attempt(
       'begin',
       chosen === 'drill' ? { mode: chosen, stage: stage.value } : { mode: chosen, minutes: minutes.value },
     );
+  };
+  const begin = (event: Event): void => {
+    event.preventDefault();
+    void start();
   };
   return (
     <form
@@ -82,8 +87,9 @@ export function FormatChoice({ panel }: { readonly panel: Panel<InterviewContrac
             </select>
           </label>
         )}
-        <Button type="submit">Start</Button>
+        <Button type="submit">{interviewers ? 'Start in writing' : 'Start'}</Button>
       </div>
+      <Invitation panel={panel} begin={start} />
     </form>
   );
 }

@@ -2,6 +2,7 @@
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { InterviewContract } from '../../../src/shared/contract/interview.ts';
 import { STAGE_TITLES, STAGES, type Stage, type StagesState } from '../../../src/shared/contract/stages.ts';
+import type { ConversationState } from '../../../src/shared/contract/talk.ts';
 import { Button } from '../../kit/button.tsx';
 import { Html } from '../../kit/html.tsx';
 import type { Panel } from '../../kit/panel.tsx';
@@ -13,6 +14,9 @@ import { Whiteboard } from '../../questions/whiteboard.tsx';
 import { WrittenField } from '../../questions/written-field.tsx';
 import { Estimates, FORMULA_HINT, writtenAnswer } from '../../questions/written.tsx';
 import { Again } from '../again.tsx';
+import { Conversation } from '../talk/conversation.tsx';
+import { Invitation } from '../talk/invitation.tsx';
+import { Unread } from '../talk/unread.tsx';
 import { Clarifying } from './clarifying.tsx';
 import { Feedback } from './feedback.tsx';
 
@@ -52,18 +56,22 @@ const TASKS: Readonly<Record<Exclude<Stage, 'deep-dives'>, { label: string; hint
 export function CurrentStage(props: StageProps) {
   const { panel, stages, stage } = props;
   const { feedback, format } = stages;
-  const { current } = panel.state.value;
+  const { current, conversation, unread } = panel.state.value;
   const heading = useRef<HTMLHeadingElement>(null);
   const step = `${stage} ${current} ${feedback !== undefined}`;
-  useLayoutEffect(() => heading.current!.focus(), [step]);
+  useLayoutEffect(() => void (conversation || heading.current!.focus()), [step, conversation === undefined]);
   return (
-    <div class={`stage stage-${feedback ? 'feedback' : stage}`}>
+    <div class={`stage stage-${feedback ? 'feedback' : conversation ? 'spoken' : stage}`}>
       <section class="stage-talk" key={step} aria-labelledby="stage-heading">
         <h2 id="stage-heading" ref={heading} tabIndex={-1} data-first-focus>
           {STAGE_TITLES[stage]}
           {feedback && ': feedback'}
         </h2>
-        {feedback ? (
+        {unread ? (
+          <Unread panel={panel} {...unread} />
+        ) : conversation ? (
+          <Talk {...props} conversation={conversation} />
+        ) : feedback ? (
           <Feedback panel={answeringPart(panel)} feedback={feedback} stages={stages} />
         ) : stage === 'deep-dives' ? (
           <Change {...props} />
@@ -103,7 +111,6 @@ function Task({ panel, stages, stage, drafts }: StageProps & { readonly stage: k
   const typed = (name: string) => drafts.textOf(`${scenario.id}/${name}`);
   const text = typed(stage);
   const { label, hint, rows } = TASKS[stage];
-  const next = stages.format.mode === 'mock' ? STAGES[STAGES.indexOf(stage) + 1] : undefined;
   const end = async (): Promise<void> => {
     await panel.attempt('endStage', {
       stage,
@@ -151,17 +158,65 @@ function Task({ panel, stages, stage, drafts }: StageProps & { readonly stage: k
           ))}
         </details>
       )}
+      {panel.state.value.interviewers && (
+        <details>
+          <summary>Talk instead</summary>
+          <Invitation panel={panel} />
+        </details>
+      )}
       <div class="stage-actions">
         <Button title="Ctrl+Enter" onClick={() => void end()}>
-          {stage === 'wrap-up'
-            ? 'Finish and get the review'
-            : stage === 'design'
-              ? 'Hand in the design'
-              : next
-                ? `Next: ${STAGE_TITLES[next]}`
-                : 'Get feedback'}
+          {labelOfEnd(stage, stages)}
         </Button>
       </div>
+    </>
+  );
+}
+
+function labelOfEnd(stage: Stage, { format }: StagesState): string {
+  if (stage === 'wrap-up') return 'Finish and get the review';
+  if (stage === 'design') return 'Hand in the design';
+  if (stage === 'deep-dives') return 'Continue';
+  return format.mode === 'mock' ? `Next: ${STAGE_TITLES[STAGES[STAGES.indexOf(stage) + 1]!]}` : 'Get feedback';
+}
+
+/** A stage or a change as a conversation. */
+function Talk({
+  panel,
+  stages,
+  stage,
+  drafts,
+  conversation,
+}: StageProps & { readonly conversation: ConversationState }) {
+  const { questions, current } = panel.state.value;
+  const isChange = stage === 'deep-dives';
+  const question = questions[isChange ? current : 0]!;
+  const draft = drafts.of(question);
+  const { design } = draft;
+  // Released versions kept the drawing of a conversation under this name.
+  const sketch = drafts.textOf(`${question.id}/sketch`);
+  useLayoutEffect(() => void ([design.value, sketch.value] = [sketch.value || design.value, '']), []);
+  const end = (text: string) =>
+    isChange
+      ? panel.attempt('answer', { kind: 'text', text, design: design.value })
+      : panel.attempt('endStage', { stage, text, numbers: [], design: stage === 'design' ? design.value : '' });
+  return (
+    <>
+      {question.brief && (isChange || stage === 'design') && (
+        <details>
+          <summary>The load and the goals</summary>
+          <BriefView brief={question.brief} />
+        </details>
+      )}
+      <Conversation
+        panel={panel}
+        conversation={conversation}
+        drafts={drafts}
+        design={design}
+        field={isChange ? draft.text : drafts.textOf(`${question.id}/${stage}`)}
+        end={{ label: labelOfEnd(stage, stages), send: end }}
+        takesFocus
+      />
     </>
   );
 }

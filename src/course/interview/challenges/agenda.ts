@@ -19,8 +19,6 @@ export interface Agenda {
   readonly mistakes: Mistakes;
   /** From earlier interviews about this scenario, the oldest first. */
   readonly faced: readonly Pick<ChallengeRecord, 'id' | 'variant'>[];
-  /** The id of the dive that a language model wants next. */
-  readonly wanted: string | undefined;
   /** Whether a language model reads the answers. */
   readonly isSpoken: boolean;
   /** Decides the order of options, and the numbers of a dive that the learner has had before. */
@@ -38,14 +36,13 @@ export function challengesAfter(agenda: Agenda, asked: readonly Pick<Planned, 'i
   return [...planned, ...divesBesides(agenda, taken).slice(0, Math.max(0, spare))];
 }
 
-/** The other deep dives: the defining one, then earlier mistakes, a language model's choice, and the least familiar. */
+/** The other deep dives: the defining one, then earlier mistakes, and the least familiar. */
 export function divesBesides(agenda: Agenda, taken: readonly Pick<Planned, 'id'>[]): DiveChallenge[] {
-  const { dives, mistakes, wanted } = agenda;
+  const { dives, mistakes } = agenda;
   const rounds = (dive: Dive): number => roundsOf(dive, mistakes.history ?? []).length;
   const ranked = new Set([
     ...dives.filter((dive) => challengeFor(agenda, dive).defining),
     ...dives.filter(({ id }) => mistakes.dives.includes(id)),
-    ...dives.filter(({ id }) => id === wanted),
     ...dives.toSorted((one, other) => rounds(one) - rounds(other)),
   ]);
   return [...ranked]

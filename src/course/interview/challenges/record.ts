@@ -61,14 +61,16 @@ export function challengeOfDive(dive: string, title: string, defining = false): 
 export function recordOfDive(heading: Heading, dive: DiveOutcome, variant: number): ChallengeRecord {
   const { answers, mistake } = dive;
   const unaided = answers.filter(({ result }) => result === 'unaided').length;
-  const fact = `Follow-up questions answered without help: ${unaided} of ${answers.length}.`;
+  const opinions = answers.filter(({ opinion }) => opinion !== undefined).length;
+  const unchecked = opinions === 0 ? '' : ` Right only in the language model's opinion: ${opinions}.`;
+  const fact = `Follow-up questions answered without help: ${unaided} of ${answers.length}.${unchecked}`;
   return { ...headingOf(heading), variant, standing: standingOfDive(dive), fact, mistake, dive };
 }
 
 function standingOfDive({ answers, hints, mistake, contradictions }: DiveOutcome): Standing {
   const isMissed = answers.some(({ result }) => result === 'missed');
   if (isMissed || contradictions.some(({ isResolved }) => !isResolved)) return 'unsolved';
-  if (answers.length < SOLID) return 'not checked';
+  if (answers.filter(({ opinion }) => opinion === undefined).length < SOLID) return 'not checked';
   if (hints.length > 0) return 'fixed with a hint';
   return mistake === undefined ? 'held' : 'fixed when asked';
 }

@@ -7,7 +7,7 @@ import { variantOf, type Dive } from '../../pack/deep-dives/dive.ts';
 import { answerDive, startDive } from '../deep-dives/conversation.ts';
 import { drawNumbers, roundsOf, solvedProbes } from '../deep-dives/history.ts';
 import { outcomeOf } from '../deep-dives/outcome.ts';
-import { answerAloud, readingPrompt, withReading } from '../deep-dives/spoken.ts';
+import { answerAloud, withReading } from '../deep-dives/spoken.ts';
 import { DiveState, stepOf } from '../deep-dives/state.ts';
 import { challengeFor, challengesAfter, divesBesides, type Agenda, type Planned } from './agenda.ts';
 import { dropOutdatedPaths, hasHeld, moveInTrial, recordOfTrial, startTrial, TrialState } from './attempts.ts';
@@ -76,15 +76,10 @@ export function makeMove(agenda: Agenda, before: Round, move: ChallengeMove, des
   return { ...round, open: moveInTrial(trial, state, move, design) };
 }
 
-/** What a language model is asked about the last answer in a deep dive. */
-export function promptOfReading(agenda: Agenda, round: Round): string | undefined {
+/** @param earlier all that the candidate said before the deep dives */
+export function addReading(agenda: Agenda, round: Round, reply: string, earlier: string): Round {
   const open = openDive(agenda, round);
-  return open && readingPrompt(open.dive, open.state, agenda.claimsIn(round.design));
-}
-
-export function addReading(agenda: Agenda, round: Round, reply: string): Round {
-  const open = openDive(agenda, round);
-  return open ? { ...round, open: { kind: 'dive', state: withReading(open.dive, open.state, reply) } } : round;
+  return open ? { ...round, open: { kind: 'dive', state: withReading(open.dive, open.state, reply, earlier) } } : round;
 }
 
 /** All that the candidate has typed in the dives, which leaves out the options that they picked. */

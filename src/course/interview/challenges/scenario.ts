@@ -20,7 +20,7 @@ import { trialOfBoxes, trialOfRace, trialOfRun } from './trials.ts';
 const ROOM_FOR_CHOSEN = { challenges: Infinity, dives: 0 };
 
 export function agendaOf(interview: Interview): Agenda {
-  const { set, state, context, stages, isSpoken } = interview;
+  const { set, context, stages, isSpoken } = interview;
   const challenges = set.posed ? chosenChallenges(set.posed, interview) : plannedChallenges(interview);
   const room = set.posed ? ROOM_FOR_CHOSEN : roomIn(stages?.format);
   const flaw = set.posed ? [] : challengeOfFlaw(interview);
@@ -30,7 +30,6 @@ export function agendaOf(interview: Interview): Agenda {
     room: { ...room, challenges: room.challenges + flaw.length },
     mistakes: set.mistakes,
     faced: set.faced,
-    wanted: state.conversation?.probed,
     isSpoken: isSpoken && context.hasModel,
     seed: String(set.since),
     claimsIn: (design) => ({ roles: rolesIn(design), estimates: stages ? estimatedIn(stages) : new Map() }),

@@ -28,6 +28,8 @@ export interface Trial extends Heading {
   readonly cost?: string | undefined;
   /** The id of the deep dive that "Something else" leads to. */
   readonly dive?: string | undefined;
+  /** Of a race. */
+  readonly task?: FlowTask;
   setUp(input: TrialInput): ChallengeSetup;
   /** Gives undefined if the pool was stopped. */
   play(input: TrialInput, pool: TrialPool): Promise<PlayedTrial | undefined>;
@@ -47,6 +49,7 @@ export function trialOfRun(challenge: RunChallenge): Trial {
 export function trialOfRace(race: RaceChallenge, task: FlowTask): Trial {
   return {
     ...race,
+    task,
     variants: 1,
     setUp: () => ({ ...NOTHING_TO_SET, situation: task.ask }),
     play: (input, pool) => play({ ...race, task }, input, pool),

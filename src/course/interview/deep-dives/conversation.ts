@@ -94,7 +94,9 @@ function afterPicking(dive: Dive, approach: Approach, state: DiveState, context:
 /** Nothing can check an approach that the dive doesn't know, so the candidate shows their depth on a common one. */
 function afterNoApproach(dive: Dive, state: DiveState, move: DiveMove, claims: Claims): DiveState {
   const { id, says } = dive.approaches.find(({ unfit }) => unfit === undefined)!;
-  const answered = said(resolved(state), 'candidate', move.kind === 'pass' ? "I don't know." : 'None of these.');
+  const words = move.kind === 'pass' ? "I don't know." : 'None of these.';
+  // The interviewer has just commented on the candidate's own approach.
+  const answered = state.opinion === undefined ? said(resolved(state), 'candidate', words) : resolved(state);
   const proposal = `Then let's examine a common approach. Suppose that a teammate says, “${says}”`;
   const told = move.kind === 'pass' ? hinted(answered, proposal) : said(answered, 'interviewer', proposal);
   return firstProbe(dive, { ...told, approach: id, isAssigned: true }, claims);

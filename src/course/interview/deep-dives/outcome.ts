@@ -8,7 +8,10 @@ export const SOLID = 2;
 
 /** What a dive has shown, even if time cut it short. What wasn't answered earns nothing. */
 export function outcomeOf(dive: Dive, state: DiveState): DiveOutcome {
-  const { ownWords, answers, hints, contradictions } = state;
+  const { ownWords, opinion, answers, hints, contradictions } = state;
+  const alsoSaid = state.spoken?.find(({ probe }) => probe === undefined)?.readings?.map(({ option }) => option) ?? [];
+  // Confirming one of two approaches confirms the reading.
+  const chosen = state.isAssigned ? [] : alsoSaid.includes(state.approach) ? alsoSaid : [state.approach];
   const rating = ratingOf(state);
   const mistake = mistakeIn(dive, state);
   return {
@@ -17,6 +20,7 @@ export function outcomeOf(dive: Dive, state: DiveState): DiveOutcome {
     topic: dive.topic,
     rating,
     ownWords,
+    ...(opinion !== undefined && { opinion }),
     answers,
     hints,
     contradictions,
@@ -26,7 +30,7 @@ export function outcomeOf(dive: Dive, state: DiveState): DiveOutcome {
       ...(when !== undefined && { when }),
       ...(unfit !== undefined && { unfit }),
       topic,
-      isChosen: state.rejected.includes(id) || (id === state.approach && !state.isAssigned),
+      isChosen: state.rejected.includes(id) || chosen.includes(id),
     })),
     ...(dive.references && { references: [...dive.references] }),
   };

@@ -6,7 +6,7 @@ import { readNumber } from '../../practice/read-number.ts';
 import type { Claims } from './claims.ts';
 import { againstEstimates, isWithin, lacks, withUnit } from './contradictions.ts';
 import { freshProbes } from './history.ts';
-import { approachOf, hinted, pointedOut, said, type DiveState } from './state.ts';
+import { approachOf, hinted, pointedOut, probeOf, said, type DiveState } from './state.ts';
 
 /** The factor by which a number may be off. People round when they calculate aloud. */
 export const NUMBER_FACTOR = 1.3;
@@ -43,6 +43,14 @@ export function answerProbe(dive: Dive, probe: Probe, state: DiveState, move: Di
   return askNext(dive, againstEstimates(dive, claims, probe.id).reduce(pointedOut, agreed), claims);
 }
 
+/** Takes an answer that the probe doesn't foresee, and that a language model finds right. */
+export function acceptOpinion(dive: Dive, state: DiveState, quote: string, opinion: string, claims: Claims): DiveState {
+  const probe = probeOf(dive, state)!;
+  const { answers } = recorded(probe, { ...state, attempts: [quote] }, state.isHinted ? 'hinted' : 'unaided');
+  const answered = { ...state, answers: answers.with(-1, { ...answers.at(-1)!, opinion }) };
+  return askNext(dive, said(answered, 'interviewer', `${opinion} Our own answer: ${explanationOf(probe)}`), claims);
+}
+
 /** A box that the design already has would be a free point, and the flow is a challenge of its own. */
 function isWorthAsking(probe: Probe, claims: Claims): boolean {
   return probe.kind === 'draw' ? lacks(claims, probe.roles) : probe.kind !== 'flow';
@@ -72,10 +80,11 @@ function missed(probe: Probe, state: DiveState): DiveState {
 function recorded(probe: Probe, state: DiveState, result: DiveAnswer['result']): DiveState {
   const explanation = explanationOf(probe);
   const answer = { probe: probe.id, question: probe.ask, said: state.attempts, result, explanation };
-  const reading = state.spoken?.find((each) => each.probe === probe.id)?.reading;
-  const read = reading && probe.kind === 'choice' ? probe.options[Number(reading.option)] : undefined;
-  const isConfirmed = read !== undefined && read.text === state.attempts[0];
-  return { ...state, answers: [...state.answers, { ...answer, ...(isConfirmed && { quote: reading?.quote }) }] };
+  const options = probe.kind === 'choice' ? probe.options : [];
+  const confirmed = state.spoken
+    ?.find((each) => each.probe === probe.id)
+    ?.readings?.find(({ option }) => option !== undefined && options[Number(option)]?.text === state.attempts[0]);
+  return { ...state, answers: [...state.answers, { ...answer, ...(confirmed && { quote: confirmed.quote }) }] };
 }
 
 function explanationOf(probe: Probe): string {

@@ -1,26 +1,24 @@
 /**
- * A deep dive with a language model. The candidate answers in their own words, the model says which option that is, and
- * the candidate confirms it. The model is never told which option is right, and the usual rules check the answer.
+ * A deep dive with a language model. The candidate answers in their own words, the model says which options those are,
+ * and the candidate confirms one. The model is never told which option is right, and the usual rules check the answer.
  */
 import * as v from 'valibot';
-import type { DiveMove, DiveStep } from '../../../shared/contract/dives.ts';
+import type { DiveMove, DiveReading, DiveStep } from '../../../shared/contract/dives.ts';
 import type { Dive } from '../../pack/deep-dives/dive.ts';
-import { isQuoteFrom, numeralsIn } from '../evidence.ts';
 import { ABOUT_QUOTES, quoted } from '../material.ts';
+import { Words } from '../quotes.ts';
 import { objectsIn } from '../replies.ts';
-import type { Claims } from './claims.ts';
 import { answerDive, type DiveContext } from './conversation.ts';
-import { nextProbe } from './probes.ts';
+import { acceptOpinion } from './probes.ts';
 import { NONE_OF_THESE, probeOf, said, stepOf, type DiveState } from './state.ts';
 
-/** How many characters a model may add to a prepared probe. */
-const LONGEST_LEAD_IN = 150;
+/** The option for an answer that the dive doesn't foresee. No other has this id, because ids have no spaces. */
+const MY_OWN = { id: 'my own answer', text: "My own answer, which isn't among the prepared ones" };
 
-const Reply = v.object({
-  option: v.pipe(v.union([v.number(), v.string()]), v.transform(Number)),
-  quote: v.string(),
-  next: v.fallback(v.pipe(v.string(), v.trim()), ''),
-});
+const Position = v.optional(v.pipe(v.union([v.number(), v.string()]), v.transform(Number)));
+/** Models also call an option a choice. */
+const Found = v.object({ option: Position, choice: Position, quote: v.string() });
+const Other = v.object({ quote: v.string(), works: v.boolean(), why: v.pipe(v.string(), v.trim(), v.nonEmpty()) });
 
 /**
  * The step that a spoken dive shows. A choice is an open question until the candidate has answered it in their own
@@ -30,9 +28,11 @@ export function spokenStepOf(dive: Dive, state: DiveState): DiveStep | undefined
   const step = stepOf(dive, state);
   const answer = currentAnswer(state);
   if (step?.kind === 'choice' && !answer) return { ...step, kind: 'open', options: [] };
-  if (!step || !answer?.reading) return step;
-  const { option, quote } = answer.reading;
-  return step.options.some(({ id }) => id === option) ? { ...step, reading: { option, quote } } : step;
+  // After a wrong pick, the words no longer say what the candidate means.
+  if (!step?.options.length || !answer?.readings || wrongPicksIn(state) > 0) return step;
+  const readings = answer.readings.map(({ option = MY_OWN.id, quote }) => ({ option, quote }));
+  const isOwn = readings.some(({ option }) => option === MY_OWN.id);
+  return { ...step, options: isOwn ? [...step.options, MY_OWN] : step.options, readings };
 }
 
 /**
@@ -41,72 +41,102 @@ export function spokenStepOf(dive: Dive, state: DiveState): DiveStep | undefined
  */
 export function answerAloud(dive: Dive, state: DiveState, move: DiveMove, context: DiveContext): DiveState {
   const words = move.kind === 'say' ? move.text.trim() : '';
-  if (words !== '' && spokenStepOf(dive, state)?.kind === 'open') {
-    const heard = { ...state, spoken: [...(state.spoken ?? []), { probe: state.probe, words }] };
+  const step = spokenStepOf(dive, state);
+  if (words !== '' && step?.kind === 'open') {
+    const heard = withAnswer(state, words);
     return state.phase === 'open' ? answerDive(dive, heard, move, context) : said(heard, 'candidate', words);
   }
-  if (move.kind === 'aloud' && stepOf(dive, state)?.kind === 'choice')
-    return { ...state, spoken: [...(state.spoken ?? []), { probe: state.probe, words }] };
-  const next = answerDive(dive, state, move, context);
-  const reading = currentAnswer(state)?.reading;
-  const isConfirmed = move.kind === 'pick' && move.id === reading?.option;
-  const asked = next.probe === state.probe ? undefined : probeOf(dive, next)?.ask;
-  if (!isConfirmed || asked === undefined || !isFaithful(reading.wording, asked)) return next;
-  return { ...next, lines: next.lines.with(-1, { by: 'interviewer', text: reading.wording }) };
+  if (move.kind === 'aloud' && stepOf(dive, state)?.kind === 'choice') return withAnswer(state, words);
+  const isOwn = move.kind === 'pick' && move.id === MY_OWN.id && step?.options.includes(MY_OWN);
+  return isOwn ? afterOwnAnswer(dive, state, context) : answerDive(dive, state, move, context);
 }
 
 /**
- * The prompt that has a language model read the last answer. Undefined unless an answer waits to be read. It has
- * nothing of the rest of the interview, so it stays small.
+ * The prompt that has a language model read the last answer, or look for one before the dive has asked. Undefined
+ * unless there is something to read.
+ * @param earlier all that the candidate said before the deep dives
  */
-export function readingPrompt(dive: Dive, state: DiveState, claims: Claims): string | undefined {
-  const answer = currentAnswer(state);
-  const options = optionsOf(dive, state);
-  if (!answer || options.length === 0) return undefined;
-  const followUpAfter = (approach: string | undefined): string =>
-    `Follow-up: ${nextProbe(dive, { ...state, approach }, claims)?.ask ?? 'none'}`;
-  const isOpening = state.phase === 'approach';
-  const lines = options.map(
-    ({ id, text }, place) => `${place + 1}. ${text}${isOpening ? ` ${followUpAfter(id)}` : ''}`,
-  );
-  return `You interview a candidate about a system design. Say which option their answer amounts to, whether or not it is a good one. ${ABOUT_QUOTES}
+export function readingPrompt(dive: Dive, state: DiveState, earlier: string): string | undefined {
+  const { words, options } = toRead(dive, state, earlier);
+  if (words === '' || options.length === 0) return undefined;
+  const isAhead = state.phase === 'open';
+  const task = isAhead
+    ? 'Before you ask your next question, say whether they have already answered it, well or badly.'
+    : 'Say which options their answer amounts to, whether or not they are good ones.';
+  return `You interview a candidate about a system design. ${task} ${ABOUT_QUOTES}
 
-You asked: ${probeOf(dive, state)?.ask ?? dive.opening}
-${quoted(answer.words)}
+The question: ${probeOf(dive, state)?.ask ?? dive.opening}
+${quoted(words)}
 
-${[...lines, ...(isOpening ? [] : [followUpAfter(state.approach)])].join('\n')}
+${options.map(({ text }, place) => `${place + 1}. ${text}`).join('\n')}
 
-Reply with one JSON object and nothing else: {"option": 0, "quote": "…", "next": "…"}
-- "option" is 0 if the answer is vague, only names techniques, or fits several options or none.
-- "quote" has the candidate's words that you go by, letter by letter.
-- "next" is the follow-up in your own words, tied to what the candidate said. Keep its meaning and all of its numbers, add no number, and give no hint or judgment.`;
+Reply with one JSON object and nothing else: {"options": [{"option": 1, "quote": "…"}], "other": null}
+- "options" has each option that the candidate proposes, the main one first. It is empty if they are vague, only name techniques, or ${isAhead ? "haven't spoken about this" : 'propose none of these'}.
+- "quote" has the candidate's words that you go by, at least three, letter by letter.${
+    isAhead
+      ? ''
+      : '\n- "other" is for a concrete answer that is none of the options: {"quote": "…", "works": true, "why": "…"}. Be strict, and give the reason in one sentence.'
+  }`;
 }
 
-/**
- * The state with a language model's reading of the last answer. A reading without a true quote is dropped, and the
- * candidate picks an option as usual.
- */
-export function withReading(dive: Dive, state: DiveState, reply: string): DiveState {
-  const answer = currentAnswer(state);
-  const { success, output } = v.safeParse(Reply, objectsIn(reply).at(-1));
-  if (!answer || !success) return state;
-  const option = optionsOf(dive, state)[output.option - 1];
-  if (!option || !isQuoteFrom(answer.words, output.quote)) return state;
-  const reading = { option: option.id, quote: output.quote.trim(), wording: output.next };
-  return { ...state, spoken: state.spoken?.map((each) => (each === answer ? { ...answer, reading } : each)) };
+/** The state with a language model's reading. What has no true quote is dropped, and the candidate picks as usual. */
+export function withReading(dive: Dive, state: DiveState, reply: string, earlier: string): DiveState {
+  const { words, options } = toRead(dive, state, earlier);
+  const readings = readingsIn(reply, new Words([words]), options);
+  if (state.phase !== 'open') {
+    const answer = currentAnswer(state);
+    return { ...state, spoken: state.spoken?.map((each) => (each === answer ? { ...each, readings } : each)) };
+  }
+  const known = readings.filter(({ option }) => option !== undefined);
+  if (known.length === 0) return state;
+  const answered: DiveState = { ...state, phase: 'approach', spoken: [{ words: '', readings: known }] };
+  return said(answered, 'interviewer', "You've told me that already, so let me check that I have it right.");
+}
+
+function toRead(dive: Dive, state: DiveState, earlier: string): { words: string; options: DiveStep['options'] } {
+  const isAhead = state.phase === 'open';
+  const options = stepOf(dive, isAhead ? { ...state, phase: 'approach' } : state)?.options ?? [];
+  const words = isAhead ? (state.lines.length === 1 ? earlier : '') : (currentAnswer(state)?.words ?? '');
+  return { words, options: options.filter(({ id }) => id !== NONE_OF_THESE.id) };
+}
+
+function readingsIn(reply: string, words: Words, options: DiveStep['options']): DiveReading[] {
+  const object = objectsIn(reply).at(-1) ?? {};
+  const found = new Map<string, DiveReading>();
+  for (const entry of [object, object['options'], object['choices']].flat()) {
+    const { success, output } = v.safeParse(Found, entry);
+    const option = success ? options[(output.option ?? output.choice ?? 0) - 1]?.id : undefined;
+    const quote = success ? words.find(output.quote) : undefined;
+    if (option !== undefined && quote !== undefined) found.set(option, { option, quote });
+  }
+  const { other } = object;
+  if (found.size > 0 || !v.is(Other, other)) return [...found.values()];
+  const quote = words.find(other.quote);
+  return quote === undefined ? [] : [{ quote, opinion: { isRight: other.works, why: other.why.trim() } }];
+}
+
+/** Nothing can check such an answer, so the model's opinion is labeled, and never counts against the candidate. */
+function afterOwnAnswer(dive: Dive, state: DiveState, context: DiveContext): DiveState {
+  const answer = currentAnswer(state)!;
+  const { quote, opinion } = answer.readings![0]!;
+  const text = `In the language model's opinion, which nothing has checked, that ${opinion!.isRight ? 'works' : "doesn't work"}: ${opinion!.why}`;
+  if (state.phase === 'approach') {
+    const told = said({ ...state, opinion: text }, 'interviewer', text);
+    return answerDive(dive, told, { kind: 'pick', id: NONE_OF_THESE.id }, context);
+  }
+  if (opinion!.isRight) return acceptOpinion(dive, state, quote, text, context.claims);
+  const spoken = state.spoken?.map((each) => (each === answer ? { ...each, readings: undefined } : each));
+  return said({ ...state, spoken }, 'interviewer', `${text} Which of these would you choose?`);
+}
+
+function wrongPicksIn({ phase, rejected, attempts }: DiveState): number {
+  return (phase === 'approach' ? rejected : attempts).length;
+}
+
+function withAnswer(state: DiveState, words: string): DiveState {
+  return { ...state, spoken: [...(state.spoken ?? []), { probe: state.probe, words }] };
 }
 
 function currentAnswer({ spoken, probe }: DiveState) {
   return spoken?.find((each) => each.probe === probe);
-}
-
-function optionsOf(dive: Dive, state: DiveState): DiveStep['options'] {
-  return stepOf(dive, state)?.options.filter(({ id }) => id !== NONE_OF_THESE.id) ?? [];
-}
-
-/** The answer is checked against the prepared probe, so a wording with other numbers would make a right answer wrong. */
-function isFaithful(wording: string, prepared: string): boolean {
-  const numbersOf = (text: string): string => numeralsIn(text).toSorted().join(' ');
-  const isAboutAsLong = wording.length >= prepared.length / 2 && wording.length <= prepared.length + LONGEST_LEAD_IN;
-  return isAboutAsLong && numbersOf(wording) === numbersOf(prepared);
 }

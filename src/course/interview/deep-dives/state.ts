@@ -1,12 +1,16 @@
 /** Where a deep dive stands, as a value that can be stored, and the step that it shows. */
 import * as v from 'valibot';
-import { Contradiction, DiveAnswer, DiveLine, type DiveStep } from '../../../shared/contract/dives.ts';
+import { Contradiction, DiveAnswer, DiveLine, DiveReading, type DiveStep } from '../../../shared/contract/dives.ts';
 import { shuffled } from '../../../shared/util/shuffle.ts';
 import type { Approach, Dive, Probe } from '../../pack/deep-dives/dive.ts';
 
-/** What a language model makes of an answer: an option, the words that say so, and how it would ask the next probe. */
-export const Reading = v.object({ option: v.string(), quote: v.string(), wording: v.string() });
-export type Reading = v.InferOutput<typeof Reading>;
+const Spoken = v.object({
+  /** Missing for the open question. */
+  probe: v.optional(v.string()),
+  words: v.string(),
+  /** Missing until a language model has read them. */
+  readings: v.optional(v.array(DiveReading)),
+});
 
 export const DiveState = v.object({
   dive: v.string(),
@@ -21,11 +25,11 @@ export const DiveState = v.object({
   /** Everything that was said, including the current question. */
   lines: v.array(DiveLine),
   ownWords: v.string(),
-  /** The answers that a language model was given to read. One without a probe answers the open question. */
-  spoken: v.optional(
-    v.array(v.object({ probe: v.optional(v.string()), words: v.string(), reading: v.optional(Reading) })),
-  ),
+  /** The answers that a language model was given to read. */
+  spoken: v.optional(v.array(Spoken)),
   approach: v.optional(v.string()),
+  /** What a language model thinks of the candidate's approach, if the dive doesn't know it. */
+  opinion: v.optional(v.string()),
   /** Whether the interviewer chose the approach, because the candidate had another one or none. */
   isAssigned: v.boolean(),
   /** The approaches that the candidate picked although they don't fit. */

@@ -93,6 +93,22 @@ export class Stages {
     return { ...this.saved, asked: [...this.asked, ...asked] };
   }
 
+  /** Notes the facts that a conversation has given. Unknown ids are ignored. */
+  afterGiving(ids: readonly string[]): SavedStages {
+    const given = this.unasked.filter(({ id }) => ids.includes(id));
+    const asked = given.map(({ id, question, answer }) => ({ question, answer, facts: [id] }));
+    return { ...this.saved, asked: [...this.asked, ...asked] };
+  }
+
+  /** @param said the estimates of a conversation, by id */
+  withEstimates(said: Readonly<Record<string, string>>): SavedStages {
+    const numbers = this.question.estimates.map(({ id }) => said[id] ?? '');
+    return {
+      ...this.saved,
+      ended: this.ended.map((work) => (work.stage === 'estimates' ? { ...work, numbers } : work)),
+    };
+  }
+
   afterEnding(work: StageWork, now: number): SavedStages {
     const ended = { ...work, text: work.text.trim(), spent: now - this.since };
     return { ...this.saved, ended: [...this.ended, ended], since: now };

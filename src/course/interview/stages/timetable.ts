@@ -11,9 +11,6 @@ const TIMETABLES = {
   60: { minutes: [6, 4, 4, 4, 12, 27, 3], challenges: 5, dives: 3, turns: 2 },
 };
 
-/** What a conversation leaves for the challenges. */
-export const CHALLENGE_MINUTES = 20;
-
 /** The stages of a format, with their planned times in milliseconds. */
 export function timetableOf(format: Format): { stage: Stage; planned: number }[] {
   if (format.mode === 'drill') return [{ stage: format.stage, planned: DRILL_MINUTES * MINUTE }];

@@ -27,13 +27,13 @@ export function fieldOf({ texts }: Work, id: string, label: string, hint = ''): 
 }
 
 export class Answers implements Disposable {
+  readonly reader: Reader;
   private readonly services: ExperienceServices;
   private readonly store: Autosave;
   private readonly shown: () => Shown;
   private readonly changed: () => void;
   private readonly disposables = new Disposables();
   private readonly editor: AnswerEditor;
-  private readonly reader: Reader;
 
   constructor(services: ExperienceServices, store: Autosave, shown: () => Shown, changed: () => void) {
     this.services = services;
@@ -72,6 +72,14 @@ export class Answers implements Disposable {
   feedbackOn({ feedback = '' }: Work): Feedback {
     const { state } = this.reader;
     return state && { ...state, text: feedback };
+  }
+
+  /** @throws UserError unless the candidate has seen this very prompt */
+  requireSeen(seen: string, prompt: string): void {
+    if (seen !== prompt)
+      throw new UserError(
+        this.services.vscode.l10n.t('Your text has changed since you saw it, so nothing was sent. Look at it again.'),
+      );
   }
 
   /** Call it before the panel shows other fields. */
@@ -130,10 +138,7 @@ export class Answers implements Disposable {
 
   private review(model: string, seen: string): void {
     const { shelf, at, exchanges } = this.shown();
-    if (seen !== feedbackPrompt(exchanges))
-      throw new UserError(
-        this.services.vscode.l10n.t('Your text has changed since you saw it, so nothing was sent. Look at it again.'),
-      );
+    this.requireSeen(seen, feedbackPrompt(exchanges));
     this.reader.comment(model, seen, (feedback) => this.store.change(shelf, at, () => ({ feedback })));
   }
 }

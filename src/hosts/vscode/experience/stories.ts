@@ -1,6 +1,7 @@
 /** The panel of stories: the bank, one story, or a behavioral round. All that it shows is stored, so it holds only its place. */
 import type * as vscode from 'vscode';
 import * as v from 'valibot';
+import { followUpPrompt, readFollowUp } from '../../../course/experience/interviewer.ts';
 import { chooseQuestions, DESIGN_MINUTES, isFinished, positionIn } from '../../../course/experience/round.ts';
 import { principlesOf, starOf, titleOf, type Principle } from '../../../course/experience/stories.ts';
 import { ROUNDS, STORIES, type Round, type Story } from '../../../course/experience/work.ts';
@@ -83,6 +84,9 @@ class StoriesContent implements PanelContent<StoriesContract> {
       begin: andState(({ withDesign }) => this.begin(withDesign)),
       retell: andState(({ at }) => this.retell(this.store.get(STORIES, at))),
       next: andState(({ step }) => this.next(step)),
+      previewFollowUp: async () => followUpPrompt(this.round, positionIn(this.round)?.question ?? 0),
+      lead: andState(({ step, model, seen }) => this.lead(step, model, seen)),
+      dismiss: andState(({ step }) => this.dismiss(step)),
       handOver: andState(({ toDesign }) => this.handOver(toDesign)),
       mark: andState(({ point, isMarked }) => this.changeRound({ marks: toggled(this.round.marks, point, isMarked) })),
       addToBank: andState(({ question }) => this.addToBank(question)),
@@ -102,13 +106,19 @@ class StoriesContent implements PanelContent<StoriesContract> {
     }
     const title = this.titleOf(round);
     const question = views.viewOfQuestion(vscode, round, () => store.all(STORIES));
-    if (question) return { ...question, title };
+    if (question) {
+      const reading = answers.reader.state ?? { models: [], isReading: false, problem: null };
+      const isLeading = round.model !== undefined;
+      const canLead = positionIn(round)?.followUps === 0 && reading.models.length > 0;
+      return { ...question, title, ...((isLeading || canLead) && { interviewer: { ...reading, isLeading } }) };
+    }
     if (round.design === 'ahead') return { page: 'handover', title, minutes: DESIGN_MINUTES };
     return {
       page: 'review',
       title,
       answers: views.viewOfAnswers(round, store.all(STORIES)),
-      feedback: answers.feedbackOn(round),
+      // The follow-ups that it would suggest have been asked.
+      feedback: round.heard ? null : answers.feedbackOn(round),
     };
   }
 
@@ -218,8 +228,41 @@ class StoriesContent implements PanelContent<StoriesContract> {
       throw new UserError(
         this.services.vscode.l10n.t('The follow-ups are about what you did, so write the action first.'),
       );
+    if (round.model === undefined) return this.goOn({ step: step + 1 });
+    const { question } = position;
+    this.answers.reader.comment(round.model, followUpPrompt(round, question), (reply) => {
+      const heard = readFollowUp(round, question, reply);
+      if (!heard) throw new UserError(this.services.vscode.l10n.t("The language model didn't send a usable reply."));
+      this.goOn({ step: step + 1, heard: { ...round.heard, [question]: heard } });
+      this.changed.fire();
+    });
+  }
+
+  private goOn(changes: Partial<Round>): void {
     this.answers.leave();
-    this.changeRound({ step: step + 1 });
+    this.changeRound(changes);
+  }
+
+  private lead(step: number, model: string, seen: string): void {
+    const position = positionIn(this.round);
+    if (position?.followUps !== 0 || step !== this.round.step) return;
+    this.answers.requireSeen(seen, followUpPrompt(this.round, position.question));
+    this.changeRound({ model });
+    this.next(step);
+  }
+
+  private dismiss(step: number): void {
+    const { round } = this;
+    const { question = 0 } = positionIn(round) ?? {};
+    const heard = round.heard?.[question];
+    if (step !== round.step) return;
+    // The model hasn't read the last answer, which may have what it missed.
+    const findings = heard?.findings.filter(({ outcome }) => outcome !== 'missing') ?? [];
+    this.changeRound({
+      model: undefined,
+      ...(heard && { heard: { ...round.heard, [question]: { ...heard, findings } } }),
+    });
+    this.next(step);
   }
 
   private async handOver(toDesign: boolean): Promise<void> {

@@ -117,15 +117,22 @@ export function viewOfAnswers(round: Round, bank: readonly Story[]): ReviewView[
       principle: title,
       length: lengthOf(star),
       said: saidIn(round, place),
-      probes: probingsOf(round, place).map(({ probe, outcome }) => ({
-        title: probe.title,
-        outcome,
-        finding: probe.finding,
-      })),
+      ...probesIn(round, place),
       points: pointsOn(round, place).map((point) => ({ ...point, isMarked: round.marks.includes(point.id) })),
       isInBank: bank.some((story) => JSON.stringify(starOf(story)) === JSON.stringify(star)),
     };
   });
+}
+
+function probesIn(round: Round, question: number): Pick<ReviewView['answers'][number], 'isHeard' | 'probes'> {
+  const findings = round.heard?.[question]?.findings.map(({ title, outcome, quote, note }) => ({
+    title,
+    outcome,
+    finding: quote === '' ? note : `“${quote}” ${note}`,
+  }));
+  if (findings) return { isHeard: true, probes: findings };
+  const probings = probingsOf(round, question);
+  return { probes: probings.map(({ probe: { title, finding }, outcome }) => ({ title, outcome, finding })) };
 }
 
 export function exchangesOfStory(story: Story): Exchange[] {

@@ -10,7 +10,7 @@ const OFFERED = new Map([
   ],
   [
     'dsim_run_scenario',
-    'Runs a scenario beside the interview. Adapt the example from dsim_describe_simulation. With "system design", pass the drawing as "design".',
+    'Runs a scenario beside the interview. Adapt the example from dsim_describe_simulation. "system design" runs the candidate\'s drawing, so leave "design" out.',
   ],
 ]);
 
@@ -60,7 +60,11 @@ export class Experiments {
       }));
   }
 
-  async carryOut({ name, input }: vscode.LanguageModelToolCallPart, signal: AbortSignal): Promise<ExperimentResult> {
+  /** @param design the candidate's, which replaces any that the model has typed */
+  async carryOut(call: vscode.LanguageModelToolCallPart, signal: AbortSignal, design = ''): Promise<ExperimentResult> {
+    const { name } = call;
+    const runsDesign = 'scenario' in call.input && /\bsystem\s+design\b/u.test(String(call.input.scenario));
+    const input = runsDesign ? { ...call.input, design } : call.input;
     const { tools } = await import('../../assistant-tools/tools.ts');
     const tool = OFFERED.has(name) && tools.find((other) => other.name === name);
     if (!tool) return { text: `There is no tool "${name}".`, isRun: false };

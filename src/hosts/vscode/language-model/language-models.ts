@@ -19,6 +19,8 @@ export interface Request {
   readonly prompts: Iterable<Prompt>;
   /** Aborting it stops the model. */
   readonly signal: AbortSignal;
+  /** Called for each request that leaves, with its input tokens. */
+  onSend?(tokens: number): void;
   /** Gets the whole text so far, whenever there is more of it. */
   onText?(text: string): void;
 }
@@ -159,9 +161,15 @@ export class LanguageModels implements Disposable {
     let limit = model.maxInputTokens > 0 ? model.maxInputTokens : Infinity;
     const safeLimit = limit * SAFE_SHARE;
     let failure: UserError | undefined;
-    for (const prompt of request.prompts) {
+    for (const wanted of request.prompts) {
+      const prompt = callsTools(model) ? wanted : { messages: wanted.messages };
       if (!(await tokens.fits(prompt, limit))) continue;
       try {
+        if (request.onSend) {
+          const count = await tokens.count(prompt);
+          request.signal.throwIfAborted();
+          request.onSend(count);
+        }
         return await this.send(model, prompt, request);
       } catch (error) {
         if (request.signal.aborted) throw new this.vscode.CancellationError();
@@ -210,6 +218,12 @@ export class LanguageModels implements Disposable {
 /** Other extensions offer real models under an agent's vendor name. Unlike Copilot's entries, those count tokens. */
 async function servesRequests(model: vscode.LanguageModelChat): Promise<boolean> {
   return !AGENT_VENDORS.includes(model.vendor) || (await new TokenCounter(model).countText('Hello')) > 0;
+}
+
+/** VS Code reports this, although its stable API has no type for it. */
+function callsTools(model: vscode.LanguageModelChat): boolean {
+  const { capabilities } = model as { capabilities?: { supportsToolCalling?: boolean } };
+  return capabilities?.supportsToolCalling !== false;
 }
 
 /** Not joined with a slash: a router's id `acme/large` would then stand for the vendor `acme`. */

@@ -8,7 +8,7 @@ export function knownProblem({ l10n, LanguageModelError }: VsCode, error: unknow
   if (!(error instanceof Error)) return undefined;
   // The API has no codes for these two. Copilot marks them by name, and VS Code's own chat relies on that.
   if (error.name === 'ChatQuotaExceeded')
-    return new UserError(l10n.t("The language model's quota is exhausted. Choose another model."));
+    return new UserError(l10n.t("The language model's quota is exhausted. Try again later, or go on without it."));
   if (error.name === 'ChatRateLimited')
     return new UserError(l10n.t('The language model is rate limiting requests. Try again in a minute.'));
   switch (error instanceof LanguageModelError && error.code) {

@@ -14,12 +14,7 @@ describe('the order of challenges', () => {
     ['fills the time with deep dives', { challenges: loads('1', '2', '3') }, '1, 2, 3, dive a'],
     ['fills it with no more than two', {}, 'dive a, dive b'],
     ['asks no dive twice', { challenges: [{ id: 'own', kind: 'dive', dive: 'a' }] }, 'own, dive b'],
-    [
-      "puts a mistake before the language model's choice",
-      { mistakes: { dives: ['c'] }, wanted: 'b' },
-      'dive c, dive b',
-    ],
-    ["ignores a choice that the scenario doesn't have", { wanted: 'x' }, 'dive a, dive b'],
+    ['puts an earlier mistake first', { mistakes: { dives: ['c'] } }, 'dive c, dive a'],
   ] as const)
     it(name, () => {
       const { challenges } = playMock(agendaWith(dives, changes));
@@ -28,7 +23,7 @@ describe('the order of challenges', () => {
 });
 
 describe('a mistake in a mock', () => {
-  const bad = { panel: playMock(agendaWith(dives, { wanted: 'c' }), () => ({ kind: 'pass' })) };
+  const bad = { panel: playMock(agendaWith(dives, { mistakes: { dives: ['c'] } }), () => ({ kind: 'pass' })) };
   const good = { panel: playMock(agendaWith(dives)) };
 
   it('stays open until its dive goes well', () => assert.deepEqual(mistakesIn([bad, good]).dives, ['c']));

@@ -15,7 +15,7 @@ export function agendaWith(
   dives: readonly Dive[],
   { history = [], ...changes }: Partial<Agenda> & { history?: History } = {},
 ): Agenda {
-  const unused = { challenges: [], faced: [], wanted: undefined, isSpoken: false, seed: '', claimsIn: () => NO_CLAIMS };
+  const unused = { challenges: [], faced: [], isSpoken: false, seed: '', claimsIn: () => NO_CLAIMS };
   return { ...unused, dives, room: roomIn(undefined), mistakes: { dives: [], history }, ...changes };
 }
 

@@ -106,7 +106,7 @@ describe('an answer to a follow-up', () => {
 
   it("has the candidate's own words only if they were read as the first attempt at this probe", () => {
     const quoteWith = (probe, option) =>
-      answered(a, [WRONG, RIGHT], {}, { spoken: [{ probe, reading: { option, quote: 'Mine.' } }] }).answers[0].quote;
+      answered(a, [WRONG, RIGHT], {}, { spoken: [{ probe, readings: [{ option, quote: 'Mine.' }] }] }).answers[0].quote;
     assert.deepEqual([quoteWith('a', '1'), quoteWith('a', '0'), quoteWith('b', '1')], ['Mine.', undefined, undefined]);
   });
 });

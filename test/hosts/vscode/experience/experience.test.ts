@@ -261,5 +261,22 @@ describe("a candidate's own work", function () {
       const { feedback } = await editor.waitsUntil((now) => !now.feedback.isReading);
       assert.deepEqual({ received, text: feedback.text }, { received: [seen], text: 'Add <b>scope</b>.' });
     });
+
+    it('from a language model that asks the follow-ups of a round, until it fails and is dismissed', async () => {
+      const points = [{ point: 2, verdict: 'missing', note: 'No number.' }];
+      const replies = [JSON.stringify({ points, next: 'Who is "we"?' }), 'Great story!'];
+      editor.window.fake.models.push(fakeModel(() => [replies.shift()]));
+      editor.window.fake.fire('onDidChangeChatModels');
+      await run('behavioralRound');
+      await write(VAGUE, '0/');
+      const [{ id: model }] = (await editor.waitsUntil(({ interviewer }) => interviewer)).interviewer.models;
+      await assert.rejects(ask('lead', { step: 0, model, seen: '' }), /nothing was sent/);
+      await ask('lead', { step: 0, model, seen: await ask('previewFollowUp') });
+      assert.equal((await editor.waitsUntil(({ step }) => step === 1)).fields[0].label, 'Who is "we"?');
+      await next();
+      assert.equal((await editor.waitsUntil(({ interviewer }) => interviewer.problem)).step, 1);
+      const { position, interviewer } = await ask('dismiss', { step: 1 });
+      assert.deepEqual([position, interviewer.isLeading], ['Question 2 of 2', false]);
+    });
   });
 });

@@ -138,7 +138,7 @@ describe('the language models of VS Code', () => {
         failure('NoPermissions', 'No'),
         'VS Code doesn\'t let this extension use the language model. To allow it, run "Manage Language Model Access".',
       ],
-      [named('ChatQuotaExceeded'), "The language model's quota is exhausted. Choose another model."],
+      [named('ChatQuotaExceeded'), "The language model's quota is exhausted. Try again later, or go on without it."],
       [named('ChatRateLimited'), 'The language model is rate limiting requests. Try again in a minute.'],
       [failure('Blocked', 'Zu viele Anfragen.'), 'The provider blocked the request: Zu viele Anfragen.'],
       [new LanguageModelError('Failed', 'Unknown', new Error('No credit')), 'The language model failed: No credit'],

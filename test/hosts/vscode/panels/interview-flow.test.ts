@@ -113,13 +113,16 @@ describe('the flow after a conversation with a language model that would hire an
         const state = await panel.state();
         return !state.conversation?.isAnswering && !state.reader?.isReading && state;
       }, 'the model has answered');
+    await panel.methods.begin({ mode: 'mock', minutes: 35 });
     await panel.methods.converse({ model: 'stand-in', level: 'senior' });
+    await panel.methods.say({ text: SAID, design, model: 'stand-in' });
     await settled();
-    await panel.methods.say({ text: SAID, sketch: design });
-    await settled();
-    await panel.methods.finish(null);
+    const end = (stage: string) => panel.methods.endStage({ stage, text: '', numbers: [], design });
+    for (const stage of ['requirements', 'estimates', 'api', 'data-model', 'design']) await end(stage);
+    panel.dispose();
     panel = await learner.open({ interview: 'design' }, panel.restoreData());
     await faceChallenges(panel);
+    await end('wrap-up');
     return { learner, panel, ...(await settled()).report };
   }
 

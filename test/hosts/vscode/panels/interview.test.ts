@@ -146,7 +146,6 @@ describe('a mock interview in its panel', () => {
     replies.push(JSON.stringify({ points, hire: true, summary: 'Say how it fails.' }));
     lend();
     const panel = await open();
-    await panel.methods.write(null, signal);
     await answerBoth(panel);
     const preview = await panel.methods.preview({ level: 'mid' }, signal);
     assert.deepEqual(sent, []);
@@ -258,28 +257,36 @@ describe('a mock interview in its panel', () => {
     const heard = (panel: Panel) =>
       until(async () => (await panel.state()).conversation?.isAnswering === false, 'the interviewer has spoken');
     const converse = async (panel: Panel): Promise<void> => {
-      replies.unshift('We need a shop.');
+      await panel.methods.begin({ mode: 'mock', minutes: 35 }, signal);
       await panel.methods.converse({ model: 'stand-in', level: 'mid' }, signal);
-      await heard(panel);
     };
+    const say = (panel: Panel, text: string) => panel.methods.say({ text, design: '', model: 'stand-in' }, signal);
     beforeEach(lend);
 
-    it("shows the scenario only to the interviewer, and doesn't end before the candidate has spoken", async () => {
+    it('sends nothing before the candidate has spoken, and then what the preview has shown', async () => {
       const panel = await open();
-      assert.deepEqual([prompts(await panel.state()), sent, panel.isBusy?.()], [[''], [], false]);
       const preview = await panel.methods.preview({ level: 'mid' }, signal);
       await converse(panel);
-      const texts = sent.map((messages) => messages.map(({ content }) => content).join('\n\n'));
-      assert.deepEqual([texts, panel.isBusy?.()], [[preview], true]);
-      assert.deepEqual(lines(await panel.methods.finish(null, signal)), ['interviewer: We need a shop.']);
-      void panel.methods.say({ text: 'A queue.', sketch: '' }, signal);
-      assert.equal((await panel.methods.stop(null, signal)).conversation?.isAnswering, false);
+      assert.deepEqual([sent, panel.isBusy?.()], [[], true]);
+      replies.push('Why?');
+      await say(panel, 'A queue.');
+      await heard(panel);
+      assert.deepEqual(
+        sent.map((messages) => messages.map(({ content }) => content)),
+        [[preview, 'Design a shop.', '> A queue.']],
+      );
+      const state = await panel.state();
+      assert.deepEqual(
+        [lines(state)?.slice(1), state.usage?.requests],
+        [['candidate: A queue.', 'interviewer: Why?'], 1],
+      );
     });
 
     it("isn't offered again after a reload if the models are gone", async () => {
-      const saved = (await open()).restoreData();
+      const panel = await open();
+      assert.equal((await panel.state()).interviewers?.length, 1);
       await prepare({ 'topics/order/questions.yaml': SCENARIO });
-      assert.deepEqual(prompts(await (await open(saved)).state()), ['<p>Design a shop.</p>']);
+      assert.equal((await (await open(panel.restoreData())).state()).interviewers, undefined);
     });
 
     it("adds weak topics to the learner's practice", async () => {
@@ -291,20 +298,20 @@ describe('a mock interview in its panel', () => {
       const panel = await open();
       replies.push('And?');
       await converse(panel);
-      await panel.methods.say({ text: 'Hm.', sketch: '' }, signal);
+      await say(panel, 'Hm.');
       await heard(panel);
       replies.push(
         JSON.stringify({
-          points: missed(1, 2, 3),
+          points: missed(1, 2),
           hire: false,
           summary: 'No.',
           practice: ['clocks', 'order', 'magic'],
         }),
       );
-      const read = nextChange(panel);
-      await panel.methods.finish(null, signal);
-      await read;
-      assert.deepEqual((await panel.state()).review?.practice, ['Clocks']);
+      for (const stage of ['requirements', 'estimates', 'api', 'data-model', 'design', 'wrap-up'] as const)
+        await panel.methods.endStage({ stage, text: '', numbers: [], design: '' }, signal);
+      const { practice: topics } = await until(async () => (await panel.state()).review, 'it is reviewed');
+      assert.deepEqual([topics, (await panel.state()).usage?.requests], [['Clocks'], 2]);
 
       const { current } = learner.progress;
       const practice = choosePractice(current, learner.topics, 0).map(({ question }) => question.questionId);
@@ -318,11 +325,11 @@ describe('a mock interview in its panel', () => {
     it('continues in writing if the model fails', async () => {
       const panel = await open();
       await converse(panel);
-      await panel.methods.say({ text: 'A queue.', sketch: '' }, signal);
+      await say(panel, 'A queue.');
       await heard(panel);
-      const { conversation, questions } = await panel.methods.write(null, signal);
-      const drafts = questions.map(({ prompt, written }) => prompt.trim() + written);
-      assert.deepEqual([conversation, drafts], [undefined, ['<p>Design a shop.</p>A queue.']]);
+      assert.match((await panel.state()).conversation?.problem ?? '', /It is dead/);
+      const { conversation, stages } = await panel.methods.write(null, signal);
+      assert.deepEqual([conversation, stages?.stage], [undefined, 'requirements']);
     });
   });
 });

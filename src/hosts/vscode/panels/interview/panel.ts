@@ -59,7 +59,7 @@ async function openSession(
   const drills = catalog.topics
     .filter(({ topic }) => topic.packId === scenario.topic.packId)
     .flatMap(({ topic }) => topic.questions.map((question) => ({ topic, question })));
-  // Otherwise, the scenario would be there before the interviewer is.
+  // Otherwise, the choice of a format would be there before the interviewer is.
   await models.listed();
   const earlier = { mistakes: mistakesIn(learner.past), faced: challengesFaced(learner.past, scenario) };
   const session = new Session(services, { ...set, dives, drills, ...earlier }, changed, stored);
@@ -77,7 +77,6 @@ class InterviewContent implements PanelContent<InterviewContract> {
     ask: ({ question }) => this.send({ kind: 'ask', question }),
     endStage: (work) => this.handIn({ kind: 'endStage', work }),
     goOn: () => this.send({ kind: 'goOn' }),
-    finish: () => this.send({ kind: 'finish' }),
     write: () => this.send({ kind: 'write' }),
     judge: ({ marks }) => this.send({ kind: 'mark', marks }),
     move: (made) => this.send({ kind: 'move', ...made }),
@@ -114,19 +113,14 @@ class InterviewContent implements PanelContent<InterviewContract> {
     preview: ({ level }) => this.session.preview(level),
     read: ({ model, level }) => this.after(this.session.read(model, level)),
     stop: () => {
-      this.conversation?.stop();
+      this.session.interviewer.stop();
       this.session.reader.forget();
       return this.state();
     },
-    converse: ({ model, level }) => {
-      this.conversation?.begin(model, level);
-      return this.state();
-    },
-    say: ({ text, sketch, model }) => {
-      if (this.conversation) this.editor.close();
-      this.conversation?.say(text, sketch, model);
-      return this.state();
-    },
+    converse: (chosen) => this.send({ kind: 'converse', ...chosen }),
+    say: (said) => this.handIn({ kind: 'say', ...said }),
+    askAgain: ({ model }) => this.send({ kind: 'askAgain', model }),
+    confirm: ({ isAccepted }) => this.send({ kind: 'confirm', isAccepted }),
     openDesign: async ({ index }) => {
       if (this.isInReview) await this.services.openDesign(this.interview.shown.question, index);
       return null;
@@ -202,10 +196,6 @@ class InterviewContent implements PanelContent<InterviewContract> {
 
   private get isInReview(): boolean {
     return this.interview.phase.kind === 'review';
-  }
-
-  private get conversation(): Session['conversation'] {
-    return this.session.conversation;
   }
 
   private async after(work: Promise<unknown>): Promise<InterviewState> {

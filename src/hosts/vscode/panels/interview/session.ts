@@ -5,24 +5,24 @@ import type { Level } from '../../../../shared/contract/questions.ts';
 import type { Asked } from '../../../../course/interview/answers.ts';
 import type { Effect, InterviewEvent } from '../../../../course/interview/events.ts';
 import { Interview } from '../../../../course/interview/interview.ts';
-import { isWritten } from '../../../../course/interview/material.ts';
 import { migrate } from '../../../../compat/interviews/migrate.ts';
 import { writtenInterview } from '../../../../course/interview/past.ts';
 import { step } from '../../../../course/interview/reducer.ts';
 import { reviewPrompt, type ReviewRequest } from '../../../../course/interview/review.ts';
-import { situationOf, writtenIn } from '../../../../course/interview/situation.ts';
+import { writtenIn } from '../../../../course/interview/situation.ts';
 import { INITIAL_STATE, type Context, type InterviewSet, type State } from '../../../../course/interview/state.ts';
 import { summaryOf } from '../../../../course/interview/report/summary.ts';
+import { firstPrompt } from '../../../../course/interview/talk/requests.ts';
 import { viewOfInterview } from '../../../../course/interview/view.ts';
 import { interviewGoal } from '../../../../course/practice/goal.ts';
 import { answered, idOf, questionKey, started } from '../../../../course/progress/progress.ts';
 import { SavedTryouts, Tryouts } from '../../designs/tryouts.ts';
 import type { Disposable } from '../../disposables.ts';
 import { inBackground } from '../../errors.ts';
-import { Conversation, type Runs } from '../../language-model/conversation.ts';
 import { Reader } from '../../language-model/reader.ts';
 import { judgmentWith } from '../judge.ts';
 import type { SavedSet } from '../question-sets.ts';
+import { Interviewer } from './interviewer.ts';
 import { practicedTopics, practiceLater } from './practice.ts';
 import { Runner } from './runner.ts';
 import type { InterviewServices } from './services.ts';
@@ -31,11 +31,9 @@ export class Session implements Disposable {
   readonly tryouts: Tryouts;
   readonly reader: Reader;
   readonly runner: Runner;
-  /** Undefined for an interview in writing, and once the conversation is over. */
-  conversation: Conversation | undefined;
+  readonly interviewer: Interviewer;
   private readonly services: InterviewServices;
   private readonly set: InterviewSet;
-  private readonly changed: () => void;
   private readonly outcomes = new Map<string, readonly boolean[]>();
   private state: State;
 
@@ -43,11 +41,13 @@ export class Session implements Disposable {
   constructor(services: InterviewServices, set: InterviewSet, changed: () => void, stored?: unknown) {
     this.services = services;
     this.set = set;
-    this.changed = changed;
     this.state = stored === undefined ? INITIAL_STATE : migrate(stored, this.context);
     const { tryouts } = v.parse(v.object({ tryouts: v.optional(SavedTryouts) }), stored ?? {});
     this.tryouts = new Tryouts(services, changed, tryouts);
-    this.reader = new Reader(services.vscode, services.models, changed);
+    this.reader = new Reader(services.vscode, services.models, changed, (tokens) =>
+      this.post({ kind: 'sent', tokens }),
+    );
+    this.interviewer = new Interviewer(services, (event) => this.post(event), changed);
     this.runner = new Runner(services.runService, (result) => {
       this.post({ kind: 'ran', result });
       changed();
@@ -61,7 +61,7 @@ export class Session implements Disposable {
   get view(): InterviewState {
     const { interview, triedDesigns } = this;
     return viewOfInterview(interview, {
-      conversation: this.conversation?.state,
+      speaking: this.interviewer.state,
       runs: triedDesigns.length > 0 ? this.tryouts.state(triedDesigns) : undefined,
       complaint: this.runner.complaint,
       learnerId: this.services.vscode.env.machineId,
@@ -104,10 +104,8 @@ export class Session implements Disposable {
     if (state === this.state) return false;
     this.state = state;
     const { interview } = this;
-    // What a language model is about to reply would come too late.
-    if (event.kind === 'move' && event.move.kind !== 'draw') this.reader.forget();
     this.runner.update(interview);
-    this.updateConversation(interview);
+    this.interviewer.update(interview);
     for (const effect of effects) await this.carryOut(effect);
     return true;
   }
@@ -122,7 +120,9 @@ export class Session implements Disposable {
 
   /** What a language model would be sent now. */
   async preview(level: Level | null): Promise<string> {
-    return this.conversation && level ? this.conversation.preview(level) : reviewPrompt(await this.request(level));
+    const { interview } = this;
+    if (interview.phase.kind === 'review') return reviewPrompt(await this.request(level));
+    return firstPrompt(interview, level ?? interview.level);
   }
 
   /** Has a language model review the interview. */
@@ -140,7 +140,7 @@ export class Session implements Disposable {
   }
 
   dispose(): void {
-    for (const each of [this.conversation, this.reader, this.runner, this.tryouts]) each?.dispose();
+    for (const each of [this.interviewer, this.reader, this.runner, this.tryouts]) each.dispose();
   }
 
   private get context(): Context {
@@ -163,8 +163,7 @@ export class Session implements Disposable {
     const { written, progress } = this.services;
     if (effect.kind === 'keepInterview') await this.keep();
     else if (effect.kind === 'review') await this.read(effect.model, effect.level);
-    else if (effect.kind === 'readDive')
-      this.reader.comment(effect.model, effect.prompt, (reply) => this.post({ kind: 'diveRead', reply }));
+    else if (effect.kind === 'ask') this.interviewer.ask(this.interview);
     else if (this.set.own === undefined) {
       const key = questionKey(effect.asked.topic, effect.asked.question);
       if (effect.kind === 'keepText') await written.keep(idOf(key), effect.text);
@@ -173,27 +172,6 @@ export class Session implements Disposable {
           effect.isRight === null ? started(before, key, now) : answered(before, key, effect.isRight, now),
         );
     }
-  }
-
-  private updateConversation({ isTalking, answers, state }: Interview): void {
-    if (!isTalking) {
-      this.conversation?.dispose();
-      this.conversation = undefined;
-      return;
-    }
-    const { vscode, models } = this.services;
-    const questions = answers.asked.map(({ question }) => question).filter(isWritten);
-    this.conversation ??= new Conversation(vscode, models, this.runs, questions, this.changed, state.conversation);
-  }
-
-  private get runs(): Runs {
-    const { experiments } = this.services;
-    return {
-      tools: () => experiments.tools(),
-      carryOut: (call, signal) => experiments.carryOut(call, signal),
-      keep: (conversation) => this.post({ kind: 'talk', conversation }),
-      situation: async () => situationOf(this.interview),
-    };
   }
 
   private async request(level: Level | null): Promise<ReviewRequest> {

@@ -1,0 +1,73 @@
+/** Finds a language model's quotes in what a candidate said. Only words count, because models change the punctuation. */
+
+/** The positions of a quote's first word, and of the word after its last. */
+export interface Span {
+  readonly from: number;
+  readonly to: number;
+}
+
+const WORD = /[\p{L}\p{M}\p{N}]+/gu;
+/** Quotes with fewer words occur in every answer. */
+const SHORTEST_QUOTE = 3;
+const ELLIPSIS = /\[?(?:\.{3}|…)\]?/u;
+
+/** A candidate's sentences or turns, as one sequence of words. */
+export class Words {
+  private readonly passages: readonly string[];
+  private readonly words: readonly { plain: string; passage: number; start: number; end: number }[];
+
+  constructor(passages: readonly string[]) {
+    this.passages = passages;
+    this.words = passages.flatMap((text, passage) =>
+      [...text.matchAll(WORD)].map(({ 0: word, index }) => ({
+        plain: plain(word),
+        passage,
+        start: index,
+        end: index + word.length,
+      })),
+    );
+  }
+
+  /** Every place that has these words. A very short quote has to be a whole passage. */
+  spansOf(quote: string): Span[] {
+    const wanted = (quote.match(WORD) ?? []).map(plain);
+    if (wanted.length === 0) return [];
+    return [...this.words.keys()]
+      .filter((from) => wanted.every((word, place) => this.words[from + place]?.plain === word))
+      .map((from) => ({ from, to: from + wanted.length }))
+      .filter((span) => wanted.length >= SHORTEST_QUOTE || (this.isEdge(span.from) && this.isEdge(span.to)));
+  }
+
+  /** The passages that a span touches. */
+  passagesOf({ from, to }: Span): string[] {
+    return this.passages.slice(this.words[from]!.passage, this.words[to - 1]!.passage + 1);
+  }
+
+  /** As the candidate wrote it, with the punctuation of each end of a passage that it includes. */
+  textOf(span: Span): string {
+    const texts = this.passagesOf(span);
+    if (!this.isEdge(span.to)) texts.push(texts.pop()!.slice(0, this.words[span.to - 1]!.end));
+    if (!this.isEdge(span.from)) texts.unshift(texts.shift()!.slice(this.words[span.from]!.start));
+    return texts.join(' ').trim();
+  }
+
+  /** The candidate's own text for a quote, in which "…" may skip words. Undefined if they didn't say it. */
+  find(quote: string): string | undefined {
+    const parts = this.spansOf(quote).length > 0 ? [quote] : quote.split(ELLIPSIS).filter((part) => part.match(WORD));
+    const spans = parts.flatMap((part) => this.spansOf(part).slice(-1));
+    if (spans.length === 0 || spans.length < parts.length) return undefined;
+    return spans.map((span) => this.textOf(span)).join(' … ');
+  }
+
+  private isEdge(position: number): boolean {
+    return this.words[position - 1]?.passage !== this.words[position]?.passage;
+  }
+}
+
+export function overlap(one: Span, other: Span): boolean {
+  return one.from < other.to && other.from < one.to;
+}
+
+function plain(word: string): string {
+  return word.normalize('NFKC').toLowerCase();
+}

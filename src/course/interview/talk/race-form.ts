@@ -1,0 +1,96 @@
+/** A race as a form: the statements of its operations. */
+import * as v from 'valibot';
+import type { FlowTask } from '../../../shared/contract/flow.ts';
+import { flowBlocksIn } from '../../../design/drawing/reading/flow-blocks.ts';
+import { readDesign } from '../../../design/drawing/reading/read-design.ts';
+import type { DesignReading } from '../../../design/drawing/reading/reading.ts';
+import { Boxes } from '../../../design/flow/boxes.ts';
+import { withFlowEdit } from '../../../design/flow/flow-edit.ts';
+import { viewOfFlow } from '../../../design/flow/flow-view.ts';
+import { sectionsOf } from '../../../design/flow/language/sections.ts';
+import { prepare } from '../../../design/flow/prepare.ts';
+import { tellDrawing } from './drawing.ts';
+import { STATEMENTS } from './statements.ts';
+import { entriesOf, LooseText, unquoted, type Form } from './translation.ts';
+
+const Line = v.union([
+  v.object({ code: v.string(), quote: v.optional(LooseText, '') }),
+  v.pipe(
+    v.string(),
+    v.transform((code) => ({ code, quote: '' })),
+  ),
+]);
+
+/** Nobody says these aloud, and they only complete what a line before them has begun. */
+const UNSPOKEN = /^(?:else:|try:|commit)$/iu;
+/** The end of an operation. Within a branch, a return is a decision. */
+const SUCCESS = /^ {0,2}return 20[01]$/iu;
+const HEADING = /^(\w+)(?:\(.*\))?(?: x\d)?(?:, separately)?(?: on \w+)?:$/u;
+
+/** Undefined unless statements can run on this drawing. */
+export function formOfRace(task: FlowTask, design: string): Form | undefined {
+  const reading = readDesign(design);
+  if (!reading.isDesign) return undefined;
+  const { given, code: entered, starter } = viewOfFlow(design, reading, task);
+  if (given === '') return undefined;
+  const open = starter.match(/^\w+/gmu)?.map(String) ?? [];
+  const isKnown = (text: string): boolean => entered.split('\n').some((line) => line.trim() === text.trim());
+  const needsNoQuote = (text: string): boolean =>
+    UNSPOKEN.test(text.trim()) || SUCCESS.test(text) || open.includes(HEADING.exec(text)?.[1] ?? '') || isKnown(text);
+  return {
+    task: taskOf(task, given, open, design, entered),
+    example: '"lines": [{"code": "lend:"}, {"code": "  select copies from book where id = 1", "quote": "…"}]',
+    read(reply, words) {
+      const written = entriesOf(Line, reply['lines']).flatMap(({ code, quote }) =>
+        code
+          .split(/\r?\n/u)
+          .filter((text) => text.trim() !== '')
+          .map((text) => ({ text: text.replace(/[\s;]+$/u, ''), quote: words.find(quote) ?? '' })),
+      );
+      const lines = written.filter(({ text, quote }) => quote !== '' || needsNoQuote(text));
+      const leftOut = written.filter((line) => !lines.includes(line)).map(({ text }) => text.trim());
+      const code = lines.map(({ text }) => text).join('\n');
+      const isNews = lines.some(({ quote }) => quote !== '') && squeezed(code) !== squeezed(entered);
+      // An operation may be incomplete until the candidate has answered the question.
+      const isComplete = isNews && leftOut.length === 0 && !reply['question'];
+      return {
+        proposal: isNews ? { lines, leftOut, isCode: true, moves: [], code } : undefined,
+        problems: isComplete
+          ? problemsIn(withFlowEdit(design, { action: 'flow', code }), reading, task)
+          : leftOut.map(unquoted),
+      };
+    },
+  };
+}
+
+/** It leaves out the invariants and the faults, because they would tell the model what to guard against. */
+function taskOf(task: FlowTask, given: string, open: readonly string[], design: string, entered: string): string {
+  const lines = given.split('\n').map((text, line) => ({ text, line }));
+  const hidden = new Set(sectionsOf(lines).invariants.map(({ line }) => line));
+  const shown = lines.filter(({ line }) => !hidden.has(line)).map(({ text }) => text);
+  const meanings = Object.entries(task.plain?.operations ?? {}).map(([name, does]) => `- ${name}: ${does}`);
+  return [
+    `# The language\n\n${STATEMENTS}`,
+    `# The candidate's drawing\n\n${tellDrawing(design)}`,
+    `# The question\n\n${task.ask}`,
+    `These tables and operations exist, so don't repeat them:\n\n${shown.join('\n')}`,
+    ...(meanings.length > 0 ? [meanings.join('\n')] : []),
+    `Write all statements of ${open.map((name) => `"${name}:"`).join(' and ')}, under exactly these headings, with the given tables, rows and names in place of the candidate's. Add a condition, a check of a result, a transaction, a lock, a constraint or an idempotency key only where they describe one. The given headings, "else:", "commit" and a last "return 200" need no quote.`,
+    ...(entered === '' ? [] : [`They have these statements so far. Keep all that they haven't changed:\n\n${entered}`]),
+  ].join('\n\n');
+}
+
+/** Only whether it compiles. The model never learns a verdict. */
+function problemsIn(design: string, reading: DesignReading, task: FlowTask): string[] {
+  const [block] = flowBlocksIn(design);
+  const prepared = block && prepare(block, new Boxes(reading), task);
+  if (!block || prepared?.kind !== 'invalid') return [];
+  return prepared.problems.map(({ message, line }) => {
+    const source = block.lines.find((each) => each.line === line);
+    return source ? `"${source.text}": ${message}` : message;
+  });
+}
+
+function squeezed(code: string): string {
+  return code.replaceAll(/\s+/gu, ' ').trim();
+}

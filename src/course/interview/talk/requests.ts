@@ -1,0 +1,125 @@
+/** The request for whatever an interview awaits from its language model. It follows from the state alone. */
+import type { Level, Said } from '../../../shared/contract/questions.ts';
+import { UserError } from '../../../shared/util/user-error.ts';
+import { underConditions } from '../../../design/checks/conditions.ts';
+import { wrongNumbers } from '../arithmetic.ts';
+import { openDive, openTrial } from '../challenges/round.ts';
+import { agendaOf } from '../challenges/scenario.ts';
+import { readingPrompt } from '../deep-dives/spoken.ts';
+import type { Interview } from '../interview.ts';
+import { isWritten, quoted, type Answered, type WrittenQuestion } from '../material.ts';
+import { estimatesPrompt } from '../spoken-estimates.ts';
+import { conversationPrompt, type Topic } from './briefing.ts';
+import { answerOf, designOf, transcriptOf, type Awaited, type Conversation } from './conversation.ts';
+import { tellDrawing } from './drawing.ts';
+import { formOfRace } from './race-form.ts';
+import { formOfRun } from './run-form.ts';
+import { refusalOf, translationPrompt, type Form } from './translation.ts';
+
+export interface Message {
+  readonly role: 'user' | 'assistant';
+  readonly text: string;
+}
+
+const PARTS_LEFT_OUT = '(The interview began long ago, and some of its earlier turns are left out.)';
+
+const user = (text: string): Message => ({ role: 'user', text });
+
+/** The whole request, then shorter ones for models with less room. Empty if there is nothing to ask. */
+export function requestsFor(interview: Interview, awaited: Awaited): Iterable<Message[]> {
+  const conversation = interview.state.conversation!;
+  if (awaited.kind === 'reply') return histories(interview, conversation);
+  const prompt = promptFor(interview, conversation, awaited.kind);
+  if (prompt === undefined) return [];
+  const { reply, problems } = (awaited.kind === 'translation' && awaited.refused) || {};
+  return [
+    [user(prompt), ...(problems ? [{ role: 'assistant', text: reply! } as const, user(refusalOf(problems))] : [])],
+  ];
+}
+
+/** What the interviewer is told first. */
+export function firstPrompt(interview: Interview, level: Level): string {
+  return conversationPrompt(scenarioOf(interview), level, topicOf(interview));
+}
+
+/** The input of the open load, incident or race. Undefined if there is nothing that words could fill in. */
+export function formOf(interview: Interview): Form | undefined {
+  const { design } = interview.state;
+  const open = openTrial(agendaOf(interview), interview.state);
+  if (!open) return undefined;
+  const { trial, state } = open;
+  if (trial.task) return formOfRace(trial.task, design);
+  return formOfRun(trial.setUp({ ...state, text: design }), state.approach, design);
+}
+
+/** The scenario with all that the candidate has said. */
+export function spokenAnswer(interview: Interview): Pick<Answered, 'question' | 'answer' | 'transcript'> {
+  const answer = answerOf(interview.said);
+  return { question: scenarioOf(interview), answer, transcript: answer };
+}
+
+/** The drawing as the interviewer has last seen it. */
+export function drawingOf({ phase, said, design }: Interview): string {
+  return phase.kind === 'challenges' ? design : designOf(said) || design;
+}
+
+/** The drawing under the scenario's load and capacities, for a run that the interviewer starts. */
+export function designToRun(interview: Interview): string {
+  const design = drawingOf(interview);
+  const { conditions } = scenarioOf(interview);
+  try {
+    return conditions ? underConditions(design, conditions) : design;
+  } catch (error) {
+    // The run then says what the drawing lacks.
+    if (error instanceof UserError) return design;
+    throw error;
+  }
+}
+
+function promptFor(interview: Interview, conversation: Conversation, kind: Awaited['kind']): string | undefined {
+  const { said, subject, proposal } = conversation;
+  const spoken = spokenAnswer(interview);
+  if (kind === 'reading') {
+    const open = openDive(agendaOf(interview), interview.state);
+    return open && readingPrompt(open.dive, open.state, spoken.answer);
+  }
+  if (spoken.answer === '') return undefined;
+  if (kind === 'estimates') return spoken.question.estimates.length > 0 ? estimatesPrompt(spoken) : undefined;
+  // Before the challenge, the interviewer knew the rubric, which its questions may betray.
+  const heard = said.filter(({ from }, place) => from === 'candidate' || place >= subject.start);
+  const form = formOf(interview);
+  return form && translationPrompt(form, transcriptOf(heard), proposal);
+}
+
+function* histories(interview: Interview, { said, level }: Conversation): Generator<Message[]> {
+  const instructions = user(firstPrompt(interview, level));
+  const design = drawingOf(interview);
+  // It changes with the turns, so it comes last, and a provider can cache what is before it.
+  const now = design === '' ? [] : [user(`(The drawing on the board:)\n${tellDrawing(design)}`)];
+  // Earlier versions stored remarks on drawings among the turns.
+  const turns = said.filter(({ changes }) => changes === undefined).map(messageOf);
+  for (let left = 0; left < Math.max(1, turns.length); left++)
+    yield [instructions, ...(left > 0 ? [user(PARTS_LEFT_OUT)] : []), ...turns.slice(left), ...now];
+}
+
+function messageOf({ from, text }: Said): Message {
+  if (from === 'interviewer') return { role: 'assistant', text };
+  if (from === 'run') return user(`(This ran, and the candidate sees it.)\n${quoted(text, '|')}`);
+  if (text === '') return user('(The candidate has changed the drawing.)');
+  const remarks = wrongNumbers(text).map((wrong) => `(Calculated for you: ${wrong} Let the candidate find it.)`);
+  return user([quoted(text), ...remarks].join('\n'));
+}
+
+function topicOf(interview: Interview): Topic {
+  const { phase, shown } = interview;
+  if (phase.kind === 'challenges') return { kind: 'challenge' };
+  if (phase.kind === 'questions' && isWritten(shown.question)) return { kind: 'change', change: shown.question };
+  const later = interview.awaits('challenges') ? (scenarioOf(interview).challenges ?? []) : [];
+  const stage = phase.kind === 'stage' ? phase.stage : 'requirements';
+  return { kind: 'stage', stage, later: later.map(({ title }) => title) };
+}
+
+/** Only design questions are talked through. */
+function scenarioOf({ scenario }: Interview): WrittenQuestion {
+  return scenario.question as WrittenQuestion;
+}

@@ -1,0 +1,161 @@
+/** A walk-through, a load or an incident as a form: its questions, its paths and its mechanisms. */
+import * as v from 'valibot';
+import type { ChallengeMove } from '../../../shared/contract/challenge-step.ts';
+import {
+  SOMETHING_ELSE,
+  type AppliedMechanism,
+  type Approach,
+  type ChallengeOption,
+  type ChallengeSetup,
+} from '../../../shared/contract/challenge.ts';
+import { readDesign } from '../../../design/drawing/reading/read-design.ts';
+import { hasNumber, numeralsIn } from '../evidence.ts';
+import { tellDrawing } from './drawing.ts';
+import { entriesOf, LooseText, unquoted, type Form } from './translation.ts';
+
+const loose = v.optional(LooseText, '');
+const Answer = v.object({ id: v.string(), value: loose, quote: loose });
+const Path = v.object({ operation: v.string(), boxes: v.array(v.string()), quote: loose });
+const Mechanism = v.object({ id: v.string(), box: loose, value: loose, quote: loose });
+
+/** An entry of a reply: how the candidate sees it, and what it sets. */
+interface Entry {
+  readonly text: string;
+  readonly quote: string;
+  /** As typed, if it has one. */
+  readonly number?: string;
+  readonly sets: ChallengeMove | AppliedMechanism;
+  /** Whether the candidate has confirmed it before. */
+  readonly isKnown: boolean;
+}
+
+/** Undefined if the challenge has nothing to set. */
+export function formOfRun(setup: ChallengeSetup, approach: Approach, design: string): Form | undefined {
+  const { questions, paths, mechanisms } = setup;
+  if (questions.length + paths.length + mechanisms.length === 0) return undefined;
+  const { boxes } = readDesign(design);
+  return {
+    task: taskOf(setup, approach, design),
+    example: [
+      questions.length > 0 && '"answers": [{"id": "…", "value": "…", "quote": "…"}]',
+      paths.length > 0 && '"paths": [{"operation": "…", "boxes": ["…"], "quote": "…"}]',
+      mechanisms.length > 0 && '"mechanisms": [{"id": "…", "box": "…", "value": "…", "quote": "…"}]',
+    ]
+      .filter(Boolean)
+      .join(', '),
+    read(reply, words) {
+      const read = [
+        ...entriesOf(Answer, reply['answers']).map((each) => readAnswer(each, setup, approach)),
+        ...entriesOf(Path, reply['paths']).map((each) => readPath(each, setup, approach, boxes)),
+        ...entriesOf(Mechanism, reply['mechanisms']).map((each) => readMechanism(each, setup, approach)),
+      ];
+      const entries = read
+        .filter((each) => typeof each !== 'string')
+        .filter(({ isKnown }) => !isKnown)
+        .map((entry) => ({ ...entry, quote: words.find(entry.quote) ?? '' }));
+      const said = entries.filter(isSaid);
+      const leftOut = entries.filter((entry) => !isSaid(entry)).map(({ text }) => text);
+      const lines = said.map(({ text, quote }) => ({ text, quote }));
+      return {
+        proposal: said.length > 0 ? { lines, leftOut, isCode: false, moves: movesOf(said, approach) } : undefined,
+        problems: [...read.filter((each) => typeof each === 'string'), ...leftOut.map(unquoted)],
+      };
+    },
+  };
+}
+
+function taskOf({ questions, paths, mechanisms }: ChallengeSetup, approach: Approach, design: string): string {
+  const among = (options: readonly ChallengeOption[]): string =>
+    options.flatMap(({ id, label }) => (id === SOMETHING_ELSE ? [] : `"${id}" (${label})`)).join(', ');
+  const lists = {
+    'Questions for "answers"': questions.map(({ id, text, kind, options, unit }) =>
+      kind === 'number' ? `${id}: ${text} A number${unit ? ` in ${unit}` : ''}.` : `${id}: ${text} ${among(options)}`,
+    ),
+    'Operations for "paths", each with the ids of the boxes that it passes so far': paths.map(
+      ({ operation, path }) => `${operation}: ${path.join(', ')}`,
+    ),
+    'Mechanisms for "mechanisms"': mechanisms.map(({ id, label, where, boxes, unit }) => {
+      const value = unit === undefined ? '' : ` "value" is a number in ${unit}.`;
+      return `${id}: ${label}. ${where} ${boxes.map((box) => box.id).join(', ')}.${value}`;
+    }),
+    'The mechanisms that they have so far': approach.mechanisms.map(
+      ({ mechanism, box, value = '' }) => `${mechanism} at ${box} ${value}`,
+    ),
+  };
+  return [
+    `# The candidate's drawing\n\n${tellDrawing(design)}`,
+    ...Object.entries(lists)
+      .filter(([, items]) => items.length > 0)
+      .map(([heading, items]) => [`# ${heading}\n`, ...items.map((item) => `- ${item}`)].join('\n')),
+    'Fill in only what the candidate has said, whether or not it would help here. Most entries usually stay out. A number has to be in its quote: leave "value" empty if they named none, and ask for it.',
+  ].join('\n\n');
+}
+
+/** @returns the entry, or what is wrong with it */
+function readAnswer(
+  { id, value, quote }: v.InferOutput<typeof Answer>,
+  { questions }: ChallengeSetup,
+  { answers }: Approach,
+): Entry | string {
+  const question = questions.find((each) => each.id === id);
+  if (!question) return `There is no question "${id}".`;
+  const common = { quote, sets: { kind: 'answer', question: id, value }, isKnown: answers[id] === value } as const;
+  if (question.kind === 'number')
+    return { ...common, text: `${question.text} ${value}`, number: value, isKnown: common.isKnown || value === '' };
+  const option = question.options.find((each) => each.id === value);
+  return option ? { ...common, text: `${question.text} ${option.label}` } : `"${value}" is no option of "${id}".`;
+}
+
+function readPath(
+  { operation, boxes: path, quote }: v.InferOutput<typeof Path>,
+  { paths }: ChallengeSetup,
+  approach: Approach,
+  boxes: readonly ChallengeOption[],
+): Entry | string {
+  if (!paths.some((each) => each.operation === operation)) return `There is no operation "${operation}".`;
+  const labels = path.map((id) => boxes.find((box) => box.id === id)?.label);
+  if (labels.includes(undefined) || path.length < 2) return `The path of "${operation}" needs ids from the drawing.`;
+  return {
+    text: `${operation}: ${labels.join(' → ')}`,
+    quote,
+    sets: { kind: 'route', operation, path },
+    isKnown: approach.paths[operation]?.join() === path.join(),
+  };
+}
+
+function readMechanism(
+  { id, box, value, quote }: v.InferOutput<typeof Mechanism>,
+  { mechanisms }: ChallengeSetup,
+  approach: Approach,
+): Entry | string {
+  const offer = mechanisms.find((each) => each.id === id);
+  const place = offer?.boxes.find((each) => each.id === box);
+  if (!offer || !place) return `The mechanism "${id}" isn't listed for "${box}".`;
+  const number = offer.unit === undefined || value === '' ? undefined : value;
+  const amount = number === undefined ? '' : `: ${number}${/\d$/u.test(number) ? ` ${offer.unit}` : ''}`;
+  return {
+    text: `${offer.label}, ${offer.where.toLowerCase()} ${place.label}${amount}`,
+    quote,
+    ...(number !== undefined && { number }),
+    sets: { mechanism: offer.id, box, ...(number !== undefined && { value: number }) },
+    isKnown: approach.mechanisms.some((each) => each.mechanism === id && each.box === box && each.value === number),
+  };
+}
+
+/** A model must not choose a better number. One that is spelled out is left to the candidate's confirmation. */
+function isSaid({ quote, number = '' }: Entry): boolean {
+  const digitsOf = (text: string): string[] =>
+    numeralsIn(text).map((each) => each.replaceAll(/\D/gu, '').replace(/0+$/u, ''));
+  const [said, [used]] = [digitsOf(quote), digitsOf(number)];
+  return quote !== '' && (used === undefined || (said.length === 0 ? hasNumber(quote) : said.includes(used)));
+}
+
+/** A mechanism replaces the same one on the same box. */
+function movesOf(entries: readonly Entry[], approach: Approach): ChallengeMove[] {
+  const moves = entries.flatMap(({ sets }) => ('kind' in sets ? [sets] : []));
+  const added = entries.flatMap(({ sets }) => ('kind' in sets ? [] : [sets]));
+  const kept = approach.mechanisms.filter(
+    ({ mechanism, box }) => !added.some((each) => each.mechanism === mechanism && each.box === box),
+  );
+  return added.length === 0 ? moves : [...moves, { kind: 'apply', mechanisms: [...kept, ...added] }];
+}

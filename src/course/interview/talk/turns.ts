@@ -1,0 +1,176 @@
+/** The transitions of an interview that a language model leads. They add to those of the written one. */
+import type { TrialResult } from '../../../shared/contract/challenge-step.ts';
+import { isBlank } from '../../../design/drawing/board/board.ts';
+import { withFlowEdit } from '../../../design/flow/flow-edit.ts';
+import { hasHeld } from '../challenges/attempts.ts';
+import { addReading, makeMove } from '../challenges/round.ts';
+import { agendaOf } from '../challenges/scenario.ts';
+import type { Effect, InterviewEvent } from '../events.ts';
+import type { Interview } from '../interview.ts';
+import { Words } from '../quotes.ts';
+import { claimsIn } from '../review-reply.ts';
+import { estimatesFound } from '../spoken-estimates.ts';
+import { factsFor, questionsIn } from '../stages/clarify.ts';
+import { withoutMarks } from './briefing.ts';
+import { canAfford } from './budget.ts';
+import { answerOf, latestIn, turnsOf, withLine, type Awaited, type Conversation } from './conversation.ts';
+import { drawingOf, formOf, requestsFor, spokenAnswer } from './requests.ts';
+import { subjectOf } from './subjects.ts';
+import { readTranslation, type Proposal } from './translation.ts';
+
+const OUTCOMES = { held: 'It held.', broke: 'It broke.', unchecked: "It wasn't checked." } as const;
+
+/** Returns undefined for an event that is no part of the conversation, or that comes too late. */
+export function inConversation(interview: Interview, event: InterviewEvent): Interview | undefined {
+  const { conversation } = interview.state;
+  if (event.kind === 'converse' && interview.canTalk) {
+    const start = { subject: { id: '', start: 0 }, usage: { requests: 0, tokens: 0 } };
+    return interview.with({ conversation: { model: event.model, level: event.level, said: [], ...start } });
+  }
+  if (event.kind === 'sent' && conversation) {
+    const { requests, tokens } = conversation.usage;
+    return changed(interview, { usage: { requests: requests + 1, tokens: tokens + event.tokens } });
+  }
+  if (!conversation || !interview.isSpoken) return undefined;
+  const { awaited, proposal } = conversation;
+  switch (event.kind) {
+    case 'say':
+      return interview.isListening ? afterSaying(changed(interview, { model: event.model }), event) : undefined;
+    case 'askAgain':
+      return changed(interview, {
+        model: event.model ?? conversation.model,
+        awaited: { ...(awaited ?? { kind: 'reply' }) },
+      });
+    case 'interject':
+      return changed(interview, withLine(conversation, event.from, event.text));
+    case 'replied':
+      return awaited && afterReply(changed(interview, { awaited: undefined }), awaited, event.text);
+    case 'confirm':
+      return proposal && afterConfirming(interview, event.isAccepted ? proposal : undefined);
+    case 'write':
+      return changed(interview, { isLeft: true, awaited: undefined, proposal: undefined });
+    default:
+      return undefined;
+  }
+}
+
+/**
+ * Adds the candidate's last words on a stage or a change, which get no reply.
+ * @returns the interview, and all that they said about it
+ */
+export function withLastWords(interview: Interview, words: string): [Interview, string] {
+  if (!interview.isSpoken) return [interview, words];
+  const before = interview.state.conversation!;
+  const after = words.trim() === '' ? before : withLine(before, 'candidate', words.trim());
+  return [changed(interview, after), answerOf(latestIn(after))];
+}
+
+/** Lets the conversation follow any event, and asks the model for what it has to do next. It adds to `effects`. */
+export function followed(before: Interview, event: InterviewEvent, after: Interview, effects: Effect[]): Interview {
+  if (!after.isSpoken) return after;
+  const next = turnedToSubject(after) ?? afterMove(before, event, after);
+  const { awaited } = next.state.conversation!;
+  if (!awaited || awaited === before.state.conversation?.awaited) return next;
+  const [request] = requestsFor(next, awaited);
+  if (!request) return changed(next, { awaited: undefined });
+  // Opening a stored interview sends nothing.
+  if (event.kind === 'askAgain' || (event.kind !== 'open' && canAfford(next, awaited.kind)))
+    // First, so that the request is under way when the page gets its state.
+    effects.unshift({ kind: 'ask' });
+  return next;
+}
+
+function changed(interview: Interview, changes: Partial<Conversation>): Interview {
+  return interview.with({ conversation: { ...interview.state.conversation!, ...changes } });
+}
+
+/** Undefined if the subject is still the same. */
+function turnedToSubject(interview: Interview): Interview | undefined {
+  const conversation = interview.state.conversation!;
+  const { id, opening, awaited } = subjectOf(interview);
+  if (id === conversation.subject.id) return undefined;
+  const { said } = opening === '' ? conversation : withLine(conversation, 'interviewer', opening);
+  return changed(interview, { said, subject: { id, start: conversation.said.length }, awaited, proposal: undefined });
+}
+
+function afterMove(before: Interview, event: InterviewEvent, after: Interview): Interview {
+  if (event.kind === 'ran')
+    return event.result && before.phase.kind === 'challenges' ? told(after, event.result) : after;
+  if (event.kind !== 'move' || event.move.kind === 'draw') return after;
+  // The candidate has gone on by hand, so what the model was about to send would come too late.
+  return changed(after, { awaited: event.move.kind === 'say' ? { kind: 'reading' } : undefined, proposal: undefined });
+}
+
+/** The interviewer learns each result, and asks about a counterexample. */
+function told(interview: Interview, { outcome, fact, report }: TrialResult): Interview {
+  const steps = (report?.failure?.story.rows ?? []).map(
+    ({ who, label, result }) => `${who}: ${label}${result && ` → ${result}`}`,
+  );
+  const text = [`${OUTCOMES[outcome]} ${fact}`, ...steps].join('\n');
+  const awaited = outcome === 'broke' ? ({ kind: 'reply' } as const) : undefined;
+  return changed(interview, { ...withLine(interview.state.conversation!, 'run', text), awaited });
+}
+
+function afterSaying(interview: Interview, said: { text: string; design: string }): Interview | undefined {
+  const { phase, state, stages } = interview;
+  const text = said.text.trim();
+  const isRedrawn = phase.kind !== 'challenges' && !isBlank(said.design) && said.design !== drawingOf(interview);
+  if (text === '' && !isRedrawn) return undefined;
+  const isFilling = state.open?.kind === 'trial' && !hasHeld(state.open) && formOf(interview) !== undefined;
+  const conversation = withLine(state.conversation!, 'candidate', text, isRedrawn ? said.design : '');
+  const heard = changed(interview, { ...conversation, awaited: { kind: isFilling ? 'translation' : 'reply' } });
+  if (phase.kind !== 'stage') return heard;
+  // A model may forget its marks, and the review must not say that these were never asked.
+  const facts = questionsIn(text)
+    .filter((question) => question.endsWith('?'))
+    .flatMap((question) => factsFor(question, stages!.question.interview?.facts ?? []));
+  const noted = heard.with({ stages: stages!.afterGiving(facts.map(({ id }) => id)) });
+  if (facts.length === 0 || canAfford(noted, 'reply')) return noted;
+  const answers = [...new Set(facts)].map(({ answer }) => answer).join(' ');
+  return changed(noted, { ...withLine(conversation, 'interviewer', answers), awaited: undefined });
+}
+
+function afterReply(interview: Interview, awaited: Awaited, reply: string): Interview {
+  const { state, stages, said } = interview;
+  switch (awaited.kind) {
+    case 'reply': {
+      const { text, marks } = withoutMarks(reply);
+      const words = text.trim();
+      const spoken = words === '' ? interview : changed(interview, withLine(state.conversation!, 'interviewer', words));
+      return spoken.with({ stages: stages?.afterGiving(marks) });
+    }
+    case 'reading':
+      return interview.with(addReading(agendaOf(interview), state, reply, answerOf(said)));
+    case 'estimates': {
+      const found = estimatesFound([spokenAnswer(interview)], claimsIn([reply]).estimates);
+      return interview.with({ stages: stages?.withEstimates(found) });
+    }
+    case 'translation':
+      return afterTranslation(interview, reply, awaited.refused === undefined);
+  }
+}
+
+/** A reply with problems is sent back once. After that, the candidate gets what is usable, and the form takes over. */
+function afterTranslation(interview: Interview, reply: string, isFirst: boolean): Interview {
+  const conversation = interview.state.conversation!;
+  const form = formOf(interview);
+  if (!form) return interview;
+  const { proposal, question, problems } = readTranslation(form, reply, new Words(turnsOf(conversation.said)));
+  if (problems.length > 0 && isFirst)
+    return changed(interview, { awaited: { kind: 'translation', refused: { reply, problems: [...problems] } } });
+  const unless = problems.length > 0 ? "I couldn't write all of that down, so please finish it by hand." : '';
+  const words = question || unless || (proposal ? '' : 'Tell me how you would do it, or fill it in by hand.');
+  const { said } = words === '' ? conversation : withLine(conversation, 'interviewer', words);
+  return changed(interview, { said, proposal: proposal ?? conversation.proposal });
+}
+
+/** @param proposal undefined if the candidate has discarded it */
+function afterConfirming(interview: Interview, proposal: Proposal | undefined): Interview {
+  const { code, moves = [] } = proposal ?? {};
+  const agenda = agendaOf(interview);
+  const design =
+    code === undefined ? interview.state.design : withFlowEdit(interview.state.design, { action: 'flow', code });
+  const drawn = makeMove(agenda, interview.state, { kind: 'draw' }, design);
+  const round = moves.reduce((before, move) => makeMove(agenda, before, move, design), drawn);
+  return changed(interview.with(round), { proposal: undefined, awaited: undefined });
+}

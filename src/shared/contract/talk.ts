@@ -1,0 +1,41 @@
+/** An interview with a language model, as its panel shows it. */
+import * as v from 'valibot';
+import { ReaderState, Said } from './questions.ts';
+
+const text = v.string();
+
+/** What a language model has made of the candidate's words. Nothing is filled in until they confirm it. */
+export const Heard = v.object({
+  /** Each with the words that it came from. Headings, and what the candidate has entered by hand, have none. */
+  lines: v.array(v.object({ text, quote: text })),
+  /** What the model wrote without words that the candidate has said. */
+  leftOut: v.array(text),
+  /** Whether the lines are statements. */
+  isCode: v.boolean(),
+});
+export type Heard = v.InferOutput<typeof Heard>;
+
+/** What an interview has sent to language models. `tokens` counts the input. */
+export const Usage = v.object({ requests: v.number(), tokens: v.number() });
+export type Usage = v.InferOutput<typeof Usage>;
+
+/** What a mock stays within, unless the candidate asks for more. */
+export const BUDGET: Usage = { requests: 24, tokens: 80_000 };
+
+export const ConversationState = v.object({
+  said: v.array(Said),
+  /** What the candidate has said about the current stage, change or challenge. */
+  answer: text,
+  /** What the model still has to do: reply, or fill in a form. */
+  awaited: v.nullable(v.picklist(['reply', 'form'])),
+  isAnswering: v.boolean(),
+  /** Whether it wasn't asked, because the rest of the interview needs what is left of the budget. */
+  isSaving: v.boolean(),
+  /** Why the interviewer says nothing more; null if nothing went wrong. */
+  problem: v.nullable(text),
+  heard: v.exactOptional(Heard),
+  models: ReaderState.entries.models,
+  /** The id of the one that leads the interview. */
+  model: text,
+});
+export type ConversationState = v.InferOutput<typeof ConversationState>;

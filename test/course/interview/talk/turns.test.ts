@@ -1,0 +1,217 @@
+import assert from 'node:assert/strict';
+import { openTrial } from '../../../../src/course/interview/challenges/round.ts';
+import { agendaOf } from '../../../../src/course/interview/challenges/scenario.ts';
+import { writtenIn } from '../../../../src/course/interview/situation.ts';
+import { localPool } from '../../../harness/local-pool.ts';
+import { contextFor } from '../box-office.ts';
+import { talked } from './talked.ts';
+
+const SCENARIO = `questions:
+  - id: seats
+    kind: design
+    difficulty: advanced
+    prompt: Design a box office.
+    rubric: [Sells each seat once]
+    solution: Use a conditional update.
+    estimates: [{ id: rate, ask: Bookings, unit: /s, times: [40] }]
+    conditions:
+      load: 40
+      requests: [{ name: book, share: 1, does: writes }]
+      goals: [no accepted order lost]
+      flow:
+        ask: Two fans want the last seat.
+        faults: [race]
+        given: |
+          table seat (id primary key, holder)
+          insert into seat values (1, null)
+          book x2:
+          finally: succeeded(book) <= 1 else "Both get the seat."
+`;
+const FACTS = [
+  {
+    id: 'seats',
+    question: 'How many seats are there?',
+    answer: 'There are 900.',
+    about: [],
+    words: [],
+    essential: true,
+  },
+  { id: 'refunds', question: 'Can buyers cancel?', answer: 'Never.', about: [], words: [], essential: true },
+];
+
+async function scenario() {
+  const context = await contextFor(SCENARIO, 'seats');
+  const [first] = context.set.questions;
+  first.question = { ...first.question, interview: { opening: 'We sell seats.', facts: FACTS, rubric: [] } };
+  return context;
+}
+
+const WORDS = 'I read the seat, refuse if it is taken, and then write the holder.';
+const RACY = [
+  { code: 'book:' },
+  { code: '  select holder from seat where id = 1', quote: 'I read the seat' },
+  { code: '  if holder is not null return 409', quote: 'refuse if it is taken' },
+  { code: '  update seat set holder = :user where id = 1', quote: 'then write the holder' },
+];
+const GUARDED = '  update seat set holder = :user where id = 1 and holder is null';
+const asks = ({ effects }) => effects.filter(({ kind }) => kind === 'ask').length;
+
+describe('an interview with a language model', () => {
+  let mock;
+  beforeEach(async () => void (mock = await talked(undefined, scenario())));
+
+  async function run() {
+    mock.move({ kind: 'run' });
+    const { trial, state } = openTrial(agendaOf(mock.interview()), mock.interview().state);
+    const result = await trial.play({ ...state, ...state.running }, localPool());
+    mock.send({ kind: 'ran', result });
+    return result.outcome;
+  }
+
+  it('opens each stage without a request, and keeps what was said as its work', () => {
+    mock.say('One country?');
+    mock.reply('Yes.');
+    mock.end('Then one region.');
+    assert.deepEqual([asks(mock), mock.view().stages.notes[0].text], [1, 'One country?\n\nThen one region.']);
+    assert.match(mock.lines().at(-1), /^interviewer: Design a box office\.[^]*- Bookings \(\/s\)$/u);
+  });
+
+  it("knows which facts were asked for, by the model's marks or by the words", () => {
+    mock.say('And if plans change?');
+    mock.reply('No refunds. [[refunds]] [[invented]]');
+    assert.deepEqual([mock.lines().at(-1), mock.interview().stages.unasked], ['interviewer: No refunds.', [FACTS[0]]]);
+    mock.say('How many seats are there?');
+    assert.deepEqual(mock.interview().stages.unasked, []);
+  });
+
+  it('checks the estimates of a drill once the model has found them', async () => {
+    mock = await talked({ mode: 'drill', stage: 'estimates' });
+    mock.end('That is 40 a second.');
+    assert.ok(mock.view().unread);
+    mock.reply({ estimates: [{ id: 'rate', number: '40', quote: 'is 40 a second' }] });
+    const { unread, stages } = mock.view();
+    assert.deepEqual(
+      [unread, stages.feedback.observations],
+      [undefined, [{ text: 'Bookings: 40 /s', outcome: 'met' }]],
+    );
+  });
+
+  describe('at a race', () => {
+    beforeEach(() => {
+      mock.say('How many seats are there?');
+      mock.reply('Have you thought of a lock?');
+      mock.toRace(WORDS);
+    });
+
+    it("shows the model what the candidate said, but no solution, invariant or earlier interviewer's hint", () => {
+      const [prompt] = mock.request();
+      assert.ok(prompt.includes(`> ${WORDS}`) && prompt.includes('table seat'));
+      assert.doesNotMatch(prompt, /conditional update|Sells each seat|finally|Both get|thought of a lock/u);
+    });
+
+    it('fills in nothing until the candidate confirms it, and nothing that they discard', () => {
+      mock.reply({ lines: RACY });
+      assert.deepEqual(mock.view().conversation.heard.lines[1], { text: RACY[1].code, quote: 'I read the seat' });
+      assert.doesNotMatch(mock.view().challenge.design, /select/u);
+      mock.send({ kind: 'confirm', isAccepted: false });
+      assert.deepEqual(
+        [mock.view().conversation.heard, /select/u.test(mock.view().challenge.design)],
+        [undefined, false],
+      );
+    });
+
+    it('keeps the bug, asks about the counterexample, takes a fix in words, and tells the reviewer what broke', async () => {
+      mock.reply({ lines: RACY });
+      mock.send({ kind: 'confirm', isAccepted: true });
+      assert.equal(await run(), 'broke');
+      assert.match(mock.request().at(-2), /It broke\..*Both get the seat[^]*\| Ben: select holder/u);
+      mock.reply('Why do both get it?');
+      mock.say('I only update a free seat, and refuse if no row changed.');
+      const fix = [
+        { code: GUARDED, quote: 'only update a free seat' },
+        { code: '  if rows = 0 return 409', quote: 'refuse if no row changed' },
+      ];
+      mock.reply({ lines: [RACY[0], { code: RACY[1].code }, ...fix] });
+      mock.send({ kind: 'confirm', isAccepted: true });
+      assert.equal(await run(), 'held');
+      mock.move({ kind: 'next' });
+      assert.match(
+        writtenIn(mock.interview())[0].happened,
+        /fixed when asked\..*went wrong first: .*Both get the seat/u,
+      );
+    });
+
+    it('sends a reply back once if a line has no true quote, and then leaves that line out', () => {
+      const lines = [...RACY, { code: '  if rows = 0 return 409', quote: 'I check the row count' }];
+      mock.reply({ lines });
+      assert.match(mock.request().at(-1), /The quote for "if rows = 0 return 409" isn't in the candidate's lines/u);
+      mock.reply({ lines });
+      const { awaited, heard } = mock.view().conversation;
+      assert.deepEqual([awaited, heard.lines.length, heard.leftOut], [null, 4, ['if rows = 0 return 409']]);
+    });
+
+    it("doesn't take a safeguard in a heading without a quote", () => {
+      mock.reply({ lines: RACY.with(0, { code: 'book, single writer:' }) });
+      assert.match(mock.request().at(-1), /The quote for "book, single writer:"/u);
+    });
+
+    it("gives the model the parser's message once, and then the form takes over", () => {
+      const lines = RACY.with(3, { ...RACY[3], code: '  update chair set holder = :user' });
+      mock.reply({ lines });
+      assert.match(mock.request().at(-1), /- "update chair set holder = :user": .*chair/u);
+      mock.reply('Sorry.');
+      assert.deepEqual(
+        [mock.view().conversation.awaited, mock.lines().at(-1)],
+        [null, "interviewer: I couldn't write all of that down, so please finish it by hand."],
+      );
+    });
+
+    it('turns a gap into a question, and translates again with its answer', () => {
+      mock.reply({ lines: [], question: 'Where is the seat stored?' });
+      assert.deepEqual(
+        [mock.view().conversation.heard, mock.lines().at(-1)],
+        [undefined, 'interviewer: Where is the seat stored?'],
+      );
+      mock.say('In PostgreSQL.');
+      assert.match(mock.request()[0], /\| Interviewer: Where is the seat stored\?\n\n> In PostgreSQL\./u);
+    });
+
+    it('ignores a reply that comes after the candidate has gone on by hand', () => {
+      mock.move({ kind: 'hint' });
+      mock.reply({ lines: RACY });
+      assert.equal(mock.view().conversation.heard, undefined);
+    });
+  });
+
+  describe('with a candidate who never stops talking', () => {
+    /** @returns how many replies they get */
+    function chat(tokens: number): number {
+      for (let count = 0; ; count++) {
+        const before = asks(mock);
+        mock.say('Let me add something.');
+        if (asks(mock) === before) return count;
+        mock.send({ kind: 'sent', tokens });
+        mock.reply('Go on.');
+      }
+    }
+
+    it('saves requests for each later stage, and for the challenges', () => {
+      const replies = ['requirements', 'estimates', 'api', 'data-model', 'design'].map(
+        () => [chat(100), mock.end()][0],
+      );
+      assert.deepEqual(replies, [8, 1, 1, 1, 1]);
+      assert.equal(asks(mock), 13, "The first challenge wasn't filled in.");
+    });
+
+    it('saves tokens, too', () => assert.equal(chat(10_000), 3));
+
+    it('still answers from the fact sheet, and asks the model if the candidate wants that', () => {
+      const replies = chat(100);
+      assert.equal(mock.view().conversation.isSaving, true);
+      mock.say('How many seats are there?');
+      assert.deepEqual([mock.lines().at(-1), asks(mock)], ['interviewer: There are 900.', replies]);
+      mock.send({ kind: 'askAgain' });
+      assert.equal(asks(mock), replies + 1);
+    });
+  });
+});

@@ -1,0 +1,36 @@
+/** What was said in an interview, and what its runs showed. */
+import type { Said } from '../../../src/shared/contract/questions.ts';
+import { Markdown } from '../../kit/markdown.tsx';
+import type { AnsweringPanel } from '../../questions/answering.ts';
+import { Sketch } from '../../questions/sketch.tsx';
+
+interface TranscriptProps {
+  readonly said: readonly Said[];
+  /** Draws the candidate's sketches. Leave it out where the board is in view. */
+  readonly sketches?: AnsweringPanel;
+}
+
+const NAMES = { interviewer: 'Interviewer', candidate: 'You', run: 'Result' } as const;
+
+export function Transcript({ said, sketches }: TranscriptProps) {
+  return (
+    <>
+      {said.map(({ from, text, sketch }, place) => {
+        const [first = '', ...rest] = from === 'run' ? text.split('\n') : [text];
+        return (
+          <div key={place} class={`said said-${from}`}>
+            <strong>{NAMES[from]}</strong>
+            {from === 'interviewer' ? <Markdown text={first} /> : <p>{first}</p>}
+            {rest.length > 0 && (
+              <details>
+                <summary>What happened</summary>
+                <pre>{rest.join('\n').trim()}</pre>
+              </details>
+            )}
+            {sketches && <Sketch source={sketch} panel={sketches} />}
+          </div>
+        );
+      })}
+    </>
+  );
+}
