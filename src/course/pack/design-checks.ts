@@ -31,7 +31,7 @@ export function challengesOf({ conditions, challenges = [] }: DesignQuestion): r
 }
 
 /** The check of the paths in an interview, which goes on to ask every challenge. */
-export function walkthroughOf(question: DesignQuestion): PathsCheck {
+export function boxesCheckOf(question: DesignQuestion): PathsCheck {
   const { conditions, challenges, interview } = question;
   const asked = conditions && !challenges ? withPartitioning(conditions, interview) : conditions;
   return withoutReplaced({ ...PATHS, conditions: asked }, challengesOf(question));

@@ -35,7 +35,7 @@ export function viewOfFlow(text: string, reading: DesignReading, asked?: Intende
   const given = givenOf(effect);
   const open = sectionsOf(linesOf(given)).operations.filter(({ body }) => body.length === 0);
   const service = boxes.serviceFor(effect.operation);
-  const place = service && open.length === 1 ? ` on ${service}` : '';
+  const place = service && open.length === 1 && !effect.placement ? ` on ${service}` : '';
   return {
     effect: usesRules ? [...tellEffect(effect)] : [],
     given: isShorthand ? '' : given.replace(/,? else ".*"$/gm, '').trim(),

@@ -23,7 +23,15 @@ const Setup = v.object({
       answer: v.exactOptional(v.object({ value: text, source: v.picklist(['drawing', 'candidate']) })),
     }),
   ),
-  paths: list(v.object({ operation: text, rate: v.number(), path: list(text), hops: links })),
+  paths: list(
+    v.object({
+      operation: text,
+      rate: v.exactOptional(v.number()),
+      path: list(text),
+      hops: links,
+      undrawn: v.exactOptional(v.object({ from: text, to: text })),
+    }),
+  ),
   givens: list(text),
   mechanisms: list(
     v.object({ id: v.picklist(MECHANISM_IDS), label: text, where: text, boxes: options, unit: v.exactOptional(text) }),
@@ -44,13 +52,13 @@ export const TrialResult = v.object({
 });
 export type TrialResult = v.InferOutput<typeof TrialResult>;
 
-/** A challenge that code decides: the candidate predicts, runs, fixes, and names the cost. */
+/** A challenge that code decides: the candidate predicts, runs, fixes, and names the cost. Or the walk-through before them. */
 const TrialView = v.object({
-  kind: v.picklist(['load', 'incident', 'race', 'boxes']),
+  kind: v.picklist(['load', 'incident', 'race', 'boxes', 'walk']),
   setup: Setup,
   mechanisms: list(AppliedMechanism),
-  /** The operations whose paths the candidate has corrected. */
-  corrected: list(text),
+  /** By operation: the path that the drawing has come to suggest instead of the confirmed one. */
+  suggested: v.record(text, v.array(text)),
   /** The names of the boxes, by id. */
   names: v.record(text, text),
   /** How many runs have counted. */
@@ -77,7 +85,7 @@ export const ChallengeView = v.object({
   /** Differs for each challenge, and for each question of a deep dive. */
   id: text,
   title: text,
-  /** From 1. */
+  /** From 1. The walk-through has 0. */
   position: v.number(),
   total: v.number(),
   design: text,

@@ -36,7 +36,10 @@ export const AppliedMechanism = v.object({
 });
 export type AppliedMechanism = v.InferOutput<typeof AppliedMechanism>;
 
-/** What a candidate adds to their drawing. Entries about boxes that are no longer drawn are ignored. */
+/**
+ * What a candidate says about their drawing. An interview keeps one, which every challenge starts from and adds to.
+ * Entries about other questions, operations and boxes are ignored.
+ */
 export const Approach = v.object({
   /** By the id of a question: the id of an option, or a number as typed. */
   answers: v.record(v.string(), v.string()),
@@ -67,10 +70,12 @@ export interface ChallengeQuestion {
 
 export interface ChallengePath {
   readonly operation: string;
-  /** Requests a second. */
-  readonly rate: number;
+  /** Requests a second. Missing in the walk-through, and while a choice is open. */
+  readonly rate?: number;
   readonly path: readonly string[];
   readonly hops: readonly Link[];
+  /** The first of its hops that has no arrow. */
+  readonly undrawn?: { readonly from: string; readonly to: string };
 }
 
 export interface MechanismOffer {

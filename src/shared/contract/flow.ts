@@ -68,10 +68,19 @@ export interface IntendedEffect {
   readonly plain?: { readonly operations: Readonly<Record<string, string>>; readonly must: readonly string[] };
   /** The name of the request. */
   readonly operation?: string;
+  /** What the candidate has said in a walk-through. The flow's own "tables in" and "on" come first. */
+  readonly placement?: Placement;
   readonly faults: readonly FlowFault[];
   readonly requests: 1 | 2;
   /** Whether it's enough if a reconciler, an expiry or a refund puts things right later. */
   readonly eventually: boolean;
+}
+
+/** Where a flow runs, in the ids of a drawing's boxes. */
+export interface Placement {
+  readonly tables: string;
+  /** By operation. */
+  readonly services: Readonly<Record<string, string>>;
 }
 
 export const ACTIONS = [

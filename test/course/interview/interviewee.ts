@@ -30,13 +30,15 @@ export function moveOf(
   return { step, design, move: moveInTrial(task, habits) };
 }
 
-function moveInTrial({ setup, result }: TrialView, { says = {}, skips }: Habits): ChallengeMove {
+function moveInTrial({ kind, setup, result, suggested }: TrialView, { says = {}, skips }: Habits): ChallengeMove {
   if (skips || result?.isOutdated === false) return { kind: 'next' };
+  const doubted = setup.paths.find(({ operation }) => operation in suggested)?.operation;
+  if (doubted !== undefined) return { kind: 'route', operation: doubted, path: suggested[doubted]! };
   for (const { id, options, answer } of setup.questions) {
     const value = options.find((each) => each.id === says[id])?.id ?? answer?.value ?? options[0]?.id ?? '100';
     if (value !== answer?.value) return { kind: 'answer', question: id, value };
   }
-  return setup.obstacle === undefined ? { kind: 'run', predicted: 'held' } : { kind: 'next' };
+  return setup.obstacle === undefined && kind !== 'walk' ? { kind: 'run', predicted: 'held' } : { kind: 'next' };
 }
 
 /** Goes through all challenges in a panel, and waits for their runs. */
@@ -49,7 +51,7 @@ export async function faceChallenges(panel: PanelContent<InterviewContract>, hab
 
 /** What the page shows of a challenge. */
 export function* toldChallenge({ title, position, total, task }: ChallengeView): Iterable<string> {
-  yield `Challenge ${position} of ${total}: ${title}`;
+  yield task.kind === 'walk' ? title : `Challenge ${position} of ${total}: ${title}`;
   if (task.kind === 'dive') return yield* task.lines.map(({ by, text }) => `  ${by}: ${text}`);
   const { situation, questions, paths, obstacle } = task.setup;
   yield `  ${situation}`;

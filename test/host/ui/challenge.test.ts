@@ -23,14 +23,15 @@ describe("a challenge on a candidate's drawing, in the window", () => {
     await interview.getByRole('textbox', { name: 'Your design as a Mermaid flowchart' }).fill(DESIGN);
     await button('Hand in the design').click();
 
-    await button('Change path').last().click();
+    await button('Change path').nth(1).click();
     await interview.getByRole('application', { name: 'Whiteboard' }).focus();
     for (const key of ['ArrowRight', 'Enter', 'ArrowRight', 'Enter', 'ArrowRight', 'Enter', 'ArrowRight', 'Enter'])
       await workbench.page.keyboard.press(key);
     await button('Done').press('Enter');
-    await interview.getByText('Users → CDN → API → DynamoDB').waitFor();
+    await interview.getByText('Users → CDN → API → DynamoDB').first().waitFor();
 
     await interview.getByRole('combobox', { name: 'Which box decides' }).selectOption({ label: 'None of my boxes' });
+    await interview.getByRole('button', { name: 'Yes, go on', disabled: false }).click();
     await interview.getByRole('button', { name: 'It breaks', disabled: false }).click();
     assert.match(await interview.locator('.challenge-broke').innerText(), /You had no box for this/);
   });

@@ -41,7 +41,9 @@ export async function handInDesign(frame: Frame): Promise<void> {
   await press(frame, 'Mermaid text');
   await frame.getByRole('textbox', { name: 'Your design as a Mermaid flowchart' }).fill(DESIGN);
   await press(frame, 'Hand in the design');
-  await frame.getByRole('combobox', { name: 'Which box decides' }).selectOption('db');
+  for (const name of ['Which box decides', 'Which box has'])
+    await frame.getByRole('combobox', { name }).selectOption('db');
+  await press(frame, 'Yes, go on');
 }
 
 /** Ends at the review. @param look called at the moments that are worth a picture */
@@ -70,7 +72,6 @@ export async function playFlashSale(workbench: Workbench, look?: (moment: string
   await statements.fill(flowWith("update reservation set state = 'paying' where id = 'r1' and state = 'held'"));
   await run('Run it again', 'held', 'safe-flow');
 
-  await frame.getByRole('combobox', { name: 'Which box has' }).selectOption('db');
   await run('It holds', 'held', 'failover');
 
   await press(frame, 'I said it aloud');

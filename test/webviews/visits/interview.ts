@@ -68,7 +68,7 @@ const setup = {
   givens: ['A row takes 5.'],
   mechanisms: [{ id: 'split', label: 'Split the key', where: 'In', boxes, unit: 'keys' }],
 };
-const untried = { mechanisms: [], corrected: [], runs: 0, isRunning: false, canHint: true };
+const untried = { mechanisms: [], suggested: {}, runs: 0, isRunning: false, canHint: true };
 const load = (changes = {}) =>
   challenge('hot', { kind: 'load', setup, names: { F: 'Fans', B: 'Books' }, ...untried, ...changes });
 const broke = { outcome: 'broke', predicted: 'held', fact: 'Half fail.', notes: [], costs: [], isOutdated: false };

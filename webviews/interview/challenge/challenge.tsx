@@ -28,7 +28,7 @@ export function Challenge({ initialDesign, ...props }: ChallengeProps & { readon
             {title}
           </h2>
           <p class="muted small">
-            {KINDS[task.kind]} · challenge {position} of {total}
+            {task.kind === 'walk' ? 'Before the challenges' : `${KINDS[task.kind]} · challenge ${position} of ${total}`}
           </p>
         </div>
         {task.kind !== 'dive' && <p>{task.setup.situation}</p>}

@@ -3,7 +3,6 @@ import { useSignal, type Signal } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { TrialView } from '../../../src/shared/contract/challenge-step.ts';
 import type { AppliedMechanism, MechanismOffer } from '../../../src/shared/contract/challenge.ts';
-import { capitalized } from '../../../src/shared/util/text.ts';
 import { CloseIcon } from '../../kit/icons.tsx';
 import type { ChallengeProps } from './props.ts';
 
@@ -44,7 +43,9 @@ export function Mechanisms({ trial, move, isOther }: MechanismsProps) {
   return (
     <div ref={group} class="mechanisms" role="group" aria-label="Mechanisms">
       {applied.value.map((each, place) => {
-        const offer = offers.find(({ id }) => id === each.mechanism) ?? withoutPlace(each);
+        const offer = offers.find(({ id, boxes }) => id === each.mechanism && boxes.some((box) => box.id === each.box));
+        // It stays in the design, for a challenge that has its box.
+        if (!offer) return null;
         const change = (changed: AppliedMechanism): void => apply(applied.value.with(place, changed));
         return <Mechanism key={place} offer={offer} applied={each} change={change} remove={() => remove(place)} />;
       })}
@@ -67,11 +68,6 @@ export function Mechanisms({ trial, move, isOther }: MechanismsProps) {
   );
 }
 
-/** For a mechanism whose box is on no path anymore. It stays in the list, so that it can be removed. */
-function withoutPlace({ mechanism }: AppliedMechanism): MechanismOffer {
-  return { id: mechanism, label: capitalized(mechanism), where: 'At', boxes: [] };
-}
-
 interface MechanismProps {
   readonly offer: MechanismOffer;
   readonly applied: AppliedMechanism;
@@ -90,7 +86,6 @@ function Mechanism({ offer: { label, where, boxes, unit }, applied, change, remo
             value={applied.box}
             onChange={({ currentTarget }) => change({ ...applied, box: currentTarget.value })}
           >
-            {!boxes.some(({ id }) => id === applied.box) && <option value={applied.box}>Choose…</option>}
             {boxes.map((box) => (
               <option key={box.id} value={box.id}>
                 {box.label}

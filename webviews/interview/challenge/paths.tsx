@@ -8,11 +8,13 @@ import { capitalized } from '../../../src/shared/util/text.ts';
 import type { ChallengeProps } from './props.ts';
 
 /** @param onLight called when the candidate wants to see a path */
-export function usePaths({ setup: { paths } }: TrialView, move: ChallengeProps['move'], onLight: () => void) {
+export function usePaths(props: ChallengeProps & { readonly trial: TrialView }, onLight: () => void) {
+  const { panel, design, move } = props;
+  const { paths } = props.trial.setup;
   const chosen = useSignal('');
   /** The boxes that the candidate has clicked, in order. Null unless they are correcting the lit path. */
   const clicked = useSignal<readonly string[] | null>(null);
-  const lit = paths.find(({ operation }) => operation === chosen.value) ?? greatest(paths, ({ rate }) => rate);
+  const lit = paths.find(({ operation }) => operation === chosen.value) ?? greatest(paths, ({ rate = 0 }) => rate);
   const picked = lit ? clicked.value : null;
   const pick = (id: string): void => {
     const before = clicked.value ?? [];
@@ -28,7 +30,14 @@ export function usePaths({ setup: { paths } }: TrialView, move: ChallengeProps['
       onLight();
     },
     correct: (operation: string): void => void ([chosen.value, clicked.value] = [operation, []]),
-    reset: (operation: string): void => move({ kind: 'route', operation, path: [] }),
+    take: (operation: string, path: readonly string[]): void => move({ kind: 'route', operation, path: [...path] }),
+    async draw(ends: Pick<Link, 'from' | 'to'>): Promise<void> {
+      const drawn = await panel.attempt('draw', {
+        text: design.value,
+        edit: { action: 'connect', ...ends, waits: true },
+      });
+      if (drawn) design.value = drawn.text;
+    },
     finish(): void {
       if (lit && picked?.length) move({ kind: 'route', operation: lit.operation, path: [...picked] });
       clicked.value = null;
@@ -37,26 +46,22 @@ export function usePaths({ setup: { paths } }: TrialView, move: ChallengeProps['
 }
 
 export function Paths({ trial, paths }: { readonly trial: TrialView; readonly paths: ReturnType<typeof usePaths> }) {
-  const { setup, names, corrected } = trial;
+  const { setup, names, suggested } = trial;
   const nameOf = (id: string): string => names[id] ?? id;
   if (setup.paths.length === 0) return null;
   return (
     <ul class="challenge-paths" aria-label="Paths">
-      {setup.paths.map(({ operation, rate, hops }) => {
+      {setup.paths.map(({ operation, rate, path, hops, undrawn }) => {
         const isLit = operation === paths.lit?.operation;
         const picked = isLit ? paths.picked : null;
+        const suggestion = suggested[operation];
         return (
           <li key={operation}>
             <div class="challenge-row">
               <button type="button" class="link path-name" aria-pressed={isLit} onClick={() => paths.light(operation)}>
                 <strong>{capitalized(operation)}</strong>{' '}
-                <span class="muted">{formatNumber(Number(rate.toPrecision(3)))} req/s</span>
+                {rate !== undefined && <span class="muted">{formatNumber(Number(rate.toPrecision(3)))} req/s</span>}
               </button>
-              {!picked && corrected.includes(operation) && (
-                <button type="button" class="link" onClick={() => paths.reset(operation)}>
-                  Reset
-                </button>
-              )}
               <button type="button" class="link" onClick={() => (picked ? paths.finish() : paths.correct(operation))}>
                 {picked ? 'Done' : 'Change path'}
               </button>
@@ -64,8 +69,27 @@ export function Paths({ trial, paths }: { readonly trial: TrialView; readonly pa
             <p aria-live="polite">
               {picked
                 ? picked.map(nameOf).join(', ') || 'Click its boxes on the board, in order.'
-                : describeHops(hops, nameOf) || 'We see no path for it.'}
+                : describeHops(hops, nameOf) || path.map(nameOf).join(', ') || 'We see no path for it.'}
             </p>
+            {!picked && suggestion && (
+              <p class="path-offer">
+                Your drawing now suggests: {suggestion.map(nameOf).join(', ')}.{' '}
+                <button type="button" class="link" onClick={() => paths.take(operation, suggestion)}>
+                  Use this path
+                </button>{' '}
+                <button type="button" class="link" onClick={() => paths.take(operation, path)}>
+                  Keep mine
+                </button>
+              </p>
+            )}
+            {!picked && !suggestion && undrawn && (
+              <p class="path-offer">
+                No arrow leads from {nameOf(undrawn.from)} to {nameOf(undrawn.to)}.{' '}
+                <button type="button" class="link" onClick={() => void paths.draw(undrawn)}>
+                  Draw it
+                </button>
+              </p>
+            )}
           </li>
         );
       })}

@@ -1,9 +1,11 @@
-/** A load or an incident: the few things that decide it, and the board on which it plays. */
+/** A load, an incident or the walk-through: the few things that decide it, and the board on which it plays. */
 import { useSignal } from '@preact/signals';
-import { useEffect } from 'preact/hooks';
+import { useEffect, useMemo } from 'preact/hooks';
 import type { TrialView } from '../../../src/shared/contract/challenge-step.ts';
+import { NO_BOX, SOMETHING_ELSE, type ChallengeQuestion } from '../../../src/shared/contract/challenge.ts';
 import type { Playback } from '../../../src/shared/contract/live.ts';
 import { PlaybackBar, usePlayer } from '../../drawing/playback-bar.tsx';
+import { Button } from '../../kit/button.tsx';
 import { Whiteboard } from '../../questions/whiteboard.tsx';
 import { Mechanisms } from './mechanisms.tsx';
 import { Paths, usePaths } from './paths.tsx';
@@ -15,7 +17,7 @@ export function Run(props: ChallengeProps & { readonly trial: TrialView }) {
   const { panel, design, trial, move } = props;
   const { questions, givens, mechanisms } = trial.setup;
   const playback = usePlayback(props);
-  const paths = usePaths(trial, move, () => (playback.value = null));
+  const paths = usePaths(props, () => (playback.value = null));
   const player = usePlayer(paths.picked ? null : playback.value);
   const { snapshot } = player;
   const overlay = snapshot
@@ -23,6 +25,11 @@ export function Run(props: ChallengeProps & { readonly trial: TrialView }) {
     : { highlight: paths.highlight, onPick: paths.onPick };
   const isOther = useSignal(false);
   const hasHeld = trial.result?.outcome === 'held';
+  const isWalk = trial.kind === 'walk';
+  // What the walk-through has settled isn't asked again, but a fix may change it.
+  const settled = useMemo(() => (isWalk ? [] : questions.filter(isNamedBox).map(({ id }) => id)), []);
+  const isSettled = (question: ChallengeQuestion): boolean => settled.includes(question.id) && isNamedBox(question);
+  const ask = (question: ChallengeQuestion) => <Question key={question.id} question={question} move={move} />;
   return (
     <div class="challenge-body">
       <div class="challenge-side">
@@ -32,24 +39,63 @@ export function Run(props: ChallengeProps & { readonly trial: TrialView }) {
             <Cost trial={trial} />
           ) : (
             <>
-              {questions.map((question) => (
-                <Question key={question.id} question={question} move={move} />
-              ))}
+              {questions.filter((question) => !isSettled(question)).map(ask)}
               {givens.length > 0 && (
                 <p class="challenge-givens">
                   <strong>Given:</strong> {givens.join(' ')}
                 </p>
               )}
               <Paths trial={trial} paths={paths} />
+              {questions.some(isSettled) && (
+                <details class="challenge-settled">
+                  <summary>Change which box does what</summary>
+                  {questions.filter(isSettled).map(ask)}
+                </details>
+              )}
               {mechanisms.length > 0 && <Mechanisms trial={trial} move={move} isOther={isOther} />}
             </>
           )}
         </div>
-        <Verdict {...props} isOther={isOther.value} isBusy={paths.picked !== null} />
+        {isWalk ? (
+          <Confirmation {...props} isBusy={paths.picked !== null} />
+        ) : (
+          <Verdict {...props} isOther={isOther.value} isBusy={paths.picked !== null} />
+        )}
       </div>
       <div class="challenge-board">
         <Whiteboard panel={panel} design={design} {...overlay} />
         {snapshot && <PlaybackBar player={player} onClose={() => (playback.value = null)} />}
+      </div>
+    </div>
+  );
+}
+
+function isNamedBox({ kind, answer }: ChallengeQuestion): boolean {
+  return kind === 'box' && answer?.source === 'candidate' && ![NO_BOX, SOMETHING_ELSE].includes(answer.value);
+}
+
+/** Ends the walk-through. */
+function Confirmation({
+  trial,
+  move,
+  isBusy,
+}: ChallengeProps & { readonly trial: TrialView; readonly isBusy: boolean }) {
+  const obstacle = isBusy ? 'Finish the path, and press Done.' : trial.setup.obstacle;
+  const confirm = (event: MouseEvent): void => void (event.detail > 1 || move({ kind: 'next' }));
+  return (
+    <div class="challenge-ask">
+      <p role="status">{obstacle ?? 'Is that how your design works?'}</p>
+      <div class="challenge-row">
+        <Button disabled={obstacle !== undefined} onClick={confirm}>
+          Yes, go on
+        </Button>
+        {obstacle !== undefined && (
+          <span class="challenge-exits">
+            <button type="button" class="link" onClick={confirm}>
+              Settle it later
+            </button>
+          </span>
+        )}
       </div>
     </div>
   );

@@ -5,10 +5,13 @@ import { roundsOf } from '../deep-dives/history.ts';
 import type { Mistakes } from '../mistakes.ts';
 import { challengeOfDive, type ChallengeRecord, type DiveChallenge } from './record.ts';
 import type { Trial } from './trials.ts';
+import type { Proposer } from './walk.ts';
 
 export type Planned = Trial | DiveChallenge;
 
 export interface Agenda {
+  /** What the candidate walks through before the first challenge. Without it, each asks for itself. */
+  readonly walkthrough?: Proposer | undefined;
   /** In the order in which they are asked. */
   readonly challenges: readonly Planned[];
   /** All of the scenario's deep dives. Those that no challenge names fill the time that is left. */

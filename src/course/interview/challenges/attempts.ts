@@ -5,6 +5,7 @@ import { Approach, AS_DRAWN, type Standing } from '../../../shared/contract/chal
 import { UserError } from '../../../shared/util/user-error.ts';
 import { headingOf, type ChallengeRecord, type Heading } from './record.ts';
 import type { Trial } from './trials.ts';
+import { withMove } from './walk.ts';
 
 const Submission = v.object({ text: v.string(), approach: Approach, predicted: v.optional(Prediction) });
 const Attempt = v.object({ ...Submission.entries, result: TrialResult });
@@ -46,17 +47,6 @@ export function moveInTrial(trial: Trial, state: TrialState, move: ChallengeMove
   if (hasHeld(state)) return state;
   const { approach, variant } = state;
   switch (move.kind) {
-    case 'answer':
-      return { ...state, approach: { ...approach, answers: { ...approach.answers, [move.question]: move.value } } };
-    case 'route': {
-      const paths = Object.entries({ ...approach.paths, [move.operation]: move.path });
-      return withPaths(
-        state,
-        paths.filter(([, path]) => path.length > 0),
-      );
-    }
-    case 'apply':
-      return { ...state, approach: { ...approach, mechanisms: move.mechanisms } };
     case 'hint':
       return { ...state, isHinted: true };
     case 'cancel':
@@ -70,7 +60,7 @@ export function moveInTrial(trial: Trial, state: TrialState, move: ChallengeMove
       return { ...state, running: { text, approach, predicted: move.predicted } };
     }
     default:
-      throw new UserError("That doesn't answer the current question.");
+      return { ...state, approach: withMove(approach, move) };
   }
 }
 
@@ -78,21 +68,6 @@ export function moveInTrial(trial: Trial, state: TrialState, move: ChallengeMove
 export function hasChanged({ attempts, approach }: TrialState, text: string): boolean {
   const last = attempts.at(-1);
   return last?.text !== text || JSON.stringify(last.approach) !== JSON.stringify(approach);
-}
-
-/** Drops each corrected path for whose operation the drawing itself now shows another one. */
-export function dropOutdatedPaths(trial: Trial, state: TrialState, before: string, after: string): TrialState {
-  const corrected = Object.entries(state.approach.paths);
-  if (corrected.length === 0 || before === after) return state;
-  const proposedIn = (text: string): Map<string, string> => {
-    const { paths } = trial.setUp({ text, variant: state.variant, approach: { ...state.approach, paths: {} } });
-    return new Map(paths.map(({ operation, path }) => [operation, path.join()]));
-  };
-  const [was, is] = [proposedIn(before), proposedIn(after)];
-  return withPaths(
-    state,
-    corrected.filter(([operation]) => was.get(operation) === is.get(operation)),
-  );
 }
 
 /**
@@ -137,8 +112,4 @@ function standingOf({ attempts, isHinted }: TrialState, { outcome }: TrialResult
 
 function isBroken({ result }: Attempt): boolean {
   return result.outcome === 'broke';
-}
-
-function withPaths(state: TrialState, paths: readonly [string, string[]][]): TrialState {
-  return { ...state, approach: { ...state.approach, paths: Object.fromEntries(paths) } };
 }

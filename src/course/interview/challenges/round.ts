@@ -1,6 +1,7 @@
 /** The challenges of an interview, one after another on the same drawing. */
 import * as v from 'valibot';
 import type { ChallengeMove } from '../../../shared/contract/challenge-step.ts';
+import { Approach, AS_DRAWN } from '../../../shared/contract/challenge.ts';
 import { DiveMove } from '../../../shared/contract/dives.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import { variantOf, type Dive } from '../../pack/deep-dives/dive.ts';
@@ -10,18 +11,29 @@ import { outcomeOf } from '../deep-dives/outcome.ts';
 import { answerAloud, withReading } from '../deep-dives/spoken.ts';
 import { DiveState, stepOf } from '../deep-dives/state.ts';
 import { challengeFor, challengesAfter, divesBesides, type Agenda, type Planned } from './agenda.ts';
-import { dropOutdatedPaths, hasHeld, moveInTrial, recordOfTrial, startTrial, TrialState } from './attempts.ts';
-import { ChallengeRecord, recordOfDive } from './record.ts';
+import { hasHeld, moveInTrial, recordOfTrial, startTrial, TrialState } from './attempts.ts';
+import { BOXES, ChallengeRecord, recordOfDive } from './record.ts';
 import type { Trial } from './trials.ts';
+import { confirmed, proposedPaths, WALK, withMove, type Proposer } from './walk.ts';
 
 export const Round = v.object({
   /** The drawing with all fixes; empty until the challenges begin. */
   design: v.optional(v.string(), ''),
+  /** What the candidate has said about it. Every load, incident and race starts from this, and adds to it. */
+  approach: v.optional(Approach),
+  /** By operation: the path that we proposed when the candidate last settled theirs. */
+  proposed: v.optional(Approach.entries.paths),
   /** Those that have ended, in order. */
   challenges: v.optional(v.array(ChallengeRecord), []),
   /** What was said in the deep dives among them. */
   dives: v.optional(v.array(DiveState), []),
-  open: v.optional(v.variant('kind', [TrialState, v.object({ kind: v.literal('dive'), state: DiveState })])),
+  open: v.optional(
+    v.variant('kind', [
+      v.object({ kind: v.literal('walk') }),
+      TrialState,
+      v.object({ kind: v.literal('dive'), state: DiveState }),
+    ]),
+  ),
 });
 export type Round = v.InferOutput<typeof Round>;
 
@@ -50,12 +62,16 @@ export function openDive({ dives }: Agenda, { open }: Round): OpenDive | undefin
 
 /** The id of the current step, which tells a move from a second click that was meant for the step before. */
 export function idOfStep({ open }: Round): string {
+  if (open?.kind === 'walk') return WALK.id;
   return open?.kind === 'dive' ? `dive ${open.state.dive} ${open.state.lines.length}` : (open?.id ?? '');
 }
 
 /** Opens the next challenge, unless one is open that the pack still has. Once none is left, `open` is undefined. */
 export function advance(agenda: Agenda, round: Round): Round {
   if (openTrial(agenda, round) ?? openDive(agenda, round)) return round;
+  const hasBegun = round.challenges.length > 0 || round.proposed !== undefined || round.open?.kind === 'trial';
+  if (agenda.walkthrough && round.design !== '' && (!hasBegun || round.open?.kind === 'walk'))
+    return { ...round, open: { kind: 'walk' } };
   return begin(agenda, round, challengesAfter(agenda, round.challenges)[0]);
 }
 
@@ -66,14 +82,37 @@ export function advance(agenda: Agenda, round: Round): Round {
  */
 export function makeMove(agenda: Agenda, before: Round, move: ChallengeMove, design: string): Round {
   const round = { ...before, design };
+  if (move.kind === 'draw') return round;
+  if (round.open?.kind === 'walk' && agenda.walkthrough) return moveInWalk(agenda.walkthrough, round, move);
   const open = openTrial(agenda, round);
-  if (!open) return move.kind === 'draw' ? round : moveInDive(agenda, round, move);
-  const { trial } = open;
-  const state = dropOutdatedPaths(trial, open.state, before.design, design);
-  if (move.kind === 'draw') return { ...round, open: state };
+  if (!open) return moveInDive(agenda, round, move);
+  const { trial, state } = open;
   if (move.kind === 'next') return close(round, recordOfTrial(trial, state));
   if (move.kind === 'discuss' && !hasHeld(state)) return discuss(agenda, round, open);
-  return { ...round, open: moveInTrial(trial, state, move, design) };
+  const moved = moveInTrial(trial, state, move, design);
+  return { ...round, open: moved, ...settling(proposerFor(agenda, trial), round, moved.approach, move) };
+}
+
+/** What proposes a trial's paths. The check of the boxes has operations of its own. */
+export function proposerFor({ walkthrough }: Agenda, trial: Trial): Proposer {
+  return (trial.kind !== 'boxes' && walkthrough) || trial;
+}
+
+function moveInWalk(walkthrough: Proposer, round: Round, move: ChallengeMove): Round {
+  const { design: text, approach: before = AS_DRAWN } = round;
+  if (move.kind !== 'next') {
+    const approach = withMove(before, move);
+    return { ...round, approach, ...settling(walkthrough, round, approach, move) };
+  }
+  const approach = confirmed(before, walkthrough.setUp({ text, variant: 0, approach: before }));
+  return { ...round, approach, proposed: proposedPaths(walkthrough, text, approach), open: undefined };
+}
+
+/** Naming a path settles it until the drawing suggests another one. */
+function settling(proposer: Proposer, round: Round, approach: Approach, move: ChallengeMove): Pick<Round, 'proposed'> {
+  if (move.kind !== 'route') return {};
+  const path = proposedPaths(proposer, round.design, approach)[move.operation] ?? [];
+  return { proposed: { ...round.proposed, [move.operation]: path } };
 }
 
 /** @param earlier all that the candidate said before the deep dives */
@@ -114,7 +153,9 @@ function discuss(agenda: Agenda, round: Round, { trial, state }: OpenTrial): Rou
 }
 
 function close(round: Round, record: ChallengeRecord): Round {
-  return { ...round, challenges: [...round.challenges, record], open: undefined };
+  const { open } = round;
+  const carried = open?.kind === 'trial' && open.id !== BOXES.id && { approach: open.approach };
+  return { ...round, ...carried, challenges: [...round.challenges, record], open: undefined };
 }
 
 /** A challenge that the learner has faced before gets other numbers. */
@@ -122,7 +163,8 @@ function begin(agenda: Agenda, round: Round, next: Planned | undefined): Round {
   if (!next) return { ...round, open: undefined };
   if (next.kind === 'dive') return { ...round, open: { kind: 'dive', state: beginDive(agenda, next.dive) } };
   const last = agenda.faced.findLast(({ id }) => id === next.id);
-  return { ...round, open: startTrial(next.id, last ? (last.variant + 1) % next.variants : 0) };
+  const approach = proposerFor(agenda, next) === next ? undefined : round.approach;
+  return { ...round, open: startTrial(next.id, last ? (last.variant + 1) % next.variants : 0, approach) };
 }
 
 function beginDive({ dives, mistakes: { history = [] }, seed }: Agenda, id: string): DiveState {

@@ -1,11 +1,12 @@
 /** The agenda of an interview, from its scenario and its format. */
 import type { PosedQuestion } from '../../../shared/contract/any-question.ts';
 import { incidentsIn } from '../../../design/checks/challenges/incidents.ts';
+import { setUpWalkthrough, walkthroughOf } from '../../../design/checks/challenges/walkthrough.ts';
 import { assess } from '../../../design/checks/assess.ts';
 import { memoized } from '../../../shared/util/memoized.ts';
 import { cacheRecent } from '../../../design/drawing/reading/recent.ts';
 import { checkEstimates, type Quantity } from '../../practice/estimates.ts';
-import { challengesOf, walkthroughOf } from '../../pack/design-checks.ts';
+import { boxesCheckOf, challengesOf } from '../../pack/design-checks.ts';
 import { readGoals } from '../any-question.ts';
 import { rolesIn } from '../deep-dives/claims.ts';
 import type { Interview } from '../interview.ts';
@@ -25,6 +26,7 @@ export function agendaOf(interview: Interview): Agenda {
   const room = set.posed ? ROOM_FOR_CHOSEN : roomIn(stages?.format);
   const flaw = set.posed ? [] : challengeOfFlaw(interview);
   return {
+    walkthrough: walkthroughFor(challenges.slice(0, room.challenges)),
     challenges: challenges.toSpliced(room.challenges, 0, ...flaw),
     dives: set.dives,
     room: { ...room, challenges: room.challenges + flaw.length },
@@ -36,6 +38,17 @@ export function agendaOf(interview: Interview): Agenda {
   };
 }
 
+/** A scenario without challenges of its own begins with the check of the boxes, which is a walk-through too. */
+function walkthroughFor(planned: readonly Planned[]): Agenda['walkthrough'] {
+  const trials = planned.filter((each) => each.kind !== 'dive');
+  if (trials.some(({ kind }) => kind === 'boxes')) return undefined;
+  const walkthrough = walkthroughOf(
+    trials.flatMap(({ run }) => run ?? []),
+    trials.find(({ race }) => race)?.race,
+  );
+  return walkthrough && { setUp: ({ text, approach }) => setUpWalkthrough(walkthrough, text, approach) };
+}
+
 function plannedChallenges({ scenario: { question }, entries, set }: Interview): Planned[] {
   if (question.kind !== 'design' || !(question.challenges ?? entries[0]?.design)) return [];
   const flow = question.conditions?.flow;
@@ -44,7 +57,7 @@ function plannedChallenges({ scenario: { question }, entries, set }: Interview):
     if (challenge.kind === 'race') return flow ? trialOfRace(challenge, flow) : [];
     return trialOfRun(challenge);
   });
-  return question.challenges ? challenges : [trialOfBoxes(walkthroughOf(question)), ...challenges];
+  return question.challenges ? challenges : [trialOfBoxes(boxesCheckOf(question)), ...challenges];
 }
 
 /**
@@ -56,12 +69,12 @@ function challengeOfFlaw({ scenario: { question }, entries, state }: Interview):
   if (question.kind !== 'design' || !question.challenges || !design) return [];
   const isOpen = state.open?.kind === 'trial' && state.open.id === BOXES.id;
   const hasBegun = isOpen || state.challenges.some(({ id }) => id === BOXES.id);
-  return hasBegun || flawFinderFor(question)(design) ? [trialOfBoxes(walkthroughOf(question))] : [];
+  return hasBegun || flawFinderFor(question)(design) ? [trialOfBoxes(boxesCheckOf(question))] : [];
 }
 
 /** The agenda is made again for every event and view. */
 const flawFinderFor = memoized((question: WrittenQuestion) =>
-  cacheRecent((text) => assess({ text }, [walkthroughOf(question)]).outcome === 'flawed'),
+  cacheRecent((text) => assess({ text }, [boxesCheckOf(question)]).outcome === 'flawed'),
 );
 
 /** The incidents come from the drawing as it was handed in, so that no fix makes one disappear. */

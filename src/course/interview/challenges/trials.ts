@@ -6,6 +6,7 @@ import { counts, type DesignQuestion } from '../../../shared/contract/judgment.t
 import type { Playback } from '../../../shared/contract/live.ts';
 import { variantsOf, type RaceChallenge, type RunChallenge } from '../../../design/checks/challenges/challenge.ts';
 import { setUpChallenge } from '../../../design/checks/challenges/setup.ts';
+import type { Race } from '../../../design/checks/challenges/walkthrough.ts';
 import type { WorkerPool } from '../../../simulation/workers/worker-pool.ts';
 import { assess } from '../../../design/checks/assess.ts';
 import type { Check, PathsCheck, Result, Submission } from '../../../design/checks/check.ts';
@@ -21,7 +22,7 @@ export type TrialPool = Pick<WorkerPool, 'assess'>;
 export type PlayedTrial = TrialResult & { readonly playback?: Playback };
 
 export interface Trial extends Heading {
-  readonly kind: TrialView['kind'];
+  readonly kind: Exclude<TrialView['kind'], 'walk'>;
   /** How many sets of numbers it has. */
   readonly variants: number;
   readonly hint?: string | undefined;
@@ -30,6 +31,9 @@ export interface Trial extends Heading {
   readonly dive?: string | undefined;
   /** Of a race. */
   readonly task?: FlowTask;
+  /** What it adds to the walk-through. */
+  readonly run?: RunChallenge;
+  readonly race?: Race;
   setUp(input: TrialInput): ChallengeSetup;
   /** Gives undefined if the pool was stopped. */
   play(input: TrialInput, pool: TrialPool): Promise<PlayedTrial | undefined>;
@@ -40,6 +44,7 @@ const NOTHING_TO_SET = { goals: [], questions: [], paths: [], givens: [], mechan
 export function trialOfRun(challenge: RunChallenge): Trial {
   return {
     ...challenge,
+    run: challenge,
     variants: variantsOf(challenge),
     setUp: (input) => setUpChallenge({ ...input, challenge }),
     play: (input, pool) => play(challenge, input, pool),
@@ -50,6 +55,7 @@ export function trialOfRace(race: RaceChallenge, task: FlowTask): Trial {
   return {
     ...race,
     task,
+    race: { ...race, task },
     variants: 1,
     setUp: () => ({ ...NOTHING_TO_SET, situation: task.ask }),
     play: (input, pool) => play({ ...race, task }, input, pool),

@@ -1,11 +1,13 @@
 /** What the page shows of a challenge. It gets the hint and the cost only once the candidate may see them. */
 import type { ChallengeView, TrialView } from '../../../shared/contract/challenge-step.ts';
+import { AS_DRAWN, type Approach } from '../../../shared/contract/challenge.ts';
 import { readDesign } from '../../../design/drawing/reading/read-design.ts';
 import { spokenStepOf } from '../deep-dives/spoken.ts';
 import { stepOf } from '../deep-dives/state.ts';
 import { challengeFor, challengesAfter, type Agenda, type Planned } from './agenda.ts';
 import { countedAttempts, hasChanged, hasHeld } from './attempts.ts';
-import { idOfStep, openDive, openTrial, type OpenTrial, type Round } from './round.ts';
+import { idOfStep, openDive, openTrial, proposerFor, type OpenTrial, type Round } from './round.ts';
+import { suggestedPaths, WALK, type Proposer } from './walk.ts';
 
 /** What the page shows of the open challenge; undefined if there is none. */
 export function viewOfChallenge(agenda: Agenda, round: Round): ChallengeView | undefined {
@@ -18,23 +20,45 @@ export function viewOfChallenge(agenda: Agenda, round: Round): ChallengeView | u
     design,
     task,
   });
+  if (round.open?.kind === 'walk' && agenda.walkthrough) {
+    const shown = viewOfSetup(agenda.walkthrough, agenda.walkthrough, round, 0, round.approach ?? AS_DRAWN);
+    const task = { kind: 'walk', ...shown, runs: 0, isRunning: false, canHint: false } as const;
+    return { ...WALK, position: 0, total: challengesAfter(agenda, challenges).length, design, task };
+  }
   const tried = openTrial(agenda, round);
-  if (tried) return viewOf(tried.trial, viewOfTrial(tried, design));
+  if (tried) return viewOf(tried.trial, viewOfTrial(agenda, round, tried));
   const open = openDive(agenda, round);
   if (!open) return undefined;
   const step = (agenda.isSpoken ? spokenStepOf : stepOf)(open.dive, open.state) ?? null;
   return viewOf(challengeFor(agenda, open.dive), { kind: 'dive', lines: open.state.lines, step });
 }
 
-function viewOfTrial({ trial, state }: OpenTrial, text: string): TrialView {
+/** The candidate answers a suggested path before anything runs on the old one. */
+function viewOfSetup(
+  shown: Proposer,
+  proposer: Proposer,
+  { design: text, proposed = {} }: Round,
+  variant: number,
+  approach: Approach,
+): Pick<TrialView, 'setup' | 'suggested' | 'mechanisms' | 'names'> {
+  const setup = shown.setUp({ text, variant, approach });
+  const suggested = suggestedPaths(proposer, text, approach, proposed);
+  const doubted = setup.paths.find(({ operation }) => operation in suggested);
+  return {
+    setup: doubted ? { ...setup, obstacle: `Which path does “${doubted.operation}” take now?` } : setup,
+    suggested,
+    mechanisms: approach.mechanisms,
+    names: Object.fromEntries(readDesign(text).boxes.map(({ id, label }) => [id, label])),
+  };
+}
+
+function viewOfTrial(agenda: Agenda, round: Round, { trial, state }: OpenTrial): TrialView {
+  const text = round.design;
   const { approach, variant, attempts, running, isHinted } = state;
   const last = attempts.at(-1);
   return {
     kind: trial.kind,
-    setup: trial.setUp({ text, variant, approach }),
-    mechanisms: approach.mechanisms,
-    corrected: Object.keys(approach.paths),
-    names: Object.fromEntries(readDesign(text).boxes.map(({ id, label }) => [id, label])),
+    ...viewOfSetup(trial, proposerFor(agenda, trial), round, variant, approach),
     runs: countedAttempts(state).length,
     isRunning: running !== undefined,
     ...(last && { result: { ...last.result, predicted: last.predicted, isOutdated: hasChanged(state, text) } }),

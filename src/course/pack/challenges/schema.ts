@@ -178,7 +178,17 @@ const drills = optional(
   'By operation: the drills that Practice asks after it broke.',
 );
 
-const Race = v.strictObject({ kind: kind('race'), ...heading, ...coaching, replaces, drills });
+const Race = v.strictObject({
+  kind: kind('race'),
+  ...heading,
+  ...coaching,
+  replaces,
+  drills,
+  words: optional(
+    v.record(v.string(), list(text('A term.', 60), 'The most telling first.', 1, 40)),
+    'By operation, and under "tables": terms on the box that the walk-through proposes for it.',
+  ),
+});
 const Dive = v.strictObject({ kind: kind('dive'), ...heading, dive: text("One of the scenario's deep dives.", 80) });
 
 export const ChallengesFile = v.pipe(

@@ -17,8 +17,10 @@ export class Binding {
   readonly model: DesignModel;
   readonly numbers: Numbers;
   /** The target boxes, by the id of a target. */
-  readonly targets = new Map<string, Component>();
-  /** The route of each operation. Empty while a box or a choice is open. */
+  readonly targets: ReadonlyMap<string, Component>;
+  /** The route of each operation. Empty while a box is open. */
+  readonly paths: readonly Route[] = [];
+  /** The same, once the choices have settled their numbers. */
   readonly routes: readonly Route[] = [];
   /** How the box that fails over replicates. */
   readonly replication: Replication | undefined;
@@ -36,18 +38,17 @@ export class Binding {
     this.model = withoutCounts(readModel(text));
     this.numbers = new Numbers(challenge, variant);
     this.asking = new Questions(this.model, approach.answers);
-    for (const target of boxes) {
-      const box = this.asking.askBox(target);
-      if (box) this.targets.set(target.id, box);
-    }
+    this.targets = this.asking.askBoxes(boxes);
     const chosen = choices.flatMap((choice) => this.asking.askChoice(choice) ?? []);
-    if (this.targets.size < boxes.length || chosen.length < choices.length) return;
+    if (this.targets.size < boxes.length) return;
+    this.paths = traffic.map((each) => routeOf(each, traffic, this.targets, this.model, approach));
+    if (chosen.length < choices.length) return;
     this.mismatch = boxes.map((target) => mismatchOf(this.targets.get(target.id)!, target, chosen)).find(Boolean);
     for (const { label, numbers, means } of chosen) {
       this.numbers.define(numbers);
       this.notes.push(`You chose “${label}”. ${this.numbers.fill(means)}`);
     }
-    this.routes = traffic.map((each) => routeOf(each, traffic, this.targets, this.model, approach));
+    this.routes = this.paths;
     if (incident?.fault === 'failover') this.replication = this.asking.askReplication(this.struck!);
     if (this.replication) this.notes.push(tellReplication(this.replication));
     this.useMechanisms(approach);
@@ -112,7 +113,8 @@ export class Binding {
     for (const use of fitting) if (!Number.isNaN(use.value)) this.use(use);
     for (const { mechanism, box: id, value: typed = '' } of mechanisms) {
       const [box, value] = [this.model.components.get(id), parseAmount(mechanism, typed)];
-      if (box && value !== undefined) this.use({ mechanism, box, value });
+      // One on another box is for another challenge.
+      if (box && value !== undefined && this.placesFor(mechanism).includes(box)) this.use({ mechanism, box, value });
     }
     for (const { mechanism, box } of fitting) {
       const standsIn = (use: Use): boolean => use.box === box && MECHANISMS[use.mechanism].standsInFor === mechanism;

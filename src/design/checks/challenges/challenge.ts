@@ -28,6 +28,8 @@ interface Replacing {
 /** A challenge that searches the scenario's flow. */
 export interface RaceChallenge extends Heading, Partial<Coaching>, Replacing {
   readonly kind: 'race';
+  /** By operation, and under "tables": the terms on the box that we propose for it. */
+  readonly words?: Readonly<Record<string, readonly string[]>>;
   /** By operation: the drills on the same idea, each as "topic/question". */
   readonly drills?: Readonly<Record<string, readonly string[]>>;
 }
@@ -70,6 +72,8 @@ export interface Target {
   readonly words: readonly string[];
   /** The id in the drawing, for a challenge that was made from it. */
   readonly box?: string;
+  /** Whether we propose a box of its first role if no label fits. */
+  readonly prefersFirstRole?: boolean;
   readonly needs?: Need;
   readonly takes: Capacity;
   readonly inMemory?: Capacity;
@@ -121,20 +125,24 @@ export interface Need {
   readonly unless: readonly string[];
 }
 
-/** An operation, with its load and goals. */
-export interface Traffic {
+/** An operation, with what its path has to reach. */
+export interface Operation {
   readonly name: string;
   readonly does: 'reads' | 'writes';
   readonly words: readonly string[];
+  readonly from?: string;
+  readonly reaches: readonly string[];
+  readonly hitRate?: Amount;
+  readonly cachedBy?: readonly ('cdn' | 'cache' | 'local copy')[];
+}
+
+/** An operation, with its load and goals. */
+export interface Traffic extends Operation {
   readonly rate: Amount;
   /** The length of a burst. */
   readonly seconds?: Amount;
   readonly hot?: Amount;
-  readonly from?: string;
-  readonly reaches: readonly string[];
   readonly work?: Readonly<Record<string, Amount>>;
-  readonly hitRate?: Amount;
-  readonly cachedBy?: readonly ('cdn' | 'cache' | 'local copy')[];
   readonly mayWait?: boolean;
   readonly goals: Goals;
 }

@@ -31,9 +31,9 @@ export function incidentsIn(text: string, goals: StatedGoals): readonly RunChall
   ];
 }
 
-function targetFor(box: Component): Target {
+function targetFor(id: string, box: Component): Target {
   return {
-    id: 'struck',
+    id,
     box: box.id,
     ask: `Which box has replaced ${box.name}?`,
     by: [box.role],
@@ -43,8 +43,8 @@ function targetFor(box: Component): Target {
   };
 }
 
-function writes(rate: number, goals: RunChallenge['traffic'][number]['goals']): RunChallenge['traffic'] {
-  return [{ name: 'request', does: 'writes', words: [], rate, reaches: ['struck'], goals }];
+function writes(box: string, rate: number, goals: RunChallenge['traffic'][number]['goals']): RunChallenge['traffic'] {
+  return [{ name: 'request', does: 'writes', words: [], rate, reaches: [box], goals }];
 }
 
 function failoverOf(box: Component, { load }: StatedGoals): RunChallenge {
@@ -55,9 +55,9 @@ function failoverOf(box: Component, { load }: StatedGoals): RunChallenge {
     subject: 'Failover',
     dive: 'replication',
     situation: `At ${formatNumber(load)} req/s, a database node that takes writes dies for good. A failover takes 20 s.`,
-    boxes: [targetFor(box)],
-    traffic: writes(load, { errors: 0.01, kept: true }),
-    incident: { box: 'struck', fault: 'failover', seconds: 20 },
+    boxes: [targetFor('database', box)],
+    traffic: writes('database', load, { errors: 0.01, kept: true }),
+    incident: { box: 'database', fault: 'failover', seconds: 20 },
     hint: 'Which machines have a write at the moment when you confirm it?',
     cost: 'Every commit waits for a second zone, and with a single leader, writes still fail until a replica has taken over.',
   };
@@ -72,10 +72,14 @@ function slownessOf(box: Component, { load, p99 }: StatedGoals): RunChallenge {
     dive: 'side-effects',
     situation: 'Your outside service starts to take 20 s for each call. Your users still need an answer in time.',
     boxes: [
-      { ...targetFor(box), takes: { seconds: Math.min(0.2, Math.max(0.02, p99 / 4)) }, allows: { fallback: true } },
+      {
+        ...targetFor('provider', box),
+        takes: { seconds: Math.min(0.2, Math.max(0.02, p99 / 4)) },
+        allows: { fallback: true },
+      },
     ],
-    traffic: writes(load, { errors: 0.01, p99 }),
-    incident: { box: 'struck', fault: 'slow', seconds: 20 },
+    traffic: writes('provider', load, { errors: 0.01, p99 }),
+    incident: { box: 'provider', fault: 'slow', seconds: 20 },
     hint: 'Does the user have to wait for this call? If so, for how long, and what do they get instead?',
     cost: 'Users get a pending or degraded answer, and you have to finish or reconcile the work later.',
   };
@@ -89,9 +93,9 @@ function outageOf(box: Component, { load }: StatedGoals): RunChallenge {
     subject: 'Durable messaging',
     dive: 'backpressure',
     situation: 'A bad deployment takes your consumer down for 20 s. Whatever you accept meanwhile has to be processed.',
-    boxes: [targetFor(box)],
-    traffic: writes(load, { errors: 0.01, kept: true }),
-    incident: { box: 'struck', fault: 'down', seconds: 20 },
+    boxes: [targetFor('consumer', box)],
+    traffic: writes('consumer', load, { errors: 0.01, kept: true }),
+    incident: { box: 'consumer', fault: 'down', seconds: 20 },
     hint: 'Where is a message kept while no consumer is listening?',
     cost: 'The backlog delays new work, and redelivered messages need an idempotent consumer.',
   };

@@ -46,7 +46,17 @@ export class Questions {
     this.answers = new Map(Object.entries(answers));
   }
 
-  askBox({ id, ask, by, words, box, needs }: Target): Component | undefined {
+  /** The boxes that are named, by the id of their target. */
+  askBoxes(targets: readonly Target[]): ReadonlyMap<string, Component> {
+    return new Map(
+      targets.flatMap((target) => {
+        const box = this.askBox(target);
+        return box ? [[target.id, box] as const] : [];
+      }),
+    );
+  }
+
+  private askBox({ id, ask, by, words, box, needs, prefersFirstRole }: Target): Component | undefined {
     const { model } = this;
     const pinned = box === undefined ? undefined : model.components.get(box);
     if (pinned) return pinned;
@@ -61,7 +71,8 @@ export class Questions {
       ? by.flatMap((role) => fitting.filter((each) => roleIn(each) === role && meets(each, needs)))
       : fitting;
     const named = words.map((word) => likely.find((each) => affirms(each.words, [word]))).find(Boolean);
-    const proposed = named ?? (fitting.length === 1 ? fitting[0] : undefined);
+    const first = fitting.find((each) => roleIn(each) === by[0] && each.kind !== 'search-index');
+    const proposed = named ?? (fitting.length === 1 ? fitting[0] : prefersFirstRole ? first : undefined);
     const options = [...able.map((each) => optionFor(each, model)), { id: NO_BOX, label: 'None of my boxes' }, OTHER];
     return model.components.get(this.ask({ id, kind: 'box', text: ask, options }, proposed?.id) ?? NO_BOX);
   }

@@ -1,15 +1,19 @@
 /** The way of each operation to the target boxes: the one that the candidate walked, or else the one we propose. */
-import type { Approach } from '../../../shared/contract/challenge.ts';
+import type { Approach, ChallengePath } from '../../../shared/contract/challenge.ts';
 import type { Link } from '../../../shared/util/legs.ts';
 import { linksIn, PathFinder } from '../paths/paths.ts';
 import { affirms } from '../../drawing/model/mentions.ts';
 import { holdsData, type Component, type DesignModel } from '../../drawing/model/model.ts';
-import type { Traffic } from './challenge.ts';
+import type { Operation, Traffic } from './challenge.ts';
 import { roleIn } from './roles.ts';
 
-export interface Route {
-  readonly traffic: Traffic;
-  /** Each comes after its caller. */
+export interface Route<Of extends Operation = Traffic> {
+  readonly traffic: Of;
+  /** The ids of its boxes in order, as the candidate has named them or we propose them. A box can come again. */
+  readonly visits: readonly string[];
+  /** All of those boxes. Each comes after its caller. */
+  readonly walked: readonly Stop[];
+  /** Those that can decide a run: the target boxes, the way to them, and the caches beside it. */
   readonly stops: readonly Stop[];
   /** A target box that it doesn't reach. */
   readonly missed: Component | undefined;
@@ -19,27 +23,45 @@ export interface Stop {
   readonly box: Component;
   /** Missing where the operation starts. */
   readonly caller?: Stop;
+  /** Whether the drawing lacks the arrow from its caller. */
+  readonly isUndrawn?: boolean;
   /** The queue, or the table that is polled, where the work last waited. Missing while a user waits for it. */
   readonly buffer?: Component | undefined;
 }
 
-export function routeOf(
-  traffic: Traffic,
-  all: readonly Traffic[],
+/** @param proposal by default, the way that the labels suggest */
+export function routeOf<Of extends Operation>(
+  traffic: Of,
+  all: readonly Operation[],
   targets: ReadonlyMap<string, Component>,
   model: DesignModel,
   { paths }: Approach,
-): Route {
+  proposal?: readonly string[],
+): Route<Of> {
   const goals = traffic.reaches.map((id) => targets.get(id)!);
   const start = traffic.from === undefined ? undefined : targets.get(traffic.from);
-  const walked = Object.hasOwn(paths, traffic.name)
-    ? paths[traffic.name]!.filter((id) => model.components.has(id))
-    : [];
-  const stops = stopsAlong(walked.length > 0 ? walked : propose(traffic, all, goals, start, model), traffic, model);
-  const needed = new Set(stops.filter(({ box }) => goals.includes(box)).flatMap(chainTo));
+  const said = Object.hasOwn(paths, traffic.name) ? paths[traffic.name]!.filter((id) => model.components.has(id)) : [];
+  const visits = said.length > 0 ? said : (proposal ?? propose(traffic, all, goals, start, model));
+  const walked = stopsAlong(visits, traffic, model);
+  const needed = new Set(walked.filter(({ box }) => [...targets.values()].includes(box)).flatMap(chainTo));
   const isLookup = ({ box, caller }: Stop): boolean => isSideCache(traffic, box) && needed.has(caller!);
-  const missed = goals.find((goal) => !stops.some(({ box }) => box === goal));
-  return { traffic, stops: missed ? stops : stops.filter((stop) => needed.has(stop) || isLookup(stop)), missed };
+  const missed = goals.find((goal) => !walked.some(({ box }) => box === goal));
+  const stops = missed ? walked : walked.filter((stop) => needed.has(stop) || isLookup(stop));
+  return { traffic, visits, walked, stops, missed };
+}
+
+/** A route as the candidate sees it. */
+export function pathOf({ traffic, visits, walked }: Route<Operation>, rate?: number): ChallengePath {
+  const undrawn = walked.find(({ isUndrawn }) => isUndrawn);
+  return {
+    operation: traffic.name,
+    ...(rate !== undefined && { rate }),
+    path: visits,
+    hops: walked.flatMap(({ box, caller, buffer }) =>
+      caller ? { from: caller.box.id, to: box.id, waits: buffer !== caller.box } : [],
+    ),
+    ...(undrawn && { undrawn: { from: undrawn.caller!.box.id, to: undrawn.box.id } }),
+  };
 }
 
 /** The stops from the start through this one. */
@@ -47,19 +69,19 @@ export function chainTo(stop: Stop): readonly Stop[] {
   return stop.caller ? [...chainTo(stop.caller), stop] : [stop];
 }
 
-export function isCacheFor({ hitRate, cachedBy }: Traffic, box: Component): boolean {
+export function isCacheFor({ hitRate, cachedBy }: Operation, box: Component): boolean {
   const role = roleIn(box);
   return hitRate !== undefined && (role === 'cache' || role === 'cdn') && (cachedBy?.includes(role) ?? true);
 }
 
 /** A CDN only helps requests that pass through it. */
-function isSideCache(traffic: Traffic, box: Component): boolean {
+export function isSideCache(traffic: Operation, box: Component): boolean {
   return box.role !== 'cdn' && isCacheFor(traffic, box);
 }
 
 function propose(
-  traffic: Traffic,
-  all: readonly Traffic[],
+  traffic: Operation,
+  all: readonly Operation[],
   goals: readonly Component[],
   start: Component | undefined,
   model: DesignModel,
@@ -83,9 +105,14 @@ function propose(
   const visits = goals.flatMap((goal, place) => {
     const before = goals[place - 1];
     const shortest = fromStart.chainTo(goal.id);
+    // A worker that also writes to a table gets its work from the queue in front of it.
+    const isFetched = !model.connections.some(({ from, to }) => from === shortest.at(-2) && to === goal.id);
+    const feeders = model.connections.flatMap(({ from, to }) => (to === goal.id ? model.components.get(from)! : []));
+    const queues = isFetched ? feeders.filter(({ role }) => role === 'queue') : [];
     const ways = [
       before && passesOn(before) ? finderIn(model, before).chainTo(goal.id) : [],
       ...(named.some(({ id }) => shortest.includes(id)) ? [] : named.map((via) => through(via, goal))),
+      ...queues.map((queue) => through(queue, goal)),
       shortest,
       traffic.does === 'reads' ? finderIn(bothWays(model), start).chainTo(goal.id) : [],
     ];
@@ -96,23 +123,40 @@ function propose(
       const box = model.components.get(to)!;
       return from === id && isSideCache(traffic, box) && !visits.includes(to) ? to : [];
     });
-  return visits.flatMap((id, place) => (place < visits.length - 1 ? [id, ...cachesOf(id)] : id));
+  // The way to a further box begins where it branches off.
+  const branching = visits.filter(
+    (id, place) => visits.indexOf(id) === place || !visits.slice(0, place).includes(visits[place + 1] ?? id),
+  );
+  return branching.flatMap((id, place) =>
+    place < branching.length - 1 && branching.indexOf(id) === place ? [id, ...cachesOf(id)] : id,
+  );
 }
 
-/** Each box is called by the latest one before it that has an arrow to it, or else by one that it fetches from. */
-function stopsAlong(visits: readonly string[], { does }: Traffic, model: DesignModel): readonly Stop[] {
+/**
+ * Each box is called by the latest one before it that has an arrow to it, or else by one that it fetches from. If none
+ * has, the arrow is missing, and so is one behind a CDN or a gateway, where a path only ends if it returns from there.
+ */
+function stopsAlong(visits: readonly string[], { does }: Operation, model: DesignModel): readonly Stop[] {
   const fetches = linksIn(does === 'reads' ? bothWays(model) : model);
   const stops = new Map<string, Stop>();
   for (const [place, id] of visits.entries()) {
     if (stops.has(id)) continue;
     const box = model.components.get(id)!;
-    const earlier = visits.slice(0, place).flatMap((each) => stops.get(each) ?? []);
+    const earlier = visits.slice(0, place).map((each) => stops.get(each)!);
+    const last = earlier.at(-1);
+    if (!last) {
+      stops.set(id, { box });
+      continue;
+    }
+    const possible = ['cdn', 'gateway'].includes(last.box.role) ? [last] : earlier;
     const callerBy = (links: readonly Link[]): Stop | undefined =>
-      earlier.findLast((stop) => links.some(({ from, to }) => from === stop.box.id && to === id));
-    const caller = callerBy(model.connections) ?? callerBy(fetches);
-    if (place === 0) stops.set(id, { box });
-    else if (caller)
-      stops.set(id, { box, caller, buffer: does === 'writes' && buffers(caller.box) ? caller.box : caller.buffer });
+      possible.findLast((stop) => links.some(({ from, to }) => from === stop.box.id && to === id));
+    const drawn = callerBy(model.connections) ?? callerBy(fetches);
+    // Stores don't call each other.
+    const caller =
+      drawn ?? (holdsData(box.role) ? possible.findLast((stop) => !holdsData(stop.box.role)) : last) ?? last;
+    const buffer = does === 'writes' && buffers(caller.box) ? caller.box : caller.buffer;
+    stops.set(id, { box, caller, buffer, ...(!drawn && { isUndrawn: true }) });
   }
   return [...stops.values()];
 }
@@ -127,7 +171,7 @@ function buffers({ role, words }: Component): boolean {
 }
 
 /** Without the arrows of boxes that act by themselves, unless they are named for the operation or there are no clients. */
-function withoutJobs(model: DesignModel, { words }: Traffic): DesignModel {
+function withoutJobs(model: DesignModel, { words }: Operation): DesignModel {
   const { components, connections } = model;
   const isClient = (id: string): boolean =>
     components.get(id)!.role === 'client' || affirms(components.get(id)!.words.slice(0, 1), words);

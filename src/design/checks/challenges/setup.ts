@@ -4,6 +4,7 @@ import {
   NO_BOX,
   SOMETHING_ELSE,
   type Approach,
+  type ChallengeQuestion,
   type ChallengeSetup,
   type MechanismOffer,
 } from '../../../shared/contract/challenge.ts';
@@ -13,27 +14,21 @@ import { SECOND } from '../../../engine/sim/time.ts';
 import type { Component } from '../../drawing/model/model.ts';
 import { duration } from '../../report/words.ts';
 import { Binding } from './binding.ts';
-import type { ChallengeInput } from './challenge.ts';
+import type { ChallengeInput, Operation } from './challenge.ts';
 import { tellGoals } from './goals.ts';
 import { MECHANISMS, parseAmount, tellUse } from '../mechanisms.ts';
 import { optionFor } from './questions.ts';
+import { pathOf, type Route } from './routes.ts';
 
 export function setUpChallenge(input: ChallengeInput): ChallengeSetup {
   const binding = new Binding(input);
-  const { challenge, numbers, questions, routes, boxes, uses } = binding;
+  const { challenge, numbers, questions, paths, routes, boxes, uses } = binding;
   const obstacle = obstacleIn(binding, input.approach);
   return {
     situation: numbers.fill(challenge.situation),
     goals: challenge.traffic.flatMap((traffic) => tellGoals(traffic, numbers)),
     questions,
-    paths: routes.map(({ traffic, stops }) => ({
-      operation: traffic.name,
-      rate: numbers.of(traffic.rate),
-      path: stops.map(({ box }) => box.id),
-      hops: stops.flatMap(({ box, caller, buffer }) =>
-        caller ? { from: caller.box.id, to: box.id, waits: buffer !== caller.box } : [],
-      ),
-    })),
+    paths: paths.map((route) => pathOf(route, routes.length > 0 ? numbers.of(route.traffic.rate) : undefined)),
     givens: [
       ...boxes.flatMap((box) => tellCapacity(box, binding)),
       ...(challenge.threads === undefined
@@ -48,17 +43,34 @@ export function setUpChallenge(input: ChallengeInput): ChallengeSetup {
 }
 
 /** Why a challenge has no result yet. "Something else" and "no box" need no further answers. */
-export function obstacleIn({ questions, routes }: Binding, { mechanisms }: Approach): string | undefined {
+export function obstacleIn(binding: Binding, { mechanisms }: Approach): string | undefined {
+  const { questions, paths } = binding;
   if (questions.some(({ answer }) => answer?.value === SOMETHING_ELSE || answer?.value === NO_BOX)) return undefined;
-  const cut = routes.find(({ missed }) => missed);
-  if (cut) return `“${cut.traffic.name}” doesn’t reach ${cut.missed!.name}. Draw the arrows, or correct its path.`;
-  const open = questions.find(({ answer }) => !answer);
-  if (open) return `Still open: ${open.text}`;
-  const vague = mechanisms.find(({ mechanism, value = '' }) => parseAmount(mechanism, value) === undefined);
+  const obstacle = obstacleOnPaths(paths) ?? obstacleOfQuestions(questions);
+  if (obstacle !== undefined) return obstacle;
+  const vague = mechanisms.find(
+    ({ mechanism, box, value = '' }) =>
+      binding.placesFor(mechanism).some(({ id }) => id === box) && parseAmount(mechanism, value) === undefined,
+  );
   return (
     vague &&
     `“${MECHANISMS[vague.mechanism].label}” needs a number of at least 1 (${MECHANISMS[vague.mechanism].unit}).`
   );
+}
+
+export function obstacleOfQuestions(questions: readonly ChallengeQuestion[]): string | undefined {
+  const open = questions.find(({ answer }) => !answer);
+  return open && `Still open: ${open.text}`;
+}
+
+export function obstacleOnPaths(routes: readonly Route<Operation>[]): string | undefined {
+  const obstacles = routes.flatMap(({ traffic: { name }, walked, missed }) => {
+    const undrawn = walked.find(({ isUndrawn }) => isUndrawn);
+    if (undrawn)
+      return `“${name}” needs an arrow from ${undrawn.caller!.box.name} to ${undrawn.box.name}. Draw it, or correct the path.`;
+    return missed ? `“${name}” doesn’t reach ${missed.name}. Draw the arrows, or correct its path.` : [];
+  });
+  return obstacles[0];
 }
 
 function offersIn(binding: Binding): readonly MechanismOffer[] {

@@ -75,11 +75,16 @@ export function compileStatements(source: Source, boxes: Boxes): Compilation {
     (own.operations.length === 0 || own.preamble.some(({ text }) => /^ *(?:return|reply)/i.test(text)));
   const headless = isHeadless && given.operations.length > 0 ? own.preamble.splice(0) : [];
   for (const { text, line } of own.homes) guard(line, () => (assembly.home = storeFor(top, 'the tables', text)));
-  if (own.homes.length === 0) assembly.home = reachableHome(top, own, guard);
+  const { placement } = source.effect;
+  if (own.homes.length === 0) assembly.home = boxes.get(placement?.tables)?.id ?? reachableHome(top, own, guard);
   setUp(top, given, guard);
   setUp(top, own, guard);
 
-  const drafts = problems.length > 0 ? [] : draftsOf(top, given, own, headless, guard);
+  const placed = (draft: Draft): Draft => ({
+    ...draft,
+    service: draft.service ?? boxes.get(placement?.services[draft.name])?.id,
+  });
+  const drafts = problems.length > 0 ? [] : draftsOf(top, given, own, headless, guard).map(placed);
   const triggers = new Map<Draft, Trigger>();
   for (const draft of drafts) guard(draft.line, () => triggers.set(draft, triggerOf(top, draft)));
   for (const [draft, trigger] of triggers)
@@ -300,7 +305,10 @@ function serviceOf({ assembly: { boxes }, service }: Emitter, draft: Draft, sour
 /** An operation that names no service runs on one that has arrows to all of its boxes. */
 function reachingService({ assembly: { boxes }, service, steps }: Emitter, draft: Draft, guard: Guard): string {
   const unreached = (from: string) => steps.filter(({ box }) => box && !boxes.reaches(from, box));
-  const others = draft.service ? [] : boxes.all.filter(({ kind }) => can(kind, 'run')).map(({ id }) => id);
+  // A gateway reaches all that the services behind it do, but runs no statements.
+  const others = draft.service
+    ? []
+    : boxes.all.filter(({ kind }) => can(kind, 'run') && kind !== 'gateway').map(({ id }) => id);
   const chosen = [service, ...others].find((id) => unreached(id).length === 0) ?? service;
   for (const { box, line } of draft.line === undefined ? [] : unreached(chosen))
     guard(line, () => {

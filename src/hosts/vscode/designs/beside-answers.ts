@@ -1,7 +1,9 @@
 /** What the page shows of a drawing beside an answer. */
+import { AS_DRAWN } from '../../../shared/contract/challenge.ts';
 import type { Edit } from '../../../shared/contract/design.ts';
 import { conditionsOf } from '../../../course/pack/design-questions.ts';
 import type { Question } from '../../../course/pack/model.ts';
+import { withPlacement } from '../../../design/checks/challenges/walkthrough.ts';
 import { viewOfDrawing } from '../../../design/drawing/board/view.ts';
 import { formatOf } from '../../../design/drawing/import/formats.ts';
 import { importDrawing } from '../../../design/drawing/import/import.ts';
@@ -14,8 +16,11 @@ const LOAD = ['rate', 'keys', 'hotKey'];
 /** It has no load and no goals, because the question sets them. */
 const FIRST_SKETCH = 'flowchart LR\n  users[Users] --> api[API]\n  api --> db[(Database)]\n';
 
-/** @throws UserError with a message for people if the edit is impossible */
-export function drawn(written: string, edit: Edit | null, question: Question) {
+/**
+ * @param approach what the candidate has said about the drawing
+ * @throws UserError with a message for people if the edit is impossible
+ */
+export function drawn(written: string, edit: Edit | null, question: Question, approach = AS_DRAWN) {
   const before = formatOf(written) ? importDrawing(written) : written;
   const text = edit ? applyEdit(before, edit, FIRST_SKETCH) : before;
   const view = viewOfDrawing(text);
@@ -23,5 +28,10 @@ export function drawn(written: string, edit: Edit | null, question: Question) {
   const boxes = view.boxes.map((box) => ({ ...box, numbers: box.numbers.filter(({ name }) => !isGiven(name)) }));
   const effect = question.kind === 'flow' ? question.effect : conditionsOf(question)?.flow;
   const reading = effect && readDesign(text);
-  return { ...view, text, boxes, ...(reading?.isDesign && { flow: viewOfFlow(text, reading, effect) }) };
+  return {
+    ...view,
+    text,
+    boxes,
+    ...(reading?.isDesign && { flow: viewOfFlow(text, reading, effect && withPlacement(effect, text, approach)) }),
+  };
 }

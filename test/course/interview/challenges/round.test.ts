@@ -81,10 +81,13 @@ describe('a challenge that code decides', () => {
     assert.equal(makeMove(agenda, { ...round, open }, { kind: 'next' }, 'a').challenges[0].fact, 'Fast. If cached.');
   });
 
-  it('keeps a corrected path until the drawing shows another one', () => {
+  it('keeps a corrected path, and asks once the drawing suggests another one', () => {
     const routed = makeMove(agenda, play('draw'), { kind: 'route', operation: 'buy', path: ['x'] }, 'a');
-    const pathIn = (design: string) => makeMove(agenda, routed, { kind: 'draw' }, design).open.approach.paths.buy;
-    assert.deepEqual([pathIn('a, moved'), pathIn('b')], [['x'], undefined]);
+    const after = (design: string, move = { kind: 'draw' }) => makeMove(agenda, routed, move, design);
+    const suggestedIn = (round) => viewOfChallenge(agenda, round).task.suggested;
+    assert.deepEqual(after('b').open.approach.paths, { buy: ['x'] });
+    assert.deepEqual([after('a, moved'), after('b')].map(suggestedIn), [{}, { buy: ['b'] }]);
+    assert.deepEqual(suggestedIn(after('b', { kind: 'route', operation: 'buy', path: ['x'] })), {});
   });
 
   it('has the next set of numbers in a retake', () => {
@@ -94,4 +97,35 @@ describe('a challenge that code decides', () => {
 
   it('is skipped once its pack no longer has it', () =>
     assert.equal(advance(agendaWith(dives), play('broke')).open.kind, 'dive'));
+});
+
+describe('the walk-through', () => {
+  const questions = [{ id: 'row', answer: { value: 'db', source: 'drawing' } }];
+  const walkthrough = { setUp: (input) => ({ ...setUp(input), questions }) };
+  const walking = agendaWith(dives, { challenges: [HOT, { ...HOT, id: 'slow' }], walkthrough });
+  const after = (...moves) =>
+    moves.reduce(
+      (round, move) => advance(walking, makeMove(walking, round, move, 'a')),
+      advance(walking, { ...NO_ROUND, design: 'a' }),
+    );
+  const NEXT = { kind: 'next' };
+
+  it('comes first, leaves no record, and confirms what it showed', () => {
+    assert.equal(after().open.kind, 'walk');
+    const { challenges, open } = after(NEXT);
+    assert.deepEqual([challenges, open.id], [[], 'hot']);
+    assert.deepEqual(open.approach, { answers: { row: 'db' }, paths: { buy: ['a'] }, mechanisms: [] });
+  });
+
+  it('goes on into the next challenge, with the answers and mechanisms of the last', () => {
+    const mechanisms = [{ mechanism: 'split', box: 'db', value: '8' }];
+    const { open } = after(NEXT, { kind: 'apply', mechanisms }, { kind: 'answer', question: 'key', value: 'id' }, NEXT);
+    assert.equal(open.id, 'slow');
+    assert.deepEqual(open.approach, { answers: { row: 'db', key: 'id' }, paths: { buy: ['a'] }, mechanisms });
+  });
+
+  it('is left out of an interview whose challenges have begun without it', () => {
+    const begun = makeMove(walking, play('draw'), NEXT, 'a');
+    assert.equal(advance(walking, begun).open.id, 'slow');
+  });
 });

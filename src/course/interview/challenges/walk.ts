@@ -1,0 +1,62 @@
+/** The walk-through that opens the challenges, and the paths that the candidate has confirmed since. */
+import type { ChallengeMove } from '../../../shared/contract/challenge-step.ts';
+import type { Approach, ChallengePath, ChallengeSetup } from '../../../shared/contract/challenge.ts';
+import { UserError } from '../../../shared/util/user-error.ts';
+import type { Trial } from './trials.ts';
+
+export const WALK = { id: 'the walk-through', title: 'Walk me through it' } as const;
+
+/** What reads boxes and paths from a drawing. */
+export type Proposer = Pick<Trial, 'setUp'>;
+
+/** By operation. */
+export type Paths = Approach['paths'];
+
+/** The approach after a move that changes it. @throws UserError for any other move */
+export function withMove(approach: Approach, move: ChallengeMove): Approach {
+  switch (move.kind) {
+    case 'answer':
+      return { ...approach, answers: { ...approach.answers, [move.question]: move.value } };
+    case 'route': {
+      const paths = Object.entries({ ...approach.paths, [move.operation]: move.path });
+      return { ...approach, paths: Object.fromEntries(paths.filter(([, path]) => path.length > 0)) };
+    }
+    case 'apply':
+      return { ...approach, mechanisms: move.mechanisms };
+    default:
+      throw new UserError("That doesn't answer the current question.");
+  }
+}
+
+/** The approach with all that the screen shows as the candidate's own word. */
+export function confirmed(approach: Approach, { questions, paths }: ChallengeSetup): Approach {
+  const answers = questions.flatMap(({ id, answer }) => (answer ? [[id, answer.value] as const] : []));
+  return {
+    ...approach,
+    answers: { ...approach.answers, ...Object.fromEntries(answers) },
+    paths: { ...approach.paths, ...byOperation(paths.filter(({ path }) => path.length > 0)) },
+  };
+}
+
+/** The paths that we would read from the drawing, had the candidate named none. */
+export function proposedPaths(proposer: Proposer, text: string, approach: Approach): Paths {
+  return byOperation(proposer.setUp({ text, variant: 0, approach: { ...approach, paths: {} } }).paths);
+}
+
+/**
+ * Where the drawing has come to suggest another path than it did when the candidate confirmed theirs. We ask, and never
+ * switch by ourselves.
+ * @param seen our proposals at that time
+ */
+export function suggestedPaths(proposer: Proposer, text: string, approach: Approach, seen: Paths): Paths {
+  if (Object.keys(approach.paths).length === 0) return {};
+  const changed = Object.entries(proposedPaths(proposer, text, approach)).filter(([operation, path]) => {
+    const known = [approach.paths[operation], seen[operation]];
+    return path.length > 0 && known[0] !== undefined && known.every((each) => each?.join() !== path.join());
+  });
+  return Object.fromEntries(changed);
+}
+
+function byOperation(paths: readonly ChallengePath[]): Paths {
+  return Object.fromEntries(paths.map(({ operation, path }) => [operation, [...path]]));
+}

@@ -1,0 +1,85 @@
+/** A race's operations as paths, each from where it starts through the service that runs it to the tables. */
+import type { FlowTask } from '../../../shared/contract/flow.ts';
+import { greatest } from '../../../shared/util/greatest.ts';
+import { listed } from '../../../shared/util/text.ts';
+import { affirms } from '../../drawing/model/mentions.ts';
+import { holdsData, type Component, type DesignModel } from '../../drawing/model/model.ts';
+import { linesOf } from '../../flow/language/compile.ts';
+import { sectionsOf } from '../../flow/language/sections.ts';
+import { PathFinder } from '../paths/paths.ts';
+import type { Operation, RaceChallenge, Target } from './challenge.ts';
+
+/** The id of the question about the box that keeps a race's tables. */
+export const TABLES = 'tables';
+
+/** "Payment service" is named for "pay", and "Expiry job" for "expire". */
+const STEM_LENGTH = 5;
+/** What makes a service the likelier one to run an operation. */
+const MERITS = { callsOut: 16, named: 8, getsRequests: 4, hasArrow: 32 };
+
+export function operationsOf({ given = '' }: FlowTask, words: RaceChallenge['words'] = {}): readonly Operation[] {
+  return sectionsOf(linesOf(given)).operations.flatMap(({ text }) => {
+    const name = /^\w+/.exec(text)?.[0].toLowerCase();
+    // A consumer runs behind its queue.
+    if (name === undefined || name === 'consumer') return [];
+    return { name, does: 'writes' as const, words: [...(words[name] ?? []), stemOf(name)], reaches: [TABLES] };
+  });
+}
+
+export function tablesOf({ given = '' }: FlowTask, words: RaceChallenge['words'] = {}): Target {
+  const unplaced = sectionsOf(linesOf(given)).declarations.filter(({ text }) => !/\) in /.test(text));
+  const names = unplaced.flatMap(({ text }) => /^(?:create )?table (\w+)/i.exec(text)?.[1] ?? []);
+  return {
+    id: TABLES,
+    ask: `Which box keeps the ${names.length === 1 ? 'table' : 'tables'} ${listed(names.map((name) => `“${name}”`))}?`,
+    by: ['database', 'cache'],
+    words: [...(words[TABLES] ?? []), ...names.map(stemOf)],
+    prefersFirstRole: true,
+    takes: {},
+    allows: {},
+  };
+}
+
+/** @param callsOut whether the operation calls an outside service */
+export function proposeForRace(
+  operation: Operation,
+  tables: Component,
+  callsOut: boolean,
+  model: DesignModel,
+): readonly string[] {
+  const { components, connections } = model;
+  const calleesOf = (box: Component): readonly Component[] =>
+    connections.flatMap(({ from, to }) => (from === box.id ? components.get(to)! : []));
+  const finder = new PathFinder(model, { ...operation, share: 1 }, []);
+  /** Work that is fetched from a store begins at the box that fetches it. */
+  const wayTo = ({ id }: Component): readonly string[] => {
+    const chain = finder.chainTo(id);
+    return chain.length === 0 || chain.some((each) => holdsData(components.get(each)!.role)) ? [id] : chain;
+  };
+  const meritOf = (box: Component): number => {
+    const callees = calleesOf(box);
+    const isCaller = [...callees, ...callees.flatMap(calleesOf)].some(({ role }) => role === 'outside service');
+    return (
+      MERITS.hasArrow * Number(callees.includes(tables)) +
+      MERITS.callsOut * Number(callsOut && isCaller) +
+      MERITS.named * Number(affirms(box.words, operation.words)) +
+      MERITS.getsRequests * Number(wayTo(box).length > 1) +
+      callees.length / (callees.length + 1)
+    );
+  };
+  const service = greatest(
+    [...components.values()].filter(({ role }) => role === 'server'),
+    meritOf,
+  );
+  return service ? [...wayTo(service), tables.id] : finder.chainTo(tables.id);
+}
+
+/** The service that runs an operation's statements: the last one on its path before the tables. */
+export function serviceOn(path: readonly Component[], tables: Component): Component | undefined {
+  const isService = ({ role }: Component): boolean => role === 'server';
+  return path.slice(0, Math.max(0, path.lastIndexOf(tables))).findLast(isService) ?? path.findLast(isService);
+}
+
+function stemOf(name: string): string {
+  return `${name.replaceAll('_', ' ').slice(0, STEM_LENGTH).trim()}*`;
+}
