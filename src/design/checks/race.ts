@@ -3,7 +3,7 @@ import { passes, type FlowReport } from '../../shared/contract/flow-report.ts';
 import type { IntendedEffect } from '../../shared/contract/flow.ts';
 import { flowBlocksIn } from '../drawing/reading/flow-blocks.ts';
 import { examineFlows, examineTask, runnablesIn } from '../flow/examine.ts';
-import { withPlacement } from './challenges/walkthrough.ts';
+import { placementOf } from './challenges/walkthrough.ts';
 import type { Conclusion, Context, Found, RaceCheck } from './check.ts';
 
 export function checkRace(check: RaceCheck, { text, approach }: Context): Found<'race'> {
@@ -11,7 +11,12 @@ export function checkRace(check: RaceCheck, { text, approach }: Context): Found<
   const [first, ...others] = flowBlocksIn(text);
   const flows =
     task && first
-      ? [{ line: first.firstLine, report: examineHandedIn(text, withPlacement(task, text, approach), limits) }]
+      ? [
+          {
+            line: first.firstLine,
+            report: examineHandedIn(text, { ...task, ...placementOf({ ...check, task }, text, approach) }, limits),
+          },
+        ]
       : examineFlows(text, limits);
   const reports = flows.map(({ report }) => report);
   const report =

@@ -6,7 +6,7 @@ import { counts, type DesignQuestion } from '../../../shared/contract/judgment.t
 import type { Playback } from '../../../shared/contract/live.ts';
 import { variantsOf, type RaceChallenge, type RunChallenge } from '../../../design/checks/challenges/challenge.ts';
 import { setUpChallenge } from '../../../design/checks/challenges/setup.ts';
-import type { Race } from '../../../design/checks/challenges/walkthrough.ts';
+import type { Race } from '../../../design/checks/challenges/race-paths.ts';
 import type { WorkerPool } from '../../../simulation/workers/worker-pool.ts';
 import { assess } from '../../../design/checks/assess.ts';
 import type { Check, PathsCheck, Result, Submission } from '../../../design/checks/check.ts';

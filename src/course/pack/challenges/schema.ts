@@ -188,6 +188,10 @@ const Race = v.strictObject({
     v.record(v.string(), list(text('A term.', 60), 'The most telling first.', 1, 40)),
     'By operation, and under "tables": terms on the box that the walk-through proposes for it.',
   ),
+  sameAs: optional(
+    v.record(v.string(), text('The name of an operation, or the id of a box.', 40)),
+    'By operation, and under "tables": what a load or an incident calls it, so that it is asked only once.',
+  ),
 });
 const Dive = v.strictObject({ kind: kind('dive'), ...heading, dive: text("One of the scenario's deep dives.", 80) });
 

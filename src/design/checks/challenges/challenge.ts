@@ -30,6 +30,8 @@ export interface RaceChallenge extends Heading, Partial<Coaching>, Replacing {
   readonly kind: 'race';
   /** By operation, and under "tables": the terms on the box that we propose for it. */
   readonly words?: Readonly<Record<string, readonly string[]>>;
+  /** By operation, and under "tables": what a load or an incident calls it, so that it's asked only once. */
+  readonly sameAs?: Readonly<Record<string, string>>;
   /** By operation: the drills on the same idea, each as "topic/question". */
   readonly drills?: Readonly<Record<string, readonly string[]>>;
 }

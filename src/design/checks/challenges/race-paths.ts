@@ -17,16 +17,30 @@ const STEM_LENGTH = 5;
 /** What makes a service the likelier one to run an operation. */
 const MERITS = { callsOut: 16, named: 8, getsRequests: 4, hasArrow: 32 };
 
-export function operationsOf({ given = '' }: FlowTask, words: RaceChallenge['words'] = {}): readonly Operation[] {
-  return sectionsOf(linesOf(given)).operations.flatMap(({ text }) => {
-    const name = /^\w+/.exec(text)?.[0].toLowerCase();
-    // A consumer runs behind its queue.
-    if (name === undefined || name === 'consumer') return [];
-    return { name, does: 'writes' as const, words: [...(words[name] ?? []), stemOf(name)], reaches: [TABLES] };
-  });
+/** A race with what its question asks. */
+export type Race = Pick<RaceChallenge, 'words' | 'sameAs'> & { readonly task: Pick<FlowTask, 'given' | 'calls'> };
+
+/** The id under which the walk-through asks about one of a race's operations, or about its tables. */
+export function askedAs({ sameAs = {} }: Race, name: string): string {
+  return sameAs[name] ?? name;
 }
 
-export function tablesOf({ given = '' }: FlowTask, words: RaceChallenge['words'] = {}): Target {
+/** As the race's statements call them. A consumer is left out, since it runs behind its queue. */
+export function namesOfOperations({ task: { given = '' } }: Race): readonly string[] {
+  const names = sectionsOf(linesOf(given)).operations.flatMap(({ text }) => /^\w+/.exec(text)?.[0].toLowerCase() ?? []);
+  return names.filter((name) => name !== 'consumer');
+}
+
+export function operationsOf(race: Race): readonly Operation[] {
+  return namesOfOperations(race).map((name) => ({
+    name: askedAs(race, name),
+    does: 'writes',
+    words: [...(race.words?.[name] ?? []), stemOf(name)],
+    reaches: [askedAs(race, TABLES)],
+  }));
+}
+
+export function tablesOf({ task: { given = '' }, words = {} }: Race): Target {
   const unplaced = sectionsOf(linesOf(given)).declarations.filter(({ text }) => !/\) in /.test(text));
   const names = unplaced.flatMap(({ text }) => /^(?:create )?table (\w+)/i.exec(text)?.[1] ?? []);
   return {

@@ -96,8 +96,8 @@ function propose(
   const named = [...model.components.values()].filter((box) =>
     box.role === 'cdn' ? isCacheFor(traffic, box) : passesOn(box) && affirms(box.words.slice(0, 1), traffic.words),
   );
-  const through = (via: Component, goal: Component): readonly string[] => {
-    const [there, onward] = [fromStart.chainTo(via.id), finderIn(model, via).chainTo(goal.id).slice(1)];
+  const through = (via: Component, goal: Component, finder = fromStart): readonly string[] => {
+    const [there, onward] = [finder.chainTo(via.id), finderIn(model, via).chainTo(goal.id).slice(1)];
     const isDetour =
       onward.slice(0, -1).some((id) => !passesOn(model.components.get(id)!)) || onward.some((id) => there.includes(id));
     return there.length === 0 || onward.length === 0 || isDetour ? [] : [...there, ...onward];
@@ -112,7 +112,7 @@ function propose(
     const ways = [
       before && passesOn(before) ? finderIn(model, before).chainTo(goal.id) : [],
       ...(named.some(({ id }) => shortest.includes(id)) ? [] : named.map((via) => through(via, goal))),
-      ...queues.map((queue) => through(queue, goal)),
+      ...queues.map((queue) => through(queue, goal, finderIn(model, start))),
       shortest,
       traffic.does === 'reads' ? finderIn(bothWays(model), start).chainTo(goal.id) : [],
     ];
@@ -128,7 +128,11 @@ function propose(
     (id, place) => visits.indexOf(id) === place || !visits.slice(0, place).includes(visits[place + 1] ?? id),
   );
   return branching.flatMap((id, place) =>
-    place < branching.length - 1 && branching.indexOf(id) === place ? [id, ...cachesOf(id)] : id,
+    id === branching[place - 1]
+      ? []
+      : place < branching.length - 1 && branching.indexOf(id) === place
+        ? [id, ...cachesOf(id)]
+        : id,
   );
 }
 

@@ -3,12 +3,21 @@
  * the candidate confirms is the `Approach` that every challenge starts from.
  */
 import type { Approach, ChallengeSetup } from '../../../shared/contract/challenge.ts';
-import type { FlowTask, Placement } from '../../../shared/contract/flow.ts';
+import type { Placement } from '../../../shared/contract/flow.ts';
 import { groupBy } from '../../../shared/util/group-by.ts';
 import { readModel } from '../../drawing/model/read-model.ts';
-import type { Operation, RaceChallenge, RunChallenge, Target } from './challenge.ts';
+import type { Operation, RunChallenge, Target } from './challenge.ts';
 import { Questions } from './questions.ts';
-import { operationsOf, proposeForRace, serviceOn, TABLES, tablesOf } from './race-paths.ts';
+import {
+  askedAs,
+  namesOfOperations,
+  operationsOf,
+  proposeForRace,
+  serviceOn,
+  TABLES,
+  tablesOf,
+  type Race,
+} from './race-paths.ts';
 import { pathOf, routeOf } from './routes.ts';
 import { obstacleOnPaths, obstacleOfQuestions } from './setup.ts';
 
@@ -21,15 +30,13 @@ export interface Walkthrough {
   readonly callsOut: boolean;
 }
 
-export type Race = Pick<RaceChallenge, 'words'> & { readonly task: FlowTask };
-
 /** Undefined if there is nothing to ask, or if the challenges give one id two meanings, so that no answer can carry over. */
 export function walkthroughOf(runs: readonly RunChallenge[], race?: Race): Walkthrough | undefined {
-  const raced = race ? operationsOf(race.task, race.words) : [];
-  const boxes = [
-    ...runs.flatMap((run) => run.boxes),
-    ...(race && raced.length > 0 ? [tablesOf(race.task, race.words)] : []),
-  ];
+  const raced = race ? operationsOf(race) : [];
+  const asked = runs.flatMap((run) => run.boxes);
+  const tables = race ? askedAs(race, TABLES) : TABLES;
+  const isAsked = raced.length === 0 || (tables !== TABLES && asked.some(({ id }) => id === tables));
+  const boxes = isAsked ? asked : [...asked, { ...tablesOf(race!), id: tables }];
   const meanings = [...boxes, ...runs.flatMap(({ choices }) => choices)];
   const isAmbiguous = meanings.some((one) => meanings.some(({ id, ask }) => id === one.id && ask !== one.ask));
   if (boxes.length === 0 || isAmbiguous) return undefined;
@@ -56,7 +63,7 @@ export function setUpWalkthrough(walkthrough: Walkthrough, text: string, approac
     const { name, from = [], reaches } = operation;
     if (![from, reaches].flat().every((id) => targets.has(id))) return [];
     const proposal = racing.includes(name)
-      ? proposeForRace(operation, targets.get(TABLES)!, callsOut, model)
+      ? proposeForRace(operation, targets.get(reaches[0]!)!, callsOut, model)
       : undefined;
     return routeOf(operation, operations, targets, model, approach, proposal);
   });
@@ -73,22 +80,19 @@ export function setUpWalkthrough(walkthrough: Walkthrough, text: string, approac
   };
 }
 
-/** The task on the boxes that the candidate has walked through. What they haven't, the flow works out itself. */
-export function withPlacement<Task extends Pick<FlowTask, 'given' | 'placement'>>(
-  task: Task,
+/** Where a race runs, as far as the candidate has walked through it. The flow works out the rest by itself. */
+export function placementOf(
+  race: Race,
   text: string,
   { answers, paths }: Approach,
-): Task {
+): { readonly placement?: Placement } {
   const { components } = readModel(text);
-  const tables = components.get(answers[TABLES] ?? '');
-  if (!tables) return task;
-  const services = Object.entries(paths).flatMap(([name, path]) => {
-    const service = serviceOn(
-      path.flatMap((id) => components.get(id) ?? []),
-      tables,
-    );
+  const tables = components.get(answers[askedAs(race, TABLES)] ?? '');
+  if (!tables) return {};
+  const services = namesOfOperations(race).flatMap((name) => {
+    const path = (paths[askedAs(race, name)] ?? []).flatMap((id) => components.get(id) ?? []);
+    const service = serviceOn(path, tables);
     return service ? [[name, service.id] as const] : [];
   });
-  const placement: Placement = { tables: tables.id, services: Object.fromEntries(services) };
-  return { ...task, placement };
+  return { placement: { tables: tables.id, services: Object.fromEntries(services) } };
 }

@@ -3,7 +3,7 @@ import { AS_DRAWN } from '../../../shared/contract/challenge.ts';
 import type { Edit } from '../../../shared/contract/design.ts';
 import { conditionsOf } from '../../../course/pack/design-questions.ts';
 import type { Question } from '../../../course/pack/model.ts';
-import { withPlacement } from '../../../design/checks/challenges/walkthrough.ts';
+import { placementOf } from '../../../design/checks/challenges/walkthrough.ts';
 import { viewOfDrawing } from '../../../design/drawing/board/view.ts';
 import { formatOf } from '../../../design/drawing/import/formats.ts';
 import { importDrawing } from '../../../design/drawing/import/import.ts';
@@ -27,11 +27,13 @@ export function drawn(written: string, edit: Edit | null, question: Question, ap
   const isGiven = (name: string): boolean => LOAD.includes(name) && conditionsOf(question) !== undefined;
   const boxes = view.boxes.map((box) => ({ ...box, numbers: box.numbers.filter(({ name }) => !isGiven(name)) }));
   const effect = question.kind === 'flow' ? question.effect : conditionsOf(question)?.flow;
+  const race = 'challenges' in question ? question.challenges?.find((each) => each.kind === 'race') : undefined;
+  const placed = effect && { ...effect, ...placementOf({ ...race, task: effect }, text, approach) };
   const reading = effect && readDesign(text);
   return {
     ...view,
     text,
     boxes,
-    ...(reading?.isDesign && { flow: viewOfFlow(text, reading, effect && withPlacement(effect, text, approach)) }),
+    ...(reading?.isDesign && { flow: viewOfFlow(text, reading, placed) }),
   };
 }
