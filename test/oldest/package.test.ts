@@ -109,7 +109,7 @@ async function write(interview: Frame): Promise<void> {
 
 /** Gives up on each challenge. */
 async function giveUpUntil(interview: Frame, finish: ReturnType<typeof button>): Promise<void> {
-  const next = button(interview, /^(?:I don't know|Move on|Next challenge|Continue)$/u);
+  const next = button(interview, /^(?:I don't know|Yes, go on|Settle it later|Move on|Next challenge|Continue)$/u);
   for (;;) {
     await next.or(finish).waitFor();
     if (await finish.isVisible()) break;

@@ -11,6 +11,9 @@ describe('a released interview with one confirmed step of its walkthrough', () =
   for (const [format, stored] of Object.entries(JSON.parse(read('in-walkthrough.json'))))
     it(`keeps that path: ${format}`, async () => {
       const context = await contextFor(read('questions.yaml'), 'ticket-office', Object.keys(stored.answers)[0]);
-      assert.deepEqual(open(context, migrate(stored, context)).view().challenge.task.corrected, ['browse']);
+      const state = migrate(stored, context);
+      const { setup, suggested } = open(context, state).view().challenge.task;
+      assert.deepEqual(setup.paths.find(({ operation }) => operation === 'browse').path, state.open.approach.paths.browse);
+      assert.deepEqual(suggested, {});
     });
 });

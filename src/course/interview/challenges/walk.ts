@@ -52,7 +52,7 @@ export function suggestedPaths(proposer: Proposer, text: string, approach: Appro
   if (Object.keys(approach.paths).length === 0) return {};
   const changed = Object.entries(proposedPaths(proposer, text, approach)).filter(([operation, path]) => {
     const known = [approach.paths[operation], seen[operation]];
-    return path.length > 0 && known[0] !== undefined && known.every((each) => each?.join() !== path.join());
+    return path.length > 0 && known.every((each) => each !== undefined && each.join() !== path.join());
   });
   return Object.fromEntries(changed);
 }

@@ -35,7 +35,8 @@ describe('an interview about any question', () => {
   });
 
   it("strikes a built system's own boxes, replays the run, and offers the same question again", async () => {
-    const { challenge } = await panel.methods.pose({ ...POSED, design: DESIGN });
+    await panel.methods.pose({ ...POSED, design: DESIGN });
+    const { challenge } = await move({ kind: 'next' });
     for (const { id, options, answer } of challenge.task.setup.questions)
       if (!answer) await move({ kind: 'answer', question: id, value: options[0].id });
     await move({ kind: 'run', predicted: 'held' });
