@@ -13,7 +13,10 @@ describe('a released interview with one confirmed step of its walkthrough', () =
       const context = await contextFor(read('questions.yaml'), 'ticket-office', Object.keys(stored.answers)[0]);
       const state = migrate(stored, context);
       const { setup, suggested } = open(context, state).view().challenge.task;
-      assert.deepEqual(setup.paths.find(({ operation }) => operation === 'browse').path, state.open.approach.paths.browse);
+      assert.deepEqual(
+        setup.paths.find(({ operation }) => operation === 'browse').path,
+        state.open.approach.paths.browse,
+      );
       assert.deepEqual(suggested, {});
     });
 });
