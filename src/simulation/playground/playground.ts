@@ -83,7 +83,7 @@ export class Playground {
   async complete(view: SimulationView): Promise<SimulationView> {
     if (this.place !== placeOf(view)) [this.isDetached, this.twin, this.acted] = [true, undefined, []];
     const { limit } = this;
-    const other = await this.twin?.seek({ time: view.cursor.time });
+    const other = await this.twin?.follow(this.session);
     const end = view.cursor.time < limit ? limit : Infinity;
     const nextTime = Math.min(view.nextTime ?? Infinity, other?.nextTime ?? Infinity, end);
     const undoes = this.acted.at(-1)?.name;

@@ -50,6 +50,15 @@ export class Cursor {
     if ('until' in target) this.time = Math.max(this.time, Math.min(target.until, this.nextTime, this.horizon));
   }
 
+  /** Goes to the time of another run's cursor. If that one waits between two scheduled actions, so does this one. */
+  async follow(leader: Cursor): Promise<void> {
+    const { run, step, time } = leader;
+    await this.seekTime(time);
+    if (run.schedule[run.at(step).schedulePosition]?.at !== time || this.time !== time) return;
+    const taken = step - run.trace.stepAt(time - 1);
+    this.step = Math.min(this.step, this.run.trace.stepAt(time - 1) + taken);
+  }
+
   /** Goes to a moment that the run has already reached, or to its end. */
   moveTo({ step, time }: Position): void {
     this.goTo(step);

@@ -134,6 +134,11 @@ export class Session {
     return this.viewAfter(() => this.cursor.seek(target));
   }
 
+  /** Goes to the moment at which another session is. */
+  async follow(leader: Session): Promise<SimulationView> {
+    return this.viewAfter(() => this.cursor.follow(leader.cursor));
+  }
+
   /**
    * Acts at the cursor. If the branch already continues from there, this begins a new branch.
    * @throws UserError that says why the action is impossible

@@ -25,6 +25,14 @@ describe('a scene with controls', () => {
     assert.deepEqual([paired.cursor, paired.twin.main.kind], [view.cursor, 'cluster']);
   });
 
+  it('keeps the other side from getting ahead while the story speaks between two actions', async () => {
+    const { choose } = await played(`${STORE}
+      compare store asynchronous-leader "Fast", majority "Careful"
+      at 1s { pause s2 say "Next, a crash." crash s3 }`);
+    const paired = await choose({ isPaired: true });
+    assert.deepEqual([paired, paired.twin].map(statuses), Array(2).fill(['s2 paused']));
+  });
+
   it('shows how the story ends on both sides with other settings', async () => {
     const { choose, seek } = await played(WITH_CONTROLS);
     assert.equal((await choose({ choices: [1, 0], isPaired: true })).cursor.time, 1_010_000);
