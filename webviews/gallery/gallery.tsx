@@ -1,8 +1,11 @@
 /** A card for each simulator or puzzle, with a picture that its own view draws. */
 import { signal } from '@preact/signals';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import * as v from 'valibot';
 import type { CardPicture, GalleryCard, GalleryContract } from '../../src/shared/contract/gallery.ts';
+import { remembered } from '../kit/memory.ts';
 import type { Panel } from '../kit/panel.tsx';
+import { ReadingPlace, useReadingPlace } from '../kit/reading-place.ts';
 import { MainPicture } from '../simulation/views/main-picture.tsx';
 
 type GalleryPanel = Panel<GalleryContract>;
@@ -10,10 +13,14 @@ type GalleryPanel = Panel<GalleryContract>;
 /** The first picture waits for the simulations to load. */
 const TIMEOUT_MS = 120_000;
 
+const Look = v.object({ place: v.optional(v.nullable(ReadingPlace), null) });
+
 const MARKS = { solved: '✓ Solved', 'at-par': '★ At par' };
 
 export function Gallery({ panel }: { readonly panel: GalleryPanel }) {
   const { state } = panel;
+  const [look] = useState(() => remembered(Look, panel));
+  useReadingPlace(look.place);
   return (
     <main class="gallery">
       <h1>{state.value.title}</h1>

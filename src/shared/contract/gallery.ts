@@ -24,7 +24,7 @@ export const galleryContract = {
     sections: v.array(v.object({ title: v.string(), cards: v.array(GalleryCard) })),
   }),
   methods: {
-    /** Null for a run without a main view, or of a program. */
+    /** Null for a run with nothing to draw, or of a program. */
     picture: { params: v.object({ id: v.string() }), result: v.nullable(CardPicture), isConcurrent: true },
     open: { params: v.object({ id: v.string() }), result: v.null() },
   },

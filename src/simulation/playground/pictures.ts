@@ -2,18 +2,37 @@
 import type { Scene } from '../../engine/scene/scene.ts';
 import type { Micros } from '../../engine/sim/time.ts';
 import type { CardPicture } from '../../shared/contract/gallery.ts';
+import type { SimulationView } from '../../shared/contract/simulation.ts';
+import type { LogView } from '../../shared/contract/views/log.ts';
+import { groupBy } from '../../shared/util/group-by.ts';
 import { definitionOf } from '../catalog/definitions.ts';
+import { logLabel, logView } from '../catalog/kit/views/log.ts';
 import type { YieldToEventLoop } from '../sessions/runner.ts';
 import { resumedSession } from '../sessions/session.ts';
 import type { PlayedRun, Setup } from './played-run.ts';
 import { initialInput, playVariant } from './variants.ts';
 
-/** Null without a main view. */
+/** Without a main view, it shows the clients' operations. Null if there are none of those either. */
 export async function pictureAt(played: PlayedRun, time: Micros, setup: Setup): Promise<CardPicture | null> {
   const session = resumedSession(setup.definition, played.save(time), setup.pause);
   await session.passTo(time);
-  const { main, cursor } = await session.snapshot();
-  return main ? { view: main, time: cursor.time } : null;
+  const shown = await session.snapshot();
+  const view = shown.main ?? operationsIn(shown);
+  return view ? { view, time: shown.cursor.time } : null;
+}
+
+/** A row for each client, and a column for each operation in the order in which they began. */
+function operationsIn({ nodes, elements }: SimulationView): LogView | undefined {
+  const operations = elements.operations.toSorted((one, other) => one.from - other.from);
+  const rows = [...groupBy(operations, ({ client }) => client)].map(([client, own]) => ({
+    name: nodes[client]!.name,
+    records: own.map((operation) => ({
+      ...logLabel(operation.label, operation.problem ? 'bad' : 'active', operation.result ?? ''),
+      column: operations.indexOf(operation),
+    })),
+    markers: [],
+  }));
+  return rows.length > 0 ? logView({ rows, width: operations.length }) : undefined;
 }
 
 /** A puzzle without any move, so it gives nothing away. Null for a program, because only people start one. */

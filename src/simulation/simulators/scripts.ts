@@ -16,7 +16,7 @@ export function liveScriptOf(id: string): Script {
   return { presets, isLive: true, remarks: 1 };
 }
 
-/** How the first preset ends if its tip is followed; null without a main view. */
+/** How the first preset ends if its tip is followed. */
 export async function pictureOf(id: string, pause: YieldToEventLoop): Promise<CardPicture | null> {
   const scene = liveScriptOf(id).presets[0]!;
   const setup = { definition: simulationOf(scene.system), pause };

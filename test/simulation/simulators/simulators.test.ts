@@ -34,7 +34,7 @@ describe('the simulators', () => {
           [],
         );
       }
-      assert.equal((await pictureOf(id, pause)) === null, simulations.get(id)?.views === undefined && id !== 'cap');
+      assert.ok(await pictureOf(id, pause), 'Its card has no picture.');
     });
 
     it(`${title}: opens with a tip, and takes every setting and every offer`, async () => {
