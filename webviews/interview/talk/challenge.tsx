@@ -36,7 +36,7 @@ export function TalkedChallenge({ view, children, ...props }: TalkedProps) {
       ) : (
         children
       )}
-      <Conversation key="conversation" {...props} />
+      <Conversation key="conversation" {...props} takesFocus={isConfirming} />
     </div>
   );
 }

@@ -31,7 +31,7 @@ export function Conversation(props: ConversationProps) {
   const chosen = useSignal<string | null>(null);
   const model = chosen.value ?? conversation.model;
   const section = useRef<HTMLElement>(null);
-  useLayoutEffect(() => void (takesFocus && section.current!.querySelector('textarea')!.focus()), []);
+  useLayoutEffect(() => void (takesFocus && section.current!.querySelector('textarea')!.focus()), [takesFocus]);
   const isSending = useRef(false);
   /** Whether the candidate has tried to send it while the interviewer was talking. */
   const isEarly = useSignal(false);
