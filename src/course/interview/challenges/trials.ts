@@ -29,11 +29,9 @@ export interface Trial extends Heading {
   readonly cost?: string | undefined;
   /** The id of the deep dive that "Something else" leads to. */
   readonly dive?: string | undefined;
-  /** Of a race. */
-  readonly task?: FlowTask;
   /** What it adds to the walk-through. */
   readonly run?: RunChallenge;
-  readonly race?: Race;
+  readonly race?: Race & { readonly task: FlowTask };
   setUp(input: TrialInput): ChallengeSetup;
   /** Gives undefined if the pool was stopped. */
   play(input: TrialInput, pool: TrialPool): Promise<PlayedTrial | undefined>;
@@ -54,7 +52,6 @@ export function trialOfRun(challenge: RunChallenge): Trial {
 export function trialOfRace(race: RaceChallenge, task: FlowTask): Trial {
   return {
     ...race,
-    task,
     race: { ...race, task },
     variants: 1,
     setUp: () => ({ ...NOTHING_TO_SET, situation: task.ask }),

@@ -3,7 +3,7 @@ import type { Level, Said } from '../../../shared/contract/questions.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import { underConditions } from '../../../design/checks/conditions.ts';
 import { wrongNumbers } from '../arithmetic.ts';
-import { openDive, openTrial } from '../challenges/round.ts';
+import { openDive } from '../challenges/round.ts';
 import { agendaOf } from '../challenges/scenario.ts';
 import { readingPrompt } from '../deep-dives/spoken.ts';
 import type { Interview } from '../interview.ts';
@@ -12,9 +12,8 @@ import { estimatesPrompt } from '../spoken-estimates.ts';
 import { conversationPrompt, type Topic } from './briefing.ts';
 import { answerOf, designOf, transcriptOf, type Awaited, type Conversation } from './conversation.ts';
 import { tellDrawing } from './drawing.ts';
-import { formOfRace } from './race-form.ts';
-import { formOfRun } from './run-form.ts';
-import { refusalOf, translationPrompt, type Form } from './translation.ts';
+import { formOf } from './forms.ts';
+import { refusalOf, translationPrompt } from './translation.ts';
 
 export interface Message {
   readonly role: 'user' | 'assistant';
@@ -40,16 +39,6 @@ export function requestsFor(interview: Interview, awaited: Awaited): Iterable<Me
 /** What the interviewer is told first. */
 export function firstPrompt(interview: Interview, level: Level): string {
   return conversationPrompt(scenarioOf(interview), level, topicOf(interview));
-}
-
-/** The input of the open load, incident or race. Undefined if there is nothing that words could fill in. */
-export function formOf(interview: Interview): Form | undefined {
-  const { design } = interview.state;
-  const open = openTrial(agendaOf(interview), interview.state);
-  if (!open) return undefined;
-  const { trial, state } = open;
-  if (trial.task) return formOfRace(trial.task, design);
-  return formOfRun(trial.setUp({ ...state, text: design }), state.approach, design);
 }
 
 /** The scenario with all that the candidate has said. */

@@ -25,7 +25,7 @@ interface Entry {
   /** As typed, if it has one. */
   readonly number?: string;
   readonly sets: ChallengeMove | AppliedMechanism;
-  /** Whether the candidate has confirmed it before. */
+  /** Whether the form has it already. */
   readonly isKnown: boolean;
 }
 
@@ -45,8 +45,8 @@ export function formOfRun(setup: ChallengeSetup, approach: Approach, design: str
       .join(', '),
     read(reply, words) {
       const read = [
-        ...entriesOf(Answer, reply['answers']).map((each) => readAnswer(each, setup, approach)),
-        ...entriesOf(Path, reply['paths']).map((each) => readPath(each, setup, approach, boxes)),
+        ...entriesOf(Answer, reply['answers']).map((each) => readAnswer(each, setup)),
+        ...entriesOf(Path, reply['paths']).map((each) => readPath(each, setup, boxes)),
         ...entriesOf(Mechanism, reply['mechanisms']).map((each) => readMechanism(each, setup, approach)),
       ];
       const entries = read
@@ -92,14 +92,14 @@ function taskOf({ questions, paths, mechanisms }: ChallengeSetup, approach: Appr
 }
 
 /** @returns the entry, or what is wrong with it */
-function readAnswer(
-  { id, value, quote }: v.InferOutput<typeof Answer>,
-  { questions }: ChallengeSetup,
-  { answers }: Approach,
-): Entry | string {
+function readAnswer({ id, value, quote }: v.InferOutput<typeof Answer>, { questions }: ChallengeSetup): Entry | string {
   const question = questions.find((each) => each.id === id);
   if (!question) return `There is no question "${id}".`;
-  const common = { quote, sets: { kind: 'answer', question: id, value }, isKnown: answers[id] === value } as const;
+  const common = {
+    quote,
+    sets: { kind: 'answer', question: id, value },
+    isKnown: question.answer?.value === value,
+  } as const;
   if (question.kind === 'number')
     return { ...common, text: `${question.text} ${value}`, number: value, isKnown: common.isKnown || value === '' };
   const option = question.options.find((each) => each.id === value);
@@ -109,17 +109,17 @@ function readAnswer(
 function readPath(
   { operation, boxes: path, quote }: v.InferOutput<typeof Path>,
   { paths }: ChallengeSetup,
-  approach: Approach,
   boxes: readonly ChallengeOption[],
 ): Entry | string {
-  if (!paths.some((each) => each.operation === operation)) return `There is no operation "${operation}".`;
+  const shown = paths.find((each) => each.operation === operation);
+  if (!shown) return `There is no operation "${operation}".`;
   const labels = path.map((id) => boxes.find((box) => box.id === id)?.label);
   if (labels.includes(undefined) || path.length < 2) return `The path of "${operation}" needs ids from the drawing.`;
   return {
     text: `${operation}: ${labels.join(' → ')}`,
     quote,
     sets: { kind: 'route', operation, path },
-    isKnown: approach.paths[operation]?.join() === path.join(),
+    isKnown: shown.path.join() === path.join(),
   };
 }
 

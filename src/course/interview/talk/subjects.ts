@@ -1,10 +1,10 @@
 /** What an interview is about right now, and the prepared words with which the interviewer turns to that. */
 import type { Stage } from '../../../shared/contract/stages.ts';
-import { openDive, openTrial } from '../challenges/round.ts';
-import { agendaOf } from '../challenges/scenario.ts';
+import { WALK } from '../challenges/walk.ts';
 import type { Interview } from '../interview.ts';
 import type { Stages } from '../stages/stages.ts';
 import type { Awaited } from './conversation.ts';
+import { setupOf } from './forms.ts';
 
 export interface Subject {
   readonly id: string;
@@ -28,12 +28,9 @@ export function subjectOf(interview: Interview): Subject {
   if (phase.kind === 'feedback' && phase.stage === 'estimates')
     return { id: 'feedback on the estimates', opening: '', awaited: { kind: 'estimates' } };
   if (phase.kind !== 'challenges') return { id: phase.kind, opening: '' };
-  const agenda = agendaOf(interview);
-  const id = `challenge ${state.challenges.length}`;
-  if (openDive(agenda, state)) return { id, opening: '', awaited: { kind: 'reading' } };
-  const { trial, state: open } = openTrial(agenda, state)!;
-  const { situation } = trial.setUp({ ...open, text: state.design });
-  return { id, opening: situation, awaited: { kind: 'translation' } };
+  const id = state.open?.kind === 'walk' ? WALK.id : `challenge ${state.challenges.length}`;
+  const { setup } = setupOf(interview) ?? {};
+  return { id, opening: setup?.situation ?? '', awaited: { kind: setup ? 'translation' : 'reading' } };
 }
 
 function openingOf(stage: Stage, { question, format }: Stages): string {

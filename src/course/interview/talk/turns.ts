@@ -2,7 +2,6 @@
 import type { TrialResult } from '../../../shared/contract/challenge-step.ts';
 import { isBlank } from '../../../design/drawing/board/board.ts';
 import { withFlowEdit } from '../../../design/flow/flow-edit.ts';
-import { hasHeld } from '../challenges/attempts.ts';
 import { addReading, makeMove } from '../challenges/round.ts';
 import { agendaOf } from '../challenges/scenario.ts';
 import type { Effect, InterviewEvent } from '../events.ts';
@@ -14,7 +13,8 @@ import { factsFor, questionsIn } from '../stages/clarify.ts';
 import { withoutMarks } from './briefing.ts';
 import { canAfford } from './budget.ts';
 import { answerOf, latestIn, turnsOf, withLine, type Awaited, type Conversation } from './conversation.ts';
-import { drawingOf, formOf, requestsFor, spokenAnswer } from './requests.ts';
+import { formOf, setupOf } from './forms.ts';
+import { drawingOf, requestsFor, spokenAnswer } from './requests.ts';
 import { subjectOf } from './subjects.ts';
 import { readTranslation, type Proposal } from './translation.ts';
 
@@ -116,7 +116,7 @@ function afterSaying(interview: Interview, said: { text: string; design: string 
   const text = said.text.trim();
   const isRedrawn = phase.kind !== 'challenges' && !isBlank(said.design) && said.design !== drawingOf(interview);
   if (text === '' && !isRedrawn) return undefined;
-  const isFilling = state.open?.kind === 'trial' && !hasHeld(state.open) && formOf(interview) !== undefined;
+  const isFilling = phase.kind === 'challenges' && formOf(interview) !== undefined;
   const conversation = withLine(state.conversation!, 'candidate', text, isRedrawn ? said.design : '');
   const heard = changed(interview, { ...conversation, awaited: { kind: isFilling ? 'translation' : 'reply' } });
   if (phase.kind !== 'stage') return heard;
@@ -159,7 +159,8 @@ function afterTranslation(interview: Interview, reply: string, isFirst: boolean)
   if (problems.length > 0 && isFirst)
     return changed(interview, { awaited: { kind: 'translation', refused: { reply, problems: [...problems] } } });
   const unless = problems.length > 0 ? "I couldn't write all of that down, so please finish it by hand." : '';
-  const words = question || unless || (proposal ? '' : 'Tell me how you would do it, or fill it in by hand.');
+  const isUnanswered = !proposal && conversation.said.at(-1)?.from === 'candidate';
+  const words = question || unless || (isUnanswered ? 'That changes nothing here. What would you change?' : '');
   const { said } = words === '' ? conversation : withLine(conversation, 'interviewer', words);
   return changed(interview, { said, proposal: proposal ?? conversation.proposal });
 }
@@ -172,5 +173,13 @@ function afterConfirming(interview: Interview, proposal: Proposal | undefined): 
     code === undefined ? interview.state.design : withFlowEdit(interview.state.design, { action: 'flow', code });
   const drawn = makeMove(agenda, interview.state, { kind: 'draw' }, design);
   const round = moves.reduce((before, move) => makeMove(agenda, before, move, design), drawn);
-  return changed(interview.with(round), { proposal: undefined, awaited: undefined });
+  const filled = interview.with(round);
+  // An answer can bring up further questions, which the candidate may have answered too.
+  const known = openQuestionsIn(interview);
+  const hasMore = openQuestionsIn(filled).some((id) => !known.includes(id));
+  return changed(filled, { proposal: undefined, awaited: hasMore ? { kind: 'translation' } : undefined });
+}
+
+function openQuestionsIn(interview: Interview): string[] {
+  return (setupOf(interview)?.setup.questions ?? []).flatMap(({ id, answer }) => (answer ? [] : id));
 }

@@ -3,7 +3,7 @@ import { openTrial } from '../../../../src/course/interview/challenges/round.ts'
 import { agendaOf } from '../../../../src/course/interview/challenges/scenario.ts';
 import { writtenIn } from '../../../../src/course/interview/situation.ts';
 import { localPool } from '../../../harness/local-pool.ts';
-import { contextFor } from '../box-office.ts';
+import { contextFor, DESIGN } from '../box-office.ts';
 import { talked } from './talked.ts';
 
 const SCENARIO = `questions:
@@ -94,6 +94,19 @@ describe('an interview with a language model', () => {
       [unread, stages.feedback.observations],
       [undefined, [{ text: 'Bookings: 40 /s', outcome: 'met' }]],
     );
+  });
+
+  it('fills in the walk-through, whose answers every challenge starts from', async () => {
+    const context = await scenario();
+    const [first] = context.set.questions;
+    first.question = { ...first.question, challenges: [{ id: 'seat', kind: 'race', title: 'The last seat' }] };
+    mock = await talked(undefined, context);
+    while (!mock.view().challenge) mock.end('The seats live in Redis.', `${DESIGN}\n  api --> cache[(Redis)]`);
+    mock.reply({ answers: [{ id: 'tables', value: 'cache', quote: 'seats live in Redis' }] });
+    mock.send({ kind: 'confirm', isAccepted: true });
+    mock.move({ kind: 'next' });
+    assert.equal(mock.interview().state.open.approach.answers.tables, 'cache');
+    assert.match(mock.request()[0], /# The language/u);
   });
 
   describe('at a race', () => {
