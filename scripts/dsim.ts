@@ -8,6 +8,7 @@ import { scenarioWorker } from './lib/scenario-worker.ts';
 
 await main({
   scripts: {
+    search: inProject('src/hosts/search/worker.ts'),
     // Bundled on first use.
     get scenarios() {
       return scenarioWorker();

@@ -9,7 +9,7 @@ export async function activate(context: vscode.ExtensionContext): Promise<unknow
 
 export function runThread(): void {
   serveThread({
-    'search-worker': () => import('./hosts/vscode/search/worker.ts'),
+    'search-worker': () => import('./hosts/search/worker.ts'),
     'measuring-worker': () => import('./hosts/vscode/exploration/worker.ts'),
     'scenario-worker': () => import('./simulation/workers/worker.ts'),
     'language-server': () => import('./hosts/language-server/main.ts'),

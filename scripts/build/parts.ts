@@ -17,7 +17,7 @@ export const shippedParts: readonly PartName[] = ['host', 'web', 'lab', 'webview
 
 const hostEntry = 'src/extension.ts';
 const browserEntry = 'src/browser.ts';
-const searchEntry = 'src/hosts/vscode/search/worker.ts';
+const searchEntry = 'src/hosts/search/worker.ts';
 const measuringEntry = 'src/hosts/vscode/exploration/worker.ts';
 const checkEntry = 'src/hosts/vscode/authoring/check-worker.ts';
 const runningEntry = 'src/simulation/workers/worker.ts';

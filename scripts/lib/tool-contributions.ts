@@ -1,5 +1,5 @@
 /** Describes the tools for assistants in the manifest, from which VS Code tells language models about them. */
-import { tools } from '../../src/hosts/assistant-tools/tools.ts';
+import { editorTools } from '../../src/hosts/assistant-tools/tools.ts';
 
 interface Contribution {
   readonly name: string;
@@ -13,7 +13,7 @@ interface Manifest {
 export function withTools(text: string): string {
   const manifest = JSON.parse(text) as Manifest;
   const languageModelTools = manifest.contributes.languageModelTools.map((contribution) => {
-    const tool = tools.find(({ name }) => name === contribution.name);
+    const tool = editorTools.find(({ name }) => name === contribution.name);
     if (!tool) throw new Error(`package.json has a tool "${contribution.name}" that doesn't exist.`);
     return { ...contribution, modelDescription: tool.description, inputSchema: tool.inputSchema };
   });

@@ -19,7 +19,7 @@ describe('the tools for language models', () => {
   it('start no program', async () => {
     const started = vscode.Uri.joinPath(workspaceFolder(), 'started');
     const scenario = `scenario "Try" system maelstrom "touch '${started.fsPath}'" until 1s`;
-    assert.match(await invoke('dsim_run_scenario', { scenario }), /^This scenario names a program/);
+    await assert.rejects(invoke('dsim_run_scenario', { scenario }), /This scenario names a program/);
     assert.equal(await exists(started), false);
   });
 

@@ -120,7 +120,9 @@ const WITHOUT_A_QUESTION = {
     }
   },
   'the command line': async (text) => (await onCommandLine(text)).exitCode === 1,
-  "the assistants' tool": async (design) => (await tool('dsim_assess_design', { design })).startsWith('Flawed.'),
+  "the assistants' tool": async (design) =>
+    (await tool('dsim_assess_design', { design, quick: true })).startsWith('Flawed.'),
+  "the assistants' check of a flow": async (flow) => (await tool('dsim_check_flow', { flow })).startsWith('Unsafe.'),
   async 'a run by an assistant'(design) {
     const scenario = 'scenario "It runs"\nsystem design\nuntil 1s';
     const answers = [

@@ -265,7 +265,7 @@ const visits: Readonly<Record<string, (editor: Editor) => AsyncIterable<string>>
   },
 
   async *'simulation-panel'(editor) {
-    editor.installThread('search-worker', inProject('src/hosts/vscode/search/worker.ts'));
+    editor.installThread('search-worker', inProject('src/hosts/search/worker.ts'));
     await editor.install(TINY);
     await quietly(editor.runsOn('openSimulation', { ...DOUBLING, itemId: 'leads' }));
     yield* savesPage(editor, null, ' Zoë’s <first> run ', ' Look at n2. ');

@@ -11,7 +11,7 @@ import { PanelSearch } from '../../src/hosts/vscode/panels/search.ts';
 import { sessionMethods } from '../../src/hosts/vscode/panels/session-methods.ts';
 
 export const MEASURING_WORKER = new URL('../../src/hosts/vscode/exploration/worker.ts', import.meta.url);
-export const SEARCH_WORKER = new URL('../../src/hosts/vscode/search/worker.ts', import.meta.url);
+export const SEARCH_WORKER = new URL('../../src/hosts/search/worker.ts', import.meta.url);
 
 const explorations = new Map(
   await Promise.all(['raft', 'replicated-store'].map(async (type) => [type, await explorationOf(type)] as const)),

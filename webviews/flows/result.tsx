@@ -1,5 +1,6 @@
 /** What the search found: a counterexample, or exactly what a pass covers. */
 import { useSignal } from '@preact/signals';
+import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
 import {
   passes,
@@ -18,9 +19,11 @@ interface ResultProps {
   readonly report: FlowReport | 'searching';
   /** Told which row of a counterexample is playing, and null at its end. */
   readonly onMoment?: ((row: StoryRow | null) => void) | undefined;
+  /** Stands beside a counterexample's controls. */
+  readonly action?: ComponentChildren;
 }
 
-export function FlowResult({ report, onMoment }: ResultProps) {
+export function FlowResult({ report, onMoment, action }: ResultProps) {
   if (report === 'searching' || report.verdict === 'missing')
     return (
       <section class="flow-result" aria-label="Result">
@@ -58,18 +61,20 @@ export function FlowResult({ report, onMoment }: ResultProps) {
           </pre>
         </details>
       )}
-      {failure && <Counterexample key={JSON.stringify(failure.story)} {...failure} onMoment={onMoment} />}
+      {failure && (
+        <Counterexample key={JSON.stringify(failure.story)} {...failure} onMoment={onMoment} action={action} />
+      )}
     </section>
   );
 }
 
-interface CounterexampleProps extends Pick<ResultProps, 'onMoment'> {
+interface CounterexampleProps extends Pick<ResultProps, 'onMoment' | 'action'> {
   readonly probe: string;
   readonly story: Story;
 }
 
 /** It's shown whole, since it changes with each edit. Play goes through it row by row. */
-function Counterexample({ probe, story, onMoment }: CounterexampleProps) {
+function Counterexample({ probe, story, onMoment, action }: CounterexampleProps) {
   const last = story.rows.length - 1;
   /** The row that is playing. */
   const at = useSignal<number | null>(null);
@@ -107,6 +112,7 @@ function Counterexample({ probe, story, onMoment }: CounterexampleProps) {
           <StepForwardIcon />
         </button>
         <p class="muted">{probe}</p>
+        {action}
       </div>
       <Sequence story={story} at={at.value} />
     </>

@@ -7,6 +7,7 @@ import type { FlowReport, StoryRow } from '../../src/shared/contract/flow-report
 import { Whiteboard, type Highlight } from '../drawing/whiteboard.tsx';
 import { Builder } from './builder.tsx';
 import { useFlowEditor } from './editor.ts';
+import { ExplainCounterexample } from './explain.tsx';
 import { FlowResult } from './result.tsx';
 
 interface WorkbenchProps {
@@ -35,7 +36,11 @@ export function FlowWorkbench({ drawing, apply, canDraw, report, below, children
     const boxes = [...new Set(lit)].filter((box) => typeof box === 'string');
     return boxes.length > 0 ? { boxes } : undefined;
   }, [lit.join('\n')]);
-  const result = below ?? (report && <FlowResult report={report} onMoment={(row) => (moment.value = row)} />);
+  const explain = report && report !== 'searching' && (
+    <ExplainCounterexample drawing={drawing.board.text} report={report} />
+  );
+  const result =
+    below ?? (report && <FlowResult report={report} action={explain} onMoment={(row) => (moment.value = row)} />);
   // A button that hands the flow in has to get what was typed last.
   const saveFirst = (event: MouseEvent): void => {
     const { target } = event;

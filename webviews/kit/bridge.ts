@@ -68,9 +68,17 @@ class RequestError extends Error {
   override readonly name = 'RequestError';
 }
 
+let editor: VsCodeApi | undefined;
+
+/** Sends a message that needs no answer. Does nothing in a bundle that hasn't connected. */
+export function tellEditor(message: Extract<WebviewMessage, { kind: 'shows' | 'explain' }>): void {
+  editor?.postMessage(message);
+}
+
 /** Sends `ready` and starts listening. Call it only once, because VS Code provides its API only once per page. */
 export function connect<C extends PanelContract>(contract: C): Bridge<C> {
-  const connection = new Connection(contract, acquireVsCodeApi());
+  editor = acquireVsCodeApi();
+  const connection = new Connection(contract, editor);
   connection.open();
   return connection;
 }

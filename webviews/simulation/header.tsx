@@ -1,5 +1,6 @@
 /** The panel's header: its title, the choice of picture, and the switch for the tools. */
 import { useComputed } from '@preact/signals';
+import { ExplainInChat } from '../kit/explain.tsx';
 import { CounterpartsButton } from './counterparts.tsx';
 import { ExportButton } from './export.tsx';
 import type { Look } from './look.ts';
@@ -24,6 +25,7 @@ export function Header({ model, onHelp }: HeaderProps) {
       <span class="head-tools">
         <PictureChoice model={model} />
         {tools.value && <HeadTools model={model} onHelp={onHelp} />}
+        <ExplainInChat class="chip" onClick={() => model.playback.pause()} />
         <button
           type="button"
           class="chip chip-tools"

@@ -168,7 +168,8 @@ export function isCovered(question: Question, covered: readonly number[]): boole
   return isWritten(question) && covered.length >= question.rubric.length * RUBRIC_SHARE;
 }
 
-function optionsOf(question: Question): readonly string[] {
+/** As Markdown. */
+export function optionsOf(question: Question): readonly string[] {
   switch (question.kind) {
     case 'choice':
       return question.options.map(({ text }) => text);

@@ -4,21 +4,42 @@ import { UserError } from '../../shared/util/user-error.ts';
 import { checksOf } from '../../course/pack/design-checks.ts';
 import type { DistributedSystemsTopic } from '../../course/pack/model.ts';
 import { approachesFrom, refuseStrayAnswers } from '../../design/checks/answers.ts';
+import type { Assessment } from '../../design/checks/assess.ts';
 import { OWN_CHECKS, type Check } from '../../design/checks/check.ts';
+import { readDesign } from '../../design/drawing/reading/read-design.ts';
+import { capacityReportOf } from '../../design/report/capacity/report.ts';
+import { findCaveats } from '../../design/report/caveats.ts';
+import type { DesignPool } from '../../simulation/workers/worker-pool.ts';
 import { judgmentIn, tellAssessment } from '../cli/assessment-report.ts';
+import { tellBreaks, tellOverview, tellReading } from '../cli/design-report.ts';
+import { itemNamed } from './course-items.ts';
+import { EXAMPLE_DESIGN } from './designs.ts';
 import { withPool } from './scenarios.ts';
-import { defineTool } from './tool.ts';
+import { defineTool, type Means } from './tool.ts';
+
+const VERDICTS = { sound: 'no flaw found', flawed: 'flawed', open: 'undecided' } as const;
+
+/** `assess` counts no run against a drawing that rests on our numbers, but such a run isn't a pass either. */
+const MISSES_A_GOAL = 'misses a goal at assumed numbers' as const;
+
+const NO_TIME = 'Draw fewer boxes, or give the flow fewer steps.';
 
 export const assessDesign = defineTool({
   name: 'dsim_assess_design',
   title: 'Assess a Design',
-  description: `Gives the verdict on an architecture that is drawn as a Mermaid flowchart: the same one as a mock interview, the whiteboard and "dsim design". Use it whenever somebody asks whether a design is right.
+  description: `Gives the verdict on an architecture that is drawn as a Mermaid flowchart, and says what breaks first: the same report as a mock interview, the whiteboard and "dsim design". Use it whenever somebody asks whether a design is right, where its bottleneck is, or how far it scales.
 
-By itself, the drawing runs at its own load against its own goals, and each of its flows (the steps between "%% flow" and "%% end flow") is searched for races. With "question", the id of one of the course's design questions such as "url-shortener", it has to meet that question's responsibilities, loads, incidents and race.
+By itself, the drawing runs at its own load against its own goals, then at a rising load and with each box failing in turn. Each of its flows (the steps between "%% flow" and "%% end flow") is searched for races. Labels say what a box is, "x4" means four servers, nobody waits for a dotted arrow, and comments state the user's numbers. Numbers that aren't stated are assumed, and the report lists them.
 
-"Undecided" means that the drawing leaves something open. Ask the user, and call the tool again with "answers". Always pass on what is listed under "Not checked". dsim_describe_simulation with "design" explains how to draw.`,
+${EXAMPLE_DESIGN}
+
+With "question", the id of one of the course's design questions such as "url-shortener", it has to meet that question's responsibilities, loads, incidents and race instead. "Undecided" means that the drawing leaves something open: ask the user, and call the tool again with "answers".
+
+Always pass on what is listed under "Not checked".`,
+  verdicts: [...Object.values(VERDICTS), MISSES_A_GOAL],
   input: v.object({
     design: v.pipe(v.string(), v.description('The whole text of a Mermaid flowchart of an architecture.')),
+    quick: v.optional(v.pipe(v.boolean(), v.description('Leaves out "What breaks first?", which takes longest.'))),
     question: v.optional(v.pipe(v.string(), v.description('The id of a design question, or TOPIC/ID.'))),
     answers: v.optional(
       v.pipe(
@@ -29,38 +50,60 @@ By itself, the drawing runs at its own load against its own goals, and each of i
       ),
     ),
   }),
-  run: async ({ design, question, answers = {} }, means, signal) => {
+  run: async ({ design, quick = false, question, answers = {} }, means, signal) => {
     if (question === undefined && Object.keys(answers).length > 0) throw new UserError('"answers" needs "question".');
     const checks = question === undefined ? OWN_CHECKS : checksNamed(question, await means.topics());
     const submission = { text: design, approaches: approachesFrom(answers, checks) };
-    const assessment = await withPool(means, [], signal, (pool) => pool.assess(submission, checks));
-    if (!assessment) return 'The time is up, so nothing was checked. Draw fewer boxes, or give the flow fewer steps.';
-    const judgment = judgmentIn(assessment);
-    if (judgment && judgment.operations.length + judgment.questions.length === 0)
-      throw new UserError(`That isn’t a design. ${judgment.reason}`);
-    refuseStrayAnswers(answers, checks, assessment.results);
-    return tellAssessment(design, assessment);
+    return withPool(means, [], signal, async (pool) => {
+      const assessment: Assessment | undefined = await pool.assess(submission, checks);
+      if (!assessment) return { verdict: VERDICTS.open, report: `The time is up, so nothing was checked. ${NO_TIME}` };
+      const judgment = judgmentIn(assessment);
+      if (judgment && judgment.operations.length + judgment.questions.length === 0)
+        throw new UserError(`That isn’t a design. ${judgment.reason}`);
+      refuseStrayAnswers(answers, checks, assessment.results);
+      const parts = [
+        tellAssessment(design, assessment),
+        ...tellCapacity(design, assessment),
+        ...(question === undefined && !quick ? await tellWhatBreaks(design, pool, means) : []),
+      ];
+      const { outcome, results } = assessment;
+      const missesAGoal = results.some((result) => result.kind === 'goals' && !result.overview.meetsGoals);
+      return {
+        verdict: outcome === 'sound' && missesAGoal ? MISSES_A_GOAL : VERDICTS[outcome],
+        report: parts.join('\n\n'),
+      };
+    });
   },
 });
+
+/** Empty unless the drawing has run at its own load. */
+function tellCapacity(text: string, { results }: Assessment): readonly string[] {
+  const goals = results.find((result) => result.kind === 'goals');
+  const reading = readDesign(text);
+  if (!goals || !reading.isDesign) return [];
+  const caveats = findCaveats(text);
+  return [
+    ...reading.problems.map(({ line, message }) => `Ignored in line ${line + 1}: ${message}`),
+    tellReading('the design', reading, false, caveats),
+    tellOverview(goals.overview, capacityReportOf(reading.design), caveats),
+  ];
+}
+
+async function tellWhatBreaks(text: string, pool: DesignPool, { onProgress }: Means): Promise<readonly string[]> {
+  const reading = readDesign(text);
+  if (!reading.isDesign) return [];
+  const breaks = await pool.whatBreaks(reading.design, ({ done, total }) => onProgress?.(`${done} of ${total} trials`));
+  return [breaks ? tellBreaks(breaks) : `What breaks first wasn't checked, because the time was up. ${NO_TIME}`];
+}
 
 /** @throws UserError that lists the questions that there are */
 function checksNamed(name: string, topics: readonly DistributedSystemsTopic[]): readonly Check[] {
   const all = topics.flatMap(({ topicId, questions }) =>
-    questions.flatMap((question) => (question.kind === 'design' && question.conditions ? { topicId, question } : [])),
+    questions.flatMap((question) =>
+      question.kind === 'design' && question.conditions ? { topicId, id: question.questionId, question } : [],
+    ),
   );
-  const names = ({ topicId, question: { questionId } }: (typeof all)[number]) => [
-    questionId,
-    `${topicId}/${questionId}`,
-  ];
-  const fitting = all.filter((each) => names(each).includes(name));
-  if (fitting.length === 1) return checksOf(fitting[0]!.question);
-  if (fitting.length > 1)
-    throw new UserError(
-      `Several topics have "${name}".`,
-      `Name one: ${fitting.map((each) => names(each)[1]).join(', ')}.`,
-    );
-  throw new UserError(
-    `There is no design question "${name}".`,
-    `There are: ${all.map((each) => names(each)[0]).join(', ')}.`,
-  );
+  const found = itemNamed(name, all);
+  if (found) return checksOf(found.question);
+  throw new UserError(`There is no design question "${name}".`, `There are: ${all.map(({ id }) => id).join(', ')}.`);
 }

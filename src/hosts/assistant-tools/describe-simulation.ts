@@ -15,7 +15,7 @@ const TYPES = [...simulations.keys()];
 export const describeSimulation = defineTool({
   name: 'dsim_describe_simulation',
   title: 'Describe a Simulation',
-  description: `Says how to write a scenario for dsim_run_scenario and dsim_find_failing_run. With the name of a simulation, it gives an example that runs, and all parameters, commands, roles, fields, events and safety properties. Without a name, it lists the simulations with the questions that each can answer, and explains every construct of the language. Simulations: ${TYPES.join(', ')}, and design for any architecture in Mermaid.`,
+  description: `Says how to write a scenario for dsim_run_scenario and dsim_find_failing_run, and a system for dsim_search_states. With the name of a simulation, it gives an example that runs, and all parameters, commands, roles, fields, events and safety properties. Without a name, it lists the simulations with the questions that each can answer, and explains every construct of the language. Simulations: ${TYPES.join(', ')}, and design for any architecture in Mermaid.`,
   input: v.object({
     simulation: v.optional(v.pipe(v.string(), v.description('Leave it out for the language and a list.'))),
   }),

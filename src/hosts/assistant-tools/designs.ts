@@ -1,7 +1,7 @@
 /** What a model is told about a design that it runs. */
 import { referenceOf } from '../../simulation/scenario/reference.ts';
 import { DESIGN } from '../../simulation/catalog/saved.ts';
-import { FLOWS } from '../../design/checks/check.ts';
+import { FLOWS, type Conclusion } from '../../design/checks/check.ts';
 import { flowBlocksIn } from '../../design/drawing/reading/flow-blocks.ts';
 import type { Scene } from '../../engine/scene/scene.ts';
 import type { DesignPool } from '../../simulation/workers/worker-pool.ts';
@@ -40,15 +40,18 @@ export function describeDesigns(): string {
   ].join('\n\n');
 }
 
-/** A run doesn't follow the steps of a flow, so they get a search of their own. Empty for a scene without a flow. */
-export async function flowLines({ system: { design } }: Scene, pool: DesignPool): Promise<readonly string[]> {
-  if (design === undefined || flowBlocksIn(design).length === 0) return [];
+/** Empty for a scene without a flow. */
+export interface SearchedFlow {
+  readonly outcome?: Conclusion['outcome'];
+  readonly lines: readonly string[];
+}
+
+/** A run doesn't follow the steps of a flow, so they get a search of their own. */
+export async function searchFlow({ system: { design } }: Scene, pool: DesignPool): Promise<SearchedFlow> {
+  if (design === undefined || flowBlocksIn(design).length === 0) return { lines: [] };
   const [race] = (await pool.assess({ text: design }, [FLOWS]))?.results ?? [];
-  if (!race) return ["The drawing's flow wasn't checked, because the time was up."];
+  if (!race) return { outcome: 'open', lines: ["The drawing's flow wasn't checked, because the time was up."] };
   const verdict = { held: 'passes', broke: 'is UNSAFE', open: 'is undecided', unchecked: 'is undecided' }[race.outcome];
-  return [
-    `The drawing's flow ${verdict}. Runs don't check that, so it was searched for races:`,
-    tellFlow(race.report),
-    '',
-  ];
+  const heading = `The drawing's flow ${verdict}. Runs don't check that, so it was searched for races:`;
+  return { outcome: race.outcome, lines: [heading, tellFlow(race.report), ''] };
 }

@@ -4,13 +4,23 @@ import type { SceneFailure } from '../../engine/scene/failure.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import { reasonFor, withReason } from '../../engine/scene/describe.ts';
 import type { Scene } from '../../engine/scene/scene.ts';
-import { batchesOf, joined, sharesOf, WHOLE, type BatchResult, type Seeds } from '../../simulation/scenario/batch.ts';
+import {
+  batchesOf,
+  joined,
+  sharesOf,
+  WHOLE,
+  type BatchResult,
+  type Seeds,
+  type Tally,
+} from '../../simulation/scenario/batch.ts';
+import { findingsOf, type PointTally } from '../../simulation/scenario/findings.ts';
 import type { Trial } from '../../simulation/scenario/trial.ts';
 import type { WorkerPool } from '../../simulation/workers/worker-pool.ts';
 import { counted, formatCount } from '../../simulation/catalog/kit/format.ts';
 import { DesignText, linkLines, read, ScenarioText, storyLine, TIME_IS_UP, withPool } from './scenarios.ts';
-import { defineTool } from './tool.ts';
-import { flowLines } from './designs.ts';
+import { defineTool, type Means } from './tool.ts';
+import { searchFlow } from './designs.ts';
+import { limitsOfRuns, RUN_VERDICTS, verdictOnRuns } from './runs.ts';
 
 const MAX_SEEDS = 2_000;
 const SEEDS = 300;
@@ -24,7 +34,7 @@ export const findFailingRun = defineTool({
   runsScenarios: true,
   description: `Searches many random runs of a scenario for one that breaks a claim. It shrinks that run to the few faults that matter, tells it in a few lines, and gives a link that opens it in VS Code. Use it for questions such as "Can this lock be held twice?" or "Can a committed write get lost?".
 
-Write what must hold as a claim, and let random faults do the rest: "faults calm" (slow links, a pause, a crash), "faults rough" (crashes, partitions, lost messages; a majority stays up) or "faults hostile" (also damaged disks and clocks that run wrong). Without a claim, the simulation's own properties count. Many simulations have a parameter "flaw" that leaves out one rule of the algorithm; set it only to show why the rule is needed.
+Write what must hold as a claim, and let random faults do the rest: "faults calm" (slow links, a pause, a crash), "faults rough" (crashes, partitions, lost messages; a majority stays up) or "faults hostile" (also damaged disks and clocks that run wrong). Without a claim, the simulation's own properties count.
 
 scenario "Can the lock be held twice?"
 system lease { clients 3, pieces 5 }
@@ -32,7 +42,8 @@ until 10s
 faults rough from 0s until 8s
 never "Only one client holds the lock.": at least 2 clients are holder
 
-Finding nothing is evidence, and no proof. Say how many runs were tried.`,
+Finding nothing is evidence, and no proof. Say how many runs were tried. Random runs rarely hit a bug that needs exact timing: to show why a protocol needs one of its rules, use dsim_search_states. For a race in the user's own SQL or code, use dsim_check_flow.`,
+  verdicts: RUN_VERDICTS,
   input: v.object({
     scenario: ScenarioText,
     design: DesignText,
@@ -51,41 +62,62 @@ Finding nothing is evidence, and no proof. Say how many runs were tried.`,
     if (scene.sweeps.length > 0)
       throw new UserError('A search takes one system.', 'Leave out "sweep", and set the parameter.');
     return withPool(means, [scene], signal, async (pool, isTimeUp) => {
-      const flow = await flowLines(scene, pool);
-      const { tried, trial } = await search(pool, scene, { first: 1, last: seeds }, means.threads * BATCH);
-      const position = trial?.failures.findIndex((failure) => isMeant(failure, scene)) ?? -1;
-      const failure = trial?.failures[position];
-      if (!trial || !failure)
-        return [
-          ...flow,
-          `No run of "${scene.title}" fails: ${scene.claims.length > 0 ? 'its claims' : 'the properties of the simulation'} held in ${counted(tried, 'run')} with different seeds.${isTimeUp() ? ` ${TIME_IS_UP}` : ''} That isn’t a proof. More faults, more clients or a longer run may still find one.`,
-        ].join('\n');
-      const ref = { scene: 0, seed: trial.seed, position };
-      // There may not be enough time for shrinking.
-      const [found] = (await Promise.all([pool.counterexample(ref, true), pool.counterexample(ref, false)])).filter(
-        (each) => each !== undefined,
-      );
-      return [
-        ...flow,
-        `"${scene.title}" fails with seed ${trial.seed}, found after ${counted(tried, 'run')}.`,
-        withReason(failure.what, reasonFor(failure)),
-        ...(found
-          ? [
-              '',
-              found.shrinking === null
-                ? 'There was no time to shrink this run.'
-                : `The run was shrunk. ${found.shrinking}`,
-              '',
-              'Events before the failure:',
-              ...found.story.map(storyLine),
-              '',
-              ...linkLines(found.stored, means),
-            ]
-          : [TIME_IS_UP]),
-      ].join('\n');
+      const flow = await searchFlow(scene, pool);
+      const { tally, trial } = await search(pool, scene, { first: 1, last: seeds }, means);
+      const tallies = [{ point: '', tally }];
+      const lines = trial ? await tellFailing(pool, scene, trial, tally, means) : tellNone(scene, tallies, isTimeUp());
+      return {
+        verdict: verdictOnRuns(scene, tallies, flow, trial !== undefined),
+        report: [...flow.lines, ...lines].join('\n'),
+      };
     });
   },
 });
+
+function tellNone(scene: Scene, tallies: readonly PointTally[], isTimeUp: boolean): readonly string[] {
+  const { done, failed } = tallies[0]!.tally;
+  if (done === 0) return [`No run of "${scene.title}" finished, so nothing was checked. ${TIME_IS_UP}`];
+  const checked = scene.claims.length > 0 ? 'one of its claims' : 'a property of the simulation';
+  // With all of its seeds done, the findings name what no run has tested.
+  const { others } = findingsOf({ ...scene, seeds: { first: 1, last: done } }, tallies);
+  return [
+    `No run of "${scene.title}" breaks ${checked}, in ${counted(done, 'run')} with different seeds.${isTimeUp ? ` ${TIME_IS_UP}` : ''} That isn’t a proof. More faults, more clients or a longer run may still find one.`,
+    ...(others.length === 0 ? [] : ['', 'Also:', ...others.map((other) => `- ${other}`)]),
+    ...(failed.length === 0 ? limitsOfRuns(scene, tallies) : []),
+  ];
+}
+
+async function tellFailing(
+  pool: WorkerPool,
+  scene: Scene,
+  { seed, failures }: Trial,
+  { done }: Tally,
+  means: Means,
+): Promise<readonly string[]> {
+  means.onProgress?.('Shrinking the failing run');
+  const ref = { scene: 0, seed, position: failures.findIndex((failure) => isMeant(failure, scene)) };
+  // There may not be enough time for shrinking.
+  const [shrunk, whole] = await Promise.all([pool.counterexample(ref, true), pool.counterexample(ref, false)]);
+  const found = shrunk ?? whole;
+  const failure = found?.shrunkFailure ?? failures[ref.position]!;
+  return [
+    `"${scene.title}" fails with seed ${seed}, found after ${counted(done, 'run')}.`,
+    withReason(failure.what, reasonFor(failure)),
+    ...(found
+      ? [
+          '',
+          found.shrinking === null
+            ? 'There was no time to shrink this run.'
+            : `${found.isSmaller ? 'The run was shrunk. ' : ''}${found.shrinking}`,
+          '',
+          'Events before the failure:',
+          ...found.story.map(storyLine),
+          '',
+          ...linkLines(found.stored, means),
+        ]
+      : [TIME_IS_UP]),
+  ];
+}
 
 /** A scenario with claims is about those. Violations of the simulation's other properties don't count then. */
 function isMeant({ kind }: SceneFailure, { claims }: Scene): boolean {
@@ -93,23 +125,22 @@ function isMeant({ kind }: SceneFailure, { claims }: Scene): boolean {
 }
 
 interface Found {
-  readonly tried: number;
+  /** Of all runs so far. */
+  readonly tally: Tally;
   /** The failing one with the lowest seed. */
   readonly trial: Trial | undefined;
 }
 
-/** @param round seeds to run before looking at the results */
-async function search(pool: WorkerPool, scene: Scene, { first, last }: Seeds, round: number): Promise<Found> {
-  let tried = 0;
-  for (let next = first; next <= last; next += round) {
-    const results: BatchResult[] = [];
+async function search(pool: WorkerPool, scene: Scene, { first, last }: Seeds, means: Means): Promise<Found> {
+  const round = means.threads * BATCH;
+  const results: BatchResult[] = [];
+  for (let next = first; ; next += round) {
     const share = { first: next, last: Math.min(last, next + round - 1) };
     await pool.carryOut(batchesOf(sharesOf([share], WHOLE), BATCH), (result) => results.push(result));
-    const [{ done, failed } = { done: 0, failed: [] }] = joined(1, results);
-    tried += done;
-    const trial = failed.find(({ failures }) => failures.some((failure) => isMeant(failure, scene)));
-    if (trial) return { tried, trial };
-    if (done === 0) break;
+    const tally = joined(1, results)[0]!;
+    means.onProgress?.(`${tally.done} of ${last} runs`);
+    const trial = tally.failed.find(({ failures }) => failures.some((failure) => isMeant(failure, scene)));
+    const isStopped = tally.done < share.last;
+    if (trial || isStopped || share.last === last) return { tally, trial };
   }
-  return { tried, trial: undefined };
 }

@@ -2,6 +2,7 @@
 import * as v from 'valibot';
 import { UserError } from '../../shared/util/user-error.ts';
 import { WORKLOADS } from '../../engine/check/import/workloads.ts';
+import type { HistoryVerdict } from '../../simulation/histories/finding.ts';
 import { CONSISTENCIES } from '../../simulation/histories/judge.ts';
 import { withPool } from './scenarios.ts';
 import { defineTool } from './tool.ts';
@@ -14,6 +15,8 @@ const BUDGET = { moves: 20_000_000, bytes: 500_000_000 };
 /** How many operations to list of the order that proves a history right. */
 const LISTED = 20;
 
+const HISTORY_VERDICTS: readonly HistoryVerdict[] = ['holds', 'violated', 'undecided'];
+
 export const judgeHistory = defineTool({
   name: 'dsim_judge_history',
   title: 'Check a History',
@@ -25,6 +28,7 @@ A history is JSON, one operation a line, with the client that did it and the tim
 {"process": "c2", "f": "read", "output": 5, "call": 2, "return": 3}
 
 Operations of a register: read, write, and cas with [old, new]. With several keys, the value is [key, value]. Queues have enqueue and dequeue, sets add and read, counters add and read, locks acquire and release. A transaction has "f": "txn" and its operations as "value", such as [["append", "x", 1], ["r", "y", [1, 2]]]. Jepsen's EDN and log lines work too.`,
+  verdicts: HISTORY_VERDICTS,
   input: v.object({
     history: v.pipe(
       v.string(),
@@ -68,10 +72,11 @@ Operations of a register: read, write, and cas with [old, new]. With several key
     );
     if (!judged)
       throw new UserError('The history is too hard to decide in time.', 'Use fewer operations, or one key at a time.');
-    const { lines, hint } = judged;
-    return [
+    const { verdict, lines, hint } = judged;
+    const report = [
       ...lines,
       ...(hint ? ['', `${hint.finding}: set "${hint.option}" to ${JSON.stringify(hint.value)} if that is so.`] : []),
     ].join('\n');
+    return { verdict, report };
   },
 });

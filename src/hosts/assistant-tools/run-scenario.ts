@@ -4,16 +4,16 @@ import { UserError } from '../../shared/util/user-error.ts';
 import { withReason } from '../../engine/scene/describe.ts';
 import type { Scene } from '../../engine/scene/scene.ts';
 import { tallyPoints } from '../../simulation/workers/points.ts';
-import type { Account } from '../../simulation/scenario/account.ts';
 import { countOf } from '../../simulation/scenario/batch.ts';
 import { findingsOf, sweepResult, type PointTally } from '../../simulation/scenario/findings.ts';
 import { tableLines, tablesOf } from '../../simulation/scenario/plot/table.ts';
 import { settingOf } from '../../simulation/scenario/setting.ts';
 import { pointsOf } from '../../simulation/scenario/sweep.ts';
 import { counted, formatCount, formatDuration } from '../../simulation/catalog/kit/format.ts';
-import { DesignText, linkLines, read, ScenarioText, storyLine, TIME_IS_UP, withPool } from './scenarios.ts';
-import { defineTool, type Means } from './tool.ts';
-import { flowLines } from './designs.ts';
+import { accountLines, DesignText, read, ScenarioText, TIME_IS_UP, withPool } from './scenarios.ts';
+import { defineTool } from './tool.ts';
+import { searchFlow } from './designs.ts';
+import { limitsOfRuns, RUN_VERDICTS, undecidedClaims, verdictOnRuns } from './runs.ts';
 
 const MAX_RUNS = 500;
 
@@ -40,7 +40,10 @@ never "The others need no third election.": some server is leader with term > 3
 
 Claims (always, never, eventually, finally) are optional. The text in quotes says what should be true. The simulation's own safety properties are always checked.
 
-To try the user's own architecture ("What do users notice when Redis dies?"), write "system design" and pass its Mermaid flowchart as "design". dsim_describe_simulation with "design" explains it.`,
+To try the user's own architecture ("What do users notice when Redis dies?"), write "system design" and pass its Mermaid flowchart as "design". dsim_describe_simulation with "design" explains it.
+
+For a race in the user's own SQL or code, use dsim_check_flow instead. For what breaks first in a design, use dsim_assess_design.`,
+  verdicts: RUN_VERDICTS,
   input: v.object({ scenario: ScenarioText, design: DesignText }),
   run: async ({ scenario, design }, means, signal) => {
     const scene = read(scenario, design);
@@ -56,16 +59,27 @@ To try the user's own architecture ("What do users notice when Redis dies?"), wr
       points.map((point) => point.scene),
       signal,
       async (pool) => {
-        const tallies = await tallyPoints(pool, points);
+        const tallies = await tallyPoints(pool, points, (done) => means.onProgress?.(`${done} of ${runs} runs`));
         const first = firstToTell(tallies, scene);
         const account = await pool.account(first.point, first.seed);
-        return [
-          ...(await flowLines(scene, pool)),
+        const point = points[first.point]!.name;
+        const flow = await searchFlow(scene, pool);
+        const isFailed = tallies.some(({ tally }) => tally.failed.length > 0);
+        const report = [
+          ...flow.lines,
           ...headLines(scene, tallies, runs),
           ...claimLines(scene, tallies),
+          ...(isFailed ? [] : limitsOfRuns(scene, tallies)),
           ...measuredLines(scene, tallies),
-          ...(account ? accountLines(account, first.seed, points[first.point]!.name, means) : [TIME_IS_UP]),
+          ...(account
+            ? accountLines(
+                account,
+                `What happened with ${point === '' ? '' : `${point} and `}seed ${first.seed}:`,
+                means,
+              )
+            : [TIME_IS_UP]),
         ].join('\n');
+        return { verdict: verdictOnRuns(scene, tallies, flow, isFailed), report };
       },
     );
   },
@@ -87,23 +101,25 @@ function headLines({ title, system, seeds, until }: Scene, tallies: readonly Poi
   return [
     `"${title}" (${system.type}) ran ${done === 1 ? 'once' : `${formatCount(done)} times`} with ${which}, for ${formatDuration(until)} of simulated time.`,
     ...(done < runs ? [`That is only a part of ${formatCount(runs)} runs. ${TIME_IS_UP}`] : []),
-    failed === 0 ? 'Every run passed.' : `${formatCount(failed)} of them failed.`,
+    ...(done === 0 ? [] : [failed === 0 ? 'No run failed a check.' : `${formatCount(failed)} of them failed.`]),
   ];
 }
 
 function claimLines(scene: Scene, tallies: readonly PointTally[]): string[] {
-  const { claims, others } = findingsOf(scene, tallies);
+  const { claims, others, runs } = findingsOf(scene, tallies);
+  if (runs === 0) return [];
+  const undecided = undecidedClaims(tallies);
   const held = heldProperties(scene, tallies);
   return [
     ...(claims.length === 0 ? [] : ['', 'Claims:']),
-    ...claims.map(({ text, broken }) => {
+    ...claims.map(({ text, broken }, place) => {
       const [at] = broken?.at ?? [];
       return at
         ? `- BROKEN in ${at.failed} of ${counted(at.runs, 'run')}${at.point === '' ? '' : ` with ${at.point}`}: ${withReason(text, `With seed ${at.seed}: ${at.why}`)}`
-        : `- holds in every run: ${text}`;
+        : `- ${undecided.has(place) ? 'undecided' : 'holds in every run'}: ${text}`;
     }),
     ...(others.length === 0 ? [] : ['', 'Also:', ...others.map((other) => `- ${other}`)]),
-    ...(held.length === 0 ? [] : ['', `Also checked, and held in every run: ${held.join(', ')}.`]),
+    ...(held.length === 0 ? [] : ['', `Also checked, and violated in no run: ${held.join(', ')}.`]),
   ];
 }
 
@@ -122,19 +138,4 @@ function heldProperties({ system, claims }: Scene, tallies: readonly PointTally[
 function measuredLines(scene: Scene, tallies: readonly PointTally[]): string[] {
   const result = sweepResult(scene, tallies);
   return result ? ['', 'Measured:', ...tableLines(tablesOf(result))] : [];
-}
-
-function accountLines({ events, nodes, stored }: Account, seed: number, point: string, means: Means): string[] {
-  return [
-    '',
-    `What happened with ${point === '' ? '' : `${point} and `}seed ${seed}:`,
-    ...events.map(
-      ({ more, ...line }) => `${storyLine(line)}${more === 0 ? '' : ` (and ${formatCount(more)} more of this kind)`}`,
-    ),
-    '',
-    'At the end:',
-    ...nodes.map((node) => `  ${node}`),
-    '',
-    ...linkLines(stored, means),
-  ];
 }

@@ -7,7 +7,8 @@ import { linkOf } from '../../simulation/workers/run-link.ts';
 import { compile } from '../../simulation/scenario/compile/compile.ts';
 import type { StoryLine } from '../../simulation/scenario/failing/story.ts';
 import { describeProblem, type Problem } from '../../simulation/scenario/problem.ts';
-import { formatTime } from '../../simulation/catalog/kit/format.ts';
+import type { Account } from '../../simulation/scenario/account.ts';
+import { formatCount, formatTime } from '../../simulation/catalog/kit/format.ts';
 import { programNamedBy } from '../../simulation/catalog/own-simulations.ts';
 import type { StoredRun } from '../../simulation/sessions/stored-run.ts';
 import type { Means } from './tool.ts';
@@ -15,7 +16,7 @@ import type { Means } from './tool.ts';
 const MAX_CHARACTERS = 20_000;
 
 /** The real time that a call may take. Clients of the Model Context Protocol give up after 60 s. */
-const SECONDS = 45;
+export const SECONDS = 45;
 
 export const ScenarioText = v.pipe(
   v.string(),
@@ -104,6 +105,29 @@ export function linkLines(run: StoredRun, { linkBase }: Means): readonly string[
     link === null
       ? 'The run is too long for a link. Save the scenario as a .dsim file, and open that in VS Code.'
       : `Opens this run in VS Code (give the user this link, unchanged): ${link}`,
+  ];
+}
+
+/** @param story lines to put between the events */
+export function accountLines(
+  { events, nodes, stored }: Account,
+  heading: string,
+  means: Means,
+  story: readonly StoryLine[] = [],
+): readonly string[] {
+  const happened = events.map(({ time, text, more }) => ({
+    time,
+    text: more === 0 ? text : `${text} (and ${formatCount(more)} more of this kind)`,
+  }));
+  return [
+    '',
+    heading,
+    ...[...happened, ...story].sort((one, other) => one.time - other.time).map(storyLine),
+    '',
+    'At the end:',
+    ...nodes.map((node) => `  ${node}`),
+    '',
+    ...linkLines(stored, means),
   ];
 }
 

@@ -23,7 +23,7 @@ export const searchCourse = defineTool({
   name: 'dsim_search_course',
   title: 'Search the Course',
   description:
-    'Searches the Distributed Systems Mastery course: lessons, definitions of terms, guided simulations, exercises and interview questions (without their answers). Use it to explain something with the words of the course, and to point learners to what they should read, watch or write next. They find each by its title in the tree of topics in VS Code, or with the command "Distributed Systems Mastery: Search the Course".',
+    'Searches the Distributed Systems Mastery course: lessons, definitions of terms, guided simulations, exercises and interview questions (without their answers). A simulation comes with its id for dsim_run_scene, and a question with its id for dsim_ask_question. Use it to explain something with the words of the course, and to point learners to what they should read, watch or write next. They find each by its title in the tree of topics in VS Code, or with the command "Distributed Systems Mastery: Search the Course".',
   input: v.object({
     query: v.pipe(
       v.string(),
@@ -40,7 +40,11 @@ export const searchCourse = defineTool({
   },
 });
 
-function describeHit({ entry: { kind, title, topic, text }, excerpt }: Hit, isInFull: boolean): string {
+function describeHit(
+  { entry: { kind, topicId, itemId, title, topic, text }, excerpt }: Hit,
+  isInFull: boolean,
+): string {
   const said = isInFull ? (text.length > LONGEST_TEXT ? `${text.slice(0, LONGEST_TEXT)}…` : text) : excerpt;
-  return `${KINDS[kind]} "${title}" (topic: ${topic})\n${said}`;
+  const id = kind === 'simulation' || kind === 'question' ? `, id: ${topicId}/${itemId}` : '';
+  return `${KINDS[kind]} "${title}" (topic: ${topic}${id})\n${said}`;
 }

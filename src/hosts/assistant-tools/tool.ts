@@ -5,7 +5,10 @@ import { UserError } from '../../shared/util/user-error.ts';
 import { userMessageOf } from '../../shared/contract/errors.ts';
 import type { SearchIndex } from '../../course/pack/search.ts';
 import type { Scene } from '../../engine/scene/scene.ts';
+import type { Compiled } from '../../simulation/scenario/compile/compile.ts';
 import type { WorkerPool } from '../../simulation/workers/worker-pool.ts';
+import type { SearchInput, SearchThread } from '../search/search-thread.ts';
+import type { SearchProgress } from '../../shared/contract/search.ts';
 import type { DistributedSystemsTopic } from '../../course/pack/model.ts';
 
 export interface Tool {
@@ -17,6 +20,8 @@ export interface Tool {
   readonly runsScenarios?: true;
   /** A JSON schema. */
   readonly inputSchema: Readonly<Record<string, unknown>>;
+  /** The JSON schema of `Answer.structured`, for a tool that gives a verdict. */
+  readonly outputSchema?: Readonly<Record<string, unknown>>;
   /** Rejects only if it is cancelled. */
   call(input: unknown, means: Means, signal: AbortSignal): Promise<Answer>;
 }
@@ -25,48 +30,81 @@ export interface Answer {
   readonly text: string;
   /** Whether the text describes a mistake in the input, and what to write instead. */
   readonly isError: boolean;
+  /** Some clients show a model this instead of the text, so it has the text as well. */
+  readonly structured?: Judged;
+}
+
+export interface Judged<Verdict extends string = string> {
+  readonly verdict: Verdict;
+  readonly report: string;
 }
 
 /** The services that tools use. */
 export interface Means {
   /** Starts threads that run these scenes. */
   pool(scenes: readonly Scene[], size: number): WorkerPool | Promise<WorkerPool>;
+  search(input: SearchInput, onProgress: (progress: SearchProgress) => void): SearchThread;
   /** The most threads. */
   readonly threads: number;
   /** The beginning of links to runs, such as `vscode://publisher.name`. */
   readonly linkBase: string;
   course(): Promise<SearchIndex>;
   topics(): Promise<readonly DistributedSystemsTopic[]>;
+  /** Compiles a scenario of a topic's pack. @param file its path in the pack */
+  compile(topic: DistributedSystemsTopic, file: string): Promise<Compiled>;
+  /** Told often how far a long call has come. */
+  readonly onProgress?: (message: string) => void;
+  /** Describes what the learner is looking at. Only an editor can. */
+  readonly screen?: (part: ScreenPart | undefined) => Promise<readonly string[]>;
 }
 
-interface Definition<Schema extends v.GenericSchema> extends Pick<
+export const SCREEN_PARTS = ['test', 'counterexample', 'run'] as const;
+export type ScreenPart = (typeof SCREEN_PARTS)[number];
+
+type Outcome<Verdict extends string> = [Verdict] extends [never] ? string : Judged<Verdict>;
+
+interface Definition<Schema extends v.GenericSchema, Verdict extends string> extends Pick<
   Tool,
   'name' | 'title' | 'description' | 'runsScenarios'
 > {
   readonly input: Schema;
+  /** What it can conclude, if it checks something. */
+  readonly verdicts?: readonly Verdict[];
   /** @throws UserError with a message for the model */
-  run(input: v.InferOutput<Schema>, means: Means, signal: AbortSignal): Promise<string>;
+  run(input: v.InferOutput<Schema>, means: Means, signal: AbortSignal): Promise<Outcome<NoInfer<Verdict>>>;
 }
 
-export function defineTool<Schema extends v.GenericSchema>({ input: schema, run, ...about }: Definition<Schema>): Tool {
-  const { $schema: _, ...inputSchema } = toJsonSchema(schema, { typeMode: 'input' });
+export function defineTool<Schema extends v.GenericSchema, const Verdict extends string = never>({
+  input: schema,
+  verdicts,
+  run,
+  ...about
+}: Definition<Schema, Verdict>): Tool {
   return {
     ...about,
-    inputSchema,
+    inputSchema: jsonSchemaOf(schema),
+    ...(verdicts && { outputSchema: jsonSchemaOf(v.object({ verdict: v.picklist(verdicts), report: v.string() })) }),
     call: async (input, means, signal) => {
       signal.throwIfAborted();
       try {
         const parsed = v.safeParse(schema, input);
         if (!parsed.success) throw new UserError(parsed.issues.map(describeIssue).join('\n'));
-        const text = await run(parsed.output, means, signal);
+        const outcome: string | Judged = await run(parsed.output, means, signal);
         signal.throwIfAborted();
-        return { text, isError: false };
+        return typeof outcome === 'string'
+          ? { text: outcome, isError: false }
+          : { text: outcome.report, isError: false, structured: outcome };
       } catch (error) {
         if (signal.aborted || !(error instanceof Error)) throw error;
         return { text: userMessageOf(error), isError: true };
       }
     },
   };
+}
+
+function jsonSchemaOf(schema: v.GenericSchema): Readonly<Record<string, unknown>> {
+  const { $schema: _, ...rest } = toJsonSchema(schema, { typeMode: 'input' });
+  return rest;
 }
 
 function describeIssue(issue: v.BaseIssue<unknown>): string {

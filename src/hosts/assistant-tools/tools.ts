@@ -1,12 +1,19 @@
 /** All tools for assistants. */
+import { askQuestion } from './ask-question.ts';
 import { assessDesign } from './assess-design.ts';
+import { checkFlow } from './check-flow.ts';
 import { describeSimulation } from './describe-simulation.ts';
 import { findFailingRun } from './find-failing-run.ts';
 import { judgeHistory } from './judge-history.ts';
+import { markAnswer } from './mark-answer.ts';
+import { readScreen } from './read-screen.ts';
 import { runScenario } from './run-scenario.ts';
+import { runScene } from './run-scene.ts';
 import { searchCourse } from './search-course.ts';
+import { searchStates } from './search-states.ts';
 import type { Tool } from './tool.ts';
 
+/** Those that work without an editor. */
 export const tools: readonly Tool[] = [
   runScenario,
   findFailingRun,
@@ -14,4 +21,11 @@ export const tools: readonly Tool[] = [
   judgeHistory,
   searchCourse,
   assessDesign,
+  checkFlow,
+  runScene,
+  searchStates,
+  askQuestion,
+  markAnswer,
 ];
+
+export const editorTools: readonly Tool[] = [...tools, readScreen];

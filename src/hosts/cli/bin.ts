@@ -9,6 +9,7 @@ await main({
   scripts: {
     grading: built('lab-child.cjs'),
     scenarios: built('scenario-worker.js'),
+    search: built('search-worker.js'),
     programs: built('program-child.js'),
     diagrams: built('webviews/diagram.js'),
   },

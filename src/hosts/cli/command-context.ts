@@ -22,7 +22,8 @@ export interface CommandContext {
   /** Called often, with the present progress. */
   progress(what: string, done: number, of: number, unit: string): void;
   pool(scenes: readonly Scene[], size: number): WorkerPool;
-  readonly scripts: Scripts;
+  /** With that of a search's thread. */
+  readonly scripts: Scripts & { readonly search: string };
   /** The program and the script that start `dsim` once more. */
   readonly self: readonly [string, string];
   /** `dist`, from which a page gets the engine and the panel. */

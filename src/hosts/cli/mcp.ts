@@ -1,18 +1,18 @@
 /** `dsim mcp`: offers the tools for assistants (src/hosts/assistant-tools) over the Model Context Protocol. */
 import path from 'node:path';
-import { Server } from '@modelcontextprotocol/sdk/server/index.js';
 import { StdioServerTransport } from '@modelcontextprotocol/sdk/server/stdio.js';
-import { CallToolRequestSchema, ErrorCode, ListToolsRequestSchema, McpError } from '@modelcontextprotocol/sdk/types.js';
 import { UserError } from '../../shared/util/user-error.ts';
 import type { Means } from '../assistant-tools/tool.ts';
-import { tools } from '../assistant-tools/tools.ts';
+import { startSearch } from '../search/search-thread.ts';
+import { besideFile } from '../../course/pack/files-beside.ts';
 import { nodeFiles } from '../../course/pack/node-files.ts';
 import { loadBuiltIn } from '../../course/pack/pack-index.ts';
 import { entriesOf, SearchIndex } from '../../course/pack/search.ts';
 import { watchLoading } from '../../course/pack/slow-loading.ts';
-import { ownSimulations } from '../../simulation/catalog/own-simulations.ts';
+import { compile } from '../../simulation/scenario/compile/compile.ts';
 import type { Pack } from '../../course/pack/model.ts';
 import { parsed } from './arguments.ts';
+import { serverOf } from './mcp-server.ts';
 import { registerPacksOf } from './packs.ts';
 import type { CommandContext } from './command-context.ts';
 import { complainOfSlow } from './slow-loading.ts';
@@ -20,15 +20,13 @@ import { UsageError } from './usage-error.ts';
 
 const USAGE = `usage: dsim mcp [options] [PACK…]
 
-Lets an assistant run scenarios, find failing runs, assess designs, judge histories and search the course. The
-assistant starts it, and speaks the Model Context Protocol with it over standard input and output. With the folders of
-packs, it can also run their simulations, which are programs that run with your permissions. It can't start any other
-program.
+Lets an assistant check flows, designs and histories, run and search simulations, and use the course and its questions.
+The assistant starts it, and speaks the Model Context Protocol with it over standard input and output. With the folders
+of packs, it can also run their simulations, which are programs that run with your permissions. It can't start any
+other program.
 
   --editor NAME    where links to runs open: vscode (the default), vscode-insiders, or the link scheme of another editor
   --help           prints this help`;
-
-const INSTRUCTIONS = `Deterministic simulations of distributed systems, and a course about them. Prefer a run to your memory: when somebody asks what a system does, write a scenario and run it. Read dsim_describe_simulation before your first scenario of a simulation. Tell the user what happened in your own words, and give the link that opens the run.`;
 
 interface Manifest {
   readonly name: string;
@@ -62,10 +60,15 @@ export async function serveTools(args: readonly string[], context: CommandContex
   const pack = lazily(() => packIn(context.builtInPack));
   const means: Means = {
     pool: (scenes, size) => context.pool(scenes, size),
+    search: (input, onProgress) => startSearch(context.scripts.search, input, onProgress),
     threads: context.cores,
     linkBase: `${values.editor}://${publisher}.${name}`,
     course: lazily(() => watchLoading(indexOf(pack(), context.builtInPack), complainOfSlow('the course', context))),
     topics: async () => (await pack()).modules.flatMap(({ topics }) => topics),
+    compile: async (_, file) => {
+      const place = path.join(context.builtInPack, file);
+      return compile(context.readFile(place), besideFile(place));
+    },
   };
   const server = serverOf(means, version);
   const closed = new Promise<void>((resolve) => {
@@ -78,34 +81,6 @@ export async function serveTools(args: readonly string[], context: CommandContex
   await closed;
   forget();
   return 0;
-}
-
-function serverOf(means: Means, version: string): Server {
-  const server = new Server(
-    { name: 'dsim', title: 'Distributed Systems Mastery', version },
-    { capabilities: { tools: {} }, instructions: INSTRUCTIONS },
-  );
-  server.setRequestHandler(ListToolsRequestSchema, () => ({
-    tools: tools.map(({ name, title, description, inputSchema, runsScenarios }) => ({
-      name,
-      title,
-      description,
-      inputSchema: { ...inputSchema, type: 'object' as const },
-      // We can't vouch for the code of a pack.
-      annotations: { readOnlyHint: !runsScenarios || ownSimulations().length === 0, openWorldHint: false },
-    })),
-  }));
-  server.setRequestHandler(CallToolRequestSchema, async ({ params }, { signal }) => {
-    const tool = tools.find(({ name }) => name === params.name);
-    if (!tool)
-      throw new McpError(
-        ErrorCode.InvalidParams,
-        `There is no tool "${params.name}"; there are ${tools.map(({ name }) => name).join(', ')}.`,
-      );
-    const { text, isError } = await tool.call(params.arguments ?? {}, means, signal);
-    return { content: [{ type: 'text' as const, text }], isError };
-  });
-  return server;
 }
 
 function lazily<Result>(make: () => Promise<Result>): () => Promise<Result> {

@@ -4,6 +4,7 @@
 import type * as vscode from 'vscode';
 import { messageOf } from '../../shared/contract/errors.ts';
 import { AssistantTools } from './assistants/assistant-tools.ts';
+import { Screen } from './assistants/screen.ts';
 import { Choices } from './choices.ts';
 import { registerCommands } from './commands.ts';
 import { scriptOf } from './computer.ts';
@@ -117,8 +118,9 @@ export function activateExtension(host: VsCode, context: Context): ExtensionPart
   );
   const scenarios = disposables.add(new ScenarioTesting({ vscode, log, course, runService, status: testing.status }));
   const index = new CourseIndex(course);
+  const screen = new Screen(vscode, testing.failingRuns);
   const tools = disposables.add(
-    new AssistantTools({ vscode, extensionId: context.extension.id, runService, course, index }),
+    new AssistantTools({ vscode, extensionUri, extensionId: context.extension.id, runService, course, index, screen }),
   );
   const { globalState } = context;
   const exercises = lazyExercises({ vscode, extensionUri, course, progress, next, copies, testing, globalState });
@@ -144,6 +146,7 @@ export function activateExtension(host: VsCode, context: Context): ExtensionPart
       written,
       models: disposables.add(new LanguageModels(vscode, context.globalState)),
       tools,
+      screen,
       choices,
       exercises,
       failingRuns: testing.failingRuns,
@@ -170,6 +173,8 @@ export function activateExtension(host: VsCode, context: Context): ExtensionPart
       testing,
       scenarios,
       panels,
+      screen,
+      places: context,
     }),
     disposables,
   );

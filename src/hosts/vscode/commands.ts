@@ -71,6 +71,9 @@ export interface CommandArguments {
   runTests: [file?: vscode.Uri | string];
   openInstructions: [from?: TestMessageArgument | vscode.TestItem | vscode.Uri];
   showHint: [from?: TestMessageArgument | vscode.TestItem];
+  /** By default, whatever the learner is looking at. */
+  explainInChat: [from?: TestMessageArgument | vscode.TestItem | CaseRef];
+  copyMcpConfiguration: [];
   showSolution: [from?: TestMessageArgument | vscode.TestItem | SolutionRef];
   markDone: [item?: MarkableRef];
   markUndone: [item?: MarkableRef];
@@ -134,6 +137,8 @@ export const commandTable: Readonly<Record<CommandName, { readonly inPalette: bo
   runTests: { inPalette: false },
   openInstructions: { inPalette: false },
   showHint: { inPalette: false },
+  explainInChat: { inPalette: true },
+  copyMcpConfiguration: { inPalette: true },
   showSolution: { inPalette: false },
   markDone: { inPalette: true },
   markUndone: { inPalette: false },

@@ -6,6 +6,8 @@ import { skipped } from '../../course/progress/path.ts';
 import { stepWith } from '../../course/progress/steps.ts';
 import { marked } from '../../course/progress/progress.ts';
 import type { Entry } from '../../course/pack/search.ts';
+import type { Places } from './assistants/mcp-setup.ts';
+import type { Screen } from './assistants/screen.ts';
 import type { Choices } from './choices.ts';
 import { columnBeside } from './columns.ts';
 import type { CaseRef, CommandHandlers, TestMessageArgument } from './commands.ts';
@@ -49,6 +51,8 @@ export interface HandlerServices {
   readonly testing: ExerciseTesting;
   readonly scenarios: ScenarioTesting;
   readonly panels: Panels;
+  readonly screen: Screen;
+  readonly places: Places;
 }
 
 export function commandHandlers({
@@ -66,6 +70,8 @@ export function commandHandlers({
   testing,
   scenarios,
   panels,
+  screen,
+  places,
 }: HandlerServices): CommandHandlers {
   /** Uses the given exercise, or asks the user. */
   const withExercise = async <Result>(
@@ -248,6 +254,17 @@ export function commandHandlers({
         ? exercises.openInstructionsAt(from)
         : withCopy(from, (copy) => exercises.openInstructions(copy)),
     showHint: (from) => withCopy(from, (copy, { id }) => exercises.showHint(copy, id)),
+    explainInChat: async (from) => {
+      if (!from) return screen.explain();
+      await withCopy('caseId' in from ? caseOf(from) : from, (copy, { id }) => {
+        testing.failingRuns.pointAt(copy, id);
+        return screen.explain('test');
+      });
+    },
+    copyMcpConfiguration: async () => {
+      requireComputer(vscode, vscode.l10n.t('The command line'));
+      await (await import('./assistants/mcp-setup.ts')).copyMcpConfiguration(vscode, places);
+    },
     showSolution: (from) =>
       from && 'isAlternative' in from
         ? exercises.openSolution(from)

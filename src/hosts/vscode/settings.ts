@@ -25,3 +25,8 @@ export function readSetting<Name extends keyof Settings>(vscode: VsCode, name: N
 export function settingId(name: keyof Settings): string {
   return `${SETTINGS_SECTION}.${name}`;
 }
+
+/** Whether to offer *Explain in Chat*: always, unless the user has turned off the editor's AI features. */
+export function offersChat({ workspace }: VsCode): boolean {
+  return !workspace.getConfiguration('chat').get('disableAIFeatures', false);
+}

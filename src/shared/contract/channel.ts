@@ -46,6 +46,8 @@ export interface ChannelOptions<C extends PanelContract> {
   onVersionMismatch(version: number): void;
   /** The layout, or the data for restoring the panel, may have changed. */
   onActivity?(): void;
+  /** The user has clicked *Explain in Chat*. */
+  onExplain?(): void;
   /** For developers: messages and results that violate the contract. */
   warn(message: string): void;
 }
@@ -61,6 +63,7 @@ export class Channel<C extends PanelContract> {
   private readonly subscription: Subscription;
   private readonly running = new Map<number, AbortController>();
   private pageLook: unknown;
+  private shown: unknown = null;
   /** The last state that was sent, and how many there have been. */
   private state: State<C> | undefined;
   private revision = 0;
@@ -76,6 +79,11 @@ export class Channel<C extends PanelContract> {
   /** The layout of the latest page; undefined if none has reported it. */
   get look(): unknown {
     return this.pageLook;
+  }
+
+  /** The counterexample that the page shows, not validated; null if it shows none. */
+  get counterexample(): unknown {
+    return this.shown;
   }
 
   /** Sends the whole state, after the requests in progress. */
@@ -116,6 +124,7 @@ export class Channel<C extends PanelContract> {
     const message = parsed.output;
     switch (message.kind) {
       case 'ready':
+        this.shown = null;
         if (message.version !== PROTOCOL_VERSION) this.options.onVersionMismatch(message.version);
         else if (message.knows !== this.revision) void this.pushState();
         return;
@@ -128,6 +137,13 @@ export class Channel<C extends PanelContract> {
       case 'arranged':
         this.pageLook = message.look;
         this.options.onActivity?.();
+        return;
+      case 'shows':
+        this.shown = message.counterexample;
+        return;
+      case 'explain':
+        // After the requests before it, which may still move a run.
+        void this.enqueue(async () => this.options.onExplain?.());
         return;
     }
   }

@@ -80,6 +80,10 @@ export const FlowReport = v.object({
 });
 export type FlowReport = v.InferOutput<typeof FlowReport>;
 
+/** A report with a counterexample that a page shows, and the text of the drawing beside it. */
+export const ShownCounterexample = v.object({ drawing: text, report: FlowReport });
+export type ShownCounterexample = v.InferOutput<typeof ShownCounterexample>;
+
 /** A run that a person schedules by hand. */
 export const FlowPlay = v.object({
   story: Story,

@@ -11,6 +11,8 @@
  *
  * A page reports its layout whenever that changes (`arranged`). The extension passes the latest layout unchanged to the
  * next page, after the panel was hidden, closed or reloaded.
+ *
+ * For assistants, a page reports the counterexample that it `shows`, and a click on *Explain in Chat* (`explain`).
  */
 import * as v from 'valibot';
 import { Change } from './changes.ts';
@@ -34,6 +36,8 @@ export const WebviewMessage = v.variant('kind', [
   }),
   v.object({ kind: v.literal('cancel'), id: RequestId }),
   v.object({ kind: v.literal('arranged'), look: v.unknown() }),
+  v.object({ kind: v.literal('shows'), counterexample: v.unknown() }),
+  v.object({ kind: v.literal('explain') }),
 ]);
 export type WebviewMessage = v.InferOutput<typeof WebviewMessage>;
 

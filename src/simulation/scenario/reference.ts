@@ -96,7 +96,8 @@ function objectionTo(check: () => void): string | undefined {
     check();
     return undefined;
   } catch (error) {
-    return error instanceof Error ? error.message.replace(/[;,] (not )?"\?!".*$/, '.') : undefined;
+    if (!(error instanceof Error)) return undefined;
+    return error.message.replace(/[;,] (not )?"\?!".*$/, '.').replace(/^.*"\?!"\. /, '');
   }
 }
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { EXAMPLE_DESIGN, EXAMPLE_SCENARIO } from '../../../src/hosts/assistant-tools/designs.ts';
 import { runOfLink } from '../../../src/simulation/workers/run-link.ts';
-import { call } from './means.ts';
+import { call, means } from './means.ts';
 
 describe('assistants and designs', () => {
   it('run the example that they are shown, and get a link with the design', async () => {
@@ -9,8 +9,23 @@ describe('assistants and designs', () => {
     for (const part of [EXAMPLE_DESIGN, EXAMPLE_SCENARIO, '`api-servers`', '`busy`'])
       assert.ok(described.text.includes(part), part);
     const { text } = await call('dsim_run_scenario', { scenario: EXAMPLE_SCENARIO, design: EXAMPLE_DESIGN });
-    assert.match(text, /^Every run passed\.$/m);
+    assert.match(text, /^No run failed a check\.$[^]*^- Whether a box is saturated, and what breaks first\./m);
     assert.equal(runOfLink(/run\?(\S+)$/.exec(text)![1]!).session.design, EXAMPLE_DESIGN);
+  });
+
+  it('learn the commands of a box, and not the one with which the reference asked for them', async () => {
+    const { text } = await call('dsim_describe_simulation', { simulation: 'design' });
+    assert.match(text, /^\| `users` \| Try "/m);
+    assert.ok(!text.includes('?!'));
+  });
+
+  it('are told what breaks first, or that the time was up before that', async () => {
+    const design = 'flowchart LR\n users[Users] --> api[API x1]\n %% users: 20 requests a second\n %% api: 2 s';
+    const { text, structured } = await call('dsim_assess_design', { design });
+    assert.match(text, /\nWhat breaks first\?\n/);
+    assert.equal(structured.verdict, 'misses a goal at assumed numbers');
+    const pool = async (...options) => Object.assign(await means.pool(...options), { whatBreaks: async () => {} });
+    assert.match((await call('dsim_assess_design', { design }, undefined, { pool })).text, /first wasn't checked/);
   });
 
   it('never name a file', async () => {

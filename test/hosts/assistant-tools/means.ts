@@ -1,7 +1,11 @@
 /** The environment of the tools in tests. */
+import { readFileSync } from 'node:fs';
+import { inProject } from '../../../scripts/lib/project.ts';
 import { scenarioWorker } from '../../../scripts/lib/scenario-worker.ts';
 import type { Answer, Means } from '../../../src/hosts/assistant-tools/tool.ts';
-import { tools } from '../../../src/hosts/assistant-tools/tools.ts';
+import { startSearch } from '../../../src/hosts/search/search-thread.ts';
+import { compile } from '../../../src/simulation/scenario/compile/compile.ts';
+import { editorTools } from '../../../src/hosts/assistant-tools/tools.ts';
 import { SearchIndex } from '../../../src/course/pack/search.ts';
 import { createPool } from '../../../src/simulation/workers/worker-pool.ts';
 import { corePack } from '../../course/pack/loaded.ts';
@@ -11,6 +15,8 @@ const FENCING = { kind: 'lesson', packId: 'core', topicId: 'leases', itemId: 'fe
 
 export const means: Means = {
   pool: (scenes, size) => createPool({ script, scenes, size }),
+  search: (input, onProgress) => startSearch(inProject('src/hosts/search/worker.ts'), input, onProgress),
+  compile: async (_, file) => compile(readFileSync(inProject(`exercises/core/${file}`), 'utf8')),
   threads: 2,
   linkBase: 'vscode://publisher.name',
   course: () => SearchIndex.of([{ ...FENCING, topic: 'Locks', text: 'The resource rejects old tokens.' }]),
@@ -23,7 +29,7 @@ export function call(
   signal = new AbortController().signal,
   others: Partial<Means> = {},
 ): Promise<Answer> {
-  const tool = tools.find((each) => each.name === name);
+  const tool = editorTools.find((each) => each.name === name);
   if (!tool) throw new Error(`There is no tool "${name}".`);
   return tool.call(input, { ...means, ...others }, signal);
 }

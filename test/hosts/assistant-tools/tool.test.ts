@@ -23,7 +23,7 @@ describe('a tool for assistants', () => {
   it('says whether it runs scenarios', () =>
     assert.deepEqual(
       tools.filter(({ runsScenarios }) => runsScenarios).map(({ title }) => title),
-      ['Run a Scenario', 'Find a Failing Run'],
+      ['Run a Scenario', 'Find a Failing Run', 'Run a Scene', 'Mark an Answer'],
     ));
 
   it('describes a simulation with an example before its parameters', async () =>

@@ -55,7 +55,7 @@ Claims:
 - holds in every run: The work is done.
 - BROKEN in 3 of 3 runs: never: lock has lent-token = 1. With seed 1: It happened.
 
-Also checked, and held in every run: Order of holders, No lost update, One holder.
+Also checked, and violated in no run: Order of holders, No lost update, One holder.
 
 What happened with seed 1:
   0.100 s  c1 is told: work
@@ -196,8 +196,11 @@ Opens this run in VS Code (give the user this link, unchanged): LINK`,
     const { text } = await call('dsim_run_scenario', { scenario });
     assert.match(text, /^"Twice" \(messaging\) ran once with seed 1, .*\n1 of them failed/);
     assert.match(text, /\nAlso:\n- With seed 1: An order was handled twice \(handled-once\): /);
-    assert.doesNotMatch(text, /held in every run: .*Handled once/);
-    assert.match(await textOf('dsim_find_failing_run', { scenario, seeds: 5 }), /^No run of "Twice" fails: its /);
+    assert.doesNotMatch(text, /violated in no run: .*Handled once/);
+    assert.match(
+      await textOf('dsim_find_failing_run', { scenario, seeds: 5 }),
+      /^No run of "Twice" breaks one of its claims, [^]*\nAlso:\n- With seed 1 and 4 more: An order was handled twice/,
+    );
     const unclaimed = scenario.replace(/never.*/, '');
     assert.match(
       await textOf('dsim_find_failing_run', { scenario: unclaimed, seeds: 5 }),
@@ -207,10 +210,41 @@ Opens this run in VS Code (give the user this link, unchanged): LINK`,
 
   it('say that a search without a result is no proof', async () => {
     const scenario = 'scenario "Calm" system lease { pieces 1 } until 2s never: crash happens';
+    const report = `No run of "Calm" breaks one of its claims, in 25 runs with different seeds. That isn’t a proof. More faults, more clients or a longer run may still find one.
+
+Not checked:
+- The user's own code or SQL: this ran the simulation's built-in clients. dsim_check_flow takes theirs.`;
     assert.deepEqual(await call('dsim_find_failing_run', { scenario, seeds: 25 }), {
       isError: false,
-      text: 'No run of "Calm" fails: its claims held in 25 runs with different seeds. That isn’t a proof. More faults, more clients or a longer run may still find one.',
+      text: report,
+      structured: { verdict: 'no failure found', report },
     });
+  });
+
+  it('point to the exhaustive search if random runs miss a flaw', async () => {
+    const scenario = 'scenario "A" system raft { flaw votes-for-whoever-asks } until 500ms';
+    assert.match(await textOf('dsim_find_failing_run', { scenario, seeds: 1 }), /\n- Every order .*dsim_search_states/);
+  });
+
+  it('call a scenario undecided if its faults never happened', async () => {
+    const scenario = 'scenario "A" system raft until 500ms when some server has term = 9 { crash n1 }';
+    for (const name of ['dsim_run_scenario', 'dsim_find_failing_run']) {
+      const { text, structured } = await call(name, { scenario, seeds: 1 });
+      assert.match(text, /Not tested: None of the scenario's faults happened/);
+      assert.equal(structured.verdict, 'undecided');
+    }
+  });
+
+  it('give the values of the shrunk run above its story', async () => {
+    const scenario = `scenario "A" system raft { nodes 3, clients 0, flaw forgets-its-vote-in-a-crash,
+        latency-min 10ms, latency-max 10ms, election-timeout-min 10s, election-timeout-max 10s }
+      until 1s
+      at 1ms { partition n1 from n2 from n3 fire election of n1 fire election of n2 wait 50ms heal }
+      at 100ms { cut n1 to n2 cut n2 to n1 fire election of n1 wait 25ms crash n3 restart n3 fire election of n2 }`;
+    assert.match(trialOf(sceneOf(scenario), 1).failures[0].why, /term 2/);
+    const text = await textOf('dsim_find_failing_run', { scenario, seeds: 1 });
+    assert.match(text, /\nelection-safety\. .*term 1/);
+    assert.doesNotMatch(text, /term 2/);
   });
 
   it('judge a history, and suggest another way to read it', async () => {
@@ -271,12 +305,14 @@ The history holds if 0 is the initial value: set "initial" to 0 if that is so.`,
     const lines = text.split('\n');
     assert.equal(lines[1], `That is only a part of 3 runs. ${timeIsUp}`);
     assert.deepEqual(lines.at(-1), timeIsUp);
+    assert.doesNotMatch(text, /No run failed|holds|violated in no run/);
     assert.deepEqual(await call('dsim_judge_history', { history: '' }, undefined, stopped), {
       isError: true,
       text: 'The history is too hard to decide in time. Use fewer operations, or one key at a time.',
     });
     const search = await call('dsim_find_failing_run', { scenario: 'scenario "A" system lease' }, undefined, stopped);
-    assert.match(search.text, /^No run of "A" fails: the properties of the simulation held in 0 runs with/);
+    assert.match(search.text, /^No run of "A" finished, so nothing was checked\./);
+    assert.equal(search.structured.verdict, 'undecided');
   });
 
   it('stop at once when they are cancelled', async () => {

@@ -6,6 +6,7 @@ import path from 'node:path';
 import { Client } from '@modelcontextprotocol/sdk/client/index.js';
 import { StdioClientTransport } from '@modelcontextprotocol/sdk/client/stdio.js';
 import { inProject } from '../../../scripts/lib/project.ts';
+import { EXAMPLE_FLOW } from '../../../src/hosts/assistant-tools/check-flow.ts';
 import { tools } from '../../../src/hosts/assistant-tools/tools.ts';
 
 const COMMAND = [inProject('scripts/dsim.ts'), 'mcp'];
@@ -36,7 +37,7 @@ describe('dsim mcp', () => {
       tools.map(({ name, description, inputSchema }) => ({ name, description, inputSchema })),
     );
     const acting = listed.tools.filter(({ annotations }) => annotations?.readOnlyHint !== true).map(({ name }) => name);
-    assert.deepEqual(acting, ['dsim_run_scenario', 'dsim_find_failing_run']);
+    assert.deepEqual(acting, ['dsim_run_scenario', 'dsim_find_failing_run', 'dsim_run_scene', 'dsim_mark_answer']);
   });
 
   it('runs a scenario, with a link for the editor', async () => {
@@ -68,6 +69,41 @@ describe('dsim mcp', () => {
     }
     assert.deepEqual(readdirSync(folder), []);
     rmSync(folder, { recursive: true });
+  });
+
+  it('gives a verdict as a structured result that fits its schema', async () => {
+    // The client validates the results of the tools that it has listed.
+    const { tools: listed } = await client.listTools();
+    assert.ok(listed.find(({ name }) => name === 'dsim_check_flow').outputSchema);
+    const { content, structuredContent } = await client.callTool({
+      name: 'dsim_check_flow',
+      arguments: { flow: EXAMPLE_FLOW },
+    });
+    assert.deepEqual(structuredContent, { verdict: 'unsafe', report: content[0].text });
+  });
+
+  it('offers prompts, and refuses one without its argument', async () => {
+    const { prompts } = await client.listPrompts();
+    for (const { name, arguments: parameters } of prompts) {
+      const { messages } = await client.getPrompt({ name, arguments: { [parameters[0].name]: 'quorums' } });
+      const { text } = messages[0].content;
+      assert.match(text, /\n\nquorums$/);
+      for (const tool of text.match(/dsim_\w+/g))
+        assert.ok(
+          tools.some((each) => each.name === tool),
+          tool,
+        );
+    }
+    await assert.rejects(client.getPrompt({ name: 'quiz' }), /-32602.*needs the argument "subject"/);
+  });
+
+  it('reports rising progress during a long call', async () => {
+    const stopping = new AbortController();
+    const seen = [];
+    const onprogress = ({ progress }) => seen.push(progress) === 2 && stopping.abort('Enough.');
+    const search = { name: 'dsim_search_states', arguments: { simulation: 'raft', bounds: { servers: 5 } } };
+    await assert.rejects(client.callTool(search, undefined, { onprogress, signal: stopping.signal }), /Enough/);
+    assert.deepEqual(seen.slice(0, 2), [1, 2]);
   });
 
   it('reports invalid input, and continues', async () => {

@@ -129,7 +129,7 @@ describe('dsim mcp in a terminal', () => {
     serving((client) => {
       const { version } = JSON.parse(readFileSync(inProject('package.json'), 'utf8'));
       assert.deepEqual(client.getServerVersion(), { name: 'dsim', title: 'Distributed Systems Mastery', version });
-      assert.match(client.getInstructions(), /^Deterministic simulations/);
+      assert.match(client.getInstructions(), /^Checkers and deterministic simulations/);
     }));
 
   it('describes a tool, and marks it as read-only', () =>

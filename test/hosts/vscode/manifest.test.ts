@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { existsSync, globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import { TOOL_NAMES } from '../../../src/hosts/vscode/assistants/assistant-tools.ts';
+import { TOOL_NAMES } from '../../../src/hosts/vscode/assistants/services.ts';
 import { commandId, commandTable, type CommandName } from '../../../src/hosts/vscode/commands.ts';
 import { EXERCISES_FOLDER, MARKER_NAME } from '../../../src/hosts/vscode/exercises/start.ts';
 import { settingDefaults, settingId, type Settings } from '../../../src/hosts/vscode/settings.ts';

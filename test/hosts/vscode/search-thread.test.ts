@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import type { SearchOrder, SearchProgress } from '../../../src/shared/contract/search.ts';
 import { PanelSearch, readSearch } from '../../../src/hosts/vscode/panels/search.ts';
-import { startSearch } from '../../../src/hosts/vscode/search/search-thread.ts';
+import { startSearch } from '../../../src/hosts/search/search-thread.ts';
 
-const WORKER = new URL('../../../src/hosts/vscode/search/worker.ts', import.meta.url);
+const WORKER = new URL('../../../src/hosts/search/worker.ts', import.meta.url);
 /** No search finishes in this time. */
 const ENDLESS: SearchOrder = {
   method: 'breadth-first',

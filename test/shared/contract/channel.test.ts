@@ -102,6 +102,14 @@ describe("a panel's channel", () => {
     assert.deepEqual(sent, [{ kind: 'response', id: 2, result: 0 }]);
   });
 
+  it('knows the counterexample that a page shows, until the next page', () => {
+    const { channel, say } = open();
+    say({ kind: 'shows', counterexample: { drawing: 'a' } });
+    assert.deepEqual(channel.counterexample, { drawing: 'a' });
+    say({ kind: 'ready', version: PROTOCOL_VERSION });
+    assert.equal(channel.counterexample, null);
+  });
+
   it("passes a page's layout on to the next one", async () => {
     const { channel, say, sent, settle } = open();
     say({ kind: 'arranged', look: { wide: true } });

@@ -9,7 +9,7 @@ import { distinct, findGaps } from '../../../authoring/check/gaps/find-gaps.ts';
 import { nodeFiles } from '../../../course/pack/node-files.ts';
 import type { PackProblem } from '../../../course/pack/model.ts';
 import { loadBuiltIn } from '../../../course/pack/pack-index.ts';
-import { post } from '../threads/work.ts';
+import { post } from '../../threads/work.ts';
 import type { CheckInput, CheckProgress, Checked } from './check.ts';
 
 const { folder, builtInFolder, exercise, ...options } = workerData as CheckInput;

@@ -10,7 +10,7 @@ import type { PackProblem } from '../../../course/pack/model.ts';
 import { showProblems } from '../course/diagnostics.ts';
 import { saveSources } from '../exercises/sources.ts';
 import { readSetting } from '../settings.ts';
-import { startWork } from '../threads/work-thread.ts';
+import { startWork } from '../../threads/work-thread.ts';
 import { chooseExercise, choosePack, type AuthoringServices } from './own-packs.ts';
 
 export type CheckInput = Pick<CheckOptions, 'scripts' | 'timeLimitFactor'> & {

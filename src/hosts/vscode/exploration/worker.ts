@@ -3,7 +3,7 @@ import { explorationOf, offered } from '../../../simulation/experiments/explorat
 import type { Measurement } from '../../../simulation/experiments/exploration/measurement.ts';
 import { MeasuringTask } from '../../../simulation/experiments/exploration/task.ts';
 import { threadInput } from '../../../shared/os/thread.ts';
-import { post, runSlices } from '../threads/work.ts';
+import { post, runSlices } from '../../threads/work.ts';
 import type { MeasuringInput, MeasuringProgress } from './measuring-thread.ts';
 
 const { type, values } = threadInput() as MeasuringInput;

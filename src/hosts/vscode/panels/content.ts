@@ -37,6 +37,8 @@ export interface PanelContent<C extends PanelContract> extends PanelModel<C>, Di
    * part that no longer exists.
    */
   goTo?(part: string): void;
+  /** Tells an assistant the run that it shows, at this moment. */
+  tellRun?(): Promise<string>;
   /** Goes on where the reader was in a lesson's figure. */
   continueAt?(place: ScenePlace): Promise<void>;
 }

@@ -7,12 +7,14 @@ import * as v from 'valibot';
 import { messageOf } from '../../../shared/contract/errors.ts';
 import type { PanelContract } from '../../../shared/contract/protocol.ts';
 import { Throttle } from '../../../shared/contract/throttle.ts';
+import type { Screen } from '../assistants/screen.ts';
 import { columnBeside } from '../columns.ts';
 import { SAVE_EVERY_MS } from '../course/save-interval.ts';
 import { Disposables, type Disposable } from '../disposables.ts';
 import { inBackground } from '../errors.ts';
 import { readShipped } from '../files.ts';
 import type { VsCode } from '../host.ts';
+import { offersChat } from '../settings.ts';
 import { Channel } from '../../../shared/contract/channel.ts';
 import { canKeep, type ClosedPanels } from './closed-panels.ts';
 import { viewType, type PanelContent, type PanelKind } from './content.ts';
@@ -43,6 +45,7 @@ export interface PanelEnvironment {
   readonly extensionUri: vscode.Uri;
   readonly log: vscode.LogOutputChannel;
   readonly closed: ClosedPanels;
+  readonly screen?: Pick<Screen, 'watch' | 'explain'>;
   /** For panels in which learners write or draw. It takes the place of `closed`. */
   readonly work?: SavedWork;
   /** Restores the panels of earlier versions whose subjects now belong to another kind. */
@@ -329,7 +332,7 @@ export class PanelManager<C extends PanelContract, Subject> implements Disposabl
   }
 
   private async fill(panel: vscode.WebviewPanel, subject: Subject, kept: Kept | undefined): Promise<void> {
-    const { vscode, extensionUri, log, work } = this.environment;
+    const { vscode, extensionUri, log, work, screen } = this.environment;
     const order = {};
     this.wanted.set(panel, order);
     const showsNothingYet = !this.openPanels.has(panel);
@@ -358,6 +361,10 @@ export class PanelManager<C extends PanelContract, Subject> implements Disposabl
     const saving = service.add(new Throttle(SAVE_EVERY_MS, () => work && this.save(subject, content, channel.look)));
     const channel = service.add(this.channel(contract, panel, subject, content, kept?.look, () => saving.trigger()));
     service.add(content.onDidChange(() => saving.trigger()));
+    if (screen)
+      service.add(
+        screen.watch({ panel, counterexample: () => channel.counterexample, tellRun: () => content.tellRun?.() }),
+      );
     // A hidden webview doesn't exist. It requests the state itself when it becomes visible again.
     service.add(content.onDidChange(() => (panel.visible ? channel.pushState() : channel.missState())));
     service.add(
@@ -404,12 +411,13 @@ export class PanelManager<C extends PanelContract, Subject> implements Disposabl
     look: unknown,
     onActivity: () => void,
   ): Channel<C> {
-    const { vscode, log, work } = this.environment;
+    const { vscode, log, work, screen } = this.environment;
     let hasReloaded = false;
     const channel = new Channel<C>({
       contract,
       look,
       onActivity,
+      onExplain: () => screen && inBackground(vscode, screen.explain(content.tellRun ? 'run' : 'counterexample')),
       port: panel.webview,
       model: {
         state: () => content.state(),
@@ -465,6 +473,7 @@ export class PanelManager<C extends PanelContract, Subject> implements Disposabl
       style,
       toolkit: address('toolkit.js'),
       diagramScript: drawsDiagrams ? address('diagram.js') : undefined,
+      hasChat: offersChat(vscode),
       cspSource: webview.cspSource,
       state,
     });

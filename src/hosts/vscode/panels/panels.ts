@@ -13,6 +13,7 @@ import type { QuestionsContract } from '../../../shared/contract/questions.ts';
 import type { SimulationContract } from '../../../shared/contract/simulation.ts';
 import { lessonKey } from '../../../course/progress/progress.ts';
 import type { AssistantTools } from '../assistants/assistant-tools.ts';
+import type { Screen } from '../assistants/screen.ts';
 import type { Choices } from '../choices.ts';
 import type { PageContent } from '../../../simulation/html-export/page.ts';
 import { inPack, requireComputer, scriptOf } from '../computer.ts';
@@ -69,6 +70,7 @@ export interface PanelsServices {
   readonly written: WrittenAnswers;
   readonly models: LanguageModels;
   readonly tools: Pick<AssistantTools, 'means'>;
+  readonly screen: Screen;
   readonly choices: Choices;
   readonly exercises: Exercises;
   readonly failingRuns: FailingRuns;
@@ -123,13 +125,14 @@ export function createPanels({
   written,
   models,
   tools,
+  screen,
   choices,
   exercises,
   failingRuns,
   runService,
 }: PanelsServices): Panels {
   const { Active, Beside } = vscode.ViewColumn;
-  const environment = { vscode, extensionUri, log, closed };
+  const environment = { vscode, extensionUri, log, closed, screen };
   const services = { vscode, course, progress, next };
   const searchScript = scriptOf(vscode, extensionUri, 'search-worker');
   const measuringScript = scriptOf(vscode, extensionUri, 'measuring-worker');

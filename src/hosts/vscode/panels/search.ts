@@ -5,7 +5,7 @@ import { SearchJob, type SearchOrder, type SearchProgress } from '../../../share
 import { SavedSession } from '../../../simulation/catalog/saved.ts';
 import { reportOf } from '../../../simulation/sessions/search/report.ts';
 import type { Disposable } from '../disposables.ts';
-import { startSearch, type SearchInput, type SearchThread } from '../search/search-thread.ts';
+import { startSearch, type SearchInput, type SearchThread } from '../../search/search-thread.ts';
 
 const NOTHING_YET: SearchProgress = { worlds: 0, steps: 0, frontier: 0, depth: 0, walks: 0, bytes: 0, seconds: 0 };
 
@@ -37,7 +37,7 @@ export class PanelSearch implements Disposable {
   private thread: SearchThread | undefined;
   private concluded: Promise<void> = Promise.resolve();
 
-  /** @param script the bundle of src/hosts/vscode/search/worker.ts @param changed called when the job changes */
+  /** @param script the bundle of src/hosts/search/worker.ts @param changed called when the job changes */
   constructor(script: string | URL, changed: () => void, { job, found }: SavedSearch = NOT_SEARCHED) {
     this.script = script;
     this.changed = changed;

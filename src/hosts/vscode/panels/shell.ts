@@ -17,6 +17,8 @@ export interface Shell {
    * addresses.
    */
   readonly diagramScript?: string | undefined;
+  /** Whether the page offers *Explain in Chat*. */
+  readonly hasChat?: boolean;
   /** The webview's own source: `Webview.cspSource`. */
   readonly cspSource: string;
   /** The extension's first message as JSON, embedded in the page. */
@@ -95,6 +97,7 @@ export function renderShell({
   style,
   toolkit,
   diagramScript,
+  hasChat,
   cspSource,
   state,
 }: Shell): string {
@@ -119,7 +122,7 @@ export function renderShell({
 <title>${escapeHtml(title)}</title>
 ${'address' in style ? `<link rel="stylesheet" nonce="${nonce}" href="${escapeHtml(style.address)}">` : ''}
 </head>
-<body data-nonce="${nonce}" data-toolkit="${escapeHtml(toolkit)}"${diagram}>
+<body data-nonce="${nonce}" data-toolkit="${escapeHtml(toolkit)}"${diagram}${hasChat ? ' data-chat' : ''}>
 <div id="root"></div>
 ${packedPart('style', style)}${packedPart('state', state)}${scriptPart(script)}<script nonce="${nonce}">${UNPACK}</script>
 ${'address' in script ? `<script nonce="${nonce}" src="${escapeHtml(script.address)}"></script>` : ''}

@@ -18,7 +18,6 @@ import type { VsCode } from '../host.ts';
 import type { CallsSubject } from './calls-subject.ts';
 import type { CodeMarks } from './code-marks.ts';
 import type { GradableCopy } from './items.ts';
-import { hintFor } from './messages.ts';
 import { gradeRequest } from './request.ts';
 import type { ResultsArea } from './results-area.ts';
 
@@ -81,7 +80,14 @@ export interface FailedCalls {
   readonly result: CaseResult;
 }
 
+/** A failure with the code that was tested. */
+export interface FailedTest extends FailedCalls, Pick<GradeRequest, 'sources'> {}
+
 export class FailingRuns {
+  /** The first failure of the latest run of tests, unless the learner has pointed at another. */
+  failedTest: FailedTest | undefined;
+  private readonly failedTests = new Map<string, FailedTest>();
+  private request: GradeRequest | undefined;
   private readonly services: FailingRunServices;
   private readonly failures = new Map<string, Failure>();
   private readonly calls = new Map<string, FailedCalls>();
@@ -105,6 +111,7 @@ export class FailingRuns {
     this.calls.delete(key);
     this.hints.set(key, result.hint);
     this.graded = copy;
+    this.noteTest(copy, request, result);
     if (!hasRun && result.story) this.calls.set(key, { copy, result });
     if (!hasRun) return;
     const { packId, topicId, exerciseId, language } = copy.found.exercise;
@@ -121,6 +128,19 @@ export class FailingRuns {
       ...(request.more !== undefined && { more: request.more }),
     };
     this.failures.set(key, { name, copy, request: { ...request, cases: [id], seed }, stop: new AbortController() });
+  }
+
+  /**
+   * Makes a failure the one that assistants are told about.
+   * @param caseId a case, or the exercise's own item for its first case that failed
+   * @throws UserError if it hasn't failed in this window
+   */
+  pointAt(copy: GradableCopy, caseId: string): void {
+    const ids = caseId === copy.folder.toString() ? copy.found.exercise.cases.map(({ id }) => id) : [caseId];
+    const [failed] = ids.flatMap((id) => this.failedTests.get(keyOf(copy, id)) ?? []);
+    if (!failed)
+      throw new UserError(this.services.vscode.l10n.t('There is no failure to explain: run the test again first.'));
+    this.failedTest = failed;
   }
 
   /** The hints for a case, beginning with the one for its latest failure. */
@@ -166,8 +186,9 @@ export class FailingRuns {
   /** Describes failed calls for their panel, and closes the test results, which would cover it. */
   async openCalls({ copy, result }: FailedCalls): Promise<CallsSubject> {
     const { vscode, results } = this.services;
-    const [{ describeCalls }, wording] = await Promise.all([
+    const [{ describeCalls }, { hintFor }, wording] = await Promise.all([
       import('./calls-view.ts'),
+      import('./messages.ts'),
       wordingFor(copy.found),
       results.close(),
     ]);
@@ -218,6 +239,17 @@ export class FailingRuns {
       return results.close();
     };
     return { title, step: run.failure?.step ?? run.steps, session, hints: hints.map(wording), folder, reveal };
+  }
+
+  private noteTest(copy: GradableCopy, request: GradeRequest, result: CaseResult): void {
+    if (request !== this.request) this.failedTest = undefined;
+    this.request = request;
+    const key = keyOf(copy, result.id);
+    this.failedTests.delete(key);
+    if (result.state !== 'failed' && result.state !== 'errored') return;
+    const failed = { copy, result, sources: request.sources };
+    this.failedTests.set(key, failed);
+    this.failedTest ??= failed;
   }
 
   private failureOf(copy: GradableCopy, caseId: string): Failure {

@@ -6,6 +6,7 @@ import type { CaseResult, Frame, Location, Story } from '../../../course/grader/
 import { commandLink } from '../command-link.ts';
 import { commandId } from '../commands.ts';
 import type { VsCode } from '../host.ts';
+import { offersChat } from '../settings.ts';
 import type { GradableCopy } from './items.ts';
 
 /** Identifies one of our results to the menus. */
@@ -123,11 +124,16 @@ function storyMessage(
 ): vscode.TestMessage {
   const [failure = '', ...details] = sectionsOf(vscode, copy, partsOf(vscode, result, printed, hint));
   // A button of VS Code's own would be at the end of the message, out of sight.
-  const command = commandId('openFailingRun');
-  const link = commandLink(command, { folder: copy.folder.toString(), caseId: result.id });
-  const opening = hasFailingRun(result) ? [`[**${vscode.l10n.t('Open the Failing Run')}**](<${link}>)`] : [];
-  const markdown = new vscode.MarkdownString().appendMarkdown([failure, ...opening, ...details].join('\n\n'));
-  markdown.isTrusted = { enabledCommands: [command] };
+  const [open, explain] = [commandId('openFailingRun'), commandId('explainInChat')];
+  const link = (title: string, command: string): string =>
+    `[${title}](<${commandLink(command, { folder: copy.folder.toString(), caseId: result.id })}>)`;
+  const links = [
+    ...(hasFailingRun(result) ? [link(`**${vscode.l10n.t('Open the Failing Run')}**`, open)] : []),
+    ...(offersChat(vscode) ? [link(vscode.l10n.t('Explain in Chat'), explain)] : []),
+  ];
+  const sections = [failure, ...(links.length > 0 ? [links.join(' · ')] : []), ...details];
+  const markdown = new vscode.MarkdownString().appendMarkdown(sections.join('\n\n'));
+  markdown.isTrusted = { enabledCommands: [open, explain] };
   const message = new vscode.TestMessage(markdown);
   message.contextValue = result.hasRun ? RUN_CONTEXT : MESSAGE_CONTEXT;
   if (result.stack && result.stack.length > 0)

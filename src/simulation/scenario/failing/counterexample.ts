@@ -21,6 +21,8 @@ export interface Counterexample {
   /** The seed with which the scenario fails. A shrunk run may have another one. */
   readonly seed: number;
   readonly failure: SceneFailure;
+  /** The failure in the shrunk run, which has other values, such as an earlier term. */
+  readonly shrunkFailure?: SceneFailure;
   /** The result of shrinking, in sentences; null if shrinking wasn't requested. */
   readonly shrinking: string | null;
   /** Whether shrinking took place. Left out for a recording, which can't be shrunk. */
@@ -91,16 +93,24 @@ export function counterexampleOf(
     time,
   );
   const shrinking = isShrunk ? describeShrinking(scene, seed, run, shrunk) : null;
+  const shrunkFailure = shrunk && failureIn(again, smaller, failure);
   return {
     seed,
     failure,
+    ...(shrunkFailure && { shrunkFailure }),
     shrinking,
     isSmaller: shrunk !== undefined,
     story: storyOf(definition, system, again, step, isCaused),
-    view: viewOf(failure, claim, session, again, shrinking),
+    view: viewOf(shrunkFailure ?? failure, claim, session, again, shrinking),
     session,
     stored: storedRun(session, [again.trace]),
   };
+}
+
+function failureIn({ violations }: Run<unknown>, { step, time }: Smaller, failure: SceneFailure): SceneFailure {
+  const { seen: _, ...same } = failure;
+  const violation = violations.find(({ property }) => failure.kind === 'property' && property === failure.what);
+  return { ...same, step, time, why: violation?.message ?? failure.why };
 }
 
 function viewOf(

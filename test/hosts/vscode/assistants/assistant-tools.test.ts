@@ -29,22 +29,33 @@ describe('the tools that VS Code offers to language models', () => {
 
   it('ask first if they take a while, and name the scenario', async () => {
     const prepared = (name: string, input: object) =>
-      fake.tools.get(name)!.prepareInvocation?.({ input }, token) as vscode.PreparedToolInvocation;
+      fake.tools.get(name)!.prepareInvocation?.({ input }, token) as Promise<vscode.PreparedToolInvocation>;
     assert.equal(
-      prepared('dsim_run_scenario', { scenario: 'scenario "[Go on](command:x)"' }).invocationMessage,
+      (await prepared('dsim_run_scenario', { scenario: 'scenario "[Go on](command:x)"' })).invocationMessage,
       'Running "Go on(command:x)" in the simulator',
     );
-    assert.deepEqual(prepared('dsim_run_scenario', { scenario: SCENARIO }), {
+    assert.deepEqual(await prepared('dsim_run_scenario', { scenario: SCENARIO }), {
       invocationMessage: 'Running "Work" in the simulator',
       confirmationMessages: {
         title: 'Run "Work" in the simulator?',
         message: 'It takes a minute at most. Nothing is written to your disk.',
       },
     });
-    assert.equal(prepared('dsim_find_failing_run', {}).confirmationMessages?.title, 'Run "…" in the simulator?');
-    assert.equal(prepared('dsim_judge_history', {}).confirmationMessages?.title, 'Check a history of operations?');
-    assert.deepEqual(prepared('dsim_search_course', { query: 'x' }), { invocationMessage: 'Reading the course' });
+    assert.equal(
+      (await prepared('dsim_find_failing_run', {})).confirmationMessages?.title,
+      'Run "…" in the simulator?',
+    );
+    assert.equal(
+      (await prepared('dsim_judge_history', {})).confirmationMessages?.title,
+      'Check a history of operations?',
+    );
+    assert.deepEqual(await prepared('dsim_search_course', { query: 'x' }), { invocationMessage: 'Reading the course' });
   });
+
+  it('throw what is wrong with their input', () =>
+    assert.rejects(Promise.resolve(fake.tools.get('dsim_check_flow')!.invoke(options({ flow: 'select 1' }), token)), {
+      message: /^The flow names no store\./,
+    }));
 
   it('stop when the user cancels', async () => {
     const source = new CancellationTokenSource();

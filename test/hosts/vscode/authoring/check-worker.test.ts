@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { inProject } from '../../../../scripts/lib/project.ts';
 import type { Checked, CheckInput, CheckProgress } from '../../../../src/hosts/vscode/authoring/check.ts';
-import { startWork } from '../../../../src/hosts/vscode/threads/work-thread.ts';
+import { startWork } from '../../../../src/hosts/threads/work-thread.ts';
 import { childScript } from '../../../course/grader/support.ts';
 
 const WORKER = new URL('../../../../src/hosts/vscode/authoring/check-worker.ts', import.meta.url);

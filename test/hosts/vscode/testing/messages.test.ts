@@ -60,14 +60,16 @@ describe('the message of a failed case', () => {
     assert.equal(
       text,
       'No *timestamp* may come again: a < b.\nThe shortest way there:\n1. Node 0 crashes.\n2. Node 0 restarts.\n' +
-        'Open the Failing Run\nHint: What is on the disk?\nWhat happened\nclock.tick() returns { counter: 1 }. index.ts:3\nThe machine crashes and restarts.\n' +
+        'Open the Failing Run · Explain in Chat\nHint: What is on the disk?\nWhat happened\nclock.tick() returns { counter: 1 }. index.ts:3\nThe machine crashes and restarts.\n' +
         'Expected: { counter: 2 }\nActual\n{\n  counter: 1\n}\n' +
         'Seed: 17. With this seed, it always fails in the same way.\nPrinted\ntick 0\n# tick 1',
     );
     assert.match(html, /<ol>\n<li>clock[^<]*<a href="file:\/\/\/work\/index\.ts#L3">/);
     assert.doesNotMatch(html, /<pre>/, "VS Code can't scroll to the end of a message with a code block.");
     const [, command, target = ''] = /href="command:([\w.]+)\?([^"]*)"/.exec(html) ?? [];
-    assert.deepEqual((whole.message as { isTrusted?: unknown }).isTrusted, { enabledCommands: [command] });
+    assert.deepEqual((whole.message as { isTrusted?: unknown }).isTrusted, {
+      enabledCommands: [command, 'distributedSystemsMastery.explainInChat'],
+    });
     assert.deepEqual(JSON.parse(decodeURIComponent(decodeURIComponent(target))), [
       { folder: 'file:///work', caseId: 'restart' },
     ]);

@@ -131,6 +131,10 @@ export async function simulationContent(
         return named(Promise.resolve(view));
       },
     },
+    async tellRun() {
+      const { tellShownRun } = await import('../../../assistant-tools/moment.ts');
+      return tellShownRun(await named(session.snapshot()), session);
+    },
     goTo: (name) => {
       pointedAt = { name, askedAt: learner.clock() };
       changed.fire();

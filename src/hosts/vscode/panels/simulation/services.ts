@@ -13,7 +13,7 @@ export interface SimulationPanelServices {
   readonly course: CourseService;
   readonly progress: ProgressService;
   readonly next: Pick<NextStep, 'title' | 'open' | 'openItem'>;
-  /** The bundle of src/hosts/vscode/search/worker.ts. */
+  /** The bundle of src/hosts/search/worker.ts. */
   readonly searchScript: string;
   /** The bundle of src/hosts/vscode/exploration/worker.ts. */
   readonly measuringScript: string;

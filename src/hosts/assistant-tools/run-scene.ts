@@ -1,0 +1,92 @@
+/** Plays one of the course's scenes, and tells its story with the events of its run. */
+import * as v from 'valibot';
+import type { SceneView } from '../../shared/contract/simulation.ts';
+import { UserError } from '../../shared/util/user-error.ts';
+import type { DistributedSystemsTopic, SimulationScene } from '../../course/pack/model.ts';
+import { withReason } from '../../engine/scene/describe.ts';
+import { programNamedBy } from '../../simulation/catalog/own-simulations.ts';
+import type { StoryLine } from '../../simulation/scenario/failing/story.ts';
+import { itemNamed, itemsAbout, nameOf, type CourseItem } from './course-items.ts';
+import { accountLines, TIME_IS_UP, withPool } from './scenarios.ts';
+import { defineTool, type Means } from './tool.ts';
+
+const MAX_OTHERS = 5;
+
+interface Offered extends CourseItem {
+  readonly topic: DistributedSystemsTopic;
+  readonly scene: SimulationScene;
+}
+
+export const runScene = defineTool({
+  name: 'dsim_run_scene',
+  title: 'Run a Scene',
+  runsScenarios: true,
+  description: `Plays one of the course's narrated scenes, such as Raft's Figure 8, a blocked two-phase commit or a retry storm. It gives the scene's story between the events of its run, the state at the end, and a link that opens the run in VS Code. Use it to explain a standard situation without writing a scenario.
+
+With a few keywords instead of an id, it plays the scene that fits best, and lists others. It plays no puzzles, which are for the learner to solve.`,
+  input: v.object({
+    scene: v.pipe(
+      v.string(),
+      v.maxLength(200),
+      v.description('An id such as "raft/figure-8", or keywords such as "split vote".'),
+    ),
+  }),
+  run: async ({ scene: wanted }, means, signal) => {
+    const [chosen, ...others] = await scenesFor(wanted, means);
+    if (!chosen) throw new UserError(`The course has no scene about "${wanted}".`, 'Try other words, or fewer.');
+    const { title, description, file, isPuzzle } = chosen.scene;
+    if (isPuzzle)
+      throw new UserError(`"${title}" is a puzzle, which the learner plays in VS Code. ${description}`.trim());
+    const { scene } = await means.compile(chosen.topic, file);
+    if (!scene) throw new UserError(`The scene "${title}" has mistakes.`, 'Its author can find them with check-pack.');
+    if (programNamedBy(scene.system) !== undefined)
+      throw new UserError(
+        `"${title}" runs a program, and only a person may start one.`,
+        'They can open it in VS Code.',
+      );
+    const seed = scene.seeds.first;
+    const [played, account] = await withPool(
+      means,
+      [scene],
+      signal,
+      async (pool) => [await pool.play(0, seed), await pool.account(0, seed)] as const,
+    );
+    if (!played || !account) throw new UserError(TIME_IS_UP);
+    return [
+      ...(others.length === 0 ? [] : [`This scene is the closest to "${wanted}". Check that it's what you meant.`]),
+      `"${title}" (id: ${nameOf(chosen)}, system: ${scene.system.type}). ${scene.goal ?? description}`,
+      ...accountLines(account, 'What happened:', means, storyOf(played.scene)),
+      ...tellClaims(played.scene),
+      ...(others.length === 0 ? [] : ['', 'Other scenes:']),
+      ...others.slice(0, MAX_OTHERS).map((other) => `- ${nameOf(other)}: ${other.scene.title}`),
+    ].join('\n');
+  },
+});
+
+async function scenesFor(wanted: string, means: Means): Promise<readonly Offered[]> {
+  const all = (await means.topics()).flatMap((topic) =>
+    topic.examples.flatMap((scene) =>
+      scene.kind === 'scene' ? { topicId: topic.topicId, id: scene.simulationId, topic, scene } : [],
+    ),
+  );
+  const named = itemNamed(wanted, all);
+  const narrated = all.filter(({ scene }) => !scene.isPuzzle);
+  return named ? [named] : itemsAbout(wanted, 'simulation', narrated, await means.course());
+}
+
+/** Its questions come without their answers, so that the assistant can put them to the learner. */
+function storyOf({ moments }: SceneView): readonly StoryLine[] {
+  return moments.flatMap(({ time, told }) =>
+    told.flatMap((each) => {
+      if (each.kind === 'failure') return [];
+      return { time, text: each.kind === 'say' ? `STORY: ${each.text}` : `ASKS THE LEARNER: ${each.question}` };
+    }),
+  );
+}
+
+function tellClaims({ claims }: SceneView): readonly string[] {
+  const lines = claims.map(
+    ({ text, held }) => `- ${withReason(text, held === null ? 'Undecided.' : held ? 'True.' : 'False.')}`,
+  );
+  return lines.length === 0 ? [] : ['', 'What the scene claims about this run:', ...lines];
+}

@@ -1,0 +1,59 @@
+/**
+ * Sets up `dsim mcp` for another assistant. The name of the extension's folder changes with each version, so the
+ * configuration names a launcher in the extension's storage, which stays where it is.
+ */
+import path from 'node:path';
+import type * as vscode from 'vscode';
+import type { VsCode } from '../host.ts';
+
+export type Places = Pick<vscode.ExtensionContext, 'extension' | 'extensionUri' | 'globalStorageUri'>;
+
+export async function copyMcpConfiguration(
+  { env, l10n, window, workspace, UIKind, Uri }: VsCode,
+  { extension, extensionUri, globalStorageUri }: Places,
+): Promise<void> {
+  const launcher = Uri.joinPath(globalStorageUri, 'dsim.mjs');
+  await workspace.fs.createDirectory(globalStorageUri);
+  await workspace.fs.writeFile(launcher, new TextEncoder().encode(launcherOf(extensionUri.fsPath, extension.id)));
+  // In a browser, the URI scheme is that of the server, and no desktop application opens it.
+  const editor = env.uiKind === UIKind.Web || env.uriScheme === 'vscode' ? [] : ['--editor', env.uriScheme];
+  const dsim = { command: 'node', args: [launcher.fsPath, 'mcp', ...editor] };
+  await env.clipboard.writeText(JSON.stringify({ mcpServers: { dsim } }, null, 2));
+  void window.showInformationMessage(
+    l10n.t("Copied. Paste it into your assistant's MCP configuration. It needs Node 20 or newer."),
+  );
+}
+
+/**
+ * A script that starts the installed version's `dsim`. It looks for that each time, because an assistant may start it
+ * after an update and before the extension has run again.
+ * @param folder of this version
+ */
+export function launcherOf(folder: string, extensionId: string): string {
+  return `// Starts the dsim command of the installed version of Distributed Systems Mastery.
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import { pathToFileURL } from 'node:url';
+
+const extensions = ${JSON.stringify(path.dirname(folder))};
+const original = ${JSON.stringify(path.basename(folder))};
+const prefix = ${JSON.stringify(`${extensionId.toLowerCase()}-`)};
+
+const isVersion = (name) => name.toLowerCase().startsWith(prefix) && /^\\d/.test(name.slice(prefix.length));
+// The editor lists the versions that it has replaced, and deletes them later.
+const list = path.join(extensions, '.obsolete');
+const obsolete = existsSync(list) ? readFileSync(list, 'utf8') : '';
+const versions = isVersion(original) && existsSync(extensions) ? readdirSync(extensions).filter(isVersion) : [original];
+const script = versions
+  .filter((name) => !obsolete.includes(JSON.stringify(name)))
+  .sort((one, other) => other.localeCompare(one, 'en', { numeric: true }))
+  .map((name) => path.join(extensions, name, 'dist', 'cli', 'dsim.js'))
+  .find((file) => existsSync(file));
+
+if (script) await import(pathToFileURL(script).href);
+else {
+  console.error(\`Distributed Systems Mastery isn't installed in \${extensions}. Install it, and run "Copy MCP Configuration" again.\`);
+  process.exitCode = 2;
+}
+`;
+}

@@ -1,0 +1,73 @@
+/** Puts what the learner is looking at into words for a model. It reads no test and no solution, and runs nothing. */
+import type * as vscode from 'vscode';
+import * as v from 'valibot';
+import { ShownCounterexample } from '../../../shared/contract/flow-report.ts';
+import type { SourceFile } from '../../../course/grader/verdict.ts';
+import { stepWith } from '../../../course/pack/exercise-steps.ts';
+import type { ScreenPart } from '../../assistant-tools/tool.ts';
+import { tellFlow } from '../../cli/flow-report.ts';
+import { readInstructions, wordingFor } from '../exercises/pack-content.ts';
+import type { VsCode } from '../host.ts';
+import type { FailedTest } from '../testing/failing-runs.ts';
+import { hintFor, reportOf } from '../testing/messages.ts';
+
+export interface WatchedPanel {
+  readonly panel: Pick<vscode.WebviewPanel, 'visible'>;
+  /** What its page has reported, not validated. */
+  counterexample(): unknown;
+  /** Its run in words, if it has one. */
+  tellRun(): Promise<string> | undefined;
+}
+
+/** Of the learner's code. An assistant can open the other files itself. */
+const MAX_CHARACTERS = 30_000;
+
+export async function tellScreen(
+  vscode: VsCode,
+  test: FailedTest | undefined,
+  panels: readonly WatchedPanel[],
+  part: ScreenPart | undefined,
+): Promise<readonly string[]> {
+  const isWanted = (each: ScreenPart): boolean => part === undefined || part === each;
+  const runs = await Promise.all(isWanted('run') ? panels.map(async (panel) => panel.tellRun()) : []);
+  return [
+    ...runs.filter((run) => run !== undefined),
+    ...(isWanted('counterexample') ? panels.flatMap((panel) => tellCounterexample(panel.counterexample())) : []),
+    ...(isWanted('test') && test ? [await tellTest(vscode, test)] : []),
+  ];
+}
+
+function tellCounterexample(reported: unknown): readonly string[] {
+  const shown = v.safeParse(ShownCounterexample, reported);
+  if (!shown.success) return [];
+  const { drawing, report } = shown.output;
+  return [
+    `The learner is looking at a counterexample to a flow.\n\n${tellFlow(report)}\n\nThe drawing with its flow, which they may have edited since:\n${drawing}`,
+  ];
+}
+
+async function tellTest(vscode: VsCode, { copy, result, sources }: FailedTest): Promise<string> {
+  const { title, cases, entry } = copy.found.exercise;
+  const [task, wording] = await Promise.all([readInstructions(copy.found), wordingFor(copy.found)]);
+  const failed = cases.find(({ id }) => id === result.id);
+  const step = stepWith(cases, result.id);
+  const { location } = result;
+  return [
+    `A test of the learner's exercise "${title}" fails${step ? `, in step ${step.number}, "${step.title}"` : ''}.`,
+    `# The test\n\n${failed?.title ?? result.id}\n${wording(failed?.description ?? '')}`.trimEnd(),
+    `# How it failed\n\n${reportOf(vscode, result, wording(hintFor(copy, result)))}${location ? `\nAt: ${location.file}:${location.line}` : ''}`,
+    `# Their code as it was tested, in ${vscode.workspace.asRelativePath(copy.folder)}`,
+    ...tellSources(sources.toSorted((one, other) => Number(other.path === entry) - Number(one.path === entry))),
+    `# The task\n\n${task.trimEnd()}`,
+  ].join('\n\n');
+}
+
+function tellSources(sources: readonly SourceFile[]): readonly string[] {
+  let room = MAX_CHARACTERS;
+  return sources.map(({ path, text }) => {
+    if (text.length > room) return `${path} is too long to show here.`;
+    room -= text.length;
+    const lines = text.trimEnd().split(/\r?\n/);
+    return [`${path}:`, ...lines.map((line, place) => `${place + 1}| ${line}`)].join('\n');
+  });
+}

@@ -1,0 +1,13 @@
+/** Offers a counterexample to assistants. Only the page knows whether one is on screen. */
+import { useEffect } from 'preact/hooks';
+import type { ShownCounterexample } from '../../src/shared/contract/flow-report.ts';
+import { tellEditor } from '../kit/bridge.ts';
+import { ExplainInChat } from '../kit/explain.tsx';
+
+export function ExplainCounterexample({ drawing, report }: ShownCounterexample) {
+  useEffect(() => {
+    tellEditor({ kind: 'shows', counterexample: { drawing, report } });
+    return () => tellEditor({ kind: 'shows', counterexample: null });
+  }, [drawing, report]);
+  return <ExplainInChat class="flow-chip flow-explain" />;
+}
