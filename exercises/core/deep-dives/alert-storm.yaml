@@ -31,20 +31,20 @@ probes:
     number: alerts * 3 / 1000
     unit: s
     hint: Count the groups.
-    because: The calls take {answer} seconds, instead of {alerts / 10} with one call for each alert. Suppressing alerts that are only symptoms cuts that further.
+    because: The calls take {answer} seconds, instead of {alerts / 10} with one call for each alert.
 
   - id: group-key
     ask: A teammate adds the host's name to the grouping key, for more detail. What happens in the next storm?
     right: Pages multiply, because each host forms its own group.
     wrong:
       - text: Pages get longer, because each one lists all its hosts.
-        note: Would two hosts still be in one group?
+        note: No two hosts share a group anymore.
       - text: Pages come later, once all of the hosts have reported.
         note: A group is sent after a fixed time, without waiting for particular hosts.
       - text: Pages get lost, with hosts overwriting each other.
         note: Hosts have different keys, so they can't overwrite each other.
     hint: How many pages does each group send, and how many groups are there now?
-    because: Group by what one person handles as one problem, and put the details in the page.
+    because: Each host now forms its own group, and pages by itself. Keep host names in the page's text.
 
   - id: cause-late
     ask: "\"Cluster unreachable\" should suppress the services' alerts. The labels match, and yet all teams were paged. What's the likeliest cause?"

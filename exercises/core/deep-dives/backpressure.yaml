@@ -117,7 +117,7 @@ probes:
     right: The same wave of callers all over again.
     wrong:
       - text: A smooth load, provided that each doubles its delay every time.
-        note: All callers double their delay in step. Don't they still come back together?
+        note: All callers double their delay in step, so they still return together.
       - text: A smooth load, spread out by the load balancer.
         note: The load balancer spreads the calls over servers, but not over time.
       - text: A smaller wave, with the repeats filtered by their keys.
@@ -155,7 +155,7 @@ probes:
     ask: Say each sender that you let in makes three calls to {bottleneck}, which can take {capacity} a second. You want it to run at 60% utilization. How many senders do you admit each minute?
     number: capacity * 0.6 / 3 * 60
     hint: Start from the calls that you can afford each second, and mind the unit.
-    because: You can afford {capacity * 0.6} calls a second, which is {answer} senders a minute. The admission rate comes from the bottleneck, not from the crowd.
+    because: You can afford {capacity * 0.6} calls a second, which is {answer} senders a minute.
 
   - id: skip-line
     ask: One sender ignores the line, and calls the endpoint behind it directly. What stops it?
@@ -175,7 +175,7 @@ probes:
     right: Admit a new sender only when another has finished.
     wrong:
       - text: Keep the rate, and raise the timeouts to match.
-        note: You'd admit twice as much as gets finished. Where does the rest go?
+        note: You'd admit twice as much as gets finished, so the rest piles up.
       - text: Keep the rate, and hedge slow calls to cut the tail latency.
         note: Hedging adds load to something that already has too much.
       - text: Raise the rate as the line grows, to keep the wait bounded.

@@ -57,9 +57,9 @@ probes:
     right: No. Once the copies expire, I have to give up one of the two.
     wrong:
       - text: Yes, by serving stale copies while I revalidate in the background.
-        note: Revalidation fails for ten minutes. How old are those copies by then?
+        note: Revalidation fails too, so the copies get ten minutes old.
       - text: No, unless a circuit breaker opens in front of the source.
-        note: A breaker only makes the failed fetch quicker. What do you answer with?
+        note: A breaker only makes the fetch fail sooner.
       - text: Yes, by refreshing each copy early, before it expires.
         note: An early refresh needs the source too.
     hint: What does a holder do when its copy expires?
@@ -70,11 +70,11 @@ probes:
     right: The TTL plus however far the replica is lagging behind.
     wrong:
       - text: Still the TTL, within which every copy is fetched again.
-        note: The copy is fetched again, but from the replica. How old is the replica's data?
+        note: The new copy is already as old as the replica's lag.
       - text: The larger of the TTL and the lag, as the two run in parallel.
         note: They don't run in parallel. The TTL starts only when you fetch the replica's old value.
       - text: Twice the TTL, if one refresh misses the change.
-        note: Why would the second refresh see it, if the replica is stuck?
+        note: A stuck replica makes every refresh miss the change.
     hint: The TTL counts from the fetch, and the value may already be old by then.
     because: A value can be old when you fetch it, and then stays cached for the whole TTL. So stop reading from a replica that lags too far.
 
@@ -128,7 +128,7 @@ probes:
     right: At the position that the snapshot was taken at.
     wrong:
       - text: At the newest entry, once the snapshot has finished loading.
-        note: What about the changes that were made while it loaded?
+        note: You'd miss the changes made while it loaded.
       - text: At the time on its own clock when it began to load.
         note: The snapshot may be older than that, and clocks differ.
       - text: At the offset that its consumer group committed last.

@@ -44,7 +44,7 @@ probes:
     right: Add a source of candidates that goes by the attributes of products.
     wrong:
       - text: Boost the score of recent products in the ranking model.
-        note: The ranker already scores them well. Does it ever get to see them?
+        note: The ranker scores them well already, but never gets them as candidates.
       - text: Retrain the ranker every hour instead of daily.
         note: The ranker isn't what leaves them out.
       - text: Shorten the TTL of the cached recommendations.
@@ -76,7 +76,7 @@ probes:
     right: Results turn bad without any error.
     wrong:
       - text: Results stay good, except that new products are missing.
-        note: After retraining, does a position in the embedding space still mean the same thing?
+        note: Retraining moves all embeddings, so old products match wrongly too.
       - text: Queries fail until the index has been rebuilt.
         note: The vectors still have the same length, so the index reports no error.
       - text: Queries slow down while the index adapts to it.
@@ -108,7 +108,7 @@ probes:
       - text: An error, which makes the page back off.
         note: The page has to show something useful.
     hint: What's the best answer that needs no ranker?
-    because: The candidates were picked for this shopper, so they're useful even without ranking. Generic best sellers are the last resort.
+    because: The candidates were picked for this shopper, so they're useful even without ranking.
 
 references:
   - title: "TensorFlow Recommenders: the retrieval tutorial, on the two stages of a recommender"

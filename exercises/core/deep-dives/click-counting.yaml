@@ -85,7 +85,7 @@ probes:
     right: Two clicks, because each day sees only one.
     wrong:
       - text: One click, because both have the same ID.
-        note: The taps fall on different days. Does any check see both?
+        note: The taps fall on different days, so no check sees both.
       - text: One click, on whichever day is counted first.
         note: Each day is deduplicated by itself, so the second day doesn't know of the first tap.
       - text: No click, with each day deferring to the other.

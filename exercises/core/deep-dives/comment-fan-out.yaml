@@ -64,13 +64,13 @@ probes:
     right: Route by stream, and spill over when a server is full.
     wrong:
       - text: Hash each stream to exactly one connection server.
-        note: Which single server could hold the stream with a million viewers?
+        note: No single server can hold a million viewers.
       - text: Hash by viewer, so each one returns to the same server.
         note: Viewers of one stream would still be scattered over all servers.
       - text: Route to the server with the fewest connections.
         note: Counting connections ignores which stream a viewer is watching.
     hint: Most streams are tiny, and one is huge.
-    because: If a stream's viewers share a server, only that server has to subscribe. A large stream still spills over to many servers.
+    because: If a stream's viewers share a server, only that server has to subscribe.
 
   - id: catch-up
     ask: A server dies, and its {perServer} viewers of the largest stream reconnect ten seconds later. What do they load?
@@ -94,7 +94,7 @@ probes:
       - text: The stream alone, with the time as the sort key.
         note: The whole stream would be one partition, which takes only 1,000 writes a second.
       - text: The comment's own randomly generated ID.
-        note: How does the replay find one minute of one stream?
+        note: The replay then can't find one minute of one stream.
     hint: Writes in the same second have to spread out.
     because: The suffixes spread the writes over a few partitions. The replay reads each of them, and merges the comments by time.
 

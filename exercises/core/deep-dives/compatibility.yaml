@@ -45,7 +45,7 @@ probes:
     right: It fails on the values that are already stored.
     wrong:
       - text: It fails only until I turn off the flag for the new values.
-        note: The flag stops further new values. What about those from the last hour?
+        note: The flag stops new values, but the last hour's are still stored.
       - text: It works, if the schema registry checked backward compatibility.
         note: Backward compatibility means that new code reads old data. Here, old code has to read new data.
       - text: It works, with the earlier state restored by the rollback.
@@ -84,13 +84,13 @@ probes:
     right: It hands out a stored alias that fits, or a clear error that asks for an update.
     wrong:
       - text: It keeps the low-order part of the value, which is unique enough.
-        note: The shortened value may belong to another record. Which one does the client open?
+        note: The shortened value may open another record.
       - text: It hashes the value down to the old size, so no state is needed.
         note: Hashes collide, and you can't get the value back from one.
       - text: It sends the new value anyway, and relies on the client to be a tolerant reader of it.
         note: A tolerant reader skips unknown fields. This is a known field with a value that doesn't fit.
     hint: The client will send that value back to you.
-    because: The client will send the value back, so you have to be able to map it to the real one, or else fail clearly. Aliases can be per user, so a small range is enough.
+    because: The client will send the value back, so you have to be able to map it to the real one, or else fail clearly.
 
 references:
   - title: "Google API Improvement Proposal 180: Backwards compatibility"

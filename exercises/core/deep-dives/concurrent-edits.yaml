@@ -43,7 +43,7 @@ probes:
     ask: A device comes back with {offlineEdits} operations, and the server has taken {otherEdits} others since. If each has to be adjusted for every concurrent one, how many adjustments is that?
     number: offlineEdits * otherEdits
     hint: Each of the device's operations has missed all of the server's.
-    because: The server makes {offlineEdits} times {otherEdits} adjustments, which is {answer}. Both numbers grow while the device is offline, so long gaps get expensive.
+    because: The server makes {offlineEdits} times {otherEdits} adjustments, which is {answer}.
 
   - id: lost-ack
     ask: A device sends an operation, and the connection drops before the acknowledgment. What does it do after reconnecting?
@@ -63,7 +63,7 @@ probes:
     right: It rebases its pending operation on top of the one that arrived.
     wrong:
       - text: It applies that operation as it is, on top of what it shows.
-        note: The server applied the two in the other order. Do you get the same result?
+        note: The server applied the two in the other order, so the results can differ.
       - text: It discards its pending one, as the server's order is final.
         note: The server will still apply that operation, so the user would see it vanish and come back.
       - text: It compares their timestamps, and keeps the later one.
@@ -75,16 +75,16 @@ probes:
     ask: Say {editors} devices save at once, all based on the same version. Each one that's refused merges and tries again right away. In the worst case, how many saves are refused in total?
     number: editors * (editors - 1) / 2
     hint: One gets through in each round, and all the others are refused.
-    because: The refused saves add up to {answer}. That's fine if conflicts are rare, and far too wasteful if they're constant.
+    because: The refused saves add up to {answer}, because only one wins each round.
 
   - id: after-conflict
     ask: A save is refused. The client library fetches the new version number, and sends the same contents again with it. What have you built?
     right: Last write wins, with one more round trip.
     wrong:
       - text: Optimistic concurrency control, as it's meant to work.
-        note: Optimistic concurrency redoes the change on the new contents. Did this library look at them?
+        note: Optimistic concurrency redoes the change on the new contents. This library ignores them.
       - text: A livelock, in which neither device can ever save.
-        note: The second attempt does succeed. What does it save?
+        note: The second attempt does succeed, and overwrites the other change.
       - text: An idempotent retry, which leaves the data as it was.
         note: "The data does change: these contents replace what the other device saved."
     hint: What happened to the other device's {edit}?
@@ -121,7 +121,7 @@ probes:
       - text: It depends on which change reaches the server first.
         note: Then replicas could disagree, and it wouldn't be a CRDT.
     hint: Each addition has its own unique tag.
-    because: The new addition has a tag that the removal never saw, so it survives. Check that this is what your users expect.
+    because: The new addition has a tag that the removal never saw, so it survives.
 
   - id: crdt-rule
     ask: Now there's a rule that a {document} may never exceed a fixed size. Each device checks it before each {edit}. Does the rule hold?
@@ -132,7 +132,7 @@ probes:
       - text: Yes, provided that changes are delivered in causal order.
         note: These two are concurrent, so causal order says nothing about them.
       - text: No. The replicas can diverge once the limit is reached.
-        note: The replicas still converge. How large is the state that they converge on?
+        note: The replicas still converge, on a state that's too large.
     hint: Each device has room for one more, and each adds one.
     because: Each device sees room for its own change, and the merge keeps both. A limit across replicas needs coordination, or a repair after the merge.
 

@@ -64,7 +64,7 @@ probes:
     right: Nothing yet, since I first have to look for my request's ID in the record.
     wrong:
       - text: That it failed, and that another request got to the record before theirs did.
-        note: Are you sure that it was another request?
+        note: Your own first attempt may have changed the record.
       - text: That it succeeded on the first of my two attempts.
         note: Your first attempt may never have arrived.
       - text: Nothing yet. I read the current value, and reapply my change to it.
@@ -83,7 +83,7 @@ probes:
     right: No. I'd have to wait for a replica's acknowledgment before I confirm a write.
     wrong:
       - text: Yes. The new primary evaluates the same condition, so it rejects any conflicting write.
-        note: The new primary checks the condition against its own data. Does that include the last write?
+        note: The new primary's data may lack the last write.
       - text: Yes. The write was in the write-ahead log before I confirmed it.
         note: That log is on the server that just died.
       - text: No. I'd have to add timestamps, since a replica may apply writes out of order.
@@ -118,7 +118,7 @@ probes:
       - text: Raise the isolation level of those transactions to serializable.
         note: The explicit locks are still taken, and still wait for each other.
       - text: Raise the lock timeout, so that the other transaction can finish.
-        note: The other transaction is waiting too. When would it finish?
+        note: The other transaction is waiting too, so it never finishes.
       - text: Commit after the first row, and then lock the second.
         note: Then a crash between the two commits leaves half of the change.
     hint: One transaction holds A and wants B. What is the other one doing?
@@ -168,7 +168,7 @@ probes:
     right: When the store has acknowledged the whole batch that contains that request.
     wrong:
       - text: As soon as it has decided, being the only writer for that key.
-        note: Suppose the owner crashes before the batch is saved. What does the next owner know?
+        note: If the owner crashes before saving the batch, that decision is lost.
       - text: When it has handed the batch to the store's client library.
         note: The batch could still be lost on its way, or rejected by the store.
       - text: When it has decided, and then renewed its lease on that key.

@@ -38,7 +38,7 @@ probes:
       - text: With 60 million addresses, some hashes will collide.
         note: With 256 bits, a collision among 60 million hashes is practically impossible.
       - text: It needs a random salt for each row, like a password.
-        note: With a random salt, how would you find the row for a given address?
+        note: With a random salt, you can't look up an address.
       - text: Similar addresses give hashes that are close together.
         note: One changed letter changes the whole hash.
     hint: How hard is it to guess people's email addresses?
@@ -56,7 +56,7 @@ probes:
     right: The US refuses it until India is back.
     wrong:
       - text: The US checks it, and reconciles the code later.
-        note: The password hash is only in India. What would the US check against?
+        note: The password hash is only in India, so the US can't check it.
       - text: The US and Europe decide it, as a majority.
         note: Neither the US nor Europe has this account.
       - text: The US uses what it cached at the last login.

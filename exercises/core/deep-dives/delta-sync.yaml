@@ -77,7 +77,7 @@ probes:
       - text: The plain bytes and the file's version.
         note: Then no two versions share a chunk.
     hint: Equal contents need equal names.
-    because: The same contents then get the same name, whichever compressor a client uses. Check the transfer with a separate checksum.
+    because: The same contents then get the same name, whichever compressor a client uses.
 
 references:
   - title: "restic: Design, on content-defined chunking and the order of writes"

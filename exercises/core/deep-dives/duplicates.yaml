@@ -62,7 +62,7 @@ probes:
     right: A unique constraint on the key lets only one of the two commit.
     wrong:
       - text: The second server looks up the key first, and finds it there.
-        note: The first attempt hasn't committed. What does that lookup see?
+        note: The first attempt hasn't committed, so the lookup finds nothing.
       - text: Snapshot isolation makes the second transaction see the first one's key.
         note: A snapshot hides exactly those writes that haven't committed.
       - text: Sticky sessions send both attempts to the same server, in order.
@@ -82,7 +82,7 @@ probes:
     right: It's fixed before the first attempt, and the {sender} reuses it.
     wrong:
       - text: The API gateway assigns a UUID to each incoming request.
-        note: The retry is another incoming request. Which ID does it get?
+        note: The retry is another incoming request, so it gets a new ID.
       - text: The server hashes the contents together with the time of arrival.
         note: The retry arrives later, so its hash is different.
       - text: A Snowflake generator issues it when the record is written.
@@ -108,9 +108,9 @@ probes:
     right: Totals that are too high, by everything that was replayed.
     wrong:
       - text: The right totals, with the replay filtered out by the restored IDs.
-        note: The IDs went back to the checkpoint too. Do they include what came after it?
+        note: The IDs went back to the checkpoint too, so the replay looks new.
       - text: The right totals, if the checkpoints are in exactly-once mode.
-        note: That mode covers only the consumer's own state. Was the database rolled back too?
+        note: That mode covers only the consumer's own state, not the database.
       - text: Totals that are too low, by what came after the checkpoint.
         note: The consumer made those writes before the crash, and nothing took them back.
     hint: The consumer's state and position went back to the checkpoint. What didn't?

@@ -46,7 +46,7 @@ probes:
       - text: Switch to a concurrent hash map for the keys.
         note: The gets are waiting for the list's lock, not the map's.
     hint: In an LRU cache, is a get only a read?
-    because: Each segment has its own list and lock, so gets run in parallel. You lose the exact global order, which eviction doesn't need.
+    because: Each segment has its own list and lock, so gets run in parallel.
 
   - id: scan
     ask: A nightly job reads millions of keys once each, and pushes out the popular ones. What protects those?

@@ -45,7 +45,7 @@ probes:
     right: It stays the same, because the set is a single key.
     wrong:
       - text: It grows tenfold, because members are hashed to slots.
-        note: Does Redis Cluster hash the members of a set, or its key?
+        note: Redis Cluster hashes a set's key, not its members.
       - text: It grows unevenly, with each node taking a score range.
         note: Redis Cluster places whole keys, and knows nothing about scores.
       - text: It drops, with each write waiting for a majority.
@@ -91,7 +91,7 @@ probes:
     right: Each link counts what it covers.
     wrong:
       - text: Each entry stores its own current rank.
-        note: When one player passes a million others, how many stored ranks change?
+        note: When one player passes a million others, a million stored ranks change.
       - text: A hash map leads straight to each player's entry.
         note: A hash map finds the entry, but not how many players come before it.
       - text: The leaves are chained together in order.

@@ -78,7 +78,7 @@ probes:
     number: reads * sources
     unit: /s
     hint: Can you tell which ones have the newest 20 without asking?
-    because: Each read has to ask every {source} that it covers, which makes {answer} lookups a second. Most of them find nothing new.
+    because: Each read has to ask every {source} that it covers, which makes {answer} lookups a second.
 
   - id: slowest-shard
     ask: A read asks 100 shards in parallel. Each answers in 5 ms, except that one call in a hundred, at random, takes a second. What do users see?
@@ -89,7 +89,7 @@ probes:
       - text: Reads take about 15 ms, as the slow calls average out.
         note: A read waits for its slowest call, not for the average one.
       - text: The p99 gets worse, but the median stays at 5 ms.
-        note: What's the chance that all 100 calls are fast?
+        note: Most reads include at least one slow call, so the median rises too.
     hint: A read is fast only if every one of its calls is.
     because: All 100 are fast only 37% of the time. Hedge the slow calls, or answer without the stragglers.
 

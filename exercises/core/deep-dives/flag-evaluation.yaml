@@ -78,7 +78,7 @@ probes:
       - text: Use the rules up to the error, and drop the rest.
         note: The product would run with a mix of flags that no team has tested.
     hint: Whatever the SDK does, it does on thousands of servers within seconds.
-    because: The old rules are known to work, so a bad snapshot only delays a change. The reported versions show you which servers are stuck.
+    because: The old rules are known to work, so a bad snapshot only delays a change.
 
   - id: salt
     ask: Rollouts hash only the customer's ID. What goes wrong?

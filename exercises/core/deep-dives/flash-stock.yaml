@@ -108,7 +108,7 @@ probes:
     right: From a flag that's cached briefly, since stock can return.
     wrong:
       - text: From a flag that's set for good when the stock hits zero.
-        note: About 10,000 consoles will come back unpaid. Who could buy them?
+        note: About 10,000 consoles will come back unpaid, and no one could buy them.
       - text: With a locking read of the stock, since it has to be exact.
         note: The whole crowd then queues for that lock.
       - text: With a fifth more reservations, to cover the dropouts.

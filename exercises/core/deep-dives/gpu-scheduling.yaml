@@ -77,7 +77,7 @@ probes:
       - text: It generates each of the later tokens much faster.
         note: Generating the later tokens costs the same on any server.
     hint: What does a server compute before the first token?
-    because: That server can reuse its work on the earlier turns, so the first token comes sooner. This is prefix caching. Any other server could still redo the work.
+    because: That server can reuse its work on the earlier turns, so the first token comes sooner. This is prefix caching.
 
   - id: prefill
     ask: Whenever a very long prompt joins a server, the other answers there stall. What helps?

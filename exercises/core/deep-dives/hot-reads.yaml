@@ -92,7 +92,7 @@ probes:
       - text: The new value, once the updated copies outvote the others.
         note: A read asks one copy. There's no vote.
       - text: The old value, after the write is rolled back.
-        note: These are separate writes on separate nodes. What would roll them back?
+        note: These are separate writes, and no transaction rolls them back.
       - text: The new value soon, as the nodes gossip their changes to each other.
         note: To the nodes, the copies are unrelated keys, so they exchange nothing.
     hint: Each read picks one copy.
@@ -109,7 +109,7 @@ probes:
       - text: Export a metric for each key, and alert on the largest.
         note: You'd need one time series for every key that you have.
     hint: Do you need to see every request to spot a key that gets a large share of them?
-    because: A hot key stands out even if you sample one request in a thousand. The callers then have to learn which keys have copies.
+    because: A hot key stands out even if you sample one request in a thousand.
 
   - id: layered-age
     ask: Suppose the lifetimes were left at their defaults. An edge keeps a response for 60 seconds, and gets it from a regional cache that keeps it for 120. Browsers keep it for another 60. Each layer starts its own timer when it fetches. At worst, how many seconds after a change does a user still see the old value?

@@ -115,7 +115,7 @@ probes:
     ask: The job rolls up every 30 seconds. An exact read takes the last total, and adds the newer entries. At {hotRate} {writes} a second, how many entries does such a read scan on average?
     number: hotRate * 15
     hint: On average, how long ago was the last run?
-    because: The last total is 15 seconds old on average, so a read scans {answer} entries. You've moved the cost from the writers to the readers who need an exact number.
+    because: The last total is 15 seconds old on average, so a read scans {answer} entries.
 
   - id: sum-cursor
     ask: Say the entries are rows with auto-increment IDs, and the job remembers the highest ID that it has counted. Over time, the total comes out slightly low. Why?

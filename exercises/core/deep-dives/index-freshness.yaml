@@ -77,11 +77,11 @@ probes:
     right: Note the log's position, copy everything, replay from there, and switch.
     wrong:
       - text: Copy everything, then follow the log from its newest entry, and switch.
-        note: What about rows that changed after you had copied them?
+        note: You'd miss changes to rows that you had already copied.
       - text: Switch first, follow the log from there, and then copy all the old data in.
         note: Queries see an almost empty index for the whole copy.
       - text: Replay the log from its oldest retained entry, and switch.
-        note: The log covers a week. Where's everything older?
+        note: The log covers a week, so you'd miss everything older.
     hint: The copy takes hours, and rows change behind it.
     because: The replay covers whatever changed during the copy. The log has to keep its entries for at least that long.
 
@@ -103,7 +103,7 @@ probes:
     right: It can't, unless a delete leaves a marked row behind.
     wrong:
       - text: The delete updates the modification time, like any change.
-        note: The row is gone. Where would that time be stored?
+        note: The row is gone, and its modification time with it.
       - text: The job sees the gap in the sequence of primary keys.
         note: The job reads only changed rows, so it sees gaps everywhere.
       - text: A read at repeatable read still returns the deleted row.
@@ -128,14 +128,14 @@ probes:
       - text: Start a rebuild at once, with a higher priority.
         note: Queries would keep returning the entry until that rebuild ends.
     hint: If an entry isn't in the live layer, queries assume that it's unchanged.
-    because: A tombstone is a record that says "this entry is deleted", and queries filter their results by it. Fetch a few extra results, so that the page is still full.
+    because: A tombstone is a record that says "this entry is deleted", and queries filter their results by it.
 
   - id: drop-delta
     ask: A new main {index} goes live. What can you drop from the live layer?
     right: The changes from before the rebuild's snapshot was taken.
     wrong:
       - text: The changes from before the moment when the rebuild finished.
-        note: Does the new index contain what changed while it was being built?
+        note: The new index lacks what changed while it was being built.
       - text: All of it, in the same atomic step as the switch.
         note: The new index lacks every change that was made during its build.
       - text: The entries whose IDs also occur in the new one.

@@ -55,7 +55,7 @@ probes:
       - text: The membership is stored in a linearizable service, such as etcd.
         note: This client isn't asking etcd. It's using its cached copy of the membership.
       - text: Clients reload the membership every few seconds.
-        note: What about the writes that the client makes before its next reload?
+        note: Until its next reload, the client still writes to the old node.
       - text: The move copies the key before it changes the owner.
         note: This write arrives after the key was copied, so the new node never gets it.
     hint: Which node is sure to see that write?
@@ -66,11 +66,11 @@ probes:
     right: Nothing, since they route by their cached maps.
     wrong:
       - text: Writes fail, while reads go on from the replicas.
-        note: What would a write need from the controller?
+        note: A write needs nothing from the controller.
       - text: New keys fail, since they have no partition yet.
         note: A client hashes any key to a partition, without asking the controller.
       - text: Slower requests, which now go to every node.
-        note: No partition has moved, so why would clients have to search?
+        note: No partition has moved, so the clients' maps are still right.
     hint: Is the controller on the request path?
     because: Clients and nodes don't need the controller to serve a request. Only moves and repairs have to wait until it's back.
 
@@ -99,11 +99,11 @@ probes:
     right: A few percent of the keys lose all their copies.
     wrong:
       - text: Each of the keys loses exactly one of its copies.
-        note: What makes sure that a key's three machines are in different zones?
+        note: The hash can pick several machines in one zone.
       - text: A third of the keys lose all their copies.
-        note: A key loses all copies only if all three picks land in that zone. How likely is that?
+        note: All three picks land in that zone for only one key in 27.
       - text: Some keys lose two copies, but none loses three.
-        note: What keeps all three of a key's machines from being in that zone?
+        note: The hash can pick all three machines in that zone.
     hint: Does the hash know about zones?
     because: The hash ignores zones, so about one key in 27 has all three copies in the failed one. You have to place the copies in different zones on purpose.
 

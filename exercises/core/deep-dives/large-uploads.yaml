@@ -130,11 +130,11 @@ probes:
       - text: From 300 MB, where the last successful write to the socket ended.
         note: Some of that was still in buffers when the connection dropped.
       - text: From the last byte that TCP acknowledged to the client.
-        note: Those bytes reached a kernel, perhaps a proxy's. Were they stored?
+        note: TCP acknowledges bytes that have arrived, even if they aren't stored.
       - text: From 300 MB minus one part, to leave a safe overlap.
-        note: How do you know that one part is enough?
+        note: More than one part may have been lost on the way.
     hint: Bytes that the client has sent may not have been received, or stored.
-    because: Only the server knows how many bytes it has stored safely, so the client asks it. A checksum at the end verifies the whole file.
+    because: Only the server knows how many bytes it has stored safely, so the client asks it.
 
   - id: other-server
     ask: You deploy, and the upload's server is replaced halfway through. What lets the upload continue?
@@ -143,7 +143,7 @@ probes:
       - text: Sticky sessions route the client by its upload's ID.
         note: That would route the client to a server that no longer exists.
       - text: The offset is in a replicated cache that all servers can read.
-        note: The next server knows the offset. Where are the bytes?
+        note: The next server would know the offset, but the bytes were on the old one.
       - text: Connection draining gives it 30 seconds to finish.
         note: This upload needs many minutes, so 30 seconds won't do.
     hint: What does the next server need?

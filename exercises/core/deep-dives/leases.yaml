@@ -71,7 +71,7 @@ probes:
     right: The lease keeps being renewed forever.
     wrong:
       - text: The lease runs out, and another {worker} takes over.
-        note: What would stop the heartbeat thread?
+        note: The heartbeat thread keeps renewing the lease.
       - text: The liveness probe fails, and the process is restarted.
         note: The process is alive, and answers its probe.
       - text: It moves to the dead-letter queue after its last attempt.
@@ -94,7 +94,7 @@ probes:
       - text: Retry it with exponential backoff and full jitter.
         note: The {task} would crash {worker}s less often, but it would never stop.
       - text: Have the {worker} raise a failure count when an attempt ends.
-        note: The attempt ends with the process. Who raises the count?
+        note: The process crashes before it can raise the count.
     hint: The {worker} doesn't live to report anything.
     because: The queue counts each delivery before the {worker} starts, so even a crash counts. After a few deliveries, it moves the {task} to a dead-letter queue.
 
@@ -103,11 +103,11 @@ probes:
     right: Both of them, until the store fences the old one.
     wrong:
       - text: Only the new one, as the coordinator has revoked the old assignment.
-        note: The coordinator can't reach the old {worker}. How would that one hear of it?
+        note: The coordinator can't reach the old {worker} to tell it.
       - text: Only the new one, if a quorum agreed on the failure.
         note: A quorum makes the decision unique. It doesn't stop the old process.
       - text: Neither of them, until the network partition has healed.
-        note: What would stop either of them?
+        note: Both can reach the store, so both keep working.
     hint: Declaring a process dead doesn't stop it.
     because: The old {worker} doesn't know that it was replaced, so it carries on. Give each assignment a number, and have the store reject writes with an older one.
 
@@ -122,7 +122,7 @@ probes:
       - text: Tell all {worker}s to stop, until it has rebuilt its view.
         note: Then each failover of the coordinator is a full outage.
     hint: Are the heartbeats missing because the {worker}s failed?
-    because: The heartbeats are missing because the coordinator was away, not the {worker}s. Waiting a little keeps it from reassigning work that's running fine.
+    because: The heartbeats are missing because the coordinator was away, not the {worker}s.
 
   - id: checkpoints
     ask: A deployment kills {leaseSeconds * 3} {worker}s, each at a random point in a {task} of {longSeconds} seconds. None has saved any progress. About how many seconds of work are lost?
@@ -151,7 +151,7 @@ probes:
       - text: The waiting ones are lost if it crashes.
         note: They were never reported as done, so they'd be handed out again.
       - text: The waiting ones stay hidden until it starts them.
-        note: The store doesn't know which ones it has started. When do their claims end?
+        note: The store doesn't know which ones it has started, so all claims run out.
       - text: The current one expires ten times as fast.
         note: Each claim has its own deadline.
     hint: When does each claim's time begin?

@@ -44,7 +44,7 @@ probes:
     number: rows / copyRate / 3600
     unit: hours
     hint: The replay starts at the position where the copy began.
-    because: The log has to cover the whole copy, so {answer} hours, plus a margin for a restart. Check that the source has the disk space for it.
+    because: The log has to cover the whole copy, so {answer} hours, plus a margin for a restart.
 
   - id: cutover
     ask: The replay is about a second behind, and stays there. How do you switch the writes without losing any?
@@ -68,7 +68,7 @@ probes:
       - text: A snapshot was taken right before the switch, for point-in-time recovery.
         note: That snapshot doesn't have the last hour's writes.
       - text: The switch is behind a flag that can be flipped back at once.
-        note: The flag sends the traffic back. Does the last hour's data go with it?
+        note: The flag sends the traffic back, but not the last hour's data.
     hint: Where are the last hour's writes?
     because: If you replicate changes back from the moment of the switch, the old side stays current. Without that, going back loses every write since.
 
@@ -109,7 +109,7 @@ probes:
     ask: You have {rows} rows, and copy {copyRate} a second. Verifying a slice takes as long as copying it. A slice may be blocked for 4 seconds. How many slices do you need?
     number: rows / (copyRate * 2)
     hint: How many rows can you copy and verify within the pause?
-    because: A slice can have {copyRate * 2} rows, so you need {answer} slices. That many moves have to be fully automatic.
+    because: A slice can have {copyRate * 2} rows, so you need {answer} slices.
 
   - id: stale-router
     ask: A slice has moved, but one server still has the old routing cached, and writes to the old place. What prevents a lost write?

@@ -91,7 +91,7 @@ probes:
       - text: The log delivers them in the order of their timestamps.
         note: A log keeps the order of arrival, not that of timestamps.
     hint: The search has to know which files to open.
-    because: The 5:00 file records that it has lines from 2:00, so a search for 2:00 opens it too. You don't have to rewrite any older file.
+    because: The 5:00 file records that it has lines from 2:00, so a search for 2:00 opens it too.
 
 references:
   - title: "Grafana Loki documentation: Overview, on indexing only labels"

@@ -107,7 +107,7 @@ probes:
       - text: Commit after a timeout, since it has voted yes.
         note: Another shard may have voted no.
       - text: Follow the votes of a majority of the shards.
-        note: A single no aborts the transaction.
+        note: A majority of yes votes isn't enough, because a single no aborts the transaction.
     hint: What did the shard promise by preparing?
     because: By preparing, the shard promised to follow the coordinator's decision, so it has to wait for it. Replicating the coordinator keeps that wait short.
 

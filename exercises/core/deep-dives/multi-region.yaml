@@ -91,7 +91,7 @@ probes:
     right: They fail, since no other region may decide for them.
     wrong:
       - text: They move to the nearest healthy region, by anycast.
-        note: The requests get there. Does that region have the right to decide?
+        note: The requests get there, but only the home region may write.
       - text: They succeed, as the other regions still form a majority.
         note: In this design, no majority votes. Only the home region decides.
       - text: They're confirmed from a queue, and safely applied later.
@@ -117,11 +117,11 @@ probes:
     right: One confirmed change is silently dropped, maybe the later one.
     wrong:
       - text: The change that really came later survives, in every region.
-        note: Which change is later depends on two different clocks. Do they agree?
+        note: Two different clocks decide which change counts as later, and they can disagree.
       - text: The second writer gets a conflict error, and can try again.
         note: Both changes were confirmed before either region knew of the other.
       - text: The regions keep different values until an operator steps in.
-        note: The regions do converge by themselves. On which value?
+        note: The regions do converge by themselves, on one of the two values.
     hint: Both writers have been told that they succeeded.
     because: The change with the higher timestamp wins, and since clocks differ, that may be the earlier one. Make changes mergeable, or let the safer one win, such as a revocation.
 
@@ -163,11 +163,11 @@ probes:
     right: The loss of one replica, but not of either region.
     wrong:
       - text: The loss of either region, but of no replica after that.
-        note: Is two of four a majority?
+        note: Two of four isn't a majority.
       - text: The loss of the region that doesn't have the leader.
         note: The leader then has two votes of four.
       - text: The loss of any two replicas, in whichever regions.
-        note: How many votes does a commit need?
+        note: A commit needs three of the four votes.
     hint: Count the votes that are left.
     because: A majority of four is three, and losing a region leaves two. You need a third location, even if it only holds a witness that votes.
 

@@ -41,7 +41,7 @@ probes:
       - text: Revoke the code in the database, and then refund.
         note: The site is offline, so it never sees the change in the database.
       - text: Issue a new code that replaces the old one, and refund.
-        note: How would the offline site learn of the new code?
+        note: The offline site can't learn of the new code.
       - text: Refund, since no pickup has been reported.
         note: An offline site can't report a pickup, even if there was one.
     hint: Does the offline site know about the cancellation?
@@ -91,7 +91,7 @@ probes:
       - text: By their timestamps, less the current skew.
         note: The clock was off by a different amount before the reboot.
     hint: What survives a reboot and never goes back?
-    because: A counter on disk keeps rising across reboots, so it gives the true order. It also reveals missing and repeated events.
+    because: A counter on disk keeps rising across reboots, so it gives the true order.
 
 references:
   - title: "NIST Special Publication 800-63B, revision 3, section 5, on single-use secrets and limiting guesses"

@@ -38,11 +38,11 @@ probes:
     right: Sorted price levels with linked lists, and a map by order ID.
     wrong:
       - text: A plain binary heap for each side, ordered by price and time.
-        note: How does a cancel find its order in the heap?
+        note: A cancel would have to search the whole heap.
       - text: A hash map from price to a queue, and a second map by order ID.
-        note: The best level empties. How do you find the next one?
+        note: When the best price's queue empties, a hash map can't find the next price.
       - text: One array for each side, kept sorted by binary insertion.
-        note: What does removing from the middle cost?
+        note: Removing an order from the middle shifts the rest of the array.
     hint: A match needs the oldest order at the best price. A cancel names one order.
     because: The next order to trade is at the front of the best price's list. For a cancel, the map finds the order, and unlinking it takes constant time.
 
@@ -50,7 +50,7 @@ probes:
     ask: "Three sell orders rest in the book, oldest first: Ana's {shares} shares at $10.02, Ben's {shares} at $10.02, and Cleo's {shares / 2} at $10.01. A buy order for {shares * 1.75} arrives, with a limit of $10.02. How many shares does Ben sell?"
     number: shares / 4
     hint: Price goes first, and time breaks ties.
-    because: Cleo has the best price and sells first. Ana came before Ben, which leaves {answer} shares for him. Each trade happens at the resting order's price.
+    because: Cleo has the best price and sells first. Ana came before Ben, which leaves {answer} shares for him.
 
   - id: determinism
     ask: An auditor replays the log through the same build, and gets different trades. Which of these could cause that?
@@ -77,7 +77,7 @@ probes:
     right: Resend them under their original sequence numbers.
     wrong:
       - text: Publish only the trades of orders that arrive after the takeover.
-        note: What about trades that were matched but never sent?
+        note: You'd lose the trades that were matched but never sent.
       - text: Resend them under fresh IDs that can't collide with the old engine's.
         note: A broker would then book each of those trades twice.
       - text: Cancel the doubtful trades, and match those orders again.

@@ -65,7 +65,7 @@ probes:
       - text: Two different {event}s that both have the number 7.
         note: The increment is atomic, and this cache never fails.
       - text: The same numbers as before, only with less delay.
-        note: Taking a number and saving are now separate steps. Do the saves finish in order?
+        note: Taking a number and saving are now separate steps, so saves can finish out of order.
       - text: A different final order than another reader sees.
         note: All readers sort by the same numbers, so their final order is the same.
     hint: A server takes a number, and then stalls or crashes.
@@ -98,7 +98,7 @@ probes:
       - text: It holds once the broker has moved each key's history along.
         note: The broker leaves existing records where they are.
       - text: It can break, but only if the hash function changes too.
-        note: The hash is the same. What about the hash modulo the partition count?
+        note: The hash is the same, but its remainder changes with the partition count.
       - text: It holds, as long as the producers are idempotent.
         note: Idempotence only keeps one producer's retries in order within one partition.
     hint: Where does a key's next record go, and where are its unread ones?
@@ -111,7 +111,7 @@ probes:
       - text: Commit the offsets strictly in order, after each batch.
         note: That makes recovery safe. The threads still finish in any order.
       - text: Have the threads take from one thread-safe FIFO queue.
-        note: The threads start the {event}s in order. Do they finish them in order?
+        note: The threads start the {event}s in order, but can finish in any order.
       - text: Wrap each one in its own serializable transaction.
         note: That gives some serial order, not necessarily the log's.
     hint: Which {event}s may safely run at the same time?
@@ -122,9 +122,9 @@ probes:
     right: Different readers can end up with a different number 42.
     wrong:
       - text: The sequence has a permanent hole where number 42 should be.
-        note: The new owner goes on from the last number in the store. Which is that?
+        note: The store ends at 41, so the new owner uses 42 again.
       - text: Delivery pauses until the sender's retry gets number 42.
-        note: What would make the new owner wait for that retry?
+        note: The new owner knows of no retry to wait for.
       - text: The new owner sends 42 again, from the old one's memory.
         note: The old owner's memory was lost in the crash.
     hint: What's the highest number that the new owner can find?

@@ -52,20 +52,20 @@ probes:
     right: Those lists and the query "s", since a winner also wins in its own branch.
     wrong:
       - text: A scan of all queries under "s", since truncated lists can't be merged exactly.
-        note: That's true if one query's count is split over several lists. Is it split here?
+        note: Each query is counted in only one branch, so these lists do merge exactly.
       - text: The first entry of each of those lists, ranked by their counts.
         note: The two best queries may both start with "sp".
       - text: Longer lists for the branches, with about a hundred entries each.
-        note: Could the eleventh query of a branch ever be in the top ten for "s"?
+        note: A branch's eleventh query can never be in the top ten for "s".
     hint: Each query belongs to exactly one branch.
-    because: A query that is eleventh in its branch has ten better ones, so it can't be in the top ten for "s". That lets you merge the lists from the bottom up, in one pass.
+    because: A query that is eleventh in its branch has ten better ones, so it can't be in the top ten for "s".
 
   - id: spread
     ask: The trie fits in one server's memory, but the traffic needs nine servers. How do you divide the work?
     right: Copy the whole trie to all nine, and balance requests freely.
     wrong:
       - text: Give each server about three first letters of the alphabet.
-        note: Far more queries start with "s" than with "x". And what happens to those letters when their server crashes?
+        note: Far more queries start with "s" than with "x", so the load is uneven.
       - text: Shard by a hash of the full query, and merge the nine answers.
         note: Then each server still gets every request.
       - text: Keep the top levels on one server, and the subtrees on the rest.

@@ -87,7 +87,7 @@ probes:
       - text: No. I also need the three sibling leaves, and then I'm done.
         note: The closest leaf across the edge may have a different parent.
       - text: No. I have to search every leaf at the same depth of the tree.
-        note: That's most of the map. Which leaves can you rule out?
+        note: That's most of the map, and distant leaves can't hold a closer result.
     hint: How far is the tenth result, and how far is the leaf's edge?
     because: A neighboring leaf can hold points that are closer than yours. Visit leaves by their distance, and stop when the next is farther away than your tenth result.
 
@@ -102,7 +102,7 @@ probes:
       - text: Add read replicas of the tree, to spread out the updates.
         note: Each replica has to apply every update.
     hint: What happens at a full leaf when one {thing} keeps leaving and coming back?
-    because: A leaf that has just split then has to lose many {thing}s before it merges again. If nearly everything moves all the time, fixed cells are simpler, because they never split.
+    because: A leaf that has just split then has to lose many {thing}s before it merges again.
 
   - id: radius-growth
     ask: A search within {radiusKm} km matches 500 {thing}s, which you then sort by something other than distance. A user widens it to {radiusKm * 5} km. At the same density, how many do you have to rank to return the best 20?
@@ -115,7 +115,7 @@ probes:
     right: The index can search by a box, but not by a computed value.
     wrong:
       - text: The planner misjudges the rows from its stale statistics.
-        note: Even with perfect statistics, what would it look up in the index?
+        note: Even with perfect statistics, the index can't look up a computed distance.
       - text: The index has become fragmented by the position updates.
         note: A fragmented index is slower, but still usable.
       - text: The index doesn't cover the columns that the query returns.
@@ -137,7 +137,7 @@ probes:
       - text: North-south distances come out about twice too long.
         note: A degree of latitude is nearly the same everywhere.
       - text: All distances are off by one factor, in the same order.
-        note: Do degrees of latitude and of longitude both get shorter in the north?
+        note: Only degrees of longitude get shorter in the north.
       - text: The error is negligible within a few kilometers.
         note: The error is the same percentage at any distance.
     hint: Lines of longitude get closer together toward the poles.

@@ -57,7 +57,7 @@ probes:
     right: Publishing a new map of its partitions.
     wrong:
       - text: Rehashing the stored messages over all the partitions.
-        note: Does any consumer look up a message by its key?
+        note: No consumer looks up a message by key, so none has to move.
       - text: Pausing the sends until the old ones have drained.
         note: That pause would protect an order that you never promised.
       - text: Copying an existing partition's log to it first.
@@ -96,7 +96,7 @@ probes:
       - text: Deduplication of the sends by a message ID.
         note: The message was sent only once. It's the delivery that repeats.
     hint: Only the consumer knows that it's still working.
-    because: A consumer that's still working keeps extending its lease, and one that has crashed doesn't. So the timeout can be short even if the work is long.
+    because: A consumer that's still working keeps extending its lease, and one that has crashed doesn't.
 
 references:
   - title: "Amazon SQS Developer Guide: Visibility timeout"

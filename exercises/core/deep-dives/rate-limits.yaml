@@ -124,7 +124,7 @@ probes:
       - text: All {client}s keep their counts, which move with the ring.
         note: The ring moves the routing. The counts are in the old owner's memory.
       - text: A small share of {client}s are blocked until their counts are rebuilt.
-        note: The new owner has no count for those {client}s. What does it assume?
+        note: The new owner has no count for those {client}s, so it starts from zero.
     hint: Which keys move, and what does their new owner know?
     because: About one {client} in {servers + 1} gets a new owner, and may briefly get twice its limit. That's usually acceptable, so the counts needn't be replicated.
 

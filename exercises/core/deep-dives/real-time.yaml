@@ -57,7 +57,7 @@ probes:
     right: Subscribe, then fetch what it missed, so that the two overlap.
     wrong:
       - text: Fetch what it missed, then subscribe, and drop any repeats.
-        note: Something is published between the fetch and the subscription. Who delivers it?
+        note: You'd miss anything published between the fetch and the subscription.
       - text: Subscribe, and let the channel redeliver what wasn't acknowledged.
         note: A plain pub/sub channel delivers to whoever is listening, and keeps nothing.
       - text: Resume the TLS session, so that TCP retransmits the rest.
@@ -72,9 +72,9 @@ probes:
       - text: Apply backpressure to the channel until that {client} has caught up.
         note: Now everybody on that channel is as slow as the slowest.
       - text: Keep writing, and leave it to TCP's flow control.
-        note: TCP stops taking your data. Where does it pile up then?
+        note: TCP stops taking your data, so it piles up in your server's memory.
       - text: Keep buffering, so that at-least-once delivery still holds.
-        note: For how long, and in whose memory?
+        note: An unlimited buffer uses up the server's memory.
     hint: The server has thousands of other connections to look after.
     because: An unlimited buffer would let a few slow receivers use up the server's memory. After a disconnect, the {client} fetches what it missed from the store.
 
@@ -111,7 +111,7 @@ probes:
       - text: HTTP keep-alive holds the connection open between the requests.
         note: The connection is open, but there's no request to answer.
       - text: Sticky sessions bring the next request back to the very same server.
-        note: That server had no request to answer either. What did it keep?
+        note: That server had no request to answer either, and kept nothing.
       - text: The next request carries its local time, and I send whatever is newer.
         note: The client's clock differs from yours, and what it missed is older than that request.
     hint: No request is waiting at that moment.

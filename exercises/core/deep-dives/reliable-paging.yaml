@@ -33,7 +33,7 @@ probes:
     right: Both of them page the on-call engineer.
     wrong:
       - text: The one with the lower ID pages, and the other doesn't.
-        note: If the notifier with the lower ID is dead, who pages?
+        note: If the notifier with the lower ID is dead, no page goes out.
       - text: Whichever gets a lock in the database pages.
         note: The same failure may have cut off the database.
       - text: Both hold the page until they've compared logs.
@@ -53,7 +53,7 @@ probes:
     right: An outside service stops receiving a test alert that always fires.
     wrong:
       - text: A rule fires when the rate of sent pages drops to zero.
-        note: The notifiers can't send anything. Who would deliver that alert?
+        note: The broken notifiers would have to deliver that alert.
       - text: The notifiers check each other's health endpoints.
         note: The notifiers are all up and look healthy, although none can send.
       - text: An outside service pings each notifier's port.
@@ -72,11 +72,11 @@ probes:
     right: It stays quiet, since it has no data to compare.
     wrong:
       - text: It fires, since all of the orders are now failing.
-        note: The dead service reports no metrics. Where would the rule see those failures?
+        note: The dead service reports no metrics, so the rule sees no failures.
       - text: It fires once its pending period has passed.
         note: The pending period starts only once the condition is true.
       - text: It flaps between firing and resolved.
-        note: What would make it fire at all?
+        note: Without data, the rule never fires.
     hint: Who counts the failures?
     because: The dead service was the one that counted the failures, so the rule has nothing to evaluate. Alert on missing data too, and probe the service from outside.
 

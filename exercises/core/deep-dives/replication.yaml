@@ -54,7 +54,7 @@ probes:
     right: The one whose log is the most up to date.
     wrong:
       - text: Either one, as soon as it has been given a higher term number.
-        note: A higher term doesn't add any data. What if that follower lacks the last confirmed write?
+        note: A higher term adds no data, and that follower may lack the last confirmed write.
       - text: The one that first notices the missing heartbeats.
         note: The follower that notices first may be the one that's behind.
       - text: Neither, until a third replica has been rebuilt.
@@ -76,7 +76,7 @@ probes:
       - text: That's safe, provided that the leader flushes each write to disk.
         note: That disk is in the one machine that you might lose.
       - text: That's risky only for reads, until the followers catch up.
-        note: What happens to those writes if the leader dies before the followers catch up?
+        note: If the leader dies before the followers catch up, those writes are lost.
       - text: That's safe, as long as the leader still holds its lease.
         note: A lease prevents a second leader. It doesn't copy anything.
     hint: What did you promise about a confirmed write?
@@ -93,7 +93,7 @@ probes:
       - text: Confirm now, and queue the third copy in memory.
         note: A crash would lose that queue, and leave only two copies.
     hint: Does a new write have to go to those particular machines?
-    because: New data can live on any three machines, as long as you record which ones. The failed machine's old data is copied from the other two in the background.
+    because: New data can live on any three machines, as long as you record which ones.
 
   - id: read-quorum
     ask: Say there are five replicas, and a write waits for two. You serve 1,000 reads a second, and each must overlap the latest confirmed write. How many replica reads a second is that, at least?
@@ -107,7 +107,7 @@ probes:
     right: Either value, because it depends on which replicas answer.
     wrong:
       - text: The old value, once the failed write has been rolled back.
-        note: What would roll it back?
+        note: The store never rolls back a failed write.
       - text: The old value, with two replicas outvoting the third.
         note: A read takes the newest version that it sees. It doesn't count votes.
       - text: The new value, because read and write quorums always overlap.
@@ -142,9 +142,9 @@ probes:
       - text: It's readable from the majority of the zones that remains.
         note: Decoding needs a number of fragments, not a majority of zones.
       - text: It's lost, unless that disk held only parity.
-        note: Any six fragments will do, data or parity. How many are left?
+        note: Any six fragments will do, data or parity, but only five are left.
       - text: It's readable but slow, as it has to be decoded.
-        note: Are enough fragments left to decode it?
+        note: Decoding takes six fragments, and only five are left.
     hint: Count the fragments that are left.
     because: The zone took three fragments and the disk one, so five are left, and you need six. To survive both failures, you need more parity, such as 5 data and 4 parity fragments.
 
@@ -179,7 +179,7 @@ probes:
       - text: A heartbeat that includes the disk's health status.
         note: The disk hasn't noticed the damage, so it reports that it's healthy.
     hint: The disk reports no error.
-    because: Regularly rereading all data, called scrubbing, finds damage while the other copies are still good. Without it, you have fewer good copies than you think.
+    because: Regularly rereading all data, called scrubbing, finds damage while the other copies are still good.
 
   - id: bad-delete
     ask: A bug deletes good data through the normal API, and you notice an hour later. What gets it back?

@@ -65,7 +65,7 @@ probes:
     right: The final write is conditional on the ID of Ana's hold, so it matches no row.
     wrong:
       - text: The final write requires the status "held", so an expired hold can't pass.
-        note: Ben's hold has set the status to "held" again. Would Ana's write notice?
+        note: Ben's hold has set the status to "held" again, so Ana's write passes.
       - text: The service checks Ana's deadline before it starts to process the {step}.
         note: The deadline can pass between that check and the write.
       - text: The final write runs at the serializable isolation level, so it conflicts with Ben's.
@@ -117,7 +117,7 @@ probes:
     right: The first to confirm gets it, because the database decides.
     wrong:
       - text: Both get it, and one of the two has to be undone by hand later.
-        note: You said that the database has the last word. What does its condition do?
+        note: The database's condition lets only the first one through.
       - text: Ana gets it, with the earlier of the two holds.
         note: The cache has lost her hold, and the database never saw it.
       - text: Ben gets it, because the promoted replica is now the source of truth.
@@ -162,7 +162,7 @@ probes:
     right: One attempt that the write refuses.
     wrong:
       - text: A double booking, unless the cache is write-through.
-        note: Does the cached view grant the hold, or does the write?
+        note: The write grants the hold, not the cached view.
       - text: The first hold, which the second one replaces.
         note: The second write's condition fails, so the first hold stays.
       - text: A deadlock between the two requests.

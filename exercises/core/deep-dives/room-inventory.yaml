@@ -88,7 +88,7 @@ probes:
       - text: It skips that hold, so the room stays blocked for good.
         note: The hold was never marked, so it still looks overdue.
       - text: It repeats an idempotent step, and all is well.
-        note: Does lowering a count twice give the same result as lowering it once?
+        note: Lowering a count twice frees the rooms twice.
       - text: It fails on the check that counts aren't negative.
         note: Other bookings keep the counts above zero, so that check passes.
     hint: What does the job see when it looks at that hold again?

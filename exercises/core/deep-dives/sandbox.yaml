@@ -92,7 +92,7 @@ probes:
       - text: It's safe, because none of the user's code runs until later.
         note: "The compiler still follows the source's directives, such as #include."
       - text: It's safe with a time limit and a memory limit on the compiler.
-        note: Those limits stop a compilation that never ends. Which files can it still read?
+        note: Those limits don't restrict which files the compiler reads.
       - text: It's unsafe unless the binary is linked statically.
         note: The compiler has already read the host's files before it links anything.
     hint: What can a source file make a compiler do?
@@ -109,7 +109,7 @@ probes:
       - text: A low scheduling priority for its user.
         note: The processes would multiply more slowly, but still fill the process table.
     hint: Each child is small and short-lived.
-    because: A control group's cap counts all of the submission's processes together, so further forks fail. Destroy the whole sandbox afterward.
+    because: A control group's cap counts all of the submission's processes together, so further forks fail.
 
 references:
   - title: "Firecracker: Design, on containing hostile code"

@@ -52,7 +52,7 @@ probes:
     ask: Say {burst} are due at once. A poller claims {batch} at a time, and each claim takes {claimMs} ms. Up to {pollSeconds} seconds pass before the pollers notice. How many pollers do you need to claim them all within {lateSeconds} seconds of their time?
     number: burst / (batch * 1000 / claimMs) / (lateSeconds - pollSeconds)
     hint: Work out one poller's rate, and how much of the time is left.
-    because: One poller claims {batch * 1000 / claimMs} a second, and has {lateSeconds - pollSeconds} seconds, so you need about {answer}. You have to size for the burst, not for the average.
+    because: One poller claims {batch * 1000 / claimMs} a second, and has {lateSeconds - pollSeconds} seconds, so you need about {answer}.
 
   - id: same-rows
     ask: You add pollers, and it gets no faster. They all select the oldest due rows FOR UPDATE. What do you change?
@@ -72,7 +72,7 @@ probes:
     right: Everything that's due by now and isn't done or claimed.
     wrong:
       - text: Everything that's due in the current one-minute bucket.
-        note: What about the three buckets that passed in the meantime?
+        note: You'd miss the three buckets that passed in the meantime.
       - text: Everything that was created since the last checkpoint.
         note: A {task} that's due now may have been created long ago.
       - text: Everything that's due between now and the next poll.
@@ -124,7 +124,7 @@ probes:
     right: It's late, and waits until the next load finds it in the store.
     wrong:
       - text: It's on time, from the next tick of the scheduler's timing wheel.
-        note: The timing wheel is in the scheduler's memory. Who told it about the new {task}?
+        note: The scheduler's memory has only what it loaded earlier.
       - text: It's on time, provided that the store is strongly consistent.
         note: Consistency only helps when the scheduler reads the store, and it isn't reading.
       - text: It runs twice, once from the store and once from memory.

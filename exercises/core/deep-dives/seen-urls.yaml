@@ -58,9 +58,9 @@ probes:
     right: They're never queued or fetched again.
     wrong:
       - text: They're queued again when their links are found again.
-        note: When those links are found again, what does the seen set say?
+        note: The seen set says that they're known, so they aren't queued.
       - text: They're fetched twice, which does little harm.
-        note: Which of the restored queues has those URLs?
+        note: None of the restored queues has those URLs.
       - text: They're rebuilt from the entries of the seen set.
         note: You can't get a URL back from its hash.
     hint: Those URLs are in only one of the two restored structures.

@@ -72,7 +72,7 @@ probes:
     right: Uniqueness among the buyers who share the same shard.
     wrong:
       - text: Uniqueness overall, as it did before the move.
-        note: Does a shard ask the others before it inserts a row?
+        note: A shard doesn't ask the others before it inserts a row.
       - text: Uniqueness overall, after a short lag.
         note: Nothing replicates between shards.
       - text: Uniqueness overall, if it's serializable.

@@ -50,7 +50,7 @@ probes:
     ask: Each of 40 servers takes {block} codes at a time, and forgets the rest when it restarts, once a day. About how many codes are wasted in a year?
     number: 40 * block / 2 * 365
     hint: On average, how much of a batch is left?
-    because: You waste about {answer} codes, out of 3.5 trillion. Such gaps are harmless, so don't try to reuse them.
+    because: You waste about {answer} codes, out of 3.5 trillion.
 
   - id: two-regions
     ask: Both regions now create links, and replicate asynchronously. How do the codes stay unique?
@@ -74,7 +74,7 @@ probes:
       - text: Write it once more, this time without the condition.
         note: That could overwrite another user's link.
       - text: Delete the row, and start over with a new code.
-        note: What if that row belongs to another user?
+        note: That row may belong to another user.
     hint: Who could have taken that code just now?
     because: Your first insert may have succeeded before it timed out. If the row is yours, return its code, and otherwise try another.
 

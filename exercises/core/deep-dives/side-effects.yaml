@@ -94,7 +94,7 @@ probes:
     right: That it hasn't happened yet and still might.
     wrong:
       - text: That it failed, and that a new one is safe to send.
-        note: Your timeout ended your wait. Did it end the request?
+        note: Your timeout ended your wait, but the request may still run.
       - text: That it failed, provided that the lookup is strongly consistent.
         note: A consistent read shows what has happened so far, not what's still waiting in a queue.
       - text: That it was rolled back when my connection closed.
@@ -128,7 +128,7 @@ probes:
       - text: A transactional outbox gives us that guarantee on our side.
         note: The outbox relay can make the call, crash before it marks the row, and call again.
       - text: A distributed lock around the call gives us that guarantee.
-        note: The holder crashes after the call. What does the next holder know?
+        note: If the holder crashes after the call, the next one can't tell that it was made.
       - text: A FIFO queue with deduplication gives us that guarantee.
         note: The queue redelivers whatever wasn't acknowledged, including calls that were made.
     hint: After a crash, can you tell "just before the call" from "just after the call"?

@@ -74,7 +74,7 @@ probes:
       - text: Resume in full when its health endpoint answers.
         note: A health endpoint doesn't show that the provider can charge cards under load.
       - text: Resume in full after a fixed cooldown of one minute.
-        note: What if the provider is still down after that minute?
+        note: The provider may still be down after that minute.
       - text: Wait until the measured error rate has dropped.
         note: You aren't making any calls to measure.
     hint: A recovering service is easy to knock over.

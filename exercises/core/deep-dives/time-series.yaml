@@ -55,11 +55,11 @@ probes:
       - text: The average and the last of the samples.
         note: A ten-second spike would disappear in the average.
       - text: The median and the p99 of the samples.
-        note: How do you get an hour's average from those?
+        note: You can't compute an hour's average from those.
       - text: Every thirtieth sample, unchanged.
         note: The spike is usually among the 29 samples that you drop.
     hint: Rollups get merged again, over time and over servers.
-    because: The minimum and maximum keep the spikes, and the sum and count give the average. All four can be merged again for longer periods.
+    because: The minimum and maximum keep the spikes, and the sum and count give the average.
 
   - id: disk
     ask: You keep 500,000 samples a second for {days} days, compressed to 2 bytes each, in three copies. How many TB is that?

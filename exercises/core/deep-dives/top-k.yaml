@@ -75,7 +75,7 @@ probes:
     right: Something outside the heap may now belong in it, but is never added.
     wrong:
       - text: Nothing, if I subtract the bucket from each entry and reorder the heap.
-        note: The entries are then in order. Are they still the right entries?
+        note: The entries are then in order, but a better one may be outside the heap.
       - text: The heap grows without bound, as expired entries pile up.
         note: The heap has a fixed size, so it can't grow.
       - text: Late {event}s for that bucket are counted a second time.
@@ -94,9 +94,9 @@ probes:
     right: It may be too high, since collisions only add.
     wrong:
       - text: It may be too low, but it's never too high.
-        note: Can a collision ever take something away from a counter?
+        note: A collision only ever adds to a counter.
       - text: It may be off either way, and is right on average.
-        note: What would ever make a counter too low?
+        note: A counter is never too low, because collisions only add.
       - text: It's within a fixed percentage of the true count.
         note: The error depends on the total of all counts, not on this {item}'s own.
     hint: What does a collision do to a counter?
@@ -140,13 +140,13 @@ probes:
     right: Write a new version and switch a pointer to it.
     wrong:
       - text: Make the writes idempotent upserts, and run the job again.
-        note: Running the job again repairs the list later. What do readers see until then?
+        note: Until the second run ends, readers still see half of the results.
       - text: Clear the old results first, and then write the new ones in order.
         note: Readers then see an empty or partial list.
       - text: Hold a distributed lock for as long as the job is writing.
         note: If the job crashes, the lock expires, and readers see half of the results.
     hint: Readers should go from one complete result to the next.
-    because: Readers see the old list until the new one is complete, because changing the pointer is atomic. You can also roll back to the old list.
+    because: Readers see the old list until the new one is complete, because changing the pointer is atomic.
 
   - id: set-window
     ask: The list covers {window}. How does an old {event} leave the score?
@@ -192,7 +192,7 @@ probes:
       - text: Have each of the workers take a lock while it's publishing.
         note: The slow worker gets the lock second, and still overwrites the newer list.
     hint: What does the store have to compare?
-    because: The store compares the time that each list covers, and refuses an older one. That makes late and repeated writes harmless.
+    because: The store compares the time that each list covers, and refuses an older one.
 
 references:
   - title: "Redis documentation: Count-min sketch, on counts that drown in the sketch's error"
