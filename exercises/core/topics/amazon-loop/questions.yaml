@@ -14,7 +14,7 @@ questions:
       - text: I took full ownership, dove deep, and made the page much faster.
         note: Naming principles doesn't show them, and "much faster" can't be compared with anything.
     solution: |
-      The people in the debrief only have the interviewer's notes. A useful note names a specific action of yours and what it changed. Team achievements, habits and the names of principles all leave the interviewer with another question to ask.
+      The people in the debrief only have the interviewer's notes. A useful note names a specific action of yours and what it changed.
     references:
       - "Amazon, What is the Amazon STAR method?"
 
@@ -45,7 +45,7 @@ questions:
     answer: 10
     unit: minutes
     solution: |
-      55 − 2 × (3 + 7) − 25 = 10 minutes, and introductions or your own questions come out of those. If each story runs to eight minutes, nothing is left. Short stories buy you the part of the design in which you can show senior depth.
+      55 − 2 × (3 + 7) − 25 = 10 minutes, and introductions or your own questions come out of those. If each story runs to eight minutes, nothing is left.
 
   - id: senior-story
     kind: choice

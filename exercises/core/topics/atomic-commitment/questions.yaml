@@ -67,8 +67,7 @@ questions:
       The decision is a single write to a single disk, the *commit point*, and that's what makes it atomic. If the coordinator crashes before its commit record is on disk, the transaction aborts.
       If it crashes afterward, it resumes the second phase when it's back.
 
-      That also tells you when you may report success to the *user*: after that write, and no earlier. All later messages, records and acknowledgments only
-      carry out a decision that has been made.
+      That also tells you when you may report success to the *user*: after that write, and no earlier.
     references:
       - "Mohan, Lindsay and Obermarck 1986, sections 2 and 3"
 
@@ -118,11 +117,9 @@ questions:
       - **Run B.** All participants vote yes. The coordinator forces its commit record, tells one other participant, and crashes. The message to Flights is lost.
 
       In both runs, Flights has received *prepare*, has sent *yes*, and hears nothing more. A rule can only use what Flights knows and how much time has passed, so it gives the same
-      result in both. If Flights commits, it's wrong in run A, where the coordinator aborts. If Flights aborts, it's wrong in run B, where another participant has committed. Either
-      way, one run breaks agreement (AC1).
+      result in both. If Flights commits, it's wrong in run A, where the coordinator aborts. If Flights aborts, it's wrong in run B, where another participant has committed. Either way, the participants end up with different outcomes in one run.
 
-      The length of the timeout doesn't matter here, and the odds only tell you how often you'll do damage. That's why two-phase commit (2PC) is a *blocking protocol*. A better guess doesn't help. Flights needs
-      more information, for example from a replicated decision.
+      The length of the timeout doesn't matter here, and the odds only tell you how often you'll do damage. That's why two-phase commit (2PC) has to block.
     references:
       - "Bernstein, Hadzilacos and Goodman 1987, section 7.3"
 
@@ -171,8 +168,6 @@ questions:
 
       With presumed abort, having no record *is* an answer. So a coordinator may forget an abort immediately, but a commit only when every participant has acknowledged
       that its commit record is on disk. Until then, it keeps sending the commit.
-
-      If you remove this rule, the simulation's search finds such a run in ten steps. Tests on a reliable network would hardly ever find it.
     references:
       - "Mohan, Lindsay and Obermarck 1986, section 3"
 
@@ -198,7 +193,7 @@ questions:
       Use the same test for every record. Suppose a crash loses it right after the next message was sent. Does anyone then do something that others didn't count on?
 
       For the three forced records, the answer is yes. Without its prepare record, a participant breaks its vote. Without its commit record, the coordinator contradicts what it has told others, and a participant
-      contradicts its acknowledgment. For abort and end records, the answer is no. Recovery repeats some work and ends up in the same place.
+      contradicts its acknowledgment. For abort and end records, the answer is no.
     references:
       - "Mohan, Lindsay and Obermarck 1986, sections 2 and 3"
 
@@ -229,8 +224,7 @@ questions:
     solution: |
       Read the coordinator's column. *Nothing* means abort, *commit* means commit, and *end* means that nobody needs to be told anymore.
 
-      Flights and Hotels are in doubt about T1, Flights about T4, and Hotels about T2. They take their locks again, ask the coordinator, and get an answer. Nobody has to guess, because the
-      logs determine every outcome.
+      Flights and Hotels are in doubt about T1, Flights about T4, and Hotels about T2. They take their locks again, ask the coordinator, and get an answer.
     references:
       - "Mohan, Lindsay and Obermarck 1986, sections 2 and 3"
 
@@ -291,16 +285,16 @@ questions:
       - The protocol has to tell a crash from a slow node, so it assumes bounded message delays and no partitions.
       - In a partition, one side has received the extra message and commits. The other side hasn't, and aborts. Each believes that the other has crashed.
     solution: |
-      In two-phase commit, one participant can still be uncertain when another has already committed. That's why it has to wait. Three-phase commit adds a round in
+      In two-phase commit, one participant can still be uncertain when another has already committed. Three-phase commit adds a round in
       between, called "prepare to commit" or *pre-commit*, which tells participants that *everyone voted yes*. The coordinator commits only after they have acknowledged
       it. So when anyone commits, no participant that is up is still uncertain.
 
       If the coordinator crashes, the survivors elect a new one, which asks each of them for its state. If any of them has the pre-commit, everyone voted yes, and they can
-      commit. If none of them has it, nobody can have committed, and they can abort. Nobody has to wait.
+      commit. If none of them has it, nobody can have committed, and they can abort.
 
-      The catch is the word "survivors". The protocol assumes that a node that doesn't answer has crashed and isn't doing anything. Now cut the network when half of the
-      participants have the pre-commit. That side commits, and the other side aborts. Both reasoned correctly from a false assumption. Some variants let a side decide only
-      if it has a majority. They're safe in a partition, but the minority blocks. You're back to choosing between waiting and being wrong.
+      The protocol assumes that a node that doesn't answer has crashed and isn't doing anything. Now cut the network when half of the
+      participants have the pre-commit. That side commits, and the other side aborts. Some variants let a side decide only
+      if it has a majority. They're safe in a partition, but the minority blocks.
     references:
       - "Bernstein, Hadzilacos and Goodman 1987, section 7.5"
 
@@ -358,7 +352,7 @@ questions:
       A participant that changed nothing ends up the same whether the transaction commits or aborts. So it answers *read*, releases its locks, and is done. It writes no record, skips the second phase, and is never in doubt. If *all* participants
       only read, the coordinator doesn't need a log record or a second phase either.
 
-      There's one catch. When Flights releases its locks, others can change what it has read. So Flights may vote only when the transaction won't read or lock anything more, *anywhere*. That holds if the coordinator sends prepare after all the work is
+      When Flights releases its locks, others can change what it has read. So Flights may vote only when the transaction won't read or lock anything more, *anywhere*. That holds if the coordinator sends prepare after all the work is
       done.
     references:
       - "Mohan, Lindsay and Obermarck 1986, section 3"
@@ -398,16 +392,14 @@ questions:
       for as long as the election takes, and no particular machine has to come back.
 
       **A shard that is cut off.** Without a majority, a shard can neither vote nor learn the outcome. If it hasn't voted yet, the coordinator times out and aborts the
-      transfer. If it has, its locks stay until it has a majority again. If it's the coordinator, the other shard's locks stay too. So blocking is still possible, but now a shard has to lose two of its machines. New transfers that
-      touch the shard are refused immediately.
+      transfer. If it has, its locks stay until it has a majority again. If it's the coordinator, the other shard's locks stay too. So blocking is still possible, but now a shard has to lose two of its machines.
 
       **Retries.** The coordinating shard stores the client's transfer ID together with the outcome. An election takes longer than half a second. The customer then sees that the transfer is in progress, and the app asks again with the same ID.
 
       **Deadlocks.** Two transfers in opposite directions can wait for each other across shards. Always lock the account with the lower number first, or abort the younger
       transfer, which costs little before it votes.
 
-      The other nine tenths need one entry in one log, and none of this. If you put accounts that often deal with each other on the same shard, that share grows. That's
-      worth more than any tuning of the protocol.
+      The other nine tenths need one entry in one log, and none of this. If you put accounts that often deal with each other on the same shard, that share grows.
     references:
       - "Corbett and others: Spanner: Google's Globally-Distributed Database, OSDI 2012, sections 2.3 and 4.2"
       - "Gray and Lamport 2006, section 4"

@@ -85,8 +85,6 @@ questions:
         why: That's the price with two zones, where each has to carry everything.
     solution: |
       Two zones have to carry 24, so each has 12, and so has the third: 36. You pay for 50% more than you need, which is the price of static stability.
-
-      Whether it's worth it is a question about money, and you can answer it: twelve servers a year against one peak at two thirds of the capacity. But don't count on getting those twelve when a zone is gone.
     followUps: ["What changes if the service may be slower while a zone is gone?"]
     references: ["Fact R1: Static stability using Availability Zones"]
     checkedOn: "2026-12-20"
@@ -107,7 +105,7 @@ questions:
     solution: |
       There are 10 × 9 × 8 / (3 × 2 × 1) = 120 ways to choose three of ten, and only one of them is the crashed three. 1 / 120 = 0.83%.
 
-      The others are not untouched. Seven of ten customers lose one or two of their servers, and need clients that try the next one. If a client gives up after the first error, shuffle sharding spreads the damage instead of containing it.
+      Seven of ten other customers lose one or two of their servers, and need clients that try the next one. If a client gives up after the first error, shuffle sharding spreads the damage instead of containing it.
     followUps:
       - The customer's requests are retried on other servers by a helpful proxy. What happens?
       - Would you take two of ten or four of ten?
@@ -135,7 +133,7 @@ questions:
     solution: |
       For a few seconds, the endpoint has the addresses of an old plan. They mostly still work, so nobody notices, and the next enactor corrects it.
 
-      That's what makes this bug so hard to find. The stale write may have happened many times before. It took a stall of just the right length, and a cleanup within the next seconds, to turn it into an outage.
+      It took a stall of just the right length, and a cleanup within the next seconds, to turn it into an outage.
     references: ["Fact DO2: Amazon's summary of the event of October 2025"]
     checkedOn: "2026-12-20"
 
@@ -168,7 +166,7 @@ questions:
 
       **Cause.** New instances are launched faster than they get their network configuration. They fail some checks, and the load balancer concludes that their zone is broken.
 
-      **Mitigation.** Without the removal of zones, the load balancer still leaves out single instances that fail. That's all you need here. Later, give the automation a limit: it may remove one zone, never two.
+      **Mitigation.** Without the removal of zones, the load balancer still leaves out single instances that fail. Later, give the automation a limit: it may remove one zone, never two.
     followUps:
       - When would you switch it on again?
       - How could a health check tell "not ready yet" from "broken"?
@@ -188,14 +186,12 @@ questions:
       - Tries new rules on a test instance, and rejects those that crash it.
       - Says what happens to a ticket that two gates accept while they can't see the same state.
     solution: |
-      **Offline first.** A ticket is signed, and a gate can check the signature without asking anybody. What it can't see offline is whether the same ticket has just been used at another gate. Accept that risk for an hour, write down every entry, and compare later. A few people who enter twice are better than 40,000 outside.
+      **Offline first.** A ticket is signed, and a gate can check the signature without asking anybody. What it can't see offline is whether the same ticket has just been used at another gate. Accept that risk for an hour, write down every entry, and compare later.
 
       **Capacity.** If an instance checks 100 tickets a second, 20 are needed, so run 10 in each of three zones. Start them in the morning, not when people are lining up.
 
       **Rules.** New rules run on a test instance first. The others fetch them in advance and keep the last version that worked. If the configuration service is down, the rules stay the same, and in that hour you want exactly that.
 
       **Blast radius.** With ten cells of four stadiums, bad rules close four stadiums. With 30 instances and five for each stadium, chosen at random but two, two and one from the three zones, there are 60,750 combinations. It's unlikely that any two of 40 stadiums have the same five, as long as gates try another instance after an error.
-
-      A weak answer adds a second region, and copies the bad rules there within seconds.
     references: ["Facts R1, R2 and R3"]
     checkedOn: "2026-12-20"

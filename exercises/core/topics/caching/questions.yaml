@@ -49,7 +49,7 @@ questions:
     solution: |
       The delete comes when there is nothing to delete yet. After it, nobody touches the key until it expires.
 
-      This race is called a stale set. It takes a reader that is slower than a whole write. That's rare for a single read, and certain to happen if you have millions of them.
+      This race is called a stale set. It takes a reader that is slower than a whole write.
     references: ["Nishtala et al. 2013, section 3.2.1"]
   - id: which-remedy
     kind: choice
@@ -86,7 +86,7 @@ questions:
     solution: |
       A quarter of the reads, 5,000 a second, finds an empty server. Of the other 15,000, 2% miss as always, which is 300. Together that makes 5,300, more than 13 times the usual 400.
 
-      Three quarters of the cache are fine, and the database gets 13 times its load. That's why a cache should never lose many servers at a time.
+      That's why a cache should never lose many servers at a time.
   - id: still-down-with-a-cache
     kind: short-answer
     difficulty: intermediate
@@ -136,13 +136,13 @@ questions:
       - Says how much load the database gets when cache servers are lost, and limits it, for example with spare cache servers or by letting in fewer requests.
       - Tests the loss of cache servers under real load.
     solution: |
-      Use cache-aside with leases. The cache has to answer at least 96% of the reads, or the database gets more than its 20,000 queries. So the hit rate is an alarm, not a statistic.
+      Use cache-aside with leases. The cache has to answer at least 96% of the reads, or the database gets more than its 20,000 queries.
 
       A write updates the database, deletes the profile from the cache, and is then confirmed, so a reload shows the change. The lease keeps slow readers from undoing that. A web server may crash before its delete, so the TTL is a minute at most, with jitter. That would be a lot of queries for profiles that rarely change. A second invalidation path, through change data capture (CDC), allows a longer TTL.
 
       With 50 cache servers, each gets 10,000 reads a second. A profile that is read 10,000 times a second doubles the load of its server, and two of them on one server are too much. So the web servers keep such profiles in their own memory for a second or two. The user who has changed a profile skips that copy.
 
-      If one cache server is lost, 10,000 reads a second go to the database, and it has just enough headroom for that if the others answer 98%. If five are lost, it can't. So keep a few idle cache servers that take over, replace servers one at a time, and limit the queries that the web servers send. Try it on a normal weekday, before a fault does.
+      If one cache server is lost, 10,000 reads a second go to the database, and it has just enough headroom for that if the others answer 98%. If five are lost, it can't. So keep a few idle cache servers that take over, replace servers one at a time, and limit the queries that the web servers send.
     references: ["Nishtala et al. 2013, section 3.3"]
 
   - id: two-writers-one-cache

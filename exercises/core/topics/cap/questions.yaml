@@ -17,7 +17,7 @@ questions:
     solution: |
       "CP" describes what happens to the clients that can't reach a majority. The others don't notice the partition, apart from a longer wait if the nearest replica is gone.
 
-      In the sense of the theorem, the store is not available: a running replica gets requests that it can't answer. To most of its users, it still looks up.
+      In the sense of the theorem, the store is not available: a running replica gets requests that it can't answer.
     references:
       - "Gilbert and Lynch 2002, section 2"
 
@@ -39,7 +39,7 @@ questions:
     solution: |
       An acknowledgment from an asynchronous leader means "on one disk". The failover promotes another disk. Everything that was acknowledged and not yet replicated is at risk.
 
-      Synchronous replication to at least one standby closes the gap, for a round trip per write, and writes stop when no standby can be reached. That's CAP and PACELC in one setting.
+      Synchronous replication to at least one standby closes the gap, for a round trip per write, and writes stop when no standby can be reached.
     references:
       - "Kleppmann 2017, chapter 5, “Handling node outages”"
 
@@ -59,8 +59,6 @@ questions:
         note: Every request to a running replica gets an answer. It may be stale; that's the price.
     solution: |
       The definition is strict in one way and lax in another. It demands an answer to *every* request that a running node receives. But it says nothing about how long that takes, so a store that answers after an hour is "available" too.
-
-      That's why the theorem says little about ordinary operations, and why it pays to ask what somebody means by "highly available".
     references:
       - "Gilbert and Lynch 2002, section 2.2"
 
@@ -98,8 +96,6 @@ questions:
       - The old leader drops what the new one doesn't have.
     solution: |
       The write is doomed as soon as a leader is elected that doesn't have it, but it isn't gone yet. Until the network heals, clients on the old leader's side still read it. That's why such losses are noticed late, often by a customer.
-
-      Nobody broke a rule on the way. The store never promised that an acknowledged write is on more than one disk.
     references:
       - "Kleppmann 2017, chapter 5, “Handling node outages”"
 
@@ -138,6 +134,6 @@ questions:
 
       **Buy:** must not happen twice. One way is to give each seat a home region, which alone can sell it: half of the buyers pay a round trip across the Atlantic, and in the partition each side can sell only its own half. Allotments do the same with numbers instead of seats, and are moved when one side runs low.
 
-      The other way is to sell on both sides and apologize. Airlines do it, because an empty seat costs more than a refund. For numbered seats in the front row, the apology is expensive.
+      The other way is to sell on both sides and apologize. Airlines do it, because an empty seat costs more than a refund.
     references:
       - "Abadi 2012"

@@ -36,8 +36,6 @@ questions:
         why: That's how often all of them are up.
     solution: |
       All 50 are up with a probability of 0.999 to the power of 50, which is 0.951. So 4.9% of the requests hit a broken one. For small numbers, adding up is close enough: 50 × 0.1% = 5%.
-
-      That's why a page that needs everything is less available than each of its parts, and why good pages leave out the part that is missing.
     followUps:
       - What changes if any 45 of the 50 answers are enough?
 
@@ -91,7 +89,7 @@ questions:
     solution: |
       The server works through what has piled up while it was frozen, in order: first 1, then 2. Nobody is waiting for the answers anymore.
 
-      That's harmless here. It isn't if the client has meanwhile told the user that it failed, or has written x = 3 through another server. A request that may arrive late should carry a deadline, a version or a key, so that the server can recognize it as out of date.
+      That does harm if the client has meanwhile told the user that it failed, or has written x = 3 through another server. A request that may arrive late should carry a deadline, a version or a key, so that the server can recognize it as out of date.
 
   - id: double-charge
     kind: order

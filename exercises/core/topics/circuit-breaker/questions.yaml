@@ -48,8 +48,7 @@ questions:
       that it is, so count it as a success or not at all. Decide which: if half of the traffic is declined cards and you
       ignore them, the rate is based on the other half alone, and it takes longer to reach the minimum volume.
 
-      Libraries often count *every* exception as a failure unless told otherwise. Go through that list before the first
-      deployment.
+      Libraries often count *every* exception as a failure unless told otherwise.
     references:
       - "resilience4j user guide, CircuitBreaker, configuration of recorded and ignored exceptions"
 
@@ -65,7 +64,7 @@ questions:
       - Enough probes succeed, and the circuit closes with an empty window.
       - It lets all calls through again and records their results.
     solution: |
-      Two points are easy to miss. The breaker needs no timer to go from open to half-open: it can look at the clock when the next call
+      The breaker needs no timer to go from open to half-open: it can look at the clock when the next call
       arrives. And the window starts *empty* after closing. With the old results still in it, the first failure
       would open the circuit again, whatever the probes have shown.
     references:
@@ -138,12 +137,9 @@ questions:
       | 10 | success | 5 of 10 | 50% |
 
       Without a minimum volume the threshold is reached at call 8. With it, the rate counts from call 10 on, and there it is exactly 50%.
-      In resilience4j the circuit opens when the rate is equal to the threshold or greater, so it opens at call 10, *on a success*. That surprises people, but the
-      rate describes the whole window, not the last call.
+      In resilience4j the circuit opens when the rate is equal to the threshold or greater, so it opens at call 10, *on a success*.
 
       If the rate has to be greater than the threshold, call 10 doesn't open it. Call 11 does: it's a failure, and makes it 6 of 11. Without a minimum volume, it's call 9.
-
-      So say in the documentation whether equality counts, and test it.
     references:
       - "resilience4j user guide, CircuitBreaker, failure rate threshold"
 
@@ -180,7 +176,7 @@ questions:
       **Why it went down.** With a long timeout a slow fraud service held each worker for its duration: at 5 requests a second and 10 s that is 50 workers for each instance.
       The bulkhead alone would have confined it to 10.
 
-      **Stock** gains little from a breaker: users see an error either way. But at least nobody hammers the service while it recovers.
+      **Stock** gains little from a breaker: users see an error either way.
 
       **Fallbacks.** "Accept everything while fraud is down" is a decision that attackers will find. It needs a limit and an owner in the business. Cached prices are a
       healthier sort of fallback: if you *always* read the cache and refresh it in the background, you use the emergency path every day.
@@ -190,8 +186,6 @@ questions:
       **Recovery.** Three probes, a waiting time of 10 s with a jitter of 20%. Without jitter all 60 instances probe in step, since they opened together.
 
       **Signals.** State changes by dependency, the share of degraded orders, and the age of cached prices. Alert when the breakers of many instances are open at once, not for a single one.
-
-      A weak answer gives all four the same library defaults. A common omission is the bulkhead: breakers take seconds to react, and by then the pool is exhausted.
     references:
       - "Nygard, Release It!, second edition, chapter 5"
       - "Brooker, Timeouts, retries, and backoff with jitter"

@@ -48,7 +48,7 @@ questions:
       - text: Writes follow reads
         note: That one is about writing after reading somebody else's data. This user wrote once and then only read.
     solution: |
-      Two complaints, two guarantees. The first reload breaks *read your writes*; the last one breaks *monotonic reads*.
+      The first reload breaks *read your writes*; the last one breaks *monotonic reads*.
 
       A sticky session, which stays with one replica, fixes the second one right away. It fixes the first if the write goes to that replica too, or if the replica waits until it has caught up with the user's last write.
 
@@ -67,8 +67,6 @@ questions:
         why: That's per second.
     solution: |
       0.0004% is 4 in a million. 50,000 × 4 / 1,000,000 = 0.2 per second, so 12 per minute, or 17,280 a day.
-
-      Whether that's a lot depends on the reads. For a follower count it's nothing. If those reads decide who may see a document, it's 17,280 decisions a day that you can't defend.
     references:
       - "Lu et al. 2015, abstract"
 
@@ -140,7 +138,7 @@ questions:
 
       **Your own message:** read your writes. Keep the app with one region, or show the message from the device until the server has it.
 
-      **Who is online:** eventual. It's out of date by the time you look at it.
+      **Who is online:** eventual.
 
       **User names:** linearizable. Checking that a name is free and then taking it needs one order. A region without a majority can't register anybody, and it should say so. Registration is rare, so the round trips don't hurt.
     references:

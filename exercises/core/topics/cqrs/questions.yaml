@@ -164,7 +164,7 @@ questions:
         claim: "finally: view has table = 2 and has balance-a < 100"
         note: It takes over only when it has caught up.
     solution: |
-      A rebuild is a projection that happens to begin at the first event. It survives crashes for the same reason as the live one: rows and position are saved together. Rebuilds take hours, so this matters more than it seems.
+      A rebuild is a projection that happens to begin at the first event. It survives crashes for the same reason as the live one: rows and position are saved together.
   - id: switch-over
     kind: order
     difficulty: beginner
@@ -218,8 +218,6 @@ questions:
       **Workers** partition the events by order ID, so that events of one order stay in sequence.
 
       **Mistakes:** an alert on lag in seconds, and a nightly job that adds up yesterday's revenue from the log and compares. To repair a model, rebuild it beside the live one. With a billion events at 50,000 a second, that is about six hours.
-
-      A weak answer puts all three into one big table. It will have the lag of the slowest use and the rebuild time of the largest.
 
   - id: index-follows-the-database
     kind: flow

@@ -67,7 +67,7 @@ questions:
     solution: |
       Ask three questions of every merge. Is it commutative, so that it doesn't matter who merges with whom? Is it associative, so that the grouping doesn't matter? Is it idempotent, so that repeating it doesn't matter? The later timestamp and the union pass all three.
 
-      Passing doesn't mean that nothing gets lost. "The later timestamp" always ends in agreement, and forgets one of two concurrent writes.
+      Still, "the later timestamp" forgets one of two concurrent writes.
 
   - id: removed-on-both-sides
     kind: what-happens-next
@@ -112,7 +112,7 @@ questions:
       - Points out that uniqueness is a global invariant, so it needs coordination.
       - Proposes a way out, such as a leader or a majority for names, a region in the name, or unique IDs with names that are settled later.
     solution: |
-      "Conflict-free" means that merging never fails. It doesn't mean that the result makes sense. Both regions add "ada", the merged set has "ada" once, and two accounts claim it.
+      "Conflict-free" means that merging never fails, not that the result makes sense. Both regions add "ada", the merged set has "ada" once, and two accounts claim it.
 
       Uniqueness needs a decision that holds everywhere before the user gets an answer: a majority, or one region that owns the names. Then sign-up fails in some regions during a partition. If it must not fail, weaken the rule. Identify accounts by a random ID, which needs no coordination, and let the second "ada" pick another name later. Or make the region a part of the name.
     followUps:

@@ -79,7 +79,7 @@ questions:
     solution: |
       A tenth of 40 million requests misses for certain: 4 million. Of the other 36 million, 0.25% miss, which is 90,000. Together that's 4,090,000, about 41 times the usual 100,000.
 
-      The better the cache, the worse the surprise. DynamoDB now refreshes the cache in the background on every hit, so the metadata service always gets the full load, and a cold cache changes nothing. This is the constant work pattern.
+      DynamoDB now refreshes the cache in the background on every hit, so the metadata service always gets the full load, and a cold cache changes nothing. This is the constant work pattern.
     references: ["Elhemali et al. 2022, section 6.6"]
   - id: life-of-a-hint
     kind: order
@@ -94,8 +94,6 @@ questions:
       - n4 deletes its copy.
     solution: |
       This is hinted handoff. n4 counts for W although it isn't one of the key's three servers, which makes the quorum a sloppy one. Until the handover, a read that asks n2 and n3 may or may not find the write, even with R + W > N.
-
-      DynamoDB also has substitute replicas, but of another kind. If a replica fails, the leader adds one that only keeps a log. It's a full member of the group and counts for the majority.
     references: ["DeCandia et al. 2007, section 4.6", "Elhemali et al. 2022, sections 5.1 and 6.1"]
   - id: cut-off-leader
     kind: what-happens-next

@@ -94,8 +94,6 @@ questions:
       - Each leader writes its item.
     solution: |
       It is two-phase commit with timestamps in place of locks. If a coordinator crashes, another one finds the transaction in the ledger and finishes it.
-
-      Many people put a lock on each item at the beginning. There is none: a leader that can't accept says no immediately.
     references: ["Idziorek et al. 2023, sections 3.1 to 3.5"]
   - id: both-sold
     kind: what-happens-next

@@ -94,8 +94,6 @@ questions:
       - The application is told that the write has succeeded.
     solution: |
       The table's throughput is checked first, at the router, with units that global admission control hands out. The partition's limit is checked where the partition is.
-
-      It's a common mistake to add a coordinator and a quorum of equal replicas to this picture. That is the Dynamo of 2007. In DynamoDB one replica leads, and takes every write.
     references: ["Elhemali et al. 2022, sections 3 and 4.2"]
   - id: more-capacity-helped
     kind: short-answer
@@ -127,7 +125,7 @@ questions:
       One item for each part of a counter: `post#123#7`. A like adds one to a random part, a view shows the cached sum, and a job or the first reader after a few seconds adds up the parts. 20,000 likes a second need at least 20 parts; take more, because chance doesn't spread
       them evenly.
 
-      Start every post with one part and keep the number of parts with the post. Raise it when the writes are throttled for their key range. Lowering it isn't urgent.
+      Start every post with one part and keep the number of parts with the post. Raise it when the writes are throttled for their key range.
 
       Adding one is not idempotent: a retry after a timeout may count twice. If that matters, store the like itself with a condition that it doesn't exist yet, and count the likes from the table's stream. The stream's consumer can get a batch twice, so it has to deduplicate too: it marks each like as counted, on the condition that it isn't yet, in the same transaction as the increment. Use the user as the partition key (`user#9`, `post#123`). With the post as the key, all its likes would hit one partition, and DynamoDB needs minutes to split it. An alternative
       is to put likes into a stream and add them up in batches, which turns 20,000 writes into a few.

@@ -10,7 +10,7 @@ questions:
     solution: |
       Little's law: 5,000 requests/s × 0.2 s = 1,000 requests in flight.
 
-      It doesn't matter whether they arrive evenly or in bursts. This is the average, so leave headroom above it.
+      This is the average, so leave headroom above it.
     mistakes:
       - answer: "25,000"
         why: That's 5,000 divided by 0.2. If requests got faster, fewer of them would be in flight, not more.
@@ -167,7 +167,7 @@ questions:
     solution: |
       0.999⁵ ≈ 0.995, so the page is down for 0.5% of 43,200 minutes, about 216. For small numbers you can simply add: five times 0.1%.
 
-      You'll rarely get a better service. But ask which of the five the page really needs. If it can do without three of them, it's down for 86 minutes.
+      Ask which of the five the page really needs. If it can do without three of them, it's down for 86 minutes.
     followUps: ["All five run in the same data center. Is your estimate too high or too low?"]
     references: ["Arithmetic: (1 − 0.999⁵) × 43,200 min ≈ 215.6 min"]
     checkedOn: "2026-12-20"
@@ -210,6 +210,4 @@ questions:
         note: It divides by 8 where it should multiply. 115 MB/s are 920 Mbit/s.
     solution: |
       A byte has 8 bits, so the number of bits is the larger one: 920 Mbit/s. On average that nearly fills a network card of 1 Gbit/s, and at the peak it needs three.
-
-      With the wrong line, the candidate would have concluded that a laptop can do it. Say the result aloud and ask whether it can be true: 2,300 photos a second over a home connection?
     checkedOn: "2026-12-20"

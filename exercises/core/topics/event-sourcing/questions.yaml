@@ -205,6 +205,4 @@ questions:
       **Profiles and catalog: no.** Nobody needs last year's phone number to make a decision. A table with a history of changes answers "who changed this?" for a fraction of the price, and a profile has to be deletable.
 
       **"Never lose data"** is about backups, replication and careful deletes. An event store needs all of these as well. It keeps history, but that doesn't protect the data.
-
-      A weak answer says yes or no to the whole system. Choose for each part separately.
     references: ["Microsoft: Event Sourcing pattern, “When to use this pattern”"]

@@ -95,9 +95,7 @@ questions:
       - The old leader resumes, and still believes that it leads.
       - It writes to the shared storage and overwrites what the client has written.
     solution: |
-      The false positive isn't the bug. It can't be avoided. The bug is that the old leader's last write is accepted.
-
-      With fencing, the storage knows that a newer leader exists, and rejects writes of the old one. The old leader can't check this by itself: the pause may come right after the check.
+      You can't avoid the false positive, so keep the old leader's last write out. With fencing, the storage knows that a newer leader exists, and rejects that write. The old leader can't check this by itself: the pause may come right after the check.
 
   - id: choose-a-timeout
     kind: short-answer

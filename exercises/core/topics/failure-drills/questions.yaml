@@ -166,7 +166,7 @@ questions:
         right: true
         note: The only copy is gone.
     solution: |
-      **Evidence.** A write that was confirmed at 1.501 is dropped at 4.731. The other lines explain how it came about, but you'd see the same lines in a failover that loses nothing.
+      **Evidence.** A write that was confirmed at 1.501 is dropped at 4.731.
 
       **Cause.** The leader confirmed the write when it was on its own disk only, and crashed before a follower had it. **Mitigation.** Use semi-synchronous replication, which confirms a write when one more server has it. Each write then waits for a round trip. For this booking: Virginia's log may still be in a backup or an archive, so save its disk before anybody cleans up.
     mistakes:
@@ -207,7 +207,7 @@ questions:
     solution: |
       **Evidence.** The queue hands out A1 at 0.130 and gets the acknowledgment at 0.190, 60 ms later. But at 0.185 it has already handed it out again. So each acknowledgment is late by a few milliseconds, and it's for a delivery that no longer counts.
 
-      **Mitigation.** First stop the consumer, since it costs real money. Then raise the timeout well above the longest run. For Lambda, Amazon recommends six times the function's timeout. And use the order's ID as the payment's idempotency key, so that a second charge is recognized. Some day, another timeout will be too short.
+      **Mitigation.** First stop the consumer, since it costs real money. Then raise the timeout well above the longest run. For Lambda, Amazon recommends six times the function's timeout. And use the order's ID as the payment's idempotency key, so that a second charge is recognized.
     followUps:
       - Yesterday everything was fine, and nobody has touched the queue. What may have changed?
       - Why didn't the alarm on the dead-letter queue go off?
@@ -272,7 +272,7 @@ questions:
     solution: |
       The number that doesn't fit: the function runs *less* than before and is still throttled. It has no limit of its own, so the account's limit must be used up. The chart shows 979 executions of a function that resizes pictures. A colleague has started an import.
 
-      **Cause.** Both functions share one concurrency pool, and the import is a noisy neighbor. **Mitigation.** Reserve concurrency for the checkout: 100 covers a concurrency of 50 with some headroom. In the run the throttling ends immediately. If you can't do that quickly, put a limit on the import.
+      **Cause.** Both functions share one concurrency pool, and the import is a noisy neighbor. **Mitigation.** Reserve concurrency for the checkout: 100 covers a concurrency of 50 with some headroom. If you can't do that quickly, put a limit on the import.
     mistakes:
       - answer: Ask AWS for a higher limit.
         why: The import sends 5,000 requests a second and would need 2,500 executions. It would fill the new limit as well.
@@ -308,7 +308,7 @@ questions:
     solution: |
       **Evidence.** Three applications with three different jobs fall behind by exactly the same amount. So the problem isn't their code, but the shard that they share. It gives 2 MiB/s to all its pollers together, and three times 0.8 is 2.4.
 
-      **Mitigation.** Take one reader out of the shared part with enhanced fan-out. Splitting the shard works too: each half brings 2 MiB/s of its own and gets half of the records. In the run, that lets all three catch up.
+      **Mitigation.** Take one reader out of the shared part with enhanced fan-out. Splitting the shard works too: each half brings 2 MiB/s of its own and gets half of the records.
     mistakes:
       - answer: The shard is overloaded by the producers.
         why: They write 0.8 of the 1 MiB/s that it takes, and nothing is throttled.
@@ -338,7 +338,7 @@ questions:
       - answer: "1.25"
         why: That's 15,000 ÷ 200. But the table still gets 150 units a second, so the burst capacity only pays for the other 50.
     solution: |
-      **Evidence.** In 590 s the burst capacity falls by 29,500 units, which is 50 a second: exactly what the test uses beyond the provisioned 150. 15,000 ÷ 50 = 300 s, or 5 minutes. In the run, every fourth read fails from then on.
+      **Evidence.** In 590 s the burst capacity falls by 29,500 units, which is 50 a second: exactly what the test uses beyond the provisioned 150. 15,000 ÷ 50 = 300 s, or 5 minutes.
 
       **Cause.** DynamoDB keeps up to five minutes of unused capacity, and the test lives on it. **Mitigation.** Provision for 200 and some headroom, or use on-demand mode. And test for longer than the burst capacity lasts. You can't see it in a real table, so compute it.
     followUps: ["The same test runs right after a busy hour. What's different?"]
@@ -374,8 +374,6 @@ questions:
       **Evidence.** The calls leave the applications and never arrive, and that's true for all applications at once. So follow the path between them from the start: name, address, connection, load balancer.
 
       **Cause.** The name has no addresses left. **Mitigation.** Restore the record by hand, then find out who emptied it before it happens again. More servers or a restart of the database change nothing: it's fine.
-
-      In October 2025, this was DynamoDB in Northern Virginia. It took Amazon 50 minutes to find out that it was DNS.
     mistakes:
       - answer: DNS is fine, since it answers all queries.
         why: The metric counts all answers, even useless ones.

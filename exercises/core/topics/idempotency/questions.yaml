@@ -25,8 +25,6 @@ questions:
         note: That helps when the client crashes between attempts. It isn't why customers are charged twice within seconds.
     solution: |
       Move the first line of the function out of it. The idempotency key identifies the payment, so it has to exist before the first attempt and stay the same for all of them.
-
-      This bug survives code reviews, because the code does use a key. It survives tests, because retries are rare there.
     followUps:
       - The client restarts between two attempts. Where should the key have been?
     references: ["Leach 2017, “Idempotency with keys”"]
@@ -72,7 +70,7 @@ questions:
       - text: Charge 30 dollars, since deduplication should match on both the key and the body.
         note: If this is a retry whose amount was recomputed, the customer pays twice.
     solution: |
-      One key, two intentions: the server can't know which of them counts, and every guess costs somebody money. With a clear error, testers find the bug. With a guess, the accountants do.
+      The server can't know which of the two amounts counts, and every guess costs somebody money. A clear error lets the client's developers find the bug.
 
       For that, the server has to keep a fingerprint of the request beside the key. The IETF draft suggests status 422.
     references: ["IETF draft, The Idempotency-Key HTTP Header Field, “Error Scenarios”"]
@@ -120,7 +118,7 @@ questions:
         claim: "eventually: dead-lettered happens"
         note: The second consumer acknowledges it.
     solution: |
-      Nobody crashes and nothing gets lost. The queue gives A1 to the other consumer, and the first one finishes it as well when it wakes up. Neither list has an entry that could help.
+      The queue gives A1 to the other consumer, and the first one finishes it as well when it wakes up. Neither list has an entry that could help.
 
       Only the database, which both of them write to, can deduplicate A1.
   - id: transfer-api
@@ -147,8 +145,6 @@ questions:
       **Retries.** Accepting a transfer takes milliseconds, so a retry rarely arrives while it is still in progress. If it does, it waits for the row lock. Insufficient funds is final and stored. An outage isn't stored, because the transaction is rolled back, and the key with it.
 
       **Retention.** The key is a column of the transfer, so it lives as long as the transfer: for years. No key expires while a partner might still retry.
-
-      A weak answer puts the keys into Redis for a day. It passes every test, and pays twice when Redis restarts.
     references: ["Leach 2017, “Atomic phases”"]
 
   - id: key-saved-after-the-charge

@@ -15,8 +15,6 @@ questions:
         why: That's what the account still shows.
     solution: |
       Each request reads 100 and writes 70, so the account ends at 70. The bank has paid out 150, and the customer can still get 70. That makes 220 from an account with 100, and a loss of 120.
-
-      One after the other, three withdrawals would have gone through, and the account would show 10.
     references: ["Warszawski and Bailis 2017, section 1"]
   - id: read-again-then-write
     kind: choice
@@ -44,8 +42,6 @@ questions:
         note: If A could see B's write, there would be no reason to refuse.
     solution: |
       The snapshot was taken with A's first statement, so A keeps reading 1. B has changed the row since then, and if A wrote it now, it would overwrite a version that it hasn't seen. PostgreSQL rolls A back with "could not serialize access due to concurrent update".
-
-      In this example, nothing would be lost, since the database does the arithmetic. PostgreSQL doesn't look at that.
     references: ["PostgreSQL documentation, Repeatable Read Isolation Level"]
   - id: refused-by-a-snapshot
     kind: choice
@@ -100,7 +96,7 @@ questions:
       - text: The order looks again, right before it commits.
         note: It can't see the rows of orders that haven't committed, and neither can they see its own.
     solution: |
-      This is a phantom: each order relies on rows that *aren't* there. You can't lock those, and a snapshot doesn't show them. A unique index makes the database check at the moment when it writes.
+      This is write skew through a phantom: each order relies on a row *not* being there. You can't lock those, and a snapshot doesn't show them. A unique index makes the database check at the moment when it writes.
 
       Serializable would also do, if every order runs at this level. Or lock something that exists, such as the voucher itself in another table.
     references: ["Warszawski and Bailis 2017, section 4.2.6"]
@@ -135,7 +131,7 @@ questions:
       - The errors that the loop waits for no longer come, so nothing shows that updates get lost.
       - Names a remedy, such as SELECT … FOR UPDATE, arithmetic within the UPDATE, a version column in the condition, or serializable.
     solution: |
-      The level has the same name and does less. In InnoDB, the snapshot is only for reading, and a write changes the latest version of the row, seen or unseen. In PostgreSQL, the application relied on a serialization failure. In MySQL, there is none, and the later write wins. No error, no log line, just balances that are off.
+      The level has the same name and does less. In InnoDB, the snapshot is only for reading, and a write changes the latest version of the row, seen or unseen. In PostgreSQL, the application relied on a serialization failure. In MySQL, there is none, and the later write wins.
 
       Look for transactions that read a value and write something computed from it. Have them read with `SELECT … FOR UPDATE`, do the arithmetic in the `UPDATE`, or put a version into its condition. Then run two of each at the same time, as a test: one that fails in MySQL today.
     references: ["Warszawski and Bailis 2017, section 4.2.4", "MySQL 8.4 Reference Manual, section 17.7.2.3"]

@@ -78,7 +78,7 @@ questions:
     solution: |
       The consumer is 2.5 hours behind at 10:00, and each hour adds 15 minutes. Until it is 24 hours behind, 21.5 / 0.25 = 86 hours pass: Thursday night.
 
-      So you have time to fix it properly. Find out whether the consumer is slow or the shard is shared by too many. A longer retention buys you more time, but doesn't solve the problem.
+      So you have time to fix it properly. Find out whether the consumer is slow or the shard is shared by too many.
     references: ["Kinesis Data Streams Developer Guide, Changing the data retention period"]
   - id: merged-to-save-money
     kind: what-happens-next
@@ -101,9 +101,7 @@ questions:
         claim: "finally: stream has refused-rate > 650"
         note: The new shard has the ranges of both.
     solution: |
-      Two limits hold at the same time, 1 MiB and 1,000 records. With records of 150 bytes, you reach the second one long before the first.
-
-      Pack several readings into one record, and one shard is enough.
+      Two limits hold at the same time, 1 MiB and 1,000 records. With records of 150 bytes, you reach the second one long before the first. Pack several readings into one record, and one shard is enough.
   - id: life-of-a-split
     kind: order
     difficulty: intermediate
@@ -151,7 +149,7 @@ questions:
     solution: |
       w1 had sent the emails and paused before it could write the next checkpoint. w2 did the right thing and picked up after 4711.
 
-      There is always a gap between doing something and recording it. Checkpoints and leases only make it smaller. So the duplicate has to be detected where the email goes out. If your email service can't do that, you have to choose between a rare second email and a rare missing one.
+      There is always a gap between doing something and recording it. So the duplicate has to be detected where the email goes out. If your email service can't do that, you have to choose between a rare second email and a rare missing one.
     references: ["Kinesis Data Streams Developer Guide, DynamoDB metadata tables"]
   - id: older-balance
     kind: short-answer

@@ -66,7 +66,7 @@ questions:
     solution: |
       `record.MessageId` is undefined, and Lambda treats a report with an invalid identifier as a failure of the whole batch. That's the safe choice, since it can't know which messages are done.
 
-      JavaScript doesn't complain, and neither does Lambda. A type for the event would have caught it. So would a test that looks at what the handler returns, and not only at what it saves.
+      A type for the event would have caught it. So would a test that looks at what the handler returns, and not only at what it saves.
     references: ["Fact L15-partial: AWS Lambda Developer Guide, Handling errors for an SQS event source"]
   - id: database-connections
     kind: number
@@ -82,7 +82,7 @@ questions:
       - answer: "0.5"
         why: It assumes 1,000 new environments a minute. That's roughly the limit for the function itself, and here the poller is slower.
     solution: |
-      (500 − 5) / 300 = 1.65 minutes. You have 99 seconds between the end of one outage and the beginning of the next.
+      (500 − 5) / 300 = 1.65 minutes.
 
       Set the maximum concurrency of the event source mapping to what the database can handle. The backlog takes longer, but it does go away.
     references: ["Fact L14: AWS Lambda Developer Guide, Configuring scaling behavior for SQS event source mappings"]
@@ -111,7 +111,7 @@ questions:
     solution: |
       This is head-of-line blocking. The message group is blocked by its first message, for three visibility timeouts. With a timeout of six minutes, that's 18 minutes in which customer A gets no answer. Other groups don't notice.
 
-      Fewer attempts make the wait shorter, but they also turn a short outage of your database into dead letters. No number is right for both, so choose one on purpose.
+      Fewer attempts make the wait shorter, but they also turn a short outage of your database into dead letters.
     references: ["Fact L15-partial: AWS Lambda Developer Guide, Handling errors for an SQS event source"]
   - id: thumbnail-alert
     kind: number
@@ -152,6 +152,4 @@ questions:
       **Settings.** Function timeout 10 s, visibility timeout 60 s or more, maximum concurrency 50 for a database with 100 connections, five receives before a message goes to the dead-letter queue (DLQ).
 
       **When it breaks.** One bad message: the other nine are done, and an alert points to the dead letter. A broken function: everything returns to the queue, and healthy messages end up in the DLQ, so be ready to redrive them. A slow database: the queue grows, and the age of its oldest message is the alarm. If it's down, messages reach the DLQ after five minutes, so disable the event source mapping until it's back.
-
-      A weak answer raises the function's timeout. The provider still gives up after five seconds, and calls again.
     references: ["Facts L14, L15 and L15-partial"]

@@ -30,7 +30,7 @@ questions:
     solution: |
       The invocations stop at a round number: 10,000 a second. That is ten times the quota of 1,000, and it's the limit on requests. Together with the throttled ones, 14,000 arrive, so the quota has to be 1,400 at least.
 
-      The concurrency fits: 10,000 × 0.04 s = 400. That's far below the quota, so nobody suspects it.
+      The concurrency fits: 10,000 × 0.04 s = 400.
     followUps:
       - Would it help to check three tokens in one request?
     references: ["AWS Lambda Developer Guide, Understanding Lambda function scaling"]

@@ -18,8 +18,7 @@ questions:
       The hard case is a holder that falls silent. Without a TTL, the service would have to find out whether the holder has crashed, and it can't: an answer that doesn't
       arrive may be lost, late or never sent. With a TTL, it only has to wait.
 
-      The tempting answer is the third. You'd like a lease to guarantee that, but it can't. The TTL ends by two clocks, while the holder's writes take effect
-      somewhere else, at some other time.
+      A lease can't guarantee a single writer: the TTL ends by two clocks, while the holder's writes take effect somewhere else, at some other time.
     references:
       - "Gray and Cheriton 1989, section 2"
 
@@ -66,9 +65,9 @@ questions:
       - text: The holder's clock is an hour off, but runs at the right speed.
         note: Each side measures a duration by its own clock. As long as nobody sets the clock meanwhile, it doesn't matter what time it shows.
     solution: |
-      Section 5 of the paper describes the same two dangerous cases. The other errors cost availability and extra messages.
+      An error in the other direction only costs availability and extra messages.
 
-      As the last option shows, leases don't need synchronized clocks. They need clocks with bounded *drift*. *Setting* a clock in the middle of a lease is
+      Leases don't need synchronized clocks. They need clocks with bounded *drift*. *Setting* a clock in the middle of a lease is
       a different matter, and that's why implementations use a monotonic clock.
     references:
       - "Gray and Cheriton 1989, section 5"
@@ -89,7 +88,7 @@ questions:
       What counts is when the store learns of token 8. If Ana's write had arrived after Ben got the lock but before Ben's read, the store would have accepted it, and rightly so. Ben would
       have read what Ana wrote, and nothing would be lost.
 
-      Notice what is *not* in the list. Nobody tells the store that Ana's lease is over, and the store doesn't look at a clock.
+      Nobody tells the store that Ana's lease is over, and the store doesn't look at a clock.
     references:
       - "Kleppmann 2016, Making the lock safe with fencing"
 
@@ -121,7 +120,7 @@ questions:
       **A slow message.** The check passes and the request leaves immediately. But then it sits in a full queue, or the HTTP client times out and sends it again. It
       arrives when Ben is done.
 
-      With a margin of a second, both are rarer, but not impossible. At a thousand invoices a second, rare things happen every day. The check is still useful: a client
+      With a margin of a second, both are rarer, but not impossible. The check is still useful: a client
       that knows it's late doesn't have to bother anyone.
 
       The fix belongs in `storage.write`. Pass it `lease.token`, or the version that `read` returned, and let the storage reject the write.
@@ -149,8 +148,7 @@ questions:
 
       There were two additions, but the counter is 1. The writes arrived in the right order. The problem is that Ben computed his value from a state that was already out of date.
 
-      If Ben's read in step 2 raises the fence to 2, the store rejects Ana's write in step 3. The simulation calls this broken rule "a read does not raise the fence", and a
-      search finds the run above in 13 steps. A compare-and-set on the version would work as well. Step 4 would fail, because Ben read version 0 and the store is at version
+      If Ben's read in step 2 raises the fence to 2, the store rejects Ana's write in step 3. The simulation calls the bug "a read does not raise the fence". A compare-and-set on the version would work as well. Step 4 would fail, because Ben read version 0 and the store is at version
       1.
 
   - id: random-tokens
@@ -201,7 +199,7 @@ questions:
       a replicated log.
 
       What you see depends on what the store has seen. If the tokens are equal, updates get lost. If the store's token is higher, nobody gets any
-      work done. A search in the simulation, with one crash allowed, finds the first case in 17 steps: two clients are told that their work is done, but the store has only one write.
+      work done.
     references:
       - "Kleppmann 2016, Making the lock safe with fencing"
 
@@ -248,11 +246,9 @@ questions:
       to 12 s are left, or about 10 s on average.
 
       **Messages.** 60 / 4 = 15 renewals with their answers make 30 messages per job, compared with none. One job in 500 crashes, so you send 15,000 messages to save 80 s
-      of waiting. Whether that's worth it depends on who is waiting.
+      of waiting.
 
       **Robustness.** A holder that is paused or cut off for 12 s loses the short lease and has to start over. If the lock service is down for 12 s, every lease is lost.
-      Chubby usually extends its sessions by 12 s. On top of that, it has a *grace period* of 45 s: a client that doesn't hear from the master waits that long before it
-      considers its session lost (section 2.8).
     references:
       - "Gray and Cheriton 1989, section 3"
       - "Burrows 2006, section 2.8"
@@ -276,8 +272,6 @@ questions:
     solution: |
       The service only has to remember the longest TTL, not the leases. After a restart, it assumes that it granted a lease to somebody just before the crash. That
       delays the first grant by one TTL, and saves a disk write for every grant and renewal.
-
-      The first option isn't absurd. If a fence checks every access, a broken lease costs work but doesn't corrupt data, and some systems accept that on purpose.
     references:
       - "Gray and Cheriton 1989, section 2"
 
@@ -302,10 +296,10 @@ questions:
       - Mentions how long the provider remembers keys, or what to do about charges in doubt that are older.
     solution: |
       **What the lock is for.** Even with a lock, two runs may overlap and send the same charge twice, so something else has to protect the customers. The lock is there
-      for efficiency. That makes everything else easier, because the TTL can be short.
+      for efficiency.
 
       **Term.** With 30 s, renewed after each batch of invoices, a crash delays the job by half a minute. A machine that is paused for 40 s loses the lock, and another one
-      takes over. That's fine, because the design allows for it. With 2 minutes, nobody notices a migration, but a crash costs more time. You can defend either. Two hours
+      takes over. With 2 minutes, nobody notices a migration, but a crash costs more time. Two hours
       is too long, because a crash at the beginning would cost you the whole night.
 
       **Database.** The lock can live in the database, as a row with the holder, the token and the expiry time by the database's own clock. Taking the lock raises the
@@ -321,8 +315,6 @@ questions:
 
       **What's left.** Providers forget keys after a while. If an invoice has been in *charging* for longer than that, don't just retry it. Ask the provider for its record
       of the charge, or hand it to a person.
-
-      If you rely on the lock to prevent double charges and only make the TTL longer, you have the same bug. It just shows up less often.
     references:
       - "Kleppmann 2016, What are you using that lock for?"
       - "Burrows 2006, section 2.4"

@@ -120,7 +120,7 @@ questions:
     solution: |
       Round robin gives everybody the same number of requests. If one of them can be a thousand times as much work, the number says nothing. Open requests show where work is left.
 
-      Better still, give videos servers of their own. Then no photo ever waits for a video.
+      Better still, give videos servers of their own.
     references: ["Beyer et al. 2016, chapter 20"]
 
   - id: idle-pods

@@ -26,8 +26,6 @@ questions:
     solution: |
       This is a dual write. Kafka takes no part in the database's transaction. Once `send` has returned, the message is out, and consumers may act on it. Then the commit fails, or the process dies, and they have shipped an order that doesn't exist. The transaction also stays open, with its locks, for as long as
       Kafka takes to answer.
-
-      People fall for this because the code looks atomic: it's all inside one block. With an outbox, everything in the block really goes into the database.
     followUps:
       - What does the caller see if Kafka is down for a minute, here and with an outbox?
     references: ["Morling 2019, “The Issue of Dual Writes”"]
@@ -147,8 +145,6 @@ questions:
       **When something is down**, its events wait. An alert on the age of the oldest event tells you. Events that fail five times go to a dead-letter queue that belongs to the receiving team.
 
       **The one in a thousand** are signups whose process died between the calls. A nightly reconciliation job that lists users without a trial finds the old ones, and later any that get lost in a way you didn't think of.
-
-      A weak answer puts a queue between the services and leaves the insert and the send as two steps. It is faster, and still loses one in a thousand.
     references: ["Morling 2019"]
 
   - id: announce-every-order

@@ -12,7 +12,7 @@ questions:
       - All servers show what the new database has.
       - Servers stop writing to the old database.
     solution: |
-      Each step relies on the one before. If the copy comes before the double writes, changes made after it are missing. If customers see the new database before it was compared, they are the ones who find the differences. And the old database gets every change until the end, so that you can go back.
+      Each step relies on the one before. If the copy comes before the dual writes, changes made after it are missing. If customers see the new database before it was compared, they are the ones who find the differences. And the old database gets every change until the end, so that you can go back.
     references: ["Xu 2017, “A pattern for online migrations”"]
   - id: backfill-that-inserts
     kind: choice
@@ -46,7 +46,7 @@ questions:
       - answer: "1667"
         why: That's the number for an hour, not for a day.
     solution: |
-      300 million × 20 ms are 6 million seconds of work. A day has 86,400 s, so 70 workers are just enough. They read and write about 3,500 rows a second, on top of the usual load. So begin with a few, watch the databases, and be ready to slow down. Three days are often the better answer.
+      300 million × 20 ms are 6 million seconds of work. A day has 86,400 s, so 70 workers are just enough. They read and write about 3,500 rows a second, on top of the usual load. So begin with a few, watch the databases, and be ready to slow down.
     references: ["Xu 2017, “Why are migrations hard?”"]
   - id: a-column-in-a-moment
     kind: choice
@@ -166,7 +166,7 @@ questions:
       - If the old release can't read the new orders, goes back to a release that knows both formats, or repairs the new one.
       - Says how it should have been deployed, with a release that reads both formats before one that writes the new one.
     solution: |
-      The question is what the old release does with an hour of new orders. If it can't read them, a rollback turns 2% of failed payments into customers whose orders are gone. That's what happened to Knight Capital: the old release did something else with the new data.
+      The question is what the old release does with an hour of new orders. If it can't read them, a rollback turns 2% of failed payments into customers whose orders are gone.
 
       If there's a release in between that reads both formats, go back to that one. If not, stop the harm first: switch off what is new about payments, or stop taking payments for some minutes. Then repair the new release, or write one that reads both. Next time, deploy that one first, and let a few days pass.
     references: ["Securities and Exchange Commission 2013, paragraph 27", "Pokkunuri 2019, “Problems with protocol changes”"]

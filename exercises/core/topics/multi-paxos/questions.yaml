@@ -86,7 +86,7 @@ questions:
       chosen. Any two majorities overlap, so whichever majority promises to a new leader, one of them reports the value of slot 4. The new leader adopts it. It never finds
       an empty slot below the last one reported, so it needs no no-ops.
 
-      The price is throughput. The service gets through one command per round trip. With α slots in progress at a time, it gets through α.
+      The price is one command per round trip. With ten slots in progress at a time, the service would get through ten.
     references:
       - "Lamport 2001, section 3"
 

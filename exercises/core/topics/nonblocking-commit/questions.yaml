@@ -38,8 +38,7 @@ questions:
       - text: Wait until Tours is back, because it may have committed.
         note: If it has, Flights will agree with it by committing. Nobody needs to wait for Tours.
     solution: |
-      Could the coordinator or Tours have aborted? No. The coordinator sends a precommit only when everyone has voted yes, and after that nobody aborts while somebody who knows of it is up. Could they have committed? Perhaps, if the coordinator took Flights and Cars for
-      crashed. Either way, commit is the right outcome, and everyone who is up has to know that before anyone commits.
+      Neither the coordinator nor Tours can have aborted: a precommit is sent only when everyone has voted yes, and after that nobody aborts while somebody who knows of it is up. They may have committed, if the coordinator took Flights and Cars for crashed. Either way, commit is the right outcome, and everyone who is up has to know that before anyone commits.
     references:
       - "Bernstein, Hadzilacos and Goodman 1987, section 7.5"
 
@@ -101,10 +100,10 @@ questions:
       - Hotels may have crashed with nothing on its disk, and would restart without the transaction.
     solution: |
       Two of the three acceptors have promised ballot 4, so they refuse the vote of Hotels in ballot 0. The third may accept it, but a single acceptor can't choose anything. Ballot
-      4 chooses aborted for Hotels. Hotels is in doubt, asks, learns the outcome, and aborts. The transaction could have committed, but no rule is violated.
+      4 chooses aborted for Hotels. Hotels is in doubt, asks, learns the outcome, and aborts.
 
       "Prepared" is a statement about the disk of Hotels, and only Hotels can make it. Suppose Hotels crashed before it prepared. Then Flights would commit a transaction that Hotels has never heard
-      of, which breaks validity. If you remove this rule, the simulation's search finds such a run in eight steps.
+      of, which breaks validity.
     references:
       - "Gray and Lamport 2006, section 4"
 
@@ -152,11 +151,10 @@ questions:
       - Considers doing without atomic commitment, with a saga or with idempotent transfers through an intermediate account, and says what is lost.
     solution: |
       **Three-phase commit** would free the rows, but every now and then it would split a payment. If the link between the data centers fails when two databases have the
-      precommit and two don't, one side commits and the other aborts. Money has left one account and never arrived, and you find out in an audit. Ten minutes of locked
-      rows are the lesser evil.
+      precommit and two don't, one side commits and the other aborts. Money has left one account and never arrived, and you find out in an audit.
 
       **Instead**, let a group agree on the votes or on the decision. Put one acceptor in each data center and one at a third site, and you can lose any one of them. With
-      only two sites, one of them holds the majority, and losing that site blocks everything. Replication doesn't replace the third site.
+      only two sites, one of them holds the majority, and losing that site blocks everything.
 
       I would replicate the coordinator's log with Multi-Paxos or Raft, because you probably run such a system already. The group chooses the decision before anyone hears
       of it. That adds a round trip to the nearest other replica, about 30 ms. When a machine dies, you wait a few hundred milliseconds for a new leader, and not ten
@@ -166,7 +164,7 @@ questions:
       transaction. Write down that nobody resolves a transaction by hand without the coordinator's log.
 
       **Or do without atomic commitment.** Give money in transit its own account, and use two local transactions with an ID that makes the second one safe to retry. Nobody
-      ever blocks, but for a moment the money is in neither account. For payments that is often acceptable, and it's how banks do it.
+      ever blocks, but for a moment the money is in neither account.
     references:
       - "Gray and Lamport 2006, section 4"
       - "Bernstein, Hadzilacos and Goodman 1987, sections 7.3 and 7.5"

@@ -102,7 +102,7 @@ questions:
 
       Payments carry an idempotency key, because a client that timed out can't know whether it has paid.
 
-      For everything else, there is a switch at the gateway that lets in a percentage of the users. In a storm: turn it down to a tenth, empty the queues, wait until retries have stopped, and open up in steps. Try it all in a load test that takes the database away for 30 seconds at 700 requests a second, with clients that retry like the old apps. A test without a trigger would pass even without these changes.
+      For everything else, there is a switch at the gateway that lets in a percentage of the users. In a storm: turn it down to a tenth, empty the queues, wait until retries have stopped, and open up in steps. Try it all in a load test that takes the database away for 30 seconds at 700 requests a second, with clients that retry like the old apps.
     references: ["Beyer et al. 2016, chapter 21"]
 
   - id: last-slot-of-a-rate-limit

@@ -14,8 +14,6 @@ questions:
         why: A ninth is what each server has now. The new one ends up with a tenth.
     solution: |
       The new server takes its fair share, a tenth, and nothing moves between the old ones. That is 1 million keys.
-
-      No method can do better: a tenth of the keys has to be on the new server if the load is to be even.
     followUps:
       - How many copies move if each key has three?
     references:
@@ -90,7 +88,7 @@ questions:
     solution: |
       Removing a server from the ring says who *should* have its keys. It doesn't create the data. With a single copy, all you can do is bring n3 back, or accept the loss.
 
-      A cache would accept it and reload the keys from the database. A store can't.
+      A cache would accept it and reload the keys from the database.
 
   - id: shopping-season
     kind: short-answer
@@ -128,7 +126,7 @@ questions:
     solution: |
       Each of the 20 servers ends up with 1,024 ÷ 20 ≈ 51 partitions. Only the four new ones need any, so 4 × 51.2 ≈ 205 partitions move, a fifth of the data.
 
-      That's the least that any scheme can do. It needs a partition map, which says which server has which partition, and that's small: 1,024 rows.
+      It needs a partition map, which says which server has which partition, and that's small: 1,024 rows.
     followUps: ["One partition has grown to ten times the size of the others. What now?"]
     references: ["Arithmetic: 4 × 1,024 ÷ 20 = 204.8"]
     checkedOn: "2026-12-20"

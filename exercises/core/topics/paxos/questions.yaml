@@ -18,7 +18,7 @@ questions:
       Whether a value is chosen depends only on what the acceptors have written down. One write at one acceptor completes the majority, and at that
       moment nobody knows it yet. Everything afterward (the proposer finds out, the learner finds out, a later ballot proposes pizza again) only spreads the news.
 
-      The distinction matters whenever something fails. Even if everyone who knew has crashed, the value is still chosen, and any later ballot finds it.
+      Even if everyone who knew has crashed, the value is still chosen, and any later ballot finds it.
     references:
       - "Lamport 2001, section 2.1 and 2.2"
 
@@ -35,7 +35,7 @@ questions:
       - Each acceptor writes to disk that it accepts the proposal.
       - The learners hear from the acceptors, and count the acceptances of each proposal.
     solution: |
-      The proposer settles on the value *between* the two phases, and that's why there are two. In phase 1, it doesn't matter what the proposer wants.
+      The proposer settles on the value *between* the two phases, and that's why there are two.
 
       Each write comes before the message that relies on it. After a crash, a proposer must not use the same ballot again, and an acceptor must keep
       its promises.
@@ -68,8 +68,6 @@ questions:
     solution: |
       What may already be chosen? Not pizza in ballot 3, or ballot 5 would have proposed pizza. But sushi may be chosen in ballot 5, by Acceptors 2, 3 and 5, and Ana has heard
       from only one of them. So sushi is the only safe value.
-
-      Ana doesn't have to work any of this out. The rule "take the value of the highest ballot reported" covers every case.
     references:
       - "Lamport 2001, section 2.2 (P2c)"
 
@@ -98,11 +96,10 @@ questions:
         right: true
         note: Acceptor 1 reports ballot 1 and Acceptor 2 reports ballot 2. The higher one counts, and its value is sushi.
     solution: |
-      Here is how it happens. In ballot 1, only Acceptor 1 accepts pizza. Ballot 2 gets promises from Acceptors 2 and 3, which have nothing to report. It proposes sushi, and only Acceptor 2 accepts.
+      In ballot 1, only Acceptor 1 accepts pizza. Ballot 2 gets promises from Acceptors 2 and 3, which have nothing to report. It proposes sushi, and only Acceptor 2 accepts.
       Ballot 3 gets promises from Acceptors 1 and 3, hears of pizza in ballot 1, and proposes pizza again. Only Acceptor 3 accepts.
 
-      A learner that counts acceptors per *value* would now conclude that pizza is chosen. Then ballot 4 hears from Acceptors 1 and 2, correctly proposes sushi, and sushi is chosen. The
-      learner was wrong. It has to count acceptors per *proposal*, which is a ballot with its value.
+      A learner that counts acceptors per *value* would now conclude that pizza is chosen. Then ballot 4 hears from Acceptors 1 and 2, correctly proposes sushi, and sushi is chosen. It has to count acceptors per *proposal*, which is a ballot with its value.
     references:
       - "Lamport 2001, section 2.2 and 2.3"
 
@@ -129,7 +126,7 @@ questions:
       But Acceptor 3 crashes, forgets its promise, and accepts pizza in ballot 1. So does Acceptor 2, which never promised anything higher. Now pizza is chosen. Then Acceptors 1 and 2 accept sushi in ballot 2, as they may, and sushi is chosen as
       well.
 
-      The simulation can search for the shortest run in which this happens. It has 14 events. So an acceptor has to save each promise to disk before it answers.
+      So an acceptor has to save each promise to disk before it answers.
     references:
       - "Lamport 2001, section 2.5"
 
@@ -213,7 +210,7 @@ questions:
       promised ballot 2 without reporting pizza.
 
       Whether sushi is already chosen depends on Acceptor 1, and even Acceptor 1's answer may not settle it. But nobody has to wait for Acceptor 1. A new ballot needs only a majority. It has to propose sushi, and it gets sushi chosen if it wasn't
-      already. That's what section 2.3 recommends to learners.
+      already.
     references:
       - "Lamport 2001, section 2.3"
 
@@ -353,7 +350,7 @@ questions:
       - It costs more messages or more nodes than a single coordinator.
     solution: |
       An acceptor accepts anything it is asked to, unless it has promised a higher ballot. It has no opinion about the value. A participant does: if the transaction
-      violates one of its constraints, no majority of the others can make its half possible. Atomic commitment needs *every* vote. Consensus only needs *agreement*.
+      violates one of its constraints, no majority of the others can make its half possible.
 
       Two-phase commit blocks because the decision is on a single coordinator's disk. That's the part Paxos can replace. Participants vote as before, and a group of
       acceptors chooses the outcome. Paxos Commit runs one instance for each participant's vote, so no single crash can hide a vote. Up to `f` of `2f + 1` acceptors can be
@@ -381,7 +378,7 @@ questions:
       - Counts it as down until then, so the group survives only one more failure, not two.
     solution: |
       **What goes wrong.** Acceptors 1, 2 and 3 chose pizza in ballot 1. Then Acceptor 3's disk is replaced. A proposer prepares ballot 2 and hears from Acceptors 3, 4 and 5. None of them reports
-      anything, so it proposes sushi, and all three accept. Now two values are chosen. If Acceptor 3 had crashed *without* losing its disk, nothing would have gone wrong. Paxos
+      anything, so it proposes sushi, and all three accept. Now two values are chosen. Paxos
       tolerates acceptors that are silent, but not acceptors that forget.
 
       **Procedure.**

@@ -13,8 +13,6 @@ questions:
         why: All five are safe, but one more than needed. If four answer, only one is missing, and two have the write.
     solution: |
       R + W has to be greater than N, so R must be greater than 5 − 2 = 3. Three replicas may have missed the write, and a fourth answer has to come from one that has it.
-
-      A majority isn't magic. It's just the smallest size that works for reads and writes alike.
     followUps:
       - How many replicas may be down before reads fail? And writes?
     references:
@@ -93,8 +91,6 @@ questions:
         note: Reads wait for one replica only, and there are two on this side.
     solution: |
       W = 3 means that one missing replica makes every write fail. But the write had already reached the other two, and a read returns what it finds there.
-
-      That's the price of cheap reads: no write succeeds during the smallest outage, and what the failed ones left behind is visible.
 
   - id: back-in-time
     kind: order

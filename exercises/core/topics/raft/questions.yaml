@@ -97,10 +97,7 @@ questions:
       A term has at most one leader because of two facts: any two majorities overlap, and a server votes only once per term. Forgetting a vote breaks the second one. Say n1 and n2
       vote for n1, and n4 and n5 vote for n5. n3 votes for n1, crashes, and then votes for n5. Now term 7 has two leaders.
 
-      From then on, Log Matching is gone too. Two different entries can have the same index and term, and followers can't tell them apart.
-
-      That's why a server writes its vote to disk *before* it answers. If it wrote its vote after the answer, a crash in between would
-      cause the same problem.
+      That's why a server writes its vote to disk *before* it answers.
     references:
       - "Raft, extended paper, section 5.2 and Figure 2"
 
@@ -119,9 +116,6 @@ questions:
     solution: |
       The leader answers the client as soon as it has committed and applied the entry. The followers learn that it is committed only from the leader's next message, so
       their state lags behind the leader's even when everything is healthy. That's one reason why a read from a follower can return stale data.
-
-      A common mistake is to put the answer after the followers have applied the command. That would cost another round trip and gain nothing, because a committed entry
-      can't be lost.
     references:
       - "Raft, extended paper, section 5.3"
 
@@ -176,7 +170,7 @@ questions:
       - Better values have a shortest timeout of several round trips, for example 1 to 2 seconds, and a heartbeat interval well below it.
       - The price is a longer pause after a crash of the leader.
     solution: |
-      The condition of section 5.6 is that the broadcast time be *much smaller* than the election timeout. Here a round trip takes
+      A round trip has to be *much shorter* than the election timeout. Here a round trip takes
       120 to 180 ms, and the timeout may be 150 ms.
 
       - **Cold start.** The first candidate's requests take 60 to 90 ms. In that time other servers time out as well, vote for
@@ -185,9 +179,8 @@ questions:
         starts an election, although nothing is wrong. Each such election raises the term and deposes the leader.
       - **Safety** is untouched, since it doesn't depend on time.
 
-      Ongaro's own evaluation sends heartbeats at half the minimum timeout (section 9.3), which leaves no room for a lost one. Timeouts of 1 to 2 s with a heartbeat every 150 to 300 ms tolerate several lost heartbeats, and the range of one second is wide against a
-      one-way delay of 90 ms, so most elections succeed at the first attempt. After a crash the cluster is now unavailable for one to two seconds. The pre-vote
-      extension of Ongaro's dissertation (section 9.6) keeps a server that was merely cut off from deposing a healthy leader.
+      Timeouts of 1 to 2 s with a heartbeat every 150 to 300 ms tolerate several lost heartbeats, and the range of one second is wide against a
+      one-way delay of 90 ms, so most elections succeed at the first attempt. After a crash the cluster is now unavailable for one to two seconds. Pre-vote keeps a server that was merely cut off from deposing a healthy leader.
     references:
       - "Raft, extended paper, section 5.6"
       - "Ongaro's dissertation, sections 9.3 and 9.6"
@@ -220,7 +213,7 @@ questions:
       3. M1 arrives late. Its previous index is 0, so the check passes. The code truncates the whole log and appends entry 1. Entry 2 is gone from n2.
       4. n1 crashes, and n3 votes for n2, which no longer has entry 2. A committed entry is lost, which violates Leader Completeness.
 
-      The rule in Figure 2 is narrower. If an *existing entry conflicts* with a new one (same index, different term), delete it and everything after it. Skip entries that
+      Raft's rule is narrower. If an *existing entry conflicts* with a new one (same index, different term), delete it and everything after it. Skip entries that
       match, and keep the ones after the end of the message. A heartbeat has no entries, so it never deletes anything.
 
       Returning `prevLogIndex + entries.length` is right, and returning the length of the log would be wrong. Nobody has compared the entries after that point with the
@@ -259,7 +252,7 @@ questions:
         followers refuse to vote for anyone else during that time, and if the leader gives up the lease before it transfers leadership (dissertation, section 6.4.1). The
         clocks must also run at nearly the same *rate*, and a virtual machine that is paused while it answers breaks the lease. State your safety margin.
 
-      Either way, a new leader must first commit an entry of its own term (section 8). Until then, it doesn't know which entries its predecessors committed.
+      Either way, a new leader must first commit an entry of its own term. Until then, it doesn't know which entries its predecessors committed.
 
       **Writes.** Each client has a session and numbers its commands. The latest result of each session is part of the replicated state. If a retry reaches a new leader,
       the client gets the old result, and the command isn't executed again. Sessions must expire through an entry in the log. If each server went by its own clock, the

@@ -113,7 +113,7 @@ questions:
       - answer: "2"
         why: That's how long it would have taken with the follower next door. Nothing has failed from the import's point of view. Each row just waits forty times as long.
     solution: |
-      Each row now waits for Virginia: 60,000 × 80 ms = 4,800 s, or 80 minutes. The data is as safe as before, and the dashboard shows no error.
+      Each row now waits for Virginia: 60,000 × 80 ms = 4,800 s, or 80 minutes.
 
       The import is slow because it waits for each row. With 100 rows in a transaction, it would be done in less than a minute. And if writes must stay quick when a follower fails, there have to be two of them close by.
     followUps: ["Would you switch to asynchronous replication for the night?"]

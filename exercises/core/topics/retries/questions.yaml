@@ -53,7 +53,7 @@ questions:
     solution: |
       A timeout cuts off calls that would have succeeded. At 80 ms that is 1% of them. They are sent again, so the load grows by 1%, and 1% of 1% fails twice.
 
-      That isn't many failures. But the dependency only has to get a little slower, and a tenth of the calls take more than 80 ms. The retries then come at the worst time. With 250 ms, one call in a thousand would be cut off.
+      If the dependency gets only a little slower, though, a tenth of the calls take more than 80 ms. The retries then come at the worst time. With 250 ms, one call in a thousand would be cut off.
     references: ["Brooker, Timeouts, retries, and backoff with jitter"]
   - id: storm-with-jitter
     kind: what-happens-next

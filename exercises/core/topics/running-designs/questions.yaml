@@ -10,7 +10,7 @@ questions:
     solution: |
       By Little's law, the writes keep 10,000 × 0.0008 s = 8 cores busy, and the reads 10,000 × 0.0002 s = 2. Together, that's 10.
 
-      With 16 cores, the database has 1.6× headroom. Queries begin to wait well before that.
+      With 16 cores, the database has 1.6× headroom.
     mistakes:
       - answer: "32"
         why: That counts the whole 3 ms of a write. While a write waits for the disk, it holds a connection, but no core.

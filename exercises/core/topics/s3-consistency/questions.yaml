@@ -94,8 +94,6 @@ questions:
       - The server fetches the object's data from the disks.
     solution: |
       The cache is still there, and most reads are served with its help. But now the server asks the witness before it uses a cached entry.
-
-      A common mistake is to say that S3 became consistent by dropping the cache or by reading from a majority of replicas.
     references: ["Vogels 2021"]
   - id: same-etag
     kind: choice

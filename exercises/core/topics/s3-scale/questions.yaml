@@ -61,8 +61,6 @@ questions:
         why: It counts all three failures. But the first one may come at any time, and only the other two have to come during its repair.
     solution: |
       The object is lost when three disks are down at the same time. The first failure may come at any time. The second one has to come while the first disk is being repaired, which is four times as likely now. The same goes for the third: 4 × 4 = 16.
-
-      That saves some bandwidth, and costs you more than one of your nines.
     followUps:
       - The object has nine shards now, and any six rebuild it. What does the same change do?
     references: ["Warfield 2023"]

@@ -110,8 +110,6 @@ questions:
       **Today's stuck orders** come from a process that dies between two calls. Nothing records that it was halfway through an order. A log fixes that, and more error handling doesn't.
 
       **Not built.** No two-phase commit across a card network, which doesn't offer it. No choreography: four steps with deadlines and compensations need one place where you can see how far an order is.
-
-      A weak answer adds retries to the existing calls and stops there. That helps with lost messages, but not with crashes.
     references:
       - "Temporal: Saga pattern"
       - "Microsoft: Saga distributed transactions pattern"

@@ -120,7 +120,7 @@ questions:
       - answer: "20"
         why: That's how long catching up takes while writes continue, at 6,000 a second net. During the pause, no new ones arrive.
     solution: |
-      The backlog is 60 × 2,000 = 120,000 writes, and applying it takes 120,000 ÷ 8,000 = 15 seconds. The 900 GB don't matter anymore.
+      The backlog is 60 × 2,000 = 120,000 writes, and applying it takes 120,000 ÷ 8,000 = 15 seconds.
 
       Had you waited another 20 seconds, the new server would have caught up while customers kept writing, and the pause would have been close to nothing.
     references: ["Arithmetic: 60 × 2,000 ÷ 8,000"]

@@ -35,7 +35,7 @@ questions:
     solution: |
       `write()` hands the data to the operating system, which keeps it in the page cache for a while. That survives the end of the process, but not the end of the machine. Only `fsync` waits until the data is on disk.
 
-      That's why this mistake is rarely found in tests. Killing the process shows nothing. You have to cut the power, or simulate it.
+      A test that only kills the process never finds this mistake. You have to cut the power, or simulate it.
     references: ["RocksDB, WriteOptions::sync"]
   - id: life-of-a-write
     kind: order
@@ -70,7 +70,7 @@ questions:
     solution: |
       Ten merges fill a level. The first writes one part, the second writes two, and the tenth writes ten. That's 55 parts for ten, so a row is written 5.5 times on each level. Four levels make 22, and the log and level 0 add one each. 24 × 10 MB are 240 MB a second.
 
-      Some engines keep their levels nearly full and merge a few files at a time. Then it's up to ten times on each level, or 420 MB a second. If you don't know your engine, plan for that.
+      Some engines keep their levels nearly full and merge a few files at a time. Then it's up to ten times on each level, or 420 MB a second.
 
       If the disk can write only 200 MB a second, this load won't work for long. It may well work for the first hour, until the lower levels begin to fill up.
     references: ["Callaghan, LSM math: fixing mistakes in my last post, 2019"]
@@ -158,7 +158,7 @@ questions:
       - Drops old data in whole files instead of deleting rows.
       - Says what happens to incoming measurements during a write stall, such as a queue in front of the store.
     solution: |
-      A million sensors every five seconds are 200,000 writes a second, or 20 MB. In 30 days, that's 52 TB. Measurements compress well, so it fits on one large server, but say that you've checked.
+      A million sensors every five seconds are 200,000 writes a second, or 20 MB. In 30 days, that's 52 TB.
 
       In a B-tree that is sorted by sensor, each new measurement goes to a different page. With pages of 8 KB, that would be 1.6 GB a second. An LSM tree collects measurements and writes each one perhaps ten or twenty times, so 200 to 400 MB a second. A good SSD can do that, but not forever, so look at its lifetime, too.
 

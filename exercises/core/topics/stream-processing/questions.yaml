@@ -39,7 +39,7 @@ questions:
     solution: |
       The job reads 168 hours of orders in one, so each minute gets about 168 times the usual number.
 
-      With event time, the same job gives the right counts for last week, however fast it reads. That is why it can also be tested with old data.
+      With event time, the same job gives the right counts for last week, however fast it reads.
     references: ["Apache Flink documentation, Notions of Time"]
   - id: no-new-numbers
     kind: choice
@@ -59,7 +59,7 @@ questions:
     solution: |
       The job's watermark is the lowest of its partitions' watermarks, and the one of the closed factory is stuck. So no window closes.
 
-      The remedy has a price. If a factory is only offline, the job goes on without it, and its events are late when it's back.
+      The catch: if a factory is only offline, the job goes on without it, and its events are late when it's back.
     references: ["Apache Flink documentation, Dealing With Idle Sources"]
   - id: one-row-for-each-window
     kind: what-happens-next
@@ -121,7 +121,7 @@ questions:
     solution: |
       The minute ends 60 s after the car, and its window closes 20 s later. If a checkpoint has just begun, the result waits for the next one, for up to 120 s. Together that makes 200 s.
 
-      Most of it is the checkpoint. Take them more often, and results come earlier, while the job spends more time on saving its state.
+      More frequent checkpoints bring results earlier, while the job spends more time on saving its state.
     references: ["Tsafatinos et al. 2021, Exactly-Once"]
   - id: where-exactly-once-ends
     kind: choice

@@ -42,7 +42,7 @@ questions:
       - text: b was earlier in real time.
         note: Logical timestamps say nothing about real time. A busy process counts fast, and an idle one hardly counts at all.
     solution: |
-      If `a → b`, then `C(a) < C(b)`. In the other direction you only get the contrapositive: if `C(a) ≥ C(b)`, then `a → b` is false. Here `b → a` and "concurrent" are both still possible.
+      If `a → b`, then `C(a) < C(b)`. In the other direction, you only know that if `C(a) ≥ C(b)`, then `a → b` is false. Here `b → a` and "concurrent" are both still possible.
 
       To tell these two apart, you need timestamps that satisfy the converse as well, and those are vector clocks. The *total* order of Lamport timestamps
       doesn't help: it puts concurrent events into some order without saying which pairs were concurrent.
@@ -82,7 +82,7 @@ questions:
 
       No chain of messages connects the two sends of `m1` and `m2`, so they are concurrent. Both messages reach Q before it sends `m3`, so both sends happen before that one.
 
-      The usual mistake is to look only at the message when `m1` arrives, and to set Q's counter to 3. Then Q's clock runs backward, which breaks IR1.
+      The usual mistake is to look only at the message when `m1` arrives, and to set Q's counter to 3. Then Q's clock runs backward.
     references:
       - "Lamport 1978, sections The Partial Ordering and Logical Clocks"
 
@@ -100,7 +100,7 @@ questions:
       - "`3@P`"
     solution: |
       The pairs are compared like words: first by timestamp, then by process. The tie-break is arbitrary, but every process breaks ties
-      in the same way, so all of them arrive at the same sequence. That's all a replicated state machine needs.
+      in the same way, so all of them arrive at the same sequence.
 
       Three events with the timestamp 2 are necessarily concurrent: if one of them happened before another, the clock
       condition would give them different timestamps.
@@ -124,16 +124,14 @@ questions:
       - "A remedy that keeps concurrent writes: vector clocks or version vectors with siblings, or a merge that is defined for the type."
     solution: |
       **Minutes apart.** Server A restarts, mistakes the local time in its hardware clock for UTC, and is an hour ahead. Before anyone corrects it, A takes one write. For the next hour, every
-      write to that key is acknowledged and then thrown away, on every server, because its timestamp is lower. The bound of 50 ms only described ordinary days.
+      write to that key is acknowledged and then thrown away, on every server, because its timestamp is lower.
 
       **Causally ordered.** A user writes through A, whose clock is 40 ms fast, and reads the value back. 10 ms later, the user writes again through B. The second write
-      has the lower timestamp and loses, although its author had seen the first one. The clocks were within their bound the whole time.
+      has the lower timestamp and loses, although its author had seen the first one.
 
       To fix the second case, use timestamps that never fall behind one that was already seen: Lamport clocks, or hybrid logical clocks if you want to stay close to real
       dates. Clients have to pass on the timestamps they have seen. This doesn't help with writes that are truly concurrent, because one of them is still dropped. Where
       that matters, keep both with version vectors and let the application merge them, or use a data type whose merge loses nothing.
-
-      "Synchronize the clocks better" is the usual wrong answer. It only makes the loss rarer, and harder to reproduce.
     references:
       - "Kulkarni et al. 2014, section 3"
       - "Lamport 1978, section Anomalous Behavior"
@@ -169,7 +167,7 @@ questions:
       - **Bad clocks.** A single clock that is a year ahead would drag every other clock along. If a timestamp is more than, say, a minute ahead of the service's own wall
         clock, reject the whole request and raise an alert. If you only ignored the timestamp, an effect could come before its cause.
 
-      The order doesn't tell the auditors everything. Two neighbors may be concurrent, so "before" doesn't mean "because". A cause that travels outside the system, such as
+      Two neighbors in the log may be concurrent, so "before" doesn't mean "because". A cause that travels outside the system, such as
       a phone call, leaves no trace. If auditors need to know whether one event *could* have caused another, the log has to record causality itself, with the IDs of parent
       events as in distributed tracing, or with vector clocks.
 

@@ -8,7 +8,7 @@ questions:
     unit: ms
     tolerance: 0.05
     solution: |
-      The fast ones contribute 0.98 × 20 = 19.6 ms to the average. The other 40.4 ms come from 2% of the requests, so those take about 2,000 ms. A harmless average hides a tail latency of two seconds.
+      The fast ones contribute 0.98 × 20 = 19.6 ms to the average. The other 40.4 ms come from 2% of the requests, so those take about 2,000 ms.
     references: ["Dean and Barroso 2013"]
     checkedOn: "2026-12-25"
 
