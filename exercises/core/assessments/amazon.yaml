@@ -37,8 +37,6 @@ questions:
         note: A write takes at least one unit, and these items are already under 1 KB.
     solution: |
       Each new order has the status `new`, so all of them go to the same key of the index, sorted by time. That end of the index takes 1,000 writes a second, and DynamoDB can't split it in a way that helps. The index has to get every write in the end, so DynamoDB throttles the *table*, which is GSI backpressure: 1,000 succeed and 1,500 fail.
-
-      The exception names the index. If you overlook that, you search for a hot key in the table, and there is none.
     references:
       - "Amazon DynamoDB Developer Guide: Throttling resolution guide"
 
@@ -66,7 +64,7 @@ questions:
     solution: |
       DynamoDB's transactions don't wait for each other. If another one is pending on an item, the new one is canceled. An item that is in *every* transaction lets through only one at a time.
 
-      The reasons are in the order of the actions, so the third one points to the counter. A number for a dashboard doesn't have to be exact to the millisecond, and must not decide whether a customer gets a seat.
+      The reasons are in the order of the actions, so the third one points to the counter.
     references:
       - "Joseph Idziorek et al.: Distributed Transactions at Scale in Amazon DynamoDB. USENIX ATC 2023, section 3"
 
@@ -212,7 +210,7 @@ questions:
     solution: |
       After 60 s, SQS assumes that a silent consumer is dead, and gives the message to another one. More than one in twenty invoices takes longer than that, so they are made twice, and both functions succeed.
 
-      That's only the first step. SQS may deliver a message twice anyway, so the function should be idempotent.
+      SQS may deliver a message twice anyway, so the function should also be idempotent.
     references:
       - "AWS Lambda Developer Guide: Using Lambda with Amazon SQS"
 
@@ -230,8 +228,6 @@ questions:
         why: 50 records a second are still fewer than 70.
     solution: |
       One batch at a time handles 100 / 4 = 25 records a second. 70 / 25 = 2.8, so three at a time. The order of each key is kept.
-
-      Three handle 75 a second, hardly more than arrive, so the backlog only shrinks slowly. To catch up, set it higher for a while; it goes up to 10.
     references:
       - "AWS Lambda Developer Guide: Lambda parameters for Kinesis event source mappings"
 

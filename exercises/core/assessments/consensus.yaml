@@ -102,7 +102,7 @@ questions:
     solution: |
       Each phase is a round trip with a forced write, 30 + 4 = 34 ms, and both together take 68 ms. What phase 1 asks doesn't depend on the value. So a leader asks once, for all later slots, and each write needs only phase 2.
 
-      That's the point of Multi-Paxos, and it holds as long as the leader stays. A new one has to begin with phase 1 again.
+      A new leader has to begin with phase 1 again.
     references:
       - "Leslie Lamport: Paxos Made Simple, 2001, section 3"
 

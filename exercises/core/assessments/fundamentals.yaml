@@ -26,7 +26,7 @@ questions:
     solution: |
       A timeout says that somebody stopped waiting. It doesn't say that the work has stopped, and here it hadn't: the charge went through at 4,040 ms.
 
-      Without an idempotency key, a second try would charge her again. With one, it would have been safe to press the button, and support would have had nothing to look up.
+      Without an idempotency key, a second try would charge her again.
     references:
       - "Jacob Gabrielson: Challenges with distributed systems. Amazon Builders' Library"
 
@@ -90,8 +90,6 @@ questions:
     solution: |
       With asynchronous replication, two histories diverged at 9,120,311. Whichever side you throw away, you lose acknowledged writes. So you save the shorter one, and reconcile it: most rows have only been
       touched on one side and can be copied; the others need a person, or a rule of the business.
-
-      GitHub went through this in October 2018, after a loss of connectivity that also lasted 43 seconds. It took them a day to restore service, and longer to reconcile the writes.
     references:
       - "GitHub: October 21 post-incident analysis, 2018"
 
@@ -120,8 +118,6 @@ questions:
         note: Then every write is as slow as the slowest replica, and fails with any of them.
     solution: |
       Nobody asked for the latest state; agents only want tickets not to go backward. That's *monotonic reads*. A session that carries the position of what it has seen gets it at no cost to writers, and from any replica that has caught up so far.
-
-      A sticky session is simpler still, until that replica fails or a load balancer forgets about the session.
     references:
       - "Doug Terry: Replicated Data Consistency Explained Through Baseball. Communications of the ACM, 2013"
 
@@ -201,7 +197,7 @@ questions:
     solution: |
       A key stays where it is only if `hash % 10` and `hash % 11` agree, which is true for 1 in 11. The other 10 of 11 cached keys are looked up in the wrong place. So of the 19,000 hits, 17,273 become misses, and 1,000 were misses before: 18,273.
 
-      The database gets 18 times its usual load because somebody *added* capacity. With consistent hashing, it's 2.7 times, for a short while.
+      With consistent hashing, the database would get 2.7 times its usual load instead of 18 times.
     references:
       - "David Karger et al.: Consistent hashing and random trees, STOC 1997"
 
@@ -239,7 +235,7 @@ questions:
       | 12 s | 196 s |
       | 60 s | 300 s |
 
-      With the shortest timeout, the database reacts fastest and is down the longest. And that's only the time: each unneeded failover is also a chance to lose writes.
+      With the shortest timeout, the database reacts fastest and is down the longest.
     references:
       - "Tushar Chandra and Sam Toueg: Unreliable failure detectors for reliable distributed systems. Journal of the ACM, 1996"
 

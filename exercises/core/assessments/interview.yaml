@@ -33,7 +33,7 @@ questions:
     solution: |
       8,000,000 / 30 s = 267,000 reports a second. Each server takes 0.6 × 15,000 = 9,000 of them, which makes 29.6, so 30.
 
-      Before you order them, ask whether a report every 60 seconds would do. A longer interval halves the load, and costs nothing.
+      Before you order them, ask whether a report every 60 seconds would do, which halves the load.
     references:
       - "Amazon: Summary of the Amazon Kinesis Event in the Northern Virginia (US-EAST-1) Region, November 25th, 2020"
 
@@ -53,7 +53,7 @@ questions:
     solution: |
       Call the capacity 1. Then 0.6 arrives, and 25 × 0.6 = 15 minutes' worth of work is waiting. The spare capacity is 1 − 0.6 = 0.4, so it takes 15 / 0.4 = 37.5 minutes to drain that backlog.
 
-      At 90% utilization, it would take 225 minutes to recover from the same outage. Headroom pays for itself here.
+      At 90% utilization, it would take 225 minutes to recover from the same outage.
     references:
       - "John D. C. Little: A proof for the queuing formula L = λW. Operations Research, 1961"
 
@@ -75,7 +75,7 @@ questions:
     solution: |
       A good first question rules out half of the designs. For a top 100, each server can keep a list, and one more merges them. An exact rank means counting how many of 50 million are better, each time a score changes.
 
-      And there is a useful middle: exact for the best thousand, “top 12%” for everybody else, from a histogram of scores. Offer it, and say what it saves.
+      And there is a useful middle: exact for the best thousand, “top 12%” for everybody else, from a histogram of scores.
     references:
       - "Martin Kleppmann: Designing Data-Intensive Applications, 2017, chapter 1"
 
@@ -191,7 +191,7 @@ questions:
     solution: |
       Look for a test that the theory could fail. The half-done release is an experiment that is already running: same load, same time, and only the release differs. If both halves look alike, it's something else, such as a dependency that has stopped closing its side since 14:00.
 
-      Roll back anyway, if it's quick and safe. But don't stop looking while it's under way.
+      Roll back anyway, if it's quick and safe.
     references:
       - "Site Reliability Engineering, 2016, chapter 12, Effective Troubleshooting"
 
@@ -243,7 +243,7 @@ questions:
 
       Under pressure, people skip the fourth step and the last. Without the fourth, you mitigate the wrong cause. Without the last, you go to bed while the loop that keeps the system down is still running.
 
-      If a mitigation is safe and quick, such as a rollback, you may apply it earlier. Still say what you expect, so that you learn something from it.
+      If a mitigation is safe and quick, such as a rollback, you may apply it earlier.
     references:
       - "Site Reliability Engineering, 2016, chapter 12, Effective Troubleshooting"
 

@@ -27,7 +27,7 @@ questions:
     solution: |
       Each service looks only at its own two seconds, counted from when it was called. None of them knows that the answer is worthless after one second.
 
-      *Deadline propagation* tells them. In an overload it has another benefit: services first drop the work that nobody is waiting for anymore.
+      *Deadline propagation* tells them.
     references:
       - "Site Reliability Engineering, 2016, chapter 22, Latency and Deadlines"
 
@@ -77,7 +77,7 @@ questions:
     solution: |
       Thirty calls a second sound like plenty. But each breaker only sees the calls of its own instance, a two-hundredth of them: one every 6.7 s.
 
-      Lower the minimum to about 5, or lengthen the window. Each time you scale out, the breakers see less, so check that arithmetic with the number of instances. And a timeout of five seconds is a lot for a tax rate.
+      Lower the minimum to about 5, or lengthen the window. Each time you scale out, the breakers see less, so check that arithmetic with the number of instances.
     references:
       - "resilience4j: CircuitBreaker, user guide"
 
@@ -170,9 +170,9 @@ questions:
       - text: Keep retrying with backoff, because a compensation must not fail.
         note: That's right for a 503. An account that has been closed will still be closed tomorrow.
     solution: |
-      A saga can't roll back. It has to compensate for the steps that it has done, even if a compensation fails. Retry temporary errors for as long as it takes, and find another way for permanent ones.
+      A saga can't roll back. It has to compensate for the steps that it has done, even if a compensation fails. Retry temporary errors for as long as it takes, and have a person look at sagas that stay stuck.
 
-      So plan for it: a list of stuck sagas that somebody looks at, with enough in the log to act on. It also helps to put the steps that are hard to undo last. Here, the card could have been *authorized* first, and charged after the hotel had said yes.
+      It helps to put the steps that are hard to undo last. Here, the card could have been *authorized* first, and charged after the hotel had said yes.
     references:
       - "Microsoft: Saga distributed transactions pattern. Azure Architecture Center"
 

@@ -51,7 +51,7 @@ function ofLeader(
 }
 
 function waitsForPromises(
-  { id, name }: Node<PaxosCommitMessage>,
+  { id }: Node<PaxosCommitMessage>,
   needed: string,
   transaction: TransactionId,
   { ballot }: Led,
@@ -59,12 +59,12 @@ function waitsForPromises(
   moment: Moment,
 ): string {
   const missing = serversOf(moment).filter((server) => !promised.includes(server));
-  return `${name} doesn't know the outcome of ${transaction}, and can't propose anything yet. In ballot ${ballot} it has promises from ${named(promised, moment.nameOf)} and needs ${needed}. Missing: ${awaited(id, missing, moment)}.`;
+  return `${moment.nameOf(id)} doesn't know the outcome of ${transaction}, and can't propose anything yet. In ballot ${ballot} it has promises from ${named(promised, moment.nameOf)} and needs ${needed}. Missing: ${awaited(id, missing, moment)}.`;
 }
 
 /** In ballot 0 each resource manager proposes in its own instance, so acceptors accept nothing there until it does. */
 function waitsForChoices(
-  { id, name }: Node<PaxosCommitMessage>,
+  { id }: Node<PaxosCommitMessage>,
   quorum: number,
   needed: string,
   transaction: TransactionId,
@@ -86,7 +86,7 @@ function waitsForChoices(
   );
   const unheard = open.filter((participant) => !isHeard(participant));
   const which = `the ${open.length === 1 ? 'instance' : 'instances'} of ${named(open, nameOf)}`;
-  return `${name} doesn't know the outcome of ${transaction}, because it doesn't know what is chosen in ${which}. In ballot ${ballot} that takes acceptance by ${needed}. So far it has heard of acceptance ${inWords(accepted, 'and')}, and is waiting for ${awaited(id, [...acceptors, ...unheard], moment)}.`;
+  return `${nameOf(id)} doesn't know the outcome of ${transaction}, because it doesn't know what is chosen in ${which}. In ballot ${ballot} that takes acceptance by ${needed}. So far it has heard of acceptance ${inWords(accepted, 'and')}, and is waiting for ${awaited(id, [...acceptors, ...unheard], moment)}.`;
 }
 
 function ofResourceManager(
