@@ -74,10 +74,11 @@ questions:
     kind: what-happens-next
     difficulty: intermediate
     prompt: |
-      c1 and c2 write x at the same time. c3 reads 1 and then 2. c4 reads 2 and then 1. Nobody else does anything. What can you say about this history?
+      Ana and Ben write x at the same time. Cleo reads 1 and then 2. Dev reads 2 and then 1. Nobody else does anything. What can you say about this history?
     scenario: |
       scenario "Two readers disagree"
       system consistency-ladder { example empty }
+      label c1 "Ana", c2 "Ben", c3 "Cleo", c4 "Dev"
       until 1s
       at 100ms { c1 does "write x 1 for 200 ms" c2 does "write x 2 for 200 ms" }
       at 400ms { c3 does "read x 1 for 100 ms" c4 does "read x 2 for 100 ms" }
@@ -92,13 +93,13 @@ questions:
       - text: It's causally consistent and nothing stronger.
         claim: "finally: history is causally consistent and history is not sequentially consistent"
         note: Neither write knew about the other, so each reader may see them in a different order.
-      - text: It isn't even causally consistent, because c4 goes back in time.
+      - text: It isn't even causally consistent, because Dev goes back in time.
         claim: "finally: history is not causally consistent"
-        note: That would be true if 2 were the newer value. For c4, the newer value is 1.
+        note: That would be true if 2 were the newer value. For Dev, the newer value is 1.
     solution: |
-      The writes are concurrent, so neither caused the other. Causal consistency leaves their order to each reader. A single order of all operations would have to put 1 before 2 for c3, and 2 before 1 for c4.
+      The writes are concurrent, so neither caused the other. Causal consistency leaves their order to each reader. A single order of all operations would have to put 1 before 2 for Cleo, and 2 before 1 for Dev.
 
-      Many stores avoid this by agreeing on a winner: with last writer wins, c4 would never have seen 1 after 2. Together with causal order this is called causal+ or causal convergence.
+      Many stores avoid this by agreeing on a winner: with last writer wins, Dev would never have seen 1 after 2. Together with causal order this is called causal+ or causal convergence.
 
   - id: party-photos
     kind: choice

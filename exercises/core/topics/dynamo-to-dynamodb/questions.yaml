@@ -6,24 +6,24 @@ questions:
       A store like Dynamo has three replicas. A read asks all of them and gets these versions of a cart:
 
       ```
-      n1: {book, lamp}      clock [(n1, 3), (n2, 1)]
-      n2: {book}            clock [(n1, 2), (n2, 1)]
-      n3: {book, umbrella}  clock [(n1, 2), (n2, 1), (n3, 1)]
+      Virginia: {book, lamp}      clock [(Virginia, 3), (Oregon, 1)]
+      Oregon:   {book}            clock [(Virginia, 2), (Oregon, 1)]
+      Ireland:  {book, umbrella}  clock [(Virginia, 2), (Oregon, 1), (Ireland, 1)]
       ```
 
       What does the application get?
     options:
-      - text: The cart of n1, which has been changed most often by one server.
-        note: Its clock doesn't include the change that n3 made.
+      - text: The cart of Virginia, which has been changed most often by one server.
+        note: Its clock doesn't include the change that Ireland made.
       - text: All three carts.
-        note: The cart of n2 is older than each of the others. Both clocks include everything in its own.
-      - text: The carts of n1 and n3.
+        note: The cart of Oregon is older than each of the others. Both clocks include everything in its own.
+      - text: The carts of Virginia and Ireland.
         right: true
         note: Each has a change that the other lacks.
       - text: One cart with a book, a lamp and an umbrella.
         note: The store doesn't merge. It can't know what the values mean.
     solution: |
-      Compare the clocks pair by pair, with 0 for a server that isn't listed. n2's clock is nowhere higher than n1's or n3's, so its version is an ancestor and can be forgotten. n1 is ahead of n3 in one place (3 against 2) and behind in another (0 against 1). Neither includes the other, so both are returned as siblings.
+      Compare the clocks pair by pair, with 0 for a server that isn't listed. Oregon's clock is nowhere higher than Virginia's or Ireland's, so its version is an ancestor and can be forgotten. Virginia is ahead of Ireland in one place (3 against 2) and behind in another (0 against 1). Neither includes the other, so both are returned as siblings.
 
       The application merges them, and writes the result with a clock that includes both.
     references: ["DeCandia et al. 2007, section 4.4"]
@@ -85,16 +85,16 @@ questions:
     kind: order
     difficulty: intermediate
     sequences: [[1, 2, 3], [2, 4, 5]]
-    prompt: "In Dynamo, a key belongs to n1, n2 and n3, and n3 is down. Put the steps of a write in order."
+    prompt: "In Dynamo, a key belongs to Virginia, Oregon and Ireland, and Ireland is down. In which order do these things happen to a new version?"
     items:
-      - n1 gives the new version a vector clock and stores it.
-      - n1 sends it to n2, and to n4 instead of n3, with a hint that it belongs to n3.
-      - W servers have it, and the application is told that the write is done.
-      - n4 notices that n3 is back, and hands the version over.
-      - n4 deletes its copy.
+      - Virginia gives the new version a vector clock and stores it.
+      - Virginia sends it to Oregon, and to Tokyo instead of Ireland, with a hint that it belongs to Ireland.
+      - W servers have it, so Virginia confirms the write.
+      - Tokyo notices that Ireland is back, and hands the version over.
+      - Tokyo deletes its copy.
     solution: |
-      This is hinted handoff. n4 counts for W although it isn't one of the key's three servers, which makes the quorum a sloppy one. Until the handover, a read that asks n2 and n3 may or may not find the write, even with R + W > N.
-    references: ["DeCandia et al. 2007, section 4.6", "Elhemali et al. 2022, sections 5.1 and 6.1"]
+      This is hinted handoff. Tokyo counts for W although it isn't one of the key's three servers, which makes the quorum a sloppy one. Until the handover, a read that asks Oregon and Ireland may or may not find the write, even with R + W > N.
+    references: ["DeCandia et al. 2007, section 4.6"]
   - id: cut-off-leader
     kind: what-happens-next
     difficulty: intermediate
@@ -102,6 +102,7 @@ questions:
     scenario: |
       scenario "A leader is cut off"
       system replicated-store { store dynamodb-strongly-consistent-reads }
+      label s1 "Zone A", s2 "Zone B", s3 "Zone C"
       until 12s
       at 500ms { c1 does "write x 1" }
       at 1s { partition s1, c1 from the rest }

@@ -59,28 +59,29 @@ questions:
     kind: what-happens-next
     difficulty: intermediate
     prompt: |
-      Six members send heartbeats to each other and use a timeout of three seconds. The link between n1 and n2 breaks in both directions. All other links work. What do the members believe ten seconds later?
+      Six members send heartbeats to each other and use a timeout of three seconds. The link between Ash and Birch breaks in both directions. All other links work. What do the members believe ten seconds later?
     scenario: |
       scenario "One broken link"
       system failure-detectors
+      label n1 "Ash", n2 "Birch", n3 "Cedar", n4 "Elm", n5 "Fir", n6 "Oak"
       until 15s
       at 5s {
         cut n1 to n2
         cut n2 to n1
       }
     outcomes:
-      - text: Everybody trusts everybody, because n1 and n2 are still heard by the other four.
+      - text: Everybody trusts everybody, because Ash and Birch are still heard by the other four.
         claim: "finally: every server has dead = 0"
         note: Nobody asks the other four. Plain heartbeats have no indirect probes.
-      - text: n1 and n2 each declare the other one dead, and nobody else does.
+      - text: Ash and Birch each declare the other one dead, and nobody else does.
         claim: "finally: n1 has dead = 1 and n2 has dead = 1 and n3 has dead = 0"
-      - text: All members declare both n1 and n2 dead.
+      - text: All members declare both Ash and Birch dead.
         claim: "finally: n3 has dead = 2"
-        note: n3 still hears from both.
+        note: Cedar still hears from both.
     solution: |
       With heartbeats, each member decides for itself. After a broken link, the members disagree about who is alive. Their decisions, such as who should lead, may then conflict.
 
-      SWIM would ask others to ping n2 on behalf of n1, and they would get an answer.
+      SWIM would ask others to ping Birch on behalf of Ash, and they would get an answer.
 
   - id: long-pause
     kind: order

@@ -131,7 +131,7 @@ questions:
       The leader proposes the command in slot 4, one acceptor accepts it, and the leader crashes. The client times out and asks another server. The new leader adopts the
       command in slot 4. If it doesn't notice that the retry is the same command, it proposes that in slot 9. Both slots get chosen.
 
-      Replicas execute slot 4 and remember: client c1, number 7, result 1. In slot 9 they find number 7 from c1 again, so they change nothing and return the remembered
+      Replicas execute slot 4 and remember that Ana's command number 7 had the result 1. In slot 9 they find number 7 from Ana again, so they change nothing and return the remembered
       result. All replicas do the same, because this memory is part of the replicated state. If a snapshot left it out, a replica that starts from the snapshot would add 1
       twice.
     references:

@@ -69,24 +69,25 @@ questions:
     kind: what-happens-next
     difficulty: intermediate
     prompt: |
-      Five servers share a ring, and each key has *one* copy. n3 crashes, its disk is fine, and the administrator immediately removes it from the ring. What happens within the next ten seconds?
+      Five servers share a ring, and each key has *one* copy. Server 3 crashes, its disk is fine, and the administrator immediately removes it from the ring. What happens within the next ten seconds?
     scenario: |
       scenario "Removed too early"
       system hash-ring { replicas 1 }
+      label n1 "Server 1", n2 "Server 2", n3 "Server 3", n4 "Server 4", n5 "Server 5"
       until 12s
       at 1s { crash n3 }
       at 2s { admin does "remove n3" }
     outcomes:
       - text: The new ring takes effect, and reads succeed again.
         claim: "eventually: changed happens"
-        note: The new owners would have to get the keys from somewhere, and n3 had the only copies.
+        note: The new owners would have to get the keys from somewhere, and Server 3 had the only copies.
       - text: The new ring never takes effect, and some reads fail.
         claim: "finally: admin has version = 1 and app has failed > 0"
       - text: No read fails, because the others take over right away.
         claim: "finally: app has failed = 0"
         note: They can take over the ranges, but they don't have the data.
     solution: |
-      Removing a server from the ring says who *should* have its keys. It doesn't create the data. With a single copy, all you can do is bring n3 back, or accept the loss.
+      Removing a server from the ring says who *should* have its keys. It doesn't create the data. With a single copy, all you can do is bring Server 3 back, or accept the loss.
 
       A cache would accept it and reload the keys from the database.
 

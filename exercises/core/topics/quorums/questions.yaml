@@ -66,10 +66,11 @@ questions:
     kind: what-happens-next
     difficulty: intermediate
     prompt: |
-      Three replicas, R = 1 and W = 3. x is 1 everywhere. The network cuts off the third replica, and client c1 writes x = 2. After that write has ended, c2 reads x on the same side of the cut. What does c2 get?
+      Three replicas, R = 1 and W = 3. x is 1 everywhere. The network cuts off the third replica, and Ana writes x = 2. After that write has ended, Ben reads x on the same side of the cut. What does Ben get?
     scenario: |
       scenario "Read one, write all"
       system replicated-store { store quorum, read-quorum 1, write-quorum 3 }
+      label s1 "Virginia", s2 "Oregon", s3 "Ireland", c1 "Ana", c2 "Ben", c3 "Cleo"
       until 5s
       at 1s {
         c1 does "write x 1"
@@ -81,12 +82,12 @@ questions:
       }
       expect violation of available
     outcomes:
-      - text: It gets 1, because the write has failed.
+      - text: He gets 1, because the write has failed.
         claim: "eventually: completed happens at c2 with value = 1"
         note: The write has failed, but the two replicas that it reached keep it.
-      - text: It gets 2, although c1 was told that the write failed.
+      - text: He gets 2, although Ana was told that the write failed.
         claim: "eventually: completed happens at c2 with value = 2"
-      - text: It gets an error, because one replica is missing.
+      - text: He gets an error, because one replica is missing.
         claim: "eventually: failed happens at c2"
         note: Reads wait for one replica only, and there are two on this side.
     solution: |

@@ -58,10 +58,11 @@ questions:
     kind: what-happens-next
     difficulty: intermediate
     prompt: |
-      s1 leads and replicates asynchronously to s2 and s3. s3 is cut off when c1 writes x = 1. A second later, the leader crashes and the network heals. What happens to the write?
+      Virginia leads and replicates asynchronously to Oregon and Ireland. Ireland is cut off when Ana writes x = 1. A second later, the leader crashes and the network heals. What happens to the write?
     scenario: |
       scenario "A replica that lacks a write"
       system replicated-store { store asynchronous-leader }
+      label s1 "Virginia", s2 "Oregon", s3 "Ireland", c1 "Ana", c2 "Ben", c3 "Cleo"
       until 12s
       at 1s {
         partition s3, c3 from the rest
@@ -71,16 +72,16 @@ questions:
         heal
       }
     outcomes:
-      - text: It's lost if s3 happens to be the first to ask for votes.
+      - text: It's lost if Ireland happens to be the first to ask for votes.
         claim: "eventually: takes-over happens at s3"
-        note: s2 doesn't vote for a replica that lacks one of its writes, so s3 can't get a majority.
-      - text: It survives, because only s2 can become leader.
+        note: Oregon doesn't vote for a replica that lacks one of its writes, so Ireland can't get a majority.
+      - text: It survives, because only Oregon can become leader.
         claim: "eventually: takes-over happens at s2"
-      - text: It's safe, but nobody can become leader without s1.
+      - text: It's safe, but nobody can become leader without Virginia.
         claim: "never: takes-over happens"
-        note: Two of three are a majority, and s2 and s3 can talk.
+        note: Two of three are a majority, and Oregon and Ireland can talk.
     solution: |
-      A vote depends on the log: s2 has a write that s3 lacks, so it doesn't vote for s3. s3 has no such objection to s2.
+      A vote depends on the log: Oregon has a write that Ireland lacks, so it doesn't vote for Ireland. Ireland has no such objection to Oregon.
 
       That rule saves writes that at least one of the voters has. It can't save one that only the dead leader had.
 

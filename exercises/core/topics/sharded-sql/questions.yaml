@@ -47,10 +47,11 @@ questions:
     kind: what-happens-next
     difficulty: intermediate
     prompt: |
-      Orders are sharded by customer, with a global index on the order number. The server of the index crashes, and all shards are fine. c1 then reads the orders of customer 5, and c2 inserts a new order for the same customer. What happens?
+      Orders are sharded by customer, with a global index on the order number. The server of the index crashes, and all shards are fine. App 1 then reads the orders of customer 5, and App 2 inserts a new order for the same customer. What happens?
     scenario: |
       scenario "The index is down"
       system sharded-sql { rate 0, index global }
+      label c1 "App 1", c2 "App 2"
       until 3s
       at 100ms { crash lookup }
       at 200ms { c1 does "find customer 5" c2 does "buy 5" }
