@@ -10,8 +10,10 @@ import { START, type Subject } from './scenarios.ts';
 export function checksOfLabels(subjects: readonly Subject[], warn: Report): (() => Promise<void>)[] {
   return subjects
     .filter(({ scene }) => Object.keys(scene.presentation?.labels ?? {}).length > 0 && !scene.system.program)
-    .map(({ scene, scenario: { file, placeOf } }) => async () => {
-      const found = await rawIdsIn(scene, yieldToEventLoop).catch((error: unknown) => {
+    .map(({ scene, claims, scenario: { file, placeOf } }) => async () => {
+      // The claims of a question's outcomes are only evaluated, and never shown.
+      const shown = { ...scene, claims: scene.claims.slice(0, claims) };
+      const found = await rawIdsIn(shown, yieldToEventLoop).catch((error: unknown) => {
         // Another check reports a scene that can't run.
         if (error instanceof UserError) return [];
         throw error;

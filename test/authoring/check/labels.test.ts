@@ -2,11 +2,11 @@ import assert from 'node:assert/strict';
 import { checksOfLabels } from '../../../src/authoring/check/labels.ts';
 import { sceneOf } from '../../../src/simulation/scenario/compile/compile.ts';
 
-async function warningsFor(said: string) {
+async function warningsFor(said: string, outcome = '') {
   const scene = sceneOf(`scenario "A" system replicated-store until 2s label c1 "Ana", x "price"
-    at 1s { c1 does "write x 10" wait 500ms say "${said}" }`);
+    at 1s { c1 does "write x 10" wait 500ms say "${said}" } ${outcome}`);
   const warnings = [];
-  const subjects = [{ scene, scenario: { file: 'a.dsim', placeOf: (at) => at } }];
+  const subjects = [{ scene, claims: 0, scenario: { file: 'a.dsim', placeOf: (at) => at } }];
   for (const check of checksOfLabels(subjects, (_file, _at, message) => warnings.push(message))) await check();
   return warnings;
 }
@@ -19,4 +19,7 @@ describe("the check of a scene's labels", () => {
 
   it('accepts labels, and IDs that have none', async () =>
     assert.deepEqual(await warningsFor('Ana has set the price at s1.'), []));
+
+  it("ignores the claims of a question's outcomes, which readers don't see", async () =>
+    assert.deepEqual(await warningsFor('Ana has set the price.', 'finally: c1 is crashed'), []));
 });
