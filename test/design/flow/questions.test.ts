@@ -14,6 +14,7 @@ function summaryOf(id, store, steps) {
   return examineTask(drawingWith([], 'none', steps, drawing), { ...NO_EFFECT, ...flow }).summary;
 }
 
+const DYNAMODB = 'db[(DynamoDB)] & provider[Stripe] & index[(Elasticsearch)]';
 const REDIS = 'r[(Redis)]';
 const DURABLE = 'r[(Redis sorted set)]\n%% r: in-memory store, 1 replica, synchronous replication';
 const PROFILES = `${DURABLE}\nusers --> pages[Profile service] --> profiles[(MongoDB)]`;
@@ -30,6 +31,9 @@ describe("a scenario's race", () => {
       assert.ok(given && plain && tests.fail.length > 0 && tests.pass.length > 0, file);
     }
   });
+
+  for (const [id, steps] of Object.entries(read('test/design/flow/dynamodb-answers.yaml')))
+    it(`${id} can be answered in DynamoDB's calls`, () => assert.match(summaryOf(id, DYNAMODB, steps), /^Safe/));
 
   for (const [id, store, steps, expected] of [
     ['rate-limiter', REDIS, 'n = incr used\nif n > 1 return 429', /^Safe .* without faults\.$/],
