@@ -52,9 +52,11 @@ const UNDER_WAY: HomeState = {
   solved: [link('Lamport clocks', 'Exercise')],
   targets: [{ ...link('Solve over 80% of exercises', '1 of 1 solved'), isMet: true }],
   readiness: [],
-  weakest: [link('Hot keys', '0 of 2 solved without a hint')],
+  nextMock: null,
+  mistakes: [link('Before the Interview', 'your mistakes and their fixes, to print')],
+  weakest: [link('Hot keys', '0 of 2 right the first time')],
   mockInterview: 'mockInterview',
-  interviews: [{ ...link('Design a URL shortener', '2 of 3 solved without a hint'), date: 'Jan 28' }],
+  interviews: [{ ...link('Design a URL shortener', '2 of 3 right the first time'), date: 'Jan 28' }],
 };
 
 describe('the Home panel', () => {

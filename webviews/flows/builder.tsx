@@ -1,9 +1,11 @@
 /** A flow's goal, what it can count on, and its statements. */
+import type { ComponentChildren } from 'preact';
 import type { FlowView } from '../../src/shared/contract/flow-editor.ts';
 import type { FlowProblem } from '../../src/shared/contract/flow-report.ts';
 import { FLOW_FAULTS } from '../../src/shared/contract/flow.ts';
 import { CodeField } from './code-field.tsx';
 import type { FlowEditor } from './editor.ts';
+import { Given, Invariants, Task } from './task.tsx';
 
 interface BuilderProps {
   readonly flow: FlowView;
@@ -12,22 +14,15 @@ interface BuilderProps {
   readonly playing: number | undefined;
   /** What limits the verdict, by the drawing's lines. */
   readonly notes: readonly FlowProblem[];
+  readonly children: ComponentChildren;
 }
 
-export function Builder({ flow, editor, playing, notes }: BuilderProps) {
-  const isBegun = flow.effect.length > 0 || flow.given !== '' || flow.code !== '';
+/** @param children stand above the statements */
+export function Builder({ flow, editor, playing, notes, children }: BuilderProps) {
   const { meaning, statements = [] } = editor.current ?? {};
   return (
     <div class="flow-scroll">
-      {isBegun ? <Effect flow={flow} editor={editor} /> : <Goals flow={flow} editor={editor} />}
-      {flow.given && (
-        <details class="flow-listing" open>
-          <summary class="muted">Given. Each request has a :user and a :request_id.</summary>
-          <pre class="mono" tabIndex={0}>
-            {flow.given}
-          </pre>
-        </details>
-      )}
+      {children}
       <CodeField flow={flow} editor={editor} playing={playing} noted={notes.map(({ line }) => line)} />
       <div id="flow-problems">
         {editor.lines.map(
@@ -66,6 +61,24 @@ export function Builder({ flow, editor, playing, notes }: BuilderProps) {
 
 type Parts = Pick<BuilderProps, 'flow' | 'editor'>;
 
+/** What the flow has to achieve: a question's task, or else a goal of the author's choice. */
+export function Purpose({ flow, editor }: Parts) {
+  if (flow.task)
+    return (
+      <>
+        <Invariants flow={flow} />
+        <Task task={flow.task} given={flow.given} />
+      </>
+    );
+  const isBegun = flow.effect.length > 0 || flow.given !== '' || flow.code !== '';
+  return (
+    <>
+      {isBegun ? <Effect flow={flow} editor={editor} /> : <Goals flow={flow} editor={editor} />}
+      <Given given={flow.given} isOpen />
+    </>
+  );
+}
+
 function Goals({ flow, editor }: Parts) {
   return (
     <div class="flow-goals" role="group" aria-labelledby="flow-goal">
@@ -85,7 +98,7 @@ function Effect({ flow: { effect, faults, goals }, editor }: Parts) {
   return (
     <div class="flow-effect">
       <p>{effect.join(' ')}</p>
-      {goals.length === 0 || !editor.canEdit ? (
+      {!editor.canEdit ? (
         <p class="muted">{covered}</p>
       ) : (
         <details>

@@ -100,7 +100,7 @@ export function CodeField({ flow, editor, playing, noted }: CodeFieldProps) {
           ref={field}
           aria-label="Statements"
           aria-describedby="flow-problems"
-          placeholder="SQL, Redis commands, call, publish, if and return"
+          placeholder="SQL, DynamoDB calls, Redis commands, call, publish, if and return"
           spellcheck={false}
           maxLength={MAX_FLOW_LENGTH}
           readOnly={!editor.canEdit}

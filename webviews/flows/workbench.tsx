@@ -1,14 +1,16 @@
-/** Where a flow is built and checked: the drawing with the result below it, and the steps beside both. */
+/** Where a flow is built and checked: the statements, and beside them the drawing and the result. */
 import { useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
-import { useMemo } from 'preact/hooks';
+import { useLayoutEffect, useMemo } from 'preact/hooks';
 import type { DrawingView, Edit } from '../../src/shared/contract/design.ts';
 import type { FlowReport, StoryRow } from '../../src/shared/contract/flow-report.ts';
 import { Whiteboard, type Highlight } from '../drawing/whiteboard.tsx';
-import { Builder } from './builder.tsx';
+import { Tabs } from '../kit/tabs.tsx';
+import { Builder, Purpose } from './builder.tsx';
 import { useFlowEditor } from './editor.ts';
 import { ExplainCounterexample } from './explain.tsx';
 import { FlowResult } from './result.tsx';
+import { Invariants, Task } from './task.tsx';
 
 interface WorkbenchProps {
   readonly drawing: DrawingView;
@@ -16,6 +18,8 @@ interface WorkbenchProps {
   readonly apply?: ((edit: Edit) => Promise<DrawingView>) | undefined;
   /** Whether `apply` may change the boxes, too. */
   readonly canDraw?: boolean;
+  /** Whether the task, the drawing and the result take turns, so that each has all of the room. */
+  readonly hasTabs?: boolean;
   /** Null shows no result. */
   readonly report: FlowReport | 'searching' | null;
   /** Takes the place of the result. */
@@ -24,7 +28,7 @@ interface WorkbenchProps {
   readonly children?: ComponentChildren;
 }
 
-export function FlowWorkbench({ drawing, apply, canDraw, report, below, children }: WorkbenchProps) {
+export function FlowWorkbench({ drawing, apply, canDraw, hasTabs, report, below, children }: WorkbenchProps) {
   const editor = useFlowEditor(drawing.flow, apply);
   /** The row of the counterexample that is playing. */
   const moment = useSignal<StoryRow | null>(null);
@@ -48,24 +52,60 @@ export function FlowWorkbench({ drawing, apply, canDraw, report, below, children
     event.stopPropagation();
     void editor.save().then(() => setTimeout(() => target.click()));
   };
+  const { flow } = drawing;
+  const task = hasTabs ? flow?.task : undefined;
+  const board = <Whiteboard drawing={drawing} apply={canDraw ? apply : undefined} highlight={highlight} />;
   return (
-    <div class="flow-workbench">
-      <div class={story || below ? 'flow-scene flow-scene-split' : 'flow-scene'}>
-        <Whiteboard drawing={drawing} apply={canDraw ? apply : undefined} highlight={highlight} />
-        {result}
-      </div>
-      <section class="flow-side" aria-label="Flow">
-        {drawing.flow ? (
-          <Builder flow={drawing.flow} editor={editor} playing={played?.line} notes={notes} />
+    <>
+      {flow && task && <Invariants flow={flow} />}
+      <div class="flow-workbench">
+        {flow && task ? (
+          <TabbedScene task={<Task task={task} given={flow.given} />} board={board} result={result} report={report} />
         ) : (
-          <p class="flow-scroll muted">A flow runs on your boxes. Draw the users, a service and a store first.</p>
-        )}
-        {children && (
-          <div class="flow-actions" onClickCapture={saveFirst}>
-            {children}
+          <div class={story || below ? 'flow-scene flow-scene-split' : 'flow-scene'}>
+            {board}
+            {result}
           </div>
         )}
-      </section>
+        <section class="flow-side" aria-label="Flow">
+          {flow ? (
+            <Builder flow={flow} editor={editor} playing={played?.line} notes={notes}>
+              {!task && <Purpose flow={flow} editor={editor} />}
+            </Builder>
+          ) : (
+            <p class="flow-scroll muted">A flow runs on your boxes. Draw the users, a service and a store first.</p>
+          )}
+          {children && (
+            <div class="flow-actions" onClickCapture={saveFirst}>
+              {children}
+            </div>
+          )}
+        </section>
+      </div>
+    </>
+  );
+}
+
+type TabbedProps = Readonly<Record<'task' | 'board' | 'result', ComponentChildren>> & Pick<WorkbenchProps, 'report'>;
+
+/** A new result comes to the front. */
+function TabbedScene({ task, board, result, report }: TabbedProps) {
+  const selected = useSignal('task');
+  useLayoutEffect(() => void (report && (selected.value = 'result')), [JSON.stringify(report)]);
+  const isBroken = typeof report === 'object' && Boolean(report?.failure);
+  const tabs = [
+    { id: 'task', label: 'Task', content: () => task },
+    { id: 'board', label: 'Your drawing', content: () => board },
+    ...(result ? [{ id: 'result', label: isBroken ? 'Counterexample' : 'Result', content: () => result }] : []),
+  ];
+  return (
+    <div class="flow-scene flow-scene-tabbed">
+      <Tabs
+        label="Beside the statements"
+        tabs={tabs}
+        selected={selected.value}
+        onSelect={(id) => (selected.value = id)}
+      />
     </div>
   );
 }

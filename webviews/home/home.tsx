@@ -2,19 +2,23 @@ import type { HomeContract } from '../../src/shared/contract/home.ts';
 import { LONGEST_RUN_MS } from '../kit/bridge.ts';
 import type { Panel } from '../kit/panel.tsx';
 import type { Act } from './link.tsx';
-import { NextStep, Summary } from './next-step.tsx';
+import { NextMock, NextStep, Summary } from './next-step.tsx';
 import { Path } from './path.tsx';
-import { Interviews, Shortcuts, Solved, Targets, Today, Weakest } from './sections.tsx';
+import { Interviews, Mistakes, Shortcuts, Solved, Targets, Today, Weakest } from './sections.tsx';
 import { Welcome } from './welcome.tsx';
 
 export function Home({ panel }: { readonly panel: Panel<HomeContract> }) {
   const state = panel.state.value;
-  const { welcome, summary, interviewDate } = state;
+  const { welcome, summary, interviewDate, nextMock } = state;
   // An action may wait for the learner to answer a question.
   const act: Act = (action) => {
     if (action !== null) void panel.attempt('act', { action }, { timeout: LONGEST_RUN_MS });
   };
   if (welcome) return <Welcome {...welcome} shortcuts={state.shortcuts} request={panel.request} act={act} />;
+  const isCandidate = state.readiness.length > 0;
+  const shortcuts = <Shortcuts {...state} act={act} />;
+  const today = <Today {...state} act={act} />;
+  const interviews = <Interviews {...state} act={act} />;
   return (
     <main class="home">
       <header>
@@ -24,20 +28,32 @@ export function Home({ panel }: { readonly panel: Panel<HomeContract> }) {
           {interviewDate.detail === '' ? null : <span class="detail"> · {interviewDate.detail}</span>}
         </button>
       </header>
-      <Shortcuts {...state} act={act} />
+      {nextMock ? (
+        <div class="home-plan">
+          <NextStep next={state.next} act={act}>
+            {today}
+          </NextStep>
+          <NextMock nextMock={nextMock} act={act} />
+        </div>
+      ) : (
+        shortcuts
+      )}
       <div class="home-main">
-        <NextStep next={state.next} act={act} />
+        {!nextMock && <NextStep next={state.next} act={act} />}
         {summary && <Summary {...summary} act={act} />}
         <Path modules={state.modules} act={act} />
       </div>
       <div class="home-side">
-        <Today {...state} act={act} />
+        {!nextMock && today}
+        <Mistakes {...state} act={act} />
         <Weakest {...state} act={act} />
+        <Targets title="Interview readiness" targets={state.readiness} act={act} />
+        {isCandidate && interviews}
         <Solved {...state} act={act} />
         <Targets title="Course targets" targets={state.targets} act={act} />
-        <Targets title="Interview readiness" targets={state.readiness} act={act} />
-        <Interviews {...state} act={act} />
+        {!isCandidate && interviews}
       </div>
+      {nextMock && shortcuts}
     </main>
   );
 }

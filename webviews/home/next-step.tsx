@@ -1,5 +1,6 @@
 /** The top of Home: the one thing to do next, and what the learner has just finished. */
-import type { HomeState, PathStop } from '../../src/shared/contract/home.ts';
+import type { ComponentChildren } from 'preact';
+import type { HomeLink, HomeState, PathStop } from '../../src/shared/contract/home.ts';
 import { Button } from '../kit/button.tsx';
 import { Html } from '../kit/html.tsx';
 import { Link, Links, type Act } from './link.tsx';
@@ -61,11 +62,41 @@ function Takeaways({ html, objectives }: TopicSummary) {
   );
 }
 
-export function NextStep({ next, act }: Pick<HomeState, 'next'> & { readonly act: Act }) {
+interface NextStepProps extends Pick<HomeState, 'next'> {
+  readonly act: Act;
+  /** The rest of the day. */
+  readonly children?: ComponentChildren;
+}
+
+export function NextMock({
+  nextMock: { label, detail, action },
+  act,
+}: {
+  readonly nextMock: HomeLink;
+  readonly act: Act;
+}) {
+  return (
+    <section class="card next-mock" aria-label="Next mock interview">
+      <div>
+        <p class="detail">Next mock interview</p>
+        <h2>{label}</h2>
+        <p class="detail">{detail}</p>
+      </div>
+      <p class="row">
+        <Button appearance="secondary" onClick={() => act(action)}>
+          Start one now
+        </Button>
+      </p>
+    </section>
+  );
+}
+
+export function NextStep({ next, act, children }: NextStepProps) {
   if (next === null)
     return (
       <section class="card next">
         <h2>You're done for today</h2>
+        {children}
       </section>
     );
   const { label, detail, action, effort, stages, skips } = next;
@@ -92,6 +123,7 @@ export function NextStep({ next, act }: Pick<HomeState, 'next'> & { readonly act
           <Link key={skip.label} link={skip} act={act} />
         ))}
       </p>
+      {children}
     </section>
   );
 }

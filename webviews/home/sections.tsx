@@ -81,6 +81,16 @@ export function Targets({ title, targets, act }: Props<'targets'> & { readonly t
   );
 }
 
+export function Mistakes({ mistakes, act }: Props<'mistakes'>) {
+  if (mistakes.length === 0) return null;
+  return (
+    <section aria-labelledby="mistakes">
+      <h2 id="mistakes">Your mistakes</h2>
+      <Links links={mistakes} act={act} />
+    </section>
+  );
+}
+
 export function Weakest({ weakest, act }: Props<'weakest'>) {
   if (weakest.length === 0) return null;
   return (

@@ -47,6 +47,11 @@ export function Question(props: QuestionProps) {
         <span class="tag question-difficulty">{question.difficulty}</span>
         {question.topic === '' ? null : <span class="tag">{question.topic}</span>}
       </p>
+      {question.why && (
+        <p class="question-why">
+          <strong>Why this question:</strong> {question.why}
+        </p>
+      )}
       {feedback === null && figure}
       <Html class="prose question-prompt" html={question.prompt} />
       {question.brief && <BriefView brief={question.brief} />}

@@ -1,10 +1,12 @@
 /** Searches the flows of questions: a solution's has to pass, and a mistake's has to fail. */
 import { passes, type FlowReport } from '../../shared/contract/flow-report.ts';
+import type { IntendedEffect } from '../../shared/contract/flow.ts';
 import { withMistakeFlow } from '../../course/pack/design-questions.ts';
 import type { Drill } from '../../course/pack/drills.ts';
 import { comesTrue, isScheduled, predictionsFor, startOf } from '../../course/practice/drills.ts';
 import { withSteps } from '../../design/drawing/reading/flow-blocks.ts';
 import { examineTask } from '../../design/flow/examine.ts';
+import { operationsIn } from '../../design/flow/task-view.ts';
 import { assess } from '../../design/checks/assess.ts';
 import { FLOWS } from '../../design/checks/check.ts';
 import type { QuestionSource } from './question-sources.ts';
@@ -15,6 +17,7 @@ export function checkFlows({ question, placeOf }: QuestionSource, report: Report
   if (!('turns' in question) || !question.conditions?.flow || question.design === undefined) return;
   const { design, mistakes } = question;
   const task = question.conditions.flow;
+  checkPlainWords(task, (...path) => placeOf('conditions', 'flow', ...path), report);
   const search = (text: string): FlowReport => assess({ text }, [{ ...FLOWS, task }]).results[0].report;
   const solution = search(design);
   if (!passes(solution)) {
@@ -39,11 +42,27 @@ export function checkFlows({ question, placeOf }: QuestionSource, report: Report
     }
 }
 
+/** Learners see the sentences in place of "given", so they would never hear of an operation that has none. */
+function checkPlainWords(
+  { given = '', plain }: IntendedEffect,
+  placeOf: QuestionSource['placeOf'],
+  report: Report,
+): void {
+  if (!plain) return;
+  const [names, described] = [operationsIn(given).map(({ name }) => name), Object.keys(plain.operations)];
+  const { file, at } = placeOf('plain', 'operations');
+  for (const name of names.filter((each) => !described.includes(each)))
+    report(file, at, `The operation "${name}" has no sentence.`, 'Say what it has to do, or does.');
+  for (const name of described.filter((each) => !names.includes(each)))
+    report(file, at, `There is no operation "${name}" in "given".`, 'Correct the name, or remove it.');
+}
+
 function checkDrill(drill: Drill, placeOf: QuestionSource['placeOf'], report: Report): void {
   const complain = (member: string, message: string, remedy: string): void => {
     const { file, at } = placeOf(member);
     report(file, at, message, remedy);
   };
+  checkPlainWords(drill.effect, (...path) => placeOf('effect', ...path), report);
   const solution = examineTask(withSteps(drill.drawing, drill.steps), drill.effect);
   if (!passes(solution))
     complain('steps', `The drill's solution is ${solution.verdict}. ${solution.summary}`, 'Correct its steps.');

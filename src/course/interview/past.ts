@@ -26,6 +26,8 @@ const PastChallenge = v.object({
   subject: v.string(),
   variant: v.number(),
   standing: v.picklist(STANDINGS),
+  /** How many runs broke. */
+  breaks: v.optional(v.number()),
   /** The id of the topic whose lesson teaches it. */
   topic: v.optional(v.string()),
   /** The id of the deep dive, if it is one. */

@@ -1,6 +1,9 @@
 /** Loads and checks one pack. */
 import { BUILT_IN_ID } from './built-in.ts';
 import { loadDeepDives } from './deep-dives/load.ts';
+import { designPaths } from './design-folders.ts';
+import { FILE_START } from './document.ts';
+import { isDrill } from './drills.ts';
 import { parseJson } from './json-document.ts';
 import type { PackFiles } from './files.ts';
 import { takeInventory, type Inventory } from './inventory.ts';
@@ -233,8 +236,30 @@ async function checkTopics(loading: Loading, topics: TopicsById): Promise<void> 
   for (const found of topics.values()) {
     if (!found) continue;
     checkPrerequisites(loading, found, topics);
+    checkDrillsOfRaces(loading, found, topics);
     await checkLesson(loading, found, topics);
   }
+}
+
+/** Practice would silently ask another drill. */
+function checkDrillsOfRaces(loading: Loading, { topic }: LoadedTopic, topics: TopicsById): void {
+  for (const { questionId, challenges = [] } of topic.questions)
+    for (const name of challenges.flatMap((each) =>
+      each.kind === 'race' ? Object.values(each.drills ?? {}).flat() : [],
+    )) {
+      const [topicId = '', drillId] = name.split('/');
+      const found = topics.get(topicId);
+      // A topic with a mistake has been reported already.
+      if (found === null || found?.topic.questions.some((each) => isDrill(each) && each.questionId === drillId))
+        continue;
+      const file = designPaths(`topics/${topic.topicId}`, questionId).challenges;
+      loading.report(
+        file,
+        FILE_START,
+        `There is no drill "${name}" in this pack.`,
+        'Write "topic/question", or remove it.',
+      );
+    }
 }
 
 function checkPrerequisites(loading: Loading, { topic, file }: LoadedTopic, topics: TopicsById): void {

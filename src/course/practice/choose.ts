@@ -1,10 +1,10 @@
 /**
- * Chooses questions to practice: reviews that are due, then mistakes, then new questions from topics that the learner
+ * Chooses questions to practice: those that mistakes bring back, then reviews that are due, then new questions from topics that the learner
  * has begun or was assessed in. Before an interview, the weakest ones come first.
  */
 import type { DistributedSystemsTopic, Question } from '../pack/model.ts';
 import {
-  hasFailed,
+  idOf,
   interviewDate,
   itemState,
   questionKey,
@@ -21,6 +21,9 @@ export const SET_SIZE = 10;
 /** Before an interview. */
 const LAST_DAYS = 7;
 
+/** Each takes as long as several questions. */
+const MAX_DRILLS = 2;
+
 const BEGUN = -1;
 
 interface Candidate extends TopicQuestion {
@@ -30,8 +33,6 @@ interface Candidate extends TopicQuestion {
   readonly answeredAt: number;
   /** How long the learner would remember it without an interview, in milliseconds. */
   readonly strength: number;
-  /** Whether the latest answer was wrong. */
-  readonly failed: boolean;
   /** How many new questions of its topic come before it; BEGUN if the learner was sent to it, or never judged it. */
   readonly place: number;
 }
@@ -39,19 +40,24 @@ interface Candidate extends TopicQuestion {
 /** The share of right answers in the latest assessment of a topic's module; undefined if there is none. */
 export type Assessed = (topic: DistributedSystemsTopic) => number | undefined;
 
-/** Chooses at most `SET_SIZE` questions to practice. Empty only if the topics have none. */
+/**
+ * Chooses at most `SET_SIZE` questions to practice. Empty only if the topics have none.
+ * @param returning what the learner's mistakes bring back, the most urgent first
+ */
 export function choosePractice(
   progress: Progress,
   topics: readonly DistributedSystemsTopic[],
   now: number,
   assessed: Assessed = () => undefined,
+  returning: readonly TopicQuestion[] = [],
 ): TopicQuestion[] {
   const interview = interviewAhead(progress, now);
   // A learner with a date for an interview isn't a beginner.
   const shareOf = (topic: DistributedSystemsTopic) => assessed(topic) ?? (interview === undefined ? undefined : 0.5);
   const all = candidates(progress, topics, interview, now, shareOf);
   const due = interview === undefined ? dueOf(all, now) : dueOf(all, now).toSorted(byWeakness);
-  const mistakes = all.filter((each) => each.failed && !due.includes(each));
+  const byId = new Map(all.map((each) => [idOfQuestion(each), each]));
+  const mistakes = withFewDrills(returning.flatMap((each) => byId.get(idOfQuestion(each)) ?? []));
   const unseen = all.filter((each) => each.due === undefined);
   const begun = unseen
     .filter(({ topic }) => topicState(progress, topic) !== 'new' || assessed(topic) !== undefined)
@@ -59,9 +65,9 @@ export function choosePractice(
   // In the last days it is too late for many new questions.
   const repeated =
     interview !== undefined && daysUntil(interview, now) <= LAST_DAYS
-      ? all.filter((each) => each.due !== undefined && !each.failed && !due.includes(each)).toSorted(byWeakness)
+      ? all.filter((each) => each.due !== undefined).toSorted(byWeakness)
       : [];
-  const chosen = [...due, ...mistakes, ...repeated, ...begun];
+  const chosen = [...new Set([...mistakes, ...due, ...repeated, ...begun])];
   // If the learner hasn't begun anything, practice starts at the beginning of the course, or before an interview, with
   // a question from each topic. If everything is answered, the next reviews come early.
   const first = interview === undefined ? unseen : unseen.toSorted((left, right) => left.place - right.place);
@@ -69,6 +75,16 @@ export function choosePractice(
   return (chosen.length > 0 ? chosen : otherwise)
     .slice(0, SET_SIZE)
     .map(({ topic, question }) => ({ topic, question }));
+}
+
+/** Leaves the other drills for the next set. */
+export function withFewDrills<Asked extends TopicQuestion>(asked: readonly Asked[]): Asked[] {
+  const later = asked.filter(({ question }) => question.kind === 'flow').slice(MAX_DRILLS);
+  return asked.filter((each) => !later.includes(each));
+}
+
+export function idOfQuestion({ topic, question }: TopicQuestion): string {
+  return idOf(questionKey(topic, question));
 }
 
 /** The questions that the learner would forget soonest; an ordinary set if none has been answered yet. */
@@ -85,8 +101,16 @@ export function chooseWeakest(
     .map(({ topic, question }) => ({ topic, question }));
 }
 
+export function dueQuestions(
+  progress: Progress,
+  topics: readonly DistributedSystemsTopic[],
+  now: number,
+): TopicQuestion[] {
+  return dueOf(candidates(progress, topics, interviewAhead(progress, now), now), now);
+}
+
 export function countDue(progress: Progress, topics: readonly DistributedSystemsTopic[], now: number): number {
-  return dueOf(candidates(progress, topics, interviewAhead(progress, now), now), now).length;
+  return dueQuestions(progress, topics, now).length;
 }
 
 /** When the earliest review is due; undefined if nothing was answered. */
@@ -154,7 +178,6 @@ function candidates(
         due,
         answeredAt,
         strength,
-        failed: hasFailed(progress, key),
         place: due !== undefined ? 0 : itemState(progress, key) === 'new' ? place++ : BEGUN,
       };
     });

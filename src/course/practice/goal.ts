@@ -1,4 +1,4 @@
-/** What the learner prepares for: the level, the rounds and the company of their interview. */
+/** What the learner prepares for: the level, the rounds and the company of their interview, and their time for it. */
 import * as v from 'valibot';
 import { Level } from '../../shared/contract/questions.ts';
 import type { Round } from '../pack/model.ts';
@@ -21,19 +21,50 @@ const USUAL: Goal = { level: 'senior', rounds: ['design'], company: '' };
 const PREFIX = 'interview.goal/';
 
 export function interviewGoal({ items }: Progress): Goal {
-  const [latest] = Object.entries(items)
-    .filter(([id]) => id.startsWith(PREFIX))
-    .toSorted(([, one], [, other]) => other.changedAt - one.changedAt);
-  const [level, names = '', ...company] = latest?.[0].slice(PREFIX.length).split('/') ?? [];
+  const [level, names = '', ...company] = latestAfter(PREFIX, items)?.split('/') ?? [];
   const rounds = ROUNDS.filter((round) => names.split('+').includes(round));
   return v.is(Level, level) && rounds.length > 0 ? { level, rounds, company: company.join('/') } : USUAL;
 }
 
 export function withGoal(progress: Progress, { level, rounds, company }: Goal, now: number): Progress {
-  const others = Object.entries(progress.items).filter(([id]) => !id.startsWith(PREFIX));
-  const id = `${PREFIX}${level}/${rounds.join('+')}/${company}`;
+  return withOnly(progress, PREFIX, `${level}/${rounds.join('+')}/${company}`, now);
+}
+
+const MINUTES = 'interview.minutes/';
+
+/** How much time the learner has in a day; undefined if an earlier version has set the date. */
+export function dailyMinutes({ items }: Progress): number | undefined {
+  const minutes = Number(latestAfter(MINUTES, items));
+  return minutes > 0 ? minutes : undefined;
+}
+
+export function withDailyMinutes(progress: Progress, minutes: number, now: number): Progress {
+  return withOnly(progress, MINUTES, String(minutes), now);
+}
+
+const PAGE = 'interview.page';
+
+/** When the learner last opened the page "Before the Interview"; 0 if never. */
+export function pageReadAt({ items }: Progress): number {
+  return items[PAGE]?.changedAt ?? 0;
+}
+
+export function withPageRead(progress: Progress, now: number): Progress {
+  return withOnly(progress, PAGE, '', now);
+}
+
+/** The rest of the latest id with this prefix. Merged records can have several. */
+function latestAfter(prefix: string, items: Progress['items']): string | undefined {
+  const [latest] = Object.entries(items)
+    .filter(([id]) => id.startsWith(prefix))
+    .toSorted(([, one], [, other]) => other.changedAt - one.changedAt);
+  return latest?.[0].slice(prefix.length);
+}
+
+function withOnly(progress: Progress, prefix: string, value: string, now: number): Progress {
+  const others = Object.entries(progress.items).filter(([id]) => !id.startsWith(prefix));
   return {
     ...progress,
-    items: { ...Object.fromEntries(others), [id]: { kind: 'lesson', state: 'done', changedAt: now } },
+    items: { ...Object.fromEntries(others), [prefix + value]: { kind: 'lesson', state: 'done', changedAt: now } },
   };
 }

@@ -1,5 +1,6 @@
 /** The tasks of which a plan is made, and how long they take. */
 import { coreOf, deeperOf } from '../pack/core.ts';
+import { isDrill } from '../pack/drills.ts';
 import type { DistributedSystemsTopic } from '../pack/model.ts';
 import { isOpen } from '../progress/path.ts';
 import {
@@ -11,11 +12,15 @@ import {
   type ItemKey,
   type Progress,
 } from '../progress/progress.ts';
+import { DRILL_MINUTES } from '../progress/steps.ts';
 import { isPracticed, SET_SIZE } from './choose.ts';
 import { INTERVIEW_MINUTES, type InterviewKind } from './interview.ts';
+import type { TopicQuestion } from './topic-question.ts';
 
 export type Task = { readonly minutes: number } & (
   | { readonly kind: 'check' | 'practice' | 'rest' }
+  /** The page "Before the Interview". */
+  | { readonly kind: 'page' }
   /** Time for whatever a mock interview that is still to come will show. */
   | { readonly kind: 'follow-up' }
   /** About the learner's own work: writing stories, telling them, a system that they built, and rereading its brief. */
@@ -46,13 +51,38 @@ const MINUTES = { lesson: 15, simulation: 5, question: 1.5, exercise: 0 } as con
 /** A mock interview teaches little without going through its review. */
 export const REVIEW_MINUTES = 15;
 export const MOCK_MINUTES = INTERVIEW_MINUTES + REVIEW_MINUTES;
+/** Practice gets at most this share of a day. */
+const PRACTICE_SHARE = 0.3;
 const QUESTIONS_OF_WEAK_TOPIC = 4;
 
 export const REST: Task = { kind: 'rest', minutes: 0 };
+export const PAGE: Task = { kind: 'page', minutes: 10 };
 export const FOLLOW_UP: Task = { kind: 'follow-up', minutes: 20 };
 
-export function questionsTask(kind: 'check' | 'practice', count = SET_SIZE): Task[] {
+export function questionsTask(kind: 'check' | 'practice', count: number): Task[] {
   return count > 0 ? [{ kind, minutes: Math.ceil(count * MINUTES.question) }] : [];
+}
+
+/** How long these questions take. A drill takes as long as it does on the path. */
+export function minutesOfPractice(asked: readonly TopicQuestion[]): number {
+  return Math.ceil(
+    asked.reduce((sum, { question }) => sum + (isDrill(question) ? DRILL_MINUTES : MINUTES.question), 0),
+  );
+}
+
+/**
+ * The first questions, as far as they fit into a day's practice, but at least one.
+ * @param limit the learner's minutes in a day, if they have said so
+ */
+export function oneDayOf<Asked extends TopicQuestion>(asked: readonly Asked[], limit = Infinity): Asked[] {
+  const fits = (count: number): boolean =>
+    count === 1 || minutesOfPractice(asked.slice(0, count)) <= limit * PRACTICE_SHARE;
+  return asked.slice(0, SET_SIZE).filter((_, place) => fits(place + 1));
+}
+
+/** For a later day, whose questions aren't known yet. */
+export function laterPractice(limit = Infinity): Task[] {
+  return questionsTask('practice', Math.min(SET_SIZE, Math.floor((limit * PRACTICE_SHARE) / MINUTES.question)));
 }
 
 export function mockTask(round: InterviewKind, isRehearsal: boolean): Task {

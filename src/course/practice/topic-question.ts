@@ -5,3 +5,7 @@ export interface TopicQuestion {
   readonly topic: DistributedSystemsTopic;
   readonly question: Question;
 }
+
+export function questionsOf(topics: readonly DistributedSystemsTopic[]): TopicQuestion[] {
+  return topics.flatMap((topic) => topic.questions.map((question) => ({ topic, question })));
+}

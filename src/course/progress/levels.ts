@@ -1,7 +1,7 @@
 /** Which levels a learner has solved, and which comes next. */
 import type { Level } from '../pack/levels.ts';
 import type { Tally } from './mastery.ts';
-import { idOf, itemState, marked, type ItemKey, type Progress } from './progress.ts';
+import { idOf, itemProgress, itemState, marked, type ItemKey, type Progress } from './progress.ts';
 
 type PuzzleKey = ItemKey & { kind: 'simulation' };
 
@@ -24,6 +24,20 @@ function parKey(key: PuzzleKey): PuzzleKey {
   return { ...key, itemId: `${key.itemId}/par` };
 }
 
+/** An attempt at a puzzle fails, or the learner gives up and watches the solution. */
+export function failed(progress: Progress, key: PuzzleKey, now: number): Progress {
+  return marked(progress, failureKey(key), false, now);
+}
+
+/** When an attempt failed. Undefined if none has, or if the puzzle is solved. */
+export function failedAt(progress: Progress, key: PuzzleKey): number | undefined {
+  return resultOf(progress, key) === 'unsolved' ? itemProgress(progress, failureKey(key))?.changedAt : undefined;
+}
+
+function failureKey(key: PuzzleKey): PuzzleKey {
+  return { ...key, itemId: `${key.itemId}/failed` };
+}
+
 export function countSolved(progress: Progress, levels: readonly Level[]): Tally {
   return { done: levels.filter((level) => isSolved(progress, level)).length, of: levels.length };
 }
@@ -37,7 +51,7 @@ export function levelAfter(progress: Progress, levels: readonly Level[], key: Pu
 
 /** Whether the progress has nothing but this level. */
 export function hasOnlyPlayed({ items }: Progress, level: Level | undefined): boolean {
-  const own = level ? [levelKey(level), parKey(levelKey(level))].map(idOf) : [];
+  const own = level ? [levelKey(level), parKey(levelKey(level)), failureKey(levelKey(level))].map(idOf) : [];
   return Object.keys(items).every((id) => own.includes(id));
 }
 

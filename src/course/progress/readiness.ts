@@ -8,7 +8,7 @@ import {
   type PastInterview,
   type ScenarioRef,
 } from '../interview/past.ts';
-import { isChecked, isSolved, needsPractice } from '../interview/report/standings.ts';
+import { isChecked, isRightAtFirst, isSecondGuess, wasMissed } from '../interview/report/standings.ts';
 import type { DistributedSystemsTopic } from '../pack/model.ts';
 import { daysUntil } from '../practice/days.ts';
 import { designScenarios } from '../practice/interview.ts';
@@ -20,7 +20,7 @@ const CHALLENGES_PER_DESIGN = 3;
 /** Four interviewers with two questions each. */
 const ENOUGH_STORIES = 8;
 /** An earlier repeat shows only that the candidate remembers the answer. */
-const MIN_DAYS_BETWEEN = 2;
+export const MIN_DAYS_BETWEEN = 2;
 const MAX_WEAK_SUBJECTS = 3;
 
 interface Attempt extends PastChallenge {
@@ -29,31 +29,39 @@ interface Attempt extends PastChallenge {
 
 export interface WeakSubject {
   readonly subject: string;
-  /** How many of its challenges are solved. */
+  /** How many of its challenges were right the first time. */
   readonly solved: Tally;
   /** Where one of them went wrong. */
   readonly scenario: ScenarioRef;
 }
 
-/** How many challenges were solved at first sight, or days later with other numbers. @param past the oldest first */
+/**
+ * How many challenges were right the first time: at first sight, or days later with other numbers. Second guesses are
+ * counted apart, because a failed run has shown where to look.
+ * @param past the oldest first
+ */
 export function designReadiness(
   past: readonly PastInterview[],
   topics: readonly DistributedSystemsTopic[],
-): Tally | undefined {
+): (Tally & { readonly secondGuesses: number }) | undefined {
   const scenarios = Math.min(ENOUGH_DESIGNS, designScenarios(topics).length);
   if (scenarios === 0) return undefined;
-  return toward(countingAttempts(past).filter(isSolved).length, scenarios * CHALLENGES_PER_DESIGN);
+  const attempts = countingAttempts(past);
+  return {
+    ...toward(attempts.filter(isRightAtFirst).length, scenarios * CHALLENGES_PER_DESIGN),
+    secondGuesses: attempts.filter(isSecondGuess).length,
+  };
 }
 
-/** The subjects with the most challenges that were unsolved or took a hint. @param past the oldest first */
+/** The subjects with the most challenges that weren't right the first time. @param past the oldest first */
 export function weakestSubjects(past: readonly PastInterview[]): WeakSubject[] {
   const attempts = countingAttempts(past, true);
-  const troubled = new Map(attempts.filter(needsPractice).map(({ subject, scenario }) => [subject, scenario]));
+  const troubled = new Map(attempts.filter(wasMissed).map(({ subject, scenario }) => [subject, scenario]));
   const missed = ({ solved }: WeakSubject): number => solved.of - solved.done;
   return [...troubled]
     .map(([subject, scenario]) => {
       const own = attempts.filter((each) => each.subject === subject);
-      return { subject, scenario, solved: { done: own.filter(isSolved).length, of: own.length } };
+      return { subject, scenario, solved: { done: own.filter(isRightAtFirst).length, of: own.length } };
     })
     .toSorted((one, other) => missed(other) - missed(one) || one.solved.done - other.solved.done)
     .slice(0, MAX_WEAK_SUBJECTS);
@@ -80,7 +88,7 @@ function countingAttempts(past: readonly PastInterview[], takesSameNumbers = fal
       const before = seen.get(key) ?? seen.get(scenarioKey);
       const hasOtherNumbers = takesSameNumbers || before?.variant !== challenge.variant;
       const isFresh = !before || (daysUntil(at, before.at) >= MIN_DAYS_BETWEEN && hasOtherNumbers);
-      if (needsPractice(challenge) || (isChecked(challenge) && isFresh && !isGuided))
+      if (wasMissed(challenge) || (isChecked(challenge) && isFresh && !isGuided))
         counting.set(key, { ...challenge, scenario });
       seen.set(key, { at, variant: challenge.variant });
     }

@@ -34,7 +34,7 @@ const EXERCISE_MINUTES: Readonly<Record<Difficulty, number>> = {
   advanced: 60,
   expert: 120,
 };
-const DRILL_MINUTES = 10;
+export const DRILL_MINUTES = 10;
 
 /** The steps of a topic, or of one of its parts. */
 export function stepsOf(topic: DistributedSystemsTopic): Step[] {

@@ -108,8 +108,10 @@ function examine(
     asked === undefined,
   );
   const variants = runnable === first.runnable ? prepared.variants : [runnable];
-  const faults =
+  const results =
     report.verdict === 'undecided' ? [] : runnable.effect.faults.map(resultsByFault(variants, result, limits));
+  // A question lists the faults of every possible answer, so one that this answer can't suffer is no news.
+  const faults = asked ? results.filter((each) => each.result !== 'never applied') : results;
   const more =
     runnable === first.runnable ? [] : ['The checker added requests, since fewer never get past a limit of this flow.'];
   return { ...report, details: [...report.details, ...more], faults, ...(warnings.length > 0 && { warnings }) };

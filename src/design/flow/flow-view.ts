@@ -11,11 +11,12 @@ import { codeOf, readEffect } from './flow-text.ts';
 import { GOALS, tellEffect } from './goals.ts';
 import { linesOf } from './language/compile.ts';
 import { dedented } from './language/outline.ts';
-import { sectionsOf } from './language/sections.ts';
+import { nameInHeading, sectionsOf } from './language/sections.ts';
 import { needsShorthand } from './rules/tables.ts';
 import { compileBlock, givenOf, prepare } from './prepare.ts';
 import type { Preparation } from './runnable.ts';
 import { snippetsFor, wordsFor } from './snippets.ts';
+import { viewOfTask } from './task-view.ts';
 
 const NO_BLOCK = { firstLine: 0, start: 0, end: 0, lines: [] };
 
@@ -29,6 +30,7 @@ export function viewOfFlow(text: string, reading: DesignReading, asked?: Intende
   const { effect } = readEffect(block, asked);
   const prepared = prepare(block, boxes, asked);
   const { assembly } = compileBlock(block, boxes, effect);
+  const program = prepared.kind === 'ready' ? prepared.variants[0]?.program : undefined;
   const hasSteps = prepared.kind !== 'no steps' && codeOf(block).some((each) => !each.text.endsWith(':'));
   const usesRules = effect.given === undefined && hasRules(effect);
   const isShorthand = usesRules && (needsShorthand(effect) || (hasSteps && !hasStatements(block, effect, boxes)));
@@ -40,9 +42,10 @@ export function viewOfFlow(text: string, reading: DesignReading, asked?: Intende
     effect: usesRules ? [...tellEffect(effect)] : [],
     given: isShorthand ? '' : given.replace(/,? else ".*"$/gm, '').trim(),
     faults: effect.faults,
+    ...(asked && { task: viewOfTask(effect, program ?? assembly, boxes) }),
     goals: asked ? [] : Object.keys(GOALS),
     code: dedented(codeOf(block)).join('\n'),
-    starter: open.map((each) => `${/^consumer of \w+|^\w+/.exec(each.text)?.[0]}${place}:\n  `).join('\n'),
+    starter: open.map((each) => `${nameInHeading(each.text)}${place}:\n  `).join('\n'),
     lines: codeOf(block).map(({ line }) => viewOfLine(line!, prepared)),
     words: isShorthand
       ? [...ACTIONS, ...effect.records.map(({ name }) => name), ...boxes.all.map(({ id }) => id)]

@@ -1,6 +1,8 @@
 /** What the editor offers to type: a few snippets that fit the boxes, and the words for completion. */
 import type { FlowView } from '../../shared/contract/flow-editor.ts';
 import type { IntendedEffect } from '../../shared/contract/flow.ts';
+import type { Boxes } from './boxes.ts';
+import type { Table } from './engine/program.ts';
 import type { Assembly } from './language/assembly.ts';
 import { isInMemory } from './stores.ts';
 
@@ -25,7 +27,11 @@ book x2:
 
 finally: succeeded(book) <= 1`;
 
-const declaredIn = ({ tables }: Assembly): Assembly['tables'] => tables.filter(({ name }) => !name.startsWith('_'));
+export const declaredIn = ({ tables }: { readonly tables: readonly Table[] }): Table[] =>
+  tables.filter(({ name }) => !name.startsWith('_'));
+
+/** Whether a table takes DynamoDB's calls. */
+export const hasItems = ({ box }: Table, boxes: Boxes): boolean => boxes.get(box)?.kind === 'key-value-store';
 
 export function wordsFor(assembly: Assembly): string[] {
   const names = declaredIn(assembly).flatMap(({ name, columns }) => [name, ...columns]);
@@ -42,8 +48,8 @@ export function snippetsFor(assembly: Assembly, { calls, given }: IntendedEffect
   const [table] = declaredIn(assembly);
   if (!table && calls.length === 0 && given === undefined) return offered({ 'an example': EXAMPLE });
   const { name, columns: [key, column = key] = [] } = table ?? {};
-  const hasItems = boxes.get(table?.box)?.kind === 'key-value-store';
-  const hasRows = table && !hasItems;
+  const isDynamo = table && hasItems(table, boxes);
+  const hasRows = table && !isDynamo;
   const provider = boxes.all.find(({ kind }) => kind === 'outside-service');
   const [queue] = boxes.fitting('publish');
   return offered({
@@ -51,14 +57,14 @@ export function snippetsFor(assembly: Assembly, { calls, given }: IntendedEffect
     update: hasRows && `update ${name} set ${column} = … where ${key} = 1`,
     insert: hasRows && `insert into ${name} (${column}) values (…)`,
     transaction: boxes.get(table?.box)?.kind === 'database' && 'begin\n…\ncommit',
-    GetItem: hasItems && `GetItem ${name} {${key}: 1}`,
-    PutItem: hasItems && `PutItem ${name} {${key}: …} if attribute_not_exists(${key})`,
-    UpdateItem: hasItems && `UpdateItem ${name} {${key}: 1} set ${column} = …`,
-    TransactWriteItems: hasItems && 'TransactWriteItems:\n  …\nif failed return 409',
+    GetItem: isDynamo && `GetItem ${name} {${key}: 1}`,
+    PutItem: isDynamo && `PutItem ${name} {${key}: …} if attribute_not_exists(${key})`,
+    UpdateItem: isDynamo && `UpdateItem ${name} {${key}: 1} set ${column} = … if …`,
+    TransactWriteItems: isDynamo && 'TransactWriteItems:\n  …\nif failed return 409',
     'new table': table && 'table … (id primary key)',
     Redis: boxes.all.some(isInMemory) && 'ok = redis set … :request_id nx ex 30',
     call: provider && `call ${provider.id} ${calls[0]?.name ?? '…'}`,
     publish: queue && `publish to ${queue.id}`,
-    if: 'if rows = 0 return 409',
+    if: isDynamo ? 'if failed return 409' : 'if rows = 0 return 409',
   });
 }

@@ -167,6 +167,7 @@ export function activateExtension(host: VsCode, context: Context): ExtensionPart
       checked,
       progress,
       next,
+      written,
       progressFiles: new ProgressFiles(vscode, progress, written),
       choices,
       exercises,

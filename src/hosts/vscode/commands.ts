@@ -58,7 +58,8 @@ export interface CommandArguments {
   behavioralRound: [format?: { readonly withDesign?: true; readonly past?: number }];
   openProject: [];
   takeAssessment: [module?: ModuleRef];
-  saveCheatSheet: [module?: ModuleRef];
+  beforeTheInterview: [];
+  saveCheatSheet: [];
   savePartnerSheet: [];
   setInterviewDate: [];
   exportProgress: [];
@@ -125,6 +126,7 @@ export const commandTable: Readonly<Record<CommandName, { readonly inPalette: bo
   behavioralRound: { inPalette: true },
   openProject: { inPalette: true },
   takeAssessment: { inPalette: true },
+  beforeTheInterview: { inPalette: true },
   saveCheatSheet: { inPalette: true },
   savePartnerSheet: { inPalette: true },
   setInterviewDate: { inPalette: true },

@@ -20,6 +20,7 @@ import type { ProgressFiles } from './course/progress-files.ts';
 import { AUTHORS_GUIDE, documentationPage } from './course/documentation.ts';
 import type { ProgressService } from './course/progress-service.ts';
 import type { ItemRef, MarkableRef, QuestionsRef } from './course/refs.ts';
+import type { WrittenAnswers } from './course/written-answers.ts';
 import type { Exercises } from './exercises/lazy-actions.ts';
 import type { VsCode } from './host.ts';
 import { WALKTHROUGH } from './milestones.ts';
@@ -35,6 +36,8 @@ import { TOPICS_VIEW } from './tree/view.ts';
 /** Written by `npm run validate`, relative to the extension's folder. */
 const PUBLISHED_NUMBERS = 'docs/reference/published-numbers.md';
 
+const lastPage = () => import('./course/before-the-interview.ts');
+
 export interface HandlerServices {
   readonly vscode: VsCode;
   readonly extensionUri: vscode.Uri;
@@ -44,6 +47,7 @@ export interface HandlerServices {
   /** The results of the last check of a pack. */
   readonly checked: vscode.DiagnosticCollection;
   readonly progress: ProgressService;
+  readonly written: WrittenAnswers;
   readonly next: NextStep;
   readonly progressFiles: ProgressFiles;
   readonly choices: Choices;
@@ -63,6 +67,7 @@ export function commandHandlers({
   index,
   checked,
   progress,
+  written,
   next,
   progressFiles,
   choices,
@@ -234,8 +239,8 @@ export function commandHandlers({
       panels.openStories(format?.past ? `${format.past}` : format?.withDesign ? 'full-round' : 'round'),
     openProject: () => panels.openProject(),
     takeAssessment: (module) => panels.takeAssessment(module),
-    saveCheatSheet: async (module) =>
-      (await import('./course/save-cheat-sheet.ts')).saveCheatSheet(vscode, await course.catalog(), module),
+    beforeTheInterview: async () => (await lastPage()).openPage({ vscode, course, progress, written }),
+    saveCheatSheet: async () => (await lastPage()).savePage({ vscode, course, progress, written }),
     savePartnerSheet: async () =>
       (await import('./course/save-partner-sheet.ts')).savePartnerSheet(vscode, await course.catalog()),
     setInterviewDate: async () => {

@@ -1,6 +1,6 @@
 /** How a past interview or an assessment went, in a few words. */
 import { isSelfAssessed, type PastInterview } from '../../course/interview/past.ts';
-import { isChecked, isSolved } from '../../course/interview/report/standings.ts';
+import { isChecked, isRightAtFirst, isSecondGuess } from '../../course/interview/report/standings.ts';
 import type { VsCode } from './host.ts';
 
 /** Its challenges, or else the verdict or the points that an earlier version gave it. */
@@ -9,9 +9,12 @@ export function resultInWords({ l10n }: VsCode, interview: PastInterview): strin
   if (challenges) {
     const checked = challenges.filter(isChecked);
     if (checked.length === 0) return l10n.t('No challenge checked');
-    const solved = l10n.t('{0} of {1} solved without a hint', checked.filter(isSolved).length, challenges.length);
-    const unchecked = challenges.length - checked.length;
-    return unchecked === 0 ? solved : l10n.t('{0}, {1} not checked', solved, unchecked);
+    const [secondGuesses, unchecked] = [checked.filter(isSecondGuess).length, challenges.length - checked.length];
+    return [
+      l10n.t('{0} of {1} right the first time', checked.filter(isRightAtFirst).length, challenges.length),
+      ...(secondGuesses === 0 ? [] : [l10n.t('{0} on a second guess', secondGuesses)]),
+      ...(unchecked === 0 ? [] : [l10n.t('{0} not checked', unchecked)]),
+    ].join(', ');
   }
   if (grade !== undefined) {
     const verdict = {

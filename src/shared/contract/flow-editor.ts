@@ -19,12 +19,30 @@ const LineView = v.object({
 });
 export type LineView = v.InferOutput<typeof LineView>;
 
+const texts = v.pipe(v.array(v.string()), v.readonly());
+
+/** What a question asks. Backticks mark code. */
+const TaskView = v.object({
+  /** The invariants in sentences. Empty unless the pack has them, and so are the operations. */
+  must: texts,
+  operations: v.array(v.object({ name: v.string(), text: v.string(), isGiven: v.boolean() })),
+  /** As they are at the start. */
+  tables: v.array(v.object({ name: v.string(), store: v.string(), columns: texts, rows: v.array(texts) })),
+  /** Only those that can strike in these statements, on these boxes. */
+  faults: texts,
+  /** Whether the tables take DynamoDB's calls. */
+  hasItems: v.boolean(),
+});
+export type TaskView = v.InferOutput<typeof TaskView>;
+
 export const FlowView = v.object({
   /** The rules of the intended effect, in sentences. */
   effect: v.array(v.string()),
   /** The tables, operations and invariants that the code can count on. */
   given: v.string(),
   faults,
+  /** Missing unless a question states the effect. */
+  task: v.exactOptional(TaskView),
   /** The goals that can be chosen. Empty if a question states the effect. */
   goals: v.array(v.string()),
   code: v.string(),

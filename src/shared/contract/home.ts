@@ -56,6 +56,8 @@ export const HomeState = v.object({
     }),
   ),
   interviewDate: HomeLink,
+  /** Its day, and what it is. Null unless there is a plan, whose day then leads the page. */
+  nextMock: v.nullable(HomeLink),
   today: v.object({ detail: v.string(), tasks: v.array(HomeLink) }),
   daysAhead: v.array(v.object({ label: v.string(), tasks: v.array(HomeLink) })),
   modules: v.array(
@@ -75,6 +77,8 @@ export const HomeState = v.object({
   targets: v.array(Target),
   /** Empty unless the learner prepares for an interview. */
   readiness: v.array(Target),
+  /** The ways back to the learner's mistakes. */
+  mistakes: v.array(HomeLink),
   /** The subjects of the challenges that went worst. Each leads to a scenario that has it. */
   weakest: v.array(HomeLink),
   mockInterview: Action,

@@ -54,6 +54,8 @@ export const QuestionView = v.object({
   topic: v.string(),
   /** The simulation to open at the moment of the question; empty for other questions. */
   moment: v.string(),
+  /** The mistake for which Practice asks it. */
+  why: v.exactOptional(v.string()),
   /** Sanitized HTML. */
   prompt: v.string(),
   /** Sanitized HTML of each option, item or outcome. */

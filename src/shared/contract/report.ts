@@ -12,8 +12,10 @@ export const ReportedChallenge = v.object({
   defining: v.boolean(),
   standing: v.picklist(STANDINGS),
   fact: text,
-  /** What went wrong before the fix. */
-  mistake: v.exactOptional(text),
+  /** What went wrong before the last run. */
+  mistakes: v.array(text),
+  /** What the last run rests on. */
+  basis: v.exactOptional(text),
   /** Whether `replay` can show it. */
   hasRun: v.boolean(),
   /** The id of its deep dive. */

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { choosePractice, chooseWeakest, countDue, SET_SIZE } from '../../../src/course/practice/choose.ts';
+import { questionsOf } from '../../../src/course/practice/topic-question.ts';
 import {
   NO_PROGRESS,
   questionKey,
@@ -7,7 +8,7 @@ import {
   withInterview,
   type Progress,
 } from '../../../src/course/progress/progress.ts';
-import { answering, DAY, noon, topic } from './topics.ts';
+import { answering, DAY, noon, returning, topic } from './topics.ts';
 
 describe('a practice set', () => {
   /** Its design question comes first. */
@@ -17,7 +18,9 @@ describe('a practice set', () => {
   const topics = [a, b, c];
 
   const chosen = (progress: Progress, now: number, from = topics): string[] =>
-    choosePractice(progress, from, now).map(({ question }) => question.questionId);
+    choosePractice(progress, from, now, undefined, returning(progress, from, now)).map(
+      ({ question }) => question.questionId,
+    );
 
   it("doesn't call a mistake from 23:50 due at 00:05, but in the morning", () => {
     const at = (minutes: number): number => noon + minutes * 60_000;
@@ -25,11 +28,20 @@ describe('a practice set', () => {
     assert.deepEqual([countDue(progress, topics, at(725)), countDue(progress, topics, at(1140))], [0, 1]);
   });
 
-  it('has due reviews, then mistakes, then new questions that alternate between the topics in progress', () => {
+  it('has mistakes, then due reviews, then new questions that alternate between the topics in progress', () => {
     const earlier = answering(a, '..-', noon - 2 * DAY, answering(a, '.+', noon - 3 * DAY));
     const progress = answering(b, '-+', noon - 1000, earlier);
-    assert.deepEqual(chosen(progress, noon), ['a1', 'a0', 'b0', 'a2', 'b2', 'a3']);
+    assert.deepEqual(chosen(progress, noon), ['b0', 'a1', 'a0', 'a2', 'b2', 'a3']);
     assert.equal(countDue(progress, topics, noon), 2);
+  });
+
+  it('begins with the questions for mistakes elsewhere, of which two may be drills', () => {
+    const drills = { ...topic('f', 3), questions: topic('f', 3).questions.map((each) => ({ ...each, kind: 'flow' })) };
+    const asked = choosePractice(NO_PROGRESS, [a, drills, b], noon, undefined, questionsOf([drills, c, b]));
+    assert.deepEqual(
+      asked.map(({ question }) => question.questionId),
+      ['f0', 'f1', 'b0', 'b1', 'b2'],
+    );
   });
 
   it('asks new questions first if the learner was sent to them', () => {

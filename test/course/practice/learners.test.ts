@@ -2,12 +2,13 @@ import assert from 'node:assert/strict';
 import { Random } from '../../../src/engine/sim/random.ts';
 import type { Pack } from '../../../src/course/pack/model.ts';
 import { choosePractice, chooseWeakest, SET_SIZE } from '../../../src/course/practice/choose.ts';
-import { interviewGoal, withGoal } from '../../../src/course/practice/goal.ts';
+import { interviewGoal, withDailyMinutes, withGoal, withPageRead } from '../../../src/course/practice/goal.ts';
 import { fittingScenario, technicalRound } from '../../../src/course/practice/interview.ts';
 import { planUntil } from '../../../src/course/practice/plan.ts';
+import { minutesOf } from '../../../src/course/practice/tasks.ts';
 import { lessonKey, marked, NO_PROGRESS, withInterview } from '../../../src/course/progress/progress.ts';
 import { expectText } from '../../harness/expected.ts';
-import { answering, assessed, DAY, noon, topic } from './topics.ts';
+import { answering, assessed, DAY, noon, returning, topic } from './topics.ts';
 
 /** Makes up a course and a learner's history. */
 function randomLearner(seed: number) {
@@ -69,6 +70,35 @@ describe('learners with all kinds of histories', () => {
     }
   });
 
+  it('get no day that is longer than their time, except for a mock interview by itself', () => {
+    for (const learner of learners.slice(0, 25))
+      for (const limit of [30, 60, 90, 120])
+        for (const days of [2, 4, 20]) {
+          const plan = planOf({ ...learner, progress: withDailyMinutes(learner.progress, limit, 1) }, days);
+          const which = `learner ${learner.seed}, ${days} days of ${limit} minutes`;
+          for (const tasks of plan.filter((each) => minutesOf(each) > limit))
+            assert.match(tasks.map(({ kind }) => kind).join(), /^(mock|mock,page,rest)$/, which);
+          assert.ok(days < 4 || plan.flat().some(({ kind }) => kind === 'mock'), which);
+        }
+  });
+
+  it('get their own page on the last day and on the morning, until they have opened it', () => {
+    const [learner] = learners;
+    const hasPage = (progress, days) =>
+      planOf({ ...learner, progress }, days)
+        .at(-1)
+        .some(({ kind }) => kind === 'page');
+    const read = withPageRead(learner.progress, noon);
+    assert.deepEqual(
+      [0, 1, 2].map((days) => hasPage(learner.progress, days)),
+      [true, true, true],
+    );
+    assert.deepEqual(
+      [0, 1, 2].map((days) => hasPage(read, days)),
+      [false, false, true],
+    );
+  });
+
   it('never have a topic twice in their plan', () => {
     for (const { seed, days, plan } of plans()) {
       const titles = plan.flat().flatMap((task) => (task.kind === 'learn' ? [task.topic.title] : []));
@@ -107,7 +137,7 @@ function* adviceFor(learner) {
       yield `    day ${day + 1}: ${tasks.map((task) => `${nameOf(task)} (${task.minutes} min)`).join(', ')}`;
   }
   const scenario = fittingScenario(progress, topics, [assessment]);
-  yield `  Practice: ${idsOf(choosePractice(progress, topics, noon)).join(' ')}`;
+  yield `  Practice: ${idsOf(choosePractice(progress, topics, noon, undefined, returning(progress, topics, noon))).join(' ')}`;
   yield `  Weakest: ${idsOf(chooseWeakest(progress, topics, noon)).join(' ')}`;
   yield `  Technical round: ${idsOf(technicalRound(progress, topics, `${seed}`)).join(' ')}`;
   yield `  Design round: ${scenario ? idsOf([scenario])[0] : 'no scenario'}`;

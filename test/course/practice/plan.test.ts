@@ -58,7 +58,7 @@ describe('the plan until an interview', () => {
       const tasks = all.flat();
       const first = tasks.findIndex((task) => task === 'mock' || task === 'rehearsal');
       if (days > 3) assert.ok(tasks.slice(0, first).includes('method'), `${days} days`);
-      assert.deepEqual(all.at(-1), days === 1 ? ['rehearsal', 'rest'] : ['practice', 'rest']);
+      assert.deepEqual(all.at(-1), days === 1 ? ['rehearsal', 'page', 'rest'] : ['practice', 'page', 'rest']);
       if (days > 1) assert.equal(all.at(-2)?.at(-1), 'rehearsal');
     }
   });
@@ -76,8 +76,8 @@ describe('the plan until an interview', () => {
 
   it('asks for no second rehearsal, and for nothing new on the day of the interview', () => {
     const progress = answering(designs, '+', noon - 1);
-    assert.deepEqual(plan(progress, 2), [[], ['practice', 'rest']]);
-    assert.deepEqual(plan(NO_PROGRESS, 0), [[]]);
+    assert.deepEqual(plan(progress, 2), [[], ['practice', 'page', 'rest']]);
+    assert.deepEqual(plan(NO_PROGRESS, 0), [['page']]);
   });
 });
 

@@ -1,4 +1,5 @@
 /** Topics that have nothing but questions, and answers to them. */
+import { mistakesOf, returningQuestions } from '../../../src/course/mistakes/record.ts';
 import { answeredInRound } from '../../../src/course/progress/assessment.ts';
 import type { Assessment, Difficulty, DistributedSystemsTopic, Question } from '../../../src/course/pack/model.ts';
 import { answered, NO_PROGRESS, questionKey, type Progress } from '../../../src/course/progress/progress.ts';
@@ -59,4 +60,9 @@ export function assessed(assessment: Assessment, right: number, at: number, befo
     (progress, question, place) => answeredInRound(progress, assessment, question, place < right, at),
     before,
   );
+}
+
+/** The questions that wrong answers bring back. */
+export function returning(progress: Progress, topics, now: number) {
+  return returningQuestions(mistakesOf({ progress, past: [] }, [{ modules: [{ topics }] }]), progress, now);
 }

@@ -19,7 +19,6 @@ describe('readiness for a design round', () => {
 
   for (const [name, past, done] of [
     ['a challenge that held at first sight', [mock(1, 'held')], 1],
-    ['one that was fixed when asked', [mock(1, 'fixed when asked')], 1],
     ['one that took a hint', [mock(1, 'fixed with a hint')], 0],
     ['an unchecked one', [mock(1, 'not checked')], 0],
     ['a guided round, and a mock right after it', [mock(1, 'held', { isGuided: true }), mock(1, 'held', other)], 0],
@@ -43,7 +42,11 @@ describe('readiness for a design round', () => {
     ],
     ["an earlier version's Hire, and a mock right after it", [hired, mock(1, 'held')], 0],
   ] as const)
-    it(`is ${done} after ${name}`, () => assert.deepEqual(designReadiness(past, topics), { done, of: 24 }));
+    it(`is ${done} after ${name}`, () =>
+      assert.deepEqual(designReadiness(past, topics), { done, of: 24, secondGuesses: 0 }));
+
+  it('counts a second guess apart', () =>
+    assert.deepEqual(designReadiness([mock(1, 'fixed when asked')], topics), { done: 0, of: 24, secondGuesses: 1 }));
 
   it("isn't shown without scenarios", () => assert.equal(designReadiness([], topics.slice(0, 1)), undefined));
 });

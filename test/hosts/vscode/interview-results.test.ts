@@ -10,7 +10,8 @@ describe('the result of a past interview', () => {
   const after = (...standings: string[]) => resultWith({ challenges: standings.map((standing) => ({ standing })) });
 
   it('is its challenges, whatever the points', () => {
-    assert.equal(after('held', 'fixed with a hint', 'not checked'), '1 of 3 solved without a hint, 1 not checked');
+    assert.equal(after('held', 'fixed with a hint', 'not checked'), '1 of 3 right the first time, 1 not checked');
+    assert.equal(after('fixed when asked'), '0 of 1 right the first time, 1 on a second guess');
     assert.equal(after('not checked'), 'No challenge checked');
   });
 

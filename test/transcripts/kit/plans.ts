@@ -10,11 +10,19 @@ export async function* interviewPlans(editor: Editor): AsyncIterable<string> {
   await editor.install(inProject('exercises/core'));
   const prepare = (...answers: readonly string[]) => quietly(editor.runs('setInterviewDate', ...answers));
 
-  await prepare('2026-02-01', 'Senior', 'System design', 'Another company');
+  await prepare('2026-02-01', 'Senior', 'System design', 'Another company', '2 hours or more');
   yield* planOf(editor, 'A senior with three days');
-  await prepare('2026-02-08', 'Staff or principal', 'System design + Technical questions + Troubleshooting', 'Amazon');
+  await prepare(
+    '2026-02-08',
+    'Staff or principal',
+    'System design + Technical questions + Troubleshooting',
+    'Amazon',
+    '2 hours or more',
+  );
   yield* planOf(editor, 'A principal with ten days, for every round at Amazon');
-  await prepare('2026-02-08', 'Senior', 'System design', 'Another company');
+  await prepare('2026-02-08', 'Senior', 'System design', 'Another company', '30 minutes');
+  yield* planOf(editor, 'A senior with ten days, and half an hour in each');
+  await prepare('2026-02-08', 'Senior', 'System design', 'Another company', '90 minutes');
   yield* planOf(editor, 'A senior with ten days');
   await check(editor, ['isolation']);
   yield* planOf(editor, 'She gets all questions of the quick check right, except the one on isolation', 3);
@@ -31,7 +39,7 @@ export async function* interviewPlans(editor: Editor): AsyncIterable<string> {
 
   await quietly(editor.closes());
   await quietly(editor.runs('resetProgress', 'Save and Reset', 'workspace/before.json'));
-  await prepare('2026-03-21', 'Mid-level', 'System design', 'Another company');
+  await prepare('2026-03-21', 'Mid-level', 'System design', 'Another company', '1 hour');
   await check(editor, ['time-and-order', 'cap', 'consistency-models', 'quorums', 'partitioning', 'isolation']);
   yield* planOf(editor, 'A beginner with six weeks, after four right answers in the quick check');
 }

@@ -60,6 +60,8 @@ export const home: Script<typeof homeContract> = {
       { ...link('Pass all', '0 of 2'), isMet: false },
     ],
     readiness: [],
+    nextMock: null,
+    mistakes: [],
     weakest: [],
     mockInterview: 'mockInterview',
     interviews: [],
@@ -75,6 +77,8 @@ export const home: Script<typeof homeContract> = {
       {
         solved,
         interviews,
+        nextMock: link('Tomorrow', 'Mock: Design'),
+        mistakes: [link('Before the Interview', 'to print')],
         weakest: [link('Hot keys', '1 of 3')],
         readiness: [{ ...link('Two hires'), isMet: false }],
       },

@@ -27,6 +27,7 @@ export function Race(props: ChallengeProps & { readonly trial: TrialView }) {
       drawing={drawing.value}
       apply={result?.outcome === 'held' ? undefined : apply}
       canDraw
+      hasTabs
       report={report}
     >
       <Result trial={trial} />

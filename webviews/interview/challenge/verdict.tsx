@@ -13,6 +13,9 @@ const OUTCOMES = {
   unchecked: { sign: '–', words: 'Not checked' },
 } as const;
 
+const STAYS_UNCHECKED = "We can't run that, so this challenge stays unchecked. That isn't a failure.";
+const STAYS_BROKEN = "We can't run that, so the last result stands.";
+
 /** The latest result and the hint. It takes the focus from the button that asked for them. */
 export function Result({ trial: { result, hint, runs, isRunning } }: { readonly trial: TrialView }) {
   const said = useRef<HTMLDivElement>(null);
@@ -115,7 +118,7 @@ export function Verdict({ view, trial, move, isOther, isBusy }: VerdictProps) {
     );
   if (isOther || setup.questions.some(({ answer }) => answer?.value === SOMETHING_ELSE))
     return (
-      <Ask text="We can't run that, so this challenge stays unchecked. That isn't a failure.">
+      <Ask text={result?.outcome === 'broke' ? STAYS_BROKEN : STAYS_UNCHECKED}>
         <Button onClick={making({ kind: 'discuss' })}>Continue</Button>
       </Ask>
     );

@@ -75,7 +75,7 @@ function observationOn({ ask, given, right, isAssumed }: CheckedEstimate): Obser
 }
 
 function Challenge({ panel, challenge }: PanelProps & { readonly challenge: ReportedChallenge }) {
-  const { id, title, defining, standing, fact, mistake, hasRun } = challenge;
+  const { id, title, defining, standing, fact, mistakes, basis, hasRun } = challenge;
   const [isOpen, setOpen] = useState(false);
   const dive = panel.state.value.dives?.find((each) => each.dive === challenge.dive);
   const link = `${isOpen ? 'Hide' : 'Show'} ${hasRun ? 'the run' : 'your answers'}`;
@@ -95,11 +95,14 @@ function Challenge({ panel, challenge }: PanelProps & { readonly challenge: Repo
             {link}
           </button>
         )}
-        <p>{fact}</p>
+        {mistakes.map((mistake) => (
+          <p key={mistake}>{mistake}</p>
+        ))}
+        <p>{mistakes.length > 0 ? `In the end: ${fact}` : fact}</p>
       </div>
       {isOpen && (
         <div class="review-details">
-          {mistake && !dive && <p>Your first attempt: {mistake}</p>}
+          {basis && <p class="muted">{basis}</p>}
           {hasRun && <LazyPicture name={id} make={(options) => panel.request('replay', { id }, options)} />}
           {dive && <DiveReview panel={panel} dive={dive} />}
         </div>

@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { Prediction, TrialResult, type ChallengeMove } from '../../../shared/contract/challenge-step.ts';
 import { Approach, AS_DRAWN, type Standing } from '../../../shared/contract/challenge.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
-import { headingOf, type ChallengeRecord, type Heading } from './record.ts';
+import { headingOf, unsafeOf, type ChallengeRecord, type Heading } from './record.ts';
 import type { Trial } from './trials.ts';
 import { withMove } from './walk.ts';
 
@@ -22,9 +22,6 @@ export const TrialState = v.object({
   isHinted: v.boolean(),
 });
 export type TrialState = v.InferOutput<typeof TrialState>;
-
-/** After this many broken runs the interviewer gives the hint, so trial and error counts as help. */
-const BREAKS_BEFORE_HINT = 2;
 
 export function startTrial(id: string, variant: number, approach = AS_DRAWN): TrialState {
   return { kind: 'trial', id, variant, approach, attempts: [], isHinted: false };
@@ -76,11 +73,10 @@ export function hasChanged({ attempts, approach }: TrialState, text: string): bo
  */
 export function finishRun({ running, ...state }: TrialState, result: TrialResult | undefined): TrialState {
   if (!running || !result) return state;
-  const attempts = [...state.attempts, { ...running, result }];
-  return { ...state, attempts, isHinted: state.isHinted || attempts.filter(isBroken).length >= BREAKS_BEFORE_HINT };
+  return { ...state, attempts: [...state.attempts, { ...running, result }] };
 }
 
-export function recordOfTrial(trial: Heading, state: TrialState): ChallengeRecord {
+export function recordOfTrial(trial: Heading & Pick<Trial, 'fix' | 'hint'>, state: TrialState): ChallengeRecord {
   const attempts = countedAttempts(state);
   const [first, last, broken] = [attempts[0], attempts.at(-1), attempts.find(isBroken)];
   const common = { ...headingOf(trial), variant: state.variant };
@@ -88,26 +84,38 @@ export function recordOfTrial(trial: Heading, state: TrialState): ChallengeRecor
   const { text, approach, result } = last;
   const hasRun = (trial.kind === 'load' || trial.kind === 'incident') && result.outcome !== 'unchecked';
   const isPredicted = first.predicted !== undefined && first.result.outcome !== 'unchecked';
-  // A run only holds on what was stated and assumed.
-  const basis = hasRun && result.outcome === 'held' ? result.notes : [];
-  const rows = broken?.result.report?.failure?.story.rows;
+  const breaks = attempts.filter(isBroken).map((each) => each.result.fact);
+  const [mistake, ...laterMistakes] = new Set(breaks);
+  const isUnchecked = result.outcome === 'unchecked';
   return {
     ...common,
     standing: standingOf(state, result),
-    fact: [result.fact, ...basis].join(' '),
-    ...(broken && { mistake: broken.result.fact }),
+    fact: isUnchecked && broken ? `${breaks.at(-1)} We couldn't check your fix.` : result.fact,
+    ...(mistake !== undefined && { mistake, fix: trial.fix ?? trial.hint, breaks: breaks.length }),
+    ...(laterMistakes.length > 0 && { laterMistakes }),
+    // A run only holds on what was stated and assumed.
+    ...(hasRun && result.outcome === 'held' && { basis: [...result.notes] }),
     ...(isPredicted && { wasForeseen: first.predicted === first.result.outcome }),
     ...(hasRun && { run: { text, approach } }),
     ...(result.report && { flow: { text, report: result.report } }),
-    ...(rows && { unsafe: { design: broken.text, needsFault: rows.some(({ isFault }) => isFault) } }),
+    ...(broken?.result.report?.failure && { unsafe: unsafeOf(broken.text, broken.result.report) }),
   };
 }
 
+/** The record of a trial that the candidate has left for an approach that we can't run. A failure stands. */
+export function recordOfUnrunnable(trial: Trial, state: TrialState): ChallengeRecord {
+  const record = recordOfTrial(trial, state);
+  const broken = state.attempts.findLast(isBroken)?.result.fact;
+  return broken === undefined
+    ? { ...record, standing: 'not checked', fact: "You proposed an approach that we can't run." }
+    : { ...record, fact: `${broken} Then you proposed an approach that we can't run.` };
+}
+
 function standingOf({ attempts, isHinted }: TrialState, { outcome }: TrialResult): Standing {
-  if (outcome === 'unchecked') return 'not checked';
-  if (outcome === 'broke') return 'unsolved';
+  const hasBroken = attempts.some(isBroken);
+  if (outcome !== 'held') return hasBroken ? 'unsolved' : 'not checked';
   if (isHinted) return 'fixed with a hint';
-  return attempts.some(isBroken) ? 'fixed when asked' : 'held';
+  return hasBroken ? 'fixed when asked' : 'held';
 }
 
 function isBroken({ result }: Attempt): boolean {

@@ -3,8 +3,31 @@ import * as v from 'valibot';
 import { Approach, STANDINGS, type Standing } from '../../../shared/contract/challenge.ts';
 import { DiveOutcome } from '../../../shared/contract/dives.ts';
 import { FlowReport } from '../../../shared/contract/flow-report.ts';
+import { FLOW_FAULTS } from '../../../shared/contract/flow.ts';
 import { PATHS } from '../../../design/checks/check.ts';
 import { SOLID } from '../deep-dives/outcome.ts';
+
+/** The first flow that was unsafe. */
+const Unsafe = v.object({
+  design: v.string(),
+  /** Whether it takes more than a race to break it. */
+  needsFault: v.boolean(),
+  /** The kinds of fault that break it. */
+  faults: v.optional(v.array(v.picklist(FLOW_FAULTS))),
+  /** The lines of the drawing that the counterexample runs. */
+  lines: v.optional(v.array(v.number())),
+});
+export type Unsafe = v.InferOutput<typeof Unsafe>;
+
+export function unsafeOf(design: string, { failure, faults = [] }: FlowReport): Unsafe {
+  const rows = failure?.story.rows ?? [];
+  return {
+    design,
+    needsFault: rows.some(({ isFault }) => isFault),
+    faults: faults.filter(({ result }) => result === 'fails').map(({ fault }) => fault),
+    lines: [...new Set(rows.flatMap(({ line }) => line ?? []))],
+  };
+}
 
 export const ChallengeRecord = v.object({
   id: v.string(),
@@ -19,14 +42,21 @@ export const ChallengeRecord = v.object({
   fact: v.string(),
   /** The first thing that went wrong. */
   mistake: v.optional(v.string()),
+  /** What else went wrong, in order. */
+  laterMistakes: v.optional(v.array(v.string())),
+  /** The pack's fix, or else its hint, if something went wrong. */
+  fix: v.optional(v.string()),
+  /** How many runs broke. */
+  breaks: v.optional(v.number()),
+  /** What the last run was stated or assumed to be, if it held. */
+  basis: v.optional(v.array(v.string())),
   /** Whether the candidate predicted the result of the first run. */
   wasForeseen: v.optional(v.boolean()),
   /** The last run of a load or an incident. With the challenge and the variant, it is the input that repeats it. */
   run: v.optional(v.object({ text: v.string(), approach: Approach })),
   /** The last search of a race. */
   flow: v.optional(v.object({ text: v.string(), report: FlowReport })),
-  /** The first flow that was unsafe, and whether it takes more than a race to break it. */
-  unsafe: v.optional(v.object({ design: v.string(), needsFault: v.boolean() })),
+  unsafe: v.optional(Unsafe),
   dive: v.optional(DiveOutcome),
 });
 export type ChallengeRecord = v.InferOutput<typeof ChallengeRecord>;

@@ -11,7 +11,7 @@ import { outcomeOf } from '../deep-dives/outcome.ts';
 import { answerAloud, withReading } from '../deep-dives/spoken.ts';
 import { DiveState, stepOf } from '../deep-dives/state.ts';
 import { challengeFor, challengesAfter, divesBesides, type Agenda, type Planned } from './agenda.ts';
-import { hasHeld, moveInTrial, recordOfTrial, startTrial, TrialState } from './attempts.ts';
+import { hasHeld, moveInTrial, recordOfTrial, recordOfUnrunnable, startTrial, TrialState } from './attempts.ts';
 import { BOXES, ChallengeRecord, recordOfDive } from './record.ts';
 import type { Trial } from './trials.ts';
 import { confirmed, proposedPaths, WALK, withMove, type Proposer } from './walk.ts';
@@ -144,8 +144,7 @@ function moveInDive(agenda: Agenda, round: Round, move: ChallengeMove): Round {
 }
 
 function discuss(agenda: Agenda, round: Round, { trial, state }: OpenTrial): Round {
-  const fact = "You proposed an approach that we can't run.";
-  const closed = close(round, { ...recordOfTrial(trial, state), standing: 'not checked', fact });
+  const closed = close(round, recordOfUnrunnable(trial, state));
   const dives = divesBesides(agenda, round.challenges);
   // A load or an incident names the dive on its subject, and any other would be beside the point.
   const isRun = trial.kind === 'load' || trial.kind === 'incident';

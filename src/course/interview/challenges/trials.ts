@@ -26,6 +26,7 @@ export interface Trial extends Heading {
   /** How many sets of numbers it has. */
   readonly variants: number;
   readonly hint?: string | undefined;
+  readonly fix?: string | undefined;
   readonly cost?: string | undefined;
   /** The id of the deep dive that "Something else" leads to. */
   readonly dive?: string | undefined;

@@ -1,32 +1,53 @@
 /** Finds the drill that is most like a flow that went wrong. */
 import type { IntendedEffect } from '../../../shared/contract/flow.ts';
 import { greatest } from '../../../shared/util/greatest.ts';
+import type { RaceChallenge } from '../../../design/checks/challenges/challenge.ts';
 import { flowBlocksIn, withSteps } from '../../../design/drawing/reading/flow-blocks.ts';
 import { codeOf } from '../../../design/flow/flow-text.ts';
+import { nameInHeading, sectionsOf } from '../../../design/flow/language/sections.ts';
 import type { TopicQuestion } from '../../practice/topic-question.ts';
-import type { ChallengeRecord } from '../challenges/record.ts';
+import type { Unsafe } from '../challenges/record.ts';
 
 const QUALIFIERS = ['ordered', 'closes', 'copied', 'mayOvercount'] as const;
 
 /**
- * The drill that is most like an unsafe flow. It has to achieve about the same, starts from about the same steps, and
- * breaks in the same way.
+ * The drill that is most like an unsafe flow. If it took a fault to break the flow, the drill has that fault. Then those
+ * that the race names for the broken operation come first. Among equals, it has to achieve about the same, and starts
+ * from about the same steps.
  */
 export function closestDrill(
   questions: readonly TopicQuestion[],
-  unsafe: ChallengeRecord['unsafe'],
+  unsafe: Unsafe | undefined,
   effect: IntendedEffect,
+  named: RaceChallenge['drills'] = {},
 ): TopicQuestion | undefined {
+  const drills = questions.flatMap(({ topic, question }) => (question.kind === 'flow' ? { topic, question } : []));
+  const faults = unsafe?.needsFault ? (unsafe.faults ?? []).filter((fault) => fault !== 'race') : [];
+  const broken = operationsBrokenIn(unsafe);
+  const ids = Object.entries(named).flatMap(([name, ids]) => (broken.length === 0 || broken.includes(name) ? ids : []));
+  const sameFault = preferring(drills, ({ question }) => faults.some((each) => question.effect.faults.includes(each)));
+  const sameIdea = preferring(sameFault, ({ topic, question }) =>
+    ids.includes(`${topic.topicId}/${question.questionId}`),
+  );
   const steps = stepsIn(unsafe?.design ?? '');
-  const scored = questions.flatMap(({ topic, question }) => {
-    if (question.kind !== 'flow') return [];
-    const broken = stepsIn(withSteps(question.drawing, question.broken ?? ''));
+  return greatest(sameIdea, ({ question }) => {
+    const given = stepsIn(withSteps(question.drawing, question.broken ?? ''));
     const breaksAlike = unsafe?.needsFault === question.effect.faults.some((fault) => fault !== 'race');
-    const score =
-      overlap(traitsOf(effect), traitsOf(question.effect)) + 2 * overlap(steps, broken) + Number(breaksAlike);
-    return { topic, question, score };
+    return overlap(traitsOf(effect), traitsOf(question.effect)) + 2 * overlap(steps, given) + 2 * Number(breaksAlike);
   });
-  return greatest(scored, ({ score }) => score);
+}
+
+/** Those that fit, or all if none does. */
+function preferring<Item>(items: readonly Item[], fits: (item: Item) => boolean): readonly Item[] {
+  return items.some(fits) ? items.filter(fits) : items;
+}
+
+/** The names of the candidate's operations that the counterexample runs. */
+function operationsBrokenIn(unsafe: Unsafe | undefined): string[] {
+  const [block] = flowBlocksIn(unsafe?.design ?? '');
+  return sectionsOf(block ? codeOf(block) : [])
+    .operations.filter(({ body }) => body.some(({ line }) => unsafe?.lines?.includes(line!)))
+    .map(({ text }) => nameInHeading(text).toLowerCase());
 }
 
 function traitsOf({ records, calls, event }: IntendedEffect): string[] {

@@ -30,10 +30,11 @@ export function nextPractice(interview: Interview, estimates: readonly CheckedEs
 }
 
 function exerciseFor(record: ChallengeRecord, interview: Interview): Exercise | undefined {
-  const { kind, unsafe } = record;
+  const { id, kind, unsafe } = record;
   const { set, scenario } = interview;
   const task = kind === 'race' ? conditionsOf(scenario.question)?.flow : undefined;
-  const drill = task && closestDrill(set.drills, unsafe, task);
+  const race = scenario.question.challenges?.filter((each) => each.kind === 'race').find((each) => each.id === id);
+  const drill = task && closestDrill(set.drills, unsafe, task, race?.drills);
   if (drill) return { kind: 'question', topicId: drill.topic.topicId, questionId: drill.question.questionId };
   const topicId = topicOf(record, interview);
   return topicId === undefined ? undefined : { kind: 'lesson', topicId };

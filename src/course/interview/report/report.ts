@@ -49,17 +49,18 @@ function caveatOn({ set, state, isGuided, isDecidedByMarks }: Interview): string
 }
 
 function viewOfChallenge(record: ChallengeRecord): ReportedChallenge {
-  const { id, title, defining, standing, mistake, run, flow, dive } = record;
-  // An approach that we can't run doesn't undo what an earlier run has shown.
-  const fact = standing === 'not checked' && mistake ? `${record.fact} Before that: ${mistake}` : record.fact;
-  const isNews = mistake !== undefined && !fact.includes(mistake);
+  const { id, kind, title, defining, standing, fact, mistake, laterMistakes = [], basis, run, flow, dive } = record;
+  // A dive's mistakes stand among its answers.
+  const mistakes = (dive ? [] : [mistake ?? [], laterMistakes].flat()).filter((each) => !fact.includes(each));
+  const label = kind === 'race' ? 'Bug found' : 'What broke';
   return {
     id,
     title,
     defining,
     standing,
     fact,
-    ...(isNews && { mistake }),
+    mistakes: mistakes.map((each) => `${label}: ${each}`),
+    ...(basis?.length && { basis: basis.join(' ') }),
     hasRun: (run ?? flow) !== undefined,
     ...(dive && { dive: dive.dive }),
   };

@@ -1,15 +1,27 @@
 /** What the standings of challenges add up to. */
 import type { ChallengeRecord } from '../challenges/record.ts';
 
-type Ended = Pick<ChallengeRecord, 'standing'>;
+type Ended = Pick<ChallengeRecord, 'standing' | 'breaks'>;
 
-/** Whether the candidate solved it without a hint. */
-export function isSolved({ standing }: Ended): boolean {
-  return standing === 'held' || standing === 'fixed when asked';
+export function isRightAtFirst({ standing }: Ended): boolean {
+  return standing === 'held';
+}
+
+/** Whether the candidate solved it without a hint, at the latest on the second try. More tries are trial and error. */
+export function isSolved({ standing, breaks = 1 }: Ended): boolean {
+  return standing === 'held' || (standing === 'fixed when asked' && breaks <= 1);
+}
+
+export function isSecondGuess(challenge: Ended): boolean {
+  return isSolved(challenge) && !isRightAtFirst(challenge);
 }
 
 export function isChecked({ standing }: Ended): boolean {
   return standing !== 'not checked';
+}
+
+export function wasMissed(challenge: Ended): boolean {
+  return isChecked(challenge) && !isRightAtFirst(challenge);
 }
 
 export function needsPractice(challenge: Ended): boolean {
@@ -17,7 +29,7 @@ export function needsPractice(challenge: Ended): boolean {
 }
 
 /** Whether a scenario counts as answered right: its defining challenge is solved, and so is every checked one. */
-export function isCleared(challenges: readonly Pick<ChallengeRecord, 'standing' | 'defining'>[]): boolean {
+export function isCleared(challenges: readonly Pick<ChallengeRecord, 'standing' | 'breaks' | 'defining'>[]): boolean {
   const counting = challenges.filter((each) => each.defining || isChecked(each));
   return counting.length > 0 && counting.every(isSolved);
 }

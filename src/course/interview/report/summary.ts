@@ -18,8 +18,8 @@ export function summaryOf(interview: Interview): Omit<PastInterview, 'panel'> {
     return { ...common, kind: 'design', title, score, grade: state.decision.grade };
   }
   const challenges = interview.challenges.map((record) => {
-    const { id, subject, variant, standing, dive } = record;
-    return { id, subject, variant, standing, topic: topicOf(record, interview), dive: dive?.dive };
+    const { id, subject, variant, standing, breaks, dive } = record;
+    return { id, subject, variant, standing, breaks, topic: topicOf(record, interview), dive: dive?.dive };
   });
   return { ...common, kind: 'design', title, challenges, isGuided };
 }

@@ -68,6 +68,9 @@ export function sectionsOf(lines: readonly SourceLine[]): Sections {
   return sections;
 }
 
+/** "pay" for "pay x2 on api". */
+export const nameInHeading = (heading: string): string => /^consumer of \w+|^\w+/.exec(heading)?.[0] ?? '';
+
 export interface Heading {
   readonly name: string;
   readonly service: string | undefined;

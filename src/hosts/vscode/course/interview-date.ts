@@ -1,7 +1,7 @@
-/** Asks the learner about their interview: its date, its level, its rounds and the company. */
+/** Asks the learner about their interview: its date, its level, its rounds, the company, and their time. */
 import type { Pack, Round } from '../../../course/pack/model.ts';
 import { daysUntil, noonOf } from '../../../course/practice/days.ts';
-import { interviewGoal, withGoal, type Goal } from '../../../course/practice/goal.ts';
+import { dailyMinutes, interviewGoal, withDailyMinutes, withGoal, type Goal } from '../../../course/practice/goal.ts';
 import { recommended } from '../../../course/practice/syllabus.ts';
 import { interviewDate, withInterview } from '../../../course/progress/progress.ts';
 import type { VsCode } from '../host.ts';
@@ -29,9 +29,12 @@ export async function setInterviewDate(
   const rounds = level && (await askRounds(vscode, before));
   const company = rounds && (await askCompany(vscode, before, packs));
   if (level === undefined || rounds === undefined || company === undefined) return false;
-  await progress.update((current, now) =>
-    withGoal(withInterview(current, dateOf(day), now), { level, rounds, company }, now),
-  );
+  const minutes = await askMinutes(vscode, dailyMinutes(progress.current));
+  if (minutes === undefined) return false;
+  await progress.update((current, now) => {
+    const prepared = withGoal(withInterview(current, dateOf(day), now), { level, rounds, company }, now);
+    return withDailyMinutes(prepared, minutes, now);
+  });
   return true;
 }
 
@@ -91,6 +94,16 @@ async function askCompany(vscode: VsCode, before: Goal, packs: readonly Pack[]):
   return pickOne(vscode, l10n.t('Which company is it?'), before.company, [
     ...companies.map((value) => ({ value, label: value, description: l10n.t('adds the topics about its systems') })),
     { value: '', label: l10n.t('Another company'), description: '' },
+  ]);
+}
+
+function askMinutes(vscode: VsCode, before = 60): Promise<number | undefined> {
+  const { l10n } = vscode;
+  return pickOne<number>(vscode, l10n.t('How much time do you have in a day?'), before, [
+    { value: 30, label: l10n.t('30 minutes'), description: l10n.t('one topic, and an hour on the day of a mock') },
+    { value: 60, label: l10n.t('1 hour'), description: l10n.t('a topic or two, or a mock interview') },
+    { value: 90, label: l10n.t('90 minutes'), description: l10n.t('practice also on the day of a mock') },
+    { value: 120, label: l10n.t('2 hours or more'), description: l10n.t('topics and a mock on the same day') },
   ]);
 }
 

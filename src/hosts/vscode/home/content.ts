@@ -1,12 +1,14 @@
 /** Home: the next step, today's plan, the path, what is solved, the targets, and past interviews. */
 import { finishedRounds } from '../../../course/experience/round.ts';
 import { pastInterviews, type PastInterview } from '../../../course/interview/past.ts';
+import { mistakesOf, returningQuestions } from '../../../course/mistakes/record.ts';
 import { countDue, interviewAhead, nextReviewAt } from '../../../course/practice/choose.ts';
 import { daysUntil } from '../../../course/practice/days.ts';
+import { dailyMinutes } from '../../../course/practice/goal.ts';
 import { hasOnlyPlayed } from '../../../course/progress/levels.ts';
 import { nextStep } from '../../../course/progress/next-step.ts';
 import { skipped } from '../../../course/progress/path.ts';
-import { idOf, type ItemKey } from '../../../course/progress/progress.ts';
+import { idOf, type ItemKey, type Progress } from '../../../course/progress/progress.ts';
 import { weakestSubjects, type WeakSubject } from '../../../course/progress/readiness.ts';
 import type { HomeContract, HomeLink, HomeState } from '../../../shared/contract/home.ts';
 import { commandId, commandOf } from '../commands.ts';
@@ -87,7 +89,9 @@ async function homeState(
   // A plan has an order of its own, so the next step of the course would be a second, different answer.
   const item = days ? days[0]?.tasks.find(({ command }) => command)?.item : nextStep(current, topics);
   const path = new PathView(vscode, catalog, current, item, actions);
-  const [today = unplannedDay(services, catalog), ...ahead] = days ?? [];
+  const mistakes = mistakesOf({ progress: current, past, missed: progress.missed }, catalog.packs);
+  const returning = returningQuestions(mistakes, current, now);
+  const [today = unplannedDay(services, catalog, returning.length), ...ahead] = days ?? [];
   const links = ({ tasks }: PlanDay): HomeLink[] => tasks.map((task) => actions.link(task));
   const target = (line: TargetLine) => ({ ...actions.link(line), isMet: line.isMet });
   const rounds = finishedRounds(written.all);
@@ -95,7 +99,8 @@ async function homeState(
   return {
     summary: await topicSummary(vscode, catalog, progress, actions),
     next: days ? plannedStep(vscode, today, actions, skip) : path.next(skip),
-    interviewDate: actions.link(interviewDateLine(vscode, interviewAhead(current, now), now)),
+    interviewDate: actions.link(interviewDateLine(vscode, current, now)),
+    nextMock: days ? actions.link(nextMockLine(vscode, days)) : null,
     today: { detail: today.label, tasks: links(today) },
     daysAhead: ahead.map((day) => ({ label: day.label, tasks: links(day) })),
     modules: path.modules(),
@@ -103,6 +108,9 @@ async function homeState(
     solved: solvedLines(vscode, topics, current).map((line) => actions.link(line)),
     targets: targetLines(vscode, catalog, current, now).map(target),
     readiness: isCandidate ? readinessLines(vscode, catalog, past, rounds).map(target) : [],
+    mistakes: mistakeLines(vscode, mistakes.length, days ? returning.length : 0, isCandidate).map((line) =>
+      actions.link(line),
+    ),
     weakest: weakestSubjects(past).map((subject) => weakLine(services, actions, subject)),
     mockInterview: actions.command(commandOf('mockInterview', '')),
     interviews: [
@@ -130,11 +138,40 @@ function plannedStep(
   };
 }
 
-function unplannedDay(services: HomeServices, catalog: Catalog): PlanDay {
+function nextMockLine({ l10n }: VsCode, days: readonly PlanDay[]): Line {
+  const day = days.findIndex(({ tasks }) => tasks.some(({ isMock }) => isMock));
+  const mock = days[day]?.tasks.find(({ isMock }) => isMock);
+  if (!mock) return { label: l10n.t('None left in your plan'), command: commandOf('mockInterview', '') };
+  const when = day === 0 ? l10n.t('Today') : day === 1 ? l10n.t('Tomorrow') : days[day]!.label;
+  return { label: when, detail: `${mock.label} · ${mock.detail}`, command: mock.command };
+}
+
+/** @param returning how many questions they bring back, unless today's list says so */
+function mistakeLines(vscode: VsCode, open: number, returning: number, isCandidate: boolean): Line[] {
+  const { l10n } = vscode;
+  const page = {
+    label: l10n.t('Before the Interview'),
+    detail: open === 0 ? l10n.t('your own page to print') : l10n.t('your mistakes and their fixes, to print'),
+    command: commandOf('beforeTheInterview', ''),
+  };
+  const practice = {
+    label: l10n.t('Practice'),
+    detail: returningInWords(vscode, returning),
+    command: commandOf('practice', ''),
+  };
+  return [...(returning > 0 ? [practice] : []), ...(isCandidate || open > 0 ? [page] : [])];
+}
+
+function returningInWords({ l10n }: VsCode, count: number): string {
+  return count === 1 ? l10n.t('1 mistake comes back') : l10n.t('{0} mistakes come back', count);
+}
+
+function unplannedDay(services: HomeServices, catalog: Catalog, returning: number): PlanDay {
   const label = services.vscode.l10n.t('Practice');
+  const detail = returning > 0 ? returningInWords(services.vscode, returning) : reviewsInWords(services, catalog);
   return {
     label: '',
-    tasks: [{ label, detail: reviewsInWords(services, catalog), command: commandOf('practice', '') }],
+    tasks: [{ label, detail, command: commandOf('practice', '') }],
   };
 }
 
@@ -150,7 +187,8 @@ function reviewsInWords({ vscode: { l10n }, progress }: HomeServices, catalog: C
   return days === 1 ? l10n.t('next review tomorrow') : l10n.t('next review in {0} days', days);
 }
 
-function interviewDateLine({ l10n, env }: VsCode, interview: number | undefined, now: number): Line {
+function interviewDateLine({ l10n, env }: VsCode, progress: Progress, now: number): Line {
+  const [interview, minutes] = [interviewAhead(progress, now), dailyMinutes(progress)];
   const command = commandOf('setInterviewDate', '');
   if (interview === undefined) return { label: l10n.t('Set interview date'), command };
   const days = daysUntil(interview, now);
@@ -161,7 +199,10 @@ function interviewDateLine({ l10n, env }: VsCode, interview: number | undefined,
         : days === 1
           ? l10n.t('Interview tomorrow')
           : l10n.t('Interview in {0} days', days),
-    detail: new Date(interview).toLocaleDateString(env.language, { dateStyle: 'long' }),
+    detail: [
+      new Date(interview).toLocaleDateString(env.language, { dateStyle: 'long' }),
+      minutes === undefined ? l10n.t('set your time per day') : l10n.t('{0} minutes a day', minutes),
+    ].join(' · '),
     command,
   };
 }
@@ -169,7 +210,7 @@ function interviewDateLine({ l10n, env }: VsCode, interview: number | undefined,
 function weakLine(services: HomeServices, actions: HomeActions, { subject, solved, scenario }: WeakSubject): HomeLink {
   return {
     label: subject,
-    detail: services.vscode.l10n.t('{0} of {1} solved without a hint', solved.done, solved.of),
+    detail: services.vscode.l10n.t('{0} of {1} right the first time', solved.done, solved.of),
     action: actions.offer(`subject ${subject}`, () => services.openInterview({ interview: 'design', scenario })),
   };
 }

@@ -25,6 +25,7 @@ interface PlanLine extends Line {
   readonly item?: ItemKey | undefined;
   /** Skipping these takes it out of the plan. */
   readonly skips?: readonly ItemKey[];
+  readonly isMock?: boolean;
 }
 
 /** The days of the study plan, from today on; undefined if no interview is ahead. */
@@ -63,6 +64,11 @@ function lineOf(vscode: VsCode, task: Task): PlanLine {
     }
     case 'practice':
       return { label: l10n.t('Practice'), command: commandOf('practice', l10n.t('Practice')) };
+    case 'page': {
+      const label = l10n.t('Before the Interview');
+      const detail = l10n.t('{0}, your own mistakes and stories', time);
+      return { label, detail, command: commandOf('beforeTheInterview', label) };
+    }
     case 'rest':
       return { label: l10n.t('Rest'), detail: l10n.t('nothing new, and an early night') };
     case 'follow-up':
@@ -83,6 +89,7 @@ function lineOf(vscode: VsCode, task: Task): PlanLine {
       const round = task.round === 'design' ? design : l10n.t('Technical Round');
       return {
         label: task.isRehearsal ? l10n.t('Dress Rehearsal: {0}', round) : l10n.t('Mock: {0}', round),
+        isMock: true,
         detail: task.isRehearsal ? l10n.t('{0}, out loud, no notes', time) : l10n.t('{0} with the review', time),
         command:
           task.company === undefined

@@ -89,11 +89,10 @@ export function readinessLines(
   return [
     designs && {
       label: l10n.t('Design round'),
-      detail: l10n.t(
-        '{0} of {1} challenges solved at first sight, or days later with other numbers',
-        designs.done,
-        designs.of,
-      ),
+      detail: [
+        l10n.t('{0} of {1} challenges right the first time', designs.done, designs.of),
+        ...(designs.secondGuesses === 0 ? [] : [l10n.t('{0} more only on a second guess', designs.secondGuesses)]),
+      ].join(', '),
       command: commandOf('mockInterview', ''),
       isMet: designs.done === designs.of,
     },

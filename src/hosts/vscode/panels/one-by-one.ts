@@ -197,7 +197,7 @@ class QuestionsContent implements PanelContent<QuestionsContract> {
     const { title, questions, since } = this.set;
     const isPractice = since !== null;
     const views = questions.map((asked) => {
-      const { id, topic, question } = asked;
+      const { id, topic, question, why } = asked;
       const learner = {
         id: vscode.env.machineId,
         written: isPractice ? '' : written.of(idOf(questionKey(topic, question))),
@@ -210,6 +210,7 @@ class QuestionsContent implements PanelContent<QuestionsContract> {
           design: isPractice ? '' : written.of(drawingKey(asked)),
           brief: briefOf(conditionsOf(question)),
         }),
+        ...(why !== undefined && { why }),
         moment: progress.missed.find(topic, question)?.simulation ?? '',
       };
     });
@@ -285,10 +286,11 @@ class QuestionsContent implements PanelContent<QuestionsContract> {
       ...shown,
       set: {
         since,
-        questions: questions.map(({ topic: { packId, topicId }, question: { questionId } }) => ({
+        questions: questions.map(({ topic: { packId, topicId }, question: { questionId }, why }) => ({
           packId,
           topicId,
           questionId,
+          ...(why !== undefined && { why }),
         })),
       },
     };

@@ -12,16 +12,7 @@ import type { Catalog } from '../course/catalog.ts';
 import type { ProgressService } from '../course/progress-service.ts';
 import type { ModuleRef, QuestionsRef, TopicRef } from '../course/refs.ts';
 import type { VsCode } from '../host.ts';
-
-/** The scope of practice: a module, a topic, one difficulty, the weakest questions, or a plan's quick check. */
-export const PracticeScope = v.union([
-  v.object({ packId: v.string(), moduleId: v.string() }),
-  v.object({ packId: v.string(), topicId: v.string() }),
-  v.object({ difficulty: v.picklist(['beginner', 'intermediate', 'advanced', 'expert']) }),
-  v.object({ weakest: v.literal(true) }),
-  v.object({ check: v.literal(true) }),
-]);
-export type PracticeScope = v.InferOutput<typeof PracticeScope>;
+import { PracticeScope } from './practice-scope.ts';
 
 const QuestionRef = v.object({ packId: v.string(), topicId: v.string(), questionId: v.string() });
 
@@ -55,14 +46,18 @@ export type InterviewSubject = v.InferOutput<typeof InterviewSubject>;
 type SetSubject = Exclude<QuestionsSubject, { assessment: ModuleRef }> | InterviewSubject;
 type MixedSubject = Exclude<SetSubject, TopicRef>;
 
-type Learner = Pick<ProgressService, 'current' | 'missed'> & { readonly past?: readonly PastInterview[] };
+type Learner = Pick<ProgressService, 'current' | 'missed'> & { readonly past: readonly PastInterview[] };
 
 export interface AskedQuestion {
   /** Unique to this set, so a question that comes back in another set starts with an empty answer. */
   readonly id: string;
   readonly topic: DistributedSystemsTopic;
   readonly question: Question;
+  /** The mistake for which Practice asks it, in a sentence or two. */
+  readonly why?: string | undefined;
 }
+
+type Chosen = Omit<AskedQuestion, 'id'>;
 
 export interface QuestionSet {
   readonly title: string;
@@ -80,7 +75,7 @@ export interface QuestionSet {
 /** The data for restoring a mixed set after a reload. */
 export const SavedSet = v.object({
   since: v.number(),
-  questions: v.array(QuestionRef),
+  questions: v.array(v.object({ ...QuestionRef.entries, why: v.optional(v.string()) })),
   own: v.optional(v.string()),
   posed: v.optional(PosedQuestion),
 });
@@ -171,68 +166,33 @@ async function mixedSet(
   now: number,
   saved: SavedSet | undefined,
 ): Promise<QuestionSet> {
-  const kept = (saved?.questions ?? []).flatMap((asked) => {
+  const kept = (saved?.questions ?? []).flatMap((asked): Chosen[] => {
     const found = catalog.topic(asked)?.topic;
     const [topic] = missed.among(found ? [found] : []);
     // The pack may have changed in the meantime.
     const question = topic?.questions.find(({ questionId }) => questionId === asked.questionId);
-    return topic && question ? [{ topic, question }] : [];
+    return topic && question ? [{ topic, question, why: asked.why }] : [];
   });
   if ('interview' in subject && subject.past !== undefined && kept.length === 0)
     throw new UserError(vscode.l10n.t('The questions of this interview are no longer in any loaded pack.'));
   const since = saved !== undefined && kept.length > 0 ? saved.since : now;
   const { title, chosen, minutes } = await ('interview' in subject
     ? interview(vscode, catalog, progress, past, subject, now)
-    : practice(vscode, catalog, progress, missed, subject.practice, now));
-  const questions = (kept.length > 0 ? kept : chosen).map(({ topic, question }) => ({
+    : (await import('./practice-set.ts')).practiceSet(
+        vscode,
+        catalog,
+        { progress, past, missed },
+        subject.practice,
+        now,
+      ));
+  const questions = (kept.length > 0 ? kept : chosen).map(({ topic, question, why }: Chosen) => ({
     id: `${since}/${idOf(questionKey(topic, question))}`,
     topic,
     question,
+    ...(why !== undefined && { why }),
   }));
   if (questions.length === 0) throw new UserError(vscode.l10n.t('No loaded pack has such questions.'));
   return { title, tabTitle: title, questions, since, endsAt: minutes === null ? null : since + minutes * 60_000 };
-}
-
-async function practice(
-  { l10n }: VsCode,
-  catalog: Catalog,
-  progress: Progress,
-  missed: Learner['missed'],
-  scope: PracticeScope | null,
-  now: number,
-) {
-  const [{ choosePractice, chooseWeakest }, { latestResults }, { openCheck }] = await Promise.all([
-    import('../../../course/practice/choose.ts'),
-    import('../../../course/progress/assessment.ts'),
-    import('../../../course/practice/syllabus.ts'),
-  ]);
-  const all = missed.among(catalog.topics.map(({ topic }) => topic));
-  const assessed = latestResults(
-    progress,
-    catalog.packs.flatMap(({ modules }) => modules),
-  );
-  const from = (topics: readonly DistributedSystemsTopic[], name: string | undefined) => ({
-    title: name === undefined ? l10n.t('Practice') : l10n.t('Practice: {0}', name),
-    chosen: choosePractice(progress, topics, now, assessed),
-    minutes: null,
-  });
-  if (scope === null) return from(all, undefined);
-  if ('check' in scope) {
-    const chosen = openCheck(progress, catalog.packs);
-    return chosen.length === 0 ? from(all, undefined) : { title: l10n.t('Quick Check'), chosen, minutes: null };
-  }
-  if ('weakest' in scope)
-    return { ...from([], l10n.t('Weakest Questions')), chosen: chooseWeakest(progress, all, now) };
-  if ('difficulty' in scope)
-    return from(
-      all.map((topic) => ({
-        ...topic,
-        questions: topic.questions.filter(({ difficulty }) => difficulty === scope.difficulty),
-      })),
-      scope.difficulty,
-    );
-  const found = 'topicId' in scope ? catalog.topic(scope)?.topic : catalog.module(scope);
-  return from(missed.among(found ? ('topics' in found ? found.topics : [found]) : []), found?.title);
 }
 
 async function interview(

@@ -6,7 +6,7 @@ import { assessmentOf, questionSet, QuestionsSubject, type SavedSet } from './qu
 import type { QuestionsPanelServices } from './questions-services.ts';
 
 export function questionsPanel(services: QuestionsPanelServices): PanelKind<QuestionsContract, QuestionsSubject> {
-  const { vscode, course, progress, choose } = services;
+  const { vscode, course, progress, written, choose } = services;
   return {
     name: 'questions',
     contract: async () => (await import('../../../shared/contract/questions.ts')).questionsContract,
@@ -20,8 +20,11 @@ export function questionsPanel(services: QuestionsPanelServices): PanelKind<Ques
         const assessment = assessmentOf(vscode, await course.catalog(), subject.assessment);
         return new AssessmentContent(services, judgment, assessment, before);
       }
-      const compose = async (kept?: SavedSet) =>
-        questionSet(vscode, await course.catalog(), progress, subject, progress.clock(), kept);
+      const { pastInterviews } = await import('../../../course/interview/past.ts');
+      const compose = async (kept?: SavedSet) => {
+        const learner = { current: progress.current, missed: progress.missed, past: pastInterviews(written.all) };
+        return questionSet(vscode, await course.catalog(), learner, subject, progress.clock(), kept);
+      };
       const { questionSetPanel } = await import('./one-by-one.ts');
       return questionSetPanel(services, judgment, compose, before);
     },

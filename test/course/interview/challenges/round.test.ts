@@ -15,6 +15,8 @@ const RESULTS = {
   held: { outcome: 'held', fact: 'Fast.', notes: [] },
   broke: { outcome: 'broke', fact: 'Slow.' },
   unreadable: { outcome: 'unchecked', report: { verdict: 'invalid' } },
+  undecided: { outcome: 'unchecked', report: { verdict: 'undecided' } },
+  worse: { outcome: 'broke', fact: 'Lost.' },
   crashed: undefined,
 };
 
@@ -37,11 +39,13 @@ describe('a challenge that code decides', () => {
     ['unreadable crashed held next', 'held'],
     ['broke held next', 'fixed when asked'],
     ['hint held next', 'fixed with a hint'],
-    ['broke broke held next', 'fixed with a hint'],
+    ['broke broke held next', 'fixed when asked'],
+    ['broke undecided next', 'unsolved'],
     ['broke next', 'unsolved'],
     ['broke unreadable next', 'unsolved'],
     ['next', 'not checked'],
-    ['broke discuss', 'not checked'],
+    ['discuss', 'not checked'],
+    ['broke discuss', 'unsolved'],
   ])
     it(`is "${standing}" after: ${script}`, () => assert.equal(play(script).challenges[0].standing, standing));
 
@@ -50,8 +54,13 @@ describe('a challenge that code decides', () => {
     assert.deepEqual([mistake, wasForeseen, fact, run.text], ['Slow.', false, 'Fast.', 'drawing 1']);
   });
 
+  it('records each mistake once, and how many runs broke', () => {
+    const [{ mistake, laterMistakes, breaks }] = play('broke worse broke held next').challenges;
+    assert.deepEqual([mistake, laterMistakes, breaks], ['Slow.', ['Lost.'], 3]);
+  });
+
   it('keeps the hint and the cost from the page until they are due', () => {
-    const tasks = ['broke', 'broke broke', 'held'].map((script) => viewOfChallenge(agenda, play(script)).task);
+    const tasks = ['broke broke', 'hint', 'held'].map((script) => viewOfChallenge(agenda, play(script)).task);
     assert.deepEqual(
       tasks.map(({ hint = '', cost = '' }) => hint + cost),
       ['', 'Split.', 'Reads.'],
@@ -78,7 +87,8 @@ describe('a challenge that code decides', () => {
   it('records what a run that held rests on', () => {
     const round = makeMove(agenda, play('draw'), RUN, 'a');
     const open = finishRun(round.open, { ...RESULTS.held, notes: ['If cached.'] });
-    assert.equal(makeMove(agenda, { ...round, open }, { kind: 'next' }, 'a').challenges[0].fact, 'Fast. If cached.');
+    const [{ fact, basis }] = makeMove(agenda, { ...round, open }, { kind: 'next' }, 'a').challenges;
+    assert.deepEqual([fact, basis], ['Fast.', ['If cached.']]);
   });
 
   it('keeps a corrected path, and asks once the drawing suggests another one', () => {

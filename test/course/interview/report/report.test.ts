@@ -57,7 +57,15 @@ describe('the review of a design interview', () => {
   it('keeps a failed run in sight when the fix is unchecked', () => {
     const challenges = [{ ...records('not checked')[0], mistake: 'All failed.' }];
     const { report } = open(context, { ...finished([]).interview().state, challenges }).view();
-    assert.equal(report.challenges[0].fact, 'Seen. Before that: All failed.');
+    assert.deepEqual(report.challenges[0].mistakes, ['What broke: All failed.']);
+  });
+
+  it('names each bug of a race once', () => {
+    const bugs = { kind: 'race', mistake: 'Sold twice.', laterMistakes: ['Seen.'] };
+    const challenges = [{ ...records('unsolved')[0], ...bugs }];
+    const [{ mistakes, fact }] = open(context, { ...finished([]).interview().state, challenges }).view().report
+      .challenges;
+    assert.deepEqual([...mistakes, fact], ['Bug found: Sold twice.', 'Seen.']);
   });
 
   it('shows unread text for comparison', () =>

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { areDecisive } from '../../../../src/course/interview/report/standings.ts';
+import { areDecisive, isSolved } from '../../../../src/course/interview/report/standings.ts';
 
 describe('whether challenges decide a scenario', () => {
   for (const [kind, standing, expected] of [
@@ -8,4 +8,12 @@ describe('whether challenges decide a scenario', () => {
     ['load', 'not checked', true],
   ] as const)
     it(`${kind}, ${standing}: ${expected}`, () => assert.equal(areDecisive([{ kind, standing }]), expected));
+});
+
+describe('a fix without a hint', () => {
+  it('solves a challenge on the second run, but not on the third', () =>
+    assert.deepEqual(
+      [1, 2].map((breaks) => isSolved({ standing: 'fixed when asked', breaks })),
+      [true, false],
+    ));
 });

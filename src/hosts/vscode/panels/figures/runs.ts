@@ -205,7 +205,7 @@ class FigureRun {
     const view = await this.viewOf(await ofSession);
     if (record?.isDone() === false && isAtEnd(view)) await record.markDone();
     if (view.play && !dequal(view.play.input, this.shown?.play?.input)) {
-      await record?.notePar(view.play);
+      await record?.noteAttempt(view.play);
       await attempt?.keep(view.play);
     }
     return { ...view, inCourse: this.inCourse };

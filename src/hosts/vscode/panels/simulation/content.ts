@@ -85,7 +85,7 @@ export async function simulationContent(
       await inCourse.markDone();
     }
     // The learner may mark a solved puzzle as not done, and only another move undoes that.
-    if (!dequal(view.play?.input, judged)) await inCourse.notePar(view.play);
+    if (!dequal(view.play?.input, judged)) await inCourse.noteAttempt(view.play);
     judged = view.play?.input;
     toldInCourse = await inCourse.state();
     return { ...view, inCourse: toldInCourse };

@@ -49,7 +49,7 @@ export interface Opened {
   missed?(asked: Foreseen): void;
 }
 
-interface InCourse extends Pick<SimulationRecord, 'markStarted' | 'markDone' | 'notePar'> {
+interface InCourse extends Pick<SimulationRecord, 'markStarted' | 'markDone' | 'noteAttempt'> {
   /** Fires when the learner's progress changes. */
   readonly onDidChange: vscode.Event<void>;
   /** Whether reaching the last moment completes it. A guide may have only one, and leave the work to the learner. */

@@ -1,6 +1,6 @@
 /** What a simulation of the course leaves in the learner's progress, whether it plays in a panel or in a lesson. */
 import type { SimulationScene } from '../../../../course/pack/model.ts';
-import { resultOf, solvedAtPar } from '../../../../course/progress/levels.ts';
+import { failed, failedAt, resultOf, solvedAtPar } from '../../../../course/progress/levels.ts';
 import { answered, itemState, marked, started } from '../../../../course/progress/progress.ts';
 import { isAtPar, type PlayView } from '../../../../shared/contract/playground.ts';
 import type { SavedSession } from '../../../../simulation/catalog/saved.ts';
@@ -13,8 +13,8 @@ export interface SimulationRecord {
   isDone(): boolean;
   markStarted(): Promise<void>;
   markDone(): Promise<void>;
-  /** Records an attempt at a puzzle if it's the first at par. */
-  notePar(play: PlayView | undefined): Promise<void>;
+  /** Records an attempt at a puzzle if it's the first at par, or the first that has failed. */
+  noteAttempt(play: PlayView | undefined): Promise<void>;
   /** Keeps a wrong prediction for review. @param session at the moment of the question */
   missed(asked: Foreseen, session: SavedSession): Promise<void>;
 }
@@ -32,9 +32,11 @@ export function simulationRecord(
       if (itemState(progress.current, key) === 'new') await progress.update((before, now) => started(before, key, now));
     },
     markDone: () => progress.update((before, now) => marked(before, key, true, now)),
-    async notePar(play) {
+    async noteAttempt(play) {
       if (play && isAtPar(play) && resultOf(progress.current, key) !== 'at-par')
         await progress.update((before, now) => solvedAtPar(before, key, now));
+      const isOpen = resultOf(progress.current, key) === 'unsolved' && failedAt(progress.current, key) === undefined;
+      if (play && isOpen && hasFailed(play)) await progress.update((before, now) => failed(before, key, now));
     },
     async missed(asked, session) {
       const prediction = { packId, topicId, simulation: title, ...asked, ...(cards && { cards }), session };
@@ -44,4 +46,10 @@ export function simulationRecord(
       );
     },
   };
+}
+
+/** Whether the learner has watched the solution, or has spent par or made a near miss without a win. */
+function hasFailed({ puzzle, input }: PlayView): boolean {
+  if (!puzzle || input.isShown) return puzzle !== null;
+  return puzzle.explanation === null && (puzzle.made.length >= puzzle.par || Boolean(puzzle.level?.nearMiss));
 }

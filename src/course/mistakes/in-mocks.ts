@@ -1,0 +1,171 @@
+/** The open mistakes in mock interviews: challenges, estimates and clarifying questions. */
+import * as v from 'valibot';
+import { DiveOutcome } from '../../shared/contract/dives.ts';
+import type { CheckedEstimate } from '../../shared/contract/questions.ts';
+import { listed } from '../../shared/util/text.ts';
+import { UserError } from '../../shared/util/user-error.ts';
+import { challengeOfDive, ChallengeRecord, recordOfDive } from '../interview/challenges/record.ts';
+import type { WrittenQuestion } from '../interview/material.ts';
+import { scenarioOf, type PastInterview } from '../interview/past.ts';
+import { closestDrill } from '../interview/report/closest-drill.ts';
+import { isRightAtFirst, wasMissed } from '../interview/report/standings.ts';
+import type { Pack } from '../pack/model.ts';
+import { daysUntil } from '../practice/days.ts';
+import { checkEstimates } from '../practice/estimates.ts';
+import { recommended, topicsOf } from '../practice/syllabus.ts';
+import { questionsOf, type TopicQuestion } from '../practice/topic-question.ts';
+import { MIN_DAYS_BETWEEN } from '../progress/readiness.ts';
+import { closestQuestion } from './closest-question.ts';
+import type { Mistake } from './mistake.ts';
+
+/** What every version has stored alike. A part that is missing or can't be read costs only its own mistakes. */
+const Panel = v.object({
+  challenges: v.fallback(v.array(ChallengeRecord), []),
+  /** From before there were challenges. */
+  probing: v.fallback(v.object({ done: v.array(v.object({ outcome: DiveOutcome })) }), { done: [] }),
+  stages: v.fallback(
+    v.object({
+      asked: v.array(v.object({ facts: v.array(v.string()) })),
+      ended: v.array(v.object({ stage: v.string(), numbers: v.optional(v.array(v.string())) })),
+    }),
+    { asked: [], ended: [] },
+  ),
+  /** The scenario's comes first. */
+  answers: v.fallback(v.record(v.string(), v.object({ numbers: v.optional(v.array(v.string())) })), {}),
+  /** A language model's review has the estimates that were only said. */
+  review: v.fallback(v.object({ estimates: v.record(v.string(), v.string()) }), { estimates: {} }),
+});
+
+interface Mock extends v.InferOutput<typeof Panel> {
+  readonly interview: PastInterview;
+  /** The same for all mocks about one scenario. */
+  readonly key: string;
+  /** Undefined for a question of the learner's own, and if its pack is gone. */
+  readonly scenario: WrittenQuestion | undefined;
+  /** Those that Practice can ask about it. */
+  readonly questions: readonly TopicQuestion[];
+}
+
+/** @param past the oldest first */
+export function mistakesInMocks(past: readonly PastInterview[], packs: readonly Pack[]): Mistake[] {
+  const all = questionsOf(topicsOf(packs));
+  const mocks = past.flatMap((interview): Mock | [] => {
+    const panel = v.safeParse(Panel, interview.panel);
+    if (interview.kind !== 'design' || !panel.success) return [];
+    const ref = scenarioOf(interview);
+    const { question } =
+      all.find(
+        ({ topic, question }) =>
+          topic.packId === ref?.packId && topic.topicId === ref.topicId && question.questionId === ref.questionId,
+      ) ?? {};
+    return {
+      ...panel.output,
+      interview,
+      key: ref ? Object.values(ref).join('/') : interview.title,
+      scenario: question?.kind === 'design' ? question : undefined,
+      questions: all,
+    };
+  });
+  return [...inChallenges(mocks), ...inEstimates(mocks, packs), ...inClarifying(mocks)];
+}
+
+/** A challenge stays open until it goes right at the first try, and not from memory. Scenarios share their deep dives. */
+function inChallenges(mocks: readonly Mock[]): Mistake[] {
+  const open = new Map<string, { readonly mock: Mock; readonly record: ChallengeRecord }>();
+  for (const mock of mocks) {
+    const { at, isGuided } = mock.interview;
+    const dives = mock.probing.done.map(({ outcome }) =>
+      recordOfDive(challengeOfDive(outcome.dive, outcome.title), outcome, 0),
+    );
+    for (const record of [...mock.challenges, ...dives]) {
+      const key = record.dive?.dive ?? `${mock.key}/${record.id}`;
+      const before = open.get(key)?.mock.interview.at ?? at;
+      if (record.mistake !== undefined || wasMissed(record)) open.set(key, { mock, record });
+      else if (isRightAtFirst(record) && !isGuided && daysUntil(at, before) >= MIN_DAYS_BETWEEN) open.delete(key);
+    }
+  }
+  return [...open.values()].map(({ mock, record }) => ofChallenge(mock, record));
+}
+
+function ofChallenge({ interview, scenario, questions }: Mock, record: ChallengeRecord): Mistake {
+  const { id, kind, title, subject, mistake = 'You needed a hint.', laterMistakes = [], dive } = record;
+  const planned = scenario?.challenges?.find((each) => each.id === id);
+  const coaching = planned?.kind === 'dive' ? undefined : planned;
+  const fix = dive ? fixOfDive(dive) : (coaching?.fix ?? record.fix ?? coaching?.hint ?? '');
+  const task = kind === 'race' ? scenario?.conditions?.flow : undefined;
+  const drill = task && closestDrill(questions, record.unsafe, task, planned?.kind === 'race' ? planned.drills : {});
+  const topicId = dive?.topic ?? interview.challenges?.find((each) => each.id === id)?.topic;
+  const inTopic = questions.filter(({ topic }) => topic.topicId === topicId);
+  const text = [subject, title, mistake, fix].join(' ');
+  return {
+    kind: 'challenge',
+    at: interview.at,
+    mock: interview.title,
+    title,
+    wrong: [mistake, ...laterMistakes],
+    fix,
+    practice: drill ?? closestQuestion(inTopic, text) ?? closestQuestion(questions, text),
+  };
+}
+
+/** For the first thing that went wrong: the approaches that work, or the right answer. */
+function fixOfDive({ comparison, answers }: DiveOutcome): string {
+  const fitting = comparison.filter(({ unfit }) => unfit === undefined).map(({ name }) => `“${name}”`);
+  if (comparison.some(({ isChosen, unfit }) => isChosen && unfit !== undefined))
+    return `Choose ${listed(fitting, 'or')}.`;
+  const answer = answers.find(({ result }) => result === 'missed') ?? answers.find(({ result }) => result === 'hinted');
+  return answer?.explanation ?? '';
+}
+
+/** The latest number for each estimate of a scenario counts. One question for each mock is enough practice. */
+function inEstimates(mocks: readonly Mock[], packs: readonly Pack[]): Mistake[] {
+  const latest = new Map(
+    mocks.flatMap((mock) =>
+      estimatesIn(mock)
+        .filter(({ right }) => right !== null)
+        .map((estimate) => [`${mock.key}/${estimate.ask}`, { mock, estimate }] as const),
+    ),
+  );
+  const wrong = [...latest.values()].filter(({ estimate }) => !estimate.right);
+  const method = questionsOf(recommended(packs).flatMap(({ method, topic }) => (method ? topic : [])));
+  const numbers = method.filter(({ question }) => question.kind === 'number');
+  return wrong.map(({ mock, estimate: { ask, given, because } }, place) => ({
+    kind: 'estimate',
+    at: mock.interview.at,
+    mock: mock.interview.title,
+    ask,
+    given: given!,
+    because,
+    practice: wrong[place - 1]?.mock === mock ? undefined : closestQuestion(numbers, `${ask} ${because}`),
+  }));
+}
+
+function estimatesIn({ scenario, stages, answers, review }: Mock): CheckedEstimate[] {
+  const { estimates = [] } = scenario ?? {};
+  const typed = stages.ended.find(({ stage }) => stage === 'estimates')?.numbers ?? Object.values(answers)[0]?.numbers;
+  try {
+    return checkEstimates(estimates, typed ?? estimates.map(({ id }) => review.estimates[id] ?? ''), new Map());
+  } catch (error) {
+    // The pack has changed its estimates since.
+    if (error instanceof UserError) return [];
+    throw error;
+  }
+}
+
+/** By subject, such as latency, so that a habit shows across scenarios. Asking about a subject once clears it. */
+function inClarifying(mocks: readonly Mock[]): Mistake[] {
+  const open = new Map<string, Mistake & { kind: 'unasked' }>();
+  for (const { interview, scenario, stages } of mocks) {
+    if (!stages.ended.some(({ stage }) => stage === 'requirements')) continue;
+    const facts = scenario?.interview?.facts ?? [];
+    const asked = facts.filter(({ id }) => stages.asked.some((each) => each.facts.includes(id)));
+    const subjectOf = ({ about, question }: (typeof facts)[number]): string => about[0] ?? question;
+    for (const fact of asked) open.delete(subjectOf(fact));
+    const unasked = facts.filter((fact) => fact.essential && !asked.includes(fact));
+    for (const [subject, question] of new Map(unasked.map((fact) => [subjectOf(fact), fact.question]))) {
+      const times = (open.get(subject)?.times ?? 0) + 1;
+      open.set(subject, { kind: 'unasked', at: interview.at, question, times, practice: undefined });
+    }
+  }
+  return [...open.values()];
+}

@@ -1,0 +1,49 @@
+/** The open mistakes in a topic's questions, puzzles and exercises. */
+import { levelsOf } from '../pack/levels.ts';
+import type { DistributedSystemsTopic } from '../pack/model.ts';
+import { isPracticed } from '../practice/choose.ts';
+import { questionsOf } from '../practice/topic-question.ts';
+import { failedAt, levelKey } from '../progress/levels.ts';
+import { missedQuestions } from '../progress/mastery.ts';
+import { caseStates, hasFailed, itemProgress, questionKey, reviewsOf, type Progress } from '../progress/progress.ts';
+import { closestQuestion } from './closest-question.ts';
+import type { Mistake } from './mistake.ts';
+
+/** @param topic with the learner's wrong predictions among its questions */
+export function mistakesInTopic(progress: Progress, topic: DistributedSystemsTopic): Mistake[] {
+  return [...inQuestions(progress, topic), ...inPuzzles(progress, topic), ...inExercises(progress, topic)];
+}
+
+function inQuestions(progress: Progress, topic: DistributedSystemsTopic): Mistake[] {
+  const questions = topic.questions.filter(isPracticed);
+  const failed = questions.filter((question) => hasFailed(progress, questionKey(topic, question)));
+  return [...new Set([...missedQuestions(progress, topic, questions), ...failed])].map((question) => ({
+    kind: 'question',
+    at: reviewsOf(progress, questionKey(topic, question)).findLast(({ right }) => !right)!.at,
+    practice: { topic, question },
+  }));
+}
+
+function inPuzzles(progress: Progress, topic: DistributedSystemsTopic): Mistake[] {
+  return levelsOf([topic]).flatMap((level) => {
+    const at = failedAt(progress, levelKey(level));
+    if (at === undefined) return [];
+    const { scene } = level;
+    const practice = closestQuestion(questionsOf([topic]), `${scene.title} ${scene.description}`);
+    return { kind: 'puzzle', at, topic, scene, practice };
+  });
+}
+
+/** Only the first case that fails counts, because it usually explains the others. */
+function inExercises(progress: Progress, topic: DistributedSystemsTopic): Mistake[] {
+  const { packId, topicId } = topic;
+  return topic.exercises.flatMap((exercise) => {
+    const key = { kind: 'exercise', packId, topicId, itemId: exercise.exerciseId } as const;
+    if (!hasFailed(progress, key)) return [];
+    const states = caseStates(progress, key);
+    const failed = exercise.cases.find(({ id }) => states[id] === 'failed' || states[id] === 'errored');
+    if (!failed) return [];
+    const practice = closestQuestion(questionsOf([topic]), `${failed.title} ${failed.description}`);
+    return { kind: 'exercise', at: itemProgress(progress, key)!.changedAt, exercise, failed, practice };
+  });
+}

@@ -1,0 +1,34 @@
+/** Something that a learner got wrong, in any part of the course, and hasn't got right since. */
+import type { DistributedSystemsTopic, Exercise, ExerciseCase, SimulationScene } from '../pack/model.ts';
+import type { TopicQuestion } from '../practice/topic-question.ts';
+
+export type Mistake = {
+  /** When it was last made. */
+  readonly at: number;
+  /** What Practice asks because of it: the question itself, or one on the same idea. */
+  readonly practice: TopicQuestion | undefined;
+} & (
+  | {
+      readonly kind: 'challenge';
+      /** The title of its mock interview. */
+      readonly mock: string;
+      readonly title: string;
+      /** What went wrong, in order. */
+      readonly wrong: readonly string[];
+      /** Empty if the pack has none. */
+      readonly fix: string;
+    }
+  | {
+      readonly kind: 'estimate';
+      readonly mock: string;
+      readonly ask: string;
+      readonly given: string;
+      readonly because: string;
+    }
+  /** An essential clarifying question, and in how many mock interviews its subject didn't come up. */
+  | { readonly kind: 'unasked'; readonly question: string; readonly times: number }
+  /** Of a quiz, a drill, a technical round or a scene, where it's a prediction. */
+  | { readonly kind: 'question'; readonly practice: TopicQuestion }
+  | { readonly kind: 'puzzle'; readonly topic: DistributedSystemsTopic; readonly scene: SimulationScene }
+  | { readonly kind: 'exercise'; readonly exercise: Exercise; readonly failed: ExerciseCase }
+);

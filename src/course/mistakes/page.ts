@@ -1,0 +1,71 @@
+/** "Before the Interview": a learner's own page. A screen shows all of it, and a printer as much as fits on one sheet. */
+import { escapeXml } from '../../shared/util/xml.ts';
+import { printablePage } from '../pack/printable-page.ts';
+import type { Entry, Section } from './entries.ts';
+
+/** Both columns of a Letter or A4 sheet, with a margin for wide fonts and for entries that move to the next column. */
+const SHEET = { lines: 112, charactersPerLine: 60, linesPerHeading: 2.5, linesBetween: 0.4 };
+
+const STYLE = `
+  section { break-inside: auto; }
+  h2 { break-after: avoid; }
+  article { break-inside: avoid; margin-top: 0.7em; }
+  article p { margin: 0; }
+  article small { font-size: 0.9em; }
+  .left-out { display: none; }
+  @media print {
+    article { margin-top: 0.5em; }
+    nav, .extra { display: none; }
+    .left-out { display: block; font-style: italic; }
+  }
+`;
+
+const EMPTY = `<p>Nothing is here yet. This page collects your mistakes with their fixes, the numbers that you missed, the questions that you forget to ask, and your stories.</p>\n`;
+
+/** @param frame what an editor adds: HTML above the sections, and a style */
+export function beforeTheInterview(
+  sections: readonly Section[],
+  subtitle: string,
+  frame: { readonly top: string; readonly style: string } = { top: '', style: '' },
+): string {
+  const printed = fitting(sections);
+  const body = sections.map(({ title, entries }) => {
+    const extra = entries.filter((entry) => !printed.has(entry)).length;
+    return [
+      `<section${extra === entries.length ? ' class="extra"' : ''}>`,
+      `<h2>${escapeXml(title)}</h2>`,
+      ...entries.map((entry) => `<article${printed.has(entry) ? '' : ' class="extra"'}>${htmlOf(entry)}</article>`),
+      ...(extra === 0 ? [] : [`<p class="left-out">${extra} more on the screen</p>`]),
+      '</section>\n',
+    ].join('\n');
+  });
+  return printablePage('Before the Interview', subtitle, frame.top + (body.join('') || EMPTY), STYLE + frame.style);
+}
+
+function htmlOf({ title, source, text, fix }: Entry): string {
+  return [
+    `<p><strong>${escapeXml(title)}</strong>${source ? ` <small>· ${escapeXml(source)}</small>` : ''}</p>`,
+    text ? `<p>${escapeXml(text)}</p>` : '',
+    fix ? `<p><strong>→</strong> ${escapeXml(fix)}</p>` : '',
+  ].join('');
+}
+
+/** The sections take turns, so that each has its most important entries on the sheet. */
+function fitting(sections: readonly Section[]): Set<Entry> {
+  const ranked = sections
+    .flatMap(({ entries }) => entries.map((entry, place) => ({ entry, place })))
+    .toSorted((one, other) => one.place - other.place);
+  const printed = new Set<Entry>();
+  let left = SHEET.lines - sections.length * (SHEET.linesPerHeading + 1);
+  for (const { entry } of ranked) {
+    if (linesOf(entry) > left) continue;
+    left -= linesOf(entry);
+    printed.add(entry);
+  }
+  return printed;
+}
+
+function linesOf({ title, source = '', text = '', fix = '' }: Entry): number {
+  const lines = [`${title} ${source}`, text, fix].map(({ length }) => Math.ceil(length / SHEET.charactersPerLine));
+  return lines.reduce((sum, each) => sum + each, SHEET.linesBetween);
+}

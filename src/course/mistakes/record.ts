@@ -1,0 +1,55 @@
+/**
+ * The record of a learner's mistakes. It isn't stored, but follows from their progress and their mock interviews, so it
+ * also has what they got wrong with an earlier version.
+ */
+import type { PastInterview } from '../interview/past.ts';
+import type { DistributedSystemsTopic, Pack } from '../pack/model.ts';
+import { daysUntil, FRESH_IN_MIND } from '../practice/days.ts';
+import { topicsOf } from '../practice/syllabus.ts';
+import type { TopicQuestion } from '../practice/topic-question.ts';
+import { idOf, questionKey, reviewsOf, type Progress } from '../progress/progress.ts';
+import { mistakesInMocks } from './in-mocks.ts';
+import { mistakesInTopic } from './in-topics.ts';
+import type { Mistake } from './mistake.ts';
+
+export interface History {
+  readonly progress: Progress;
+  /** The oldest first. */
+  readonly past: readonly PastInterview[];
+  /** Adds the learner's wrong predictions to the questions of topics. */
+  readonly missed?: { among(topics: readonly DistributedSystemsTopic[]): readonly DistributedSystemsTopic[] };
+}
+
+/** The open mistakes, the latest first. */
+export function mistakesOf({ progress, past, missed }: History, packs: readonly Pack[]): Mistake[] {
+  const topics = missed?.among(topicsOf(packs)) ?? topicsOf(packs);
+  return [...mistakesInMocks(past, packs), ...topics.flatMap((topic) => mistakesInTopic(progress, topic))].toSorted(
+    (one, other) => other.at - one.at,
+  );
+}
+
+/** A question that Practice asks because of a mistake. */
+export interface Returning extends TopicQuestion {
+  readonly mistake: Mistake;
+}
+
+/**
+ * The questions that mistakes bring back, each once. A missed one returns until it's answered right on a later day. Any
+ * other is asked once, and is a mistake of its own if that goes wrong.
+ */
+export function returningQuestions(mistakes: readonly Mistake[], progress: Progress, now: number): Returning[] {
+  const returning = new Map<string, Returning>();
+  for (const mistake of mistakes) {
+    if (!mistake.practice) continue;
+    const { topic, question } = mistake.practice;
+    const key = questionKey(topic, question);
+    const last = reviewsOf(progress, key).at(-1);
+    const isWaiting =
+      last === undefined ||
+      (mistake.kind === 'question'
+        ? !last.right || (daysUntil(now, last.at) > 0 && now - last.at >= FRESH_IN_MIND)
+        : last.at < mistake.at);
+    if (isWaiting && !returning.has(idOf(key))) returning.set(idOf(key), { topic, question, mistake });
+  }
+  return [...returning.values()];
+}

@@ -1,0 +1,120 @@
+/** The page "Before the Interview", in a tab and as a file to print. */
+import type * as vscode from 'vscode';
+import { principlesOf } from '../../../course/experience/stories.ts';
+import { STORIES } from '../../../course/experience/work.ts';
+import { pastInterviews } from '../../../course/interview/past.ts';
+import { sectionsFor } from '../../../course/mistakes/entries.ts';
+import type { Mistake } from '../../../course/mistakes/mistake.ts';
+import { beforeTheInterview } from '../../../course/mistakes/page.ts';
+import { mistakesOf } from '../../../course/mistakes/record.ts';
+import { readText } from '../../../course/pack/files.ts';
+import type { DistributedSystemsTopic, SimulationScene } from '../../../course/pack/model.ts';
+import { interviewAhead } from '../../../course/practice/choose.ts';
+import { withPageRead } from '../../../course/practice/goal.ts';
+import { UserError } from '../../../shared/util/user-error.ts';
+import { escapeXml } from '../../../shared/util/xml.ts';
+import { commandLink } from '../command-link.ts';
+import { commandId } from '../commands.ts';
+import type { VsCode } from '../host.ts';
+import { LARGEST_LESSON } from '../panels/lesson.ts';
+import type { Catalog } from './catalog.ts';
+import { packFiles } from './pack-reader.ts';
+import type { PlanServices } from './plan-services.ts';
+import { savePrintable } from './save-printable.ts';
+
+/** The interview answers of so many lessons follow the mistakes. */
+const MAX_LESSONS = 2;
+
+const THEME = `
+  html { background: var(--vscode-editor-background); color: var(--vscode-foreground); }
+  body { font: 14px/1.5 var(--vscode-font-family); }
+  nav { display: flex; flex-wrap: wrap; gap: 0 1.5em; margin-top: 0.5em; }
+  a { color: var(--vscode-textLink-foreground); }
+  a:focus-visible { outline: 1px solid var(--vscode-focusBorder); outline-offset: 2px; }
+`;
+
+/** Opening the page again reuses its tab. */
+const tabs = new WeakMap<VsCode, vscode.WebviewPanel>();
+
+export async function openPage(services: PlanServices): Promise<void> {
+  const { vscode, progress } = services;
+  const { l10n, window, ViewColumn } = vscode;
+  const links = [
+    { command: commandId('saveCheatSheet'), label: l10n.t('Save for printing…') },
+    { command: commandId('practice'), label: l10n.t('Practice') },
+    { command: commandId('openStoryBank'), label: l10n.t('Story bank') },
+  ];
+  const anchors = links.map(({ command, label }) => `<a href="${commandLink(command)}">${escapeXml(label)}</a>`);
+  const html = await pageFor(services, { top: `<nav>${anchors.join('')}</nav>\n`, style: THEME });
+  let tab = tabs.get(vscode);
+  if (!tab) {
+    const [title, options] = [
+      l10n.t('Before the Interview'),
+      { enableCommandUris: links.map(({ command }) => command) },
+    ];
+    tab = window.createWebviewPanel('distributedSystemsMastery.beforeTheInterview', title, ViewColumn.Active, options);
+    tab.onDidDispose(() => tabs.delete(vscode));
+    tabs.set(vscode, tab);
+  }
+  tab.webview.html = html;
+  tab.reveal();
+  if (interviewAhead(progress.current, progress.clock()) !== undefined) await progress.update(withPageRead);
+}
+
+export async function savePage(services: PlanServices): Promise<void> {
+  const { vscode } = services;
+  await savePrintable(vscode, await pageFor(services), 'before-the-interview.html', (file) =>
+    vscode.l10n.t('The page is saved in "{0}". Open it in a browser to print it.', file),
+  );
+}
+
+async function pageFor(
+  { vscode, course, progress, written }: PlanServices,
+  frame?: Parameters<typeof beforeTheInterview>[2],
+): Promise<string> {
+  const catalog = await course.catalog();
+  const { current, missed } = progress;
+  const { all } = written;
+  const mistakes = mistakesOf({ progress: current, past: pastInterviews(all), missed }, catalog.packs);
+  const puzzles = mistakes.filter((mistake) => mistake.kind === 'puzzle');
+  const explanations = await Promise.all(
+    puzzles.map(async ({ topic, scene }) => [scene, await explanationOf(vscode, catalog, topic, scene)] as const),
+  );
+  const sections = sectionsFor({
+    mistakes,
+    explanations: new Map(explanations),
+    stories: STORIES.among(all),
+    principles: principlesOf(catalog.packs),
+    lessons: await lessonsFor(mistakes, catalog),
+  });
+  const today = new Date(progress.clock()).toLocaleDateString(vscode.env.language, { dateStyle: 'long' });
+  return beforeTheInterview(sections, vscode.l10n.t('What to remember, as of {0}', today), frame);
+}
+
+/** Empty if the puzzle has a mistake, which opening it reports. */
+async function explanationOf(vscode: VsCode, catalog: Catalog, topic: DistributedSystemsTopic, scene: SimulationScene) {
+  const { compiledScene } = await import('../panels/figures/of-lesson.ts');
+  try {
+    const { puzzle } = await compiledScene(vscode, catalog.topic(topic)!.pack, scene);
+    return [puzzle?.explanation, puzzle?.fix?.explanation].filter(Boolean).join(' ');
+  } catch (error) {
+    if (error instanceof UserError) return '';
+    throw error;
+  }
+}
+
+/** Those of the topics with the most mistakes. */
+function lessonsFor(mistakes: readonly Mistake[], catalog: Catalog) {
+  const found = mistakes.flatMap(({ practice }) => (practice && catalog.topic(practice.topic)) ?? []);
+  const count = (topic: DistributedSystemsTopic): number => found.filter((each) => each.topic === topic).length;
+  const weakest = [...new Map(found.map((each) => [each.topic, each])).values()]
+    .filter(({ topic }) => topic.lesson !== null)
+    .toSorted((one, other) => count(other.topic) - count(one.topic));
+  return Promise.all(
+    weakest.slice(0, MAX_LESSONS).map(async ({ pack, topic: { title, lesson } }) => ({
+      title,
+      // If it can't be read, its own panel says why.
+      markdown: await readText(await packFiles(pack), lesson!, LARGEST_LESSON).catch(() => ''),
+    })),
+  );
+}

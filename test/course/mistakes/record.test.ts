@@ -1,0 +1,167 @@
+import assert from 'node:assert/strict';
+import { mistakesOf, returningQuestions } from '../../../src/course/mistakes/record.ts';
+import { questionsOf } from '../../../src/course/practice/topic-question.ts';
+import { topicsOf } from '../../../src/course/practice/syllabus.ts';
+import { failed, hasOnlyPlayed, levelKey } from '../../../src/course/progress/levels.ts';
+import { levelsOf } from '../../../src/course/pack/levels.ts';
+import { answered, graded, marked, NO_PROGRESS, questionKey } from '../../../src/course/progress/progress.ts';
+import { unsafeOf } from '../../../src/course/interview/challenges/record.ts';
+import { withSteps } from '../../../src/design/drawing/reading/flow-blocks.ts';
+import { examineTask } from '../../../src/design/flow/examine.ts';
+import { corePack } from '../pack/loaded.ts';
+import { DAY, noon } from '../practice/topics.ts';
+
+const BOOK = `book:
+  begin
+  insert into booking values (:request_id, 'held') on conflict do nothing
+  if rows = 0 return 201
+  update inventory set taken = taken + 1 where night in (:arrival, :arrival + 1) and taken < allotment
+  if rows < 2 return 409
+  commit`;
+const PAY = `pay:
+  update booking set status = 'confirmed' where id = 'b1' and status != 'expired'
+  if rows = 0 return 409
+  call stripe charge, idempotency key 'b1'`;
+const CHECK_THEN_BOOK = `book:
+  select taken from inventory where night = 2
+  if taken = 2 return 409
+  update inventory set taken = taken + 1 where night in (:arrival, :arrival + 1)
+  insert into booking values (:request_id, 'held')`;
+const CHARGE_THEN_CONFIRM = `pay:
+  call stripe charge, idempotency key 'b1'
+  update booking set status = 'confirmed' where id = 'b1' and status != 'expired'`;
+
+describe('the record of mistakes', () => {
+  let pack, topics;
+  before(async () => void (topics = topicsOf([(pack = await corePack())])));
+
+  const scenario = (id = 'hotel-booking') => questionsOf(topics).find(({ question }) => question.questionId === id);
+  const mock = (day, panel, { id, ...rest } = {}) => {
+    const { topic, question } = scenario(id);
+    const set = { questions: [{ packId: 'core', topicId: topic.topicId, questionId: question.questionId }] };
+    return { at: noon + day * DAY, kind: 'design', title: 'Hotel', panel: { set, ...panel }, ...rest };
+  };
+  const race = (standing, more = {}) => {
+    const { id, kind, title, subject } = scenario().question.challenges.find((each) => each.kind === 'race');
+    return { challenges: [{ id, kind, title, subject, defining: true, variant: 0, standing, fact: '', ...more }] };
+  };
+  const BROKEN = { mistake: 'Sold twice.' };
+  const open = (past, progress = NO_PROGRESS) => mistakesOf({ progress, past }, [pack]);
+  const asked = (past, progress, now) => returningQuestions(open(past, progress), progress, now);
+
+  for (const [steps, store, drill] of [
+    [[CHECK_THEN_BOOK, PAY], 'Postgres', 'saleor-oversells'],
+    [[BOOK, CHARGE_THEN_CONFIRM], 'Postgres', 'woocommerce-cancels-paid-order'],
+    [[BOOK, PAY.replace(/, idem.*/, '')], 'Postgres', 'key-saved-after-the-charge'],
+    [[BOOK.replace('return 201', 'return 409'), PAY], 'Postgres', 'retry-finds-its-own-seat'],
+    [[BOOK, PAY], 'Postgres with 1 replica', 'bid-lost-in-a-failover'],
+  ] as const)
+    it(`brings a broken race back as the drill on its bug: ${drill}`, () => {
+      const design = withSteps(
+        `flowchart LR\nusers[Users] --> api[API] --> db[(${store})] & stripe[Stripe]\n`,
+        steps.join('\n'),
+      );
+      const report = examineTask(design, scenario().question.conditions.flow);
+      const [{ practice, fix }] = open([mock(0, race('unsolved', { ...BROKEN, unsafe: unsafeOf(design, report) }))]);
+      assert.deepEqual([report.verdict, practice.question.questionId], ['unsafe', drill]);
+      assert.match(fix, /^Store the booking/);
+    });
+
+  it('keeps a challenge until it is right the first time, two days later and unguided', () => {
+    const after = (...later) => open([mock(0, race('fixed when asked', BROKEN)), ...later]).length;
+    const held = race('held');
+    assert.deepEqual(
+      [after(), after(mock(1, held)), after(mock(2, held, { isGuided: true })), after(mock(2, race('not checked')))],
+      [1, 1, 1, 1],
+    );
+    assert.equal(after(mock(2, held)), 0);
+  });
+
+  it("asks a mock's question once, and again only if that goes wrong", () => {
+    const past = [mock(0, race('unsolved', BROKEN))];
+    const [{ topic, question }] = asked(past, NO_PROGRESS, noon);
+    const after = (right, at) => asked(past, answered(NO_PROGRESS, questionKey(topic, question), right, at), noon + 2);
+    assert.deepEqual(
+      [after(true, noon - 1), after(true, noon + 1), after(false, noon + 1)].map((each) => each[0]?.mistake.kind),
+      ['challenge', undefined, 'question'],
+    );
+  });
+
+  it('keeps a missed question after a second try, and asks it on the next day', () => {
+    const { topic, question } = questionsOf(topics)[0];
+    const key = questionKey(topic, question);
+    const retried = answered(answered(NO_PROGRESS, key, false, noon), key, true, noon + 1);
+    assert.deepEqual(
+      [open([], retried), asked([], retried, noon + 2), asked([], retried, noon + DAY)].map(({ length }) => length),
+      [1, 0, 1],
+    );
+    assert.deepEqual(open([], answered(retried, key, true, noon + DAY)), []);
+  });
+
+  it('has a wrong estimate, with a calculation to practice, and no empty one', () => {
+    const estimating = (numbers) => ({ stages: { asked: [], ended: [{ stage: 'estimates', numbers }] } });
+    const [{ kind, given, practice }, ...others] = open([mock(0, estimating([String(1e15)]))]);
+    assert.deepEqual([kind, practice.question.kind, others], ['estimate', 'number', []]);
+    assert.match(given, /^1,000,000,000,000,000/);
+    assert.deepEqual([open([mock(0, estimating([]))]), open([mock(0, estimating(['no number']))])], [[], []]);
+  });
+
+  it('counts the essential questions that were never asked, until they are', () => {
+    const { facts } = scenario().question.interview;
+    const asking = (day, ids) => mock(day, { stages: { asked: [{ facts: ids }], ended: [{ stage: 'requirements' }] } });
+    const [first, ...others] = facts.filter(({ essential }) => essential);
+    const forgetful = [0, 1].map((day) =>
+      asking(
+        day,
+        others.map(({ id }) => id),
+      ),
+    );
+    assert.deepEqual(
+      open(forgetful).map(({ question, times }) => [question, times]),
+      [[first.question, 2]],
+    );
+    assert.deepEqual(
+      open([
+        ...forgetful,
+        asking(
+          2,
+          facts.map(({ id }) => id),
+        ),
+      ]),
+      [],
+    );
+  });
+
+  it('has a puzzle from a failed attempt until it is solved, and that leaves a newcomer new', () => {
+    const [level] = levelsOf(topics);
+    const tried = failed(NO_PROGRESS, levelKey(level), noon);
+    assert.deepEqual(
+      open([], tried).map(({ scene, practice }) => [scene, practice.topic]),
+      [[level.scene, level.topic]],
+    );
+    assert.deepEqual([open([], marked(tried, levelKey(level), true, noon)), hasOnlyPlayed(tried, level)], [[], true]);
+  });
+
+  it('has the first case that an unsolved exercise fails', () => {
+    const { packId, topicId, exerciseId, cases } = topics.flatMap(({ exercises }) => exercises)[0];
+    const key = { kind: 'exercise', packId, topicId, itemId: exerciseId };
+    const results = cases.map(({ id }, place) => ({ id, state: place === 0 ? 'passed' : 'failed' }));
+    const progress = graded(
+      NO_PROGRESS,
+      key,
+      cases.map(({ id }) => id),
+      results,
+      noon,
+    );
+    assert.deepEqual(
+      open([], progress).map((each) => [each.failed, each.practice.topic.topicId]),
+      [[cases[1], topicId]],
+    );
+  });
+
+  it("skips what it can't read", () =>
+    assert.deepEqual(
+      open([mock(0, { challenges: [1], stages: null, answers: 2 }), { ...mock(0, {}), panel: null }]),
+      [],
+    ));
+});
