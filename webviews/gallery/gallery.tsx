@@ -40,7 +40,15 @@ export function Gallery({ panel }: { readonly panel: GalleryPanel }) {
 }
 
 /** Its picture loads when it comes near the window. */
-function Card({ panel, id, title, about, topic, result = 'unsolved' }: GalleryCard & { readonly panel: GalleryPanel }) {
+function Card({
+  panel,
+  id,
+  title,
+  about,
+  topic,
+  code,
+  result = 'unsolved',
+}: GalleryCard & { readonly panel: GalleryPanel }) {
   const card = useRef<HTMLLIElement>(null);
   const [picture, setPicture] = useState<CardPicture | null>(null);
   useLayoutEffect(() => {
@@ -59,6 +67,7 @@ function Card({ panel, id, title, about, topic, result = 'unsolved' }: GalleryCa
   return (
     <li ref={card} class="gallery-card">
       <div class="gallery-picture" inert>
+        {code !== undefined && <pre>{code}</pre>}
         {picture && <MainPicture view={picture.view} time={signal(picture.time)} />}
       </div>
       <button type="button" onClick={() => void panel.attempt('open', { id })}>

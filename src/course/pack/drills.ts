@@ -8,6 +8,9 @@ export function isDrill(question: Question): question is Drill {
   return question.kind === 'flow';
 }
 
+/** Whether the learner breaks the given flow by hand, instead of predicting how it breaks. */
+export const isScheduled = ({ effect, broken }: Drill): boolean => broken !== undefined && effect.given !== undefined;
+
 /** A drill's title, or else the words of its id. */
 export function drillTitle({ title, questionId }: Drill): string {
   return title ?? capitalized(questionId.replaceAll('-', ' '));

@@ -1,22 +1,54 @@
-/** The puzzles of a course as the levels of one game. */
+/** The puzzles of a course, and its drills on public incidents, as the levels of one game. */
+import { drillTitle, isDrill, isScheduled, type Drill } from './drills.ts';
 import type { Difficulty, DistributedSystemsTopic, SimulationScene } from './model.ts';
 
-export interface Level {
+interface Placed {
   readonly topic: DistributedSystemsTopic;
-  readonly scene: SimulationScene;
+  readonly title: string;
   readonly difficulty: Difficulty;
 }
 
+export interface PuzzleLevel extends Placed {
+  readonly kind: 'puzzle';
+  readonly scene: SimulationScene;
+}
+
+/** A drill that cites its source, and in which the learner plays the scheduler. */
+export interface IncidentLevel extends Placed {
+  readonly kind: 'incident';
+  readonly drill: Drill;
+}
+
+export type Level = PuzzleLevel | IncidentLevel;
+
 const RANKS: Readonly<Record<Difficulty, number>> = { beginner: 0, intermediate: 1, advanced: 2, expert: 3 };
 
-/** The easiest first, and otherwise in the order of the course. */
+/** The puzzles, and then the incidents. */
 export function levelsOf(topics: readonly DistributedSystemsTopic[]): Level[] {
-  return topics
-    .flatMap((topic) =>
-      topic.examples
-        .filter((example) => example.kind === 'scene')
-        .filter(({ isPuzzle }) => isPuzzle)
-        .map((scene) => ({ topic, scene, difficulty: scene.difficulty ?? topic.difficulty })),
-    )
-    .toSorted((one, other) => RANKS[one.difficulty] - RANKS[other.difficulty]);
+  return [...puzzlesOf(topics), ...easiestFirst(topics.flatMap(incidentsOf))];
+}
+
+export function puzzlesOf(topics: readonly DistributedSystemsTopic[]): PuzzleLevel[] {
+  const levels = topics.flatMap((topic) =>
+    topic.examples
+      .filter((example) => example.kind === 'scene')
+      .filter(({ isPuzzle }) => isPuzzle)
+      .map((scene): PuzzleLevel => {
+        const { title, difficulty = topic.difficulty } = scene;
+        return { kind: 'puzzle', topic, title, difficulty, scene };
+      }),
+  );
+  return easiestFirst(levels);
+}
+
+function incidentsOf(topic: DistributedSystemsTopic): IncidentLevel[] {
+  return topic.questions
+    .filter(isDrill)
+    .filter((drill) => isScheduled(drill) && drill.references.length > 0)
+    .map((drill) => ({ kind: 'incident', topic, title: drillTitle(drill), difficulty: drill.difficulty, drill }));
+}
+
+/** Those of one difficulty keep the order of the course. */
+function easiestFirst<Each extends Placed>(levels: readonly Each[]): Each[] {
+  return levels.toSorted((one, other) => RANKS[one.difficulty] - RANKS[other.difficulty]);
 }

@@ -8,7 +8,7 @@ import { canCause, examineTask } from '../../design/flow/examine.ts';
 import { dedented } from '../../design/flow/language/outline.ts';
 import { codeOf } from '../../design/flow/flow-text.ts';
 import { playSchedule } from '../../design/flow/schedule.ts';
-import type { Drill } from '../pack/drills.ts';
+import { isScheduled, type Drill } from '../pack/drills.ts';
 
 interface Prediction {
   readonly damage: DamageKind;
@@ -23,9 +23,6 @@ export function attemptAt({ drawing }: Drill, design: string): string {
   const [block] = flowBlocksIn(design);
   return withFlowLines(drawing, block ? dedented(codeOf(block)) : []);
 }
-
-/** Whether the learner breaks the given flow by hand, instead of predicting how it breaks. */
-export const isScheduled = ({ effect, broken }: Drill): boolean => broken !== undefined && effect.given !== undefined;
 
 /** The run of the given flow after the learner's moves. */
 export const playDrill = (drill: Drill, schedule: readonly number[]): FlowPlay =>

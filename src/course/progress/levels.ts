@@ -1,12 +1,17 @@
 /** Which levels a learner has solved, and which comes next. */
-import type { Level } from '../pack/levels.ts';
+import type { Level, PuzzleLevel } from '../pack/levels.ts';
 import type { Tally } from './mastery.ts';
 import { idOf, itemProgress, itemState, marked, type ItemKey, type Progress } from './progress.ts';
 
 type PuzzleKey = ItemKey & { kind: 'simulation' };
 
-export function levelKey({ topic: { packId, topicId }, scene }: Level): PuzzleKey {
-  return { kind: 'simulation', packId, topicId, itemId: scene.simulationId };
+export function levelKey(level: PuzzleLevel): PuzzleKey;
+export function levelKey(level: Level): ItemKey;
+export function levelKey(level: Level): ItemKey {
+  const { packId, topicId } = level.topic;
+  return level.kind === 'puzzle'
+    ? { kind: 'simulation', packId, topicId, itemId: level.scene.simulationId }
+    : { kind: 'question', packId, topicId, itemId: level.drill.questionId };
 }
 
 /** The learner solves a puzzle at par. A longer solution later on doesn't take that back. */
@@ -14,13 +19,13 @@ export function solvedAtPar(progress: Progress, key: PuzzleKey, now: number): Pr
   return marked(marked(progress, key, true, now), parKey(key), true, now);
 }
 
-export function resultOf(progress: Progress, key: PuzzleKey): 'unsolved' | 'solved' | 'at-par' {
+export function resultOf(progress: Progress, key: ItemKey): 'unsolved' | 'solved' | 'at-par' {
   if (itemState(progress, key) !== 'done') return 'unsolved';
   return itemState(progress, parKey(key)) === 'done' ? 'at-par' : 'solved';
 }
 
 /** Par is an item of its own, because earlier versions keep unknown items, but drop unknown fields. */
-function parKey(key: PuzzleKey): PuzzleKey {
+function parKey<Key extends ItemKey>(key: Key): Key {
   return { ...key, itemId: `${key.itemId}/par` };
 }
 

@@ -10,6 +10,8 @@ export const GalleryCard = v.object({
   /** Only a puzzle has these. */
   topic: v.exactOptional(v.string()),
   result: v.exactOptional(v.picklist(['unsolved', 'solved', 'at-par'])),
+  /** An incident shows its unsafe code instead of a picture. */
+  code: v.exactOptional(v.string()),
 });
 export type GalleryCard = v.InferOutput<typeof GalleryCard>;
 

@@ -9,7 +9,13 @@ const puzzle = (simulationId: string, difficulty?: string) => ({
   isPuzzle: true,
   difficulty,
 });
-const topic = (topicId: string, difficulty: string, examples) => ({ packId: 'pack', topicId, difficulty, examples });
+const topic = (topicId: string, difficulty: string, examples, questions = []) => ({
+  packId: 'pack',
+  topicId,
+  difficulty,
+  examples,
+  questions,
+});
 
 describe('the levels of a course', () => {
   const levels = levelsOf([
@@ -24,6 +30,21 @@ describe('the levels of a course', () => {
       levels.map(({ scene }) => scene.simulationId),
       ['easy', 'also-easy', 'hard', 'hardest'],
     ));
+
+  it('end with the drills that cite a source and let the learner play the scheduler', () => {
+    const incident = { kind: 'flow', difficulty: 'beginner', broken: 'b', effect: { given: 'g' }, references: ['r'] };
+    const drills = [
+      { ...incident, questionId: 'outage' },
+      { ...incident, questionId: 'invented', references: [] },
+      { ...incident, questionId: 'predicted', effect: {} },
+      { ...incident, questionId: 'built', broken: undefined },
+    ];
+    const all = levelsOf([topic('first', 'expert', [puzzle('hard')], drills)]).map(levelKey);
+    assert.deepEqual(
+      all.map(({ kind, itemId }) => `${kind} ${itemId}`),
+      ['simulation hard', 'question outage'],
+    );
+  });
 
   it('lead to the next unsolved one, then to those that were left out, and never to the same', () => {
     const after = (key, progress) => levelAfter(progress, levels, key)?.scene.simulationId;

@@ -1,5 +1,5 @@
 /** The first puzzle of the course, which a newcomer plays on Home. */
-import { levelsOf, type Level } from '../../../course/pack/levels.ts';
+import { puzzlesOf, type PuzzleLevel } from '../../../course/pack/levels.ts';
 import { levelKey } from '../../../course/progress/levels.ts';
 import type { HomeState } from '../../../shared/contract/home.ts';
 import type { Catalog } from '../course/catalog.ts';
@@ -11,8 +11,8 @@ import type { HomeServices } from './services.ts';
 
 type LevelFigure = NonNullable<HomeState['welcome']>['level'];
 
-export function firstLevelOf({ topics }: Catalog): Level | undefined {
-  return levelsOf(topics.map(({ topic }) => topic))[0];
+export function firstLevelOf({ topics }: Catalog): PuzzleLevel | undefined {
+  return puzzlesOf(topics.map(({ topic }) => topic))[0];
 }
 
 /** The methods with which Home plays a level, and what its page needs to know of one. */
@@ -23,14 +23,14 @@ export function hostLevel(services: HomeServices, actions: HomeActions, disposab
     return lessonFigures(services, { packId, topicId }, 'course')(target);
   });
   /** Null for a level that runs a program, because only people start one. */
-  const figureOf = async (level: Level): Promise<LevelFigure> => {
+  const figureOf = async (level: PuzzleLevel): Promise<LevelFigure> => {
     const found = course.current.topic(level.topic);
     if (!found || (await runsCodeOfPack(vscode, found.pack, level.scene))) return null;
     const key = levelKey(level);
     const target = `${key.packId}/${key.topicId}/${key.itemId}`;
     return {
       target,
-      title: vscode.l10n.t('Your first puzzle: {0}', level.scene.title),
+      title: vscode.l10n.t('Your first puzzle: {0}', level.title),
       open: actions.offer(`play ${target}`, async () => services.openLevel(key, await handOver(target))),
     };
   };

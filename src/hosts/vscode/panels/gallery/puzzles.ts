@@ -1,5 +1,5 @@
 /** The map of the puzzles: every level of the course, and how far the learner has come in each. */
-import { levelsOf, type Level } from '../../../../course/pack/levels.ts';
+import { levelsOf, type Level, type PuzzleLevel } from '../../../../course/pack/levels.ts';
 import type { Difficulty, SimulationScene } from '../../../../course/pack/model.ts';
 import { levelKey, resultOf } from '../../../../course/progress/levels.ts';
 import { idOf, type Progress } from '../../../../course/progress/progress.ts';
@@ -15,7 +15,7 @@ import type { GalleryServices } from './services.ts';
 /** The page asks again whenever its tab comes back. A pack that has changed has new scenes. */
 const pictures = new WeakMap<SimulationScene, Promise<CardPicture | null>>();
 
-export function puzzleMap({ vscode, course, progress, open }: GalleryServices): PanelContent<GalleryContract> {
+export function puzzleMap({ vscode, course, progress, open, next }: GalleryServices): PanelContent<GalleryContract> {
   const disposables = new Disposables();
   const changed = disposables.add(new vscode.EventEmitter<void>());
   for (const source of [course, progress]) disposables.add(source.onDidChange(() => changed.fire()));
@@ -25,7 +25,7 @@ export function puzzleMap({ vscode, course, progress, open }: GalleryServices): 
     if (!level) throw new UserError(vscode.l10n.t('The pack no longer has this scene.'));
     return level;
   };
-  const draw = async ({ topic, scene }: Level): Promise<CardPicture | null> => {
+  const draw = async ({ topic, scene }: PuzzleLevel): Promise<CardPicture | null> => {
     const [{ compiledScene }, { startingPicture }] = await Promise.all([
       import('../figures/of-lesson.ts'),
       import('../../../../simulation/playground/pictures.ts'),
@@ -40,11 +40,13 @@ export function puzzleMap({ vscode, course, progress, open }: GalleryServices): 
     methods: {
       async picture({ id }) {
         const level = await find(id);
+        if (level.kind === 'incident') return null;
         if (!pictures.has(level.scene)) pictures.set(level.scene, draw(level).catch(withoutPicture));
         return pictures.get(level.scene)!;
       },
       async open({ id }) {
-        await open(levelKey(await find(id)));
+        const level = await find(id);
+        await (level.kind === 'puzzle' ? open(levelKey(level)) : next.openItem(levelKey(level)));
         return null;
       },
     },
@@ -66,10 +68,14 @@ function mapOf({ l10n }: VsCode, levels: readonly Level[], progress: Progress): 
     advanced: l10n.t('Advanced'),
     expert: l10n.t('Expert'),
   };
+  const sectionOf = ({ kind, difficulty }: Level): string =>
+    kind === 'puzzle' ? titles[difficulty] : l10n.t('Public incidents');
   const cardOf = (level: Level) => ({
     id: idOf(levelKey(level)),
-    title: level.scene.title,
-    about: level.scene.description,
+    title: level.title,
+    ...(level.kind === 'puzzle'
+      ? { about: level.scene.description }
+      : { about: l10n.t('Play the scheduler, and then fix the code.'), code: level.drill.broken! }),
     topic: level.topic.title,
     result: resultOf(progress, levelKey(level)),
   });
@@ -82,9 +88,9 @@ function mapOf({ l10n }: VsCode, levels: readonly Level[], progress: Progress): 
       levels.length === 0
         ? l10n.t('No loaded pack has a puzzle.')
         : l10n.t('{0} of {1} solved, {2} at par. Play them in any order.', solved, levels.length, atPar),
-    sections: [...new Set(levels.map(({ difficulty }) => difficulty))].map((difficulty) => ({
-      title: titles[difficulty],
-      cards: levels.filter((level) => level.difficulty === difficulty).map(cardOf),
+    sections: [...new Set(levels.map(sectionOf))].map((title) => ({
+      title,
+      cards: levels.filter((level) => sectionOf(level) === title).map(cardOf),
     })),
   };
 }

@@ -1,6 +1,6 @@
 /** Where a solved puzzle leads: to the next level, to its topic's lesson, and to the exercise that builds the fix. */
 import { coreOf } from '../../../../course/pack/core.ts';
-import { levelsOf } from '../../../../course/pack/levels.ts';
+import { levelsOf, puzzlesOf } from '../../../../course/pack/levels.ts';
 import { countSolved, levelAfter, levelKey } from '../../../../course/progress/levels.ts';
 import { itemState, lessonKey, type ItemKey } from '../../../../course/progress/progress.ts';
 import type { OnwardLink } from '../../../../shared/contract/next-step.ts';
@@ -45,7 +45,7 @@ function waysFrom({ vscode: { l10n }, course, progress }: OnwardServices, puzzle
   const topic = course.current.topic(puzzle)?.topic;
   if (!topic) return [];
   const { current } = progress;
-  const levels = levelsOf(scope === 'topic' ? [topic] : course.current.topics.map((found) => found.topic));
+  const levels = scope === 'topic' ? puzzlesOf([topic]) : levelsOf(course.current.topics.map((found) => found.topic));
   const level = levelAfter(current, levels, { ...puzzle, kind: 'simulation' });
   const exercises = coreOf(topic).exercises.map(({ title, exerciseId }) => ({
     title,
@@ -54,7 +54,7 @@ function waysFrom({ vscode: { l10n }, course, progress }: OnwardServices, puzzle
   const exercise = exercises.find(({ item }) => itemState(current, item) !== 'done');
   const { done, of } = countSolved(current, levels);
   const ways: Way[] = [];
-  if (level) ways.push({ to: 'level', label: l10n.t('Next puzzle: {0}', level.scene.title), item: levelKey(level) });
+  if (level) ways.push({ to: 'level', label: l10n.t('Next puzzle: {0}', level.title), item: levelKey(level) });
   if (scope === 'course' && topic.lesson !== null)
     ways.push({ to: 'lesson', label: l10n.t('Lesson: {0}', topic.title), item: lessonKey(topic) });
   if (exercise) ways.push({ to: 'exercise', label: l10n.t('Build it: {0}', exercise.title), item: exercise.item });
