@@ -44,6 +44,8 @@ const Hop = v.object({
   fate: v.picklist(['in flight', 'arrived', 'lost']),
   /** Its id, while it is in flight. */
   message: v.exactOptional(v.number()),
+  /** Whether a fault holds it up. */
+  isDelayed: v.exactOptional(v.boolean()),
 });
 export type Hop = v.InferOutput<typeof Hop>;
 

@@ -1,6 +1,7 @@
 /** The messages above the servers. Each bundle has a lane of its own, so that labels can't collide. */
 import type { ReadonlySignal } from '@preact/signals';
 import { MAX_WIRES, type ClusterView, type Hop } from '../../../../src/shared/contract/views/cluster.ts';
+import { HeldSign } from '../held-sign.tsx';
 import { endOf, labelSideOf, progressOf } from './layout.ts';
 
 const LANE = 17;
@@ -83,11 +84,16 @@ function Arrow({ hop, start, end, y, time }: ArrowProps) {
     );
   const way = `${rise}H${end - bend}q${bend} 0 ${bend} ${BEND}V${HEIGHT - 1}`;
   const isMoving = hop.fate === 'in flight';
+  // Only messages in flight read the time, so the others aren't drawn again in each frame.
+  const x = isMoving ? start + (end - bend - start) * progressOf(hop, time.value) : end;
   return (
-    <g class={isMoving ? 'cluster-active' : 'cluster-plain'} data-message={hop.message}>
+    <g
+      class={hop.isDelayed ? 'cluster-warning' : isMoving ? 'cluster-active' : 'cluster-plain'}
+      data-message={hop.message}
+    >
       {isMoving && <path class="catch" d={way} />}
-      <path d={`${way}m-4 -6l4 6l4 -6`} />
-      {isMoving && <circle cx={start + (end - bend - start) * progressOf(hop, time.value)} cy={y} r={4.5} />}
+      <path d={`${way}m-4 -6l4 6l4 -6`} stroke-dasharray={hop.isDelayed ? '1 4' : undefined} />
+      {isMoving && (hop.isDelayed ? <HeldSign x={x} y={y} /> : <circle cx={x} cy={y} r={4.5} />)}
     </g>
   );
 }

@@ -1,6 +1,7 @@
 /** A message in a sequence diagram. */
 import type { ReadonlySignal } from '@preact/signals';
 import type { Arrow } from '../../../../src/shared/contract/views/sequence.ts';
+import { HeldSign } from '../held-sign.tsx';
 import type { Layout, PlacedRow } from './layout.ts';
 
 interface MessageArrowProps {
@@ -17,6 +18,8 @@ const DETOUR = 14;
 /** The share of a lane's width in which an arrow dips, or comes back up. */
 const RAMP = 0.14;
 const HEAD = 7;
+/** How far from its sender a delayed message waits. */
+const HELD_AT = 16;
 
 export function MessageArrow({ arrow, row, layout, time }: MessageArrowProps) {
   const { from, to, fate, sentAt, arrivesAt, leftIn } = arrow;
@@ -47,6 +50,7 @@ export function MessageArrow({ arrow, row, layout, time }: MessageArrowProps) {
       ) : (
         <path class="seq-head" d={`M${end} 0l${-HEAD * direction} -3v6z`} />
       )}
+      {fate === 'delayed' && <HeldSign x={start + direction * HELD_AT} y={0} />}
       {progress > 0 && (
         <circle class="seq-packet" cx={start + Math.min(1, progress) * (end - start)} cy={dip} r={3.5} />
       )}

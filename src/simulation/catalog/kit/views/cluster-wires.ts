@@ -56,6 +56,8 @@ export function wiresOf<Message>(
         until: arrivesAt,
         fate,
         ...(fate === 'in flight' && { message: id }),
+        ...(fate === 'in flight' &&
+          arrivesAt > (moment.trace.at(id).payload as Envelope).arrivesAt && { isDelayed: true }),
       });
   }
   const busy = new Set(Array.from(important.values(), ({ hub }) => hub));

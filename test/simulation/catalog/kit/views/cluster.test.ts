@@ -26,6 +26,15 @@ describe('the views of stores and of Raft', () => {
   });
 });
 
+describe('the wires of a cluster', () => {
+  it('tell a delayed message from one that is only in flight', async () => {
+    const { view } = await playToEnd(`system raft { nodes 3, latency-min 10ms, latency-max 10ms } until 5ms view cluster
+      at 1ms { fire election of n1  delay first RequestVote from n1 to n2 by 1s }`);
+    const delayed = view.wires.flatMap(({ hops }) => hops.map(({ receiver, isDelayed }) => [receiver, isDelayed]));
+    assert.deepEqual(Object.fromEntries(delayed), { 1: true, 2: undefined });
+  });
+});
+
 describe('the dividing line of a cluster', () => {
   it('needs every link between two sides to be broken', () => {
     assert.deepEqual(
