@@ -52,7 +52,7 @@ describe('a figure’s playground', () => {
     const step = async (to: string) => {
       await button('Step').click();
       await page.locator('.seq-texts', { hasText: to }).first().waitFor();
-      await button('Skip').waitFor({ state: 'detached' });
+      await button('Skip the animation').waitFor({ state: 'detached' });
     };
     await step('vote yes');
     await step('commit');

@@ -172,7 +172,7 @@ async function run(
   const pool = (scenes: readonly Scene[]) =>
     createPoolFor({ script: scripts.scenarios, scenes, size: 1 }, () => programs);
   const guides = topics.flatMap((topic) => checksOfGuides(files, topic, pool, report));
-  const ofScenes = [...checksOfPlaygrounds(subjects, report), ...checksOfLabels(subjects, warn)];
+  const ofScenes = [...checksOfPlaygrounds(subjects, report, warn), ...checksOfLabels(subjects, warn)];
   const total = subjects.length + ofScenes.length + guides.length + diagrams.length + designs.length + gradings.length;
   let done = 0;
   const onDone = (): void => onProgress?.(++done, total);

@@ -1,12 +1,18 @@
 /** Checks the controls and puzzles of a pack's scenes. */
 import { yieldToEventLoop } from '../../shared/os/platform.ts';
+import { simulationOf } from '../../simulation/catalog/registry.ts';
+import { checkBlindly } from '../../simulation/playground/blind.ts';
 import { checkPlayground } from '../../simulation/playground/check.ts';
 import { hasVariations } from '../../simulation/scenario/controls.ts';
 import type { Report } from './report.ts';
 import { START, type Subject } from './scenarios.ts';
 
 /** A check for each scene that the reader can play with, or that is listed as a puzzle. */
-export function checksOfPlaygrounds(subjects: readonly Subject[], report: Report): (() => Promise<void>)[] {
+export function checksOfPlaygrounds(
+  subjects: readonly Subject[],
+  report: Report,
+  warn: Report,
+): (() => Promise<void>)[] {
   return subjects
     .filter(({ scene, scenario }) => scene.puzzle || hasVariations(scene) || scenario.listing?.isPuzzle)
     .map(({ scene, scenario: { file, placeOf, listing } }) => async () => {
@@ -19,6 +25,12 @@ export function checksOfPlaygrounds(subjects: readonly Subject[], report: Report
       else if (scene.puzzle && !listing)
         complain('No learner can find this puzzle, because topic.json has no entry for it.', 'List it under "scenes".');
       const problem = await checkPlayground(scene, yieldToEventLoop, listing?.isWarmUp);
-      if (problem !== undefined) complain(problem, 'Try it in a preview of the lesson, and correct the scenario.');
+      if (problem !== undefined)
+        return complain(problem, 'Try it in a preview of the lesson, and correct the scenario.');
+      if (!scene.puzzle || scene.puzzle.level || listing?.isWarmUp) return;
+      // Only a warning, because packs with such puzzles are older than this check.
+      const weakness = await checkBlindly(scene, { definition: simulationOf(scene.system), pause: yieldToEventLoop });
+      const remedy = 'Limit the moves with "allow 2 moves", or list the puzzle with "difficulty": "beginner".';
+      if (weakness !== undefined) warn(file, placeOf(START), weakness, remedy);
     });
 }

@@ -15,7 +15,7 @@ export const PlayInput = v.object({
   choices: v.pipe(v.array(index), v.maxLength(MAX_CHOICES)),
   /** The side of the comparison that is shown; null if the scene's own run is neither. */
   side: v.nullable(index),
-  /** Whether the other side is shown next to it. In a puzzle, that is the fixed system. */
+  /** Whether the other side is shown next to it. In a puzzle, that is the fixed system, or the unrepaired one. */
   isPaired: v.boolean(),
   /** Whether the choices are the referee's solution, and not the learner's. */
   isShown: v.exactOptional(v.boolean()),
@@ -54,11 +54,18 @@ export const PuzzleView = v.object({
   objection: v.nullable(v.string()),
   /** Null until the puzzle is solved. */
   explanation: v.nullable(v.string()),
-  /** `holds` is null until the moves have run on the fixed system. */
-  fix: v.nullable(v.object({ explanation: v.string(), holds: v.nullable(v.boolean()) })),
+  /** `holds` is null until the moves have run on the fixed system. It `lacksMoves` if some were impossible there. */
+  fix: v.nullable(
+    v.object({ explanation: v.string(), holds: v.nullable(v.boolean()), lacksMoves: v.exactOptional(v.boolean()) }),
+  ),
+  /** Whether the moves themselves are the fix. */
+  isRepair: v.exactOptional(v.boolean()),
   /** Only for a puzzle in turns: the faults that it allows, and what it says about this position. */
   level: v.exactOptional(
-    v.object({ allowed: v.array(v.object({ text: v.string(), left: index })), nearMiss: v.nullable(v.string()) }),
+    v.object({
+      allowed: v.array(v.object({ click: v.string(), effect: v.string(), left: index })),
+      nearMiss: v.nullable(v.string()),
+    }),
   ),
 });
 export type PuzzleView = v.InferOutput<typeof PuzzleView>;

@@ -63,7 +63,13 @@ export function describePuzzle(puzzle: Puzzle, own: Attempt, fixed: Attempt | un
     objection: own.objection,
     explanation: own.isWon ? explanation : null,
     fix: fix && { explanation: fix.explanation, holds: fixed ? !fixed.isWon : null },
+    ...(isRepair(puzzle) && { isRepair: true }),
   };
+}
+
+/** Whether the learner's own changes are the fix, so that their run is compared with the original one. */
+export function isRepair({ fix, win }: Puzzle): boolean {
+  return fix === null && win.kind === 'finally';
 }
 
 function findMove({ moves }: Puzzle, choice: number): Move {

@@ -47,9 +47,22 @@ async function checkPuzzle(
   }
   if (!attempt.isWon) return 'The solution doesn’t solve the puzzle.';
   if (fix && (await playMoves(scene, solution, setup, fix)).isWon) return 'The fix doesn’t stop the solution.';
-  if (budget !== undefined && (await playMoves(scene, [...moves.keys()], setup)).isWon)
+  if (budget === undefined) return undefined;
+  if ((await playMoves(scene, [...moves.keys()], setup)).isWon)
     return 'Taking the moves in the order shown solves the puzzle.';
+  for (const choices of selections([...moves.keys()], solution.length - 1)) {
+    const { isWon, made } = await playMoves(scene, choices, setup);
+    if (isWon) return `The par is too high, because this wins: ${made.map(({ label }) => `"${label}"`).join(', ')}.`;
+  }
   return undefined;
+}
+
+/** Every way to pick from one to `most` of the items, in their order. */
+function selections(items: readonly number[], most: number): number[][] {
+  if (most === 0) return [];
+  return items.flatMap((first, place) =>
+    [[], ...selections(items.slice(place + 1), most - 1)].map((others) => [first, ...others]),
+  );
 }
 
 async function checkControls(scene: Scene, setup: Setup): Promise<string | undefined> {

@@ -5,7 +5,7 @@ import { isSameRun, type PlayInput, type PlayView } from '../../shared/contract/
 import { UserError } from '../../shared/util/user-error.ts';
 import { valuesIn } from '../catalog/system.ts';
 import { controlsOf, vary } from '../scenario/controls.ts';
-import { describePuzzle, playMoves } from './attempt.ts';
+import { describePuzzle, isRepair, playMoves } from './attempt.ts';
 import { Game } from './levels/game.ts';
 import { describeGame } from './levels/words.ts';
 import { PlayedRun, type Setup } from './played-run.ts';
@@ -92,12 +92,14 @@ async function playPuzzle(scene: Scene, setup: Setup, view: PlayView): Promise<V
   const { choices, isPaired } = view.input;
   const own = await playMoves(scene, choices, setup);
   const fixed = isPaired && puzzle.fix ? await playMoves(scene, choices, setup, puzzle.fix) : undefined;
+  const other = isPaired && isRepair(puzzle) ? await playMoves(scene, [], setup) : fixed;
+  const sides = other ? ['Your run', puzzle.fix?.label ?? 'Without your changes'] : [];
   return {
-    view: { ...view, sides: fixed ? ['Your run', puzzle.fix!.label] : [], puzzle: describePuzzle(puzzle, own, fixed) },
+    view: { ...view, sides, puzzle: describePuzzle(puzzle, own, fixed) },
     own: own.played,
-    twin: fixed?.played,
-    from: fixed ? puzzle.from : own.changedAt,
-    to: Math.max(own.end, fixed?.end ?? 0),
+    twin: other?.played,
+    from: other ? puzzle.from : own.changedAt,
+    to: Math.max(own.end, other?.end ?? 0),
   };
 }
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { sceneOf } from '../../../src/simulation/scenario/compile/compile.ts';
 import { checkPlayground } from '../../../src/simulation/playground/check.ts';
-import { puzzle, STORE, WITH_CONTROLS } from './scenes.ts';
+import { puzzle, settings, STORE, WITH_CONTROLS } from './scenes.ts';
 
 const problems = {
   'Doing nothing solves the puzzle.': puzzle({ win: 'when sent messages > 100' }),
@@ -11,6 +11,10 @@ const problems = {
     win: 'when partition happens',
   }),
   'The fix doesn’t stop the solution.': puzzle({ fix: 'store asynchronous-leader' }),
+  'The par is too high, because this wins: "Grow".': settings(
+    'move "Grow" set regions 5 { } allow 2 moves',
+    '"Heal", "Grow"',
+  ),
   'A run gets stuck (Crash: No): The wait timed out.': `${STORE}
     at 1s { switch "Crash" { default "Yes" { crash s1 } option "No" { } } wait until s1 is crashed within 1s }`,
   'The compared runs get different faults.': `${STORE}

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { ATTACK, CUT, puzzle, STORE, WITH_CONTROLS, WRITE } from './scenes.ts';
+import { ATTACK, CUT, puzzle, settings, STORE, WITH_CONTROLS, WRITE } from './scenes.ts';
 import { played } from './played.ts';
 
 const LIVE = `${STORE}
@@ -138,6 +138,13 @@ describe('a puzzle', () => {
   it('takes only its own moves', async () => {
     const { act } = await played(puzzle());
     await assert.rejects(act({ kind: 'heal' }), /only takes its own moves/);
+  });
+
+  it('compares changes that are themselves the fix with the original', async () => {
+    const { choose } = await played(settings('move "Grow" set regions 5 { }', '"Grow"'));
+    const { play, main, twin } = await choose({ choices: [2], isPaired: true });
+    assert.deepEqual(play.sides, ['Your run', 'Without your changes']);
+    assert.deepEqual([main.servers.length, twin.main.servers.length], [5, 3]);
   });
 
   it('says that a fix holds only after it has stopped the learner’s moves', async () => {

@@ -42,3 +42,14 @@ puzzle from 1s {
   fix "Fixed" set ${fix} because "Majorities overlap."
 }`;
 }
+
+/** A puzzle about settings, which is won with five regions or more. */
+export const settings = (moves, solution) => `${STORE.replace('12s', '10ms')}
+at 0s { say "Grow." }
+puzzle from 1ms {
+  move "Heal" { heal }
+  move "Majority" set store majority { }
+  ${moves}
+  win finally number of servers that are up >= 5
+  solution ${solution}
+}`;

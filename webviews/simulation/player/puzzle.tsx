@@ -62,6 +62,9 @@ export function Puzzle({ model, play, puzzle, next }: PuzzleProps) {
         {isSolved && puzzle.fix && (
           <Turn label="Replay on the fixed system" isPrimary={awaitsReplay} onClick={() => model.showSide('both')} />
         )}
+        {isSolved && puzzle.isRepair && (
+          <Turn label="Compare with the original" onClick={() => model.showSide('both')} />
+        )}
         {isSolved && next(!awaitsReplay)}
         {mistake && <Turn label="Go back" isPrimary onClick={() => model.keepMoves(mistake.keep)} />}
         {!isSolved && !hasRefereeHint && (puzzle.hints.length > 0 || puzzle.level) && (
@@ -78,7 +81,7 @@ export function Puzzle({ model, play, puzzle, next }: PuzzleProps) {
             onClick={() => ruling?.kind === 'open' && model.showSolution(ruling.solution)}
           />
         )}
-        {model.playback.traveling.value && <Turn label="Skip" onClick={() => model.playback.arrive()} />}
+        {model.playback.traveling.value && <Turn label="Skip the animation" onClick={() => model.playback.arrive()} />}
       </div>
     </div>
   );
@@ -106,14 +109,11 @@ function Moves({ model, puzzle: { moves, level } }: Pick<PuzzleProps, 'model' | 
       </div>
       {level && level.allowed.length > 0 && (
         <p class="puzzle-allowed">
-          Click in the picture to{' '}
-          {level.allowed.map(({ text, left }, place) => (
+          {level.allowed.map(({ click, effect, left }, place) => (
             <span key={place} class={left === 0 ? 'muted' : undefined}>
-              {place > 0 && ', or to '}
-              <strong>{text}</strong> ({left} left)
+              Click {click} in the picture to <strong>{effect}</strong> ({left} left).{' '}
             </span>
           ))}
-          .
         </p>
       )}
     </>
@@ -140,7 +140,10 @@ function Remark({ text }: { readonly text: string }) {
 }
 
 function remarkOn({ moves, objection, explanation, fix, level }: PuzzleView, deadEnd: Ruling | undefined): string {
-  if (fix?.holds === true) return `The fix stops your moves. ${fix.explanation}`;
+  const verdict = fix?.lacksMoves
+    ? 'The fixed system offers only some of your moves, and they fail.'
+    : 'The fix stops your moves.';
+  if (fix?.holds === true) return `${verdict} ${fix.explanation}`;
   if (fix?.holds === false) return 'Your moves reach the goal on the fixed system, too. This fix doesn’t cover them.';
   if (explanation !== null) return explanation;
   const nearMiss = level?.nearMiss ? `${level.nearMiss} ` : '';

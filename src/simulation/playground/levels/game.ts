@@ -5,13 +5,23 @@
 import type { Level, Puzzle, Scene } from '../../../engine/scene/scene.ts';
 import { namesOf, type NameOf } from '../../../engine/sim/names.ts';
 import type { Micros } from '../../../engine/sim/time.ts';
-import type { Envelope, TraceEvent } from '../../../engine/sim/trace.ts';
+import type { Envelope } from '../../../engine/sim/trace.ts';
 import { MAX_CHOICES } from '../../../shared/contract/playground.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import { withParameters } from '../../scenario/controls.ts';
 import { hasWon, watchFor } from '../attempt.ts';
 import { PlayedRun, type Setup } from '../played-run.ts';
-import { actionsOf, faultsAt, sourceOf, touchable, type Intervention, type Position } from './interventions.ts';
+import { Background } from './background.ts';
+import {
+  actionsOf,
+  faultsAt,
+  isPassive,
+  isSameFault,
+  sourceOf,
+  touchable,
+  type Intervention,
+  type Position,
+} from './interventions.ts';
 
 /** The choices that let time pass. Those of interventions follow them. */
 export const STEP = 0;
@@ -21,6 +31,8 @@ export const FIRST_INTERVENTION = 2;
 export interface Made {
   readonly intervention: Intervention;
   readonly at: Micros;
+  /** Whether it followed what happened at that very time. */
+  readonly endsInstant: boolean;
 }
 
 export class Game {
@@ -34,6 +46,7 @@ export class Game {
   readonly puzzle: Puzzle;
   readonly setup: Setup;
   private readonly level: Level;
+  private readonly background: Background;
   private readonly end: Micros;
   private hasEnded = false;
   private offers: readonly Intervention[] | undefined;
@@ -43,6 +56,7 @@ export class Game {
     this.puzzle = scene.puzzle!;
     this.level = this.puzzle.level!;
     this.setup = setup;
+    this.background = new Background(this.level.ignored, this.typeOf);
     this.end = scene.until;
     const watched = { ...scene, claims: watchFor(this.puzzle.win), plots: [] };
     this.played = new PlayedRun(withParameters(watched, fix?.parameters ?? {}), setup);
@@ -105,14 +119,35 @@ export class Game {
     this.offers = undefined;
   }
 
-  /** Makes another game's interventions at their times, as far as they are possible here, and plays on. */
+  /**
+   * Makes another game's interventions at their times, and plays on. A message may come later here, so a fault on one
+   * waits for it.
+   */
   repeat(made: readonly Made[]): void {
-    for (const { intervention, at } of made) {
+    const { played } = this;
+    let waiting: readonly Intervention[] = [];
+    const passTo = (time: Micros): void => {
+      while (waiting.length > 0 && played.advance(time)) waiting = waiting.filter((each) => !this.imitate(each));
+      while (played.advance(time));
+    };
+    for (const { intervention, at, endsInstant } of made) {
+      passTo(endsInstant ? at + 1 : at);
       this.passTo(at);
-      const same = faultsAt(this.position, this.level.allowances).find((fault) => isSameFault(fault, intervention));
-      if (!this.isOver && (same || intervention.kind === 'move')) this.perform(same ?? intervention);
+      if (!this.imitate(intervention) && 'envelope' in intervention) waiting = [...waiting, intervention];
     }
-    this.playOn();
+    while (!this.isOver) {
+      this.step();
+      waiting = waiting.filter((each) => !this.imitate(each));
+    }
+  }
+
+  /** @returns whether another game's intervention is possible here and now */
+  private imitate(intervention: Intervention): boolean {
+    const faults = faultsAt(this.position, this.level.allowances);
+    const same = intervention.kind === 'move' ? intervention : faults.find((each) => isSameFault(each, intervention));
+    if (this.isOver || !same) return false;
+    this.perform(same);
+    return true;
   }
 
   private get position(): Position {
@@ -122,23 +157,8 @@ export class Game {
 
   private readonly typeOf = (message: unknown): string => this.setup.definition.vocabulary.typeOf(message);
 
-  /** A heartbeat may have the same type as a message that matters, so it's known by the timer that sent it. */
-  private readonly isIgnored = (envelope: Envelope): boolean => {
-    const { ignored } = this.level;
-    if (ignored.length === 0) return false;
-    const cause = this.causeOf(envelope);
-    const origin = cause?.kind === 'deliver' ? this.causeOf(cause.payload as Envelope) : cause;
-    return (
-      ignored.includes(this.typeOf(envelope.message)) ||
-      (origin?.kind === 'timer' && ignored.includes(String(origin.payload)))
-    );
-  };
-
-  private causeOf({ id }: Envelope): TraceEvent | undefined {
-    const { trace } = this.played.run;
-    const { cause } = trace.at(id);
-    return cause === null ? undefined : trace.at(cause);
-  }
+  private readonly isIgnored = (envelope: Envelope): boolean =>
+    this.background.includes(envelope, this.played.run.trace);
 
   private intervene(intervention: Intervention): void {
     this.perform(intervention);
@@ -146,18 +166,22 @@ export class Game {
     else if (!isPassive(intervention)) this.settle();
   }
 
+  private get hasFaultsLeft(): boolean {
+    return this.level.allowances.some((allowance) => this.timesUsed(allowance) < allowance.times);
+  }
+
   /** Whether the player has nothing left to decide. */
   private get isSpent(): boolean {
     return (
       this.puzzle.moves.every((move) => this.timesUsed(move) > 0) &&
-      this.level.allowances.every((allowance) => this.timesUsed(allowance) === allowance.times) &&
+      !this.hasFaultsLeft &&
       touchable(this.position).every(({ envelope }) => envelope.arrivesAt <= this.end)
     );
   }
 
   private perform(intervention: Intervention): void {
     const { played } = this;
-    this.made.push({ intervention, at: played.time });
+    this.made.push({ intervention, at: played.time, endsInstant: played.time === this.lastNotableAt });
     if (intervention.kind === 'move') {
       const strand = played.start(intervention.move.body);
       while (!strand.hasEnded && played.advance(played.time + 1));
@@ -165,15 +189,18 @@ export class Game {
     for (const action of actionsOf(intervention, this.position)) played.perform(action);
   }
 
-  /** Goes through the next instant at which something happens that the level doesn't ignore. */
+  /**
+   * Goes through the next instant at which something happens that the level doesn't ignore. A message's departure is
+   * only worth a turn while the player has a fault to spend.
+   */
   private step(): void {
-    const { played } = this;
+    const { played, hasFaultsLeft } = this;
     for (let isNotable = false; !isNotable && !this.isOver;) {
       const before = played.run.steps;
       this.hasEnded = !played.advance();
       while (played.advance(played.time + 1));
       for (let step = before + 1; step <= played.run.steps; step++)
-        isNotable ||= this.isNotable(played.run.trace.eventsOf(step));
+        isNotable ||= !this.background.fills(step, played.run.trace, hasFaultsLeft);
       if (isNotable) this.lastNotableAt = played.time;
     }
     this.settle();
@@ -181,13 +208,6 @@ export class Game {
 
   private playOn(): void {
     while (!this.isOver) this.step();
-  }
-
-  /** @param events of one step, of which the first is its cause */
-  private isNotable(events: readonly TraceEvent[]): boolean {
-    const messages = events.filter(({ kind }) => kind === 'send' || kind === 'deliver');
-    if (messages.some(({ payload }) => !this.isIgnored(payload as Envelope))) return true;
-    return events[0]?.kind !== 'deliver' && events.some(({ kind }) => kind === 'note');
   }
 
   /** Lets the messages get halfway to the first arrival, where they can be seen and clicked. */
@@ -202,22 +222,4 @@ export class Game {
     while (this.played.advance(time));
     this.played.time = Math.max(this.played.time, Math.min(time, this.end));
   }
-}
-
-/** Nothing follows from it at once and no time passes, so the order of such interventions doesn't matter. */
-export function isPassive({ kind }: Intervention): boolean {
-  return kind === 'drop' || kind === 'hold' || kind === 'crash';
-}
-
-/** Another run numbers its messages differently, so they are matched by their way and type. */
-function isSameFault(one: Intervention, other: Intervention): boolean {
-  return keyOf(one) === keyOf(other);
-}
-
-function keyOf(intervention: Intervention): string {
-  const { kind } = intervention;
-  if (kind === 'move') return intervention.move.label;
-  if ('envelope' in intervention)
-    return [kind, intervention.type, intervention.envelope.from, intervention.envelope.to].join();
-  return [kind, intervention.node, 'timer' in intervention ? intervention.timer : ''].join();
 }

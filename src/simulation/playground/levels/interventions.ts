@@ -106,3 +106,21 @@ export function sourceOf(intervention: Intervention): Puzzle['moves'][number] | 
   if (intervention.kind === 'release') return undefined;
   return intervention.kind === 'move' ? intervention.move : intervention.allowance;
 }
+
+/** Nothing follows from it at once and no time passes, so the order of such interventions doesn't matter. */
+export function isPassive({ kind }: Intervention): boolean {
+  return kind === 'drop' || kind === 'hold' || kind === 'crash';
+}
+
+/** Another run numbers its messages differently, so they are matched by their way and type. */
+export function isSameFault(one: Intervention, other: Intervention): boolean {
+  return keyOf(one) === keyOf(other);
+}
+
+function keyOf(intervention: Intervention): string {
+  const { kind } = intervention;
+  if (kind === 'move') return intervention.move.label;
+  if ('envelope' in intervention)
+    return [kind, intervention.type, intervention.envelope.from, intervention.envelope.to].join();
+  return [kind, intervention.node, 'timer' in intervention ? intervention.timer : ''].join();
+}

@@ -4,8 +4,8 @@
  */
 import type { Scene } from '../../../engine/scene/scene.ts';
 import type { Setup } from '../played-run.ts';
-import { FIRST_INTERVENTION, Game, isPassive, STEP } from './game.ts';
-import { sourceOf } from './interventions.ts';
+import { FIRST_INTERVENTION, Game, STEP } from './game.ts';
+import { isPassive, sourceOf } from './interventions.ts';
 
 export type Outcome =
   /** The choices from the level's start, up to the last intervention. Playing on then wins. */

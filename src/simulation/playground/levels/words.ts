@@ -8,13 +8,13 @@ import { sourceOf, type Intervention } from './interventions.ts';
 
 const VERBS = { drop: 'Drop', hold: 'Hold', release: 'Release', duplicate: 'Duplicate' } as const;
 
-const ALLOWED: Readonly<Record<FaultKind, string>> = {
-  drop: 'drop',
-  hold: 'hold',
-  duplicate: 'duplicate',
-  crash: 'crash',
-  restart: 'restart',
-  timeout: 'time out',
+const EFFECTS: Readonly<Record<FaultKind, string>> = {
+  drop: 'drop it',
+  hold: 'hold it',
+  duplicate: 'duplicate it',
+  crash: 'crash it',
+  restart: 'reboot it',
+  timeout: 'make it time out',
 };
 
 /** @param fixed the same interventions on the fixed system, if they have run there */
@@ -35,10 +35,14 @@ export function describeGame(game: Game, fixed: Game | undefined): PuzzleView {
     hints: [...hints],
     objection: null,
     explanation: game.isWon ? explanation : null,
-    fix: fix && { explanation: fix.explanation, holds: fixed ? !fixed.isWon : null },
+    fix: fix && {
+      explanation: fix.explanation,
+      holds: fixed ? !fixed.isWon : null,
+      ...(fixed && fixed.cost < game.cost && { lacksMoves: true }),
+    },
     level: {
       allowed: allowances.map((each) => ({
-        text: describeAllowance(each, game.nameOf),
+        ...describeAllowance(each, game.nameOf),
         left: each.times - game.timesUsed(each),
       })),
       nearMiss: nearMiss?.text ?? (isHolding ? 'A held message only arrives when you release it.' : null),
@@ -72,15 +76,16 @@ function moveOf(intervention: Intervention, { setup: { definition }, nameOf }: G
   const label =
     intervention.kind === 'timeout'
       ? `Time out ${name} (${nameOf.command(intervention.timer)} timer)`
-      : `${intervention.kind === 'crash' ? 'Crash' : 'Restart'} ${name}`;
+      : `${intervention.kind === 'crash' ? 'Crash' : 'Reboot'} ${name}`;
   return { label, nodes: [intervention.node], isOffered: true, isOnPicture: true };
 }
 
-/** Such as "drop or hold a message", or "crash Ana or Ben". */
-function describeAllowance({ kinds, nodes }: Allowance, nameOf: NameOf): string {
-  const names = listed(nodes.map(nameOf), 'or');
-  const isOnMessages = kinds.every((kind) => kind in VERBS);
-  const target = isOnMessages ? `a message${names && ` to or from ${names}`}` : names || 'a node';
-  const verbs = kinds.map((kind) => ALLOWED[kind]);
-  return `${listed(verbs, 'or')} ${target}`;
+/** What to click, such as "an arrow" or "“Ana” or “Ben”", and what that can do. */
+function describeAllowance({ kinds, nodes }: Allowance, nameOf: NameOf): { click: string; effect: string } {
+  const anyOf = (words: readonly string[]): string => listed(words, 'or');
+  const names = nodes.map(nameOf);
+  const click = kinds.every((kind) => kind in VERBS)
+    ? `an arrow${names.length > 0 ? ` to or from ${anyOf(names)}` : ''}`
+    : anyOf(names.map((name) => `“${name}”`)) || 'a name';
+  return { click, effect: anyOf(kinds.map((kind) => EFFECTS[kind])) };
 }

@@ -18,9 +18,9 @@ describe('a level', () => {
 
   it('offers a fault only as often as it’s allowed, and only for the messages and nodes that it names', () => {
     const text = level('allow drop of prepare at p2 allow restart at p1 2 times par 1');
-    assert.deepEqual(gameOf(text).offered, ['Drop “prepare T1” from Coordinator to Hotels', 'Restart Flights']);
-    assert.deepEqual(gameOf(text, 'Step', 'Restart Flights').offered, ['Restart Flights']);
-    assert.deepEqual(gameOf(text, 'Step', 'Restart Flights', 'Restart Flights').offered, []);
+    assert.deepEqual(gameOf(text).offered, ['Drop “prepare T1” from Coordinator to Hotels', 'Reboot Flights']);
+    assert.deepEqual(gameOf(text, 'Step', 'Reboot Flights').offered, ['Reboot Flights']);
+    assert.deepEqual(gameOf(text, 'Step', 'Reboot Flights', 'Reboot Flights').offered, []);
   });
 
   it('counts only interventions, and a hold with its release once', () => {
@@ -47,11 +47,56 @@ describe('a level', () => {
     assert.ok(turns(raft('')) > 30);
   });
 
+  it('stops for a message’s departure only while a fault is left, and not for what an ignored timer notes', () => {
+    const stops = (clauses) => {
+      const { game } = gameOf(`scenario "R" goal "G." until 500ms view cluster
+        system raft { nodes 3, clients 0, latency-min 10ms, latency-max 10ms, heartbeat-interval 1s,
+          election-timeout-min 10s, election-timeout-max 10s }
+        at 100ms { fire election of n1 }
+        puzzle from 1ms { move "Heal" { heal } ${clauses} win violation of election-safety par 1 }`);
+      game.choose(0);
+      return game.lastNotableAt;
+    };
+    assert.equal(stops('allow drop'), 100_000, 'the vote request leaves');
+    assert.equal(stops(''), 100_000, 'the candidate notes its election');
+    assert.equal(stops('ignore election'), 130_000, 'the first entry arrives');
+    assert.equal(stops('ignore election allow drop'), 120_000, 'the first entry leaves');
+  });
+
+  it('says what to click for each fault that it allows', () => {
+    const { game } = gameOf(level('allow drop, hold at p1 allow crash at c, p2 2 times par 1'));
+    assert.deepEqual(describeGame(game, undefined).level.allowed, [
+      { click: 'an arrow to or from Flights', effect: 'drop it or hold it', left: 1 },
+      { click: '“Coordinator” or “Hotels”', effect: 'crash it', left: 2 },
+    ]);
+  });
+
   it('plays to its end once nothing is left to decide, and repeats the same faults on the fixed system', () => {
     const { game, scene, setup } = gameOf(level(), 'Step', 'Step', DROP, 'Crash Coordinator');
     const fixed = new Game(scene, setup, scene.puzzle.fix);
     fixed.repeat(game.made);
     assert.deepEqual([game.isWon, fixed.isWon, fixed.made.length], [true, false, 2]);
+  });
+
+  it('repeats a release after the message that arrived at the same time, not before it', () => {
+    const way = '“prepare T1” from Coordinator to Hotels';
+    const { game, scene, setup } = gameOf(level('allow hold par 1'), `Hold ${way}`, 'Step', 'Step', `Release ${way}`);
+    const again = new Game(scene, setup);
+    again.repeat(game.made);
+    const actors = ({ played: { run } }) =>
+      Array.from({ length: run.steps }, (_, step) => run.trace.eventsOf(step + 1)[0].node);
+    assert.deepEqual(actors(again), actors(game));
+  });
+
+  it('repeats a fault on a message that comes later on the fixed system, and says if none comes', () => {
+    const replayed = (fix) => {
+      const { game, scene, setup } = gameOf(level().replace('cooperative on', fix), 'Step', 'Step', DROP);
+      const fixed = new Game(scene, setup, scene.puzzle.fix);
+      fixed.repeat(game.made);
+      return [fixed.cost, describeGame(game, fixed).fix.lacksMoves];
+    };
+    assert.deepEqual(replayed('latency-min 20ms, latency-max 20ms'), [1, undefined]);
+    assert.deepEqual(replayed('latency-min 2s, latency-max 2s'), [0, true]);
   });
 
   it('is printed as it was written', () => {

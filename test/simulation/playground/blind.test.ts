@@ -1,0 +1,20 @@
+import assert from 'node:assert/strict';
+import { simulationOf } from '../../../src/simulation/catalog/registry.ts';
+import { checkBlindly } from '../../../src/simulation/playground/blind.ts';
+import { sceneOf } from '../../../src/simulation/scenario/compile/compile.ts';
+import { settings } from './scenes.ts';
+
+function check(moves) {
+  const scene = sceneOf(settings(`${moves} move "Grow" set regions 5 { } allow 1 moves`, '"Grow"'));
+  return checkBlindly(scene, { definition: simulationOf(scene.system), pause: async () => {} });
+}
+
+describe('blind play of a puzzle with a solution', () => {
+  it('wins if one of three moves does', async () =>
+    assert.match(await check(''), /^Random moves solve the puzzle in [234]\d of 100 tries/));
+
+  it('loses if one of forty does', async () => {
+    const decoys = Array.from({ length: 37 }, (_, place) => `move "Heal ${place}" { heal }`);
+    assert.equal(await check(decoys.join(' ')), undefined);
+  });
+});
