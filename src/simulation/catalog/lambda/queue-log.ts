@@ -25,7 +25,8 @@ export function messagesOfQueue(moment: PicturedMoment<LambdaMessage>): LogView 
   const receives = Math.max(0, ...waiting.map(({ received }) => received));
   const queued = rowOf('Queue', total(waiting), badWaiting, logLabel('ok', 'active'));
   const dead = rowOf('Dead letters', deadLetters, badDead, logLabel('ok', 'warning'));
-  const collateral = `✗ healthy, but delivered ${counted(moment.values['receives']!, 'time')} in batches that failed`;
+  const cause = badSent > 0 ? 'in batches that failed' : 'without success';
+  const collateral = `✗ healthy, but delivered ${counted(moment.values['receives']!, 'time')} ${cause}`;
   return logView({
     width: MESSAGES_PER_BATCH,
     rows: [

@@ -15,6 +15,7 @@ import { offersOfMigration } from './offers.ts';
 import { MIGRATION_PARAMETERS, migrationParameters } from './parameters.ts';
 import { MIGRATION_PREVENTION } from './prevention.ts';
 import { logOfMigration } from './log.ts';
+import { sequenceOfMigration } from './sequence.ts';
 import { describeMigrationNode } from './view.ts';
 import { MIGRATION_WORDS } from './words.ts';
 
@@ -33,7 +34,7 @@ export const migrationSimulation = defineSimulation<MigrationMessage>({
   prevention: MIGRATION_PREVENTION,
   icons: { old: 'database', new: 'database', backfill: 'worker' },
   defaultView: 'log',
-  views: { log: logOfMigration },
+  views: { log: logOfMigration, sequence: sequenceOfMigration },
   describeNode: describeMigrationNode,
   elements: elementsOfMigration,
   leavesOut: [
