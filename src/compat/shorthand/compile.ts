@@ -11,6 +11,7 @@ import { addTimer, anyOf } from './timers.ts';
 import { formatStep } from './step-text.ts';
 import { deduplicates, isInMemory, levelOf } from '../../design/flow/stores.ts';
 import { CLIENTS } from '../../design/flow/wording.ts';
+import { watchingCursors } from './cursors.ts';
 import { expansionOf, type Context } from './expansions.ts';
 import { Layout } from './layout.ts';
 import { inOrderOfEffect, openTransaction } from './transactions.ts';
@@ -117,6 +118,8 @@ function pathsOf({ steps, trigger, source }: Handler, boxes: Boxes): readonly [P
   return [normal, onRefusal];
 }
 
+const silentStep = (): Marker => ({ kind: 'step', text: '', line: undefined, box: undefined, pauses: true, faults: [] });
+
 class HandlerCompiler {
   private readonly layout: Layout;
   private readonly flow: Flow;
@@ -143,21 +146,16 @@ class HandlerCompiler {
     for (const name of VARIABLES) out.define(name);
     for (const { name } of layout.effect.records)
       for (const field of ['requests', 'closed', 'version']) out.define(layout.memoryOf({ subject: name }, field));
+    if (handler.trigger === 'workflow') this.compileRecovery();
     if (end === 0) out.step(undefined, true);
     for (let position = 0; position < end; position++) this.compileStep(position);
     this.expand('stop');
     for (let position = end; position < steps.length; position++) this.compileStep(position);
     // The refusal is a step of its own, because a crash can come between the compensation and the answer.
-    if (steps.length > end)
-      out.emit({
-        kind: 'step',
-        text: '',
-        line: undefined,
-        box: undefined,
-        pauses: true,
-        faults: [],
-        resumesAt: this.resumeBefore(steps.length),
-      });
+    if (steps.length > end) {
+      this.checkpoint(steps.length);
+      out.emit(silentStep());
+    }
     this.compileExits();
     const { trigger: name, service, source, isSingleWriter } = handler;
     layout.assembly.operations.push({
@@ -198,14 +196,13 @@ class HandlerCompiler {
   private trigger(): Trigger {
     const { trigger, source } = this.handler;
     if (trigger === 'consumer') return { kind: 'message', queue: source! };
-    if (trigger === 'reconciler') return { kind: 'sweep', when: this.isPending(source!), repair: 'reconciler' };
+    if (trigger === 'reconciler') {
+      const pending = `from ${this.layout.idsIn(source!)} where id = :user and state = 'pending'`;
+      return { kind: 'sweep', when: anyOf(this.out, pending), repair: 'reconciler' };
+    }
     if (trigger === 'reader' || trigger === 'closer')
       return { kind: 'job', runs: trigger === 'reader' ? 'in a race' : 'at a deadline' };
     return { kind: trigger === 'workflow' ? 'spawn' : 'request' };
-  }
-
-  private isPending(box: string): NonNullable<Marker['awaitsResult']> {
-    return anyOf(this.out, `from ${this.layout.idsIn(box)} where id = :user and state = 'pending'`);
   }
 
   /** The position of the "begin" that is open before a step, or -1. */
@@ -213,11 +210,18 @@ class HandlerCompiler {
     return this.steps.indexOf(openTransaction(this.steps.slice(0, position))!);
   }
 
+  /** A workflow starts over after a crash, and goes straight to its checkpoint. */
+  private compileRecovery(): void {
+    this.out.define('checkpoint');
+    this.out.emit(silentStep());
+    this.expand(...this.steps.map((_, position) => `if checkpoint = ${position}: goto step_${position}`));
+  }
+
   /** A workflow may not have recorded its last step or transaction, and so runs that again after a crash. */
-  private resumeBefore(position: number): Marker['resumesAt'] {
-    if (this.handler.trigger !== 'workflow') return undefined;
+  private checkpoint(position: number): void {
+    if (this.handler.trigger !== 'workflow') return;
     const last = position === this.end ? position : Math.max(0, position - 1);
-    return this.out.label(`step_${this.beginOf(last) < 0 ? last : this.beginOf(last)}`);
+    this.out.assign('checkpoint', constant(this.beginOf(last) < 0 ? last : this.beginOf(last)));
   }
 
   private compileStep(position: number): void {
@@ -238,21 +242,21 @@ class HandlerCompiler {
       pauses: position === 0 || canBeInterleaved,
       leads: action === 'begin',
       faults: [],
-      isCompound: true,
       onError: store && out.label(`aborted_${begin}`),
-      resumesAt: this.resumeBefore(position),
-      ...(action === 'claim ID' && { awaitsResult: this.isPending(step.box!) }),
     };
     out.place(out.label(`step_${position}`));
+    this.checkpoint(position);
     out.emit(marker);
     const context = this.contextOf(position);
     const statements = expansionOf(context);
     this.origins.set(marker, { step, statements });
-    this.expand(...statements);
-    this.compileInstruction(context, position);
+    watchingCursors(out, layout, step, () => {
+      this.expand(...statements);
+      this.compileInstruction(context, position);
+      out.place(out.label(context.next));
+    });
     if (action === 'call') out.allow('decline', ...(options.includes('or refuse') ? (['no response'] as const) : []));
     if (action === 'claim ID' && options.includes('with TTL')) out.allow('claim expired');
-    out.place(out.label(context.next));
     // A client that was promised a result polls for it, so a stored failure reaches it even if a crash comes next.
     if (action === 'mark done' && context.isCompensation && !store && handler.trigger !== 'request')
       this.expand('reply 409');

@@ -17,7 +17,7 @@ export class Layout {
   readonly units: number;
   /** Versions that no step looks at would only multiply the states. */
   readonly usesVersions: boolean;
-  /** The table of what has happened outside the stores: declines, refunds, workflows and the announced result. */
+  /** The table of what has happened outside the stores: declines, refunds, workflows, skipped rows and the result. */
   readonly marks: string;
   private readonly names = new Map<string, string>();
 

@@ -1,7 +1,6 @@
 /** Reads the tables behind shorthand steps, for the rules to judge. */
 import { itemsOf } from '../../design/flow/engine/functions.ts';
 import type { Value as Stored } from '../../design/flow/engine/values.ts';
-import type { Program } from '../../design/flow/engine/program.ts';
 import type { Row } from '../../design/flow/engine/slots.ts';
 import type { World } from '../../design/flow/engine/world.ts';
 import type { Holdings } from '../../design/flow/rules/oracle.ts';
@@ -20,18 +19,11 @@ export function valueOf(requests: readonly Stored[], held: readonly Stored[] = [
   }, INITIAL);
 }
 
-function rowsIn(
-  { program: { slots }, layout }: Shorthand,
-  name: string | undefined,
-  rows: World['rows'],
-): readonly Row[] {
-  const all = name === undefined ? [] : slots.of(layout.assembly.table(name).index);
-  return all.map((slot) => slots.row(rows[slot])).filter((row) => row !== undefined);
-}
-
-export function holdingsIn(shorthand: Shorthand, world: World): Holdings {
-  const { layout } = shorthand;
-  const rowsOf = (name: string | undefined): readonly Row[] => rowsIn(shorthand, name, world.rows);
+export function holdingsIn({ program: { slots }, layout }: Shorthand, world: World): Holdings {
+  const rowsOf = (name: string | undefined): readonly Row[] => {
+    const all = name === undefined ? [] : slots.of(layout.assembly.table(name).index);
+    return all.map((slot) => slots.row(world.rows[slot])).filter((row) => row !== undefined);
+  };
   const records = layout.effect.records.map(({ name: subject, rule }) => {
     const keptIn = (box: string) => {
       const rows = rowsOf(layout.rowsOf({ subject, box }));
@@ -59,24 +51,6 @@ export function holdingsIn(shorthand: Shorthand, world: World): Holdings {
     calls,
     announced: marks.has('result') ? valueOf(itemsOf(marks.get('result'))) : MISSING,
     hasRefunded: marks.has('refund'),
-  };
-}
-
-/** Marks each request whose row appears when a reader may already have seen one that isn't numbered lower. */
-export function watchCursors(shorthand: Shorthand): Program['watch'] {
-  const { layout } = shorthand;
-  const tables = layout.effect.records.flatMap(({ name: subject, ordered }) => {
-    const [box] = layout.placesOf(subject).sources;
-    return ordered && box ? layout.rowsOf({ subject, box }) : [];
-  });
-  if (tables.length === 0) return undefined;
-  const numberOf = (row: Row): number => Number(fieldOf(row, 'version'));
-  return (before, after) => {
-    const skipped = tables.flatMap((table) => {
-      const seen = rowsIn(shorthand, table, before);
-      const appeared = rowsIn(shorthand, table, after).filter(([id]) => seen.every(([other]) => other !== id));
-      return appeared.filter((row) => seen.some((other) => numberOf(other) >= numberOf(row)));
-    });
-    return skipped.reduce((marks, [id]) => marks | (1 << CLIENTS.findIndex((client) => client === id)), 0);
+    skipped: REQUESTS.filter((request) => marks.has(`skipped ${CLIENTS[request]}`)),
   };
 }

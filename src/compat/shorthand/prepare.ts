@@ -11,7 +11,7 @@ import type { FlowProblem } from '../../shared/contract/flow-report.ts';
 import type { IntendedEffect } from '../../shared/contract/flow.ts';
 import { compileShorthand } from './compile.ts';
 import { readFlow, SEPARATOR, type WrittenFlow } from './flow-text.ts';
-import { holdingsIn, watchCursors } from './observe.ts';
+import { holdingsIn } from './observe.ts';
 import { translationOf } from './translation.ts';
 import { problemsOf } from './validation.ts';
 
@@ -65,7 +65,7 @@ export function prepareShorthand(
     const shorthand = compileShorthand(written, boxes, units);
     const judge = ruleJudge(effect, units, ({ world }) => [holdingsIn(shorthand, world)]);
     return {
-      program: { ...shorthand.program, watch: watchCursors(shorthand) },
+      program: shorthand.program,
       judge,
       effect,
       boxes,

@@ -20,7 +20,7 @@ export function anyOf(out: Emitter, rows: string): Expression {
 
 export function addTimer(assembly: Assembly, { text, box, rows, statement, repair }: Timer): void {
   const out = new Emitter(assembly, box);
-  out.emit({ kind: 'step', text, line: undefined, box, pauses: true, faults: [], isCompound: true });
+  out.emit({ kind: 'step', text, line: undefined, box, pauses: true, faults: [] });
   new Body(out).expand([statement, 'stop']);
   const trigger = { kind: 'timer', when: anyOf(out, rows), ...(repair && { repair }) } as const;
   assembly.operations.push({

@@ -1,11 +1,12 @@
 /** What counts as damage: a broken invariant, a broken rule of a record, or work that can't finish. */
 import type { IntendedEffect } from '../../shared/contract/flow.ts';
+import { isWaitingForResult } from './engine/attempts.ts';
 import type { DamageFinding, Judge } from './engine/check.ts';
 import { Environment } from './engine/environment.ts';
 import { Evaluator } from './engine/evaluate.ts';
 import { expiringIn } from './engine/keyspace.ts';
 import { within } from './engine/liveness.ts';
-import { dueSweeps, isWaitingForResult, unsent } from './engine/moves.ts';
+import { dueSweeps, unsent } from './engine/moves.ts';
 import type { Program } from './engine/program.ts';
 import type { CheckedState } from './engine/search.ts';
 import { ABSENT } from './engine/slots.ts';
@@ -119,7 +120,7 @@ export function ruleJudge(
         isStuck &&
         hadFault &&
         effect.calls.some(({ atMostOnce }) => atMostOnce) &&
-        world.attempts.every((each) => isWaitingForResult(env, each));
+        world.attempts.every((each) => isWaitingForResult(program, each));
       if (!mayStayUnresolved && (world.victim >= 0 || !isQuiet(env))) return blockageAt(checked);
       const answers = world.answers
         .slice(0, effect.requests)
@@ -127,7 +128,7 @@ export function ruleJudge(
       const findings = observe(env)
         .toSorted((one, other) => surprisesIn(one, answers) - surprisesIn(other, answers))
         .map((holdings) =>
-          findingIn({ ...holdings, effect, units, answers, events: eventsIn(env), skipped: world.marks }, checked),
+          findingIn({ ...holdings, effect, units, answers, events: eventsIn(env) }, checked),
         );
       if (findings.includes(undefined)) return undefined;
       const finding = findings.find((each) => each?.repair) ?? findings[0]!;

@@ -189,9 +189,11 @@ class Turn extends Evaluator {
     if (this.hasWritten || this.step !== nextStepOf(env.program, attempt)) return 'blocked';
     const isStillWaiting = wants && wants.target === transaction.wants?.target && wants.mode === transaction.wants.mode;
     if (isStillWaiting) return this.breakDeadlock(transaction);
-    if (this.step.isCompound && transaction.level.reads === 'latest') transaction.snapshot = undefined;
-    const leavesTrace = transaction.locks.length > 0 || transaction.snapshot !== undefined;
-    if (this.step.isCompound && (transaction.isImplicit || !leavesTrace)) return 'blocked';
+    if (!statement.isPlanned) {
+      // A single action of a store starts afresh after a wait, so it may as well start later.
+      if (transaction.level.reads === 'latest') transaction.snapshot = undefined;
+      if (transaction.isImplicit || (transaction.locks.length === 0 && !transaction.snapshot)) return 'blocked';
+    }
     if (this.event) this.event.interruption = interruption;
     return 'moved';
   }
@@ -202,8 +204,7 @@ class Turn extends Evaluator {
     const circle = deadlockOf(this.env, transaction);
     if (circle.length === 0) return 'blocked';
     world.hadDeadlock = program.facts.has('deadlocks');
-    const isHandled = this.step!.onError && !this.step!.isCompound;
-    if (isFromLockOrder(circle) && !isHandled) world.victim = this.attempt.request;
+    if (isFromLockOrder(circle) && !this.step!.handlesDeadlock) world.victim = this.attempt.request;
     return this.abort(transaction, 'deadlock');
   }
 
@@ -245,7 +246,7 @@ class Turn extends Evaluator {
     const { lasts } = instruction;
     const transaction = attempt.transactions.find((each) => each.box === box);
     if (transaction?.isAborted) return this.fail('aborted');
-    if (holder === attempt && lasts === 'session' && this.step!.line !== undefined && !this.step!.isCompound)
+    if (holder === attempt && instruction.isCounted)
       throw new NotModeled('a session takes a lock that it already has', 'Release it before you take it again.');
     // Asking for the lock is a statement, so the snapshot is older than the wait.
     if (transaction?.level.refusesChangedRows && !transaction.snapshot) {

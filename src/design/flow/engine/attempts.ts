@@ -20,6 +20,13 @@ import {
 export const nextStepOf = ({ operations }: Program, { operation, next }: Attempt): Step =>
   operations[operation]!.instructions[next] as Step;
 
+/** Whether its next step can wait for what another attempt does, other than for a lock. */
+export function isWaitingForResult({ operations }: Program, { operation, next }: Attempt): boolean {
+  const { instructions } = operations[operation]!;
+  const stop = instructions.slice(next + 1).find(({ kind }) => kind === 'wait' || kind === 'lock' || kind === 'step');
+  return stop?.kind === 'wait';
+}
+
 export function start(
   { program, world, events }: Environment,
   operation: number,
@@ -80,12 +87,6 @@ export function end(world: World, attempt: Attempt): void {
 export function crash(env: Environment, attempt: Attempt, fault: FlowFault): void {
   const { program, world, events } = env;
   events?.push({ kind: 'crash', actor: attempt, fault });
-  const { resumesAt } = nextStepOf(program, attempt);
-  if (resumesAt) {
-    attempt.next = resumesAt.at;
-    attempt.transactions = [];
-    return;
-  }
   if (attempt.message >= 0) addDeliveries(world, attempt.message, 1);
   end(world, attempt);
   if (!isAwaited(program, world, attempt)) return;

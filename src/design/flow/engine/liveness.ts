@@ -1,5 +1,5 @@
 /** Finds the variables that an operation may still read. States that differ only in others are the same. */
-import { ERROR, ROWS, type Expression, type Instruction, type Query } from './program.ts';
+import { ERROR, ROWS, type Expression, type Instruction, type Operation, type Query } from './program.ts';
 
 type Parts = readonly (Expression | undefined)[];
 
@@ -52,7 +52,6 @@ function assignedBy(instruction: Instruction): readonly number[] {
 
 export function successorsOf(instruction: Instruction, position: number): readonly number[] {
   if (instruction.kind === 'jump') return instruction.unless ? [position + 1, instruction.to.at] : [instruction.to.at];
-  if (instruction.kind === 'step' && instruction.resumesAt) return [position + 1, instruction.resumesAt.at];
   if (instruction.kind === 'restart') return [0];
   return ['stop', 'wait', 'fail'].includes(instruction.kind) ? [] : [position + 1];
 }
@@ -64,7 +63,7 @@ const HANDING_ON: ReadonlySet<string> = new Set(['publish', 'spawn', 'commit', '
  * @param carried the variables that consumers and workflows read from the operation that starts them
  */
 export function liveVariables(
-  instructions: readonly Instruction[],
+  { instructions, trigger }: Pick<Operation, 'instructions' | 'trigger'>,
   carried: readonly number[],
 ): readonly (readonly number[])[] {
   const live = instructions.map((instruction) => {
@@ -83,6 +82,7 @@ export function liveVariables(
       };
       for (const successor of successorsOf(instruction, position)) inherit(successor, assignedBy(instruction));
       if (instruction.kind === 'step' && instruction.onError) inherit(instruction.onError.at, [ROWS, ERROR]);
+      if (instruction.kind === 'step' && trigger.kind === 'spawn') inherit(0, []);
       hasGrown ||= own.size > size;
     }
   }

@@ -1,7 +1,7 @@
 /** Everything that can happen next in a world: steps, deliveries, lag, repairs and faults. */
 import type { FlowFault } from '../../../shared/contract/flow.ts';
 import { advance } from './advance.ts';
-import { crash, nextStepOf, start, unlock } from './attempts.ts';
+import { crash, isWaitingForResult, nextStepOf, start, unlock } from './attempts.ts';
 import { Evaluator } from './evaluate.ts';
 import type { Environment } from './environment.ts';
 import type { Repair, StepFault } from './program.ts';
@@ -196,11 +196,6 @@ export function dueSweeps(env: Environment): readonly Sweep[] {
   return due;
 }
 
-export function isWaitingForResult(env: Environment, attempt: Attempt): boolean {
-  const { awaitsResult } = nextStepOf(env.program, attempt);
-  return awaitsResult !== undefined && new Evaluator(env, attempt.request).holds(awaitsResult);
-}
-
 /** Both wait long enough for healthy work to finish, so they overtake it only as a fault. */
 function offerSweeps(env: Environment, offer: Offer): void {
   const { attempts, log } = env.world;
@@ -216,7 +211,7 @@ function offerSweeps(env: Environment, offer: Offer): void {
       offer({ fault, make: (next) => advance(next, start(next, operation, request), fault) });
     } else {
       const isBusy = (each: Attempt): boolean =>
-        each.operation === operation || (each.next > 0 && !isWaitingForResult(env, each));
+        each.operation === operation || (each.next > 0 && !isWaitingForResult(env.program, each));
       const fault = own.some(isBusy) ? 'timeout' : undefined;
       offer({ fault, isProgress: !fault, make: (next) => void start(next, operation, request, fault) });
     }
@@ -235,8 +230,8 @@ function offerAttemptFaults({ program, world }: Environment, offer: Offer): void
       });
     // Before its first step, only a consumer has something to lose.
     if (kind !== 'job' && (attempt.next > 0 || kind === 'message')) {
-      withAttempt('crash with retry', crash);
-      withAttempt('crash without retry', crash);
+      withAttempt('crash with retry', kind === 'spawn' ? recover : crash);
+      withAttempt('crash without retry', kind === 'spawn' ? recover : crash);
     }
     if (isAwaited(program, world, attempt)) withAttempt('timeout', timeOut);
     if (attempt.isOwner) withAttempt('lock expiry', replaceOwner);
@@ -274,6 +269,13 @@ function offerFailovers({ program, world }: Environment, offer: Offer): void {
     if (kept < world.log.length && world.attempts.every(({ message }) => message < kept))
       offerLoss(1, (env) => void (env.world.log = world.log.slice(0, kept)));
   }
+}
+
+function recover(env: Environment, attempt: Attempt, fault: FlowFault): void {
+  env.events?.push({ kind: 'crash', actor: attempt, fault });
+  attempt.transactions = [];
+  attempt.next = 0;
+  advance(env, attempt);
 }
 
 function timeOut(env: Environment, attempt: Attempt): void {

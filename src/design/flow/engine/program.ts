@@ -166,12 +166,8 @@ export interface Step {
   staleIn?: string;
   /** Without it, an error ends the attempt. */
   onError?: Label | undefined;
-  /** Where a durable operation goes on after a crash before this step. */
-  resumesAt?: Label | undefined;
-  /** Holds while it waits for the result of another attempt at its request. */
-  awaitsResult?: Expression;
-  /** Whether it starts afresh after waiting for a row, as a shorthand of several statements does. */
-  isCompound?: boolean;
+  /** Whether a "catch" takes its deadlock, and doesn't just pass it on. */
+  handlesDeadlock?: boolean;
 }
 
 export type Assignment = readonly [column: number, value: Expression];
@@ -229,6 +225,8 @@ export type Instruction =
       readonly box: string;
       readonly name: Expression;
       readonly lasts: 'lease' | 'session' | 'transaction';
+      /** Whether its server counts how often a session has taken it. */
+      readonly isCounted?: boolean;
     }
   | { readonly kind: 'unlock'; readonly box: string; readonly name: Expression }
   | { readonly kind: 'publish'; readonly queue: string; readonly isDeduplicated: boolean; readonly isRelayed: boolean }
@@ -263,7 +261,9 @@ export const ERROR = 1;
 export type Repair = 'reconciler' | 'hold expiry' | 'cache expiry' | 'refund';
 
 export type Trigger =
-  | { readonly kind: 'request' | 'spawn' }
+  | { readonly kind: 'request' }
+  /** Another operation starts it. It's durable: after a crash, it starts over with the variables that it had. */
+  | { readonly kind: 'spawn' }
   | { readonly kind: 'message'; readonly queue: string }
   /** Runs once, has no client, and doesn't crash. */
   | { readonly kind: 'job'; readonly runs: 'in a race' | 'at a deadline' | 'last' }
@@ -306,6 +306,4 @@ export interface Program {
   readonly facts: ReadonlySet<Fact | 'published'>;
   /** Whether a client that is still waiting takes its answer from a later operation. */
   readonly defersAnswers: boolean;
-  /** Bits to remember about a commit, for a rule about the order in which rows appear. */
-  readonly watch?: ((before: readonly number[], after: readonly number[]) => number) | undefined;
 }

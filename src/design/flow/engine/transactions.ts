@@ -39,7 +39,7 @@ export function close(attempt: Attempt, transaction: Transaction): void {
  * @returns false if serializable isolation rolls it back instead
  */
 export function commit(env: Environment, attempt: Attempt, transaction: Transaction): boolean {
-  const { program, world } = env;
+  const { world } = env;
   const { box, writes, level } = transaction;
   close(attempt, transaction);
   if (writes.length === 0 && !level.watchesReads) return true;
@@ -48,7 +48,6 @@ export function commit(env: Environment, attempt: Attempt, transaction: Transact
   const replaced = writes.map(({ slot, isReplaced }) => ({ slot, row: before[slot] ?? ABSENT, isReplaced }));
   world.rows = withVersions(before, writes);
   for (const { slot, row } of writes) if (row !== (before[slot] ?? ABSENT)) env.coverage?.noteVersion(slot, row);
-  world.marks |= program.watch?.(before, world.rows) ?? 0;
   recordCommit(env, box, replaced);
   const footprintFor = (other: Transaction): Footprint | undefined =>
     level.watchesReads && other.level.watchesReads ? footprintOf(env, transaction, other) : undefined;

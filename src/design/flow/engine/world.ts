@@ -138,8 +138,6 @@ export interface World {
   hadDeadlock: boolean;
   /** The request that failed because rows were locked in opposite orders, or -1. */
   victim: number;
-  /** What the program's `watch` has noticed. */
-  marks: number;
   /** Numbers the attempts, and is no part of the state. */
   started: number;
 }
@@ -164,7 +162,6 @@ export function firstWorld({ tables, slots, requests }: Program): World {
     attempted: [],
     hadDeadlock: false,
     victim: -1,
-    marks: 0,
     started: 0,
   };
 }
@@ -213,7 +210,7 @@ export function encode(program: Program, world: World, into: Fingerprints): void
   while (used > 0 && !rows[used - 1]) used--;
   into.push((used << 16) | (unreplicated.length << 8) | attempts.length);
   for (let slot = 0; slot < used; slot++) into.push(rows[slot] ?? ABSENT);
-  into.push((world.marks << 8) | ((world.victim + 1) << 1) | Number(world.hadDeadlock));
+  into.push(((world.victim + 1) << 1) | Number(world.hadDeadlock));
   for (const answer of world.answers) into.push(answer);
   pushAll(world.generated, into);
   pushAll(world.attempted, into);

@@ -146,8 +146,8 @@ export class Assembly {
   finish(faults: readonly FlowFault[], defersAnswers: boolean): Program {
     const { tables, requests, queues, variables, facts, boxes } = this;
     const followers = this.operations.filter(({ trigger }) => trigger.kind === 'message' || trigger.kind === 'spawn');
-    const carried = followers.flatMap(({ instructions }) => liveVariables(instructions, [])[0]!);
-    const operations = this.operations.map((each) => ({ ...each, live: liveVariables(each.instructions, carried) }));
+    const carried = followers.flatMap((each) => liveVariables(each, [])[0]!);
+    const operations = this.operations.map((each) => ({ ...each, live: liveVariables(each, carried) }));
     const stores = new Map(boxes.all.map((box) => [box.id, storeOf(box)])).set(OUTSIDE, PERFECT);
     return {
       tables,

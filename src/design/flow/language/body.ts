@@ -81,6 +81,8 @@ export class Body {
   /** Those around the current statement, the outermost first. */
   private cleanups: readonly Cleanup[] = [];
   private round: Round | undefined = undefined;
+  /** An error ends each of these, with no statement that says so. */
+  private readonly writeTransactions = new Set<Step>();
 
   constructor(out: Emitter, guard: Guard = (_, compile) => compile()) {
     this.out = out;
@@ -221,7 +223,7 @@ export class Body {
   private catchErrors(failures: readonly Failure[]): void {
     const { out, last } = this;
     if (!last) return;
-    if (failures.includes('timeout')) this.allowLostResponse(last.step);
+    this.expect(last.step, failures);
     if (!last.caught) {
       const after = out.label();
       last.caught = { kind: 'value', value: '' };
@@ -234,7 +236,7 @@ export class Body {
       for (const step of out.steps.slice(out.steps.indexOf(last.step)))
         if (step === last.step || (step.box && !step.pauses)) step.onError = handler;
       out.place(handler);
-      if (last.step.isCompound) out.emit({ kind: 'rollback' });
+      if (this.writeTransactions.has(last.step)) out.emit({ kind: 'rollback' });
       out.assign(last.target, constant(null));
       out.when(apply('not', apply('contains', last.caught, LAST_ERROR)), () => this.rethrow());
       out.place(after);
@@ -242,8 +244,10 @@ export class Body {
     last.caught.value = arrayOf([last.caught.value, ...failures]);
   }
 
-  private allowLostResponse(step: Step): void {
-    if (step.faults.includes('decline')) for (const each of this.out.moveStarts(step)) each.faults.push('no response');
+  /** Tells a step which of its errors the flow catches. */
+  private expect(step: Step, failures: readonly Failure[]): void {
+    if (failures.includes('deadlock')) step.handlesDeadlock = true;
+    if (failures.includes('timeout') && step.faults.includes('decline')) for (const each of this.out.moveStarts(step)) each.faults.push('no response');
   }
 
   private rethrow(thrown = LAST_ERROR): void {
@@ -310,7 +314,7 @@ export class Body {
     [out.handler, this.last] = [outer, undefined];
     out.emit({ kind: 'jump', to: after });
     out.place(handler);
-    if (tried.some(({ isCompound }) => isCompound)) out.emit({ kind: 'rollback' });
+    if (tried.some((step) => this.writeTransactions.has(step))) out.emit({ kind: 'rollback' });
     while (CATCH.test(rest[0]?.text ?? '')) {
       const clause = rest.shift()!;
       const { catches } = this.read(clause.text.replace(CATCH, '').replace(/^ ?\(?(?:e|err)?\)?$/, 'error'), new Set());
@@ -319,7 +323,7 @@ export class Body {
           `Can't read "${clause.text}".`,
           'Write "catch", and maybe "duplicate", "serialization failure", "deadlock", "declined" or "timeout".',
         );
-      if (catches.includes('timeout')) for (const step of tried) this.allowLostResponse(step);
+      for (const step of tried) this.expect(step, catches);
       out.when(apply('contains', constant(arrayOf(catches)), LAST_ERROR), () => {
         this.block(clause.children);
         out.emit({ kind: 'jump', to: after });
@@ -343,7 +347,8 @@ export class Body {
       );
     const { box } = calls[0]?.table ?? keysOf(out);
     out.step(box);
-    const step = Object.assign(out.steps.at(-1)!, { isCompound: !isScript });
+    const step = out.steps.at(-1)!;
+    if (!isScript) this.writeTransactions.add(step);
     out.atomicIn = box;
     if (!isScript) out.emit({ kind: 'begin', box, level: levelOf(out.assembly.boxes.get(box)!) });
     requireDistinctItems(

@@ -220,7 +220,7 @@ export class Emitter implements Names {
     this.emit({
       kind: 'select',
       query: kind === 'exists' ? { ...query, outputs: [constant(true)], limit: 1 } : query,
-      isPlanned: !this.isExpanding && (kind === 'query' || query.lock !== undefined),
+      isPlanned: !this.isExpanding,
       into: [index],
     });
     return { kind: 'variable', index };

@@ -151,12 +151,8 @@ export function compileLock(out: Emitter, text: string, target: string | undefin
   if (seconds > 0) out.assume(`This lock is taken to be granted within its ${seconds} s.`);
   out.step(box.id);
   if (/unlock|release/i.test(verb)) return out.emit({ kind: 'unlock', box: box.id, name });
-  out.emit({
-    kind: 'lock',
-    box: box.id,
-    name,
-    lasts: /xact/i.test(verb) ? 'transaction' : box.kind === 'database' ? 'session' : 'lease',
-  });
+  const lasts = /xact/i.test(verb) ? 'transaction' : box.kind === 'database' ? 'session' : 'lease';
+  out.emit({ kind: 'lock', box: box.id, name, lasts, isCounted: lasts === 'session' });
   if (!/try/i.test(verb) && seconds !== 0) out.when(out.expression('rows = 0'), () => out.emit({ kind: 'wait' }));
   out.assign(target ?? alias, ROW_COUNT);
 }

@@ -25,6 +25,8 @@ export interface Holdings {
   /** The result that the closer has announced, or `MISSING`. */
   readonly announced: Value;
   readonly hasRefunded: boolean;
+  /** The requests whose rows appeared behind a reader's cursor. */
+  readonly skipped?: readonly number[];
 }
 
 /** How a run has ended. */
@@ -33,8 +35,6 @@ export interface FlowOutcome extends Holdings {
   readonly units: number;
   readonly answers: readonly Answer[];
   readonly events: readonly Kept[];
-  /** One bit for each request whose row appeared behind a reader's cursor. */
-  readonly skipped: number;
 }
 
 /** Something that a request has to bring about, and where the flow does that, if anywhere. */
@@ -104,7 +104,7 @@ export function damageIn(outcome: FlowOutcome, hadFault: boolean): Damage | unde
 }
 
 export function skippedRowIn({ effect, answers, skipped }: FlowOutcome): Damage | undefined {
-  const request = answers.findIndex((answer, each) => isPromised(answer) && skipped & (1 << each));
+  const request = answers.findIndex((answer, each) => isPromised(answer) && skipped?.includes(each));
   const record = effect.records.find(({ ordered }) => ordered);
   return record && request >= 0
     ? { kind: 'lost', request, missing: { kind: 'delivery', record, box: undefined } }
