@@ -19,7 +19,9 @@ async function observe(name, server, seed) {
   if (name !== 'Redis') await createTables(server, workload);
   const outcomes = new Set();
   for (let count = 0; count < SCHEDULES; count++)
-    outcomes.add(await (name === 'Redis' ? redisOutcome : sqlOutcome)(server, workload, scheduleOf(workload, random)));
+    outcomes.add(
+      await (name === 'Redis' ? redisOutcome : sqlOutcome)(server, workload, scheduleOf(workload, random), count === 0),
+    );
   return { ...workload, outcomes: [...outcomes].toSorted() };
 }
 

@@ -118,7 +118,14 @@ function pathsOf({ steps, trigger, source }: Handler, boxes: Boxes): readonly [P
   return [normal, onRefusal];
 }
 
-const silentStep = (): Marker => ({ kind: 'step', text: '', line: undefined, box: undefined, pauses: true, faults: [] });
+const silentStep = (): Marker => ({
+  kind: 'step',
+  text: '',
+  line: undefined,
+  box: undefined,
+  pauses: true,
+  faults: [],
+});
 
 class HandlerCompiler {
   private readonly layout: Layout;

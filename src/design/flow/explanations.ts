@@ -25,6 +25,8 @@ const VARIANTS: Readonly<Partial<Record<NonNullable<StepEvent['variant']>, strin
   'other plan': 'MySQL may pick another index or scan the table, and it locks what it scans.',
   'other index':
     '"on conflict" covers only the index that it names. Of two inserts at the same moment, one can fail on another.',
+  'between locks': 'A statement takes its locks one by one, on rows and in indexes, so another can get in between.',
+  'kept lock': 'InnoDB keeps the lock of a row that it had to wait for, even if the row no longer matches.',
   'unpurged row': 'InnoDB still locks a deleted row until it has purged it.',
   'cautious abort': 'PostgreSQL may abort a serializable transaction that only shares a table with another.',
   'other reply': 'That reply depends on the timing, or on a setting of the driver.',

@@ -127,9 +127,7 @@ export function ruleJudge(
         .map((status) => ANSWERS[status] ?? (isSuccess(status) ? 'accepted' : 'refused'));
       const findings = observe(env)
         .toSorted((one, other) => surprisesIn(one, answers) - surprisesIn(other, answers))
-        .map((holdings) =>
-          findingIn({ ...holdings, effect, units, answers, events: eventsIn(env) }, checked),
-        );
+        .map((holdings) => findingIn({ ...holdings, effect, units, answers, events: eventsIn(env) }, checked));
       if (findings.includes(undefined)) return undefined;
       const finding = findings.find((each) => each?.repair) ?? findings[0]!;
       const awaitsJob = unsent(env).some((request) => {

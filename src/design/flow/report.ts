@@ -7,7 +7,6 @@ import { OtherDialect, type NotModeled } from './engine/values.ts';
 import { explanationsOf, tellFlaw } from './explanations.ts';
 import type { Flaw } from './judges.ts';
 import type { Remark } from './language/assembly.ts';
-import { omittedLocksIn, relianceOnIdOrder, tellOmissions } from './omissions.ts';
 import type { Runnable } from './runnable.ts';
 import { isMySql, isOtherSql, isRelative } from './stores.ts';
 import { probeOf, storyOf } from './story.ts';
@@ -49,7 +48,7 @@ function beyondModel({
 export function reportOnFailure(counterexample: Counterexample<Flaw>, runnable: Runnable): FlowReport {
   const { damage, events } = counterexample;
   const terminals = terminalsOf(events, runnable);
-  const notes = located([...runnable.assumptions, ...omittedLocksIn(runnable.program)]);
+  const notes = located(runnable.assumptions);
   return {
     verdict: 'unsafe',
     summary: tellFlaw(damage, runnable),
@@ -93,7 +92,7 @@ export function reportOn(result: FlowResult<Flaw>, runnable: Runnable, isOwn: bo
       remedy: OTHER_SQL_REMEDY,
       line: undefined,
     });
-  const open = notModeled[0] ?? relianceOnIdOrder(program);
+  const [open] = notModeled;
   if (open) return beyondModel(open);
   if (verdict === 'undecided' && result.gap) return beyondModel(result.gap);
   const clients = program.requests.filter(({ operation }) => program.operations[operation]!.trigger.kind === 'request');
@@ -112,7 +111,7 @@ export function reportOn(result: FlowResult<Flaw>, runnable: Runnable, isOwn: bo
     };
   }
   const findings = runnable.translation ? [] : vacuityOf(program, runnable.invariants, result.coverage);
-  const notes = located([...runnable.assumptions, ...omittedLocksIn(program), ...findings]);
+  const notes = located([...runnable.assumptions, ...findings]);
   const fatal = findings.find(({ isFatal }) => isFatal);
   const isUnchallenged =
     isOwn &&
@@ -123,7 +122,6 @@ export function reportOn(result: FlowResult<Flaw>, runnable: Runnable, isOwn: bo
   const relatives = boxes.all.filter((box) => isRelative(box) && isUsed(box.id, runnable));
   const details = [
     ...covered,
-    ...tellOmissions(program),
     ...relatives.map(
       (box) =>
         `${boxes.label(box.id)} was checked by ${isMySql(box) ? 'MySQL' : 'PostgreSQL'}'s rules, from which it may differ.`,

@@ -24,7 +24,8 @@ type Option = Position & { readonly move: Move; readonly view: FlowPlay['moves']
 
 const VARIANTS: Readonly<Record<string, string>> = {
   slow: 'start, and pause',
-  'first row': 'lock the first row only',
+  'between locks': 'take only some of its locks',
+  'kept lock': 'keep the lock',
   'last row': 'lock the last row only',
   'other row': 'take another row',
   'other plan': 'use another index',

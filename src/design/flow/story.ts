@@ -123,8 +123,8 @@ function repeatsOf({ id, operation, request }: Actor, events: readonly FlowEvent
 
 function resultOf(event: StepEvent, { translation }: Runnable): string {
   const { notes, interruption, variant } = event;
-  if (interruption === 'under way' && (variant === 'first row' || variant === 'last row'))
-    return `locks its ${variant}`;
+  if (interruption === 'under way' && variant === 'between locks') return 'takes some of its locks';
+  if (interruption === 'under way' && variant === 'last row') return 'locks its last row';
   if (interruption) return INTERRUPTIONS[interruption];
   return translation?.resultOf(event) ?? notes.map(String).join('');
 }

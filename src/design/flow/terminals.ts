@@ -212,6 +212,7 @@ class Printer {
       case 'in':
         return `${this.value(expression.operand)} in (${this.select(expression.query)})`;
       case 'cast': {
+        if (expression.isImplied) return this.value(expression.operand);
         const type = this.isMySql
           ? undefined
           : { ...CASTS, decimal: this.nameOfType(expression.type) }[expression.type.kind as 'decimal'];
@@ -229,7 +230,9 @@ class Printer {
 
   private application({ name, operands }: Expression & { kind: 'apply' }): string {
     const isBare = (each: Expression): boolean =>
-      each.kind !== 'apply' || name === 'not' || (name === 'and' && each.name !== 'or');
+      each.kind === 'cast' && each.isImplied
+        ? isBare(each.operand)
+        : each.kind !== 'apply' || name === 'not' || (name === 'and' && each.name !== 'or');
     const parts = operands.map((each) => (isBare(each) ? this.value(each) : `(${this.value(each)})`));
     if (name === 'if') return `case when ${parts[0]} then ${parts[1]} else ${parts[2]} end`;
     if (name === 'is')

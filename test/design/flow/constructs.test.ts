@@ -15,6 +15,7 @@ const EXAMPLES = {
   n: '10',
   text: "'a'",
   key: 'k',
+  w: "'a'",
   test: 'v > 10',
   value: 'v + 1',
   string: "'a'",

@@ -2,21 +2,25 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { INSPECTION, outcomeOf, tellRows } from '../../design/flow/engine/outcomes.ts';
 
-/** The drivers give decimals and counts as texts. */
-const plain = (value) => (typeof value === 'string' && /^-?[\d.]+$/.test(value) ? Number(value) + 0 : value);
+/** The drivers give decimals and counts as texts, and pad a char. */
+const plain = (value) =>
+  typeof value === 'string' && /^-?[\d.]+$/.test(value) ? Number(value) + 0 : (value?.trimEnd?.() ?? value);
 
 const isDefinition = (sql) => !sql.startsWith('insert');
 
-export async function createTables({ admin }, { schema }) {
-  for (const sql of ['drop table if exists c', 'drop table if exists t', ...schema.filter(isDefinition)])
-    await admin.query(sql);
+export async function createTables({ admin, drop }, { schema }) {
+  for (const sql of [...drop, ...schema.filter(isDefinition)]) await admin.query(sql);
 }
 
-/** A turn of a session that waits for a lock is taken as soon as the wait ends. */
+/**
+ * A turn of a session that waits for a lock is taken as soon as the wait ends. In a burst, no turn waits for another
+ * session's, so the server can interleave the statements themselves.
+ */
 export async function sqlOutcome(
   { admin, sessions, begin, clear, waiting, errors },
   { level, schema, transactions },
   schedule,
+  isBurst,
 ) {
   for (const sql of [...clear, ...schema.filter((each) => !isDefinition(each))]) await admin.query(sql);
   for (const who of level ? transactions.keys() : []) for (const sql of begin(level)) await sessions[who].query(sql);
@@ -38,13 +42,19 @@ export async function sqlOutcome(
   for (const who of schedule) {
     pending[who]++;
     queues[who] = queues[who].then(() => takeTurn(who));
+    if (isBurst) continue;
     do await Promise.race([Promise.all(queues), sleep(2)]);
     while (busy() > 0 && Number((await admin.query(waiting)).rows[0][0]) < busy());
   }
   await Promise.all(queues);
   const stored = [];
   for (const table of ['t', 'c'])
-    stored.push(tellRows((await admin.query(`select * from ${table} order by id`)).rows.map((row) => row.map(plain))));
+    stored.push(
+      tellRows(
+        table,
+        (await admin.query(`select * from ${table}`)).rows.map((row) => row.map(plain)),
+      ),
+    );
   return outcomeOf(results, stored);
 }
 

@@ -20,11 +20,26 @@ const PRODUCTS = {
   PostgreSQL: {
     creator: 'initdb',
     runner: 'postgres',
-    create: (data) => ['-D', data, '-U', 'test', '-A', 'trust', '--no-sync'],
-    run: (data, port) => ['-D', data, '-h', HOST, '-p', port, '-k', data, '-F', '-c', 'deadlock_timeout=20ms'],
+    create: (data) => ['-D', data, '-U', 'test', '-A', 'trust', '--no-sync', '-E', 'UTF8'],
+    run: (data, port) => [
+      '-D',
+      data,
+      '-h',
+      HOST,
+      '-p',
+      port,
+      '-k',
+      data,
+      '-F',
+      '-c',
+      'deadlock_timeout=20ms',
+      '-c',
+      'timezone=UTC',
+    ],
     begin: (level) => [`begin isolation level ${level}`],
     waiting: 'select count(*) from pg_stat_activity where cardinality(pg_blocking_pids(pid)) > 0',
-    clear: ['delete from c', 'delete from t'],
+    drop: ['drop table if exists c, t', 'drop type if exists letter'],
+    clear: ['delete from c', 'delete from t', "select setval('c_id_seq', 1, false)"],
     errors: {
       '23505': 'duplicate',
       '23514': 'constraint',
@@ -62,6 +77,7 @@ const PRODUCTS = {
     ],
     begin: (level) => [`set transaction isolation level ${level}`, 'begin'],
     waiting: "select count(*) from performance_schema.data_locks where lock_status = 'WAITING'",
+    drop: ['drop table if exists c, t'],
     // Deleted rows would stay in the indexes for a while, and be locked.
     clear: ['set foreign_key_checks = 0', 'truncate c', 'truncate t', 'set foreign_key_checks = 1'],
     errors: {

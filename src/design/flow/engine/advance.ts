@@ -174,7 +174,6 @@ class Turn extends Evaluator {
 
   private run(statement: Statement): Progress {
     const { env, attempt } = this;
-    const { generated } = env.world;
     const execution = new Execution(env, attempt, statement);
     const { transaction } = execution;
     const wants = (this.awaited ??= transaction.wants);
@@ -185,7 +184,6 @@ class Turn extends Evaluator {
       return 'goes on';
     }
     if (interruption !== 'waits' && interruption !== 'under way') return this.abort(transaction, interruption);
-    env.world.generated = generated;
     if (this.hasWritten || this.step !== nextStepOf(env.program, attempt)) return 'blocked';
     const isStillWaiting = wants && wants.target === transaction.wants?.target && wants.mode === transaction.wants.mode;
     if (isStillWaiting) return this.breakDeadlock(transaction);

@@ -13,9 +13,13 @@ export interface ColumnType {
   readonly labels?: readonly string[];
   /** Whether its texts compare without case and accents. */
   readonly isCaseless?: boolean;
+  /** Whether a text is filled up with spaces when it's read, as PostgreSQL's char is. */
+  readonly isPadded?: boolean;
   readonly isUuid?: boolean;
   /** Whether a float has only 32 bits. */
   readonly isSingle?: boolean;
+  /** Its name, if its values can be stored, but the model doesn't know how they compare. */
+  readonly uncompared?: string;
 }
 
 export const UNTYPED: ColumnType = { kind: 'untyped' };

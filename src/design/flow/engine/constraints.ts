@@ -2,12 +2,14 @@
 import { comparable, stored } from './column-types.ts';
 import type { Found } from './evaluate.ts';
 import { FUNCTIONS, isFalse } from './functions.ts';
+import { enterIndex, leaveIndexes, lockEntry, numberOfEntry } from './index-locks.ts';
 import { entryOf, pointAt, PRIMARY } from './index-ranges.ts';
 import type { ForeignKey, Index, Table } from './program.ts';
 import type { RowAccess } from './row-access.ts';
 import { locksGaps } from './row-locks.ts';
 import type { Row } from './slots.ts';
 import { compareKnown, NotModeled, type Value } from './values.ts';
+import type { Version } from './world.ts';
 
 /** The row as the table's types hold it, once it has passed the constraints that concern only itself. */
 export function checked(access: RowAccess, table: Table, values: Row): Row {
@@ -53,6 +55,31 @@ export function uniqueKeysOf({ key, indexes }: Table): readonly UniqueKey[] {
   return key.length > 0 ? [{ index: PRIMARY, columns: key }, ...others] : others;
 }
 
+/** A row's values in an index. Undefined if they can't collide: one is null, or the index is partial and lacks the row. */
+function uniqueValuesOf(access: RowAccess, table: Table, index: number, row: Row | undefined): Row | undefined {
+  const { columns, where, lowered }: Index = table.indexes[index] ?? { columns: table.key, isUnique: true };
+  if (!row || columns.some((column) => row[column] === null) || (where && !access.valueAt(row, 0, where)))
+    return undefined;
+  return columns.map((column) =>
+    lowered?.includes(column)
+      ? FUNCTIONS.lower(row[column]!, null, null)
+      : comparable(table.types[column]!, row[column]!),
+  );
+}
+
+/**
+ * Puts a row's entry into a unique index that has no duplicate of it. A server does that before it goes on to the next
+ * index or a foreign key, so others wait for the entry while the statement waits there.
+ * @param before the row that it replaces
+ */
+export function claimEntry(access: RowAccess, table: Table, index: number, row: Row, before?: Row): void {
+  const values = uniqueValuesOf(access, table, index, row);
+  const claim = values && numberOfEntry(access, table, index, values);
+  if (claim !== undefined && access.has(claim, 'claim')) return;
+  if (access.isInnoDb) enterIndex(access, table, index, row, before);
+  if (claim !== undefined) access.lock(claim, 'claim');
+}
+
 /**
  * The row that has the same value in a unique index. If another transaction is changing one, the statement waits for
  * its end, since only then is it known whether the value is taken.
@@ -67,22 +94,28 @@ export function duplicateIn(
   own: number,
   lock: 'share' | 'update',
 ): Found | undefined {
-  const { columns, where, lowered = [] }: Index = table.indexes[index] ?? { columns: table.key, isUnique: true };
-  const asIndexed = (each: Row): Row =>
-    each.map((value, column) => (lowered.includes(column) ? FUNCTIONS.lower(value, null, null) : value));
-  const isIndexed = (each: Row): boolean => !where || Boolean(access.valueAt(each, 0, where));
-  const values = valuesAt(asIndexed(row), columns);
+  const values = uniqueValuesOf(access, table, index, row);
+  if (!values && index !== PRIMARY) return undefined;
   const collides = (other: Row | undefined): other is Row =>
-    other !== undefined &&
-    (index === PRIMARY || (agree(table, columns, asIndexed(other), values) && isIndexed(other) && isIndexed(row)));
+    index === PRIMARY
+      ? other !== undefined
+      : uniqueValuesOf(access, table, index, other)?.every((value, at) => compareKnown(value, values![at]!) === 0) ===
+        true;
   const mode = index === PRIMARY ? (lock === 'share' ? lock : 'no key update') : lock === 'share' ? 'key share' : lock;
-  const lockGap = (): void => access.lockGap(prefixOf(table, index, row, columns.length));
+  const lockGap = (): void => access.lockGap(pointAt(table, index, values ?? []));
   const { program, world } = access.env;
   const slots = index === PRIMARY ? [own] : program.slots.of(table.index);
-  // An entry that this transaction has deleted is still in the index. InnoDB locks the gaps around it, at any level.
+  if (index !== PRIMARY && !access.waitFor(numberOfEntry(access, table, index, values!), 'claim')) return undefined;
+  // A deleted entry is in the index until it's purged. InnoDB locks the gaps around it, at any level.
   const isDeleted = (slot: number): boolean =>
     collides(program.slots.row(world.rows[slot])) && !collides(access.latest(slot));
-  if (access.isInnoDb && index !== PRIMARY && !access.interruption && slots.some(isDeleted)) lockGap();
+  const isUnpurged = (each: Version): boolean => slots.includes(each.slot) && collides(program.slots.row(each.row));
+  if (
+    access.isInnoDb &&
+    index !== PRIMARY &&
+    (slots.some(isDeleted) || (world.unpurged.some(isUnpurged) && access.takes('unpurged row')))
+  )
+    lockGap();
   const others = index === PRIMARY ? slots : slots.filter((slot) => slot !== own);
   for (const slot of others) {
     const [latest, draft] = [access.latest(slot), access.draftAt(slot)];
@@ -90,16 +123,22 @@ export function duplicateIn(
     if (!access.isInnoDb) {
       if (isInDoubt) access.waitFor(slot, 'share');
     } else if (isInDoubt || collides(latest)) {
-      if (access.lock(slot, mode) && index !== PRIMARY) lockGap();
+      if (mode === 'update') lockEntry(access, table, index, slot, 'entry');
+      access.lock(slot, mode);
+      // The lock includes a gap, which keeps others out even while it's only requested.
+      if (index !== PRIMARY && access.interruption !== 'under way') lockGap();
     } else if (access.awaited?.target === slot && access.awaited.mode === mode) {
       // The row that it waited for is gone, and each waiter inherits a lock on the gap. Two of them then deadlock.
       lockGap();
-      if (access.takes('slow')) access.interrupt('under way');
     }
     if (collides(latest)) return { slot, row: latest };
   }
   return undefined;
 }
+
+/** The first index that begins with the key's columns, or -1. */
+const indexOf = ({ child, columns }: ForeignKey): number =>
+  child.indexes.findIndex((each) => columns.every((column, at) => each.columns[at] === column));
 
 function requireImmediate({ isDeferred, child }: ForeignKey): void {
   if (isDeferred)
@@ -120,6 +159,11 @@ export function lockParents(access: RowAccess, table: Table, row: Row, before?: 
     const values = valuesAt(row, columns);
     if (child !== table || values.includes(null) || (before && !changes(columns, before, row))) continue;
     requireImmediate(foreignKey);
+    if (access.isInnoDb && table.indexes[indexOf(foreignKey)]?.columns.some((column) => row[column] === null))
+      throw new NotModeled(
+        `MySQL 9.6 skips a foreign key of ${table.name} if another column of its index is null`,
+        'Try this flow on your version.',
+      );
     const { level } = access.transaction;
     const isParent = (each: Row | undefined): boolean => agree(parent, referenced, each, values);
     const { index } = uniqueKeysOf(parent).find((key) => key.columns.every((column) => referenced.includes(column)))!;
@@ -138,7 +182,7 @@ export function lockParents(access: RowAccess, table: Table, row: Row, before?: 
       return access.interrupt('foreign key');
     }
     access.lock(slot, access.isInnoDb && index === PRIMARY ? 'share' : 'key share');
-    if (level.refusesChangedRows && access.changeAt(slot)?.isReplaced) access.interrupt('serialization');
+    if (level.refusesChangedRows && access.changeAt(slot)?.losesKey) access.interrupt('serialization');
     access.watch(slot);
   }
 }
@@ -146,6 +190,7 @@ export function lockParents(access: RowAccess, table: Table, row: Row, before?: 
 /** Deletes a row, and deals with the rows that refer to it. Both servers look for those among the latest ones. */
 export function deleteRow(access: RowAccess, table: Table, { slot, row }: Found): void {
   if (!access.lock(slot, 'update')) return;
+  if (access.isInnoDb) leaveIndexes(access, table, row);
   access.write(slot, undefined, true);
   for (const foreignKey of table.foreignKeys) {
     const { child, columns, parent, referenced, onDelete } = foreignKey;
@@ -154,11 +199,22 @@ export function deleteRow(access: RowAccess, table: Table, { slot, row }: Found)
     // The search is a read of that table, though maybe of no row.
     access.watch(pointAt(child, PRIMARY, [null]));
     const isChild = (each: Row | undefined): each is Row => agree(child, columns, each, valuesAt(row, referenced));
+    // InnoDB searches the key's index, and locks the gap there at any level.
+    const index = access.isInnoDb ? indexOf(foreignKey) : -1;
+    if (index >= 0 && !access.interruption)
+      access.lockGap(
+        pointAt(
+          child,
+          index,
+          referenced.map((column) => comparable(table.types[column]!, row[column]!)),
+        ),
+      );
     for (const other of access.env.program.slots.of(child.index)) {
       const latest = access.latest(other);
       const isTooNew = access.transaction.level.refusesChangedRows && access.changeAt(other) !== undefined;
       if (isTooNew && access.awaited?.target === other) return access.interrupt('serialization');
       if (!isChild(latest)) continue;
+      if (index >= 0) lockEntry(access, child, index, other, 'shared entry');
       if (!access.lock(other, onDelete === 'restrict' ? 'key share' : 'update')) return;
       access.watch(other);
       if (onDelete === 'restrict') return access.interrupt('foreign key');

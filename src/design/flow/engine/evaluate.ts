@@ -6,7 +6,7 @@ import { runCommand } from './keyspace.ts';
 import type { Aggregate, Expression, Fact, Query, SortKey, Table } from './program.ts';
 import type { Row } from './slots.ts';
 import { CLOCK_TIME, folded, isNumeric, isTrue, NotModeled, order, type Value } from './values.ts';
-import { isAwaited, isRetried, taskOf, withEntry, type Attempt } from './world.ts';
+import { isAwaited, isRetried, taskOf, type Attempt } from './world.ts';
 
 export interface Found {
   readonly slot: number;
@@ -102,10 +102,8 @@ export class Evaluator {
         return this.factOf(expression.name);
       case 'fault':
         return this.env.strikes(expression.name);
-      case 'serial': {
-        const { table, column } = expression;
-        return lastSerialOf(table, column) + this.generate(-1 - table.index - column * program.tables.length);
-      }
+      case 'serial':
+        return lastSerialOf(expression.table, expression.column) + this.generate(this.sourceOf(expression));
       case 'answers':
         return world.answers.filter((answer, request) => {
           const { name } = program.operations[program.requests[request]!.operation]!;
@@ -179,6 +177,12 @@ export class Evaluator {
     return runCommand(this.env, call, operands);
   }
 
+  /** Lets a serial column go on after this ID, unless it's already past it. */
+  protected skipIds(serial: Expression & { kind: 'serial' }, id: number): void {
+    const [source, count] = [this.sourceOf(serial), id - lastSerialOf(serial.table, serial.column)];
+    if (count > (this.env.world.generated[source] ?? 0)) this.generate(source, count);
+  }
+
   /** Those of the first row, or nulls without one. */
   protected outputsOf({ outputs, scope, isAggregate }: Query, found: readonly Found[]): readonly Value[] {
     const outer = this.group;
@@ -227,10 +231,15 @@ export class Evaluator {
     return expression ? this.valueOf(expression) : null;
   }
 
-  private generate(source: number): number {
+  private sourceOf({ table, column }: Expression & { kind: 'serial' }): number {
+    const { requests, tables } = this.env.program;
+    return requests.length + table.index + column * tables.length;
+  }
+
+  private generate(source: number, count = (this.env.world.generated[source] ?? 0) + 1): number {
     const { world } = this.env;
-    world.generated = withEntry(world.generated, source);
-    return world.generated.filter((each) => each === source).length;
+    world.generated = Object.assign(world.generated.slice(), { [source]: count });
+    return count;
   }
 
   private factOf(fact: Fact): Value {

@@ -8,9 +8,9 @@ export type Actor = Pick<Attempt, 'id' | 'operation' | 'request'>;
 
 /** Something that a store may or may not do in a statement. The search tries both. */
 export type Variant =
-  /** The statement starts, and maybe locks its first or its last row, but doesn't finish yet. */
+  /** The statement starts, and maybe takes some of its locks or that of its last row, but doesn't finish yet. */
   | 'slow'
-  | 'first row'
+  | 'between locks'
   | 'last row'
   /** It takes another of the rows that its order leaves open, or goes through another index. */
   | 'other row'
@@ -21,6 +21,8 @@ export type Variant =
   | 'queued'
   /** It locks a deleted row that InnoDB hasn't purged yet. */
   | 'unpurged row'
+  /** At read committed, it keeps the lock of a row that it has waited for, although the row no longer matches. */
+  | 'kept lock'
   /** Serializable snapshot isolation aborts more transactions than it has to. */
   | 'cautious abort'
   /** The reply depends on the driver's settings, or on how much time has passed. */

@@ -1,6 +1,6 @@
 /** What each step of an operation can touch, as sets of bits. Steps that touch nothing in common can't affect each other. */
 import { expressionsOf, successorsOf, within } from './liveness.ts';
-import type { Instruction, Operation, Table } from './program.ts';
+import type { Instruction, Operation, Statement, Table } from './program.ts';
 
 export const MESSAGES = 1;
 export const NAMED_LOCKS = 2;
@@ -19,7 +19,7 @@ export interface Footprint {
 export interface Segment {
   /** The instructions that one move from this step can run. */
   readonly instructions: readonly Instruction[];
-  /** Whether its only statement goes by a key, to a row that is never deleted. */
+  /** Whether its only statement goes by a key to a row that is never deleted, or inserts one without generating an ID. */
   readonly isOnOneRow: boolean;
   readonly now: Footprint;
   /** Of this move and all later ones. */
@@ -56,6 +56,11 @@ export function footprintOf(instructions: readonly Instruction[], locksReads: bo
   return footprint;
 }
 
+const hasOneRow = (statement: Statement): boolean =>
+  statement.kind === 'insert'
+    ? statement.values.flatMap(within).every(({ kind }) => kind !== 'serial' && kind !== 'fact')
+    : statement.query.key !== undefined && !statement.query.table.hasDeletes;
+
 /** The segment of each step at which an attempt can rest. */
 export function segmentsOf({ instructions }: Operation, locksReads: boolean): readonly (Segment | undefined)[] {
   const reachedFrom = (start: number, isOneMove: boolean): readonly Instruction[] => {
@@ -84,11 +89,7 @@ export function segmentsOf({ instructions }: Operation, locksReads: boolean): re
     if (own.some(({ kind }) => kind === 'unwatch')) now.reads |= footprintOf(instructions, locksReads).writes;
     later.reads |= now.reads;
     const [statement, ...others] = own.filter((each) => 'query' in each);
-    const isOnOneRow =
-      others.length === 0 &&
-      statement?.query.key !== undefined &&
-      !statement.mayPause &&
-      !statement.query.table.hasDeletes;
+    const isOnOneRow = others.length === 0 && statement !== undefined && !statement.mayPause && hasOneRow(statement);
     return { instructions: own, isOnOneRow, now, later };
   });
 }

@@ -78,6 +78,7 @@ export const FUNCTIONS = {
   concat: (one, other) => `${one ?? ''}${other ?? ''}`,
   lower: withText((text) => text.toLowerCase()),
   upper: withText((text) => text.toUpperCase()),
+  rpad: strict((text, length) => String(text).padEnd(Number(length))),
   abs: (value) => arithmetic(Math.abs)(value, 0, null),
   greatest,
   least,

@@ -2,25 +2,16 @@
  * How InnoDB finds and locks rows: it walks along an index, and locks the latest version of each entry that it meets.
  * It never looks at the snapshot for that, which is why repeatable read doesn't prevent a lost update in MySQL.
  *
- * InnoDB locks the entries of each index separately. Here, a row has one lock: `key share` and `update` stand for locks
- * that include its entries in the other indexes, and `share` and `no key update` for those on the row itself.
+ * A row's lock has PostgreSQL's modes: `key share` and `update` also cover its entries in the other indexes, and `share`
+ * and `no key update` only the row itself. `index-locks.ts` has the order in which a statement gets to the two.
  */
 import type { Found } from './evaluate.ts';
-import {
-  columnsOf,
-  compareEntries,
-  entryOf,
-  fixes,
-  pointAt,
-  PRIMARY,
-  rangesOf,
-  sideOf,
-  wholeIndex,
-} from './index-ranges.ts';
+import { lockEntry, numberOfEntry, waitForClaims } from './index-locks.ts';
+import { columnsOf, compareEntries, entryOf, fixes, PRIMARY, rangesOf, sideOf, wholeIndex } from './index-ranges.ts';
 import { within } from './liveness.ts';
-import type { Expression, Query, RowMode, Table } from './program.ts';
+import type { Expression, Query, RowMode } from './program.ts';
 import type { RowAccess } from './row-access.ts';
-import { locksGaps, rivalsOf } from './row-locks.ts';
+import { locksGaps, strengthOf } from './row-locks.ts';
 import type { IndexRange, Row } from './slots.ts';
 import type { RowLock } from './world.ts';
 
@@ -43,15 +34,28 @@ interface Entry {
 
 /** A locking read, or the search of an update or a delete. */
 export function lockLatest(access: RowAccess, query: Query, isExclusive: boolean): readonly Found[] {
+  if (isImpossible(access, query, query.where)) return [];
   if (query.key) return lockByKey(access, query, isExclusive ? 'no key update' : 'share');
   const shortcut = shortcutFor(query);
-  if (shortcut && access.takes('other plan')) return lockLatest(access, shortcut, isExclusive);
+  if (shortcut && access.plan(query, 'shortcut', 2) === 1) return lockLatest(access, shortcut, isExclusive);
   const plan = planFor(access, query);
   const direction = directionOf(query, plan);
   const scan = new Scan(access, query, plan, modeOf(query, plan, isExclusive), direction);
   for (const range of direction === -1 ? plan.ranges.toReversed() : plan.ranges) scan.walk(range);
   // Rows that the index doesn't deliver in order are all locked first, and then sorted.
   return direction === undefined ? access.limited(query, access.sorted(query, scan.found)) : scan.found;
+}
+
+/** MySQL reads and locks nothing if a part of the condition fails whatever the row. */
+function isImpossible(access: RowAccess, query: Query, test: Expression | undefined): boolean {
+  if (test?.kind !== 'apply') return false;
+  if (test.name === 'and') return test.operands.some((each) => isImpossible(access, query, each));
+  const [left, right] = test.operands;
+  const { key, notNull } = query.table;
+  const isNullTest = test.name === 'is' && right?.kind === 'value' && right.value === null;
+  if (isNullTest && left?.kind === 'column' && left.scope === query.scope)
+    return key.includes(left.index) || notNull.includes(left.index);
+  return within(test).every((each) => each.kind !== 'column' && !('query' in each)) && !access.holds(test);
 }
 
 /** For an aggregate of an indexed column, MySQL can skip the nulls, and for "min" or "max" read just one end. */
@@ -96,8 +100,8 @@ function lockByKey(access: RowAccess, query: Query, mode: RowMode): readonly Fou
     row || access.isBlocked(slot, mode) || (keepsAll && table.hasDeletes && access.takes('unpurged row'));
   if (hasEntry && !access.lock(slot, mode, ifLocked)) return [];
   if (row && access.matches(query, row)) return [{ slot, row }];
-  if (!keepsAll) transaction.locks = locks;
-  else if (!row) for (const range of rangesOf(access, query, PRIMARY) ?? []) access.lockGap(range);
+  if (!keepsAll && !(access.awaited?.target === slot && access.takes('kept lock'))) transaction.locks = locks;
+  if (keepsAll && !row) for (const range of rangesOf(access, query, PRIMARY) ?? []) access.lockGap(range);
   return [];
 }
 
@@ -116,9 +120,11 @@ function planFor(access: RowAccess, query: Query): Plan {
       isLookup: ranges !== undefined && ranges.length < 2 && fixes(ranges, 1),
     };
   });
-  const unique = plans.find(({ index, isUnique, isLookup }) => isUnique && (isLookup || index === PRIMARY));
+  // After "binary", an index in another collation is no sure thing.
+  const sure = within(query.where).some((each) => each.kind === 'cast' && each.type.kind === 'text') ? [] : plans;
+  const unique = sure.find(({ index, isUnique, isLookup }) => isUnique && (isLookup || index === PRIMARY));
   if (unique) return unique;
-  const hasLookup = plans.some(({ isLookup }) => isLookup);
+  const hasLookup = sure.some(({ isLookup }) => isLookup);
   const onlyReads = access.statement.kind === 'select' || query !== access.statement.query;
   const isLikely = (plan: Plan): boolean =>
     plan.isNarrowed ||
@@ -126,12 +132,10 @@ function planFor(access: RowAccess, query: Query): Plan {
     (limit !== undefined && order !== undefined && directionOf(query, plan) !== undefined);
   const likely = plans.filter(isLikely).toSorted((one, other) => Number(other.isNarrowed) - Number(one.isNarrowed));
   if (hasSemiJoin(query.where)) likely.push({ ...plans[0]!, isSemiJoin: true });
-  // A statement that has waited goes on with its plan.
-  const isMain = query === access.statement.query;
-  const chosen = (isMain ? access.transaction.plan : undefined) ?? access.choose(likely.length, 'other plan');
-  if (isMain) access.transaction.plan = chosen;
-  return likely[chosen] ?? likely[0]!;
+  return likely[access.plan(query, 'index', likely.length)] ?? likely[0]!;
 }
+
+const hasSubquery = ({ where }: Query): boolean => within(where).some((each) => 'query' in each);
 
 const hasSemiJoin = (test: Expression | undefined): boolean =>
   test?.kind === 'apply'
@@ -195,9 +199,10 @@ class Scan {
   }
 
   walk(range: IndexRange): void {
+    if (!this.isOver) waitForClaims(this.access, range, this.query.ifLocked);
     if (this.isOver) return;
     const entries = this.entriesIn(range);
-    const awaited = entries.findIndex(({ slot }) => slot === this.access.awaited?.target);
+    const awaited = entries.findIndex((entry) => this.wasAwaited(entry));
     let last: Entry | undefined;
     for (const [position, entry] of entries.entries()) {
       last = entry;
@@ -205,6 +210,7 @@ class Scan {
       if (this.isOver) break;
     }
     if (!this.isOver && !fixes([range], 1)) this.visitNext(range);
+    if (this.access.interruption === 'under way') return;
     // A unique key that has a row can't get a second one, so it needs no gap.
     if (!this.keepsAll || this.plan.isSemiJoin || (this.plan.isUnique && entries.length > 0)) return;
     // An entry's lock includes the gap below it, in whichever direction the scan goes.
@@ -222,7 +228,7 @@ class Scan {
     );
     if (!beyond || access.has(beyond.slot, mode) || (!keepsAll && !access.isBlocked(beyond.slot, mode))) return;
     if (access.awaited?.target !== beyond.slot && !access.takes('queued')) return;
-    if (keepsAll) access.lock(beyond.slot, mode, query.ifLocked);
+    if (keepsAll) this.lock(beyond.slot);
     else access.waitFor(beyond.slot, mode, query.ifLocked);
   }
 
@@ -245,13 +251,13 @@ class Scan {
   }
 
   /** @param isBehind whether the scan had passed it before it began to wait */
-  private visit({ slot }: Entry, isBehind: boolean): void {
+  private visit(entry: Entry, isBehind: boolean): void {
     const { access, query, mode, keepsAll } = this;
-    const { transaction } = access;
+    const { slot } = entry;
     if (this.found.some((each) => each.slot === slot)) return;
     // A subquery in the condition may run before the first row is locked, or after.
     const isFirst = keepsAll && !this.hasLocked && !access.has(slot, mode) && query === access.statement.query;
-    if (isFirst && access.statement.mayPause && access.takes('other plan')) access.lock(slot, mode, query.ifLocked);
+    if (isFirst && hasSubquery(query) && access.plan(query, 'order', 2) === 1) this.lock(slot);
     const row = access.latest(slot);
     const isMatch = access.matches(query, row);
     const isNew = !access.has(slot, mode);
@@ -260,44 +266,38 @@ class Scan {
       // An update reads the committed version first, and waits for the row only if that matches.
       const isSemiConsistent = access.statement.kind === 'update' && this.plan.index === PRIMARY && !this.plan.isUnique;
       if (isBehind || (isSemiConsistent && !isMatch && this.direction !== undefined)) return;
+      // It may also have passed the row before another transaction made it match.
+      if (isMatch && access.changeAt(slot) && !access.matches(query, access.visible(slot)) && access.takes('slow'))
+        return;
     }
-    if (isNew && this.hasLocked && access.takes('first row')) return access.interrupt('under way');
-    const { locks } = transaction;
-    const isLocked = access.lock(slot, mode, query.ifLocked);
-    if (isLocked && row && isMatch) this.found.push({ slot, row });
-    else if (!keepsAll)
-      transaction.locks = locks.filter((lock) => lock.target !== access.awaited?.target || lock.mode !== 'key share');
-    if (access.interruption === 'waits') this.holdEntry(slot);
+    if (this.lock(slot) && row && isMatch) this.found.push({ slot, row });
+    else if (!keepsAll && isNew && !access.interruption) this.release(entry);
     this.hasLocked ||= isNew && access.has(slot, mode);
   }
 
-  /**
-   * A scan of a secondary index has the entry there while it waits for the row. If the row's owner then deletes it or
-   * changes that column, they deadlock.
-   */
-  private holdEntry(slot: number): void {
-    const { access, plan } = this;
-    const hasEntry = ({ target, mode }: RowLock): boolean =>
-      target === slot && (mode === 'key share' || mode === 'update');
-    const isFree = !rivalsOf(access.env, access.transaction).some(({ locks }) => locks.some(hasEntry));
-    if (plan.index !== PRIMARY && isFree && access.transaction.wants?.target === slot) access.hold(slot, 'key share');
+  private lock(slot: number): boolean {
+    const { access, plan, mode, query } = this;
+    const hasEntry =
+      plan.index === PRIMARY ||
+      lockEntry(access, query.table, plan.index, slot, mode === 'update' ? 'entry' : 'shared entry', query.ifLocked);
+    return hasEntry && access.lock(slot, mode, query.ifLocked);
   }
-}
 
-/**
- * Waits until a row's new entries may go into the indexes, which a gap lock of another transaction prevents.
- * @param before the row that it replaces
- */
-export function enterIndexes(
-  access: RowAccess,
-  table: Table,
-  row: Row,
-  indexes: readonly number[],
-  before?: Row,
-): void {
-  for (const index of indexes) {
-    const entry = entryOf(table, index, row);
-    if (before && compareEntries(entry, entryOf(table, index, before)) === 0) continue;
-    access.waitFor(access.env.program.slots.numberOfRange(pointAt(table, index, entry)), 'insert');
+  /** At read committed, a row that doesn't match is unlocked at once. */
+  private release(entry: Entry): void {
+    const { access, mode } = this;
+    if (this.wasAwaited(entry) && access.takes('kept lock')) return;
+    access.transaction.locks = access.transaction.locks.filter(
+      (lock) => !this.isOn(lock, entry) || (strengthOf(lock.mode) >= 0 && lock.mode !== mode),
+    );
+  }
+
+  private wasAwaited(entry: Entry): boolean {
+    return this.access.awaited !== undefined && this.isOn(this.access.awaited, entry);
+  }
+
+  private isOn({ target, mode }: RowLock, { slot, values }: Entry): boolean {
+    if (strengthOf(mode) >= 0) return target === slot;
+    return mode.endsWith('entry') && target === numberOfEntry(this.access, this.query.table, this.plan.index, values);
   }
 }

@@ -19,7 +19,7 @@ export function readSnapshot(access: RowAccess, query: Query): readonly Found[] 
 export function lockVisible(access: RowAccess, query: Query, modeFor: (row: Row) => RowMode): readonly Found[] {
   const visible = visibleRows(access, query);
   if (shadowedRows(access, query).length > 0) access.interrupt('serialization');
-  lockOneAndPause(access, query, visible, modeFor);
+  lockLastAndPause(access, query, visible, modeFor);
   const found: Found[] = [];
   for (const { slot, row: seen } of access.inSomeOrder(query, visible)) {
     if (!access.lock(slot, modeFor(seen), query.ifLocked)) continue;
@@ -69,10 +69,10 @@ function watchScan(access: RowAccess, query: Query, slots: readonly number[]): v
 }
 
 /**
- * A statement locks its rows one by one, so others can act in between. Without "order by", it meets them in the order
- * in which they are stored, which every update changes. That's how two runs of one statement can deadlock.
+ * Without "order by", a statement locks its rows in the order in which they are stored, which every update changes.
+ * That's how two runs of one statement can deadlock.
  */
-function lockOneAndPause(
+function lockLastAndPause(
   access: RowAccess,
   query: Query,
   found: readonly Found[],
@@ -81,9 +81,8 @@ function lockOneAndPause(
   if (found.length < 2 || query.limit === 1) return;
   const open = found.filter(({ slot }) => !access.has(slot, query.lock!));
   if (open.length < 2 || (query.limit !== undefined && found.length - open.length + 1 >= query.limit)) return;
-  const isLast = access.compareRows(query, open[0]!, open.at(-1)!) === 0 && access.takes('last row');
-  if (!isLast && !access.takes('first row')) return;
-  const { slot, row } = open.at(isLast ? -1 : 0)!;
+  if (access.compareRows(query, open[0]!, open.at(-1)!) !== 0 || !access.takes('last row')) return;
+  const { slot, row } = open.at(-1)!;
   if (!access.lock(slot, modeFor(row), query.ifLocked)) return;
   access.interrupt(
     access.changeAt(slot) && access.transaction.level.refusesChangedRows ? 'serialization' : 'under way',

@@ -24,7 +24,8 @@ export type Expression =
       /** Whether it compares texts as MySQL does by default. */
       readonly isCaseless?: boolean;
     }
-  | { readonly kind: 'cast'; readonly type: ColumnType; readonly operand: Expression }
+  /** It's implied where it only checks that a calculation stays within its type. */
+  | { readonly kind: 'cast'; readonly type: ColumnType; readonly operand: Expression; readonly isImplied?: boolean }
   | { readonly kind: 'aggregate'; readonly name: Aggregate; readonly scope: number; readonly operand: Expression }
   | { readonly kind: 'query' | 'exists'; readonly query: Query }
   /** Whether the operand is among the first outputs of the query's rows. */
@@ -50,6 +51,8 @@ export type Expression =
 export interface Index {
   readonly columns: readonly number[];
   readonly isUnique: boolean;
+  /** Whether InnoDB has created it for a foreign key. */
+  readonly isImplied?: boolean;
   /** The columns that it has in lowercase. */
   readonly lowered?: readonly number[];
   /** The rows that a partial index has. */
@@ -83,6 +86,10 @@ export interface Table {
   isKeyspace?: boolean;
   /** Whether some statement deletes from it. */
   hasDeletes?: boolean;
+  /** Whether some query asks for its locks without waiting, and so notices even the shortest. */
+  isProbed?: boolean;
+  /** Whether some query can notice that its generated IDs commit out of order. */
+  showsIdOrder?: boolean;
   /** At the start. */
   rows: Row[];
   /** Whether some read of it may be stale. */
@@ -178,7 +185,7 @@ export type Statement = {
   readonly into: readonly number[];
   /** Whether a SQL server plans and runs it, so that it has choices. Otherwise, it's a single action of its store. */
   readonly isPlanned?: boolean;
-  /** Whether others can act between its snapshot and its locks, which only a subquery or an upsert can notice. */
+  /** Whether others can act between its snapshot and its locks, which a plain write by key can't notice. */
   readonly mayPause?: boolean;
 } & (
   | { readonly kind: 'select' | 'delete' }

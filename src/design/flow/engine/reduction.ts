@@ -18,7 +18,8 @@ import {
 import { within } from './liveness.ts';
 import type { Move } from './moves.ts';
 import type { Expression, Instruction, Program } from './program.ts';
-import { ownAttempt, UNSENT, type Attempt } from './world.ts';
+import { strengthOf } from './row-locks.ts';
+import { ownAttempt, UNSENT, type Attempt, type World } from './world.ts';
 
 const PRIVATE: ReadonlySet<Instruction['kind']> = new Set([
   'step',
@@ -149,28 +150,34 @@ export class Reduction {
     return !before || isBuffered ? this.settle(next, mayFail) : reached;
   }
 
-  /**
-   * At read committed, PostgreSQL goes on with a row's latest version after a wait. So for a statement on one row,
-   * waiting is the same as starting later, unless it holds a lock that could close a deadlock.
-   */
   private takeAll(from: Reached, moves: readonly Move[], into: Reached[]): boolean {
     let hasProgress = false;
     for (const move of moves) {
-      const attempt = move.isProgress ? from.world.attempts[move.attempt ?? -1] : undefined;
+      const { length } = into;
       const isEnabled = this.explorer.take(from, move, into);
-      const [transaction] =
-        attempt && isEnabled ? (into.at(-1)?.world.attempts[move.attempt!]?.transactions ?? []) : [];
-      const isIdleWait =
-        transaction?.wants &&
-        transaction.locks.length + attempt!.locks.length === 0 &&
-        transaction.level.reads === 'latest' &&
-        into.at(-1)!.before!.move === move &&
-        this.segments[attempt!.operation]![attempt!.next]!.isOnOneRow &&
-        !this.explorer.program.stores.get(transaction.box)!.isInnoDb;
-      if (isIdleWait) into.pop();
+      if (into.length === length + 1 && this.isIdleWait(from.world, move, into[length]!.world)) into.pop();
       else if (isEnabled && move.isProgress) hasProgress = true;
     }
     return hasProgress;
+  }
+
+  /**
+   * At read committed, PostgreSQL goes on with a row's latest version after a wait. So for a statement on one row,
+   * waiting is the same as starting later, unless it holds a lock that could close a deadlock. If it's a consumer's
+   * first statement, the message may as well be delivered later.
+   */
+  private isIdleWait(before: World, move: Move, { attempts }: World): boolean {
+    if (!move.isProgress && move.fault !== 'redelivery') return false;
+    const attempt = attempts[move.attempt ?? before.attempts.length];
+    const transaction = attempt?.transactions[0];
+    return (
+      transaction?.wants !== undefined &&
+      (move.attempt === undefined ? !attempt!.isOwner : attempt!.id === before.attempts[move.attempt]!.id) &&
+      transaction.locks.length + attempt!.locks.length === 0 &&
+      transaction.level.reads === 'latest' &&
+      this.segments[attempt!.operation]![attempt!.next]!.isOnOneRow &&
+      !this.explorer.program.stores.get(transaction.box)!.isInnoDb
+    );
   }
 
   private isEnding({ operation, next, transactions, locks }: Attempt): boolean {
@@ -222,7 +229,7 @@ export class Reduction {
     let bits = (locks.length > 0 ? NAMED_LOCKS : 0) | (message >= 0 ? MESSAGES : 0);
     for (const transaction of transactions)
       for (const { target, mode } of transaction.locks) {
-        const table = mode === 'gap' ? slots.range(target).table : slots.tableOf(target);
+        const table = strengthOf(mode) < 0 ? slots.range(target).table : slots.tableOf(target);
         bits |= bitOf(table) | (tables[table]!.feed ? MESSAGES : 0);
       }
     return bits;

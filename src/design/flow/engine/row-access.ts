@@ -2,13 +2,23 @@
 import type { Environment } from './environment.ts';
 import { Evaluator, type Found } from './evaluate.ts';
 import type { StepEvent, Variant } from './events.ts';
-import type { Query, RowMode, Statement } from './program.ts';
+import type { Query, Statement } from './program.ts';
 import { blockersOf, rivalsOf, strengthOf } from './row-locks.ts';
 import type { IndexRange, Row } from './slots.ts';
 import { begin } from './transactions.ts';
-import { withEntry, type Attempt, type LockRequest, type RowLock, type Transaction, type Version } from './world.ts';
+import {
+  hasDueMessages,
+  withEntry,
+  type Attempt,
+  type LockRequest,
+  type RowLock,
+  type Transaction,
+  type Version,
+} from './world.ts';
 
 export type Interruption = NonNullable<StepEvent['interruption']>;
+
+const PLAN_PARTS = ['index', 'shortcut', 'order'] as const;
 
 export function versionAt(versions: readonly Version[] | undefined, slot: number): Version | undefined {
   if (versions) for (const version of versions) if (version.slot === slot) return version;
@@ -24,6 +34,8 @@ export class RowAccess extends Evaluator {
   readonly awaited: LockRequest | undefined;
   /** Once it's set, no more locks are taken. Waiting is too common in a search to be thrown. */
   interruption: Interruption | undefined = undefined;
+  /** How many locks it had when this move last had a chance to end. */
+  private locksAtPause: number;
 
   constructor(env: Environment, attempt: Attempt, statement: Statement) {
     super(env, attempt.request, attempt);
@@ -34,6 +46,7 @@ export class RowAccess extends Evaluator {
     this.isInnoDb = isInnoDb;
     this.transaction = attempt.transactions.find((each) => each.box === box) ?? begin(attempt, box, level, true);
     this.awaited = this.transaction.wants;
+    this.locksAtPause = this.transaction.locks.length;
   }
 
   interrupt(reason: Interruption): void {
@@ -46,6 +59,24 @@ export class RowAccess extends Evaluator {
 
   takes(variant: Variant): boolean {
     return this.choose(2, variant) === 1;
+  }
+
+  /** A choice of the optimizer, which a statement keeps when it runs again after a wait. */
+  plan({ scope, table }: Query, part: (typeof PLAN_PARTS)[number], count: number): number {
+    if (count < 2) return 0;
+    const { transaction } = this;
+    const key = (scope * this.env.program.tables.length + table.index) * PLAN_PARTS.length + PLAN_PARTS.indexOf(part);
+    if (transaction.plans[key] === undefined && !this.interruption)
+      transaction.plans = Object.assign(transaction.plans.slice(), { [key]: this.choose(count, 'other plan') });
+    return transaction.plans[key] ?? 0;
+  }
+
+  /** Maybe ends the move here, so that others can act. One that hasn't started yet could have done so before. */
+  pauses(variant: Variant): boolean {
+    const { world } = this.env;
+    const isPaused = (world.attempts.length > 1 || hasDueMessages(world)) && this.takes(variant);
+    if (isPaused) this.interrupt('under way');
+    return isPaused;
   }
 
   /** Sorted rows one by one. Among those that the order leaves open, a limit can get any. */
@@ -114,9 +145,9 @@ export class RowAccess extends Evaluator {
   }
 
   /** @returns whether it has the lock now */
-  lock(slot: number, mode: RowMode, ifLocked?: Query['ifLocked']): boolean {
-    if (!this.waitFor(slot, mode, ifLocked)) return false;
-    this.hold(slot, mode);
+  lock(target: number, mode: RowLock['mode'], ifLocked?: Query['ifLocked']): boolean {
+    if (!this.waitFor(target, mode, ifLocked)) return false;
+    this.hold(target, mode);
     return true;
   }
 
@@ -124,6 +155,7 @@ export class RowAccess extends Evaluator {
   waitFor(target: number, mode: RowLock['mode'], ifLocked?: Query['ifLocked']): boolean {
     if (this.interruption) return false;
     if (this.has(target, mode)) return true;
+    if (this.pausesBetweenLocks()) return false;
     const isBlocked = this.isBlocked(target, mode);
     if (!isBlocked && !this.queues(target, mode)) return true;
     if (ifLocked === 'fail') this.interrupt('locked');
@@ -153,11 +185,23 @@ export class RowAccess extends Evaluator {
   }
 
   /**
+   * A server takes a statement's locks one by one, so others can act between any two. That's how even two single
+   * statements deadlock.
+   */
+  private pausesBetweenLocks(): boolean {
+    const { length } = this.transaction.locks;
+    if (length <= this.locksAtPause) return false;
+    this.locksAtPause = length;
+    return this.pauses('between locks');
+  }
+
+  /**
    * InnoDB grants locks in the order of their requests. So a holder of a shared lock that wants to write waits behind a
    * writer that waits for that very lock, which is a deadlock. A state doesn't say who asked first, so both are tried.
    */
   private queues(target: number, mode: RowLock['mode']): boolean {
-    if (!this.isInnoDb || (mode !== 'insert' && this.has(target, 'no key update'))) return false;
+    if (!this.isInnoDb || mode === 'claim' || (strengthOf(mode) >= 0 && this.has(target, 'no key update')))
+      return false;
     const wasQueued = this.awaited?.target === target && this.awaited.mode === mode && this.awaited.isQueued;
     return this.isBlocked(target, mode, true) && (wasQueued || this.takes('queued'));
   }

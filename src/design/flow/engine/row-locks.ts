@@ -13,6 +13,13 @@ export const strengthOf = (mode: RowLock['mode']): number => ROW_MODES.indexOf(m
 /** In PostgreSQL's table of conflicts, two modes conflict if their strengths add up to this. */
 const CONFLICT = 3;
 
+/** The locks that each lock on an index's entry has to wait for. */
+const ON_ENTRIES: Readonly<Partial<Record<RowLock['mode'], readonly RowLock['mode'][]>>> = {
+  'shared entry': ['entry'],
+  entry: ['shared entry', 'entry'],
+  claim: ['claim'],
+};
+
 /** The other open transactions on the same box. */
 export function rivalsOf({ world }: Environment, own: Transaction): readonly Transaction[] {
   const rivals = [];
@@ -25,7 +32,8 @@ export function blockersOf(env: Environment, own: Transaction, wanted: LockReque
   const conflicts = ({ target, mode }: RowLock): boolean => {
     // Gap locks don't conflict with each other, which is why two can lock one gap, and then deadlock on their inserts.
     if (wanted.mode === 'insert') return mode === 'gap' && keepsOut(env, env.program.slots.range(target), wanted);
-    return target === wanted.target && strengthOf(mode) + strengthOf(wanted.mode) >= CONFLICT;
+    if (target !== wanted.target) return false;
+    return ON_ENTRIES[wanted.mode]?.includes(mode) ?? strengthOf(mode) + strengthOf(wanted.mode) >= CONFLICT;
   };
   return rivalsOf(env, own).filter(
     ({ locks, wants }) => locks.some(conflicts) || (wanted.isQueued && wants !== undefined && conflicts(wants)),

@@ -3,6 +3,7 @@ import { stored, UNTYPED } from './column-types.ts';
 import {
   changes,
   checked,
+  claimEntry,
   deleteRow,
   duplicateIn,
   generatesId,
@@ -11,13 +12,15 @@ import {
   type UniqueKey,
 } from './constraints.ts';
 import type { Found } from './evaluate.ts';
+import { enterIndex, leaveIndexes, numberOfEntry } from './index-locks.ts';
 import { PRIMARY } from './index-ranges.ts';
-import { enterIndexes, lockLatest } from './innodb.ts';
+import { lockLatest } from './innodb.ts';
 import { lockVisible, readSnapshot } from './postgresql.ts';
 import {
   ROWS,
   type Assignment,
   type Conflict,
+  type Expression,
   type Index,
   type Query,
   type RowMode,
@@ -25,12 +28,12 @@ import {
   type Table,
 } from './program.ts';
 import { RowAccess, versionAt, type Interruption } from './row-access.ts';
-import { locksGaps } from './row-locks.ts';
+import { locksGaps, strengthOf } from './row-locks.ts';
 import { closesChain, mayCloseChain } from './serializable.ts';
-import type { Row } from './slots.ts';
+import { ABSENT, type Row } from './slots.ts';
 import { commit } from './transactions.ts';
 import { InvalidValue, NotModeled, type Value } from './values.ts';
-import { keyOf } from './world.ts';
+import { keyOf, type RowLock, type Version } from './world.ts';
 
 const KNOWN_BEFOREHAND: ReadonlySet<string> = new Set(['value', 'variable', 'argument']);
 
@@ -47,25 +50,24 @@ export class Execution extends RowAccess {
   run(live: readonly number[]): Interruption | undefined {
     const { env, attempt, transaction, statement } = this;
     const { query, into } = statement;
-    const { writes, level } = transaction;
+    const { writes, locks, level } = transaction;
+    const { generated } = env.world;
     if (transaction.isAborted) return 'aborted';
     transaction.wants = undefined;
     // PostgreSQL takes a snapshot at any first statement. InnoDB waits for the first read without locks.
     if (!transaction.snapshot && (!this.isInnoDb || level.reads === 'latest')) {
       transaction.snapshot = [];
-      if (statement.mayPause && this.takes('slow')) return 'under way';
+      if (statement.mayPause && this.pauses('slow')) return 'under way';
     }
     const [found, outputs] = this.results();
     this.checkSerializable();
+    if (transaction.isImplicit && this.isNoticed(locks.length)) this.pauses('slow');
     if (this.interruption) transaction.writes = writes;
-    if (this.interruption !== 'waits' && this.interruption !== 'under way') {
-      transaction.plan = undefined;
-      // An insert that came to nothing has no row to keep locked.
-      const slot = this.newSlot;
-      if (slot !== undefined && !this.latest(slot) && !versionAt(writes, slot))
-        transaction.locks = transaction.locks.filter(({ target, mode }) => target !== slot || mode !== 'update');
-      if (level.reads === 'latest') transaction.snapshot = undefined;
-    }
+    const isUnfinished = this.interruption === 'waits' || this.interruption === 'under way';
+    // MySQL generates an ID only for a row that has passed its checks.
+    if (this.interruption && transaction.newRow === ABSENT && (isUnfinished || this.isInnoDb))
+      env.world.generated = generated;
+    if (!isUnfinished) this.finish(writes);
     if (this.interruption) return this.interruption;
     if (found.length > 1 && !query.isAggregate && into.some((index) => live.includes(index)))
       throw new NotModeled(
@@ -98,6 +100,40 @@ export class Execution extends RowAccess {
     this.subqueries ??= new Map();
     if (!this.subqueries.has(query)) this.subqueries.set(query, this.find(query));
     return this.subqueries.get(query)!;
+  }
+
+  /**
+   * Whether others can tell that a statement outside a transaction commits only a moment after it has done its work.
+   * @param since how many locks it had before this move
+   */
+  private isNoticed(since: number): boolean {
+    const { tables, slots } = this.env.program;
+    return this.transaction.locks.some(({ target, mode }, position) => {
+      const table = position >= since && strengthOf(mode) >= 0 ? tables[slots.tableOf(target)] : undefined;
+      return table && (table.isProbed || (target === this.newSlot && (table.showsIdOrder || table.feed)));
+    });
+  }
+
+  /** Gives up what only an unfinished statement has. @param writes those before it */
+  private finish(writes: readonly Version[]): void {
+    const { transaction, newSlot: slot } = this;
+    const { table } = this.statement.query;
+    const isRow = ({ target, mode }: RowLock): boolean => target === slot && mode === 'update';
+    const isUndone =
+      slot !== undefined && transaction.locks.some(isRow) && !this.latest(slot) && !versionAt(writes, slot);
+    const claims = transaction.locks.filter(({ mode }) => mode === 'claim');
+    if (isUndone || claims.length > 0)
+      transaction.locks = transaction.locks.filter((lock) => lock.mode !== 'claim' && !(isUndone && isRow(lock)));
+    // InnoDB removes the entries of a row that met a duplicate, and their locks pass to the gaps that they leave. With
+    // generated IDs, that gap is the end of the table, so other inserts wait until the commit.
+    if (this.isInnoDb && locksGaps(transaction) && (isUndone || this.interruption)) {
+      for (const { target } of claims) this.hold(target, 'gap');
+      if (isUndone && table.key.length > 0)
+        this.hold(numberOfEntry(this, table, PRIMARY, this.env.program.slots.keyOf(slot)), 'gap');
+    }
+    transaction.plans = [];
+    transaction.newRow = ABSENT;
+    if (transaction.level.reads === 'latest') transaction.snapshot = undefined;
   }
 
   private results(): readonly [found: readonly Found[], outputs: readonly Value[]] {
@@ -147,18 +183,11 @@ export class Execution extends RowAccess {
   }
 
   private insert({ query: { table, where }, values, onConflict }: Statement & { kind: 'insert' }): readonly Found[] {
-    const { locks } = this.transaction;
-    if (!this.holds(where)) return [];
+    const computed = this.env.program.slots.row(this.transaction.newRow);
+    if (!computed && !this.holds(where)) return [];
     try {
-      const row = values.map((expression, column) => {
-        const value = this.valueOf(expression);
-        return this.isInnoDb && generatesId(table, column, value) ? this.valueOf(table.defaults[column]!) : value;
-      });
-      // InnoDB has its subqueries' shared locks before it inserts, so two such statements can block each other.
-      if (this.isInnoDb && this.transaction.locks.length > locks.length && this.takes('slow')) {
-        this.interrupt('under way');
-        return [];
-      }
+      const row = computed ?? values.map((expression, column) => this.valueFor(table, column, expression));
+      if (this.interruption) return [];
       const found = this.insertRow(table, row, onConflict);
       const isError = this.interruption && !['waits', 'under way'].includes(this.interruption);
       if (!isError || !onConflict?.ignoresErrors) return found;
@@ -171,6 +200,11 @@ export class Execution extends RowAccess {
     );
   }
 
+  private valueFor(table: Table, column: number, expression: Expression): Value {
+    const value = this.valueOf(expression);
+    return this.isInnoDb && generatesId(table, column, value) ? this.valueOf(table.defaults[column]!) : value;
+  }
+
   private insertRow(table: Table, values: Row, onConflict: Conflict | undefined): readonly Found[] {
     const row = checked(this, table, values);
     if (this.interruption) return [];
@@ -180,8 +214,14 @@ export class Execution extends RowAccess {
       onConflict !== undefined && (onConflict.columns?.every((column) => columns.includes(column)) ?? true);
     const lock = onConflict?.set.length ? 'update' : 'share';
     // Since 9.6, MySQL checks foreign keys first.
-    if (this.isInnoDb && table.foreignKeys.some(({ child }) => child === table) && this.takes('other plan'))
+    if (
+      this.isInnoDb &&
+      table.foreignKeys.some(({ child }) => child === table) &&
+      this.plan(this.statement.query, 'order', 2) === 1
+    )
       lockParents(this, table, row);
+    if (this.interruption) return [];
+    if (this.statement.isPlanned) this.transaction.newRow = this.env.program.slots.numberOfRow(row);
     // "On conflict" looks at its own index first, and a duplicate in any other is still an error.
     for (const key of onConflict?.columns ? [...keys.filter(isExpected), ...keys] : keys) {
       const duplicate = duplicateIn(this, table, key.index, row, slot, lock);
@@ -192,12 +232,15 @@ export class Execution extends RowAccess {
         !keys.some((other) => !isExpected(other) && this.meetsIn(other, duplicate, row));
       if (isHandled) return this.resolve(duplicate, row, onConflict!);
       if (duplicate) this.interrupt('duplicate');
-      // InnoDB stores the row itself first, and others wait for it while it waits at another index.
-      else if (this.isInnoDb && key.index === PRIMARY) this.enterTable(table, slot, row);
+      // Others wait for the entries so far while it waits at the next index, except during PostgreSQL's "on conflict".
+      else if (this.isInnoDb || !onConflict) this.enter(table, key.index, slot, row);
       if (this.interruption) break;
     }
-    this.enterTable(table, slot, row);
-    if (this.isInnoDb) enterIndexes(this, table, row, [...table.indexes.keys()]);
+    for (const index of [PRIMARY, ...table.indexes.keys()]) this.enter(table, index, slot, row);
+    // MySQL's counter goes on after an ID that an insert has given itself. PostgreSQL's sequence doesn't.
+    for (const serial of this.isInnoDb && !this.interruption ? table.defaults : [])
+      if (serial.kind === 'serial' && typeof row[serial.column] === 'number')
+        this.skipIds(serial, Number(row[serial.column]));
     this.write(slot, row, true);
     lockParents(this, table, row);
     return [{ slot, row }];
@@ -212,11 +255,12 @@ export class Execution extends RowAccess {
     return collides && !statement.query.table.indexes[index]?.where && this.takes('other index');
   }
 
-  /** Whoever waits for a gap has no row yet, so it takes the row's lock last. */
-  private enterTable(table: Table, slot: number, row: Row): void {
-    if (this.has(slot, 'update')) return;
-    if (this.waitFor(slot, 'update') && this.isInnoDb) enterIndexes(this, table, row, [PRIMARY]);
-    this.lock(slot, 'update');
+  /** Puts a new row into an index. Whoever waits for a gap has no row yet, so it takes the row's lock last. */
+  private enter(table: Table, index: number, slot: number, row: Row): void {
+    if (table.indexes[index]?.isUnique) return claimEntry(this, table, index, row);
+    if (index === PRIMARY && (this.has(slot, 'update') || !this.waitFor(slot, 'update'))) return;
+    if (this.isInnoDb) enterIndex(this, table, index, row);
+    if (index === PRIMARY) this.lock(slot, 'update');
   }
 
   /** What an insert does instead, with the row that is in its way. */
@@ -263,11 +307,14 @@ export class Execution extends RowAccess {
         'Give the table a key that never changes, and make this column unique.',
       );
     this.lock(slot, this.modeFor(before, row));
-    for (const { index, columns } of table.indexes.length > 0 ? uniqueKeysOf(table) : []) {
-      const isNewEntry = index !== PRIMARY && (changes(columns, before, row) || table.indexes[index]!.where);
-      if (isNewEntry && duplicateIn(this, table, index, row, slot, 'share')) this.interrupt('duplicate');
+    if (this.isInnoDb) leaveIndexes(this, table, before, row);
+    for (const [index, { columns, isUnique, where }] of table.indexes.entries()) {
+      if (!isUnique || !(where || changes(columns, before, row))) continue;
+      if (duplicateIn(this, table, index, row, slot, 'share')) this.interrupt('duplicate');
+      claimEntry(this, table, index, row, before);
     }
-    if (this.isInnoDb) enterIndexes(this, table, row, [...table.indexes.keys()], before);
+    for (const [index, { isUnique }] of table.indexes.entries())
+      if (this.isInnoDb && !isUnique) enterIndex(this, table, index, row, before);
     // PostgreSQL checks even an unchanged foreign key if this transaction has written the row before.
     const checksAll = !this.isInnoDb && versionAt(this.transaction.writes, slot) !== undefined;
     // InnoDB writes no version for an update that changes nothing, so the snapshot goes on showing the old row.

@@ -18,7 +18,8 @@ export function begin(attempt: Attempt, box: string, level: Level, isImplicit: b
     writes: NONE,
     locks: NONE,
     wants: undefined,
-    plan: undefined,
+    plans: NONE,
+    newRow: ABSENT,
     snapshot: undefined,
     reads: NONE,
     concurrent: NONE,
@@ -40,14 +41,18 @@ export function close(attempt: Attempt, transaction: Transaction): void {
  */
 export function commit(env: Environment, attempt: Attempt, transaction: Transaction): boolean {
   const { world } = env;
-  const { box, writes, level } = transaction;
+  const { box, writes, locks, level } = transaction;
   close(attempt, transaction);
   if (writes.length === 0 && !level.watchesReads) return true;
   if (closesChain(env, transaction) || (mayCloseChain(env, transaction) && env.takes('cautious abort'))) return false;
   const before = world.rows;
-  const replaced = writes.map(({ slot, isReplaced }) => ({ slot, row: before[slot] ?? ABSENT, isReplaced }));
+  const replaced = writes.map(({ slot, isReplaced }) => {
+    const losesKey = locks.some(({ target, mode }) => target === slot && mode === 'update');
+    return { slot, row: before[slot] ?? ABSENT, isReplaced, losesKey };
+  });
   world.rows = withVersions(before, writes);
   for (const { slot, row } of writes) if (row !== (before[slot] ?? ABSENT)) env.coverage?.noteVersion(slot, row);
+  if (env.program.stores.get(box)!.isInnoDb) keepUnpurged(env, replaced);
   recordCommit(env, box, replaced);
   const footprintFor = (other: Transaction): Footprint | undefined =>
     level.watchesReads && other.level.watchesReads ? footprintOf(env, transaction, other) : undefined;
@@ -61,17 +66,32 @@ export function commit(env: Environment, attempt: Attempt, transaction: Transact
   return true;
 }
 
+function keepUnpurged({ program: { tables, slots }, world }: Environment, replaced: readonly Version[]): void {
+  const hasLostEntry = ({ slot, row }: Version): boolean => {
+    const [before, now] = [slots.row(row), slots.row(world.rows[slot])];
+    return tables[slots.tableOf(slot)]!.indexes.some(
+      ({ isUnique, columns }) => isUnique && before && columns.some((column) => before[column] !== now?.[column]),
+    );
+  };
+  world.unpurged = [...world.unpurged, ...replaced.filter(hasLostEntry)].toSorted((one, other) => one.row - other.row);
+}
+
 /** A snapshot is kept as the difference from the committed rows: the first version that each commit has replaced. */
 function afterCommit(other: Transaction, replaced: readonly Version[], footprint: Footprint | undefined): Transaction {
   const kept = other.snapshot!;
   return {
     ...other,
     snapshot: [
-      ...kept.map((each) =>
-        replaced.some(({ slot, isReplaced }) => isReplaced && slot === each.slot)
-          ? { ...each, isReplaced: true }
-          : each,
-      ),
+      ...kept.map((each) => {
+        const later = replaced.find(({ slot }) => slot === each.slot);
+        return later
+          ? {
+              ...each,
+              isReplaced: each.isReplaced || later.isReplaced,
+              losesKey: each.losesKey === true || later.losesKey === true,
+            }
+          : each;
+      }),
       ...replaced.filter(({ slot }) => kept.every((each) => each.slot !== slot)),
     ],
     concurrent: footprint ? [...other.concurrent, footprint] : other.concurrent,

@@ -44,6 +44,11 @@ export function compareKnown(one: Value, other: Value): number {
       'the flow compares times',
       'To model a deadline, let an operation "expire:" change a status. That covers any timing, but not two equal timestamps.',
     );
+  if (one !== other && typeof one === 'string' && typeof other === 'string' && one.trimEnd() === other.trimEnd())
+    throw new NotModeled(
+      `some types take '${one}' and '${other}' for the same text`,
+      'Leave out the spaces at the end.',
+    );
   return compare(one, other);
 }
 

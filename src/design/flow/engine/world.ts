@@ -21,13 +21,20 @@ export interface Version {
   readonly row: number;
   /** Whether the row was inserted or deleted, so that the slot's earlier row has no successor. */
   readonly isReplaced: boolean;
+  /** In a snapshot, whether it was changed under the strongest lock, which PostgreSQL takes for a change of its key. */
+  readonly losesKey?: boolean;
 }
 
-/** InnoDB's gap lock keeps new entries out of a range of an index, and an `insert` asks to put one there. */
-export const MODES = [...ROW_MODES, 'gap', 'insert'] as const;
+/**
+ * Besides rows, locks cover parts of an index:
+ * - InnoDB's `gap` keeps new entries out of a range, and an `insert` asks to put one there.
+ * - InnoDB locks an `entry` of a secondary index apart from its row.
+ * - A `claim` stands for a new entry of a unique index until its statement has finished.
+ */
+export const MODES = [...ROW_MODES, 'gap', 'insert', 'shared entry', 'entry', 'claim'] as const;
 
 export interface RowLock {
-  /** A slot. For a `gap` or an `insert`, the number of a range. */
+  /** A slot, or the number of a range of an index. */
   readonly target: number;
   readonly mode: (typeof MODES)[number];
 }
@@ -57,8 +64,10 @@ export interface Transaction {
   writes: readonly Version[];
   locks: readonly RowLock[];
   wants: LockRequest | undefined;
-  /** Which of its possible plans its unfinished statement follows. */
-  plan: number | undefined;
+  /** What the optimizer has chosen for each part of its unfinished statement. It has holes. */
+  plans: readonly number[];
+  /** The number of the row that its unfinished insert has computed, with its generated ID. */
+  newRow: number;
   /** The earlier versions of what others have changed since its snapshot, once it has one. */
   snapshot: readonly Version[] | undefined;
   /** If it's serializable, the slots that it has read, and each range as -1 - its number. */
@@ -131,8 +140,10 @@ export interface World {
   /** Every message that was published, in order. */
   log: readonly Message[];
   answers: readonly number[];
-  /** One entry for each ID that was generated: its request, or a negative number for its column. Sorted. */
+  /** How many IDs each request has generated, and after those, each serial column. It has holes. */
   generated: readonly number[];
+  /** The rows whose entries in a unique index were deleted. InnoDB keeps those until it purges them. */
+  unpurged: readonly Version[];
   /** One entry for each of the first two attempts of an operation at a request. Sorted. */
   attempted: readonly number[];
   hadDeadlock: boolean;
@@ -159,6 +170,7 @@ export function firstWorld({ tables, slots, requests }: Program): World {
     log: [],
     answers: requests.map(() => UNSENT),
     generated: [],
+    unpurged: [],
     attempted: [],
     hadDeadlock: false,
     victim: -1,
@@ -172,8 +184,10 @@ export function withVersions(rows: readonly number[], versions: readonly Version
   return changed;
 }
 
+const ascending = (one: number, other: number): number => one - other;
+
 export const withEntry = (sorted: readonly number[], entry: number): readonly number[] =>
-  [...sorted, entry].toSorted((one, other) => one - other);
+  [...sorted, entry].toSorted(ascending);
 
 export const taskOf = ({ operation, request }: Attempt): number => (operation << 4) | request;
 
@@ -213,14 +227,14 @@ export function encode(program: Program, world: World, into: Fingerprints): void
   into.push(((world.victim + 1) << 1) | Number(world.hadDeadlock));
   for (const answer of world.answers) into.push(answer);
   pushAll(world.generated, into);
+  pushVersions(world.unpurged, into);
   pushAll(world.attempted, into);
   for (const { before, lock } of unreplicated) {
     into.push(lock);
     pushVersions(before, into);
   }
   // The order in which attempts started mustn't make two states of one.
-  for (const attempt of isRanked(attempts) ? attempts : attempts.toSorted(byRank))
-    encodeAttempt(program, attempt, into);
+  for (const attempt of inOrder(attempts, byRank)) encodeAttempt(program, attempt, into);
   for (const { queue, consumer, request, due, payload } of log) {
     into.push((program.slots.numberOfValue(queue) << 16) | ((consumer + 1) << 12) | (request << 8) | due);
     into.push(payload);
@@ -241,12 +255,15 @@ function encodeAttempt({ operations, slots }: Program, attempt: Attempt, into: F
 }
 
 function encodeTransaction(transaction: Transaction, into: Fingerprints): void {
-  const { locks, wants, plan = -1, snapshot, concurrent, level } = transaction;
+  const { locks, wants, snapshot, concurrent, level } = transaction;
   const waiting = wants ? 1 + Number(wants.isQueued) : 0;
   const isolation = Number(level.reads === 'snapshot') + 2 * Number(level.watchesReads || level.locks !== 'nothing');
   const flags = (isolation << 4) | (waiting << 2) | (snapshot ? 2 : 0) | Number(transaction.isAborted);
-  into.push((locks.length << 20) | ((plan + 1) << 14) | (concurrent.length << 8) | flags);
-  for (const lock of locks) into.push(codeOf(lock));
+  into.push((locks.length << 20) | (concurrent.length << 8) | flags);
+  into.push(transaction.newRow);
+  pushAll(transaction.plans, into);
+  // The order in which it took them doesn't matter.
+  for (const code of inOrder(locks.map(codeOf), ascending)) into.push(code);
   if (wants) into.push(codeOf(wants));
   pushVersions(transaction.writes, into);
   if (snapshot) pushVersions(snapshot, into);
@@ -265,18 +282,21 @@ const rankOf = (attempt: Attempt): number =>
 
 const byRank = (one: Attempt, other: Attempt): number => rankOf(one) - rankOf(other);
 
-const isRanked = (attempts: readonly Attempt[]): boolean =>
-  attempts.every((attempt, position) => position === 0 || byRank(attempts[position - 1]!, attempt) <= 0);
+/** Most of these lists are in order already, and sorting even a short one is slow. */
+function inOrder<Item>(items: readonly Item[], compare: (one: Item, other: Item) => number): readonly Item[] {
+  for (let at = 1; at < items.length; at++) if (compare(items[at - 1]!, items[at]!) > 0) return items.toSorted(compare);
+  return items;
+}
 
 function pushAll(values: readonly number[], into: Fingerprints): void {
   into.push(values.length);
-  for (const value of values) into.push(value);
+  for (const value of values) into.push(value ?? -1);
 }
 
 function pushVersions(versions: readonly Version[], into: Fingerprints): void {
   into.push(versions.length);
-  for (const { slot, row, isReplaced } of versions) {
-    into.push(2 * slot + Number(isReplaced));
+  for (const { slot, row, isReplaced, losesKey } of versions) {
+    into.push(4 * slot + (losesKey ? 2 : 0) + Number(isReplaced));
     into.push(row);
   }
 }

@@ -5,7 +5,7 @@ import { listed } from '../../../shared/util/text.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import type { Boxes } from '../boxes.ts';
 import { isLabeled } from '../capabilities.ts';
-import { UNTYPED } from '../engine/column-types.ts';
+import { UNTYPED, type ColumnType } from '../engine/column-types.ts';
 import type { FunctionName } from '../engine/functions.ts';
 import { liveVariables } from '../engine/liveness.ts';
 import type { Assignment, Expression, Fact, Operation, Program, Request, Store, Table } from '../engine/program.ts';
@@ -66,6 +66,8 @@ export class Assembly {
   readonly constraints = new Map<string, readonly number[]>();
   /** MySQL's "on update current_timestamp". */
   readonly touched: { readonly table: Table; readonly assignment: Assignment }[] = [];
+  /** The tables whose first rows have IDs that their sequences haven't generated. */
+  readonly aheadOfSequence = new Set<Table>();
   readonly variables = ['rows', 'error'];
   /** The variables that a publisher had when it published. */
   readonly carried = new Set<string>();
@@ -99,6 +101,16 @@ export class Assembly {
 
   leaveOpen(reason: string, remedy: string, line: number | undefined): void {
     this.notModeled.push(Object.assign(new NotModeled(reason, remedy), { line }));
+  }
+
+  /** Notes that the flow depends on how values of this type compare. */
+  compares({ uncompared }: ColumnType, line: number | undefined): void {
+    if (uncompared)
+      this.leaveOpen(
+        `the flow compares or calculates with the type ${uncompared}`,
+        'Try this flow on your database, or with a number or a text there.',
+        line,
+      );
   }
 
   variable(name: string): number {

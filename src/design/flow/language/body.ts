@@ -247,7 +247,8 @@ export class Body {
   /** Tells a step which of its errors the flow catches. */
   private expect(step: Step, failures: readonly Failure[]): void {
     if (failures.includes('deadlock')) step.handlesDeadlock = true;
-    if (failures.includes('timeout') && step.faults.includes('decline')) for (const each of this.out.moveStarts(step)) each.faults.push('no response');
+    if (failures.includes('timeout') && step.faults.includes('decline'))
+      for (const each of this.out.moveStarts(step)) each.faults.push('no response');
   }
 
   private rethrow(thrown = LAST_ERROR): void {

@@ -4,7 +4,17 @@ import type { FunctionName } from '../engine/functions.ts';
 import type { Aggregate, Expression } from '../engine/program.ts';
 import { apply, constant } from './assembly.ts';
 import type { ExpressionReader } from './queries.ts';
-import { areCaseless, commonType, comparison, DECIMAL, INTEGER, requireOrder, typed, typeOf } from './typing.ts';
+import {
+  areCaseless,
+  commonType,
+  comparison,
+  DECIMAL,
+  INTEGER,
+  padded,
+  requireOrder,
+  typed,
+  typeOf,
+} from './typing.ts';
 
 export const AGGREGATES = ['count', 'sum', 'min', 'max', 'array_agg'] as const;
 
@@ -79,8 +89,8 @@ export function readCall(parser: ExpressionReader, name: string, hasArrays: bool
   if (fold) {
     const known = (server === 'MySQL' && STRICT_IN_MYSQL[fold]) || fold;
     return typed(
-      operands.reduce((one, other) => apply(known, one, other)),
-      fold === 'concat' ? commonType([]) : commonType(operands),
+      (fold === 'concat' ? operands.map(padded) : operands).reduce((one, other) => apply(known, one, other)),
+      commonType(fold === 'concat' ? operands.filter((each) => typeOf(each).kind === 'text') : operands),
     );
   }
   if (operands.length !== ARITIES[name])
@@ -98,7 +108,7 @@ export function readCall(parser: ExpressionReader, name: string, hasArrays: bool
       return apply('not', apply('is', first, constant(null)));
     case 'lower':
     case 'upper':
-      return typed(apply(name, first), typeOf(first));
+      return typed(apply(name, first), typeOf(first).isPadded ? commonType([first]) : typeOf(first));
     default:
       return typed(apply(name as FunctionName, ...operands), commonType(operands.slice(name === 'if' ? 1 : 0)));
   }

@@ -3,7 +3,7 @@
  * expands its samples, in which `{part}` stands for any sample of that part. The manual lists it, and the parser goes by
  * it: on another server than those listed, a construct can't lead to "safe".
  *
- * The samples use the tables t (id, v, s) and c (id, t_id). One that begins with "x =" is compared by its value, and
+ * The samples use the tables t (id, v, s) and c (id, t_id, w, z), whose id is generated. One that begins with "x =" is compared by its value, and
  * any other by its count of rows.
  */
 
@@ -20,6 +20,9 @@ export const PARTS = [
   'string',
   'number type',
   'text type',
+  'other type',
+  'generated ID',
+  'key',
   'index',
   'foreign key',
   'command',
@@ -31,6 +34,8 @@ export interface Construct {
   readonly servers: readonly Server[];
   /** What to write on the other SQL server. */
   readonly instead?: string;
+  /** Of a type, the literals that `{w}` stands for. */
+  readonly values?: readonly string[];
 }
 
 const sql = (part: Construct['part'], ...samples: string[]): Construct => ({
@@ -44,6 +49,15 @@ const only = (server: Server, construct: Construct, instead: string): Construct 
   servers: [server],
   instead,
 });
+
+const type = (values: readonly string[], ...samples: string[]): Construct => ({
+  ...sql('other type', ...samples),
+  values,
+});
+
+const WORDS = ["'a'", "'A'", "'á'", "'b'"];
+const TIMES = ["'2026-01-31'", "'2026-01-31 00:00:00'", "'2026-01-31 09:30:00'", "'2026-01-31T09:30:00.0'"];
+const UUID = 'a0eebc99-9c0b-4ef8-bb6d-6bb9bd380a11';
 
 const redis = (...samples: string[]): Construct => ({ part: 'command', samples, servers: ['Redis'] });
 
@@ -102,11 +116,32 @@ export const CONSTRUCTS = {
     'statement',
     'insert into t values ({id}, {n}, {text})',
     'insert into t (id, s) values ({id}, {text})',
-    'insert into c values ({child}, {id})',
+    'insert into c (id, t_id) values ({child}, {id})',
+  ),
+  'generated IDs': sql(
+    'statement',
+    'insert into c (t_id, w) values ({id}, {w})',
+    'insert into c (id, t_id, w) values (default, {id}, null)',
+    'x = select max(id) from c',
+  ),
+  'zero or null for an ID': only(
+    'MySQL',
+    sql(
+      'statement',
+      'insert into c (id, t_id, w) values (0, {id}, {w})',
+      'insert into c (id, t_id, w) values (null, {id}, {w})',
+    ),
+    'Write "default".',
+  ),
+  'values of other types': sql(
+    'statement',
+    'update c set w = {w} where id = {child}',
+    'x = select count(*) from c where w = {w}',
+    'delete from c where w = {w}',
   ),
   'insert … select': sql(
     'statement',
-    'insert into c select {child}, id from t where id = {id}',
+    'insert into c (id, t_id) select {child}, id from t where id = {id}',
     'insert into t (id, v) select {id}, {n} where not exists (select 1 from t where {test})',
   ),
   'on conflict': only(
@@ -114,6 +149,7 @@ export const CONSTRUCTS = {
     sql(
       'statement',
       'insert into t values ({id}, {n}, {text}) on conflict do nothing',
+      'insert into c (t_id, w) values ({id}, {w}) on conflict do nothing',
       'insert into t as old values ({id}, {n}, {text}) on conflict on constraint t_pkey do update set v = old.v + 1',
       'insert into t values ({id}, {n}, {text}) on conflict (id) do update set v = t.v + excluded.v where t.v < 30',
     ),
@@ -121,7 +157,11 @@ export const CONSTRUCTS = {
   ),
   'insert ignore': only(
     'MySQL',
-    sql('statement', 'insert ignore into t values ({id}, {n}, {text})'),
+    sql(
+      'statement',
+      'insert ignore into c (t_id, w) values (1, {w})',
+      'insert ignore into t values ({id}, {n}, {text})',
+    ),
     'Write "on conflict do nothing".',
   ),
   'on duplicate key update': only(
@@ -129,6 +169,7 @@ export const CONSTRUCTS = {
     sql(
       'statement',
       'insert into t values ({id}, {n}, {text}) on duplicate key update v = v + values(v)',
+      'insert into c (t_id, w) values (1, {w}) on duplicate key update t_id = 3',
       'insert into t values ({id}, {n}, {text}) as new on duplicate key update v = new.v',
     ),
     'Write "on conflict (id) do update set …".',
@@ -138,6 +179,7 @@ export const CONSTRUCTS = {
     'update t set v = {value} where id = {id}',
     'update t set v = v + {n} where {test}',
     'update t set s = {string} where id = {id} and {test}',
+    'update t set v = {n}, s = {text} where {test}',
     'update c set t_id = {id} where id = {child}',
   ),
   delete: sql(
@@ -175,6 +217,11 @@ export const CONSTRUCTS = {
       'update t set v = {n} where id = {id} and (select sum(v) from t) > 35',
     ),
     'Select the value for update first, in the same transaction.',
+  ),
+  'limit in a subquery': only(
+    'PostgreSQL',
+    sql('statement', 'delete from c where t_id in (select id from t {order} limit 1)'),
+    'Select the row for update first, in the same transaction.',
   ),
   with: only(
     'PostgreSQL',
@@ -219,6 +266,7 @@ export const CONSTRUCTS = {
     'id < {id}',
     's = {text}',
     's <> {text}',
+    '{string} = {text}',
     '{value} > {n}',
   ),
   'and, or, not': sql('test', '(v > {n} and s = {text})', '(id = {id} or v = {n})', 'not (v < {n})'),
@@ -248,6 +296,7 @@ export const CONSTRUCTS = {
     'v - {n}',
     'v * 1000',
     'v * 100000000 - v * 99999999',
+    'v + 2147483630 - 2147483630',
     'v / 4',
     'v % 4',
     'v * 0.25',
@@ -273,11 +322,24 @@ export const CONSTRUCTS = {
     sql('value', 'if(v > {n}, 1, 2)', 'ifnull(v, 7)', 'v div 4'),
     'Write "case when", "coalesce" or "/".',
   ),
-  'concat, lower, upper': sql('string', '{text}', "concat(s, 'x')", 'lower(s)', 'upper(s)'),
+  'concat, lower, upper': sql(
+    'string',
+    '{text}',
+    "concat(s, 'x')",
+    "concat(s, '')",
+    "coalesce(s, 'a')",
+    'lower(s)',
+    'upper(s)',
+  ),
   '||': only('PostgreSQL', sql('string', "s || 'x'"), 'In MySQL, it means "or". Write "concat".'),
 
   integers: sql('number type', 'int', 'bigint', 'smallint'),
-  unsigned: only('MySQL', sql('number type', 'int unsigned', 'tinyint unsigned'), 'Write "check (v >= 0)".'),
+  floats: sql('number type', 'real', 'float', 'double precision'),
+  unsigned: only(
+    'MySQL',
+    sql('number type', 'mediumint unsigned', 'int unsigned', 'tinyint unsigned'),
+    'Write "check (v >= 0)".',
+  ),
   decimals: sql('number type', 'numeric(6, 2)', 'decimal(4, 1)'),
   'not null, default, check': sql(
     'number type',
@@ -285,19 +347,58 @@ export const CONSTRUCTS = {
     'int not null default 7',
     'int check (v >= 0 and v < 45)',
   ),
-  texts: sql('text type', 'varchar(20)', 'varchar(3)', "varchar(20) default 'c'"),
-  collate: only('MySQL', sql('text type', 'varchar(20) collate utf8mb4_bin'), 'Compare "lower(s)".'),
+  texts: sql('text type', 'varchar(20)', 'varchar(3)', 'char(4)', "varchar(20) default 'c'"),
+  collate: only(
+    'MySQL',
+    sql(
+      'text type',
+      'varchar(20) character set utf8mb4 collate utf8mb4_unicode_ci',
+      'varchar(20) collate utf8mb4_0900_as_cs',
+      'varchar(20) collate utf8mb4_bin',
+    ),
+    'Compare "lower(s)".',
+  ),
+  accents: type(WORDS, 'varchar(20)'),
+  booleans: type(['true', 'false', "'1'"], 'boolean'),
+  'dates and timestamps': type(TIMES, 'date', 'timestamp(3)', 'timestamp'),
+  'times of day': type(["'09:30'", "'09:30:00'", "'10:00:00'"], 'time'),
+  datetime: only('MySQL', type(TIMES, 'datetime'), 'Write "timestamp".'),
+  timestamptz: only('PostgreSQL', type([...TIMES, "'2026-01-31T09:30:00Z'"], 'timestamptz'), 'Write "timestamp".'),
+  uuid: only(
+    'PostgreSQL',
+    type([`'${UUID}'`, `'${UUID.toUpperCase()}'`, `'${UUID.replaceAll('-', '')}'`], 'uuid'),
+    'Write "char(36)".',
+  ),
+  enum: only('MySQL', type(["'a'", "'A'", "'b'"], "enum('a', 'b')"), 'Write "create type … as enum".'),
+  'create type': only('PostgreSQL', type(["'a'", "'b'"], 'letter'), 'Write "enum(…)".'),
+  varbinary: only('MySQL', type(["'a'", "'A'"], 'varbinary(20)'), 'Write "bytea".'),
+  'text, bytea': only('PostgreSQL', type(WORDS, 'bytea', 'text'), 'Write "varchar" or "varbinary".'),
+  'serial, identity': only(
+    'PostgreSQL',
+    sql('generated ID', 'int generated by default as identity', 'serial'),
+    'Write "auto_increment".',
+  ),
+  auto_increment: only('MySQL', sql('generated ID', 'int not null auto_increment'), 'Write "serial".'),
 
-  'create index': sql('index', 'create index i on t (v)', 'create index i on t (s, v)'),
-  unique: sql('index', 'create unique index i on t (v)', 'alter table t add constraint i unique (s)'),
+  'primary key': sql('key', 'primary key (id)', 'primary key (id, z)'),
+  'no primary key': sql('key', 'unique (id, z)', 'unique (id)'),
+  'key without unique': only('MySQL', sql('key', 'key (id)'), 'Write "create index".'),
+  'create index': sql('index', 'create index i on t (v)', 'create index j on t (s, v)'),
+  unique: sql(
+    'index',
+    'create unique index k on t (v)',
+    'create unique index l on c (w)',
+    'create unique index p on c (t_id, w)',
+    'alter table t add constraint m unique (s)',
+  ),
   'partial index': only(
     'PostgreSQL',
-    sql('index', 'create unique index i on t (s) where v > 15'),
+    sql('index', 'create unique index n on t (s) where v > 15'),
     'Make a column unique that is null for the other rows.',
   ),
   'index on lower': only(
     'PostgreSQL',
-    sql('index', 'create unique index i on t (lower(s))'),
+    sql('index', 'create unique index o on t (lower(s))'),
     'MySQL ignores case by default.',
   ),
   references: sql('foreign key', 'foreign key (t_id) references t (id)'),

@@ -11,6 +11,9 @@ import { columnOf } from './queries.ts';
 import { readType } from './type-names.ts';
 import { literalFor } from './typing.ts';
 
+/** Others have the rules of one language, such as "aa" for "å". */
+const COLLATIONS = /^utf8(?:mb[34])?_(?:(?:0900_)?bin|0900_as_cs|(?:0900_ai|general|unicode|unicode_520)_ci)$/;
+
 /** Reads the parts of one table's definition. */
 export class Definition {
   private readonly out: Emitter;
@@ -59,6 +62,13 @@ export class Definition {
     tokens.take('using btree');
     const where = tokens.take('where') && parser.expression();
     if (where) parser.use('partial index');
+    for (const column of kind === 'index' ? [] : columns)
+      this.out.assembly.compares(table.types[column]!, this.out.authoredAt);
+    // InnoDB drops the index that it has created for a foreign key once another one fits.
+    const implied = table.indexes.findIndex(
+      (each) => each.isImplied && each.columns.every((column, at) => columns[at] === column),
+    );
+    if (implied >= 0) table.indexes.splice(implied, 1);
     if (kind === 'primary key' && table.key.length === 0 && table.rows.length === 0) table.key = columns;
     else table.indexes.push({ columns, isUnique: kind !== 'index', lowered, where });
   }
@@ -81,7 +91,8 @@ export class Definition {
     tokens.take('=');
     if (option === 'collate') this.isCaseless = this.readCollation();
     else if (option === 'engine') tokens.expect('innodb');
-    else if (tokens.next().value === 'binary') this.isCaseless = false;
+    else if (option.startsWith('char')) this.isCaseless = this.readCharacterSet() && this.isCaseless;
+    else tokens.next();
     if (option === 'engine' && parser.server !== 'MySQL')
       throw new UserError(
         `InnoDB is MySQL's engine, but ${table.name} is in ${out.assembly.boxes.label(table.box)}.`,
@@ -93,8 +104,25 @@ export class Definition {
   private readCollation(): boolean {
     const name = this.parser.tokens.lastName();
     if (name !== 'default') this.parser.use('collate');
-    if (name.endsWith('_as_ci')) this.parser.tokens.fail();
+    if (name === 'default') return this.isCaseless;
+    if (!COLLATIONS.test(name)) this.leaveCollationOpen(name);
     return name.endsWith('_ci');
+  }
+
+  /** @returns whether it ignores case by default */
+  private readCharacterSet(): boolean {
+    const name = this.parser.tokens.name();
+    if (!/^(?:utf8|binary)/.test(name)) this.leaveCollationOpen(name);
+    return name !== 'binary';
+  }
+
+  private leaveCollationOpen(name: string): void {
+    const { assembly, authoredAt } = this.out;
+    assembly.leaveOpen(
+      `texts compare by the rules of ${name}`,
+      'Try this flow on your database, or with utf8mb4 and its default collation.',
+      authoredAt,
+    );
   }
 
   /** @param lowered gets the columns in "lower(…)" */
@@ -207,7 +235,9 @@ export class Definition {
       this.addForeignKey([column]);
     } else if (tokens.take('collate')) table.types[column] = this.collated(table.types[column]!, this.readCollation());
     else if (tokens.take('on update')) out.assembly.touched.push({ table, assignment: [column, parser.sum()] });
-    else if (tokens.take('constraint', 'comment', 'character set', 'after')) tokens.next();
+    else if (tokens.take('character set'))
+      table.types[column] = this.collated(table.types[column]!, this.readCharacterSet());
+    else if (tokens.take('constraint', 'comment', 'after')) tokens.next();
     else return tokens.take('null') !== undefined;
     return true;
   }
@@ -251,7 +281,7 @@ export class Definition {
     const isIndexed = [child.key, ...child.indexes.map((each) => each.columns)].some((each) =>
       columns.every((column, at) => each[at] === column),
     );
-    if (parser.server === 'MySQL' && !isIndexed) child.indexes.push({ columns, isUnique: false });
+    if (parser.server === 'MySQL' && !isIndexed) child.indexes.push({ columns, isUnique: false, isImplied: true });
   }
 
   private requireSql(feature: string): void {

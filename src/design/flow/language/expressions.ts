@@ -276,6 +276,8 @@ export class Parser implements ExpressionReader {
   }
 
   private compare(name: FunctionName, left: Expression, right: Expression): Expression {
+    for (const each of right.kind === 'value' && right.value === null ? [] : [left, right])
+      this.names.assembly.compares(typeOf(each), this.names.authoredAt);
     return this.isSql ? comparison(name, left, right, this.server) : apply(name, left, right);
   }
 
@@ -298,11 +300,13 @@ export class Parser implements ExpressionReader {
 
   /** A service's code takes a missing counter for 0. */
   private number(operand: Expression): Expression {
+    this.names.assembly.compares(typeOf(operand), this.names.authoredAt);
     return this.isSql ? operand : apply('coalesce', operand, constant(0));
   }
 
   private among(item: Expression, query: Query): Expression {
     const output = query.outputs[0]!;
+    if (query.limit !== undefined) this.use('limit in a subquery');
     if (query.isAggregate) return apply('=', item, this.nested('query', query));
     if (this.isSql || !this.names.subquery)
       return { kind: 'in', operand: item, query, isCaseless: areCaseless([item, output], this.server) };

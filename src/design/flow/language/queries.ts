@@ -76,6 +76,11 @@ export function readClauses(parser: ExpressionReader, outputs: readonly Expressi
     throw new UserError('This selects a column beside an aggregate.', 'Select it in a statement of its own.');
   if (query.isAggregate && locking) parser.use('locking aggregate');
   const parts = [where, ...outputs, ...(order ?? []).map(({ by }) => by)].flatMap(within);
+  const { table } = query;
+  const isSerial = (each: Expression): boolean =>
+    each.kind === 'column' && each.scope === scope && table.defaults[each.index]!.kind === 'serial';
+  if (ifLocked) table.isProbed = true;
+  if (!query.key && parts.some(isSerial)) table.showsIdOrder = true;
   return { ...query, isCorrelated: parts.some((each) => each.kind === 'column' && each.scope < scope) };
 }
 

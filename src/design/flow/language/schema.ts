@@ -54,11 +54,21 @@ export function declare(out: Emitter, written: string): void {
   else if (kind === 'alter table') tokens.list(() => definition.alter());
   else definition.addIndex(kind === 'unique index' ? 'unique' : 'index');
   tokens.end();
+  if (parser.server === 'MySQL') chooseClusteredIndex(table);
   // A row that leaves out its key gets a new one.
   const [column = -1, second] = table.key;
   const key = second === undefined ? table.defaults[column] : undefined;
   if (key?.kind === 'value' && key.value === null)
     table.defaults[column] = { kind: 'serial', table, column, isImplied: true };
+}
+
+/** Without a primary key, InnoDB stores the rows in the first unique index that takes no nulls. */
+function chooseClusteredIndex(table: Table): void {
+  const index = table.indexes.findIndex(
+    ({ isUnique, columns }) => isUnique && columns.every((each) => table.notNull.includes(each)),
+  );
+  if (index >= 0 && table.key.length === 0 && table.rows.length === 0)
+    table.key = table.indexes.splice(index, 1)[0]!.columns;
 }
 
 function withoutPlace(written: string): readonly [text: string, place?: string] {
@@ -110,6 +120,8 @@ export function addFirstRows(out: Emitter, text: string): Table {
       const isGenerated = parser.server === 'MySQL' && generatesId(table, column, value);
       return literalFor(table.types[column]!, isGenerated ? constantOf(table.defaults[column]!) : value);
     });
+    if (table.defaults.some((each, column) => each.kind === 'serial' && !each.isImplied && values[column] !== each))
+      out.assembly.aheadOfSequence.add(table);
     const valueOf = (each: Row, column: number): Value => comparable(table.types[column]!, each[column]!);
     const isTaken = ({ index, columns }: UniqueKey): boolean =>
       !table.indexes[index]?.where &&

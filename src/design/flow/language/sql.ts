@@ -1,7 +1,7 @@
 /** Compiles select, insert, update and delete. */
 import { UserError } from '../../../shared/util/user-error.ts';
 import { traitsOf } from '../capabilities.ts';
-import { uniqueKeysOf } from '../engine/constraints.ts';
+import { uniqueKeysOf, type UniqueKey } from '../engine/constraints.ts';
 import { expressionsOf, within } from '../engine/liveness.ts';
 import type { Assignment, Conflict, Expression, Query, Statement, Table } from '../engine/program.ts';
 import { CLOCK_TIME } from '../engine/values.ts';
@@ -11,7 +11,7 @@ import { ROW_COUNT, type Emitter } from './emitter.ts';
 import type { Parser } from './expressions.ts';
 import { splitAt, unquoted } from './outline.ts';
 import { columnOf, queryOn, readClauses, type Selection } from './queries.ts';
-import { literalFor, typeOf } from './typing.ts';
+import { literalFor, padded, typeOf } from './typing.ts';
 
 const FORMS = {
   select: 'select status from booking where id = 1 for update',
@@ -63,16 +63,30 @@ export function compileSql(out: Emitter, written: string, targets: readonly stri
     );
 
   out.step(table.box);
-  for (const value of statements[0]?.kind === 'insert' ? statements[0].values : [])
-    if (value.kind === 'serial' && value.isImplied && table.types[value.column]!.kind !== 'untyped')
-      out.assume(
-        `${table.columns[value.column]} has no default, so a server would reject this insert. The checker generates a value.`,
-      );
+  if (statements[0]?.kind === 'insert') noteGeneratedIds(out, table, statements[0].values);
   const onPrimary = CONSISTENT.test(written) ? 'consistent' : 'default';
-  const statement: Statement = { ...(statements[0] ?? { kind: 'select' }), ...bind(out, selection, targets) };
+  const query = { ...selection.query, outputs: selection.query.outputs.map(padded) };
+  const statement: Statement = {
+    ...(statements[0] ?? { kind: 'select' }),
+    ...bind(out, { ...selection, query }, targets),
+  };
   out.emit(describeFor(out, statement, isOnReplica ? 'replica' : onPrimary));
   if (selection.names.length === 0) out.assign(targets[0], ROW_COUNT);
   noteResult(out, statement, selection.names);
+}
+
+function noteGeneratedIds(out: Emitter, table: Table, values: readonly Expression[]): void {
+  const { assembly } = out;
+  for (const { column, isImplied } of values.filter((each) => each.kind === 'serial')) {
+    if (isImplied && table.types[column]!.kind !== 'untyped')
+      out.assume(
+        `${table.columns[column]} has no default, so a server would reject this insert. The checker generates a value.`,
+      );
+    if (assembly.aheadOfSequence.has(table) && assembly.isLabeledAs(table.box, 'PostgreSQL'))
+      out.assume(
+        `The checker continues after the IDs of the first rows. PostgreSQL's sequence starts at 1 unless you call setval.`,
+      );
+  }
 }
 
 /**
@@ -269,17 +283,20 @@ function parseConflict(parser: Parser, table: Table, { constraints }: Assembly):
   if (name && !named)
     throw new UserError(`There is no unique constraint "${name}".`, 'List its columns: on conflict (a, b)');
   const columns = tokens.sees('(') ? tokens.enclosed(() => tokens.list(() => columnOf(table, tokens.name()))) : named;
-  const isTarget = (key: readonly number[]): boolean =>
-    key.length === columns!.length && key.every((each) => columns!.includes(each));
-  if (columns && !uniqueKeysOf(table).some((key) => isTarget(key.columns))) {
+  // The condition says that a partial index is meant.
+  const isPartial = columns && tokens.take('where') && parser.expression();
+  const isTarget = ({ index, columns: key }: UniqueKey): boolean => {
+    const { where, lowered = [] } = table.indexes[index] ?? {};
+    if (lowered.length > 0 || (where && !isPartial)) return false;
+    return key.length === columns!.length && key.every((each) => columns!.includes(each));
+  };
+  if (columns && !uniqueKeysOf(table).some(isTarget)) {
     const names = columns.map((column) => table.columns[column]).join(', ');
     throw new UserError(
       `${table.name} has no unique constraint on (${names}).`,
-      `Add one: alter table ${table.name} add unique (${names})`,
+      `Repeat the "where" of a partial index after the columns, or add one: alter table ${table.name} add unique (${names})`,
     );
   }
-  // The condition only says which partial index is meant.
-  if (columns && tokens.take('where')) parser.expression();
   if (tokens.expect('do nothing', 'do update set') === 'do nothing') return { columns, set: [] };
   return { columns, set: parseAssignments(parser, table), where: tokens.take('where') && parser.expression() };
 }
@@ -388,10 +405,8 @@ export function describeFor(
       );
     return statement;
   }
-  return {
-    ...statement,
-    isPlanned: true,
-    mayPause:
-      (subqueries.length > 0 || hasUncoveredKey(statement)) && !isPlainRead && !traitsOf(box).isAlwaysSerializable,
-  };
+  // Between a search and its locks, one row can come to match while another ceases to.
+  const searches = lock !== undefined && !key && statement.query.where !== undefined;
+  const canNotice = searches || subqueries.length > 0 || hasUncoveredKey(statement);
+  return { ...statement, isPlanned: true, mayPause: canNotice && !isPlainRead && !traitsOf(box).isAlwaysSerializable };
 }

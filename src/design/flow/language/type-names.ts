@@ -20,7 +20,7 @@ const BITS: Readonly<Record<string, number>> = {
 
 const KINDS: readonly (readonly [ColumnType['kind'], ...names: string[]])[] = [
   ['integer', ...Object.keys(BITS)],
-  ['decimal', 'numeric', 'decimal', 'number', 'money'],
+  ['decimal', 'numeric', 'decimal', 'number'],
   ['float', 'double precision', 'double', 'float', 'float4', 'float8', 'real'],
   ['boolean', 'boolean', 'bool'],
   [
@@ -36,9 +36,26 @@ const KINDS: readonly (readonly [ColumnType['kind'], ...names: string[]])[] = [
     'string',
     'varbinary',
   ],
-  ['time', 'timestamptz', 'timestamp', 'datetime', 'date', 'time', 'interval'],
-  ['opaque', 'uuid', 'jsonb', 'json', 'bytea', 'blob', 'longblob', 'mediumblob', 'binary', 'inet', 'enum'],
+  ['time', 'timestamptz', 'timestamp', 'datetime', 'date', 'time'],
+  [
+    'opaque',
+    'uuid',
+    'jsonb',
+    'json',
+    'bytea',
+    'blob',
+    'longblob',
+    'mediumblob',
+    'binary',
+    'inet',
+    'money',
+    'interval',
+    'enum',
+  ],
 ];
+
+/** These have several spellings of one value, or arithmetic of their own, and aren't compared with real servers. */
+const UNCOMPARED = /^(?:money|interval|jsonb?|inet|binary|\w*blob)$/;
 
 const DATE_LENGTH = '2026-01-31'.length;
 
@@ -52,7 +69,7 @@ export function readType(
   enums: ReadonlyMap<string, readonly string[]>,
 ): ColumnType | undefined {
   const type = readElementType(tokens, server === 'MySQL', enums);
-  return type && tokens.take('[ ]') ? { kind: 'opaque' } : type;
+  return type && tokens.take('[ ]') ? { kind: 'opaque', uncompared: 'array' } : type;
 }
 
 function readElementType(
@@ -70,6 +87,7 @@ function readElementType(
   const [size, scale = 0] = tokens.sees('(') ? tokens.enclosed(() => tokens.list(() => tokens.integer())) : [];
   tokens.take('with time zone', 'without time zone');
   const isUnsigned = tokens.take('unsigned') !== undefined;
+  if (UNCOMPARED.test(name)) return { kind: 'opaque', uncompared: name };
   const bounded = (below: number): ColumnType => ({ kind, below, above: isUnsigned ? -1 : -below });
   switch (kind) {
     case 'integer': {
@@ -79,15 +97,19 @@ function readElementType(
     case 'decimal': {
       // Without a size, MySQL keeps no digits after the point.
       const digits = size ?? (isMySql ? 10 : undefined);
-      return digits === undefined
-        ? { kind, ...(name === 'money' && { scale: 2 }) }
-        : { ...bounded(Number(`1e${digits - scale}`)), scale };
+      return digits === undefined ? { kind } : { ...bounded(Number(`1e${digits - scale}`)), scale };
     }
     case 'boolean':
       return isMySql ? { kind: 'integer', above: -129, below: 128, scale: 0 } : { kind };
     case 'text': {
-      const length = size ?? (name === 'char' || name === 'character' ? 1 : undefined);
-      return { kind, isCaseless: isMySql && name !== 'varbinary', ...(length !== undefined && { length }) };
+      const isFixed = name === 'char' || name === 'character';
+      const length = size ?? (isFixed ? 1 : undefined);
+      return {
+        kind,
+        isCaseless: isMySql && name !== 'varbinary',
+        isPadded: isFixed && !isMySql,
+        ...(length !== undefined && { length }),
+      };
     }
     case 'time':
       return name === 'date' ? { kind, length: DATE_LENGTH } : { kind, scale: size ?? (isMySql ? 0 : 6) };

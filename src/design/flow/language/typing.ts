@@ -10,7 +10,8 @@ import type { Server } from './constructs.ts';
 export const INTEGER: ColumnType = { kind: 'integer' };
 export const DECIMAL: ColumnType = { kind: 'decimal' };
 const UNSIGNED: ColumnType = { kind: 'integer', above: -1 };
-const INT4 = { kind: 'integer', above: -0x80_00_00_01, below: 0x80_00_00_00 } as const;
+const INT4_BOUND = 0x80_00_00_00;
+const EXACT_TEXT: ColumnType = { kind: 'text' };
 const TIME: ColumnType = { kind: 'time' };
 
 const TYPES = new WeakMap<Expression, ColumnType>();
@@ -25,13 +26,28 @@ export function typed(expression: Expression, type: ColumnType): Expression {
 
 export const cast = (operand: Expression, type: ColumnType): Expression => typed({ kind: 'cast', type, operand }, type);
 
+const staying = (operand: Expression, type: ColumnType): Expression => ({
+  kind: 'cast',
+  type,
+  operand,
+  isImplied: true,
+});
+
 const isNumber = ({ kind }: ColumnType): boolean => kind === 'integer' || kind === 'decimal' || kind === 'float';
 
 /** The type of a result that is one of these operands, or is calculated from them. */
 export function commonType(operands: readonly Expression[]): ColumnType {
   const types = operands.filter((each) => each.kind !== 'value' || each.value !== null).map(typeOf);
   if (types.some(({ kind }) => kind === 'decimal')) return DECIMAL;
+  // MySQL compares with case as soon as one part does.
+  if (types.some(({ kind, isCaseless }) => kind === 'text' && !isCaseless)) return EXACT_TEXT;
   return types.length > 0 && types.every(({ kind }) => kind === 'integer') ? INTEGER : UNTYPED;
+}
+
+/** A value as a client or "concat" gets it. */
+export function padded(operand: Expression): Expression {
+  const { isPadded, length = 0 } = typeOf(operand);
+  return isPadded ? apply('rpad', operand, constant(length)) : operand;
 }
 
 /**
@@ -57,6 +73,8 @@ export function calculation(
   server?: Server,
 ): Expression {
   const type = commonType([left, right]);
+  const float = [left, right].map(typeOf).find(({ kind }) => kind === 'float');
+  if (float) return typed(staying(apply(sign, staying(left, float), staying(right, float)), float), float);
   if (sign === '/' && server !== 'PostgreSQL') return typed(apply(sign, left, right), DECIMAL);
   if (sign === '/')
     return typed(apply(type === INTEGER ? 'div' : type === DECIMAL ? '/' : 'untyped /', left, right), type);
@@ -64,12 +82,22 @@ export function calculation(
   const isUnsigned =
     type !== DECIMAL && [left, right].some((each) => typeOf(each).above === -1 && typeOf(each).kind === 'integer');
   const result = apply(sign, left, right);
-  // PostgreSQL multiplies two 32-bit integers in 32 bits, wherever the product goes.
-  const isNarrow = (each: Expression): boolean =>
-    (typeOf(each).below ?? (each.kind === 'value' ? Math.abs(Number(each.value)) + 1 : Infinity)) <= INT4.below;
-  if (server === 'PostgreSQL' && sign === '*' && type === INTEGER && isNarrow(left) && isNarrow(right))
-    return cast(result, INT4);
-  return isUnsigned ? cast(result, UNSIGNED) : typed(result, sign === 'div' ? INTEGER : type);
+  const width = server === 'PostgreSQL' ? widthOf([left, right]) : undefined;
+  if (width) return typed(staying(result, width), type === INTEGER ? width : type);
+  return isUnsigned ? typed(staying(result, UNSIGNED), UNSIGNED) : typed(result, sign === 'div' ? INTEGER : type);
+}
+
+/** PostgreSQL calculates in the type of the wider integer, wherever the result goes. A variable adapts to the other. */
+function widthOf(operands: readonly Expression[]): ColumnType | undefined {
+  const bounds = operands.map((each) => {
+    const { kind, below = Infinity } = typeOf(each);
+    if (each.kind === 'variable' || each.kind === 'argument') return 0;
+    if (kind !== 'integer') return Infinity;
+    return each.kind === 'value' ? Math.max(INT4_BOUND, Math.abs(Number(each.value)) + 1) : below;
+  });
+  const below = Math.max(...bounds);
+  const hasTypedColumn = operands.some((each) => typeOf(each).below !== undefined);
+  return hasTypedColumn && below <= INT4_BOUND ? { kind: 'integer', above: -below - 1, below } : undefined;
 }
 
 /** Whether MySQL compares these without regard to case. */

@@ -9,10 +9,21 @@ import { examineTask, runnablesIn } from '../../../../src/design/flow/examine.ts
 export const outcomeOf = (results, stored) =>
   [...results.map((each) => each.map(String).join(' ')), ...stored]
     .join(' | ')
+    .replace(/ +/g, ' ')
     .replaceAll('true', '1')
     .replaceAll('false', '0');
 
-export const tellRows = (rows) => rows.map((row) => row.map(String).join('=')).join(' ');
+/** Each driver spells the other types in its own way, so only statements look at c's w. */
+export const tellRows = (table, rows) =>
+  rows
+    .map((row) =>
+      row
+        .slice(0, table === 'c' ? 2 : 3)
+        .map(String)
+        .join('='),
+    )
+    .toSorted()
+    .join(' ');
 
 /** What a last session asks Redis, to see what is stored. */
 export const INSPECTION = ['k', 'l'].flatMap((key) =>
@@ -68,7 +79,10 @@ export function flowOf(server, { level, schema, transactions }) {
   return { text: withSteps(drawing, steps.join('\n')), sessions: bodies.length };
 }
 
-/** The outcomes, and why the model may lack some: then the checker's verdict is "undecided". */
+/**
+ * The outcomes, and why the model may lack some: then the checker's verdict is "undecided". If the workload has a
+ * server's outcomes, the search stops once it has found them.
+ */
 export function modelOutcomes(server, workload) {
   const { text, sessions } = flowOf(server, workload);
   const [runnable] = runnablesIn(text);
@@ -81,8 +95,11 @@ export function modelOutcomes(server, workload) {
     if (env.world.attempts.length > 0) continue;
     const rowsOf = (name) => new Evaluator(env).rowsOf(tables.find((table) => table.name === name));
     const results = rowsOf('results').map(([, each]) => [each.trim()]);
-    const stored = tables.filter(({ name }) => name === 't' || name === 'c').map(({ name }) => tellRows(rowsOf(name)));
+    const stored = tables
+      .filter(({ name }) => name === 't' || name === 'c')
+      .map(({ name }) => tellRows(name, rowsOf(name)));
     if (results.length === sessions) outcomes.add(outcomeOf(results, stored));
+    if (workload.outcomes?.every((each) => outcomes.has(each))) return { outcomes };
   }
   return { outcomes, gap: explorer.gap?.message };
 }

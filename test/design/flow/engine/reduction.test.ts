@@ -9,6 +9,11 @@ import { drawingFor } from '../../../../src/design/flow/standalone.ts';
 import { Random } from '../../../../src/engine/sim/random.ts';
 import { seeds } from '../../../harness/seeds.ts';
 
+const CONSUMERS = [
+  'update b set v = v + 5 where id = 1',
+  'begin\n  insert into c values (2, 0) on conflict do nothing\n  if rows = 1: update b set v = v + 5 where id = 1\n  commit',
+];
+
 function flowOf(random) {
   const statement = () => {
     const [table, id] = [random.pick(['a', 'b', 'c']), random.pick([1, 1, 2])];
@@ -18,6 +23,8 @@ function flowOf(random) {
       `n = select v from ${table} where id = 1 for update\nupdate ${table} set v = :n + 1 where id = 1`,
       `update ${table} set v = 2 * v + :n where id = ${id}`,
       'insert into c values (2, :n)',
+      'insert into c values (2, :n) on conflict (id) do update set v = c.v + 1',
+      'insert into d (v) values (:n)\nn = select max(id) from d',
       'delete from c where v > 1',
       'n = incr k\nexpire k 10',
       'lock l in box0\nn = select sum(v) from b\nunlock l in box0',
@@ -38,8 +45,9 @@ function flowOf(random) {
   return [
     `stores: ${random.pick(['PostgreSQL', 'MySQL'])}, Redis, Kafka`,
     ...['a', 'b', 'c'].map((table) => `table ${table} (id int primary key, v int)\ninsert into ${table} values (1, 1)`),
+    'table d (id serial primary key, v int unique)',
     operations,
-    operations.includes('publish') ? 'consumer of work:\n  update b set v = v + 5 where id = 1' : '',
+    operations.includes('publish') ? `consumer of work:\n  ${random.pick(CONSUMERS)}` : '',
     random.pick(['finally: true', 'always: a[1].v + b[1].v']),
     `faults: race${faults}`,
   ].join('\n');

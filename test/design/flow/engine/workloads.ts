@@ -3,6 +3,7 @@ import { CONSTRUCTS } from '../../../../src/design/flow/language/constructs.ts';
 import { Random } from '../../../../src/engine/sim/random.ts';
 
 const LEVELS = ['read committed', 'repeatable read', 'serializable'];
+const COMMON = ['update', 'insert', 'delete', 'locking select', 'generated IDs', 'values of other types'];
 
 export function workloadOf(server, seed) {
   const random = Random.fromSeed(seed);
@@ -13,13 +14,15 @@ export function workloadOf(server, seed) {
     child: [1, 3],
     n: [0, 2, 10, 15, 20, 30],
     text: ["'a'", "'A'", "'b'", "'c'", "'abcd'"],
+    w: [],
     key: random.pick([['k'], ['k', 'l']]),
   };
   const sample = (part, pool = Object.entries(CONSTRUCTS)) => {
-    const [name, { samples }] = random.pick(
+    const [name, { samples, values }] = random.pick(
       pool.filter(([, each]) => each.part === part && each.servers.includes(server)),
     );
     used.add(name);
+    if (values) literals.w = values;
     return expand(random.pick(samples));
   };
   const expand = (text) =>
@@ -42,16 +45,25 @@ export function workloadOf(server, seed) {
     return { schema, transactions, constructs: [...used] };
   }
   const [number, text] = [random.pick([() => 'int', () => sample('number type')])(), sample('text type')];
+  const other = sample('other type');
+  const columns = [
+    `id ${sample('generated ID')}`,
+    't_id int',
+    `w ${other}`,
+    'z int default 0',
+    random.pick([() => 'primary key (id)', () => sample('key')])(),
+  ];
   const schema = [
+    ...(other === 'letter' ? ["create type letter as enum ('a', 'b')"] : []),
     `create table t (id int primary key, v ${number}, s ${text})`,
-    `create table c (${['id int primary key', 't_id int', ...times([0, 1], () => sample('foreign key'))].join(', ')})`,
-    ...times([0, 1], () => sample('index')),
+    `create table c (${[...columns, ...times([0, 1], () => sample('foreign key'))].join(', ')})`,
+    ...new Set(times([0, 1, 1, 2, 3], () => sample('index'))),
     `insert into t values (1, 10, 'a'), (3, 30, 'b'), (5, ${number.includes('not null') ? 20 : 'null'}, null)`,
-    'insert into c values (1, 1), (2, null)',
+    expand('insert into c (t_id, w) values (1, {w}), (null, null)'),
   ];
   // The plain statements come up more often, since every flow has them.
   const weighted = Object.entries(CONSTRUCTS).flatMap((each) =>
-    Array.from({ length: ['update', 'insert', 'delete', 'locking select'].includes(each[0]) ? 3 : 1 }, () => each),
+    Array.from({ length: COMMON.includes(each[0]) ? 3 : 1 }, () => each),
   );
   const sessions = random.pick([2, 2, 3]);
   const transactions = times([sessions], () =>
