@@ -1,7 +1,7 @@
 /** Tells a run as a panel shows it at one moment. It says nothing of what comes later. */
 import { isSameRun } from '../../shared/contract/playground.ts';
 import { askedIn, narrationOf } from '../../shared/contract/scene-questions.ts';
-import type { EventView, SimulationView } from '../../shared/contract/simulation.ts';
+import type { EventView, LogEntryView, LogWords, SimulationView } from '../../shared/contract/simulation.ts';
 import { formatTime } from '../../simulation/catalog/kit/format.ts';
 import type { Session } from '../../simulation/sessions/session.ts';
 
@@ -11,6 +11,7 @@ const MAX_EVENTS = 20;
 const WINDOW = 2_000;
 const MAX_NODES = 12;
 const MAX_MESSAGES = 12;
+const MAX_ENTRIES = 8;
 
 /** A message is told when it arrives or is lost, or listed as in flight. */
 const UNTOLD: ReadonlySet<string> = new Set(['send', 'sync']);
@@ -27,7 +28,7 @@ export async function tellShownRun(view: SimulationView, session: Pick<Session, 
 }
 
 export async function tellMoment(view: SimulationView, session: Pick<Session, 'events'>): Promise<readonly string[]> {
-  const { nodes, messages, unseenMessages, cuts, stuck } = view;
+  const { nodes, messages, unseenMessages, cuts, stuck, logWords } = view;
   const nameOf = (id: number): string => nodes[id]?.name ?? `node ${id}`;
   const { story, isAsking } = storyAt(view);
   // The panel hides a violation that would answer the scene's question, too.
@@ -43,6 +44,11 @@ export async function tellMoment(view: SimulationView, session: Pick<Session, 'e
       nodes.map(({ name, role, status, summary, standing }) =>
         [`${name} (${status === 'up' ? role : `${role}, ${status}`}): ${summary}`, ...standing].join(' · '),
       ),
+      MAX_NODES,
+    ),
+    ...section(
+      'Their logs:',
+      nodes.flatMap(({ name, log }) => (logWords && log.length > 0 ? `${name}: ${tellLog(log, logWords)}` : [])),
       MAX_NODES,
     ),
     ...section(
@@ -102,6 +108,12 @@ async function latestEvents({ now }: SimulationView, session: Pick<Session, 'eve
   return [true, false]
     .flatMap((isTraffic) => told.filter(({ kind }) => TRAFFIC.has(kind) === isTraffic).slice(-MAX_EVENTS))
     .sort((one, other) => one.id - other.id);
+}
+
+function tellLog(log: readonly LogEntryView[], words: LogWords): string {
+  const tell = ({ index, label, mark, settled }: LogEntryView): string =>
+    `${index}. ${label} (${words.mark.toLowerCase()} ${mark}${settled ? `, ${words.settled.toLowerCase()}` : ''})`;
+  return log.slice(-MAX_ENTRIES).map(tell).join('; ');
 }
 
 function tellEvent({ time, step, title }: EventView): string {

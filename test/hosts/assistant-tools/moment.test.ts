@@ -11,6 +11,14 @@ describe('a paused run, as an assistant is told it', () => {
     assert.doesNotMatch(text, /becomes leader/);
   });
 
+  it('has the logs of the nodes', async () => {
+    const session = await createSession('raft');
+    await session.seek({ time: 500_000 });
+    await session.act({ kind: 'command', node: 5, command: 'set x 1' });
+    const text = await tellShownRun(await session.seek({ time: 1_000_000 }), session);
+    assert.match(text, /\nTheir logs:\n {2}n1: 1\. set x 1 \(term 1, committed\)\n/);
+  });
+
   it("has a scene's open question, but nothing that answers it", async () => {
     const session = await createSession('raft');
     const view = await session.seek({ step: 3 });
