@@ -1,5 +1,5 @@
 /** The open mistakes in a topic's questions, puzzles and exercises. */
-import { levelsOf } from '../pack/levels.ts';
+import { puzzlesOf } from '../pack/levels.ts';
 import type { DistributedSystemsTopic } from '../pack/model.ts';
 import { isPracticed } from '../practice/choose.ts';
 import { questionsOf } from '../practice/topic-question.ts';
@@ -25,7 +25,7 @@ function inQuestions(progress: Progress, topic: DistributedSystemsTopic): Mistak
 }
 
 function inPuzzles(progress: Progress, topic: DistributedSystemsTopic): Mistake[] {
-  return levelsOf([topic]).flatMap((level) => {
+  return puzzlesOf([topic]).flatMap((level) => {
     const at = failedAt(progress, levelKey(level));
     if (at === undefined) return [];
     const { scene } = level;

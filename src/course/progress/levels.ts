@@ -55,7 +55,7 @@ export function levelAfter(progress: Progress, levels: readonly Level[], key: Pu
 }
 
 /** Whether the progress has nothing but this level. */
-export function hasOnlyPlayed({ items }: Progress, level: Level | undefined): boolean {
+export function hasOnlyPlayed({ items }: Progress, level: PuzzleLevel | undefined): boolean {
   const own = level ? [levelKey(level), parKey(levelKey(level)), failureKey(levelKey(level))].map(idOf) : [];
   return Object.keys(items).every((id) => own.includes(id));
 }

@@ -3,7 +3,7 @@ import { mistakesOf, returningQuestions } from '../../../src/course/mistakes/rec
 import { questionsOf } from '../../../src/course/practice/topic-question.ts';
 import { topicsOf } from '../../../src/course/practice/syllabus.ts';
 import { failed, hasOnlyPlayed, levelKey } from '../../../src/course/progress/levels.ts';
-import { levelsOf } from '../../../src/course/pack/levels.ts';
+import { puzzlesOf } from '../../../src/course/pack/levels.ts';
 import { answered, graded, marked, NO_PROGRESS, questionKey } from '../../../src/course/progress/progress.ts';
 import { unsafeOf } from '../../../src/course/interview/challenges/record.ts';
 import { withSteps } from '../../../src/design/drawing/reading/flow-blocks.ts';
@@ -133,7 +133,7 @@ describe('the record of mistakes', () => {
   });
 
   it('has a puzzle from a failed attempt until it is solved, and that leaves a newcomer new', () => {
-    const [level] = levelsOf(topics);
+    const [level] = puzzlesOf(topics);
     const tried = failed(NO_PROGRESS, levelKey(level), noon);
     assert.deepEqual(
       open([], tried).map(({ scene, practice }) => [scene, practice.topic]),
