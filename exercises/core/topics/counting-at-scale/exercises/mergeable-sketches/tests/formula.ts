@@ -7,9 +7,9 @@ export function registersOf(t: Grading, sketch: LearnerObject): readonly number[
   return registers;
 }
 
-/** An estimate may be rounded. */
+/** An estimate may be rounded, or calculated in single precision. */
 const isNear = (actual: unknown, expected: number): boolean =>
-  typeof actual === 'number' && Math.abs(actual - expected) <= 1;
+  typeof actual === 'number' && Math.abs(actual - expected) <= Math.max(1, Math.min(actual, expected) / 100_000);
 
 function termsOf(registers: readonly number[]) {
   const size = registers.length;

@@ -104,6 +104,18 @@ export function expectDistinct(t: Grading, sketch: LearnerObject, precision: num
   );
 }
 
+/** Positions that are capped would take millions of items to spoil an estimate, but the registers show them sooner. */
+export function expectHighPositions(t: Grading, sketch: LearnerObject, items: number): void {
+  // So many items reach this position, on average, that a right sketch has none once in a billion tries at most.
+  const expected = Math.floor(Math.log2(items / 21)) + 1;
+  const highest = Math.max(...registersOf(t, sketch));
+  t.expect.ok(
+    highest >= expected,
+    `After ${items} different items, the highest register is ${highest}. About ${Math.round(items / 2 ** (expected - 1))} of them should have a position of ${expected} or more.`,
+    { at, hint: 'Do you look for the first 1 in all of the other 32 − precision bits?' },
+  );
+}
+
 /** Compares the registers with those that evenly spread items would leave. */
 function hintForRegisters(registers: readonly number[], items: number): string {
   const size = registers.length;

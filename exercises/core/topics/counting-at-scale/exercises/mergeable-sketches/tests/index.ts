@@ -3,7 +3,7 @@ import { expectNoSharing } from './copies.ts';
 import { countersOf, countMinOf, expectEstimate, expectWithinBound, mergeCounters, type Counts } from './count-min.ts';
 import { expectFormula, registersOf } from './formula.ts';
 import { mergeViewsAtRandom, mergeVisitorsAtRandom } from './histories.ts';
-import { expectAdds, expectDistinct, hyperLogLogOf, mergeRegisters } from './hyperloglog.ts';
+import { expectAdds, expectDistinct, expectHighPositions, hyperLogLogOf, mergeRegisters } from './hyperloglog.ts';
 
 const LARGE_COUNT = 1_000_000_000_001;
 
@@ -22,6 +22,8 @@ const REGISTERS = [
   [1, 127],
   [7, 0, 121],
   [6, 0, 122],
+  // Millions of items, and registers that need more than four bits.
+  [...new Array<number>(16).fill(0), 100, 28],
 ];
 
 /** Ten popular pages with nearly all of the views, and many pages with a few. */
@@ -59,6 +61,7 @@ export default cases({
       for (const precision of [10, 8]) {
         const sketch = hyperLogLogOf(t, precision, namesOf(t, 'visitor', 12_000));
         expectDistinct(t, sketch, precision, 12_000);
+        expectHighPositions(t, sketch, 12_000);
       }
     });
   },

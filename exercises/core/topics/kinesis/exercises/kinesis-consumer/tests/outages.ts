@@ -1,6 +1,7 @@
 /** Calls that are throttled for longer than a lease lasts. The cloud checks the rules. */
 import type { Grading } from 'dsim/grading';
 import { Cloud, KEYS } from './cloud.ts';
+import { LEASE_LASTS, PER_CALL } from './evidence.ts';
 
 const READS = ['GetRecords', 'GetShardIterator', 'ListShards', 'Scan'] as const;
 /** The calls that are throttled together: each by itself, all those of Kinesis, and all but the renewal. */
@@ -43,6 +44,22 @@ export function throttleOneWrite(t: Grading, nth: number, isSplit: boolean): voi
   cloud.start('w1');
   t.advance(12_000);
   cloud.expectRenewed();
+}
+
+/** A renewal may be due at any time, and mustn't save more than the application has handled by then. */
+export function renewDuringBatch(t: Grading): void {
+  for (const isLast of [false, true])
+    // A batch takes a second, so one of them is under way whenever the worker renews.
+    for (let quiet = 1_000; quiet < LEASE_LASTS; quiet += 800) {
+      const cloud = withLeases(t, 1);
+      cloud.handling = () => SLOWEST_RECORD;
+      cloud.start('w1');
+      t.advance(quiet);
+      cloud.put(...Array<string>(PER_CALL).fill('ann'));
+      if (isLast) cloud.split();
+      cloud.catchUp();
+      cloud.expectAll('even when a renewal is due while the application is at work');
+    }
 }
 
 /** Each day has its own odds for everything that can go wrong, since some mistakes need one thing to happen often. */

@@ -26,17 +26,29 @@ export function expectTrueCheckpoint(cloud: Cloud, worker: string, shard: Shard,
       `${placeOf(shard, before)}, or later`,
       placeOf(shard, checkpoint),
     );
-  expectDone(cloud, worker, shard, shard.records.slice(0, positionOf(shard, checkpoint)), deed);
+  const ifUnderWay =
+    'Does the worker wait for `handle` to finish before it changes the checkpoint? A renewal that runs in the meantime has to write the old one.';
+  expectDone(cloud, worker, shard, shard.records.slice(0, positionOf(shard, checkpoint)), deed, ifUnderWay);
 }
 
-/** @param deed what the worker may do only once the application is done with these records */
-export function expectDone(cloud: Cloud, worker: string, shard: Shard, records: Shard['records'], deed: string): void {
+/**
+ * @param deed what the worker may do only once the application is done with these records
+ * @param ifUnderWay the hint if the application has begun with the first one that is missing
+ */
+export function expectDone(
+  cloud: Cloud,
+  worker: string,
+  shard: Shard,
+  records: Shard['records'],
+  deed: string,
+  ifUnderWay = 'Does the worker wait for each call of `handle` to finish before it goes on? Calls that run in parallel can finish in any order.',
+): void {
   const data = firstUnhandled(cloud, records);
   if (data === undefined) return;
   const { message, hint } = cloud.handled.some((each) => each.data === data)
     ? {
         message: `The application is still working on ${data}.`,
-        hint: 'Does the worker wait for each call of `handle` to finish before it goes on? Calls that run in parallel can finish in any order.',
+        hint: ifUnderWay,
       }
     : whySkipped(
         shard,
