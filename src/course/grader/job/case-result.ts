@@ -43,6 +43,14 @@ function suspicionIn(noticed: readonly LearnerError[]): string {
   return `\n\nThis may be why: ${warning.thrown.message}${place ? ` (${place.file}:${place.line})` : ''}.`;
 }
 
+/** Explains a rejection that nothing handles. It often points to where the error was made, far from the task that it ended. */
+export function describeUnhandled(failure: LearnerError, sources: Sources, lastCall: string | undefined): Failure {
+  const described = describeThrown(failure, sources, lastCall);
+  if (isMistake(failure, sources)) return described;
+  const hint = 'Which task runs without being awaited? Catch this error inside that task, and recover there.';
+  return { ...described, hint };
+}
+
 /** Explains a rejection that nothing handles, although the call was rejected with the same error: there are two promises. */
 export function describeSecondPromise(failure: LearnerError, sources: Sources, lastCall: string | undefined): Failure {
   const { name, message } = failure.thrown;

@@ -15,7 +15,7 @@ import { LearnerError } from '../realm/learner-error.ts';
 import type { CaseResult, GradeEvent, GradingOutcome } from '../verdict.ts';
 import { Bench } from '../grading/bench.ts';
 import { MAX_TOLD } from '../grading/chronicle.ts';
-import { describeFailure, describeSecondPromise } from './case-result.ts';
+import { describeFailure, describeSecondPromise, describeUnhandled } from './case-result.ts';
 import { Output, SILENT } from './output.ts';
 import { ProgramEnded } from '../realm/program-runtime.ts';
 import { recordCase, tellCase } from './record.ts';
@@ -238,7 +238,7 @@ async function runCase(id: string, cases: Cases, trials: ReadonlySet<string>, co
     : unhandled
       ? {
           id,
-          ...(tester.hasThrown(unhandled) ? describeSecondPromise : describeFailure)(
+          ...(tester.hasThrown(unhandled) ? describeSecondPromise : describeUnhandled)(
             unhandled,
             sources,
             tester.lastCalled,
