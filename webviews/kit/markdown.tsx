@@ -1,6 +1,7 @@
 /**
  * Markdown from a language model. It becomes elements without passing through HTML, and none of them has an address, so
- * a reply can't run, load or open anything.
+ * a reply can't run, load or open anything. Lessons need markdown-it for its formulas and line numbers, but in a panel it would
+ * be much larger than this lexer, which ships with Mermaid anyway.
  */
 import { Lexer, type MarkedToken, type Token, type Tokens } from 'marked';
 import type { ComponentChildren } from 'preact';
