@@ -33,6 +33,10 @@ export function needsToolchains(file: string): boolean {
   return /\/(?:languages|debuggers)\.test/.test(file) || usesHelper(file, 'test/course/grader/languages/needs.ts');
 }
 
+export function needsOldestNode(file: string): boolean {
+  return file.startsWith('test/runtimes/') && usesHelper(file, 'scripts/lib/node-version.ts');
+}
+
 /** Whether it may run `dsim page`, which takes its scripts from the build. */
 export function readsBuild(file: string): boolean {
   return usesHelper(file, 'test/transcripts/kit/terminal.ts');

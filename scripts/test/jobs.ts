@@ -1,10 +1,11 @@
 /** The kinds of jobs that suites consist of. */
 import { nothing } from '../../test/harness/counts.ts';
 import type { Scenario } from '../../test/host/scenarios.ts';
+import { installNode, oldestNode } from '../lib/node-version.ts';
 import { inProject } from '../lib/project.ts';
 import { run } from '../lib/run.ts';
 import { installServer, newestServer } from '../vscode-server/install.ts';
-import { needsToolchains, opensBrowser, opensEditor, readsBuild } from './files.ts';
+import { needsOldestNode, needsToolchains, opensBrowser, opensEditor, readsBuild } from './files.ts';
 import type { Job } from './run-suites.ts';
 import { inWindow } from './second-try.ts';
 import { Workers, type Environment } from './workers.ts';
@@ -49,11 +50,16 @@ const server: Job = {
   isBackground: true,
   run: () => installServer(newestServer).then(() => nothing),
 };
+const oldNode: Job = {
+  name: 'install the oldest Node',
+  isBackground: true,
+  run: () => installNode(oldestNode).then(() => nothing),
+};
 
 /** These jobs, and the installations that they wait for. */
 export function withInstallations(jobs: readonly Job[]): readonly Job[] {
   const isNeeded = ({ name }: Job): boolean => jobs.some(({ after }) => after?.includes(name));
-  return [...[server, chromium, toolchains].filter(isNeeded), ...jobs];
+  return [...[server, chromium, toolchains, oldNode].filter(isNeeded), ...jobs];
 }
 
 /** One editor keeps more than a core busy while it starts, so a second one would make both miss their deadlines. */
@@ -72,7 +78,11 @@ export function fileJobs(files: readonly string[], options: FileOptions): readon
     const attempt = () => workers.run({ file, timeout, grep, isVerbose: files.length === 1 });
     if (opensEditor(file)) return { name: file, ...IN_EDITOR, run: () => inWindow(attempt) };
     if (opensBrowser(file)) return { name: file, after: [BUILD, chromium.name], run: () => inWindow(attempt) };
-    const after = [needsToolchains(file) ? toolchains.name : [], readsBuild(file) ? BUILD : []].flat();
+    const after = [
+      needsToolchains(file) ? toolchains.name : [],
+      needsOldestNode(file) ? oldNode.name : [],
+      readsBuild(file) ? BUILD : [],
+    ].flat();
     return { name: file, after, run: attempt };
   });
 }

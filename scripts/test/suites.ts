@@ -117,7 +117,7 @@ function unit(options: SuiteOptions): readonly Job[] {
     changed ? dependsOn(file, changed) && (file !== WHOLE_COURSE || isOfCourse) : !isSweep(file),
   );
   const env = changed && changed.length <= MAX_CHANGED ? { DSM_CHANGED: changed.join('\n') } : {};
-  return fileJobs(files, { ...options, env });
+  return fileJobs(files, { ...options, env }).map((job) => ({ ...job, partOf: withAllSeeds(job.name) }));
 }
 
 /** What the unit suite leaves out: whole files, and nine in ten seeds of the others. */
@@ -127,8 +127,12 @@ function sweeps(options: SuiteOptions): readonly Job[] {
   return [
     // It uses every core, so an editor beside it would miss its deadlines.
     ...fileJobs([WHOLE_COURSE], inFull).map((job): Job => ({ ...job, lock: 'editor' })),
-    ...fileJobs(files, inFull).map((job) => (isSweep(job.name) ? job : { ...job, name: `${job.name}, all seeds` })),
+    ...fileJobs(files, inFull).map((job) => (isSweep(job.name) ? job : { ...job, name: withAllSeeds(job.name) })),
   ];
+}
+
+function withAllSeeds(file: string): string {
+  return `${file}, all seeds`;
 }
 
 /** With changed files, only the campaigns that they can reach, in full and freshly built. */

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import path from 'node:path';
 import { isCampaign, testFiles } from '../../scripts/test/files.ts';
 import { VISITS } from '../../scripts/test/panel-tests.ts';
 import { withoutRepeats } from '../../scripts/test/run-suites.ts';
@@ -21,6 +22,25 @@ describe('the suites of CI', () => {
   it('try all seeds of a quick file in the integration suite', () => {
     assert.ok(quick.includes('test/engine/sim/storage.test.ts'));
     assert.ok(integration.includes('test/engine/sim/storage.test.ts, all seeds'));
+  });
+
+  it('leave out the run with fewer seeds when they run together', () => {
+    const together = withoutRepeats([...quickSuites, ...integrationSuites].map((suite) => suiteOf(suite)));
+    const names = together.flatMap(({ jobs }) => jobs.map(({ name }) => name));
+    assert.deepEqual(
+      names.filter((name) => name.startsWith('test/engine/sim/storage.test.ts')),
+      ['test/engine/sim/storage.test.ts, all seeds'],
+    );
+  });
+
+  it('download the oldest Node in the background, before the tests that need it', () => {
+    const { jobs } = suiteOf('runtimes');
+    const download = jobs.find(({ name }) => name === 'install the oldest Node');
+    assert.ok(download.isBackground);
+    assert.deepEqual(
+      jobs.filter(({ after }) => after?.includes(download.name)).map(({ name }) => path.basename(name, '.test.ts')),
+      ['determinism', 'dsim'],
+    );
   });
 
   it('play the visits once when they run together, with their audits', () => {

@@ -1,6 +1,7 @@
 /**
- * Proves the built-in pack as `dsim check-pack exercises/core` does: with all seeds and designs in the suite `sweeps`,
- * otherwise with a tenth. Mutants, second solutions and the proofs that cases can fail are a campaign.
+ * Proves the built-in pack as `dsim check-pack exercises/core` does: with all seeds in the suite `sweeps`, otherwise with
+ * a tenth. Mutants, second solutions, the proofs that cases can fail and the runs of designs are a campaign. CI still
+ * assesses every solution's drawing, in test/transcripts/assessments.test.ts.
  */
 import assert from 'node:assert/strict';
 import { diagramScript } from '../../../scripts/lib/diagram-script.ts';
@@ -9,7 +10,7 @@ import { scenarioWorker } from '../../../scripts/lib/scenario-worker.ts';
 import { checkPack } from '../../../src/authoring/check/check-pack.ts';
 import { nodeFiles } from '../../../src/course/pack/node-files.ts';
 import { sampleOf } from '../../harness/sample.ts';
-import { seeds, someOf } from '../../harness/seeds.ts';
+import { seeds } from '../../harness/seeds.ts';
 import { childScript } from '../../course/grader/support.ts';
 
 describe('the built-in pack', function () {
@@ -27,7 +28,7 @@ describe('the built-in pack', function () {
       chooseCases: sampleOf,
       // test/full/languages.test.ts grades these.
       languages: [],
-      chooseDesigns: someOf,
+      chooseDesigns: sampleOf,
       onProgress: (...progress) => (last = progress),
     });
     assert.deepEqual(
