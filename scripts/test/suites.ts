@@ -112,7 +112,8 @@ const MAX_CHANGED = 300;
 /** With changed files, it includes the sweeps that they can reach. */
 function unit(options: SuiteOptions): readonly Job[] {
   const { changed } = options;
-  const isOfCourse = changed?.some((file) => file.startsWith('exercises/'));
+  // The check of the whole course depends on nearly everything. These are what CI's sample of it could miss.
+  const isOfCourse = changed?.some((file) => /^(?:exercises|src\/design)\//.test(file));
   const files = nodeTests().filter((file) =>
     changed ? dependsOn(file, changed) && (file !== WHOLE_COURSE || isOfCourse) : !isSweep(file),
   );

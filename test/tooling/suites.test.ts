@@ -4,7 +4,7 @@ import { isCampaign, testFiles } from '../../scripts/test/files.ts';
 import { VISITS } from '../../scripts/test/panel-tests.ts';
 import { withoutRepeats } from '../../scripts/test/run-suites.ts';
 import { integrationSuites, quickSuites, suiteOf } from '../../scripts/test/suites.ts';
-import { SWEEPS } from '../../scripts/test/sweeps.ts';
+import { SWEEPS, WHOLE_COURSE } from '../../scripts/test/sweeps.ts';
 import { scenarios } from '../host/scenarios.ts';
 
 describe('the suites of CI', () => {
@@ -65,6 +65,11 @@ describe('the suites of CI', () => {
         [false, true, true],
         file,
       );
+  });
+
+  it("run all of the course's designs when the code that runs them has changed", () => {
+    const picks = (file) => suiteOf('unit', { changed: [file] }).jobs.some(({ name }) => name === WHOLE_COURSE);
+    assert.deepEqual(['src/design/checks/assess.ts', 'src/shared/util/text.ts'].map(picks), [true, false]);
   });
 
   it('install no compiler for the quick tests', () => {

@@ -43,7 +43,7 @@ function suspicionIn(noticed: readonly LearnerError[]): string {
   return `\n\nThis may be why: ${warning.thrown.message}${place ? ` (${place.file}:${place.line})` : ''}.`;
 }
 
-/** Explains a rejection that nothing handles. It often points to where the error was made, far from the task that it ended. */
+/** Explains a rejection that nothing handles. Its line is where the error was made, often far from the task at fault. */
 export function describeUnhandled(failure: LearnerError, sources: Sources, lastCall: string | undefined): Failure {
   const described = describeThrown(failure, sources, lastCall);
   if (isMistake(failure, sources)) return described;
