@@ -78,7 +78,9 @@ export function Reply({ view: { isReading, problem }, step, text, move }: ReplyP
 function statusOf({ kind, readings }: DiveStep, isReading = false): string {
   if (isReading) return kind === 'open' ? 'The interviewer is checking their notes…' : 'The interviewer is reading…';
   if (!readings) return '';
-  const quotes = listed(readings.map(({ quote }) => `“${quote}”`));
+  const quotes = listed(
+    readings.map(({ quote }, place) => `“${quote.replace(/[.,;]?$/u, place === readings.length - 1 ? '.' : '')}”`),
+  );
   if (readings.length === 0) return "The interviewer couldn't tell which of these you mean.";
   return `You said ${quotes} ${readings.length === 1 ? 'Do you mean this?' : 'Which one shall we go into?'}`;
 }

@@ -60,6 +60,7 @@ export function Conversation(props: ConversationProps) {
           label="Your answer"
           text={text}
           rows={3}
+          placeholder={end ? undefined : 'Answer, or say what to change'}
           onSubmit={say}
         />
         <div class="conversation-actions">

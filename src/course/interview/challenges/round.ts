@@ -115,7 +115,7 @@ function settling(proposer: Proposer, round: Round, approach: Approach, move: Ch
   return { proposed: { ...round.proposed, [move.operation]: path } };
 }
 
-/** @param earlier all that the candidate said before the deep dives */
+/** @param earlier all that the candidate said before this dive */
 export function addReading(agenda: Agenda, round: Round, reply: string, earlier: string): Round {
   const open = openDive(agenda, round);
   return open ? { ...round, open: { kind: 'dive', state: withReading(open.dive, open.state, reply, earlier) } } : round;

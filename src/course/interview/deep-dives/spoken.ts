@@ -54,14 +54,13 @@ export function answerAloud(dive: Dive, state: DiveState, move: DiveMove, contex
 /**
  * The prompt that has a language model read the last answer, or look for one before the dive has asked. Undefined
  * unless there is something to read.
- * @param earlier all that the candidate said before the deep dives
+ * @param earlier all that the candidate said before this dive
  */
 export function readingPrompt(dive: Dive, state: DiveState, earlier: string): string | undefined {
-  const { words, options } = toRead(dive, state, earlier);
+  const { words, options, isAhead } = toRead(dive, state, earlier);
   if (words === '' || options.length === 0) return undefined;
-  const isAhead = state.phase === 'open';
   const task = isAhead
-    ? 'Before you ask your next question, say whether they have already answered it, well or badly.'
+    ? 'Before you ask your next question, say whether they have already answered this very question, well or badly.'
     : 'Say which options their answer amounts to, whether or not they are good ones.';
   return `You interview a candidate about a system design. ${task} ${ABOUT_QUOTES}
 
@@ -81,23 +80,25 @@ Reply with one JSON object and nothing else: {"options": [{"option": 1, "quote":
 
 /** The state with a language model's reading. What has no true quote is dropped, and the candidate picks as usual. */
 export function withReading(dive: Dive, state: DiveState, reply: string, earlier: string): DiveState {
-  const { words, options } = toRead(dive, state, earlier);
+  const { words, options, isAhead } = toRead(dive, state, earlier);
   const readings = readingsIn(reply, new Words([words]), options);
-  if (state.phase !== 'open') {
-    const answer = currentAnswer(state);
+  const answer = currentAnswer(state);
+  if (!isAhead)
     return { ...state, spoken: state.spoken?.map((each) => (each === answer ? { ...each, readings } : each)) };
-  }
   const known = readings.filter(({ option }) => option !== undefined);
   if (known.length === 0) return state;
-  const answered: DiveState = { ...state, phase: 'approach', spoken: [{ words: '', readings: known }] };
+  const spoken = [...(state.spoken ?? []), { probe: state.probe, words: '', readings: known }];
+  const answered: DiveState = { ...state, phase: state.phase === 'open' ? 'approach' : state.phase, spoken };
   return said(answered, 'interviewer', "You've told me that already, so let me check that I have it right.");
 }
 
-function toRead(dive: Dive, state: DiveState, earlier: string): { words: string; options: DiveStep['options'] } {
-  const isAhead = state.phase === 'open';
-  const options = stepOf(dive, isAhead ? { ...state, phase: 'approach' } : state)?.options ?? [];
-  const words = isAhead ? (state.lines.length === 1 ? earlier : '') : (currentAnswer(state)?.words ?? '');
-  return { words, options: options.filter(({ id }) => id !== NONE_OF_THESE.id) };
+/** `isAhead`: the question has only just been asked, so the words are all that was said before it. */
+function toRead(dive: Dive, state: DiveState, earlier: string) {
+  const isAhead = spokenStepOf(dive, state)?.kind === 'open';
+  const options = stepOf(dive, state.phase === 'open' ? { ...state, phase: 'approach' } : state)?.options ?? [];
+  const before = [earlier, ...(state.spoken ?? []).map((each) => each.words)].join('\n').trim();
+  const words = isAhead ? (state.isHinted ? '' : before) : (currentAnswer(state)?.words ?? '');
+  return { words, options: options.filter(({ id }) => id !== NONE_OF_THESE.id), isAhead };
 }
 
 function readingsIn(reply: string, words: Words, options: DiveStep['options']): DiveReading[] {

@@ -16,7 +16,9 @@ const REQUESTS_PER_CHALLENGE = 2.5;
 /** Whether the budget has room for so many requests of this kind. */
 export function canAfford(interview: Interview, kind: Awaited['kind'], count = 1): boolean {
   const { requests, tokens } = interview.state.conversation!.usage;
-  const needed = count + (kind === 'reply' ? requestsAhead(interview) : 0);
+  // A search for an earlier answer may find none, and then the new one has to be read too.
+  const needed =
+    count + (kind === 'recall' ? 1 : 0) + (kind === 'reply' || kind === 'recall' ? requestsAhead(interview) : 0);
   return (
     requests + needed + REVIEW.requests <= BUDGET.requests &&
     tokens + needed * TOKENS_PER_REQUEST + REVIEW.tokens <= BUDGET.tokens

@@ -15,6 +15,8 @@ export const Awaited = v.variant('kind', [
   }),
   /** Which of a deep dive's answers the candidate gave. */
   v.object({ kind: v.literal('reading') }),
+  /** The same for a question that has only just been asked, in what was said before it. */
+  v.object({ kind: v.literal('recall') }),
   /** The numbers for the feedback on the estimates. */
   v.object({ kind: v.literal('estimates') }),
 ]);

@@ -23,8 +23,8 @@ const Line = v.union([
 
 /** Nobody says these aloud, and they only complete what a line before them has begun. */
 const UNSPOKEN = /^(?:else:|try:|commit)$/iu;
-/** The end of an operation. Within a branch, a return is a decision. */
-const SUCCESS = /^ {0,2}return 20[01]$/iu;
+/** As the last line of an operation, this is what its end does anyway. Before that, it is a decision. */
+const SUCCESS = /^return 20[01]$/iu;
 const HEADING = /^(\w+)(?:\(.*\))?(?: x\d)?(?:, separately)?(?: on \w+)?:$/u;
 
 /** Undefined unless statements can run on this drawing. */
@@ -35,8 +35,11 @@ export function formOfRace(task: FlowTask, design: string): Form | undefined {
   if (given === '') return undefined;
   const open = starter.match(/^\w+/gmu)?.map(String) ?? [];
   const isKnown = (text: string): boolean => entered.split('\n').some((line) => line.trim() === text.trim());
-  const needsNoQuote = (text: string): boolean =>
-    UNSPOKEN.test(text.trim()) || SUCCESS.test(text) || open.includes(HEADING.exec(text)?.[1] ?? '') || isKnown(text);
+  const needsNoQuote = (text: string, next = ''): boolean =>
+    UNSPOKEN.test(text.trim()) ||
+    (SUCCESS.test(text.trim()) && (next === '' || /^\w.*:$/u.test(next))) ||
+    open.includes(HEADING.exec(text)?.[1] ?? '') ||
+    isKnown(text);
   return {
     task: taskOf(task, given, open, design, entered),
     example: '"lines": [{"code": "lend:"}, {"code": "  select copies from book where id = 1", "quote": "…"}]',
@@ -47,7 +50,9 @@ export function formOfRace(task: FlowTask, design: string): Form | undefined {
           .filter((text) => text.trim() !== '')
           .map((text) => ({ text: text.replace(/[\s;]+$/u, ''), quote: words.find(quote) ?? '' })),
       );
-      const lines = written.filter(({ text, quote }) => quote !== '' || needsNoQuote(text));
+      const lines = written.filter(
+        ({ text, quote }, place) => quote !== '' || needsNoQuote(text, written[place + 1]?.text),
+      );
       const leftOut = written.filter((line) => !lines.includes(line)).map(({ text }) => text.trim());
       const code = lines.map(({ text }) => text).join('\n');
       const isNews = lines.some(({ quote }) => quote !== '') && squeezed(code) !== squeezed(entered);

@@ -100,10 +100,14 @@ function readAnswer({ id, value, quote }: v.InferOutput<typeof Answer>, { questi
     sets: { kind: 'answer', question: id, value },
     isKnown: question.answer?.value === value,
   } as const;
-  if (question.kind === 'number')
-    return { ...common, text: `${question.text} ${value}`, number: value, isKnown: common.isKnown || value === '' };
+  // What follows the question mark tells how to use the form.
+  const asked = question.text.replace(/(?<=\?).*/u, '');
+  if (question.kind === 'number') {
+    const text = `${asked} ${withUnit(value, question.unit)}`;
+    return { ...common, text, number: value, isKnown: common.isKnown || value === '' };
+  }
   const option = question.options.find((each) => each.id === value);
-  return option ? { ...common, text: `${question.text} ${option.label}` } : `"${value}" is no option of "${id}".`;
+  return option ? { ...common, text: `${asked} ${option.label}` } : `"${value}" is no option of "${id}".`;
 }
 
 function readPath(
@@ -132,7 +136,7 @@ function readMechanism(
   const place = offer?.boxes.find((each) => each.id === box);
   if (!offer || !place) return `The mechanism "${id}" isn't listed for "${box}".`;
   const number = offer.unit === undefined || value === '' ? undefined : value;
-  const amount = number === undefined ? '' : `: ${number}${/\d$/u.test(number) ? ` ${offer.unit}` : ''}`;
+  const amount = number === undefined ? '' : `: ${withUnit(number, offer.unit)}`;
   return {
     text: `${offer.label}, ${offer.where.toLowerCase()} ${place.label}${amount}`,
     quote,
@@ -140,6 +144,10 @@ function readMechanism(
     sets: { mechanism: offer.id, box, ...(number !== undefined && { value: number }) },
     isKnown: approach.mechanisms.some((each) => each.mechanism === id && each.box === box && each.value === number),
   };
+}
+
+function withUnit(number: string, unit: string | undefined): string {
+  return unit !== undefined && /\dk?$/u.test(number) ? `${number} ${unit}` : number;
 }
 
 /** A model must not choose a better number. One that is spelled out is left to the candidate's confirmation. */

@@ -30,7 +30,7 @@ export function subjectOf(interview: Interview): Subject {
   if (phase.kind !== 'challenges') return { id: phase.kind, opening: '' };
   const id = state.open?.kind === 'walk' ? WALK.id : `challenge ${state.challenges.length}`;
   const { setup } = setupOf(interview) ?? {};
-  return { id, opening: setup?.situation ?? '', awaited: { kind: setup ? 'translation' : 'reading' } };
+  return { id, opening: setup?.situation ?? '', awaited: { kind: setup ? 'translation' : 'recall' } };
 }
 
 function openingOf(stage: Stage, { question, format }: Stages): string {
@@ -39,7 +39,7 @@ function openingOf(stage: Stage, { question, format }: Stages): string {
   if (stage === 'deep-dives') return '';
   if (stage !== 'estimates') return format.mode === 'drill' ? `${scenario}\n\n${OPENINGS[stage]}` : OPENINGS[stage];
   // The candidate has to see the conditions before they count.
-  const asks = question.estimates.map(({ ask, unit }) => `- ${ask}${unit && ` (${unit})`}`);
+  const asks = question.estimates.map(({ ask, unit }) => `- ${ask}${/^\/?s?$/u.test(unit) ? '' : ` (${unit})`}`);
   return [scenario, asks.length > 0 ? 'Estimate these for me:' : 'Estimate the load and the storage.', asks.join('\n')]
     .join('\n\n')
     .trim();

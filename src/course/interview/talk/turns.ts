@@ -14,7 +14,7 @@ import { withoutMarks } from './briefing.ts';
 import { canAfford } from './budget.ts';
 import { answerOf, latestIn, turnsOf, withLine, type Awaited, type Conversation } from './conversation.ts';
 import { formOf, setupOf } from './forms.ts';
-import { drawingOf, requestsFor, spokenAnswer } from './requests.ts';
+import { drawingOf, requestsFor, saidSoFar, spokenAnswer } from './requests.ts';
 import { subjectOf } from './subjects.ts';
 import { readTranslation, type Proposal } from './translation.ts';
 
@@ -98,7 +98,11 @@ function afterMove(before: Interview, event: InterviewEvent, after: Interview): 
     return event.result && before.phase.kind === 'challenges' ? told(after, event.result) : after;
   if (event.kind !== 'move' || event.move.kind === 'draw') return after;
   // The candidate has gone on by hand, so what the model was about to send would come too late.
-  return changed(after, { awaited: event.move.kind === 'say' ? { kind: 'reading' } : undefined, proposal: undefined });
+  if (after.state.open?.kind !== 'dive') return changed(after, { awaited: undefined, proposal: undefined });
+  const isNextQuestion =
+    before.state.open?.kind === 'dive' && before.state.open.state.probe !== after.state.open.state.probe;
+  const kind = event.move.kind === 'say' ? 'reading' : isNextQuestion ? 'recall' : undefined;
+  return changed(after, { awaited: kind && { kind } });
 }
 
 /** The interviewer learns each result, and asks about a counterexample. */
@@ -131,7 +135,7 @@ function afterSaying(interview: Interview, said: { text: string; design: string 
 }
 
 function afterReply(interview: Interview, awaited: Awaited, reply: string): Interview {
-  const { state, stages, said } = interview;
+  const { state, stages } = interview;
   switch (awaited.kind) {
     case 'reply': {
       const { text, marks } = withoutMarks(reply);
@@ -140,7 +144,8 @@ function afterReply(interview: Interview, awaited: Awaited, reply: string): Inte
       return spoken.with({ stages: stages?.afterGiving(marks) });
     }
     case 'reading':
-      return interview.with(addReading(agendaOf(interview), state, reply, answerOf(said)));
+    case 'recall':
+      return interview.with(addReading(agendaOf(interview), state, reply, saidSoFar(interview)));
     case 'estimates': {
       const found = estimatesFound([spokenAnswer(interview)], claimsIn([reply]).estimates);
       return interview.with({ stages: stages?.withEstimates(found) });

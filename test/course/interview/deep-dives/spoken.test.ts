@@ -104,9 +104,15 @@ describe('a deep dive with a language model', () => {
     assert.throws(() => play(...AT_CHOICE, SAY, OWN), /doesn't answer the current question/));
 
   it("doesn't ask what the conversation has answered", () => {
-    assert.match(readingPrompt(dive, play(), WORDS), /whether they have already answered it/u);
+    assert.match(readingPrompt(dive, play(), WORDS), /whether they have already answered this very question/u);
     assert.deepEqual(readings(play({ means: 'buffer' })), ['buffer']);
     assert.equal(spokenStepOf(dive, play({ means: [] })).kind, 'open');
+  });
+
+  it("doesn't ask a follow-up that was answered before, and credits the earlier words", () => {
+    assert.ok(readingPrompt(dive, play(...AT_CHOICE), 'Earlier.').includes(`> Earlier.\n> ${WORDS}`));
+    const { result, quote } = play(...AT_CHOICE, { means: '0' }, pick('0')).answers[1];
+    assert.deepEqual([result, quote], ['unaided', WORDS]);
   });
 
   it('asks each choice as an open question, but no number', () => {
@@ -124,7 +130,7 @@ describe('a deep dive with a language model', () => {
   it('gives the model nothing to read without words, or without options', () => {
     const blank = { kind: 'say', text: ' ' };
     const atDrawing = { ...play(SAY), phase: 'drawing' };
-    for (const state of [play(blank, blank), play(...AT_CHOICE), atDrawing])
+    for (const state of [play(blank, blank), play(...AT_CHOICE, { kind: 'aloud' }), atDrawing])
       assert.equal(readingPrompt(dive, state, ''), undefined);
   });
 

@@ -73,7 +73,7 @@ describe('an interview with a language model', () => {
     mock.reply('Yes.');
     mock.end('Then one region.');
     assert.deepEqual([asks(mock), mock.view().stages.notes[0].text], [1, 'One country?\n\nThen one region.']);
-    assert.match(mock.lines().at(-1), /^interviewer: Design a box office\.[^]*- Bookings \(\/s\)$/u);
+    assert.match(mock.lines().at(-1), /^interviewer: Design a box office\.[^]*- Bookings$/u);
   });
 
   it("knows which facts were asked for, by the model's marks or by the words", () => {
