@@ -16,6 +16,9 @@ interface TalkedProps extends ConversationProps {
   readonly children: ComponentChildren;
 }
 
+/** More lines need the board's room, so that all of them are in view before they're confirmed. */
+const LINES_ABOVE_BOARD = 10;
+
 export function TalkedChallenge({ view, children, ...props }: TalkedProps) {
   const { panel, conversation, design } = props;
   const { heard, awaited, isAnswering } = conversation;
@@ -31,7 +34,9 @@ export function TalkedChallenge({ view, children, ...props }: TalkedProps) {
         <section class="talk-proposal" aria-labelledby="proposal-title">
           <h2 id="proposal-title">{view.title}</h2>
           {heard && <Proposal heard={heard} confirm={confirm} isOutdated={isAnswering} />}
-          <Sketch panel={answeringPart(panel)} source={view.design} label="Your design" />
+          {(heard?.lines.length ?? 0) <= LINES_ABOVE_BOARD && (
+            <Sketch panel={answeringPart(panel)} source={view.design} label="Your design" />
+          )}
         </section>
       ) : (
         children

@@ -1,6 +1,7 @@
 /** A race as a form: the statements of its operations. */
 import * as v from 'valibot';
 import type { FlowTask } from '../../../shared/contract/flow.ts';
+import type { Heard } from '../../../shared/contract/talk.ts';
 import { flowBlocksIn } from '../../../design/drawing/reading/flow-blocks.ts';
 import { readDesign } from '../../../design/drawing/reading/read-design.ts';
 import type { DesignReading } from '../../../design/drawing/reading/reading.ts';
@@ -12,6 +13,8 @@ import { prepare } from '../../../design/flow/prepare.ts';
 import { tellDrawing } from './drawing.ts';
 import { STATEMENTS } from './statements.ts';
 import { entriesOf, LooseText, unquoted, type Form } from './translation.ts';
+
+type HeardLine = Heard['lines'][number];
 
 const Line = v.union([
   v.object({ code: v.string(), quote: v.optional(LooseText, '') }),
@@ -34,12 +37,10 @@ export function formOfRace(task: FlowTask, design: string): Form | undefined {
   const { given, code: entered, starter } = viewOfFlow(design, reading, task);
   if (given === '') return undefined;
   const open = starter.match(/^\w+/gmu)?.map(String) ?? [];
-  const isKnown = (text: string): boolean => entered.split('\n').some((line) => line.trim() === text.trim());
   const needsNoQuote = (text: string, next = ''): boolean =>
     UNSPOKEN.test(text.trim()) ||
     (SUCCESS.test(text.trim()) && (next === '' || /^\w.*:$/u.test(next))) ||
-    open.includes(HEADING.exec(text)?.[1] ?? '') ||
-    isKnown(text);
+    open.includes(HEADING.exec(text)?.[1] ?? '');
   return {
     task: taskOf(task, given, open, design, entered),
     example: '"lines": [{"code": "lend:"}, {"code": "  select copies from book where id = 1", "quote": "…"}]',
@@ -50,12 +51,13 @@ export function formOfRace(task: FlowTask, design: string): Form | undefined {
           .filter((text) => text.trim() !== '')
           .map((text) => ({ text: text.replace(/[\s;]+$/u, ''), quote: words.find(quote) ?? '' })),
       );
+      const kept = keptIn(written, entered);
       const lines = written.filter(
-        ({ text, quote }, place) => quote !== '' || needsNoQuote(text, written[place + 1]?.text),
+        (line, place) => line.quote !== '' || kept.has(line) || needsNoQuote(line.text, written[place + 1]?.text),
       );
       const leftOut = written.filter((line) => !lines.includes(line)).map(({ text }) => text.trim());
       const code = lines.map(({ text }) => text).join('\n');
-      const isNews = lines.some(({ quote }) => quote !== '') && squeezed(code) !== squeezed(entered);
+      const isNews = lines.some((line) => line.quote !== '' || kept.has(line)) && squeezed(code) !== squeezed(entered);
       // An operation may be incomplete until the candidate has answered the question.
       const isComplete = isNews && leftOut.length === 0 && !reply['question'];
       return {
@@ -83,6 +85,23 @@ function taskOf(task: FlowTask, given: string, open: readonly string[], design: 
     `Write all statements of ${open.map((name) => `"${name}:"`).join(' and ')}, under exactly these headings, with the given tables, rows and names in place of the candidate's. Add a condition, a check of a result, a transaction, a lock, a constraint or an idempotency key only where they describe one. The given headings, "else:", "commit" and a last "return 200" need no quote.`,
     ...(entered === '' ? [] : [`They have these statements so far. Keep all that they haven't changed:\n\n${entered}`]),
   ].join('\n\n');
+}
+
+/**
+ * The unquoted lines that the candidate has entered before. Each counts once and in its order, so that no safeguard can
+ * be copied or moved without a quote.
+ */
+function keptIn(written: readonly HeardLine[], entered: string): Set<HeardLine> {
+  const before = entered.split('\n').map(squeezed);
+  const kept = new Set<HeardLine>();
+  let next = 0;
+  for (const line of written.filter(({ quote }) => quote === '')) {
+    const place = before.indexOf(squeezed(line.text), next);
+    if (place === -1) continue;
+    kept.add(line);
+    next = place + 1;
+  }
+  return kept;
 }
 
 /** Only whether it compiles. The model never learns a verdict. */

@@ -68,9 +68,10 @@ function taskOf({ questions, paths, mechanisms }: ChallengeSetup, approach: Appr
   const among = (options: readonly ChallengeOption[]): string =>
     options.flatMap(({ id, label }) => (id === SOMETHING_ELSE ? [] : `"${id}" (${label})`)).join(', ');
   const lists = {
-    'Questions for "answers"': questions.map(({ id, text, kind, options, unit }) =>
-      kind === 'number' ? `${id}: ${text} A number${unit ? ` in ${unit}` : ''}.` : `${id}: ${text} ${among(options)}`,
-    ),
+    'Questions for "answers"': questions.map(({ id, text, kind, options, unit, answer }) => {
+      const values = kind === 'number' ? `A number${unit ? ` in ${unit}` : ''}.` : `${among(options)}.`;
+      return `${id}: ${text} ${values}${answer ? ` So far: "${answer.value}", so don't ask.` : ''}`;
+    }),
     'Operations for "paths", each with the ids of the boxes that it passes so far': paths.map(
       ({ operation, path }) => `${operation}: ${path.join(', ')}`,
     ),

@@ -163,6 +163,14 @@ describe('an interview with a language model', () => {
       assert.deepEqual([awaited, heard.lines.length, heard.leftOut], [null, 4, ['if rows = 0 return 409']]);
     });
 
+    it("doesn't let a line that was entered before be copied without a quote", () => {
+      mock.reply({ lines: RACY });
+      mock.send({ kind: 'confirm', isAccepted: true });
+      mock.say('That should do.');
+      mock.reply({ lines: [...RACY, RACY[2]].map(({ code }) => code) });
+      assert.match(mock.request().at(-1), /^[^\n]*\n- The quote for "if holder is not null return 409"[^\n]*\nSend/u);
+    });
+
     it("doesn't take a safeguard in a heading without a quote", () => {
       mock.reply({ lines: RACY.with(0, { code: 'book, single writer:' }) });
       assert.match(mock.request().at(-1), /The quote for "book, single writer:"/u);

@@ -73,6 +73,11 @@ export class Interviewer implements Disposable {
     this.changes.dispose();
   }
 
+  private tell(event: InterviewEvent): void {
+    this.send(event);
+    this.changes.trigger();
+  }
+
   private cancel(): void {
     this.asking?.abort.abort();
     this.asking = undefined;
@@ -99,17 +104,17 @@ export class Interviewer implements Disposable {
       const { text, calls } = await models.ask(interview.state.conversation!.model, {
         prompts: this.prompts(interview, awaited, tried, isLast ? [] : tools),
         signal,
-        onSend: (tokens) => this.send({ kind: 'sent', tokens }),
+        onSend: (tokens) => this.tell({ kind: 'sent', tokens }),
         onText: (partial) => ((asking.text = partial), this.changes.trigger()),
       });
       if (calls.length === 0 || isLast) return text;
       asking.text = '';
-      if (text !== '') this.send({ kind: 'interject', from: 'interviewer', text });
+      if (text !== '') this.tell({ kind: 'interject', from: 'interviewer', text });
       tried.push(Message.Assistant([...(text === '' ? [] : [new LanguageModelTextPart(text)]), ...calls]));
       for (const call of calls) {
         const outcome = await experiments.carryOut(call, signal, designToRun(interview));
         signal.throwIfAborted();
-        if (outcome.isRun) this.send({ kind: 'interject', from: 'run', text: outcome.text });
+        if (outcome.isRun) this.tell({ kind: 'interject', from: 'run', text: outcome.text });
         const result = new LanguageModelToolResultPart(call.callId, [new LanguageModelTextPart(outcome.text)]);
         tried.push(Message.User([result]));
       }
