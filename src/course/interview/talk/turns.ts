@@ -106,11 +106,11 @@ function afterMove(before: Interview, event: InterviewEvent, after: Interview): 
 }
 
 /** The interviewer learns each result, and asks about a counterexample. */
-function told(interview: Interview, { outcome, fact, report }: TrialResult): Interview {
+function told(interview: Interview, { outcome, fact, notes, report }: TrialResult): Interview {
   const steps = (report?.failure?.story.rows ?? []).map(
     ({ who, label, result }) => `${who}: ${label}${result && ` → ${result}`}`,
   );
-  const text = [`${OUTCOMES[outcome]} ${fact}`, ...steps].join('\n');
+  const text = [`${OUTCOMES[outcome]} ${fact}`, ...notes, ...steps].join('\n');
   const awaited = outcome === 'broke' ? ({ kind: 'reply' } as const) : undefined;
   return changed(interview, { ...withLine(interview.state.conversation!, 'run', text), awaited });
 }
