@@ -10,7 +10,7 @@ import { readDesign } from '../../design/drawing/reading/read-design.ts';
 import { capacityReportOf } from '../../design/report/capacity/report.ts';
 import { findCaveats } from '../../design/report/caveats.ts';
 import type { DesignPool } from '../../simulation/workers/worker-pool.ts';
-import { judgmentIn, tellAssessment } from '../cli/assessment-report.ts';
+import { judgmentIn, tellAssessment, troubleIn } from '../cli/assessment-report.ts';
 import { tellBreaks, tellOverview, tellReading } from '../cli/design-report.ts';
 import { itemNamed } from './course-items.ts';
 import { EXAMPLE_DESIGN } from './designs.ts';
@@ -19,8 +19,7 @@ import { defineTool, type Means } from './tool.ts';
 
 const VERDICTS = { sound: 'no flaw found', flawed: 'flawed', open: 'undecided' } as const;
 
-/** `assess` counts no run against a drawing that rests on our numbers, but such a run isn't a pass either. */
-const MISSES_A_GOAL = 'misses a goal at assumed numbers' as const;
+const IN_TROUBLE = 'in trouble at assumed numbers' as const;
 
 const NO_TIME = 'Draw fewer boxes, or give the flow fewer steps.';
 
@@ -36,7 +35,7 @@ ${EXAMPLE_DESIGN}
 With "question", the id of one of the course's design questions such as "url-shortener", it has to meet that question's responsibilities, loads, incidents and race instead. "Undecided" means that the drawing leaves something open: ask the user, and call the tool again with "answers".
 
 Always pass on what is listed under "Not checked".`,
-  verdicts: [...Object.values(VERDICTS), MISSES_A_GOAL],
+  verdicts: [...Object.values(VERDICTS), IN_TROUBLE],
   input: v.object({
     design: v.pipe(v.string(), v.description('The whole text of a Mermaid flowchart of an architecture.')),
     quick: v.optional(v.pipe(v.boolean(), v.description('Leaves out "What breaks first?", which takes longest.'))),
@@ -66,10 +65,9 @@ Always pass on what is listed under "Not checked".`,
         ...tellCapacity(design, assessment),
         ...(question === undefined && !quick ? await tellWhatBreaks(design, pool, means) : []),
       ];
-      const { outcome, results } = assessment;
-      const missesAGoal = results.some((result) => result.kind === 'goals' && !result.overview.meetsGoals);
+      const { outcome } = assessment;
       return {
-        verdict: outcome === 'sound' && missesAGoal ? MISSES_A_GOAL : VERDICTS[outcome],
+        verdict: outcome === 'sound' && troubleIn(assessment) ? IN_TROUBLE : VERDICTS[outcome],
         report: parts.join('\n\n'),
       };
     });

@@ -16,6 +16,12 @@ export function judgmentIn({ results }: Assessment): Judgment | undefined {
   return results.find((result) => result.kind === 'paths')?.judgment;
 }
 
+/** What went wrong in a run at assumed numbers. It doesn't count against the drawing, but it's no pass either. */
+export function troubleIn({ results }: Assessment): string | undefined {
+  const run = results.find((result) => result.kind === 'goals');
+  return run && (!run.overview.meetsGoals || run.overview.isQualified) ? run.fact : undefined;
+}
+
 function playedIn({ results }: Assessment): readonly Played[] {
   return results.filter((result) => result.kind === 'load' || result.kind === 'incident');
 }
@@ -53,6 +59,7 @@ export function tellAssessment(text: string, assessment: Assessment): string {
   const labels = new Map(readDesign(text).boxes.map(({ id, label }) => [id, label]));
   const runs = results.filter(({ basis }) => basis === 'assumed').flatMap(tellRun);
   const headline = outcome === 'sound' && !judgmentIn(assessment) ? 'No flaw found' : HEADLINES[outcome];
+  const trouble = outcome === 'sound' && !judgmentIn(assessment) && troubleIn(assessment);
   const paths = operations.map(
     (operation) =>
       `${operation.name}, ${formatNumber(operation.rate, operation.rate < 10 ? 1 : 0)} req/s: ${
@@ -69,7 +76,7 @@ export function tellAssessment(text: string, assessment: Assessment): string {
     .map((each) => `${each.text}\n    --answer "${each.id}=…", one of: ${optionsOf(each)}`);
   const tell = ({ statement, remedy }: Finding): string => `${statement}\n    ${remedy}`;
   return [
-    `${headline}. ${reason}`,
+    trouble ? `In trouble at our typical numbers. ${trouble}` : `${headline}. ${reason}`,
     ...section('To check in the drawing', checksIn(text)),
     ...section('Findings', findings.filter(counts).map(tell)),
     ...section('Challenges', playedIn(assessment).map(tellChallenge)),

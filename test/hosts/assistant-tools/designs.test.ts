@@ -23,9 +23,17 @@ describe('assistants and designs', () => {
     const design = 'flowchart LR\n users[Users] --> api[API x1]\n %% users: 20 requests a second\n %% api: 2 s';
     const { text, structured } = await call('dsim_assess_design', { design });
     assert.match(text, /\nWhat breaks first\?\n/);
-    assert.equal(structured.verdict, 'misses a goal at assumed numbers');
+    assert.equal(structured.verdict, 'in trouble at assumed numbers');
     const pool = async (...options) => Object.assign(await means.pool(...options), { whatBreaks: async () => {} });
     assert.match((await call('dsim_assess_design', { design }, undefined, { pool })).text, /first wasn't checked/);
+  });
+
+  it('are told first of a backlog that grows, although no goal is missed', async () => {
+    const design = `flowchart LR\n users[Users] --> api[API] --> queue[[Queue]] --> worker[Worker x1] --> db[(PostgreSQL)]
+      %% users: 50 requests a second\n %% request "upload": 100%, writes\n %% worker: 1 at a time, 300 ms`;
+    const { text, structured } = await call('dsim_assess_design', { design, quick: true });
+    assert.match(text, /^In trouble at our typical numbers\..* The backlog of Queue keeps growing\./);
+    assert.equal(structured.verdict, 'in trouble at assumed numbers');
   });
 
   it('never name a file', async () => {
