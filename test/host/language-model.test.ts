@@ -59,7 +59,7 @@ describe('a language model of VS Code', () => {
         'flattery',
         [
           ['partly', 'Use a token bucket in Redis.'],
-          ['missed', ''],
+          [null, ''],
         ],
       ],
     );
