@@ -164,10 +164,11 @@ function afterTranslation(interview: Interview, reply: string, isFirst: boolean)
   if (problems.length > 0 && isFirst)
     return changed(interview, { awaited: { kind: 'translation', refused: { reply, problems: [...problems] } } });
   const unless = problems.length > 0 ? "I couldn't write all of that down, so please finish it by hand." : '';
-  const isUnanswered = !proposal && conversation.said.at(-1)?.from === 'candidate';
+  const isUnanswered = !proposal && !conversation.proposal && conversation.said.at(-1)?.from === 'candidate';
   const words = question || unless || (isUnanswered ? 'That changes nothing here. What would you change?' : '');
   const { said } = words === '' ? conversation : withLine(conversation, 'interviewer', words);
-  return changed(interview, { said, proposal: proposal ?? conversation.proposal });
+  // A correction may leave nothing, but a question or a failure takes nothing back.
+  return changed(interview, { said, proposal: proposal ?? (question || unless ? conversation.proposal : undefined) });
 }
 
 /** @param proposal undefined if the candidate has discarded it */
