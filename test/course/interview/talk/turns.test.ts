@@ -135,7 +135,7 @@ describe('an interview with a language model', () => {
 
     it('shows the model what a correction refers to, and drops what the candidate takes back', () => {
       mock.reply({ lines: RACY });
-      mock.say("No, forget all of that.");
+      mock.say('No, forget all of that.');
       assert.match(mock.request()[0], /before their last turn\n\nbook:\n {2}select holder/u);
       mock.reply({ lines: [] });
       assert.equal(mock.view().conversation.heard, undefined);
