@@ -14,11 +14,13 @@ interface BuilderProps {
   readonly playing: number | undefined;
   /** What limits the verdict, by the drawing's lines. */
   readonly notes: readonly FlowProblem[];
+  /** Stands above the statements. */
   readonly children: ComponentChildren;
+  /** Stands below them. */
+  readonly footer?: ComponentChildren;
 }
 
-/** @param children stand above the statements */
-export function Builder({ flow, editor, playing, notes, children }: BuilderProps) {
+export function Builder({ flow, editor, playing, notes, children, footer }: BuilderProps) {
   const { meaning, statements = [] } = editor.current ?? {};
   return (
     <div class="flow-scroll">
@@ -55,6 +57,7 @@ export function Builder({ flow, editor, playing, notes, children }: BuilderProps
       <p class="flow-problem" role="alert">
         {editor.failure}
       </p>
+      {footer}
     </div>
   );
 }
@@ -68,13 +71,14 @@ export function Purpose({ flow, editor }: Parts) {
       <>
         <Invariants flow={flow} />
         <Task task={flow.task} given={flow.given} />
+        {flow.task.must.length > 0 && <Given given={flow.given} isOpen={false} />}
       </>
     );
   const isBegun = flow.effect.length > 0 || flow.given !== '' || flow.code !== '';
   return (
     <>
       {isBegun ? <Effect flow={flow} editor={editor} /> : <Goals flow={flow} editor={editor} />}
-      <Given given={flow.given} isOpen />
+      <Given given={flow.given} />
     </>
   );
 }

@@ -1,5 +1,6 @@
 /** What a question asks of a flow, in sentences, with the formal text one click away. */
 import type { FlowView, TaskView } from '../../src/shared/contract/flow-editor.ts';
+import { groupBy } from '../../src/shared/util/group-by.ts';
 import { WithCode } from '../kit/with-code.tsx';
 
 const ITEM_CALLS = `old = GetItem t {id: 1} consistent
@@ -20,28 +21,28 @@ export function Invariants({ flow: { task, effect } }: { readonly flow: FlowView
   );
 }
 
+/** @param given stands in for the sentences if the pack has none */
 export function Task({ task, given }: { readonly task: TaskView; readonly given: string }) {
   const { must, operations, tables, faults, hasItems } = task;
   const isPlain = must.length > 0;
   return (
     <div class="flow-task">
-      {!isPlain && <Given given={given} isOpen />}
+      {!isPlain && <Given given={given} />}
       <Operations title="You write" operations={operations.filter(({ isGiven }) => !isGiven)} />
       <Operations title="Runs at the same time" operations={operations.filter(({ isGiven }) => isGiven)} />
-      {isPlain && (
-        <>
-          <div class="flow-tables">
-            {tables.map((table) => (
-              <Table key={table.name} {...table} />
-            ))}
+      {isPlain &&
+        [...groupBy(tables, ({ store }) => store)].map(([store, own]) => (
+          <div key={store}>
+            <h3>Tables in {store}</h3>
+            <div class="flow-tables">
+              {own.map((table) => (
+                <Table key={table.name} {...table} />
+              ))}
+            </div>
           </div>
-          <p class="muted">
-            <WithCode text="Each request has a `:user`, and a `:request_id` that stays the same in a retry. Refuse one with `return 409`. You can add tables and columns." />
-          </p>
-        </>
-      )}
+        ))}
       {hasItems && (
-        <details class="flow-listing">
+        <details class="flow-listing" open={isPlain}>
           <summary>You can answer in DynamoDB's calls</summary>
           <pre class="mono" tabIndex={0}>
             {ITEM_CALLS}
@@ -54,22 +55,24 @@ export function Task({ task, given }: { readonly task: TaskView; readonly given:
           <Sentences sentences={faults} />
         </div>
       )}
-      {isPlain && <Given given={given} label="The formal rules" />}
     </div>
   );
 }
 
-interface GivenProps {
-  readonly given: string;
-  readonly label?: string;
-  readonly isOpen?: boolean;
+/** What every task allows. */
+export function Conventions() {
+  return (
+    <p class="muted">
+      <WithCode text="Each request has a `:user`, and a `:request_id` that stays the same in a retry. Refuse one with `return 409`. You can add tables and columns." />
+    </p>
+  );
 }
 
-export function Given({ given, label = 'Given. Each request has a :user and a :request_id.', isOpen }: GivenProps) {
+export function Given({ given, isOpen = true }: { readonly given: string; readonly isOpen?: boolean }) {
   if (given === '') return null;
   return (
     <details class="flow-listing" open={isOpen}>
-      <summary class="muted">{label}</summary>
+      <summary class="muted">Given. Each request has a :user and a :request_id.</summary>
       <pre class="mono" tabIndex={0}>
         {given}
       </pre>
@@ -103,12 +106,10 @@ function Operations({ title, operations }: Pick<TaskView, 'operations'> & { read
   );
 }
 
-function Table({ name, store, columns, rows }: TaskView['tables'][number]) {
+function Table({ name, columns, rows }: TaskView['tables'][number]) {
   return (
     <table>
-      <caption>
-        <strong class="mono">{name}</strong> <span class="muted">in {store}</span>
-      </caption>
+      <caption class="mono">{name}</caption>
       <thead class="mono">
         <tr>
           {columns.map((column) => (

@@ -3,6 +3,7 @@ import { useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useMemo } from 'preact/hooks';
 import type { DrawingView, Edit } from '../../src/shared/contract/design.ts';
+import type { TaskView } from '../../src/shared/contract/flow-editor.ts';
 import type { FlowReport, StoryRow } from '../../src/shared/contract/flow-report.ts';
 import { Whiteboard, type Highlight } from '../drawing/whiteboard.tsx';
 import { Tabs } from '../kit/tabs.tsx';
@@ -10,7 +11,7 @@ import { Builder, Purpose } from './builder.tsx';
 import { useFlowEditor } from './editor.ts';
 import { ExplainCounterexample } from './explain.tsx';
 import { FlowResult } from './result.tsx';
-import { Invariants, Task } from './task.tsx';
+import { Conventions, Invariants, Task } from './task.tsx';
 
 interface WorkbenchProps {
   readonly drawing: DrawingView;
@@ -60,7 +61,7 @@ export function FlowWorkbench({ drawing, apply, canDraw, hasTabs, report, below,
       {flow && task && <Invariants flow={flow} />}
       <div class="flow-workbench">
         {flow && task ? (
-          <TabbedScene task={<Task task={task} given={flow.given} />} board={board} result={result} report={report} />
+          <TabbedScene task={task} given={flow.given} board={board} result={result} report={report} />
         ) : (
           <div class={story || below ? 'flow-scene flow-scene-split' : 'flow-scene'}>
             {board}
@@ -69,7 +70,7 @@ export function FlowWorkbench({ drawing, apply, canDraw, hasTabs, report, below,
         )}
         <section class="flow-side" aria-label="Flow">
           {flow ? (
-            <Builder flow={flow} editor={editor} playing={played?.line} notes={notes}>
+            <Builder flow={flow} editor={editor} playing={played?.line} notes={notes} footer={task && <Conventions />}>
               {!task && <Purpose flow={flow} editor={editor} />}
             </Builder>
           ) : (
@@ -86,15 +87,26 @@ export function FlowWorkbench({ drawing, apply, canDraw, hasTabs, report, below,
   );
 }
 
-type TabbedProps = Readonly<Record<'task' | 'board' | 'result', ComponentChildren>> & Pick<WorkbenchProps, 'report'>;
+interface TabbedProps extends Pick<WorkbenchProps, 'report'> {
+  readonly task: TaskView;
+  readonly given: string;
+  readonly board: ComponentChildren;
+  readonly result: ComponentChildren;
+}
 
 /** A new result comes to the front. */
-function TabbedScene({ task, board, result, report }: TabbedProps) {
+function TabbedScene({ task, given, board, result, report }: TabbedProps) {
   const selected = useSignal('task');
   useLayoutEffect(() => void (report && (selected.value = 'result')), [JSON.stringify(report)]);
   const isBroken = typeof report === 'object' && Boolean(report?.failure);
+  const rules = () => (
+    <pre class="flow-task flow-rules mono" tabIndex={0}>
+      {given}
+    </pre>
+  );
   const tabs = [
-    { id: 'task', label: 'Task', content: () => task },
+    { id: 'task', label: 'Task', content: () => <Task task={task} given={given} /> },
+    ...(task.must.length > 0 ? [{ id: 'rules', label: 'Formal rules', content: rules }] : []),
     { id: 'board', label: 'Your drawing', content: () => board },
     ...(result ? [{ id: 'result', label: isBroken ? 'Counterexample' : 'Result', content: () => result }] : []),
   ];

@@ -11,7 +11,8 @@ const LATEST_SOLVED = 4;
 export function Today({ today, daysAhead, act }: Props<'today' | 'daysAhead'>) {
   return (
     <section aria-labelledby="today">
-      <h2 id="today">
+      {/* An empty day stands under "You're done for today". */}
+      <h2 id="today" class={today.tasks.length === 0 ? 'visually-hidden' : undefined}>
         Today <span class="detail">{today.detail}</span>
       </h2>
       <Links links={today.tasks} act={act} />

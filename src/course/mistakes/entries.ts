@@ -69,7 +69,7 @@ function entryOf(mistake: Mistake, explanations: Material['explanations']): Entr
     case 'estimate':
       return { title: mistake.ask, source: mistake.mock, text: `You said ${mistake.given}.`, fix: mistake.because };
     case 'unasked':
-      return { title: mistake.question, ...(mistake.times > 1 && { source: `missed in ${mistake.times} mocks` }) };
+      return { title: mistake.question, source: mistake.times > 1 ? `missed in ${mistake.times} mocks` : mistake.mock };
     case 'question': {
       const { topic, question } = mistake.practice;
       const title = isDrill(question) ? drillTitle(question) : topic.title;

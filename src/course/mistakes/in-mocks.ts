@@ -88,7 +88,7 @@ function inChallenges(mocks: readonly Mock[]): Mistake[] {
 }
 
 function ofChallenge({ interview, scenario, questions }: Mock, record: ChallengeRecord): Mistake {
-  const { id, kind, title, subject, mistake = 'You needed a hint.', laterMistakes = [], dive } = record;
+  const { id, kind, title, subject, mistake = `You needed a hint for “${title}”.`, laterMistakes = [], dive } = record;
   const planned = scenario?.challenges?.find((each) => each.id === id);
   const coaching = planned?.kind === 'dive' ? undefined : planned;
   const fix = dive ? fixOfDive(dive) : (coaching?.fix ?? record.fix ?? coaching?.hint ?? '');
@@ -164,7 +164,14 @@ function inClarifying(mocks: readonly Mock[]): Mistake[] {
     const unasked = facts.filter((fact) => fact.essential && !asked.includes(fact));
     for (const [subject, question] of new Map(unasked.map((fact) => [subjectOf(fact), fact.question]))) {
       const times = (open.get(subject)?.times ?? 0) + 1;
-      open.set(subject, { kind: 'unasked', at: interview.at, question, times, practice: undefined });
+      open.set(subject, {
+        kind: 'unasked',
+        at: interview.at,
+        mock: interview.title,
+        question,
+        times,
+        practice: undefined,
+      });
     }
   }
   return [...open.values()];

@@ -62,7 +62,7 @@ export function practiceSet(
 function tell({ l10n, env }: VsCode, mistake: Mistake): string | undefined {
   switch (mistake.kind) {
     case 'challenge':
-      return l10n.t('In your mock “{0}”, you missed “{1}”. {2}', mistake.mock, mistake.title, mistake.wrong[0]!);
+      return l10n.t('This went wrong in your mock “{0}”: {1}', mistake.mock, mistake.wrong[0]!);
     case 'estimate':
       return l10n.t('In your mock “{0}”, your estimate “{1}” was off.', mistake.mock, mistake.ask);
     case 'question': {

@@ -1,0 +1,65 @@
+import assert from 'node:assert/strict';
+import { levelsOf } from '../../../../src/course/pack/levels.ts';
+import { pageReadAt } from '../../../../src/course/practice/goal.ts';
+import { topicsOf } from '../../../../src/course/practice/syllabus.ts';
+import { failedAt, levelKey } from '../../../../src/course/progress/levels.ts';
+import { answered, NO_PROGRESS, questionKey, withInterview } from '../../../../src/course/progress/progress.ts';
+import { openPage, savePage } from '../../../../src/hosts/vscode/course/before-the-interview.ts';
+import { Catalog } from '../../../../src/hosts/vscode/course/catalog.ts';
+import { simulationRecord } from '../../../../src/hosts/vscode/panels/simulation/record.ts';
+import { corePack } from '../../../course/pack/loaded.ts';
+import { noon } from '../../../course/practice/topics.ts';
+import { createFake } from '../fake.ts';
+
+function progressWith(current) {
+  const progress = {
+    current,
+    clock: () => noon,
+    update: async (change) => void (progress.current = change(progress.current, noon)),
+  };
+  return progress;
+}
+
+describe('Before the Interview', () => {
+  let pack;
+  before(async () => void (pack = await corePack()));
+  const servicesFor = (vscode, progress) => ({
+    vscode,
+    progress,
+    course: { catalog: async () => new Catalog([{ kind: 'loaded', pack }]) },
+    written: { all: {} },
+  });
+
+  it("is saved with a mistake and its lesson's interview answer, and without the editor's links", async () => {
+    const { vscode, answers, files } = createFake();
+    const [topic] = topicsOf([pack]);
+    answers.save = '/saved/page.html';
+    await savePage(
+      servicesFor(vscode, progressWith(answered(NO_PROGRESS, questionKey(topic, topic.questions[0]), false, noon))),
+    );
+    assert.match(files.get(answers.save), /<h2>Mistakes in the course<.*<h2>How to say it</s);
+    assert.doesNotMatch(files.get(answers.save), /command:/);
+  });
+
+  it('opens in one tab, and counts as read only if there is a plan', async () => {
+    const { vscode, panels } = createFake();
+    const [idle, planned] = [NO_PROGRESS, withInterview(NO_PROGRESS, '2026-01-06', 1)].map(progressWith);
+    for (const progress of [idle, planned]) await openPage(servicesFor(vscode, progress));
+    assert.deepEqual([panels.length, pageReadAt(idle.current), pageReadAt(planned.current)], [1, 0, noon]);
+  });
+
+  for (const [name, puzzle, input, isMistake] of [
+    ['fewer moves than par', { made: ['a'] }, {}, false],
+    ['par without a win', { made: ['a', 'b'] }, {}, true],
+    ['a near miss', { level: { nearMiss: 'Close.' } }, {}, true],
+    ['a win above par', { made: ['a', 'b', 'c'], explanation: 'So.' }, {}, false],
+    ['the solution', { explanation: 'So.' }, { isShown: true }, true],
+  ] as const)
+    it(`${isMistake ? 'gets' : "doesn't get"} a puzzle after ${name}`, async () => {
+      const [level] = levelsOf(topicsOf([pack]));
+      const progress = progressWith(NO_PROGRESS);
+      const play = { input, puzzle: { made: [], par: 2, explanation: null, ...puzzle } };
+      await simulationRecord(progress, level.topic, level.scene).noteAttempt(play);
+      assert.equal(failedAt(progress.current, levelKey(level)) !== undefined, isMistake);
+    });
+});
