@@ -12,6 +12,7 @@ const ALL_CONTENT = [
   'course/grader/{capstone,exercises}',
   'authoring/check/deep-dives',
   'course/interview/deep-dives/core',
+  'course/mistakes/record',
   'course/pack/{first-screen,schema,symptoms}',
   'course/practice/{cards,learners}',
   'course/progress/built-in-path',

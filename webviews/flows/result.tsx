@@ -102,15 +102,17 @@ function Counterexample({ probe, story, onMoment, action }: CounterexampleProps)
   return (
     <>
       <div class="flow-player">
-        <button type="button" class="flow-chip" onClick={toggle}>
-          {isPlaying.value ? <PauseIcon /> : <PlayIcon />} {isPlaying.value ? 'Pause' : 'Play'}
-        </button>
-        <button type="button" class="flow-chip" aria-label="Previous step" onClick={() => step(-1)}>
-          <StepBackIcon />
-        </button>
-        <button type="button" class="flow-chip" aria-label="Next step" onClick={() => step(1)}>
-          <StepForwardIcon />
-        </button>
+        <div class="flow-controls">
+          <button type="button" class="flow-chip" onClick={toggle}>
+            {isPlaying.value ? <PauseIcon /> : <PlayIcon />} {isPlaying.value ? 'Pause' : 'Play'}
+          </button>
+          <button type="button" class="flow-chip" aria-label="Previous step" onClick={() => step(-1)}>
+            <StepBackIcon />
+          </button>
+          <button type="button" class="flow-chip" aria-label="Next step" onClick={() => step(1)}>
+            <StepForwardIcon />
+          </button>
+        </div>
         <p class="muted">{probe}</p>
         {action}
       </div>

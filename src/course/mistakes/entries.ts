@@ -19,6 +19,8 @@ export interface Entry {
 
 export interface Section {
   readonly title: string;
+  /** How many of its entries are printed for one of an ordinary section, if they don't all fit. */
+  readonly weight: number;
   /** The most important first. */
   readonly entries: readonly Entry[];
 }
@@ -50,10 +52,15 @@ export function sectionsFor({ mistakes, explanations, stories, principles, lesso
   return [
     ...Object.values(SECTIONS).map((title) => ({
       title,
+      weight: title === SECTIONS.challenge ? 3 : 1,
       entries: (grouped.get(title) ?? []).map((mistake) => entryOf(mistake, explanations)),
     })),
-    { title: 'Your stories', entries: stories.filter(isComplete).map((story) => entryOfStory(story, principles)) },
-    { title: 'How to say it', entries: lessons.flatMap(entryOfLesson) },
+    {
+      title: 'Your stories',
+      weight: 1.5,
+      entries: stories.filter(isComplete).map((story) => entryOfStory(story, principles)),
+    },
+    { title: 'How to say it', weight: 0.1, entries: lessons.flatMap(entryOfLesson) },
   ].filter(({ entries }) => entries.length > 0);
 }
 
@@ -68,8 +75,10 @@ function entryOf(mistake: Mistake, explanations: Material['explanations']): Entr
       return { title: mistake.title, source: mistake.mock, text: mistake.wrong.join(' '), fix: mistake.fix };
     case 'estimate':
       return { title: mistake.ask, source: mistake.mock, text: `You said ${mistake.given}.`, fix: mistake.because };
-    case 'unasked':
-      return { title: mistake.question, source: mistake.times > 1 ? `missed in ${mistake.times} mocks` : mistake.mock };
+    case 'unasked': {
+      const { question, subject = 'it', times, mock } = mistake;
+      return { title: question, source: times > 1 ? `${subject} didn't come up in ${times} mocks` : mock };
+    }
     case 'question': {
       const { topic, question } = mistake.practice;
       const title = isDrill(question) ? drillTitle(question) : topic.title;

@@ -4,6 +4,7 @@ import { DiveOutcome } from '../../shared/contract/dives.ts';
 import type { CheckedEstimate } from '../../shared/contract/questions.ts';
 import { listed } from '../../shared/util/text.ts';
 import { UserError } from '../../shared/util/user-error.ts';
+import { asPrefix, hasTerm } from '../../shared/util/words.ts';
 import { challengeOfDive, ChallengeRecord, recordOfDive } from '../interview/challenges/record.ts';
 import type { WrittenQuestion } from '../interview/material.ts';
 import { scenarioOf, type PastInterview } from '../interview/past.ts';
@@ -13,7 +14,7 @@ import type { Pack } from '../pack/model.ts';
 import { daysUntil } from '../practice/days.ts';
 import { checkEstimates } from '../practice/estimates.ts';
 import { recommended, topicsOf } from '../practice/syllabus.ts';
-import { questionsOf, type TopicQuestion } from '../practice/topic-question.ts';
+import { questionsOf } from '../practice/topic-question.ts';
 import { MIN_DAYS_BETWEEN } from '../progress/readiness.ts';
 import { closestQuestion } from './closest-question.ts';
 import type { Mistake } from './mistake.ts';
@@ -42,8 +43,6 @@ interface Mock extends v.InferOutput<typeof Panel> {
   readonly key: string;
   /** Undefined for a question of the learner's own, and if its pack is gone. */
   readonly scenario: WrittenQuestion | undefined;
-  /** Those that Practice can ask about it. */
-  readonly questions: readonly TopicQuestion[];
 }
 
 /** @param past the oldest first */
@@ -63,14 +62,13 @@ export function mistakesInMocks(past: readonly PastInterview[], packs: readonly 
       interview,
       key: ref ? Object.values(ref).join('/') : interview.title,
       scenario: question?.kind === 'design' ? question : undefined,
-      questions: all,
     };
   });
-  return [...inChallenges(mocks), ...inEstimates(mocks, packs), ...inClarifying(mocks)];
+  return [...inChallenges(mocks, packs), ...inEstimates(mocks, packs), ...inClarifying(mocks)];
 }
 
 /** A challenge stays open until it goes right at the first try, and not from memory. Scenarios share their deep dives. */
-function inChallenges(mocks: readonly Mock[]): Mistake[] {
+function inChallenges(mocks: readonly Mock[], packs: readonly Pack[]): Mistake[] {
   const open = new Map<string, { readonly mock: Mock; readonly record: ChallengeRecord }>();
   for (const mock of mocks) {
     const { at, isGuided } = mock.interview;
@@ -84,10 +82,11 @@ function inChallenges(mocks: readonly Mock[]): Mistake[] {
       else if (isRightAtFirst(record) && !isGuided && daysUntil(at, before) >= MIN_DAYS_BETWEEN) open.delete(key);
     }
   }
-  return [...open.values()].map(({ mock, record }) => ofChallenge(mock, record));
+  return [...open.values()].map(({ mock, record }) => ofChallenge(mock, record, packs));
 }
 
-function ofChallenge({ interview, scenario, questions }: Mock, record: ChallengeRecord): Mistake {
+function ofChallenge({ interview, scenario }: Mock, record: ChallengeRecord, packs: readonly Pack[]): Mistake {
+  const questions = questionsOf(topicsOf(packs));
   const { id, kind, title, subject, mistake = `You needed a hint for “${title}”.`, laterMistakes = [], dive } = record;
   const planned = scenario?.challenges?.find((each) => each.id === id);
   const coaching = planned?.kind === 'dive' ? undefined : planned;
@@ -95,7 +94,8 @@ function ofChallenge({ interview, scenario, questions }: Mock, record: Challenge
   const task = kind === 'race' ? scenario?.conditions?.flow : undefined;
   const drill = task && closestDrill(questions, record.unsafe, task, planned?.kind === 'race' ? planned.drills : {});
   const topicId = dive?.topic ?? interview.challenges?.find((each) => each.id === id)?.topic;
-  const inTopic = questions.filter(({ topic }) => topic.topicId === topicId);
+  const cued = recommended(packs).find(({ cues = [] }) => cues.some((cue) => hasTerm(subject, asPrefix(cue))));
+  const inTopic = questions.filter(({ topic }) => topic.topicId === (topicId ?? cued?.id));
   const text = [subject, title, mistake, fix].join(' ');
   return {
     kind: 'challenge',
@@ -162,16 +162,10 @@ function inClarifying(mocks: readonly Mock[]): Mistake[] {
     const subjectOf = ({ about, question }: (typeof facts)[number]): string => about[0] ?? question;
     for (const fact of asked) open.delete(subjectOf(fact));
     const unasked = facts.filter((fact) => fact.essential && !asked.includes(fact));
-    for (const [subject, question] of new Map(unasked.map((fact) => [subjectOf(fact), fact.question]))) {
-      const times = (open.get(subject)?.times ?? 0) + 1;
-      open.set(subject, {
-        kind: 'unasked',
-        at: interview.at,
-        mock: interview.title,
-        question,
-        times,
-        practice: undefined,
-      });
+    for (const [key, { about, question }] of new Map(unasked.map((fact) => [subjectOf(fact), fact]))) {
+      const { at, title: mock } = interview;
+      const times = (open.get(key)?.times ?? 0) + 1;
+      open.set(key, { kind: 'unasked', at, mock, subject: about[0], question, times, practice: undefined });
     }
   }
   return [...open.values()];

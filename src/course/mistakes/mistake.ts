@@ -26,7 +26,13 @@ export type Mistake = {
       readonly because: string;
     }
   /** An essential clarifying question, and in how many mock interviews its subject didn't come up. */
-  | { readonly kind: 'unasked'; readonly mock: string; readonly question: string; readonly times: number }
+  | {
+      readonly kind: 'unasked';
+      readonly mock: string;
+      readonly subject: string | undefined;
+      readonly question: string;
+      readonly times: number;
+    }
   /** Of a quiz, a drill, a technical round or a scene, where it's a prediction. */
   | { readonly kind: 'question'; readonly practice: TopicQuestion }
   | { readonly kind: 'puzzle'; readonly topic: DistributedSystemsTopic; readonly scene: SimulationScene }

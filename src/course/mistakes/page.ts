@@ -53,8 +53,8 @@ function htmlOf({ title, source, text, fix }: Entry): string {
 /** The sections take turns, so that each has its most important entries on the sheet. */
 function fitting(sections: readonly Section[]): Set<Entry> {
   const ranked = sections
-    .flatMap(({ entries }) => entries.map((entry, place) => ({ entry, place })))
-    .toSorted((one, other) => one.place - other.place);
+    .flatMap(({ entries, weight }) => entries.map((entry, place) => ({ entry, turn: (place + 1) / weight })))
+    .toSorted((one, other) => one.turn - other.turn);
   const printed = new Set<Entry>();
   let left = SHEET.lines - sections.length * (SHEET.linesPerHeading + 1);
   for (const { entry } of ranked) {

@@ -67,6 +67,12 @@ describe('the record of mistakes', () => {
       assert.match(fix, /^Store the booking/);
     });
 
+  it('brings an incident back as a question of its topic, or else of the one that its subject names', () => {
+    const panel = race('unsolved', { ...BROKEN, id: 'dies', kind: 'incident', subject: 'Failover' });
+    const topicAfter = (challenges) => open([mock(0, panel, { challenges })])[0].practice.topic.topicId;
+    assert.deepEqual([topicAfter([{ id: 'dies', topic: 'raft' }]), topicAfter([])], ['raft', 'replication']);
+  });
+
   it('keeps a challenge until it is right the first time, two days later and unguided', () => {
     const after = (...later) => open([mock(0, race('fixed when asked', BROKEN)), ...later]).length;
     const held = race('held');
