@@ -1,6 +1,6 @@
 /** Where a flow is built and checked: the statements, and beside them the drawing and the result. */
 import { useSignal } from '@preact/signals';
-import type { ComponentChildren } from 'preact';
+import { Fragment, type ComponentChildren } from 'preact';
 import { useLayoutEffect, useMemo } from 'preact/hooks';
 import type { DrawingView, Edit } from '../../src/shared/contract/design.ts';
 import type { TaskView } from '../../src/shared/contract/flow-editor.ts';
@@ -94,10 +94,12 @@ interface TabbedProps extends Pick<WorkbenchProps, 'report'> {
   readonly result: ComponentChildren;
 }
 
-/** A new result comes to the front. */
+/** A new result comes to the front, and starts at its top. */
 function TabbedScene({ task, given, board, result, report }: TabbedProps) {
   const selected = useSignal('task');
-  useLayoutEffect(() => void (report && (selected.value = 'result')), [JSON.stringify(report)]);
+  const version = JSON.stringify(report);
+  useLayoutEffect(() => void (report && (selected.value = 'result')), [version]);
+  const latest = () => <Fragment key={version}>{result}</Fragment>;
   const isBroken = typeof report === 'object' && Boolean(report?.failure);
   const rules = () => (
     <pre class="flow-task flow-rules mono" tabIndex={0}>
@@ -108,7 +110,7 @@ function TabbedScene({ task, given, board, result, report }: TabbedProps) {
     { id: 'task', label: 'Task', content: () => <Task task={task} given={given} /> },
     ...(task.must.length > 0 ? [{ id: 'rules', label: 'Formal rules', content: rules }] : []),
     { id: 'board', label: 'Your drawing', content: () => board },
-    ...(result ? [{ id: 'result', label: isBroken ? 'Counterexample' : 'Result', content: () => result }] : []),
+    ...(result ? [{ id: 'result', label: isBroken ? 'Counterexample' : 'Result', content: latest }] : []),
   ];
   return (
     <div class="flow-scene flow-scene-tabbed">
