@@ -61,14 +61,16 @@ describe('Home', () => {
     assert.deepEqual(lines(after.solved), [`${before.next.label}: Exercise · Clocks`]);
   });
 
-  it('names only what the learner missed, and says when it returns', async () => {
+  it('names only what the learner missed, and says that Practice has it', async () => {
     const { summary, today } = await homeWithout([], false);
     assert.deepEqual(
       summary.toWorkOn.map(({ action }) => action),
       ['openQuestions sample/order/why'],
     );
-    assert.deepEqual(lines(today.tasks), ['Practice: next review tomorrow']);
-    assert.deepEqual((await homeWithout([])).summary.toWorkOn, []);
+    assert.deepEqual(lines(today.tasks), ['Practice: 1 mistake comes back']);
+    const allRight = await homeWithout([]);
+    assert.deepEqual(allRight.summary.toWorkOn, []);
+    assert.match(lines(allRight.today.tasks)[0], /^Practice: next review in \d+ days$/);
   });
 
   it('leads from a topic with a miss to that question', async () => {

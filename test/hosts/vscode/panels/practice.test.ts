@@ -23,7 +23,7 @@ describe('practice in the question panel', () => {
     assert.equal((await show(0)).feedback, null);
   });
 
-  it('is under way until its last answer, and then begins a new set on request, with the mistakes first', async () => {
+  it('is under way until its last answer, and then begins a new set on request, with the latest mistake first', async () => {
     const panel = await open();
     const first = await panel.state();
     const underWay = [];
@@ -47,7 +47,7 @@ describe('practice in the question panel', () => {
     await Promise.all([nextChange(panel), panel.askedAgain?.()]);
     const { questions, current, feedback } = await panel.state();
     const listed = questions.map(({ kind, state, written }) => `${kind} ${state}${written}`);
-    assert.deepEqual(listed, ['order new', 'short-answer new']);
+    assert.deepEqual(listed, ['short-answer new', 'order new']);
     assert.equal(current, 0);
     assert.equal(feedback, null);
     assert.notEqual(questions[0]?.id, first.questions[1]?.id, 'What was entered before would show again.');
