@@ -107,14 +107,13 @@ function Moves({ model, puzzle: { moves, level } }: Pick<PuzzleProps, 'model' | 
             ),
         )}
       </div>
-      {level && level.allowed.length > 0 && (
-        <p class="puzzle-allowed">
-          {level.allowed.map(({ click, effect, left }, place) => (
-            <span key={place} class={left === 0 ? 'muted' : undefined}>
-              Click {click} in the picture to <strong>{effect}</strong> ({left} left).{' '}
-            </span>
-          ))}
-        </p>
+      {level?.allowed.map(
+        ({ click, effect, left }, place) =>
+          left > 0 && (
+            <p key={place}>
+              Click {click} in the picture to <strong>{effect}</strong> ({left} left).
+            </p>
+          ),
       )}
     </>
   );

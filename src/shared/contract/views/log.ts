@@ -52,7 +52,14 @@ const LogArrow = v.object({
   column: index,
   tone: LogTone,
   /** For a copy that is on its way. */
-  flight: v.exactOptional(v.object({ message: v.exactOptional(index), sentAt: v.number(), arrivesAt: v.number() })),
+  flight: v.exactOptional(
+    v.object({
+      message: v.exactOptional(index),
+      sentAt: v.number(),
+      arrivesAt: v.number(),
+      isDelayed: v.exactOptional(v.boolean()),
+    }),
+  ),
 });
 export type LogArrow = v.InferOutput<typeof LogArrow>;
 

@@ -62,6 +62,7 @@ export function writeSideOf(moment: BankMoment, showsFormats = bankFlaw(moment.v
   });
   const inFlight = copiesInFlight(moment, rows, (message) => {
     if (message.type === 'append' && message.account === account) return [message.expected];
+    if (message.type === 'appended' && message.recorded.account === account) return [message.recorded.version - 1];
     if (message.type !== 'stream') return [];
     return message.events.filter((each) => each.account === account).map(({ version }) => version - 1);
   });

@@ -74,6 +74,22 @@ describe('the map of puzzles', () => {
     assert.deepEqual(opened, ['simulation hard']);
   });
 
+  it('ends with the incidents, which show their code and open as drills', async () => {
+    const { map, course, opened } = await learner();
+    const drill = {
+      kind: 'flow',
+      questionId: 'outage',
+      broken: 'pay:',
+      effect: { given: '' },
+      references: ['A report'],
+    };
+    course.current.topics[0].topic.questions.push(drill);
+    const { title, cards } = (await map.state()).sections.at(-1);
+    assert.deepEqual([title, cards[0].title, cards[0].code], ['Public incidents', 'Outage', 'pay:']);
+    await map.methods.open(cards[0]);
+    assert.deepEqual(opened, ['question outage']);
+  });
+
   it('pictures a puzzle before its first move, and does without the picture of a broken one', async () => {
     const { map, figure } = await learner();
     const [easy, hard] = (await map.state()).sections.map(({ cards }) => cards[0]);

@@ -84,8 +84,6 @@ function Arrow({ hop, start, end, y, time }: ArrowProps) {
     );
   const way = `${rise}H${end - bend}q${bend} 0 ${bend} ${BEND}V${HEIGHT - 1}`;
   const isMoving = hop.fate === 'in flight';
-  // Only messages in flight read the time, so the others aren't drawn again in each frame.
-  const x = isMoving ? start + (end - bend - start) * progressOf(hop, time.value) : end;
   return (
     <g
       class={hop.isDelayed ? 'cluster-warning' : isMoving ? 'cluster-active' : 'cluster-plain'}
@@ -93,7 +91,12 @@ function Arrow({ hop, start, end, y, time }: ArrowProps) {
     >
       {isMoving && <path class="catch" d={way} />}
       <path d={`${way}m-4 -6l4 6l4 -6`} stroke-dasharray={hop.isDelayed ? '1 4' : undefined} />
-      {isMoving && (hop.isDelayed ? <HeldSign x={x} y={y} /> : <circle cx={x} cy={y} r={4.5} />)}
+      {isMoving &&
+        (hop.isDelayed ? (
+          <HeldSign x={end - 3 * bend} y={y} />
+        ) : (
+          <circle cx={start + (end - bend - start) * progressOf(hop, time.value)} cy={y} r={4.5} />
+        ))}
     </g>
   );
 }

@@ -8,6 +8,7 @@ import type {
   LogRow,
   LogView,
 } from '../../../../src/shared/contract/views/log.ts';
+import { HeldSign } from '../held-sign.tsx';
 import type { ViewProps } from '../props.ts';
 import { useSize } from '../size.ts';
 import { placeMarkers, thinHeadings, widthsOf, type Widths } from './layout.ts';
@@ -148,9 +149,16 @@ function Arrow({ arrow, time }: { readonly arrow: LogArrow; readonly time: ViewP
     <div
       class={`log-${kind} log-${tone} ${to < from ? 'log-upward' : ''}`}
       data-message={flight?.message}
+      data-delayed={flight?.isDelayed}
       style={{ gridRow: `${start} / ${end}`, '--at': String(column) }}
     >
-      {flight && <i style={{ top: `${100 * Math.max(0, Math.min(1, progress))}%` }} />}
+      {flight?.isDelayed ? (
+        <svg width={14} height={14}>
+          <HeldSign x={7} y={7} />
+        </svg>
+      ) : (
+        flight && <i style={{ top: `${100 * Math.max(0, Math.min(1, progress))}%` }} />
+      )}
     </div>
   );
 }

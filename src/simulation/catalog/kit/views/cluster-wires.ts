@@ -4,6 +4,7 @@ import type { NodeId } from '../../../../engine/sim/process.ts';
 import type { Micros } from '../../../../engine/sim/time.ts';
 import type { Envelope, EventKind } from '../../../../engine/sim/trace.ts';
 import type { TracedMoment } from '../definition.ts';
+import { isDelayed } from './delays.ts';
 
 /** How a message is shown. */
 export interface MessageLook {
@@ -56,8 +57,7 @@ export function wiresOf<Message>(
         until: arrivesAt,
         fate,
         ...(fate === 'in flight' && { message: id }),
-        ...(fate === 'in flight' &&
-          arrivesAt > (moment.trace.at(id).payload as Envelope).arrivesAt && { isDelayed: true }),
+        ...(fate === 'in flight' && isDelayed({ id, arrivesAt }, moment.trace) && { isDelayed: true }),
       });
   }
   const busy = new Set(Array.from(important.values(), ({ hub }) => hub));

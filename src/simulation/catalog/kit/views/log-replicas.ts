@@ -3,6 +3,7 @@ import type { LogEntryView } from '../../../../shared/contract/simulation.ts';
 import type { LogArrow, LogRow, LogView } from '../../../../shared/contract/views/log.ts';
 import type { Node } from '../../../../engine/sim/node.ts';
 import type { PicturedMoment } from '../definition.ts';
+import { isDelayed } from './delays.ts';
 import { logView, nodeRow, type Box, type LogSketch } from './log.ts';
 
 export interface ReplicaLook<Message> extends Partial<Pick<LogSketch, 'clients' | 'axis' | 'legend' | 'width'>> {
@@ -36,7 +37,7 @@ export function replicatedLogs<Message>(
 
 /** An arrow for each record that is on its way from one row's node to another's. */
 export function copiesInFlight<Message>(
-  { simulator }: PicturedMoment<Message>,
+  { simulator, trace }: PicturedMoment<Message>,
   rows: readonly LogRow[],
   columnsOf: (message: Message) => readonly number[],
 ): LogArrow[] {
@@ -44,7 +45,9 @@ export function copiesInFlight<Message>(
     const from = rows.findIndex(({ node }) => node === link.from);
     const to = rows.findIndex(({ node }) => node === link.to);
     if (from < 0 || to < 0 || from === to) return [];
-    const flight = { message: id, sentAt, arrivesAt };
-    return columnsOf(message).map((column): LogArrow => ({ kind: 'copy', from, to, column, tone: 'active', flight }));
+    const isHeld = isDelayed({ id, arrivesAt }, trace);
+    const flight = { message: id, sentAt, arrivesAt, ...(isHeld && { isDelayed: true }) };
+    const tone = isHeld ? 'warning' : 'active';
+    return columnsOf(message).map((column): LogArrow => ({ kind: 'copy', from, to, column, tone, flight }));
   });
 }

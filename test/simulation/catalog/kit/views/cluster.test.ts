@@ -26,11 +26,19 @@ describe('the views of stores and of Raft', () => {
   });
 });
 
-describe('the wires of a cluster', () => {
+describe('arrows between servers', () => {
   it('tell a delayed message from one that is only in flight', async () => {
     const { view } = await playToEnd(`system raft { nodes 3, latency-min 10ms, latency-max 10ms } until 5ms view cluster
       at 1ms { fire election of n1  delay first RequestVote from n1 to n2 by 1s }`);
     const delayed = view.wires.flatMap(({ hops }) => hops.map(({ receiver, isDelayed }) => [receiver, isDelayed]));
+    assert.deepEqual(Object.fromEntries(delayed), { 1: true, 2: undefined });
+  });
+
+  it('do so in the log view, too', async () => {
+    const { view } = await playToEnd(`system raft { nodes 3, start with-a-leader, latency-min 10ms, latency-max 10ms }
+      until 115ms view log
+      at 100ms { c1 does "set x 1"  wait 11ms  delay all AppendEntries from n1 to n2 by 1s }`);
+    const delayed = view.arrows.map(({ to, flight }) => [to, flight.isDelayed]);
     assert.deepEqual(Object.fromEntries(delayed), { 1: true, 2: undefined });
   });
 });
