@@ -45,6 +45,7 @@ export function vacuityOf(program: Program, invariants: readonly Invariant[], co
     ...idleWrites(program, coverage),
     ...lastingLeases(program, coverage, own[0]?.line),
     ...own.flatMap(nullComparisons),
+    ...own.flatMap((invariant) => idlePremises(invariant, coverage)),
     ...own.flatMap((invariant) => unknownNames(invariant, program, coverage)),
     ...idle.map(({ line }) => ({
       line: line!,
@@ -84,6 +85,15 @@ function nullComparisons({ condition, line }: Invariant): readonly Finding[] {
     (each) => each.kind === 'apply' && each.name === '=' && each.operands.some(isNull),
   );
   return comparesNull ? [{ line: line!, message: 'In SQL, no row equals null. Write "is null".', isFatal: true }] : [];
+}
+
+function idlePremises({ condition, line }: Invariant, { implications }: Coverage): readonly Finding[] {
+  const isIdle = within(condition).some(
+    (each) => each.kind === 'apply' && each.isImplication && !implications.has(each),
+  );
+  return isIdle
+    ? [{ line: line!, message: 'The premise of this invariant never holds, so its conclusion is never tested.' }]
+    : [];
 }
 
 function isUntouched({ condition, tables }: Invariant, program: Program, coverage: Coverage): boolean {

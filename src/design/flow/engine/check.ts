@@ -105,6 +105,7 @@ function resultOf<Damage>(
   for (const visit of search(explorer)) {
     if (states === maxStates) return { verdict: 'undecided', faults: visit.budget, states, applied, coverage };
     states++;
+    visit.env.coverage = coverage;
     if (visit.isSequential && visit.reached.world.attempts.length === 0) longest = visit;
     try {
       if (goals.length > 0) goals = goals.filter(({ isReached }) => !isReached(visit.env));

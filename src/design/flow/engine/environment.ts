@@ -1,12 +1,14 @@
 /** What a move or an expression runs in: the program, one state, and the choices that the search has made. */
 import type { FlowEvent, StepEvent, Variant } from './events.ts';
-import type { Instruction, Program, StepFault } from './program.ts';
+import type { Expression, Instruction, Program, StepFault } from './program.ts';
 import type { World } from './world.ts';
 
 /** What has happened in some run of a search. */
 export class Coverage {
   /** The branches that were taken, and the statements that found a row. */
   readonly instructions = new Set<Instruction>();
+  /** The implications whose premises have held. */
+  readonly implications = new Set<Expression>();
   /** The rows that were committed to each slot in the place of others. */
   readonly versions = new Map<number, Set<number>>();
 

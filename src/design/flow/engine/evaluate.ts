@@ -195,11 +195,13 @@ export class Evaluator {
   }
 
   /** What a condition rules out isn't evaluated, since it may divide by zero or compare times. */
-  private resultOf({ name, operands, isCaseless }: Expression & { kind: 'apply' }): Value {
+  private resultOf(call: Expression & { kind: 'apply' }): Value {
+    const { name, operands, isCaseless } = call;
     const first = this.optional(operands[0]);
     if (name === 'if') return this.optional(operands[first ? 1 : 2]);
     if (name === 'and' && isFalse(first)) return false;
     if (name === 'or' && first) return true;
+    if (call.isImplication) this.env.coverage?.implications.add(call);
     const second = this.optional(operands[1]);
     return isCaseless ? applyCaseless(name, first, second) : FUNCTIONS[name](first, second, null);
   }

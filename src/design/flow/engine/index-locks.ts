@@ -1,5 +1,5 @@
 /** Locks on the entries of an index, which a statement takes besides those on its rows. */
-import { compareEntries, entryOf, pointAt, sideOf } from './index-ranges.ts';
+import { compareEntries, entryOf, pointAt, PRIMARY, sideOf, wholeIndex } from './index-ranges.ts';
 import type { Query, Table } from './program.ts';
 import type { RowAccess } from './row-access.ts';
 import { rivalsOf } from './row-locks.ts';
@@ -47,6 +47,16 @@ export function leaveIndexes(access: RowAccess, table: Table, before: Row, row?:
 export function enterIndex(access: RowAccess, table: Table, index: number, row: Row, before?: Row): void {
   if (differ(table, index, before, row))
     access.waitFor(numberOfEntry(access, table, index, entryOf(table, index, row)), 'insert');
+}
+
+/** Locks the gap that a row has left in the primary key. After the newest generated ID, that blocks every insert. */
+export function lockGapOf(access: RowAccess, table: Table, slot: number): void {
+  const { slots } = access.env.program;
+  const point = pointAt(table, PRIMARY, slots.keyOf(slot));
+  const isAbove = (other: number): boolean =>
+    slots.compare(other, slot) > 0 && (access.latest(other) !== undefined || access.isBlocked(other, 'key share'));
+  const isLast = table.defaults[table.key[0]!]!.kind === 'serial' && !slots.of(table.index).some(isAbove);
+  access.lockGap(isLast ? { ...wholeIndex(table), low: point.low } : point);
 }
 
 /** A scan meets the unique entries of statements that haven't finished. */

@@ -23,6 +23,8 @@ export type Expression =
       readonly operands: readonly Expression[];
       /** Whether it compares texts as MySQL does by default. */
       readonly isCaseless?: boolean;
+      /** Whether this "or" was written as "A only if B". */
+      readonly isImplication?: boolean;
     }
   /** It's implied where it only checks that a calculation stays within its type. */
   | { readonly kind: 'cast'; readonly type: ColumnType; readonly operand: Expression; readonly isImplied?: boolean }

@@ -6,15 +6,7 @@ import type { Query, Statement } from './program.ts';
 import { blockersOf, rivalsOf, strengthOf } from './row-locks.ts';
 import type { IndexRange, Row } from './slots.ts';
 import { begin } from './transactions.ts';
-import {
-  hasDueMessages,
-  withEntry,
-  type Attempt,
-  type LockRequest,
-  type RowLock,
-  type Transaction,
-  type Version,
-} from './world.ts';
+import { withEntry, type Attempt, type LockRequest, type RowLock, type Transaction, type Version } from './world.ts';
 
 export type Interruption = NonNullable<StepEvent['interruption']>;
 
@@ -71,10 +63,15 @@ export class RowAccess extends Evaluator {
     return transaction.plans[key] ?? 0;
   }
 
-  /** Maybe ends the move here, so that others can act. One that hasn't started yet could have done so before. */
+  /**
+   * Maybe ends the move here, if something can happen meanwhile: another attempt's step, a delivery or a crash. A
+   * request that hasn't been sent yet could have been sent before.
+   */
   pauses(variant: Variant): boolean {
-    const { world } = this.env;
-    const isPaused = (world.attempts.length > 1 || hasDueMessages(world)) && this.takes(variant);
+    const { program, world } = this.env;
+    const mayMatter =
+      world.attempts.length > 1 || world.log.length > 0 || program.faults.some((each) => each.startsWith('crash'));
+    const isPaused = mayMatter && this.takes(variant);
     if (isPaused) this.interrupt('under way');
     return isPaused;
   }

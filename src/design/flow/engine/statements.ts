@@ -12,7 +12,7 @@ import {
   type UniqueKey,
 } from './constraints.ts';
 import type { Found } from './evaluate.ts';
-import { enterIndex, leaveIndexes, numberOfEntry } from './index-locks.ts';
+import { enterIndex, leaveIndexes, lockGapOf } from './index-locks.ts';
 import { PRIMARY } from './index-ranges.ts';
 import { lockLatest } from './innodb.ts';
 import { lockVisible, readSnapshot } from './postgresql.ts';
@@ -124,12 +124,10 @@ export class Execution extends RowAccess {
     const claims = transaction.locks.filter(({ mode }) => mode === 'claim');
     if (isUndone || claims.length > 0)
       transaction.locks = transaction.locks.filter((lock) => lock.mode !== 'claim' && !(isUndone && isRow(lock)));
-    // InnoDB removes the entries of a row that met a duplicate, and their locks pass to the gaps that they leave. With
-    // generated IDs, that gap is the end of the table, so other inserts wait until the commit.
+    // InnoDB removes the entries of a row that met a duplicate, and their locks pass to the gaps that they leave.
     if (this.isInnoDb && locksGaps(transaction) && (isUndone || this.interruption)) {
       for (const { target } of claims) this.hold(target, 'gap');
-      if (isUndone && table.key.length > 0)
-        this.hold(numberOfEntry(this, table, PRIMARY, this.env.program.slots.keyOf(slot)), 'gap');
+      if (isUndone && table.key.length > 0) lockGapOf(this, table, slot);
     }
     transaction.plans = [];
     transaction.newRow = ABSENT;

@@ -92,7 +92,8 @@ export class Parser implements ExpressionReader {
     const left = this.disjunction();
     if (this.tokens.take('if and only if', 'iff', 'exactly when'))
       return apply('is', this.not(left), this.not(this.expression()));
-    return this.tokens.take('only if', 'only when', 'implies') ? apply('or', this.not(left), this.expression()) : left;
+    if (!this.tokens.take('only if', 'only when', 'implies')) return left;
+    return { kind: 'apply', name: 'or', operands: [this.not(left), this.expression()], isImplication: true };
   }
 
   sum(): Expression {

@@ -42,6 +42,8 @@ function flowOf(random) {
       .join('\n')
       .replaceAll('\n', '\n  '),
   ).join('\n');
+  // Each message is another attempt, and the full search has to finish.
+  if (operations.split('publish').length > 3) return flowOf(random);
   return [
     `stores: ${random.pick(['PostgreSQL', 'MySQL'])}, Redis, Kafka`,
     ...['a', 'b', 'c'].map((table) => `table ${table} (id int primary key, v int)\ninsert into ${table} values (1, 1)`),
