@@ -21,6 +21,8 @@ export const MISSING: FlowReport = { ...NOTHING, verdict: 'missing', summary: 'T
 const OTHER_SQL_REMEDY =
   'To get a result, replace that name in the label with "PostgreSQL" or "MySQL", whichever isolation you rely on.';
 
+const CHANGED = 'A verdict on a changed flow says nothing about this one.';
+
 export const invalid = (problems: readonly FlowProblem[]): FlowReport => ({
   ...NOTHING,
   verdict: 'invalid',
@@ -39,7 +41,7 @@ function beyondModel({
   remedy = 'Test this flow on your database.',
   line,
 }: Pick<NotModeled, 'message' | 'remedy' | 'line'>): FlowReport {
-  const report = undecided(`${message}, which the checker doesn't model. ${remedy}`);
+  const report = { ...undecided(`${message}, which the checker doesn't model. ${remedy}`), details: [CHANGED] };
   return line === undefined
     ? report
     : { ...report, notes: [{ message: `No verdict, because here ${message}.`, line }] };

@@ -45,6 +45,7 @@ export function vacuityOf(program: Program, invariants: readonly Invariant[], co
     ...idleWrites(program, coverage),
     ...lastingLeases(program, coverage, own[0]?.line),
     ...own.flatMap(nullComparisons),
+    ...own.flatMap((invariant) => nullsTakenForZero(invariant, program, coverage)),
     ...own.flatMap((invariant) => idlePremises(invariant, coverage)),
     ...own.flatMap((invariant) => unknownNames(invariant, program, coverage)),
     ...idle.map(({ line }) => ({
@@ -85,6 +86,20 @@ function nullComparisons({ condition, line }: Invariant): readonly Finding[] {
     (each) => each.kind === 'apply' && each.name === '=' && each.operands.some(isNull),
   );
   return comparesNull ? [{ line: line!, message: 'In SQL, no row equals null. Write "is null".', isFatal: true }] : [];
+}
+
+/** That suits a counter that hasn't been set yet, but hides a calculation that has given null. */
+function nullsTakenForZero({ condition, line }: Invariant, program: Program, { versions }: Coverage): readonly Finding[] {
+  const { tables, slots } = program;
+  return within(condition).flatMap((each) => {
+    const operand = each.kind === 'apply' && each.name === 'coalesce' ? each.operands[0] : undefined;
+    const column = operand?.kind === 'query' ? operand.query.outputs[0] : operand;
+    if (column?.kind !== 'column') return [];
+    const table = operand?.kind === 'query' ? operand.query.table : tables[column.scope - FIRST_FREE_SCOPE];
+    const written = (table ? slots.of(table.index) : []).flatMap((slot) => [...(versions.get(slot) ?? [])]);
+    if (!written.some((number) => slots.row(number)?.[column.index] === null)) return [];
+    return { line: line!, message: `Some run stores null in ${table!.name}.${table!.columns[column.index]}, and this invariant takes that for 0.` };
+  });
 }
 
 function idlePremises({ condition, line }: Invariant, { implications }: Coverage): readonly Finding[] {

@@ -83,6 +83,8 @@ const STUCK = {
   deadlock: "'s request waits forever, because nothing finishes the work that it waits for.",
   'lock order':
     "'s transaction is aborted in a deadlock, because two transactions lock the same rows in opposite orders.",
+  'lock upgrade':
+    "'s transaction is aborted in a deadlock, because two transactions share a row's lock, and each wants it for itself.",
   'no answer': ' never gets an answer, because no step replies.',
   'needless refusal': "'s request is refused although nothing stands in its way.",
 } as const;

@@ -14,7 +14,7 @@ import { runCommand, watch } from './keyspace.ts';
 import { publish } from './messages.ts';
 import { ERROR, ROWS, type Failure, type Instruction, type Statement, type Step } from './program.ts';
 import { recordCommit } from './replication.ts';
-import { deadlockOf, isFromLockOrder } from './row-locks.ts';
+import { deadlockOf, isFromLockOrder, isFromUpgrades } from './row-locks.ts';
 import { Execution } from './statements.ts';
 import { begin, close, commit } from './transactions.ts';
 import { InvalidValue, NotModeled, type Value } from './values.ts';
@@ -202,7 +202,7 @@ class Turn extends Evaluator {
     const circle = deadlockOf(this.env, transaction);
     if (circle.length === 0) return 'blocked';
     world.hadDeadlock = program.facts.has('deadlocks');
-    if (isFromLockOrder(circle) && !this.step!.handlesDeadlock) world.victim = this.attempt.request;
+    if (isFromLockOrder(circle) && !this.step!.handlesDeadlock) [world.victim, world.wasUpgrade] = [this.attempt.request, isFromUpgrades(circle)];
     return this.abort(transaction, 'deadlock');
   }
 

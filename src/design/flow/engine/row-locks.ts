@@ -85,3 +85,7 @@ export function isFromLockOrder(circle: readonly Transaction[]): boolean {
     circle.some(({ locks }) => locks.some((lock) => lock.target === target && strengthOf(lock.mode) > 1));
   return circle.every(({ wants, level }) => wants!.mode !== 'insert' && (level.locks === 'nothing' || isOwned(wants!)));
 }
+
+/** Whether each waits to strengthen its own shared lock on a row. */
+export const isFromUpgrades = (circle: readonly Transaction[]): boolean =>
+  circle.every(({ wants, locks }) => strengthOf(wants!.mode) >= 0 && locks.some(({ target, mode }) => target === wants!.target && mode.endsWith('share')));

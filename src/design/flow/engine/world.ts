@@ -149,6 +149,8 @@ export interface World {
   hadDeadlock: boolean;
   /** The request that failed because rows were locked in opposite orders, or -1. */
   victim: number;
+  /** Whether each transaction of that deadlock wanted to strengthen a lock that it had. No part of the state. */
+  wasUpgrade: boolean;
   /** Numbers the attempts, and is no part of the state. */
   started: number;
 }
@@ -174,6 +176,7 @@ export function firstWorld({ tables, slots, requests }: Program): World {
     attempted: [],
     hadDeadlock: false,
     victim: -1,
+    wasUpgrade: false,
     started: 0,
   };
 }

@@ -372,8 +372,11 @@ export class Body {
       if (targets.length !== 1)
         throw new UserError(`"${written}" isn't a statement.`, HINTS.find(([pattern]) => pattern.test(written))![1]);
       out.assign(targets[0], out.expression(/^[+-]/.test(sign) ? `${targets[0]} ${sign[0]} (${text})` : text));
-    } finally {
+    } catch (error) {
       // Later lines shouldn't repeat this line's problem.
+      for (const [, alias] of text.matchAll(/ as (\w+)/gi)) out.define(alias!.toLowerCase());
+      throw error;
+    } finally {
       for (const target of targets) out.define(target);
     }
   }

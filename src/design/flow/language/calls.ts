@@ -11,7 +11,7 @@ import {
   DECIMAL,
   INTEGER,
   padded,
-  requireOrder,
+  requireOrder, requireSpelling,
   typed,
   typeOf,
 } from './typing.ts';
@@ -86,6 +86,7 @@ export function readCall(parser: ExpressionReader, name: string, hasArrays: bool
   const [first, second] = operands as [Expression, Expression];
   if (name === 'if' || name === 'ifnull') parser.use('if, ifnull, div');
   if (onArrays) return apply(onArrays, ...operands);
+  if (fold === 'concat' && server) operands.forEach(requireSpelling);
   if (fold) {
     const known = (server === 'MySQL' && STRICT_IN_MYSQL[fold]) || fold;
     return typed(

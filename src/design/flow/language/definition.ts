@@ -144,7 +144,8 @@ export class Definition {
           'Store that value in a column of its own, and index it.',
         );
       const index = columnOf(table, tokens.name());
-      tokens.take('asc', 'desc');
+      if (tokens.take('asc', 'desc') === 'desc' && this.parser.server === 'MySQL')
+        this.out.assembly.leaveOpen('a descending index changes the order of the locks', 'Try this flow on your database.', this.out.authoredAt);
       return index;
     };
     return tokens.enclosed(() => tokens.list(column));

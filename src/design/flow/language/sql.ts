@@ -11,7 +11,7 @@ import { ROW_COUNT, type Emitter } from './emitter.ts';
 import type { Parser } from './expressions.ts';
 import { splitAt, unquoted } from './outline.ts';
 import { columnOf, queryOn, readClauses, type Selection } from './queries.ts';
-import { literalFor, padded, typeOf } from './typing.ts';
+import { literalFor, padded, requireSpelling, typeOf } from './typing.ts';
 
 const FORMS = {
   select: 'select status from booking where id = 1 for update',
@@ -43,7 +43,7 @@ export function compileSql(out: Emitter, written: string, targets: readonly stri
   const selection = statements[0] ? parseReturning(parser, statements[0].query) : parseSelect(parser);
   if (parser.named) parser.use('with');
   if (parser.named && !parser.named.isUsed)
-    throw new UserError(`Nothing uses ${parser.named.name}.`, `Write it like this: ${WITH_FORM}`);
+    throw new UserError(`Nothing uses ${parser.named.name}, so a server neither runs it nor takes its locks.`, `Use it like this: ${WITH_FORM}`);
   const { table } = selection.query;
   const place = parser.tokens.take('in', 'on', 'via') && out.assembly.boxes.named(parser.tokens.name());
   if (parser.tokens.position !== end) parser.tokens.end();
@@ -190,6 +190,7 @@ function storable({ types, columns }: Table, column: number, value: Expression):
     value.value !== CLOCK_TIME;
   if (['integer', 'decimal', 'float'].includes(type.kind) && (isWord || typeOf(value).kind === 'text'))
     throw new UserError(`${columns[column]} takes numbers.`, 'Change the value or the type.');
+  if (type.kind === 'text') requireSpelling(value);
   if (value.kind === 'value' && type.kind === 'time') literalFor(type, value.value);
   return value;
 }

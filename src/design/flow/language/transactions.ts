@@ -81,8 +81,9 @@ export class Transactions {
         '"begin" needs a statement on a SQL database after it.',
         'In DynamoDB, indent the writes under "TransactWriteItems:", and in Redis under "atomic:".',
       );
-    if (!later.some(({ kind }) => kind === 'commit'))
-      throw new UserError('This transaction is never committed.', 'Add "commit".');
+    const endsWithRollback = later.findLastIndex(({ kind }) => kind === 'rollback') > later.findLastIndex((each) => 'query' in each);
+    if (!endsWithRollback && !later.some(({ kind }) => kind === 'commit'))
+      throw new UserError('This transaction is never committed.', 'End it with "commit" or "rollback".');
     const level = levelOf(box, (setting && this.isolationFrom(setting, setting.at > at, box.id)) ?? isolation);
     instructions[at] = { kind: 'begin', box: box.id, level };
     step.box = box.id;

@@ -44,6 +44,16 @@ export function commonType(operands: readonly Expression[]): ColumnType {
   return types.length > 0 && types.every(({ kind }) => kind === 'integer') ? INTEGER : UNTYPED;
 }
 
+/** @throws UserError if a server spells this value in its own way when it makes a text of it */
+export function requireSpelling(operand: Expression): void {
+  const { kind, length } = typeOf(operand);
+  if (kind === 'decimal' || kind === 'float' || kind === 'boolean' || (kind === 'time' && length === undefined))
+    throw new UserError(
+      `A server has its own spelling for a ${kind} in a text, such as 5.00 for 5.`,
+      'Keep the value in a column of its own, or test this flow on your database.',
+    );
+}
+
 /** A value as a client or "concat" gets it. */
 export function padded(operand: Expression): Expression {
   const { isPadded, length = 0 } = typeOf(operand);

@@ -69,7 +69,7 @@ export type Damage =
   | {
       readonly kind: 'stuck';
       readonly request: Request;
-      readonly why: 'deadlock' | 'lock order' | 'no answer' | 'needless refusal';
+      readonly why: 'deadlock' | 'lock order' | 'lock upgrade' | 'no answer' | 'needless refusal';
     };
 
 /** How often a part includes each request. */
