@@ -35,7 +35,8 @@ const isQuiet = ({ world }: Environment): boolean => world.attempts.length === 0
 const isOver = (env: Environment): boolean => isQuiet(env) && unsent(env).length === 0;
 
 function blockageAt({ env: { world }, isStuck }: CheckedState): DamageFinding<Flaw> | undefined {
-  if (world.victim >= 0) return { damage: { kind: 'stuck', request: world.victim, why: world.wasUpgrade ? 'lock upgrade' : 'lock order' } };
+  if (world.victim >= 0)
+    return { damage: { kind: 'stuck', request: world.victim, why: world.wasUpgrade ? 'lock upgrade' : 'lock order' } };
   return isStuck ? { damage: { kind: 'stuck', request: world.attempts[0]!.request, why: 'deadlock' } } : undefined;
 }
 

@@ -89,7 +89,11 @@ function nullComparisons({ condition, line }: Invariant): readonly Finding[] {
 }
 
 /** That suits a counter that hasn't been set yet, but hides a calculation that has given null. */
-function nullsTakenForZero({ condition, line }: Invariant, program: Program, { versions }: Coverage): readonly Finding[] {
+function nullsTakenForZero(
+  { condition, line }: Invariant,
+  program: Program,
+  { versions }: Coverage,
+): readonly Finding[] {
   const { tables, slots } = program;
   return within(condition).flatMap((each) => {
     const operand = each.kind === 'apply' && each.name === 'coalesce' ? each.operands[0] : undefined;
@@ -98,7 +102,10 @@ function nullsTakenForZero({ condition, line }: Invariant, program: Program, { v
     const table = operand?.kind === 'query' ? operand.query.table : tables[column.scope - FIRST_FREE_SCOPE];
     const written = (table ? slots.of(table.index) : []).flatMap((slot) => [...(versions.get(slot) ?? [])]);
     if (!written.some((number) => slots.row(number)?.[column.index] === null)) return [];
-    return { line: line!, message: `Some run stores null in ${table!.name}.${table!.columns[column.index]}, and this invariant takes that for 0.` };
+    return {
+      line: line!,
+      message: `Some run stores null in ${table!.name}.${table!.columns[column.index]}, and this invariant takes that for 0.`,
+    };
   });
 }
 

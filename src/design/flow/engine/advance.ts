@@ -202,7 +202,8 @@ class Turn extends Evaluator {
     const circle = deadlockOf(this.env, transaction);
     if (circle.length === 0) return 'blocked';
     world.hadDeadlock = program.facts.has('deadlocks');
-    if (isFromLockOrder(circle) && !this.step!.handlesDeadlock) [world.victim, world.wasUpgrade] = [this.attempt.request, isFromUpgrades(circle)];
+    if (isFromLockOrder(circle) && !this.step!.handlesDeadlock)
+      [world.victim, world.wasUpgrade] = [this.attempt.request, isFromUpgrades(circle)];
     return this.abort(transaction, 'deadlock');
   }
 

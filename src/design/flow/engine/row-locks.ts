@@ -88,4 +88,8 @@ export function isFromLockOrder(circle: readonly Transaction[]): boolean {
 
 /** Whether each waits to strengthen its own shared lock on a row. */
 export const isFromUpgrades = (circle: readonly Transaction[]): boolean =>
-  circle.every(({ wants, locks }) => strengthOf(wants!.mode) >= 0 && locks.some(({ target, mode }) => target === wants!.target && mode.endsWith('share')));
+  circle.every(
+    ({ wants, locks }) =>
+      strengthOf(wants!.mode) >= 0 &&
+      locks.some(({ target, mode }) => target === wants!.target && mode.endsWith('share')),
+  );

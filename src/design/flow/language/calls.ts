@@ -11,7 +11,8 @@ import {
   DECIMAL,
   INTEGER,
   padded,
-  requireOrder, requireSpelling,
+  requireOrder,
+  requireSpelling,
   typed,
   typeOf,
 } from './typing.ts';

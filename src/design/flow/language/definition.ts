@@ -145,7 +145,11 @@ export class Definition {
         );
       const index = columnOf(table, tokens.name());
       if (tokens.take('asc', 'desc') === 'desc' && this.parser.server === 'MySQL')
-        this.out.assembly.leaveOpen('a descending index changes the order of the locks', 'Try this flow on your database.', this.out.authoredAt);
+        this.out.assembly.leaveOpen(
+          'a descending index changes the order of the locks',
+          'Try this flow on your database.',
+          this.out.authoredAt,
+        );
       return index;
     };
     return tokens.enclosed(() => tokens.list(column));

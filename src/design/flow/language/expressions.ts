@@ -9,7 +9,18 @@ import type { ConstructName, Server } from './constructs.ts';
 import { columnOf, readClauses, type ExpressionReader, type Scope, type Selection } from './queries.ts';
 import type { Token, Tokens } from './tokens.ts';
 import { readType } from './type-names.ts';
-import { areCaseless, calculation, cast, commonType, comparison, DECIMAL, INTEGER, requireSpelling, typed, typeOf } from './typing.ts';
+import {
+  areCaseless,
+  calculation,
+  cast,
+  commonType,
+  comparison,
+  DECIMAL,
+  INTEGER,
+  requireSpelling,
+  typed,
+  typeOf,
+} from './typing.ts';
 
 /** What names mean outside a table: variables in an operation, and results in an invariant. */
 export interface Names {
@@ -349,7 +360,10 @@ export class Parser implements ExpressionReader {
     this.use('casts');
     const type = readType(this.tokens, this.server, this.names.assembly.enums) ?? this.tokens.fail();
     if (type.kind === 'text' && type.length)
-      throw new UserError('A cast to a length cuts the text off.', 'If the text always fits, cast it to "text". Otherwise, test this flow on your database.');
+      throw new UserError(
+        'A cast to a length cuts the text off.',
+        'If the text always fits, cast it to "text". Otherwise, test this flow on your database.',
+      );
     if (type.kind === 'text') requireSpelling(operand);
     const isText = operand.kind === 'value' && typeof operand.value === 'string' && type.kind === 'text';
     return isText ? operand : cast(operand, type);

@@ -43,7 +43,10 @@ export function compileSql(out: Emitter, written: string, targets: readonly stri
   const selection = statements[0] ? parseReturning(parser, statements[0].query) : parseSelect(parser);
   if (parser.named) parser.use('with');
   if (parser.named && !parser.named.isUsed)
-    throw new UserError(`Nothing uses ${parser.named.name}, so a server neither runs it nor takes its locks.`, `Use it like this: ${WITH_FORM}`);
+    throw new UserError(
+      `Nothing uses ${parser.named.name}, so a server neither runs it nor takes its locks.`,
+      `Use it like this: ${WITH_FORM}`,
+    );
   const { table } = selection.query;
   const place = parser.tokens.take('in', 'on', 'via') && out.assembly.boxes.named(parser.tokens.name());
   if (parser.tokens.position !== end) parser.tokens.end();

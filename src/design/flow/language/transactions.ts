@@ -81,7 +81,8 @@ export class Transactions {
         '"begin" needs a statement on a SQL database after it.',
         'In DynamoDB, indent the writes under "TransactWriteItems:", and in Redis under "atomic:".',
       );
-    const endsWithRollback = later.findLastIndex(({ kind }) => kind === 'rollback') > later.findLastIndex((each) => 'query' in each);
+    const endsWithRollback =
+      later.findLastIndex(({ kind }) => kind === 'rollback') > later.findLastIndex((each) => 'query' in each);
     if (!endsWithRollback && !later.some(({ kind }) => kind === 'commit'))
       throw new UserError('This transaction is never committed.', 'End it with "commit" or "rollback".');
     const level = levelOf(box, (setting && this.isolationFrom(setting, setting.at > at, box.id)) ?? isolation);
