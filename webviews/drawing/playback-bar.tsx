@@ -67,6 +67,7 @@ export function PlaybackBar({ player, takesFocus, onClose, onOpen }: PlaybackBar
   const { playback, second, last, isMoving, link, snapshot } = player;
   const first = useRef<HTMLButtonElement>(null);
   useLayoutEffect(() => void (takesFocus && first.current?.focus({ preventScroll: true })), [playback]);
+  const shareOf = (at: number): string => `${Math.min(100, (100 * at) / last)}%`;
   const close = (): void => {
     onClose();
     document.querySelector<HTMLElement>('[role=application]')?.focus();
@@ -86,6 +87,10 @@ export function PlaybackBar({ player, takesFocus, onClose, onOpen }: PlaybackBar
           </button>
           <input
             type="range"
+            class={playback.counted && 'has-window'}
+            style={
+              playback.counted && { '--since': shareOf(playback.counted[0]), '--until': shareOf(playback.counted[1]) }
+            }
             aria-label="Time"
             aria-valuetext={`${second} s: ${snapshot!.caption}`}
             max={last}
@@ -94,6 +99,11 @@ export function PlaybackBar({ player, takesFocus, onClose, onOpen }: PlaybackBar
           />
           <span class="factor">{second} s</span>
           <span class="caption">{snapshot!.caption}</span>
+          {playback.counted && (
+            <span class="window-key">
+              Counted: {playback.counted[0]} to {playback.counted[1]} s
+            </span>
+          )}
           {onOpen && (
             <button type="button" class="link" onClick={onOpen}>
               Open the full run

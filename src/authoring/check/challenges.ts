@@ -1,5 +1,5 @@
 /** Grades a scenario's loads and incidents as we grade exercises: wrong answers have to break, and right ones to hold. */
-import { AS_DRAWN, NO_LIMIT } from '../../shared/contract/challenge.ts';
+import { AS_DRAWN } from '../../shared/contract/challenge.ts';
 import {
   isRunChallenge,
   variantsOf,
@@ -7,34 +7,30 @@ import {
   type Proof,
   type RunChallenge,
 } from '../../design/checks/challenges/challenge.ts';
-import { setUpChallenge } from '../../design/checks/challenges/setup.ts';
 import type { DesignPool } from '../../simulation/workers/worker-pool.ts';
 import type { Conclusion } from '../../design/checks/check.ts';
+import { playBlindly } from './blind-play.ts';
 import type { Place, QuestionSource } from './question-sources.ts';
 import type { Report } from './report.ts';
-
-/** What people draw for any question. */
-export const STOCK_DRAWING = `flowchart LR
-  users[Users] --> lb[Load balancer] --> api[API]
-  api --> redis[(Redis)] & db[(PostgreSQL)]
-  api --> kafka[[Kafka]] --> worker[Worker] --> db & redis
-`;
 
 export interface ChallengeCase {
   /** Such as "The solution". */
   readonly name: string;
   readonly input: ChallengeInput;
-  readonly expected: readonly Conclusion['outcome'][];
+  readonly expected: Conclusion['outcome'];
 }
 
 export interface PackChallenge extends Place {
+  readonly challenge: RunChallenge;
   readonly cases: readonly ChallengeCase[];
 }
 
 export function challengesIn({ question, placeOf }: QuestionSource): readonly PackChallenge[] {
   const solution = 'design' in question ? question.design : undefined;
   return (question.challenges ?? []).flatMap((challenge, index) =>
-    isRunChallenge(challenge) ? { ...placeOf('challenges', index), cases: casesOf(challenge, solution) } : [],
+    isRunChallenge(challenge)
+      ? { ...placeOf('challenges', index), challenge, cases: casesOf(challenge, solution) }
+      : [],
   );
 }
 
@@ -45,10 +41,9 @@ export function challengesIn({ question, placeOf }: QuestionSource): readonly Pa
 export function casesOf(challenge: RunChallenge, solution: string | undefined): readonly ChallengeCase[] {
   const { tempting, alternative } = challenge.proofs ?? {};
   const designs: readonly (readonly [string, Proof | undefined, ChallengeCase['expected']])[] = [
-    ['The stock answer', stockAnswer(challenge), ['broke', 'open']],
-    ['The tempting design', tempting, ['broke']],
-    ['The solution', solution === undefined ? undefined : { ...AS_DRAWN, drawing: solution }, ['held']],
-    ['The alternative', alternative, ['held']],
+    ['The tempting design', tempting, 'broke'],
+    ['The solution', solution === undefined ? undefined : { ...AS_DRAWN, drawing: solution }, 'held'],
+    ['The alternative', alternative, 'held'],
   ];
   return designs.flatMap(([name, proof, expected]) => {
     if (!proof) return [];
@@ -61,36 +56,41 @@ export function casesOf(challenge: RunChallenge, solution: string | undefined): 
   });
 }
 
-/** It accepts what is proposed, and otherwise takes the API or the database, the author's first option, and no mechanism. */
-function stockAnswer(challenge: RunChallenge): Proof {
-  const answers = Object.fromEntries(challenge.choices.map(({ id, options }) => [id, options[0]!.id]));
-  const approach = { ...AS_DRAWN, answers };
-  for (;;) {
-    const { questions } = setUpChallenge({ text: STOCK_DRAWING, challenge, variant: 0, approach });
-    const open = questions.find(({ answer }) => !answer);
-    if (!open) return { ...approach, drawing: STOCK_DRAWING };
-    const option = open.options.findLast(({ id }) => ['api', 'db'].includes(id)) ?? open.options[0];
-    // A count of servers doesn't take "none".
-    answers[open.id] = option?.id ?? (answers[open.id] === NO_LIMIT ? '1' : NO_LIMIT);
-  }
-}
+type Pool = Pick<DesignPool, 'assess'>;
 
-export async function checkChallenge(
-  { cases, file, at }: PackChallenge,
-  pool: Pick<DesignPool, 'assess'>,
-  report: Report,
-): Promise<void> {
+export async function checkChallenge({ cases, file, at }: PackChallenge, pool: Pool, report: Report): Promise<void> {
   for (const { name, input, expected } of cases) {
-    const { text, challenge, variant, approach } = input;
-    const submission = { text, variant, approaches: { [challenge.id]: approach }, isConfirmed: true };
-    const [result] = (await pool.assess(submission, [challenge]))?.results ?? [];
+    const result = await play(input, pool);
     if (!result) return;
-    if (expected.includes(result.outcome)) continue;
+    if (result.outcome === expected) continue;
     report(
       file,
       at,
-      `${name} should ${expected.includes('held') ? 'hold' : 'break'} in "${challenge.id}", variant ${variant + 1}. ${result.fact}`,
+      `${name} should ${expected === 'held' ? 'hold' : 'break'} in "${input.challenge.id}", variant ${input.variant + 1}. ${result.fact}`,
       'Correct the design, or the numbers and goals of the challenge.',
     );
   }
+}
+
+/** Warns of a challenge that guessing passes. The built-in course has no warnings. */
+export async function checkBlindPlay({ challenge, file, at }: PackChallenge, pool: Pool, warn: Report): Promise<void> {
+  const holds = async (input: ChallengeInput): Promise<boolean> => (await play(input, pool))?.outcome === 'held';
+  for (const hasMechanisms of [false, true]) {
+    const { tries, held, isGuessable } = await playBlindly(challenge, hasMechanisms, holds);
+    if (!isGuessable) continue;
+    return warn(
+      file,
+      at,
+      `"${challenge.id}" held in ${held} of ${tries} blind tries with a stock drawing and ${hasMechanisms ? 'every' : 'no'} mechanism.`,
+      'Ask for a number with a limit on both sides, or make it a deep dive.',
+    );
+  }
+}
+
+async function play(
+  { text, challenge, variant, approach }: ChallengeInput,
+  pool: Pool,
+): Promise<Conclusion | undefined> {
+  const submission = { text, variant, approaches: { [challenge.id]: approach }, isConfirmed: true };
+  return (await pool.assess(submission, [challenge]))?.results[0];
 }

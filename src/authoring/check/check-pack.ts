@@ -189,7 +189,7 @@ async function run(
       },
       report,
     );
-    const tryouts = designs.map((design) => () => checkDesign(design, designPool, report));
+    const tryouts = designs.map((design) => () => checkDesign(design, designPool, report, warn));
     await forEachInParallel([...ofScenes, ...guides, ...tryouts, ...gradings], { jobs, signal }, async (check) => {
       await check();
       onDone();

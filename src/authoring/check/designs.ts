@@ -10,7 +10,7 @@ import { readDesign } from '../../design/drawing/reading/read-design.ts';
 import type { DesignPool } from '../../simulation/workers/worker-pool.ts';
 import { assess } from '../../design/checks/assess.ts';
 import { PATHS, TRYOUT } from '../../design/checks/check.ts';
-import { challengesIn, checkChallenge, type PackChallenge } from './challenges.ts';
+import { challengesIn, checkBlindPlay, checkChallenge, type PackChallenge } from './challenges.ts';
 import type { Place, QuestionSource } from './question-sources.ts';
 import type { Report } from './report.ts';
 
@@ -74,8 +74,12 @@ export async function checkDesign(
   { text, conditions, mistake, challenges = [], file, at }: PackDesign,
   pool: DesignPool,
   report: Report,
+  warn = report,
 ): Promise<void> {
-  for (const challenge of challenges) await checkChallenge(challenge, pool, report);
+  for (const challenge of challenges) {
+    await checkChallenge(challenge, pool, report);
+    await checkBlindPlay(challenge, pool, warn);
+  }
   const failures = conditions.failures.filter(({ when }) => !mistake || when === mistake.when);
   const [result] =
     (await pool.assess({ text }, [{ ...TRYOUT, conditions: { ...conditions, failures } }]))?.results ?? [];

@@ -21,9 +21,12 @@ export function approachesFrom(answers: Answers, checks: readonly Check[]): Reco
 
 /** @throws UserError for an answer that no check has taken */
 export function refuseStrayAnswers(answers: Answers, checks: readonly Check[], results: readonly Result[]): void {
+  const replaced = replacedBy(checks);
   const played = results.filter((result) => result.kind === 'load' || result.kind === 'incident');
   for (const { id, setup } of played) {
-    const refused = answersTo(id, answers).find(([key]) => !takes(setup, key));
+    const refused = answersTo(id, answers).find(
+      ([key]) => !takes(setup, key) && !replaced.includes(key) && !isEarly(setup, key),
+    );
     if (refused)
       throw new UserError(
         `The challenge "${id}" doesn’t take "${refused.join('=')}".`,
@@ -31,13 +34,13 @@ export function refuseStrayAnswers(answers: Answers, checks: readonly Check[], r
       );
   }
   const questions = results.find((result) => result.kind === 'paths')?.judgment.questions ?? [];
-  const replaced = replacedBy(checks);
   for (const [id, option] of Object.entries(answers)) {
     const question = questions.find((each) => each.id === id);
     if (question && question.answer?.option !== option)
       throw new UserError(`"${option}" isn’t an answer to "${id}". Choose one of: ${optionsOf(question)}.`);
-    // A script may still answer for a responsibility that a challenge has taken over.
-    if (!question && !replaced.includes(id) && !played.some((each) => id.startsWith(`${each.id}.`)))
+    // A script may still answer for a responsibility or a challenge that another one has taken over.
+    const owners = [...replaced, ...checks.filter(({ kind }) => kind !== 'paths').map((check) => check.id)];
+    if (!question && !replaced.includes(id) && !owners.some((owner) => id.startsWith(`${owner}.`)))
       throw new UserError(`There is no question "${id}". There are: ${questions.map((each) => each.id).join(', ')}.`);
   }
 }
@@ -64,6 +67,11 @@ function approachOf(answers: readonly Entry[]): Approach {
       return mechanism && box && !['none', 'no', 'off'].includes(value) ? { mechanism, box, value } : [];
     }),
   };
+}
+
+/** Whether it's about a path or a mechanism, which can't be checked while a box is open. */
+function isEarly({ questions }: ChallengeSetup, key: string): boolean {
+  return key.includes(' ') && questions.some(({ kind, answer }) => kind === 'box' && !answer);
 }
 
 function takes({ questions, paths, mechanisms }: ChallengeSetup, key: string): boolean {

@@ -1,11 +1,11 @@
 /**
  * The mechanisms that a candidate can add in a challenge. An entry says all about one: its words, where it applies,
- * and the setting that carries it into a run, on the whiteboard as in a challenge.
+ * and what it does there. That is a setting of the run, on the whiteboard as in a challenge, or an `Effect`.
  */
 import { MECHANISM_IDS, type MechanismId } from '../../shared/contract/challenge.ts';
 import { formatNumber } from '../../shared/util/numbers.ts';
 import { parseNumber } from '../../shared/util/quantity.ts';
-import type { Micros } from '../../engine/sim/time.ts';
+import { SECOND, type Micros } from '../../engine/sim/time.ts';
 import { affirms, clausesOf } from '../drawing/model/mentions.ts';
 import type { Component, DesignModel } from '../drawing/model/model.ts';
 import { quantityIn } from '../drawing/reading/quantities.ts';
@@ -32,6 +32,37 @@ export interface Placement {
   readonly getsDeferrableWork: boolean;
   /** Whether an in-process cache may answer an operation. */
   readonly mayCopyLocally: boolean;
+  /** Whether it's a user's own device, and not a server that makes calls. */
+  readonly isDevice: boolean;
+  readonly sendsBurst: boolean;
+}
+
+/** What a mechanism does to a challenge's capacities, or to one of its operations at the box. */
+export interface Effect {
+  readonly servers?: number;
+  /** How many keys share the load of the hot one. */
+  readonly keys?: number;
+  /** A factor for the work that a request causes. */
+  readonly work?: number;
+  /** Seconds that a request waits in front of the box. */
+  readonly delay?: number;
+  /** Whether the box answers from its own memory. */
+  readonly keepsCopy?: boolean;
+  /** The requests a second that get in while users wait. The others are rejected. */
+  readonly admits?: number;
+  /** The messages a second that are taken from a backlog. */
+  readonly pace?: number;
+  /** Seconds by which a burst gets longer, and its last request later. */
+  readonly spread?: number;
+}
+
+/** An operation as a mechanism sees it. */
+export interface Passing {
+  /** Requests a second at the box, of all operations. */
+  readonly rate: number;
+  readonly needsWholeKey: boolean;
+  /** Whether the challenge has another operation that may wait instead. */
+  readonly isUrgent: boolean;
 }
 
 /** The calls to a box while nothing is broken. */
@@ -55,14 +86,19 @@ interface Mechanism {
   readonly setting?: SettingName;
   /** Whether it switches that setting off. */
   readonly isInverse?: boolean;
-  /** Whether it changes a challenge's capacities or routes, so that testbed.ts builds it instead of setting it. */
-  readonly isBuilt?: boolean;
+  /** Whether only the whiteboard's run takes that setting, because a challenge has its `effect` instead. */
+  readonly isOnlyDrawn?: boolean;
   /** Whether a challenge gives it to all boxes, wherever it was put. */
   readonly isGlobal?: boolean;
   /** Whether a challenge with an operation that may wait applies it only to that one. */
   readonly sparesUrgentWork?: boolean;
+  /** Whether it answers instead of the box, which is wrong unless the challenge allows it. */
+  readonly standsInForBox?: boolean;
   /** The mechanism that needs no number of its own beside this one. */
   readonly standsInFor?: MechanismId;
+  effect?(value: number, passing: Passing): Effect;
+  /** Why it's left out at a box in any challenge. */
+  excuse?(placement: Placement): string | false;
   /** The most that applies at a box, or 0. By default, any number does. */
   most?(placement: Placement): number;
   /** Whether a box's setting means this mechanism. By default, it does. */
@@ -76,6 +112,8 @@ interface Mechanism {
 /** Buckets that aren't the parts of a key. */
 const OTHER_BUCKETS = /\b(?:token|leaky|time|minute|hour|hourly|s3)[ -]buckets?/gi;
 
+const SECONDS = 'seconds';
+
 const ON_CALLS = { where: 'On calls to', place: 'call' } as const;
 
 export const MECHANISMS: Readonly<Record<MechanismId, Mechanism>> = {
@@ -86,7 +124,8 @@ export const MECHANISMS: Readonly<Record<MechanismId, Mechanism>> = {
     unit: 'servers or shards',
     cost: 'You pay for the servers between peaks too.',
     setting: 'servers',
-    isBuilt: true,
+    isOnlyDrawn: true,
+    effect: (servers) => ({ servers }),
     most: ({ scalesOut, allows }) => (scalesOut ? (allows.servers ?? Infinity) : 0),
   },
   split: {
@@ -97,6 +136,7 @@ export const MECHANISMS: Readonly<Record<MechanismId, Mechanism>> = {
     cost: 'Whatever needs the whole value has to visit every key.',
     words: ['split', 'salt', 'salted', 'bucket', 'suffix', 'sharded counter'],
     setting: 'keySplit',
+    effect: (keys, { needsWholeKey }) => ({ keys, work: needsWholeKey ? keys : 1 }),
     most: ({ allows }) => allows.split ?? 0,
   },
   batch: {
@@ -105,7 +145,8 @@ export const MECHANISMS: Readonly<Record<MechanismId, Mechanism>> = {
     unit: 'requests in one call',
     cost: 'Requests wait for their batch, and a crash affects all of them.',
     words: ['batch', 'batches', 'batched'],
-    isBuilt: true,
+    // The first request of a batch waits for all the others.
+    effect: (size, { rate }) => ({ work: 1 / size, delay: (size - 1) / rate }),
     most: ({ allows }) => allows.batch ?? 0,
   },
   'local-copy': {
@@ -114,8 +155,9 @@ export const MECHANISMS: Readonly<Record<MechanismId, Mechanism>> = {
     place: 'code',
     cost: 'Each server can serve stale data until its copy is refreshed.',
     words: ['local cache', 'local copy', 'in process', 'near cache', 'local evaluation'],
-    isBuilt: true,
-    most: ({ mayCopyLocally }) => Number(mayCopyLocally),
+    effect: () => ({ keepsCopy: true }),
+    most: ({ mayCopyLocally, isDevice }) => Number(mayCopyLocally && !isDevice),
+    excuse: ({ isDevice }) => isDevice && 'A cache on one user’s device doesn’t help any other user.',
   },
   'rate-limit': {
     label: 'Rate limit',
@@ -125,11 +167,21 @@ export const MECHANISMS: Readonly<Record<MechanismId, Mechanism>> = {
     cost: 'What exceeds the rate limit waits or is rejected.',
     words: ['admit', 'admission', 'waiting room', 'paced', 'rate limited', 'throttled'],
     setting: 'rateLimit',
-    isBuilt: true,
-    sparesUrgentWork: true,
+    isOnlyDrawn: true,
+    effect: (rate, { isUrgent }) => ({ pace: rate, ...(!isUrgent && { admits: rate }) }),
     // That of a provider is its quota, and that of a store is for each partition.
     isStatedAt: ({ role }) => role === 'server' || role === 'gateway',
     isMeant: ({ getsDeferrableWork }) => getsDeferrableWork,
+  },
+  jitter: {
+    label: 'Random delay (jitter)',
+    where: 'At',
+    place: 'code',
+    unit: SECONDS,
+    cost: 'Some requests wait for the whole delay, even if there is room for them.',
+    words: ['random delay', 'reconnect + jitter'],
+    effect: (spread) => ({ spread }),
+    most: ({ sendsBurst }) => (sendsBurst ? Infinity : 0),
   },
   priority: {
     label: 'Strict priority',
@@ -140,6 +192,7 @@ export const MECHANISMS: Readonly<Record<MechanismId, Mechanism>> = {
     setting: 'priority',
     isGlobal: true,
     standsInFor: 'rate-limit',
+    most: ({ allows }) => allows.priority ?? 1,
   },
   timeout: {
     ...ON_CALLS,
@@ -174,6 +227,7 @@ export const MECHANISMS: Readonly<Record<MechanismId, Mechanism>> = {
     cost: 'Users get a degraded answer, from code that rarely runs.',
     words: ['fallback', 'falls back', 'fail open', 'fails open'],
     setting: 'fallback',
+    standsInForBox: true,
     most: ({ allows }) => allows.fallback ?? 0,
   },
   'non-blocking': {
@@ -194,19 +248,37 @@ function isDuration(mechanism: MechanismId): boolean {
 /** The settings with which a run gets these mechanisms. */
 export function settingsFor(uses: readonly Use[]): Partial<Settings> {
   const entries = uses.flatMap(({ mechanism, value }) => {
-    const { setting, isInverse, isBuilt } = MECHANISMS[mechanism];
-    if (setting === undefined || isBuilt) return [];
+    const { setting, isInverse, isOnlyDrawn } = MECHANISMS[mechanism];
+    if (setting === undefined || isOnlyDrawn) return [];
     const { unit, most } = SETTINGS[setting];
     return [[setting, unit === 'switch' ? !isInverse : Math.min(value, most)] as const];
   });
   return Object.fromEntries(entries);
 }
 
+/** What these mechanisms do together. Their factors multiply, and no two have any other effect in common. */
+export function effectOf(uses: readonly Use[], passing: Passing): Effect {
+  return uses.reduce<Effect>((sum, { mechanism, value }) => {
+    const effect = MECHANISMS[mechanism].effect?.(value, passing);
+    return { ...sum, ...effect, work: (sum.work ?? 1) * (effect?.work ?? 1) };
+  }, {});
+}
+
+/** A time such as "5", "5 s" or "200 ms", in seconds. */
+export function secondsIn(typed: string): number | undefined {
+  const quantity = quantityIn(typed);
+  return quantity?.unit === 'duration' ? quantity.amount / SECOND : (parseNumber(typed) ?? undefined);
+}
+
 /** The number that was typed for a mechanism. Undefined unless the mechanism can have it. */
 export function parseAmount(mechanism: MechanismId, typed: string): number | undefined {
   const { unit, setting } = MECHANISMS[mechanism];
   if (unit === undefined) return 1;
-  const value = isDuration(mechanism) ? parseValue(setting!, typed) : parseNumber(typed);
+  const value = isDuration(mechanism)
+    ? parseValue(setting!, typed)
+    : unit === SECONDS
+      ? secondsIn(typed)
+      : parseNumber(typed);
   return typeof value === 'number' && value >= 1 && Number.isFinite(value) ? Math.round(value) : undefined;
 }
 
@@ -256,5 +328,6 @@ export function amountIn(labels: readonly string[], mechanism: MechanismId): num
   if (unit === undefined) return 1;
   // In "Batch worker x4", the number counts servers.
   const quantities = naming.flatMap((phrase) => quantityIn(phrase.replace(/\b[x×] ?\d+/, '')) ?? []);
+  if (unit === SECONDS) return (quantities.find((each) => each.unit === 'duration')?.amount ?? NaN) / SECOND;
   return quantities.find((each) => each.amount > 1 && ['count', 'rate'].includes(each.unit))?.amount ?? NaN;
 }

@@ -55,6 +55,8 @@ export type TrialResult = v.InferOutput<typeof TrialResult>;
 /** A challenge that code decides: the candidate predicts, runs, fixes, and names the cost. Or the walk-through before them. */
 const TrialView = v.object({
   kind: v.picklist(['load', 'incident', 'race', 'boxes', 'walk']),
+  /** Whether holding earns nothing. */
+  isDemonstration: v.optional(v.boolean()),
   setup: Setup,
   mechanisms: list(AppliedMechanism),
   /** By operation: the path that the drawing has come to suggest instead of the confirmed one. */

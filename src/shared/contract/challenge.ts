@@ -10,6 +10,7 @@ export const MECHANISM_IDS = [
   'batch',
   'local-copy',
   'rate-limit',
+  'jitter',
   'priority',
   'timeout',
   'breaker',

@@ -48,5 +48,7 @@ export const Playback = v.object({
   /** Says how the run differs from the drawing. Empty if it doesn't. */
   note: text,
   seconds: v.array(Snapshot),
+  /** The seconds in which requests count toward the goals, if not all do. */
+  counted: v.optional(v.tuple([v.number(), v.number()])),
 });
 export type Playback = v.InferOutput<typeof Playback>;

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import * as v from 'valibot';
 import { parse } from 'yaml';
-import { casesOf, checkChallenge } from '../../../src/authoring/check/challenges.ts';
+import { casesOf, checkBlindPlay, checkChallenge } from '../../../src/authoring/check/challenges.ts';
 import { ChallengesFile } from '../../../src/course/pack/challenges/schema.ts';
 import { localPool } from '../../harness/local-pool.ts';
 
@@ -22,8 +22,24 @@ describe("the pack check of the manual's challenge", () => {
   it('reports a solution that only holds with some of the numbers', async () =>
     assert.deepEqual(await problemsOf(EXAMPLE, 12), ['The solution should hold in "viral-post", variant 2']));
 
-  it('reports a load that the stock answer carries', async () =>
-    assert.deepEqual(await problemsOf({ ...EXAMPLE, numbers: { likes: 10 } }, 12), [
-      'The stock answer should break in "viral-post", variant 1',
-    ]));
+  async function warningsOf(challenge) {
+    const warnings = [];
+    await checkBlindPlay({ challenge }, localPool(), (_file, _at, message) => warnings.push(message));
+    return warnings.join();
+  }
+
+  it('has no warning, since the number has a limit on both sides', async () =>
+    assert.equal(await warningsOf(EXAMPLE), ''));
+
+  it('warns of a load that any design carries', async () =>
+    assert.match(
+      await warningsOf({ ...EXAMPLE, numbers: { likes: 10 } }),
+      /held in 6 of 6 blind tries .* no mechanism/,
+    ));
+
+  it('warns of a load that enough of a mechanism carries', async () =>
+    assert.match(
+      await warningsOf({ ...EXAMPLE, numbers: { likes: 600 }, traffic: EXAMPLE.traffic.slice(0, 1) }),
+      /every mechanism/,
+    ));
 });

@@ -236,6 +236,12 @@ describe('the verdict on a drawing and a challenge', () => {
     assert.throws(() => outcomeAfter({ retired: 'db' }), /There is no question "retired"/);
   });
 
+  it('still takes the answers to a former challenge, and to a former question', () => {
+    const answers = { 'rush.split db': '8', 'rush.key': 'id', 'failover.record': 'db' };
+    assert.equal(outcomeAfter(answers, { ...rush, replaces: ['one-holder', 'key', 'failover'] }, PLAIN), 'sound');
+    assert.throws(() => outcomeAfter({ 'failover.record': 'db' }), /There is no question/);
+  });
+
   it('is open if our reading breaks, and flawed once that is confirmed', () =>
     assert.deepEqual([outcomeAfter({}), outcomeAfter({ 'rush.row': 'db' })], ['open', 'flawed']));
 

@@ -31,7 +31,7 @@ export function press(frame: Frame, name: string): Promise<void> {
   return frame.getByRole('button', { name, exact: true, disabled: false }).click();
 }
 
-/** From the choice of a format to the first challenge. */
+/** From the choice of a format to the walk-through. */
 export async function handInDesign(frame: Frame): Promise<void> {
   for (const name of ['Start', 'Next: Estimates']) await press(frame, name);
   for (const [place, number] of ['8.3k', '100', '10k', '10k'].entries())
@@ -41,9 +41,8 @@ export async function handInDesign(frame: Frame): Promise<void> {
   await press(frame, 'Mermaid text');
   await frame.getByRole('textbox', { name: 'Your design as a Mermaid flowchart' }).fill(DESIGN);
   await press(frame, 'Hand in the design');
-  for (const name of ['Which box decides', 'Which box has'])
-    await frame.getByRole('combobox', { name }).selectOption('db');
-  await press(frame, 'Yes, go on');
+  await frame.getByRole('combobox', { name: 'Which box decides' }).selectOption('db');
+  await frame.getByText('Console order').waitFor();
 }
 
 /** Ends at the review. @param look called at the moments that are worth a picture */
@@ -58,6 +57,9 @@ export async function playFlashSale(workbench: Workbench, look?: (moment: string
     if (outcome === 'held') await press(frame, 'Next challenge');
   };
   await handInDesign(frame);
+  await look?.('walk-through');
+  await press(frame, 'Yes, go on');
+  await frame.getByRole('textbox', { name: 'How many servers' }).fill('20');
   await run('It holds', 'broke', 'hot-row');
   await frame.getByRole('group', { name: 'Playback' }).waitFor();
   await press(frame, 'Add a mechanism');
@@ -72,18 +74,18 @@ export async function playFlashSale(workbench: Workbench, look?: (moment: string
   await statements.fill(flowWith("update reservation set state = 'paying' where id = 'r1' and state = 'held'"));
   await run('Run it again', 'held', 'safe-flow');
 
-  await run('It holds', 'held', 'failover');
-
   await press(frame, 'I said it aloud');
   await look?.('deep-dive');
-  await answerDive(frame);
+  await answerDive(frame, 'reservations');
+  for (const name of ['Next challenge', 'I said it aloud']) await press(frame, name);
+  await answerDive(frame, 'flash-stock');
   for (const name of ['Continue', 'Finish and get the review']) await press(frame, name);
   await frame.getByText('4 challenges:').waitFor();
   return frame;
 }
 
-async function answerDive(frame: Frame): Promise<void> {
-  const dive = (await coreDives('flash-sale')).find(({ id }) => id === 'reservations')!;
+async function answerDive(frame: Frame, name: string): Promise<void> {
+  const dive = (await coreDives('flash-sale')).find(({ id }) => id === name)!;
   const { says, probes } = dive.approaches.find(({ unfit }) => !unfit)!;
   await press(frame, says);
   for (const probe of probes.filter(({ kind }) => kind === 'number' || kind === 'choice').slice(0, LEVELS)) {

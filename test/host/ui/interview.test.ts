@@ -45,7 +45,7 @@ describe('a mock interview with challenges, in the window', () => {
   });
   after(() => workbench.close());
 
-  it('plays a load, a race, an incident and a deep dive', async () => {
+  it('plays a load, a race and two deep dives', async () => {
     const interview = await playFlashSale(workbench);
     await interview.getByText('4 challenges: 2 held and 2 fixed when asked.').waitFor();
   });
@@ -54,11 +54,12 @@ describe('a mock interview with challenges, in the window', () => {
     const interview = await drawn(workbench, 'Mock interview: design');
     await press(interview, 'Try again');
     await handInDesign(interview);
-    await interview.getByText('5,000 buyers a second').waitFor();
-    await interview.getByRole('button', { name: 'Change path' }).last().click();
+    await interview.getByRole('button', { name: 'Change path' }).nth(1).click();
     for (const box of ['users', 'lb', 'api', 'kafka', 'worker', 'db'])
       await interview.locator(`.figure-box[data-box=${box}]`).click();
     await press(interview, 'Done');
+    await press(interview, 'Yes, go on');
+    await interview.getByText('7,000 buyers a second').waitFor();
     await interview.getByText('Kafka ⇢ Worker → PostgreSQL').waitFor();
   });
 });

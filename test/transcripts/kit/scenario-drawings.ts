@@ -1,5 +1,5 @@
 /** The design questions of the built-in course, each with a right, a tempting and a stock drawing. */
-import { STOCK_DRAWING } from '../../../src/authoring/check/challenges.ts';
+import { STOCK_DRAWING } from '../../../src/authoring/check/blind-play.ts';
 import { designsOf } from '../../../src/course/pack/design-questions.ts';
 import { corePack } from '../../course/pack/loaded.ts';
 

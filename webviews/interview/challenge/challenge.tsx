@@ -28,7 +28,9 @@ export function Challenge({ initialDesign, ...props }: ChallengeProps & { readon
             {title}
           </h2>
           <p class="muted small">
-            {task.kind === 'walk' ? 'Before the challenges' : `${KINDS[task.kind]} · challenge ${position} of ${total}`}
+            {task.kind === 'walk'
+              ? 'Before the challenges'
+              : `${task.kind !== 'dive' && task.isDemonstration ? 'Demonstration' : KINDS[task.kind]} · challenge ${position} of ${total}`}
           </p>
         </div>
         {task.kind !== 'dive' && <p>{task.setup.situation}</p>}

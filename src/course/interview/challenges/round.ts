@@ -87,10 +87,17 @@ export function makeMove(agenda: Agenda, before: Round, move: ChallengeMove, des
   const open = openTrial(agenda, round);
   if (!open) return moveInDive(agenda, round, move);
   const { trial, state } = open;
-  if (move.kind === 'next') return close(round, recordOfTrial(trial, state));
+  if (move.kind === 'next') return close(round, { ...recordOfTrial(trial, state), ...demonstrated(trial, state) });
   if (move.kind === 'discuss' && !hasHeld(state)) return discuss(agenda, round, open);
   const moved = moveInTrial(trial, state, move, design);
   return { ...round, open: moved, ...settling(proposerFor(agenda, trial), round, moved.approach, move) };
+}
+
+/** A demonstration can show a flaw, but holding in one earns nothing. */
+function demonstrated({ run }: Trial, state: TrialState): Partial<ChallengeRecord> {
+  if (!run?.isDemonstration || !hasHeld(state)) return {};
+  const { fact, notes } = state.attempts.at(-1)!.result;
+  return { standing: 'not checked', fact: ['It held, but was only a demonstration.', fact, ...notes].join(' ') };
 }
 
 /** What proposes a trial's paths. The check of the boxes has operations of its own. */

@@ -58,6 +58,7 @@ function viewOfTrial(agenda: Agenda, round: Round, { trial, state }: OpenTrial):
   const last = attempts.at(-1);
   return {
     kind: trial.kind,
+    ...(trial.run?.isDemonstration && { isDemonstration: true }),
     ...viewOfSetup(trial, proposerFor(agenda, trial), round, variant, approach),
     runs: countedAttempts(state).length,
     isRunning: running !== undefined,

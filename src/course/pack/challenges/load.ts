@@ -73,7 +73,9 @@ export function problemOfRun(challenge: RunChallenge): Problem | undefined {
 }
 
 function problemWithNames({ kind, boxes, choices, traffic, incident }: RunChallenge): Problem | undefined {
-  const named = traffic.flatMap(({ from = [], reaches, work = {} }) => [from, reaches, Object.keys(work)].flat());
+  const named = traffic.flatMap(({ from = [], reaches, fills = [], work = {} }) =>
+    [from, reaches, fills, Object.keys(work)].flat(),
+  );
   const needed = choices.flatMap(({ options }) => options.flatMap(({ needs = {} }) => Object.keys(needs)));
   const unknown = [...named, ...needed].find((name) => !boxes.some(({ id }) => id === name));
   if (unknown !== undefined) return [`There is no box "${unknown}".`, 'Add it to "boxes", or correct the id.'];
@@ -102,7 +104,9 @@ function allNumbersOf(challenge: RunChallenge): readonly Numbers[] {
       numbers.fill(challenge.situation);
       evaluate(numbers, [
         { threads: challenge.threads ?? 0 },
-        ...challenge.traffic.map(({ goals }) => ({ ...goals, kept: 0 })),
+        ...challenge.boxes.map(({ utilization = {} }) => utilization),
+        ...challenge.traffic.map(({ patience = 0 }) => ({ patience })),
+        ...challenge.traffic.map(({ goals }) => ({ ...goals, kept: 0, total: 0 })),
       ]);
       for (const option of chosen) {
         numbers.define(option.numbers);
@@ -123,13 +127,12 @@ function problemWithNumbers(
   numbers: Numbers,
 ): Problem | undefined {
   for (const reason of Object.values(because)) numbers.fill(reason);
-  const limits = boxes.flatMap(({ takes, inMemory }) => [
-    { ...takes, unit: 1 },
-    { ...inMemory, unit: 1 },
-  ]);
+  const limits = boxes.flatMap(({ takes, inMemory, instead = [] }) =>
+    [takes, inMemory, ...instead.map((each) => each.takes)].map((capacity) => ({ ...capacity, unit: 1 })),
+  );
   evaluate(numbers, [
-    ...boxes.map(({ allows }) => ({ ...allows, fallback: 0 })),
-    ...traffic.map(({ work = {} }) => work),
+    ...boxes.map(({ allows }) => ({ ...allows, fallback: 0, priority: 0 })),
+    ...traffic.flatMap(({ work = {}, copies = 0 }) => [work, { copies }]),
   ]);
   if (evaluate(numbers, limits).some((limit) => !(limit > 0 && limit < Infinity)))
     return ['A limit is 0 or infinite.', 'Correct or remove it.'];

@@ -33,18 +33,22 @@ const Capacity = v.strictObject({
   quota: optional(Amount, 'What the box accepts in a second. The rest is rejected.'),
 });
 
-const Allowed = v.strictObject({
-  servers: optional(Amount, 'The most servers or shards. By default, any number.'),
-  split: optional(Amount, 'The most keys that the hot one can be split into.'),
-  batch: optional(Amount, 'The most requests that cost as much as one when batched.'),
-  fallback: optional(v.boolean(), 'Whether a request can do without its answer.'),
-});
-
 const Need = v.strictObject({
   what: text('Completes "That needs …", such as "a wide-column store".', 120),
   by: v.optional(list(v.picklist(ROLES), 'The kinds of boxes that qualify.', 0, ROLES.length), []),
   words: words('Terms on a label that qualify a box of another kind.'),
   unless: words('Terms in a name that rule a box out.'),
+});
+
+const Allowed = v.strictObject({
+  servers: optional(Amount, 'The most servers or shards. By default, any number.'),
+  split: optional(Amount, 'The most keys that the hot one can be split into.'),
+  batch: optional(Amount, 'The most requests that cost as much as one when batched.'),
+  fallback: optional(
+    v.union([v.boolean(), Need]),
+    'Whether a request can do without its answer, or what has to be drawn for that.',
+  ),
+  priority: optional(v.boolean(), 'Whether it can serve urgent calls first. By default, it can.'),
 });
 
 const Target = v.strictObject({
@@ -55,6 +59,21 @@ const Target = v.strictObject({
   needs: optional(Need, 'What the named box has to be. Any other breaks the challenge.'),
   takes: v.optional(described(Capacity, 'Its limits. It has no others.'), {}),
   inMemory: optional(Capacity, 'Its limits instead, if it is a cache.'),
+  instead: v.exactOptional(
+    list(
+      v.strictObject({ ...v.omit(Need, ['what']).entries, takes: described(Capacity, 'Its limits then.') }),
+      'Its limits instead, if it is one of these. The first that fits decides.',
+      1,
+      4,
+    ),
+  ),
+  utilization: optional(
+    v.strictObject({
+      atLeast: optional(Amount, 'Such as 0.4, so that idle servers count against a design.'),
+      below: optional(Amount, 'Such as 0.95, so that it keeps some headroom.'),
+    }),
+    'Goals for the share of its capacity that is in use.',
+  ),
   allows: v.optional(described(Allowed, 'Splitting, batching and fallbacks only apply where they are listed.'), {}),
 });
 
@@ -78,6 +97,11 @@ const Goals = v.strictObject({
   p99: optional(Amount, 'Seconds until the user has an answer.'),
   done: optional(Amount, 'Seconds until the work is finished, also behind a queue.'),
   rate: optional(Amount, 'The requests a second that have to succeed.'),
+  total: optional(
+    v.strictObject({ of: wholeNumber(1, 1e12, 'Requests in all.'), within: wholeNumber(1, 1e8, 'Seconds.') }),
+    'A rate, which the candidate has to work out from these two.',
+  ),
+  fresh: optional(Amount, 'Seconds for which caches may keep a copy, all together. We ask for their TTLs.'),
   kept: optional(v.boolean(), 'Whether every confirmed write has to survive.'),
 });
 
@@ -90,12 +114,19 @@ const Traffic = v.strictObject({
   hot: optional(Amount, 'The share that is for one key.'),
   from: v.exactOptional(slug('The box where it starts, if not at a client.')),
   reaches: list(slug('The id of a box.'), 'The boxes that it has to reach, in order.', 1, 3),
+  fills: v.exactOptional(
+    list(slug('The id of a box.'), 'The boxes that have no data unless its path passes them.', 1, 3),
+  ),
   work: optional(Amounts, 'By box: the units of work that one request causes there. By default, 1.'),
   hitRate: optional(Amount, 'The share that a cache on its path can answer. By default, none.'),
   cachedBy: v.exactOptional(
     list(v.picklist(['cdn', 'cache', 'local copy']), 'Which caches can. By default, all.', 1, 3),
   ),
+  copies: optional(Amount, 'How many servers keep an in-process copy, and fetch it again once for each TTL.'),
+  wholeKey: optional(v.boolean(), 'Whether it has to visit every part of a split key.'),
   mayWait: optional(v.boolean(), 'Whether rate limits are meant for this operation.'),
+  retries: optional(v.boolean(), 'Whether a rejected request comes back, so that a rate limit delays it.'),
+  patience: optional(Amount, 'Seconds for which its users wait. By default, 10, or twice its "p99".'),
   goals: v.optional(described(Goals, 'What it has to achieve.'), {}),
 });
 
@@ -103,6 +134,10 @@ const Incident = v.strictObject({
   box: slug('The id of the box that it strikes.'),
   fault: described(v.picklist(['down', 'slow', 'failover']), 'What happens to it after 5 s.'),
   seconds: described(Amount, 'How long the outage, each slow call, or the failover takes.'),
+  meanwhile: optional(
+    v.boolean(),
+    'Whether requests count during a failover. It then takes as long as in the named product, and "seconds" at most.',
+  ),
 });
 
 const Mechanism = v.strictObject({
@@ -133,8 +168,8 @@ const coaching = {
 
 const replaces = v.exactOptional(
   list(
-    slug('The id of a responsibility.'),
-    'The responsibilities that it tests, including those that the question no longer lists.',
+    slug('The id of a responsibility, a challenge or a question.'),
+    'The responsibilities that it tests, and former challenges and questions whose answers "--answer" still accepts.',
     1,
     12,
   ),
@@ -163,6 +198,14 @@ const Run = v.strictObject({
       'Why a mechanism is capped or left out.',
     ),
     {},
+  ),
+  rulesOut: v.exactOptional(
+    list(
+      v.picklist(MECHANISM_IDS),
+      'The mechanisms that give wrong answers here. Adding one breaks the challenge.',
+      1,
+      6,
+    ),
   ),
   proofs: optional(
     v.strictObject({
@@ -193,7 +236,12 @@ const Race = v.strictObject({
     'By operation, and under "tables": what a load or an incident calls it, so that it is asked only once.',
   ),
 });
-const Dive = v.strictObject({ kind: kind('dive'), ...heading, dive: text("One of the scenario's deep dives.", 80) });
+const Dive = v.strictObject({
+  kind: kind('dive'),
+  ...heading,
+  replaces,
+  dive: text("One of the scenario's deep dives.", 80),
+});
 
 export const ChallengesFile = v.pipe(
   v.strictObject({ challenges: list(v.variant('kind', [Run, Race, Dive]), 'The defining one first.', 1, 4) }),

@@ -1,106 +1,59 @@
-/** Puts a challenge on a drawing: names its boxes, finds its routes, and settles every number that a run needs. */
-import type { Approach, ChallengeQuestion, MechanismId } from '../../../shared/contract/challenge.ts';
+/** Adds the mechanisms to a challenge's layout: those that are drawn or added, and the numbers that we ask for. */
+import type { Approach, MechanismId } from '../../../shared/contract/challenge.ts';
 import { formatNumber } from '../../../shared/util/numbers.ts';
-import type { Component, DesignModel } from '../../drawing/model/model.ts';
-import { readModel } from '../../drawing/model/read-model.ts';
-import type { Amount, Capacity, ChallengeInput, RunChallenge, Target } from './challenge.ts';
-import { drawnUses, MECHANISMS, parseAmount, tellUse, type Placement, type Use } from '../mechanisms.ts';
-import { mismatchOf } from './needs.ts';
-import { Numbers } from './numbers.ts';
-import { Questions, tellReplication, type Replication } from './questions.ts';
-import { roleIn } from './roles.ts';
-import { chainTo, routeOf, type Route, type Stop } from './routes.ts';
+import type { Component } from '../../drawing/model/model.ts';
+import type { ChallengeInput, Need, Traffic } from './challenge.ts';
+import { drawnUses, effectOf, MECHANISMS, parseAmount, tellUse, type Effect, type Use } from '../mechanisms.ts';
+import { cachesOn } from './demand.ts';
+import { Layout } from './layout.ts';
+import { isShownAs } from './needs.ts';
+import { chainTo, type Stop } from './routes.ts';
 
 /** A challenge as it applies to one drawing and its author's answers. */
-export class Binding {
-  readonly challenge: RunChallenge;
-  readonly model: DesignModel;
-  readonly numbers: Numbers;
-  /** The target boxes, by the id of a target. */
-  readonly targets: ReadonlyMap<string, Component>;
-  /** The route of each operation. Empty while a box is open. */
-  readonly paths: readonly Route[] = [];
-  /** The same, once the choices have settled their numbers. */
-  readonly routes: readonly Route[] = [];
-  /** How the box that fails over replicates. */
-  readonly replication: Replication | undefined;
-  /** Why a box can't do what the candidate says it does. */
-  readonly mismatch: string | undefined;
-  /** What the candidate stated, what follows from it, and what was capped or left out. */
-  readonly notes: string[] = [];
-  private readonly asking: Questions;
+export class Binding extends Layout {
+  /** In seconds, of the caches whose copies have to be fresh. */
+  readonly ttls = new Map<Component, number>();
+  private drawn: readonly Use[] = [];
   private readonly used = new Map<string, Use>();
 
   /** @throws UserError if the challenge names a number that it doesn't have */
-  constructor({ text, challenge, variant, approach }: ChallengeInput) {
-    const { boxes, choices, traffic, incident } = challenge;
-    this.challenge = challenge;
-    this.model = withoutCounts(readModel(text));
-    this.numbers = new Numbers(challenge, variant);
-    this.asking = new Questions(this.model, approach.answers);
-    this.targets = this.asking.askBoxes(boxes);
-    const chosen = choices.flatMap((choice) => this.asking.askChoice(choice) ?? []);
-    if (this.targets.size < boxes.length) return;
-    this.paths = traffic.map((each) => routeOf(each, traffic, this.targets, this.model, approach));
-    if (chosen.length < choices.length) return;
-    this.mismatch = boxes.map((target) => mismatchOf(this.targets.get(target.id)!, target, chosen)).find(Boolean);
-    for (const { label, numbers, means } of chosen) {
-      this.numbers.define(numbers);
-      this.notes.push(`You chose “${label}”. ${this.numbers.fill(means)}`);
-    }
-    this.routes = this.paths;
-    if (incident?.fault === 'failover') this.replication = this.asking.askReplication(this.struck!);
-    if (this.replication) this.notes.push(tellReplication(this.replication));
-    this.useMechanisms(approach);
-    for (const use of [...this.askServers(), ...this.askTimeout(), ...this.askPace()]) this.use(use);
-  }
-
-  get questions(): readonly ChallengeQuestion[] {
-    return this.asking.asked;
+  constructor(input: ChallengeInput) {
+    super(input);
+    this.useMechanisms(input.approach);
+    for (const use of [...this.askServers(), ...this.askTimeout(), ...this.askPace(), ...this.askOverflow()])
+      this.use(use);
+    this.askTtls();
   }
 
   get uses(): readonly Use[] {
     return [...this.used.values()];
   }
 
-  get stops(): readonly Stop[] {
-    return this.routes.flatMap(({ stops }) => stops);
+  /** Whether a second box does the work of the one that the incident strikes. */
+  get hasStandIn(): boolean {
+    return this.uses.some((use) => use.box === this.struck && this.standInFor(use) !== undefined);
   }
 
-  /** The boxes on any route. */
-  get boxes(): readonly Component[] {
-    return [...new Set(this.stops.map(({ box }) => box))];
+  /** What the mechanisms at a box do to it, and to an operation there. */
+  effectAt(box: Component, traffic?: Traffic): Effect {
+    const passing = this.routes.filter(({ stops }) => stops.some((stop) => stop.box === box));
+    return effectOf(
+      this.uses.filter((use) => use.box === box),
+      {
+        rate: passing.reduce((sum, route) => sum + this.numbers.of(route.traffic.rate), 0),
+        needsWholeKey: traffic?.wholeKey === true,
+        isUrgent: traffic !== undefined && this.isUrgent(traffic),
+      },
+    );
   }
 
-  /** The box that the incident strikes. */
-  get struck(): Component | undefined {
-    return this.challenge.incident && this.targets.get(this.challenge.incident.box);
+  serversOf(box: Component): number {
+    return this.capacityOf(box).servers ?? this.effectAt(box).servers ?? 1;
   }
 
-  /** The number of a mechanism at a box. Undefined if the box doesn't have it. */
-  valueOf(mechanism: MechanismId, { id }: Component): number | undefined {
-    return this.used.get(`${mechanism} ${id}`)?.value;
-  }
-
-  /** What the interviewer states about a box. If it is the target twice, the first target decides. */
-  capacityOf(box: Component): Capacity<number> {
-    const stated = this.targetsAt(box).map(({ takes, inMemory }) => (roleIn(box) === 'cache' && inMemory) || takes);
-    const { unit = 'requests', ...amounts } = stated.reduce((first, next) => ({ ...next, ...first }), {});
-    return {
-      unit,
-      ...Object.fromEntries(Object.entries(amounts).map(([name, amount]) => [name, this.numbers.of(amount)])),
-    };
-  }
-
-  targetsAt(box: Component): readonly Target[] {
-    return this.challenge.boxes.filter(({ id }) => this.targets.get(id) === box);
-  }
-
-  /** Where a candidate can put a mechanism, whether or not it helps. */
-  placesFor(mechanism: MechanismId): readonly Component[] {
-    const { place } = MECHANISMS[mechanism];
-    if (place === 'code') return this.boxes.filter(({ role }) => ['client', 'gateway', 'server'].includes(role));
-    return this.boxes.filter((box) => (place === 'path' ? box.role !== 'client' : this.targetsAt(box).length > 0));
+  /** Whether a box can have a mechanism that the candidate has put elsewhere. */
+  canHave(mechanism: MechanismId, box: Component): boolean {
+    return MECHANISMS[mechanism].most?.(this.placementOf(box)) !== 0;
   }
 
   private useMechanisms({ mechanisms }: Approach): void {
@@ -110,11 +63,15 @@ export class Binding {
     });
     // A label may be meant for another problem, so one that doesn't apply needs no note.
     const fitting = drawn.filter((use) => this.isMeantForThis(use));
-    for (const use of fitting) if (!Number.isNaN(use.value)) this.use(use);
+    this.drawn = fitting.filter(({ value }) => !Number.isNaN(value));
+    for (const use of this.drawn) this.use(use);
     for (const { mechanism, box: id, value: typed = '' } of mechanisms) {
       const [box, value] = [this.model.components.get(id), parseAmount(mechanism, typed)];
       // One on another box is for another challenge.
-      if (box && value !== undefined && this.placesFor(mechanism).includes(box)) this.use({ mechanism, box, value });
+      if (!box || value === undefined || !this.placesFor(mechanism).includes(box)) continue;
+      if (this.isRuledOut({ mechanism, box, value }))
+        this.objections.push(this.tellRuledOut({ mechanism, box, value }));
+      else this.use({ mechanism, box, value });
     }
     for (const { mechanism, box } of fitting) {
       const standsIn = (use: Use): boolean => use.box === box && MECHANISMS[use.mechanism].standsInFor === mechanism;
@@ -127,13 +84,44 @@ export class Binding {
   private use(use: Use): void {
     const max = this.maxOf(use);
     if (max > 0) this.used.set(`${use.mechanism} ${use.box.id}`, { ...use, value: Math.min(use.value, max) });
+    if (max > 0) this.objections.push(...this.missingStandIn(use));
     if (use.value <= max) return;
-    const reason = this.numbers.fill(this.challenge.because[use.mechanism] ?? '');
+    const reason =
+      MECHANISMS[use.mechanism].excuse?.(this.placementOf(use.box)) ||
+      this.numbers.fill(this.challenge.because[use.mechanism] ?? '');
     const effect =
       max > 0
         ? `The most that this challenge allows is ${formatNumber(max)}, so the run uses that.`
         : 'That doesn’t apply here, so the run leaves it out.';
     this.notes.push(`${tellUse(use)}. ${effect} ${reason}`.trim());
+  }
+
+  /** Leaving out a fallback that the operation can't have would hide that users get wrong answers. */
+  private isRuledOut(use: Use): boolean {
+    const isFalseAnswer =
+      use.box === this.struck && MECHANISMS[use.mechanism].standsInForBox === true && this.maxOf(use) === 0;
+    return isFalseAnswer || this.challenge.rulesOut?.includes(use.mechanism) === true;
+  }
+
+  private tellRuledOut(use: Use): string {
+    const reason = this.challenge.because[use.mechanism] ?? `This operation can’t do without ${use.box.name}.`;
+    return `${tellUse(use)}. That gives wrong answers here. ${this.numbers.fill(reason)}`;
+  }
+
+  /** A fallback to another box needs that box, and an arrow to it from the path. */
+  private missingStandIn(use: Use): readonly string[] {
+    const [{ box }, need] = [use, this.standInFor(use)];
+    if (!need) return [];
+    const { connections, components } = this.model;
+    const onPath = new Set(this.boxes.map(({ id }) => id));
+    const callees = connections.filter(({ from, to }) => onPath.has(from) && !onPath.has(to));
+    const isDrawn = callees.some(({ to }) => isShownAs(components.get(to)!, need));
+    return isDrawn ? [] : [`A fallback for ${box.name} needs ${need.what}, and no arrow leads from the path to one.`];
+  }
+
+  private standInFor({ mechanism, box }: Use): Need | undefined {
+    const allowed = this.targetsAt(box)[0]?.allows.fallback;
+    return MECHANISMS[mechanism].standsInForBox && typeof allowed === 'object' ? allowed : undefined;
   }
 
   /** 0 if it doesn't apply. */
@@ -146,33 +134,23 @@ export class Binding {
     return this.maxOf(drawn) > 0 && (MECHANISMS[drawn.mechanism].isMeant?.(this.placementOf(drawn.box)) ?? true);
   }
 
-  private placementOf(box: Component): Placement {
-    const { routes, numbers } = this;
-    const allowed = Object.entries<Amount | boolean>(this.targetsAt(box)[0]?.allows ?? {});
-    return {
-      allows: Object.fromEntries(
-        allowed.map(([id, most]) => [id, typeof most === 'boolean' ? Number(most) : numbers.of(most)]),
-      ),
-      scalesOut: this.scalesOut(box),
-      isStruck: box === this.struck,
-      getsDeferrableWork: routes.some(
-        ({ traffic, stops }) => traffic.mayWait && stops.some((stop) => stop.box === box),
-      ),
-      mayCopyLocally: routes.some(mayCopyLocally),
-    };
-  }
-
-  private scalesOut(box: Component): boolean {
-    const { servers, rate, concurrency } = this.capacityOf(box);
-    return servers === undefined && (rate ?? concurrency) !== undefined;
-  }
-
   private askServers(): readonly Use[] {
     return this.boxes
-      .filter((box) => this.scalesOut(box) && this.valueOf('servers', box) === undefined)
-      .flatMap((box) =>
-        this.asking.askAmount('servers', box, `How many servers or shards of ${box.name} share this load?`),
-      );
+      .filter((box) => this.scalesOut(box))
+      .flatMap((box) => {
+        const use = this.used.get(`servers ${box.id}`);
+        // Where idle servers count against a design, a drawn count is only a proposal.
+        const isProposed =
+          this.drawn.some((each) => each.mechanism === 'servers' && each.box === box && each.value === use?.value) &&
+          this.targetsAt(box).some(({ utilization }) => utilization?.atLeast !== undefined);
+        if (use && !isProposed) return [];
+        return this.asking.askAmount(
+          'servers',
+          box,
+          `How many servers or shards of ${box.name} share this load?`,
+          use?.value,
+        );
+      });
   }
 
   private askTimeout(): readonly Use[] {
@@ -186,6 +164,28 @@ export class Binding {
           `What is the timeout on calls from ${caller.box.name} to ${struck.name}? Type "none" for no timeout.`,
         )
       : [];
+  }
+
+  /** Under a load, nothing fails by itself, so the candidate says when the fallback begins. */
+  private askOverflow(): readonly Use[] {
+    const route = this.routes.find(({ traffic }) => traffic.mayWait);
+    if (!route || this.challenge.incident) return [];
+    const has = (mechanism: MechanismId) => route.stops.find(({ box }) => this.valueOf(mechanism, box) !== undefined);
+    const box = has('fallback')?.box;
+    if (!box || route.stops.some(({ buffer }) => buffer) || has('rate-limit') || has('bulkhead')) return [];
+    return this.asking.askAmount('rate-limit', box, `Beyond what rate does “${route.traffic.name}” get the fallback?`);
+  }
+
+  private askTtls(): void {
+    const strict = this.routes.filter(({ traffic }) => traffic.goals.fresh !== undefined);
+    for (const box of strict.flatMap((route) => cachesOn(this, route))) {
+      const seconds = this.asking.askTtl(box);
+      if (seconds !== undefined) this.ttls.set(box, seconds);
+    }
+  }
+
+  private valueOf(mechanism: MechanismId, { id }: Component): number | undefined {
+    return this.used.get(`${mechanism} ${id}`)?.value;
   }
 
   /** A backlog that drains at full speed crowds out other work, so its pace decides the run. */
@@ -206,19 +206,6 @@ export class Binding {
       );
     });
   }
-}
-
-/** A run may have another count than "API x4" says. */
-function withoutCounts(model: DesignModel): DesignModel {
-  const renamed = [...model.components].map(
-    ([id, box]) => [id, { ...box, name: box.name.replace(/ [x×] ?\d+$/, '') }] as const,
-  );
-  return { ...model, components: new Map(renamed) };
-}
-
-/** Whether an in-process cache may answer an operation. */
-export function mayCopyLocally({ traffic: { hitRate, cachedBy } }: Route): boolean {
-  return hitRate !== undefined && (cachedBy?.includes('local copy') ?? true);
 }
 
 /** How many messages a consumer works on at a time, if the drawing says so. */

@@ -21,7 +21,7 @@ interface Coaching {
 }
 
 interface Replacing {
-  /** The ids of the responsibilities that it tests, so that no label has to. */
+  /** The ids of the responsibilities that it tests, so that no label has to, and of former challenges and questions. */
   readonly replaces?: readonly string[];
 }
 
@@ -36,7 +36,7 @@ export interface RaceChallenge extends Heading, Partial<Coaching>, Replacing {
   readonly drills?: Readonly<Record<string, readonly string[]>>;
 }
 
-export interface DiveChallenge extends Heading {
+export interface DiveChallenge extends Heading, Replacing {
   readonly kind: 'dive';
   readonly dive: string;
 }
@@ -63,6 +63,12 @@ export interface RunChallenge extends Heading, Coaching, Replacing {
   readonly incident?: Incident;
   /** Why a mechanism is capped or left out. */
   readonly because: Readonly<Partial<Record<MechanismId, string>>>;
+  /** The mechanisms that give wrong answers here, so that adding one breaks it. */
+  readonly rulesOut?: readonly MechanismId[];
+  /** Whether it only shows what happens, since it can be guessed. Holding then earns nothing. */
+  readonly isDemonstration?: boolean;
+  /** Whether only the outcome is wanted, from few requests and without a playback. */
+  readonly isRough?: boolean;
   readonly proofs?: { readonly tempting: Proof; readonly alternative: Proof };
 }
 
@@ -79,11 +85,17 @@ export interface Target {
   readonly needs?: Need;
   readonly takes: Capacity;
   readonly inMemory?: Capacity;
+  /** Its limits instead, if it is one of these. The first that fits decides. */
+  readonly instead?: readonly (Omit<Need, 'what'> & { readonly takes: Capacity })[];
+  /** A lower bound keeps the candidate from buying idle servers, and an upper one leaves headroom. */
+  readonly utilization?: { readonly atLeast?: Amount; readonly below?: Amount };
   readonly allows: {
     readonly servers?: Amount;
     readonly split?: Amount;
     readonly batch?: Amount;
-    readonly fallback?: boolean;
+    /** A need says what has to be drawn to fall back to. */
+    readonly fallback?: boolean | Need;
+    readonly priority?: boolean;
   };
 }
 
@@ -134,6 +146,8 @@ export interface Operation {
   readonly words: readonly string[];
   readonly from?: string;
   readonly reaches: readonly string[];
+  /** The boxes that have no data unless its path brings it there. */
+  readonly fills?: readonly string[];
   readonly hitRate?: Amount;
   readonly cachedBy?: readonly ('cdn' | 'cache' | 'local copy')[];
 }
@@ -145,7 +159,15 @@ export interface Traffic extends Operation {
   readonly seconds?: Amount;
   readonly hot?: Amount;
   readonly work?: Readonly<Record<string, Amount>>;
+  /** How many servers keep an in-process copy, which each fetches again when it expires. */
+  readonly copies?: Amount;
+  /** Whether it has to visit every part of a split key. */
+  readonly wholeKey?: boolean;
   readonly mayWait?: boolean;
+  /** Whether a rejected request comes back, so that a rate limit delays it. */
+  readonly retries?: boolean;
+  /** The seconds for which its users wait. */
+  readonly patience?: Amount;
   readonly goals: Goals;
 }
 
@@ -155,6 +177,9 @@ export interface Goals {
   readonly p99?: Amount;
   readonly done?: Amount;
   readonly rate?: Amount;
+  /** A rate, which the candidate has to work out from a job's size and its deadline. */
+  readonly total?: { readonly of: number; readonly within: number };
+  readonly fresh?: Amount;
   readonly kept?: boolean;
 }
 
@@ -163,6 +188,8 @@ export interface Incident {
   readonly fault: 'down' | 'slow' | 'failover';
   /** How long the outage, a slow call or the failover takes. */
   readonly seconds: Amount;
+  /** Whether requests count during a failover, which then takes as long as it does in the candidate's product. */
+  readonly meanwhile?: boolean;
 }
 
 /** A design with its answers, which tests the challenge. */

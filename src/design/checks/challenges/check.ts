@@ -11,9 +11,10 @@ export function checkChallenge(challenge: RunChallenge, context: Context): Found
   const setup = setUpChallenge(input);
   const { outcome, ...played } = playChallenge(input);
   // A drawing may have an answer that we can't read, so a run only counts once its author has named the boxes.
-  const answers = setup.questions.map(({ answer }) => answer);
+  const { questions } = setup;
   const isAnswered =
-    answers.every((answer) => answer?.source === 'candidate') || answers.some((answer) => answer?.value === NO_BOX);
+    questions.every(({ kind, answer }) => answer && (answer.source === 'candidate' || kind === 'number')) ||
+    questions.some(({ answer }) => answer?.value === NO_BOX);
   const basis = isConfirmed || isAnswered ? 'stated' : 'read';
   if (outcome === 'held') return { ...played, setup, basis, outcome };
   const reason =

@@ -1,13 +1,17 @@
 /** The goals of an operation in words, and what a run has measured of them. */
 import { experienceOf, oldestIn } from '../../run/measurements.ts';
-import { SECOND } from '../../../engine/sim/time.ts';
+import { SECOND, type Micros } from '../../../engine/sim/time.ts';
+import { formatNumber } from '../../../shared/util/numbers.ts';
 import { listed } from '../../../shared/util/text.ts';
 import type { Span, Trial } from '../../report/trial.ts';
 import { about, duration, percent } from '../../report/words.ts';
 import { growthOf } from '../../report/backlog.ts';
 import { judge, type ServiceLevel } from '../../run/goals.ts';
-import type { Traffic } from './challenge.ts';
+import type { Binding } from './binding.ts';
+import type { Goals, Traffic } from './challenge.ts';
+import { arrivalsOf } from './demand.ts';
 import type { Numbers } from './numbers.ts';
+import type { Route } from './routes.ts';
 
 export interface Measurement {
   readonly isMet: boolean;
@@ -15,10 +19,11 @@ export interface Measurement {
 }
 
 const MIN_PATIENCE = 10;
+const DEADLINE_UNITS = Object.entries({ days: 86_400, hours: 3_600, minutes: 60 });
 
 /** The seconds after which a request without an answer counts as failed. */
-export function patienceOf({ goals }: Traffic, numbers: Numbers): number {
-  return Math.max(MIN_PATIENCE, 2 * numbers.of(goals.p99 ?? 0));
+export function patienceOf({ goals, patience }: Traffic, numbers: Numbers): number {
+  return patience !== undefined ? numbers.of(patience) : Math.max(MIN_PATIENCE, 2 * numbers.of(goals.p99 ?? 0));
 }
 
 /** The id of the box that counts an operation's finished writes. A queue accepts more than gets done. */
@@ -30,15 +35,18 @@ export function counterId({ name }: Traffic): string {
 interface Throughput {
   readonly kind: 'throughput';
   readonly atLeast: number;
+  /** The job from which that follows. */
+  readonly total?: Goals['total'];
 }
 
 /** An operation's goals about many requests, as a drawing would state them. */
 function levelsOf({ name: request, goals }: Traffic, numbers: Numbers): readonly (ServiceLevel | Throughput)[] {
-  const { errors, p99, rate, done } = goals;
+  const { errors, p99, rate, total, done } = goals;
   return [
     errors !== undefined && ({ kind: 'errors', below: numbers.of(errors), request } as const),
     p99 !== undefined && ({ kind: 'latency', percentile: 99, below: numbers.of(p99) * SECOND, request } as const),
     rate !== undefined && ({ kind: 'throughput', atLeast: numbers.of(rate) } as const),
+    total !== undefined && ({ kind: 'throughput', atLeast: total.of / total.within, total } as const),
     done !== undefined && ({ kind: 'done', below: numbers.of(done) * SECOND, request } as const),
   ].filter((goal) => goal !== false);
 }
@@ -60,7 +68,9 @@ function wordsFor(goal: ServiceLevel | Throughput, value = 0): Record<'asked' | 
       };
     case 'throughput':
       return {
-        asked: `at least ${about(goal.atLeast, 3)} completed a second`,
+        asked: goal.total
+          ? `fast enough to finish ${formatNumber(goal.total.of)} in ${tellDeadline(goal.total.within)}`
+          : `at least ${about(goal.atLeast, 3)} completed a second`,
         met: `${about(value)} were completed a second`,
         missed: `only ${about(value)} were completed a second`,
       };
@@ -73,17 +83,31 @@ function wordsFor(goal: ServiceLevel | Throughput, value = 0): Record<'asked' | 
   }
 }
 
+function tellDeadline(seconds: number): string {
+  const [unit, length] = DEADLINE_UNITS.find(([, each]) => seconds >= 2 * each) ?? ['seconds', 1];
+  return `${about(seconds / length)} ${unit}`;
+}
+
 /** An operation's goals in words. Empty for one that only adds load. */
 export function tellGoals(traffic: Traffic, numbers: Numbers): readonly string[] {
   const levels = levelsOf(traffic, numbers).map((goal) => wordsFor(goal).asked);
-  const goals = [...levels, ...(traffic.goals.kept ? ['no confirmed write lost'] : [])];
+  const { fresh, kept } = traffic.goals;
+  const goals = [
+    ...levels,
+    ...(fresh === undefined ? [] : [`cached for at most ${duration(numbers.of(fresh) * SECOND)} in total`]),
+    ...(kept ? ['no confirmed write lost'] : []),
+  ];
   return goals.length === 0 ? [] : [`“${traffic.name}”: ${listed(goals)}`];
 }
 
 /** Measures an operation's goals, and names the first miss, or else all. @param span in which requests count */
-export function measure(traffic: Traffic, numbers: Numbers, trial: Trial, span: Span): readonly Measurement[] {
-  const levels = levelsOf(traffic, numbers).map((goal) => {
-    const { value, isMet } = judgeLevel(goal, traffic, trial, span);
+export function measure(binding: Binding, route: Route, trial: Trial, span: Span): readonly Measurement[] {
+  const { traffic } = route;
+  const levels = levelsOf(traffic, binding.numbers).map((goal) => {
+    const { value, isMet } =
+      goal.kind === 'done'
+        ? judgeDelay(goal, arrivalsOf(binding, route).spread * SECOND, trial)
+        : judgeLevel(goal, traffic, trial, span);
     return { isMet, ...wordsFor(goal, value) };
   });
   const miss = levels.find(({ isMet }) => !isMet);
@@ -91,9 +115,13 @@ export function measure(traffic: Traffic, numbers: Numbers, trial: Trial, span: 
   return levels.length === 0 ? [] : [{ isMet: !miss, sentence: `For “${traffic.name}”, ${seen}.` }];
 }
 
+/** Work that is late counts whenever it was made. @param spread by which its senders have held it back */
+function judgeDelay(goal: ServiceLevel, spread: Micros, trial: Trial) {
+  const value = spread + judge(trial.design, goal, trial.everywhere([0, trial.now])).value;
+  return { value, isMet: value < goal.below };
+}
+
 function judgeLevel(goal: ServiceLevel | Throughput, traffic: Traffic, trial: Trial, span: Span) {
-  // Work that is late counts whenever it was made.
-  if (goal.kind === 'done') return judge(trial.design, goal, trial.everywhere([0, trial.now]));
   const { requests, errors } = experienceOf(trial.users(span), kindOf(traffic, trial));
   const succeeded = requests * (1 - errors);
   if (goal.kind !== 'throughput') {

@@ -1,4 +1,7 @@
-/** Incidents for a question that isn't in the catalog, drawn from the candidate's own boxes. */
+/**
+ * Incidents for a question that isn't in the catalog, drawn from the candidate's own boxes. We know neither its
+ * capacities nor which answers it can do without, so they are demonstrations.
+ */
 import { formatNumber } from '../../../shared/util/numbers.ts';
 import type { Role } from '../../../shared/contract/conditions.ts';
 import type { Component } from '../../drawing/model/model.ts';
@@ -13,7 +16,15 @@ export interface StatedGoals {
   readonly p99: number;
 }
 
-const COMMON = { kind: 'incident', defining: false, numbers: {}, seconds: 60, choices: [], because: {} } as const;
+const COMMON = {
+  kind: 'incident',
+  defining: false,
+  isDemonstration: true,
+  numbers: {},
+  seconds: 60,
+  choices: [],
+  because: {},
+} as const;
 
 /** A drawing's incidents: at most one each for a database, an outside service and the consumer of a queue. */
 export function incidentsIn(text: string, goals: StatedGoals): readonly RunChallenge[] {
@@ -54,10 +65,11 @@ function failoverOf(box: Component, { load }: StatedGoals): RunChallenge {
     title: `${box.name} loses a node`,
     subject: 'Failover',
     dive: 'replication',
-    situation: `At ${formatNumber(load)} req/s, a database node that takes writes dies for good. A failover takes 20 s.`,
+    situation: `At ${formatNumber(load)} req/s, a database node that takes writes dies for good. A failover can take a minute, in which writes may fail.`,
+    seconds: 90,
     boxes: [targetFor('database', box)],
     traffic: writes('database', load, { errors: 0.01, kept: true }),
-    incident: { box: 'database', fault: 'failover', seconds: 20 },
+    incident: { box: 'database', fault: 'failover', seconds: 60 },
     hint: 'Which machines have a write at the moment when you confirm it?',
     cost: 'Every commit waits for a second zone, and with a single leader, writes still fail until a replica has taken over.',
   };
@@ -70,7 +82,8 @@ function slownessOf(box: Component, { load, p99 }: StatedGoals): RunChallenge {
     title: `${box.name} is slow`,
     subject: 'Slow dependencies',
     dive: 'side-effects',
-    situation: 'Your outside service starts to take 20 s for each call. Your users still need an answer in time.',
+    situation:
+      'Your outside service starts to take 20 s for each call. Your users still need an answer in time. Add a fallback only if you can say what they get instead.',
     boxes: [
       {
         ...targetFor('provider', box),

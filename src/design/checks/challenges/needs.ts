@@ -5,9 +5,13 @@ import type { Need, Option, Target } from './challenge.ts';
 import { roleIn } from './roles.ts';
 
 /** Whether a box can be what is needed. A kind that we only guessed rules nothing out. */
-export function meets(box: Component, { by, words, unless }: Need): boolean {
-  if (affirms(box.words.slice(0, 1), unless)) return false;
-  return box.kindOrigin === 'assumed' || by.includes(roleIn(box)) || affirms(box.words, words);
+export function meets(box: Component, need: Need): boolean {
+  return isShownAs(box, box.kindOrigin === 'assumed' ? { ...need, by: [roleIn(box)] } : need);
+}
+
+/** Whether its kind or its label says so. */
+export function isShownAs(box: Component, { by, words, unless }: Omit<Need, 'what'>): boolean {
+  return !affirms(box.words.slice(0, 1), unless) && (by.includes(roleIn(box)) || affirms(box.words, words));
 }
 
 /** Why a box can't be its target, or can't do a chosen option. Undefined if it can. */

@@ -16,6 +16,12 @@ export class Numbers {
     for (const [name, amount] of Object.entries(amounts)) this.values.set(name, this.of(amount));
   }
 
+  /** Whether an amount has a value yet. */
+  has(amount: Amount): boolean {
+    if (typeof amount !== 'object') return typeof amount === 'number' || this.values.has(amount);
+    return [...amount.times, ...(amount.over ?? [])].every((factor) => this.has(factor));
+  }
+
   /** The value of an amount. @throws UserError for an unknown name */
   of(amount: Amount): number {
     if (typeof amount === 'number') return amount;

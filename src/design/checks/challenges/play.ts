@@ -1,11 +1,13 @@
 /** Runs a load or an incident on a candidate's drawing, and says what was measured. */
 import { NO_BOX, SOMETHING_ELSE, type ChallengeResult } from '../../../shared/contract/challenge.ts';
 import { listed } from '../../../shared/util/text.ts';
-import { SECOND } from '../../../engine/sim/time.ts';
+import type { Component } from '../../drawing/model/model.ts';
 import { SATURATED, Trial } from '../../report/trial.ts';
 import { percent } from '../../report/words.ts';
 import { Binding } from './binding.ts';
+import { excessesOf, flawsOf, overloadsOf, throughputOf } from './calculated.ts';
 import type { ChallengeInput } from './challenge.ts';
+import { demandAt } from './demand.ts';
 import { measure, measureGrowth, type Measurement } from './goals.ts';
 import { MECHANISMS } from '../mechanisms.ts';
 import { playbackOf, tellIncident } from './playback.ts';
@@ -15,6 +17,7 @@ import { scheduleOf, spanOf } from './timeline.ts';
 
 /** Simulated requests in a run. Each stands for as many real ones as that takes. */
 const REQUESTS = 12_000;
+const ROUGH_REQUESTS = 3_000;
 /** Requests a second in the run that follows each write. */
 const TRACKED_RATE = 20;
 
@@ -26,7 +29,9 @@ export function playChallenge(input: ChallengeInput): ChallengeResult {
   if (gap) return withoutRun('broke', `You had no box for this: “${gap.text}”`);
   const obstacle = obstacleIn(binding, input.approach);
   if (obstacle !== undefined) return withoutRun('unchecked', obstacle);
-  return binding.mismatch === undefined ? run(binding) : withoutRun('broke', binding.mismatch);
+  const known = input.challenge.isRough ? [...overloadsOf(binding), ...excessesOf(binding)] : [];
+  const [flaw] = [...flawsOf(binding), ...known];
+  return flaw === undefined ? run(binding) : withoutRun('broke', flaw);
 }
 
 function withoutRun(outcome: ChallengeResult['outcome'], fact: string): ChallengeResult {
@@ -34,42 +39,39 @@ function withoutRun(outcome: ChallengeResult['outcome'], fact: string): Challeng
 }
 
 function run(binding: Binding): ChallengeResult {
-  const { challenge, numbers, notes, uses, replication } = binding;
+  const { challenge, numbers, notes, uses, routes } = binding;
   const counts = challenge.traffic.map(
     ({ rate, seconds }) => numbers.of(rate) * numbers.of(seconds ?? challenge.seconds),
   );
-  const scale = Math.max(1, counts.reduce((sum, count) => sum + count, 0) / REQUESTS);
+  const requests = counts.reduce((sum, count) => sum + count, 0);
+  const scale = Math.max(1, requests / (challenge.isRough ? ROUGH_REQUESTS : REQUESTS));
   const testbed = new Testbed(binding);
   const trial = new Trial(testbed.design, scale, scheduleOf(binding, testbed)).runUntil(challenge.seconds);
   const measurements = [
-    ...checkGuards(binding),
-    ...challenge.traffic.flatMap((traffic) => measure(traffic, numbers, trial, spanOf(traffic, binding))),
+    ...routes.flatMap((route) => measure(binding, route, trial, spanOf(route.traffic, binding))),
     ...trackWrites(binding),
   ];
+  const overloads = overloadsOf(binding);
   const isEndless = !challenge.incident && challenge.traffic.every(({ seconds }) => seconds === undefined);
   if (isEndless && measurements.every(({ isMet }) => isMet))
     measurements.push(...challenge.traffic.flatMap((traffic) => measureGrowth(traffic, numbers, trial)));
-  const missed = measurements.filter(({ isMet }) => !isMet);
-  const held = missed.length === 0;
-  const fact = [
-    tellIncident(binding),
-    ...(held && replication ? ['We measured once its replicas had taken over.'] : []),
-    ...(held ? [] : tellBottleneck(binding, testbed, trial)),
-    ...(held ? measurements : missed).map(({ sentence }) => sentence),
-    ...(held ? [tellBasis(binding)] : []),
-  ]
-    .join(' ')
-    .trim();
+  const missed = measurements.filter(({ isMet }) => !isMet).map(({ sentence }) => sentence);
+  const causes = overloads.length > 0 || missed.length === 0 ? overloads : tellBottleneck(binding, testbed, trial);
+  const strained = [...causes, ...missed];
+  const misses = [...(strained.length > 0 ? strained : lackOfHeadroom(binding, testbed, trial)), ...excessesOf(binding)];
+  const held = misses.length === 0;
+  const said = held ? [...measurements.map(({ sentence }) => sentence), tellBasis(binding)] : misses;
+  const fact = [tellIncident(binding), ...said].join(' ').trim();
   const cached = testbed.design.requests.flatMap(({ name, way }) => {
     const missRate = Math.min(...way.map(({ share = 1 }) => share));
-    return missRate < 1 ? `We assumed a cache hit rate of ${percent(1 - missRate)} for “${name}”.` : [];
+    return missRate < 1 ? `We assumed that ${percent(missRate)} of “${name}” misses the cache.` : [];
   });
   return {
     outcome: held ? 'held' : 'broke',
     fact,
     notes: [...notes, ...cached],
     costs: [...new Set(uses.map(({ mechanism }) => MECHANISMS[mechanism].cost))],
-    playback: playbackOf(binding, testbed, trial, fact),
+    ...(!challenge.isRough && { playback: playbackOf(binding, testbed, trial, fact) }),
   };
 }
 
@@ -79,27 +81,11 @@ function tellBasis({ targets }: Binding): string {
   return `We ran only the paths to ${boxes}, with the stated limits.`;
 }
 
-/** A guard of the box that the incident strikes has to let a normal day's calls through. */
-function checkGuards(binding: Binding): readonly Measurement[] {
-  const { struck, routes, numbers, uses } = binding;
-  const seconds = struck && binding.capacityOf(struck).seconds;
-  if (!struck || seconds === undefined) return [];
-  const callers = routes.filter(({ stops }) => stops.some(({ box }) => box === struck));
-  const rate = callers.reduce(
-    (sum, { traffic }) => sum + numbers.of(traffic.rate) * (1 - numbers.of(traffic.hitRate ?? 0)),
-    0,
-  );
-  const healthy = { time: seconds * SECOND, inFlight: rate * seconds };
-  return uses.flatMap(({ mechanism, box, value }) => {
-    const sentence = box === struck && MECHANISMS[mechanism].objectionTo?.(value, healthy);
-    return sentence ? { isMet: false, sentence } : [];
-  });
-}
-
 /** Single writes can only be followed in an exact run, so this one has a trickle of them. */
 function trackWrites(binding: Binding): readonly Measurement[] {
   const tracked = new Set(binding.routes.filter(({ traffic }) => traffic.goals.kept).map(usersId));
   if (tracked.size === 0) return [];
+  if (binding.hasStandIn) return [{ isMet: true, sentence: 'What it didn’t take went to the other box.' }];
   if (binding.replication === 'none') return [{ isMet: false, sentence: 'It had no replica to take over.' }];
   const testbed = new Testbed(binding, true);
   const boxes = testbed.design.boxes.map((box) => ({
@@ -111,6 +97,16 @@ function trackWrites(binding: Binding): readonly Measurement[] {
   return [{ isMet, sentence: isMet ? 'No confirmed write was lost in this run.' : 'A confirmed write was lost.' }];
 }
 
+function lackOfHeadroom({ challenge, targets, numbers }: Binding, testbed: Testbed, trial: Trial): readonly string[] {
+  return challenge.boxes.flatMap(({ id, utilization: { below } = {} }) => {
+    const box = targets.get(id)!;
+    if (below === undefined) return [];
+    const busy = trial.mean(trial.plan.parts[testbed.nodeOf(box.id)]!, 'busy', [0, trial.now]);
+    const most = numbers.of(below);
+    return busy < most ? [] : `The utilization of ${box.name} was ${percent(busy)} (goal: below ${percent(most)}).`;
+  });
+}
+
 /** The last box on the way that was saturated for a while: those before it were only waiting. */
 function tellBottleneck(binding: Binding, testbed: Testbed, trial: Trial): readonly string[] {
   const sentences = binding.boxes.flatMap((box) => {
@@ -118,9 +114,16 @@ function tellBottleneck(binding: Binding, testbed: Testbed, trial: Trial): reado
     const seconds = trial.seconds(part, [0, trial.now]);
     if (seconds.filter(({ busy }) => busy >= SATURATED).length < seconds.length / 4) return [];
     if (part.settings.blocking) return `${box.name} ran out of threads.`;
-    return testbed.isLimitedByKey(box)
+    return isLimitedByKey(binding, box)
       ? `The hot key in ${box.name} was at its limit.`
       : `${box.name} was at its limit.`;
   });
   return sentences.slice(-1);
+}
+
+/** Whether a box's hot key reaches its limit before the box as a whole does. */
+function isLimitedByKey(binding: Binding, box: Component): boolean {
+  const { load, hotLoad } = demandAt(binding, box);
+  const keyUtilization = hotLoad / ((binding.capacityOf(box).keyRate ?? Infinity) * (binding.effectAt(box).keys ?? 1));
+  return keyUtilization > 0 && keyUtilization >= load / throughputOf(binding, box);
 }

@@ -6,10 +6,12 @@ import { SECOND } from '../../../engine/sim/time.ts';
 import type { Trial } from '../../report/trial.ts';
 import { measuredSnapshot } from '../../report/live/measured.ts';
 import { loadText } from '../../report/live/words.ts';
-import { duration } from '../../report/words.ts';
+import { experienceOf } from '../../run/measurements.ts';
+import { duration, percent } from '../../report/words.ts';
 import type { Binding } from './binding.ts';
-import type { Testbed } from './testbed.ts';
-import { ONSET } from './timeline.ts';
+import type { Route } from './routes.ts';
+import { usersId, type Testbed } from './testbed.ts';
+import { ONSET, spanOf, windowOf } from './timeline.ts';
 
 export function playbackOf(binding: Binding, testbed: Testbed, trial: Trial, fact: string): Playback {
   const { challenge, struck, targets } = binding;
@@ -19,17 +21,19 @@ export function playbackOf(binding: Binding, testbed: Testbed, trial: Trial, fac
     ? { text: tellIncident(binding), boxes: [struck.id], second: ONSET }
     : { text: challenge.title, boxes: [...targets.values()].map(({ id }) => id), second: 0 };
   const worst = greatest([...seconds.keys()].toReversed(), troubleAt)!;
-  return { chain: [cause, { text: fact, boxes: [], second: worst }], note: '', seconds };
+  const counted = windowOf(binding);
+  const chain = [cause, { text: fact, boxes: [], second: worst }];
+  return { chain, note: '', seconds, ...(counted && { counted: [...counted] }) };
 }
 
 /** What the incident did, as a sentence. Empty for a load. */
-export function tellIncident({ challenge: { incident }, struck, numbers }: Binding): string {
+export function tellIncident({ challenge: { incident }, struck, incidentTime }: Binding): string {
   if (!incident || !struck) return '';
-  const time = duration(numbers.of(incident.seconds) * SECOND);
+  const time = duration(incidentTime * SECOND);
   const what = {
     down: `was down for ${time}`,
     slow: `took ${time} for each call`,
-    failover: 'lost a node that took writes',
+    failover: `lost a node that took writes, and ${incidentTime > 0 ? `a failover took ${time}` : 'the others went on'}`,
   };
   return `${struck.name} ${what[incident.fault]}.`;
 }
@@ -39,11 +43,24 @@ function snapshotAt(at: number, binding: Binding, { hosts }: Testbed, trial: Tri
     second: trial.seconds(part, [at, at + 1])[0],
     fault: part.box.id === binding.struck?.id ? faultAt(at, binding) : '',
   }));
-  const { boxes, flows, caption } = measuredSnapshot(trial.plan, trial.scale, states);
+  const { boxes, flows } = measuredSnapshot(trial.plan, trial.scale, states);
+  const counts = ({ traffic }: Route): boolean => {
+    const [since, until] = spanOf(traffic, binding);
+    return traffic.goals.errors !== undefined && since <= at && at < until;
+  };
+  // Errors that no goal counts are in the caption, but no trouble at the users.
+  const excused = binding.routes.filter((route) => !counts(route)).map(usersId);
+  const parts = binding.routes.flatMap((route, kind) => {
+    const { requests, errors } = experienceOf(trial.users([at, at + 1]), kind);
+    const remark = errors > 0 && !counts(route) ? ' (not counted)' : '';
+    return requests > 0 ? `${route.traffic.name}: ${percent(errors)} errors${remark}` : [];
+  });
   const drawnId = (id: string): string => hosts.get(id) ?? id;
   const drawn = boxes.flatMap((box, node) => {
     if (hosts.has(box.id)) return [];
-    const trouble = boxes.findLast((each) => drawnId(each.id) === box.id && each.trouble)?.trouble;
+    const trouble = boxes.findLast(
+      (each) => drawnId(each.id) === box.id && each.trouble && !excused.includes(each.id),
+    )?.trouble;
     // A box without a limit would look idle.
     const unlimited = box.utilization === 0 && {
       utilization: null,
@@ -59,14 +76,14 @@ function snapshotAt(at: number, binding: Binding, { hosts }: Testbed, trial: Tri
     ...same[0]!,
     rate: same.reduce((sum, { rate }) => sum + rate, 0),
   }));
-  return { boxes: drawn, flows: merged, caption };
+  return { boxes: drawn, flows: merged, caption: parts.join(' · ') };
 }
 
-function faultAt(second: number, { challenge, numbers, replication }: Binding): string {
-  const { fault, seconds } = challenge.incident!;
+function faultAt(second: number, { challenge, incidentTime, replication }: Binding): string {
+  const { fault } = challenge.incident!;
   if (second < ONSET) return '';
   if (fault === 'slow') return 'slow';
   if (replication === 'none') return 'down';
-  if (second >= ONSET + numbers.of(seconds)) return '';
+  if (second >= ONSET + incidentTime) return '';
   return fault === 'down' ? 'down' : 'failing over';
 }

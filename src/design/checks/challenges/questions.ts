@@ -9,10 +9,12 @@ import {
   type MechanismId,
 } from '../../../shared/contract/challenge.ts';
 import { KINDS, settingsOf } from '../../run/kinds.ts';
-import { affirms } from '../../drawing/model/mentions.ts';
+import { SECOND } from '../../../engine/sim/time.ts';
+import { quantityIn } from '../../drawing/reading/quantities.ts';
+import { affirms, clausesOf } from '../../drawing/model/mentions.ts';
 import { titleOf, type Component, type DesignModel } from '../../drawing/model/model.ts';
 import type { Choice, Option, Target } from './challenge.ts';
-import { MECHANISMS, parseAmount, type Use } from '../mechanisms.ts';
+import { MECHANISMS, parseAmount, secondsIn, type Use } from '../mechanisms.ts';
 import { meets } from './needs.ts';
 import { roleIn } from './roles.ts';
 
@@ -23,6 +25,8 @@ const REPLICATION: readonly { readonly id: Replication; readonly label: string }
   { id: 'asynchronous', label: 'Once one node has it; a replica follows within a second' },
   { id: 'synchronous', label: 'Once a standby or a quorum has it too' },
 ];
+
+const TTL_WORDS = ['ttl', 'cache*', 'kept', 'in process', 'max age', 'refresh*', 'every'];
 
 const OTHER = { id: SOMETHING_ELSE, label: 'Something else' };
 
@@ -93,7 +97,8 @@ export class Questions {
 
   askReplication(box: Component): Replication | undefined {
     const text = `When does ${box.name} confirm a write?`;
-    const options = REPLICATION.filter(({ id }) => id !== 'synchronous' || roleIn(box) !== 'cache');
+    const isVolatile = roleIn(box) === 'cache' && !affirms(box.words, ['memorydb']);
+    const options = REPLICATION.filter(({ id }) => id !== 'synchronous' || !isVolatile);
     const answer = this.ask(
       { id: 'replication', kind: 'choice', text, options: [...options, OTHER] },
       drawnReplication(box),
@@ -101,16 +106,38 @@ export class Questions {
     return options.find(({ id }) => id === answer)?.id;
   }
 
-  /** Asks for the number of a mechanism. Empty while it is open, and for "none". */
-  askAmount(mechanism: MechanismId, box: Component, text: string): readonly Use[] {
+  /** How many seconds a cache keeps a copy. Undefined while it is open. */
+  askTtl(box: Component): number | undefined {
+    const id = `ttl ${box.id}`;
+    const typed = this.answers.get(id) ?? drawnTtl(box, this.model) ?? '';
+    const seconds = secondsIn(typed) ?? 0;
+    const text = `For how long does ${box.name} keep its copy?`;
+    this.askNumber({ id, text, unit: 'seconds' }, seconds > 0 ? typed : undefined);
+    return seconds > 0 ? seconds : undefined;
+  }
+
+  /**
+   * Asks for the number of a mechanism. Empty while it is open, and for "none".
+   * @param drawn what we propose
+   */
+  askAmount(mechanism: MechanismId, box: Component, text: string, drawn?: number): readonly Use[] {
     const id = `${mechanism} ${box.id}`;
-    const typed = this.answers.get(id) ?? '';
+    const typed = this.answers.get(id) ?? String(drawn ?? '');
     const value = parseAmount(mechanism, typed);
     const isNone = mechanism !== 'servers' && typed.trim().toLowerCase() === NO_LIMIT;
-    const answer = (value !== undefined || isNone) && { answer: { value: typed, source: 'candidate' as const } };
-    if (!this.asked.some((question) => question.id === id))
-      this.asked.push({ id, kind: 'number', text, options: [], unit: MECHANISMS[mechanism].unit!, ...answer });
+    this.askNumber({ id, text, unit: MECHANISMS[mechanism].unit! }, value !== undefined || isNone ? typed : undefined);
     return value === undefined ? [] : [{ mechanism, box, value }];
+  }
+
+  private askNumber(question: { id: string; text: string; unit: string }, value: string | undefined): void {
+    if (this.asked.some(({ id }) => id === question.id)) return;
+    const source = this.answers.has(question.id) ? 'candidate' : 'drawing';
+    this.asked.push({
+      ...question,
+      kind: 'number',
+      options: [],
+      ...(value !== undefined && { answer: { value, source } }),
+    });
   }
 
   private ask(question: ChallengeQuestion, proposed: string | undefined): string | undefined {
@@ -121,6 +148,15 @@ export class Questions {
     this.asked.push(value === undefined ? question : { ...question, answer: { value, source } });
     return value;
   }
+}
+
+/** The time that a label gives for a cache, such as "local cache for 5 s", as it would be typed. */
+function drawnTtl({ id }: Component, { source }: DesignModel): string | undefined {
+  const leaving = source?.chart.edges.filter(({ from }) => from === id).map(({ link }) => link.label) ?? [];
+  const phrases = [source?.chart.nodes.get(id)?.label ?? '', ...leaving].flatMap((label) => label.split(/[\n;()]|, /));
+  const naming = phrases.filter((phrase) => affirms(clausesOf(phrase), TTL_WORDS));
+  const time = naming.map(quantityIn).find((quantity) => quantity?.unit === 'duration');
+  return time && String(time.amount / SECOND);
 }
 
 function drawnReplication({ kind, kindOrigin, drawnSettings }: Component): Replication | undefined {

@@ -39,9 +39,10 @@ export function routeOf<Of extends Operation>(
   proposal?: readonly string[],
 ): Route<Of> {
   const goals = traffic.reaches.map((id) => targets.get(id)!);
+  const filled = (traffic.fills ?? []).flatMap((id) => targets.get(id) ?? []);
   const start = traffic.from === undefined ? undefined : targets.get(traffic.from);
   const said = Object.hasOwn(paths, traffic.name) ? paths[traffic.name]!.filter((id) => model.components.has(id)) : [];
-  const visits = said.length > 0 ? said : (proposal ?? propose(traffic, all, goals, start, model));
+  const visits = said.length > 0 ? said : (proposal ?? propose(traffic, all, [...goals, ...filled], start, model));
   const walked = stopsAlong(visits, traffic, model);
   const needed = new Set(walked.filter(({ box }) => [...targets.values()].includes(box)).flatMap(chainTo));
   const isLookup = ({ box, caller }: Stop): boolean => isSideCache(traffic, box) && needed.has(caller!);
@@ -72,6 +73,11 @@ export function chainTo(stop: Stop): readonly Stop[] {
 export function isCacheFor({ hitRate, cachedBy }: Operation, box: Component): boolean {
   const role = roleIn(box);
   return hitRate !== undefined && (role === 'cache' || role === 'cdn') && (cachedBy?.includes(role) ?? true);
+}
+
+/** Whether an in-process cache may answer an operation. */
+export function mayCopyLocally({ traffic: { hitRate, cachedBy } }: Route): boolean {
+  return hitRate !== undefined && (cachedBy?.includes('local copy') ?? true);
 }
 
 /** A CDN only helps requests that pass through it. */

@@ -12,13 +12,14 @@ import { formatNumber } from '../../../shared/util/numbers.ts';
 import { listed } from '../../../shared/util/text.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
 import type { Component } from '../../drawing/model/model.ts';
-import { duration } from '../../report/words.ts';
+import { duration, percent } from '../../report/words.ts';
 import { Binding } from './binding.ts';
-import type { ChallengeInput, Operation } from './challenge.ts';
+import type { ChallengeInput, Operation, Target } from './challenge.ts';
 import { tellGoals } from './goals.ts';
 import { MECHANISMS, parseAmount, tellUse } from '../mechanisms.ts';
 import { optionFor } from './questions.ts';
 import { pathOf, type Route } from './routes.ts';
+import { tellWindow } from './timeline.ts';
 
 export function setUpChallenge(input: ChallengeInput): ChallengeSetup {
   const binding = new Binding(input);
@@ -26,7 +27,11 @@ export function setUpChallenge(input: ChallengeInput): ChallengeSetup {
   const obstacle = obstacleIn(binding, input.approach);
   return {
     situation: numbers.fill(challenge.situation),
-    goals: challenge.traffic.flatMap((traffic) => tellGoals(traffic, numbers)),
+    goals: [
+      ...challenge.traffic.flatMap((traffic) => tellGoals(traffic, numbers)),
+      ...challenge.boxes.flatMap((target) => tellUtilization(target, binding)),
+      ...tellWindow(binding),
+    ],
     questions,
     paths: paths.map((route) => pathOf(route, routes.length > 0 ? numbers.of(route.traffic.rate) : undefined)),
     givens: [
@@ -81,6 +86,15 @@ function offersIn(binding: Binding): readonly MechanismOffer[] {
   });
 }
 
+function tellUtilization({ id, utilization = {} }: Target, { targets, numbers }: Binding): readonly string[] {
+  const { atLeast, below } = utilization;
+  const bounds = [
+    ...(atLeast === undefined ? [] : [`at least ${percent(numbers.of(atLeast))}`]),
+    ...(below === undefined ? [] : [`below ${percent(numbers.of(below))}`]),
+  ];
+  return bounds.length === 0 ? [] : [`${targets.get(id)?.name ?? 'Servers'}: utilization ${listed(bounds)}`];
+}
+
 function tellCapacity(box: Component, binding: Binding): readonly string[] {
   const { unit, servers, rate, concurrency, seconds, keyRate, quota } = binding.capacityOf(box);
   const each = servers === 1 ? '' : ' per server or shard';
@@ -92,5 +106,5 @@ function tellCapacity(box: Component, binding: Binding): readonly string[] {
     quota !== undefined && `rejects more than ${formatNumber(quota)} ${unit} a second`,
     seconds !== undefined && `normally takes ${duration(seconds * SECOND)}`,
   ].filter((fact) => fact !== false);
-  return facts.length === 0 ? [] : [`${box.name} ${listed(facts)}.`];
+  return facts.length === 0 ? [] : [`Assume that ${box.name} ${listed(facts)}.`];
 }

@@ -6,14 +6,14 @@ import type { Arrow, Box, Design, RequestKind } from '../../run/design.ts';
 import type { Kind } from '../../run/kinds.ts';
 import { SETTINGS, type Settings } from '../../run/settings.ts';
 import { MILLISECOND, SECOND, type Micros } from '../../../engine/sim/time.ts';
-import type { MechanismId } from '../../../shared/contract/challenge.ts';
 import type { Component } from '../../drawing/model/model.ts';
 import { MECHANISMS, settingsFor } from '../mechanisms.ts';
-import { drawnConcurrency, mayCopyLocally, type Binding } from './binding.ts';
+import { drawnConcurrency, type Binding } from './binding.ts';
 import type { Traffic } from './challenge.ts';
+import { arrivalsOf, missRateBefore, workAt } from './demand.ts';
 import { counterId, patienceOf } from './goals.ts';
 import { roleIn } from './roles.ts';
-import { chainTo, isCacheFor, type Route, type Stop } from './routes.ts';
+import { chainTo, type Route, type Stop } from './routes.ts';
 
 const NEVER: Micros = SETTINGS.timeout.most;
 /** How soon a message is delivered again after its consumer has failed. */
@@ -68,30 +68,6 @@ export class Testbed {
     return [...this.boxes.keys()].indexOf(id);
   }
 
-  /** Whether a box's hot key reaches its limit before the box as a whole does. */
-  isLimitedByKey(box: Component): boolean {
-    const { binding } = this;
-    const { numbers, routes } = binding;
-    const { keyRate = Infinity, rate = Infinity } = binding.capacityOf(box);
-    let [load, hotLoad] = [0, 0];
-    for (const route of routes) {
-      const { traffic, stops } = route;
-      const stop = stops.find((each) => each.box === box);
-      if (!stop) continue;
-      const missRate = Math.min(...chainTo(stop).map((each) => this.missRateBefore(each, route)));
-      const work = numbers.of(traffic.rate) * missRate * this.workAt(box, traffic);
-      load += work;
-      hotLoad += work * numbers.of(traffic.hot ?? 0);
-    }
-    const keys = binding.valueOf('split', box) ?? 1;
-    const keyUtilization = hotLoad / (keyRate * keys);
-    return keyUtilization > 0 && keyUtilization >= load / (rate * this.serversOf(box));
-  }
-
-  private serversOf(box: Component): number {
-    return this.binding.capacityOf(box).servers ?? this.binding.valueOf('servers', box) ?? 1;
-  }
-
   private boxFor(box: Component): Box {
     const { rate, keyRate } = this.binding.capacityOf(box);
     const kind = this.kindOf(box);
@@ -100,7 +76,7 @@ export class Testbed {
     const isOwn = box.role !== 'outside service' || rate !== undefined;
     const uses = this.binding.uses.filter((use) => {
       const { place, isGlobal } = MECHANISMS[use.mechanism];
-      return isGlobal ? isOwn : use.box === box && place !== 'call';
+      return isGlobal ? isOwn && this.binding.canHave(use.mechanism, box) : use.box === box && place !== 'call';
     });
     return {
       id: box.id,
@@ -116,6 +92,13 @@ export class Testbed {
     const { routes, stops, struck, replication } = this.binding;
     if (box === struck && replication) return 'database';
     if (stops.some(({ caller, buffer }) => caller?.box === box && buffer !== box)) return 'service';
+    // A log that is the end of the path only commits, as a database does.
+    if (
+      this.binding.capacityOf(box).keyRate !== undefined &&
+      roleIn(box) === 'queue' &&
+      !stops.some(({ buffer }) => buffer === box)
+    )
+      return 'database';
     if (box.role === 'outside service') return 'outside-service';
     if (box.role === 'pub/sub' && this.tracksLoss) return 'pub-sub';
     if (['queue', 'pub/sub'].includes(roleIn(box))) return 'queue';
@@ -143,7 +126,7 @@ export class Testbed {
   /** All servers of a box share one line, so they run as one large server. */
   private limitsOf(box: Component): Partial<Settings> {
     const { rate, concurrency, seconds, quota } = this.binding.capacityOf(box);
-    const servers = this.serversOf(box);
+    const servers = this.binding.serversOf(box);
     // A queue's window is for each server, so a consumer keeps its count.
     const count = this.kindOf(box) === 'service' && rate === undefined ? Math.min(servers, SETTINGS.servers.most) : 1;
     return {
@@ -158,16 +141,9 @@ export class Testbed {
     const { routes, numbers } = this.binding;
     const passing = routes.filter(({ stops }) => stops.some((stop) => stop.box === box)).map(({ traffic }) => traffic);
     const requests = passing.reduce((sum, { rate }) => sum + numbers.of(rate), 0);
-    return passing.reduce((sum, traffic) => sum + numbers.of(traffic.rate) * this.workAt(box, traffic), 0) / requests;
-  }
-
-  /** The units of work that one request causes at a box. */
-  private workAt(box: Component, { work = {} }: Traffic): number {
-    const { binding } = this;
-    const factors = binding.targetsAt(box).map(({ id }) => work[id] ?? 1);
     return (
-      factors.reduce<number>((product, factor) => product * binding.numbers.of(factor), 1) /
-      (binding.valueOf('batch', box) ?? 1)
+      passing.reduce((sum, traffic) => sum + numbers.of(traffic.rate) * workAt(this.binding, box, traffic), 0) /
+      requests
     );
   }
 
@@ -178,9 +154,9 @@ export class Testbed {
   }
 
   private standbyOf(box: Component): Partial<Settings> {
-    const { struck, replication, challenge, numbers } = this.binding;
+    const { struck, replication, incidentTime } = this.binding;
     if (box !== struck || !replication || replication === 'none') return {};
-    const failover = numbers.of(challenge.incident!.seconds) * SECOND;
+    const failover = incidentTime * SECOND;
     return { replicas: 1, replicaReads: false, synchronous: replication === 'synchronous', lag: SECOND, failover };
   }
 
@@ -194,7 +170,7 @@ export class Testbed {
     const { binding } = this;
     const { incident } = binding.challenge;
     const hasQuota = binding.boxes.some((box) => binding.capacityOf(box).quota !== undefined);
-    const slowest = incident?.fault === 'slow' ? binding.numbers.of(incident.seconds) : this.slowestCall;
+    const slowest = incident?.fault === 'slow' ? binding.incidentTime : this.slowestCall;
     return incident || hasQuota ? Math.min(NEVER, REDELIVERY + 3 * slowest * SECOND) : NEVER;
   }
 
@@ -203,7 +179,7 @@ export class Testbed {
     const { numbers, targets } = this.binding;
     const { traffic, stops } = route;
     const users = this.addHidden(usersId(route), stops[0]!.box, 'users', {
-      rate: numbers.of(traffic.rate),
+      rate: arrivalsOf(this.binding, route).rate,
       hotKey: numbers.of(traffic.hot ?? 0),
       timeout: patienceOf(traffic, numbers) * SECOND,
     });
@@ -219,47 +195,52 @@ export class Testbed {
           settings: {},
           ...(isLast && this.callTo(stop, traffic)),
         });
-        return { from, to, ...(place === 0 && { share: this.missRateBefore(stop, route) }) };
+        return { from, to, ...(place === 0 && { share: missRateBefore(this.binding, stop, route) }) };
       });
     });
-    if (traffic.does === 'writes' && traffic.goals.rate !== undefined) {
+    if (traffic.does === 'writes' && (traffic.goals.rate ?? traffic.goals.total) !== undefined) {
       const last = targets.get(traffic.reaches.at(-1)!)!;
       way.push({ from: last.id, to: this.addHidden(counterId(traffic), last, 'service', {}) });
     }
-    const work = new Map(stops.map(({ box }) => [box.id, this.workAt(box, traffic)]));
+    const work = new Map(stops.map(({ box }) => [box.id, workAt(this.binding, box, traffic)]));
     const writes = traffic.does === 'writes';
     // As a charge, a write is followed all the way to an outside service.
     return { name: traffic.name, share: 1, writes, charges: writes && this.tracksLoss, way, work };
   }
 
-  /** Adds what stands between a stop and its caller: the backlog of a polled table, and rate limiters. */
-  private addBefore(stop: Stop, { traffic, stops }: Route): readonly string[] {
-    const { box, buffer, caller } = stop;
-    const limitOf = (each: Component): number | undefined => this.binding.valueOf('rate-limit', each);
-    if (!buffer) {
-      const rateLimit =
-        this.isSpared(traffic, 'rate-limit') || stops.some((each) => each.buffer === box) ? undefined : limitOf(box);
-      return rateLimit === undefined ? [] : [this.addHidden(`limiter ${box.id}`, box, 'service', { rateLimit })];
-    }
-    if (buffer !== caller?.box) return [];
-    // Behind a queue, a rate limit delays messages instead of rejecting them.
+  /** Adds what stands between a stop and its caller: the backlog of a polled table, limiters, and a wait. */
+  private addBefore(stop: Stop, route: Route): readonly string[] {
+    const { box } = stop;
+    const delay = (this.binding.effectAt(box, route.traffic).delay ?? 0) * SECOND;
+    const settings = { time: delay, writeTime: delay, variation: 0 };
+    return [
+      ...(stop.buffer ? this.addPacers(stop, stop.buffer, route) : this.addLimiter(stop, route)),
+      ...(delay > 0 ? [this.addHidden(`wait ${box.id}`, box, 'service', settings)] : []),
+    ];
+  }
+
+  private addLimiter({ box }: Stop, { traffic, stops }: Route): readonly string[] {
+    const { admits } = this.binding.effectAt(box, traffic);
+    if (admits === undefined || stops.some(({ buffer }) => buffer === box)) return [];
+    const settings = traffic.retries ? this.pacedAt(admits) : { rateLimit: admits };
+    return [this.addHidden(`${traffic.retries ? 'pacer' : 'limiter'} ${box.id}`, box, 'service', settings)];
+  }
+
+  /** Behind a queue, a limit delays messages instead of rejecting them. */
+  private addPacers(stop: Stop, buffer: Component, { stops }: Route): readonly string[] {
+    if (buffer !== stop.caller?.box) return [];
+    const paceOf = (box: Component): number | undefined => this.binding.effectAt(box).pace;
     const behind = stops
       .filter((each) => each.buffer === buffer && chainTo(each).includes(stop))
       .map((each) => each.box);
     const pacers = [buffer, ...behind].filter(
-      (each) => limitOf(each) !== undefined && !(each !== buffer && stops.some((other) => other.buffer === each)),
+      (each) => paceOf(each) !== undefined && !(each !== buffer && stops.some((other) => other.buffer === each)),
     );
     const isQueue = ['queue', 'pub-sub'].includes(this.boxes.get(buffer.id)!.kind);
     return [
-      ...(isQueue ? [] : [this.addHidden(`backlog ${buffer.id} ${box.id}`, buffer, 'queue', {})]),
-      ...pacers.map((each) => this.addHidden(`pacer ${each.id}`, buffer, 'service', this.pacedAt(limitOf(each)!))),
+      ...(isQueue ? [] : [this.addHidden(`backlog ${buffer.id} ${stop.box.id}`, buffer, 'queue', {})]),
+      ...pacers.map((each) => this.addHidden(`pacer ${each.id}`, buffer, 'service', this.pacedAt(paceOf(each)!))),
     ];
-  }
-
-  /** Whether a mechanism is meant for another operation. */
-  private isSpared({ mayWait }: Traffic, mechanism: MechanismId): boolean {
-    const isUrgent = !mayWait && this.binding.challenge.traffic.some((other) => other.mayWait);
-    return isUrgent && MECHANISMS[mechanism].sparesUrgentWork === true;
   }
 
   private callTo({ box, caller, buffer }: Stop, traffic: Traffic): Partial<Arrow> {
@@ -269,27 +250,15 @@ export class Testbed {
       ({ from, to, waits }) => from === caller.box.id && to === box.id && !waits,
     );
     const uses = binding.uses.filter(
-      (use) => use.box === box && MECHANISMS[use.mechanism].place === 'call' && !this.isSpared(traffic, use.mechanism),
+      (use) =>
+        use.box === box &&
+        MECHANISMS[use.mechanism].place === 'call' &&
+        !(MECHANISMS[use.mechanism].sparesUrgentWork && binding.isUrgent(traffic)),
     );
     return {
       waits: !(isDotted && this.tracksLoss),
       settings: { timeout: buffer ? this.redelivery : NEVER, ...settingsFor(uses) },
     };
-  }
-
-  /** Only the first cache on a route has hits: what it misses is what can't be cached. */
-  private missRateBefore(stop: Stop, route: Route): number {
-    const { binding } = this;
-    const { traffic, stops } = route;
-    const isCache = ({ box }: Stop): boolean => isCacheFor(traffic, box) && binding.targetsAt(box).length === 0;
-    const isLookup = (each: Stop): boolean => isCache(each) && !stops.some(({ caller }) => caller === each);
-    const hasCopy = ({ box }: Stop): boolean =>
-      mayCopyLocally(route) && binding.valueOf('local-copy', box) !== undefined;
-    const answers = (each: Stop): boolean =>
-      isCache(each) || hasCopy(each) || stops.some((other) => other.caller === each && isLookup(other));
-    const first = chainTo(stop).find(answers);
-    const isBehind = first !== undefined && first === stop.caller && (hasCopy(first) || !isLookup(stop));
-    return isBehind ? 1 - binding.numbers.of(traffic.hitRate!) : 1;
   }
 
   private addHidden(id: string, host: Component, kind: Kind, settings: Partial<Settings>): string {

@@ -4,24 +4,30 @@ import { SECOND } from '../../../engine/sim/time.ts';
 import type { Span } from '../../report/trial.ts';
 import type { Binding } from './binding.ts';
 import type { Traffic } from './challenge.ts';
+import { arrivalsOf } from './demand.ts';
 import { patienceOf } from './goals.ts';
 import { usersId, type Testbed } from './testbed.ts';
 
 /** The second in which an incident begins. */
 export const ONSET = 5;
 
-export function scheduleOf({ challenge: { incident }, numbers, routes, struck }: Binding, testbed: Testbed): Schedule {
+export function scheduleOf(binding: Binding, testbed: Testbed): Schedule {
+  const {
+    challenge: { incident },
+    routes,
+    struck,
+    incidentTime: seconds,
+  } = binding;
   const command = (second: number, node: number, text: string): Schedule[number] => ({
     at: Math.round(second * SECOND),
     action: { kind: 'command', node, command: text },
   });
   const bursts = routes.flatMap((route) => {
-    const { seconds } = route.traffic;
-    return seconds === undefined ? [] : command(numbers.of(seconds), testbed.nodeOf(usersId(route)), 'load 0x');
+    const end = arrivalsOf(binding, route).seconds;
+    return end === undefined ? [] : command(end, testbed.nodeOf(usersId(route)), 'load 0x');
   });
   if (!incident || !struck) return bursts;
   const node = testbed.nodeOf(struck.id);
-  const seconds = numbers.of(incident.seconds);
   switch (incident.fault) {
     case 'failover':
       return [...bursts, command(ONSET, node, 'lose 1')];
@@ -39,10 +45,29 @@ export function scheduleOf({ challenge: { incident }, numbers, routes, struck }:
   }
 }
 
-/** The seconds in which requests count: those of an outage, or those after a failover, which may pause writes. */
+/** The seconds in which requests count. A request counts when it ends, so an outage's span includes its users' wait. */
 export function spanOf(traffic: Traffic, { challenge: { incident, seconds }, numbers }: Binding): Span {
   if (!incident) return [0, seconds];
   const over = Math.ceil(ONSET + numbers.of(incident.seconds) + patienceOf(traffic, numbers)) + 1;
-  if (incident.fault === 'failover') return [over, seconds];
-  return [ONSET, incident.fault === 'down' ? Math.min(over, seconds) : seconds];
+  if (incident.fault === 'failover' && !incident.meanwhile) return [over, seconds];
+  return [ONSET, incident.fault === 'slow' ? seconds : Math.min(over, seconds)];
+}
+
+/** The seconds in which any operation's requests count. Undefined if all do, or while a choice decides that. */
+export function windowOf(binding: Binding): Span | undefined {
+  const {
+    challenge: { incident, traffic },
+    numbers,
+  } = binding;
+  if (!incident || !numbers.has(incident.seconds)) return undefined;
+  const spans = traffic.map((each) => spanOf(each, binding));
+  return [Math.min(...spans.map(([since]) => since)), Math.max(...spans.map(([, until]) => until))];
+}
+
+/** The window, as a goal states it. */
+export function tellWindow(binding: Binding): readonly string[] {
+  const [since, until] = windowOf(binding) ?? [];
+  if (since === undefined) return [];
+  const when = since === ONSET ? 'from the fault on' : 'only once a replica has taken over';
+  return [`Requests count ${when}: from ${since} s to ${until} s`];
 }

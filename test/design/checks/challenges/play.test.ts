@@ -58,7 +58,10 @@ describe('a load on a hot key', () => {
   it('breaks however many shards there are, and names the box', () => {
     const { outcome, fact } = play(hotRow({}), `${PLAIN}\n%% db: 100 shards`);
     assert.equal(outcome, 'broke');
-    assert.match(fact, /^The hot key in PostgreSQL was at its limit\. For “order”, \d+% of requests failed/);
+    assert.match(
+      fact,
+      /^The hot key in PostgreSQL got 40 requests a second, and can take 10\. For “order”, \d+% of requests failed/,
+    );
   });
 
   it('holds once the key has enough parts, added or drawn', () => {
@@ -74,13 +77,19 @@ describe('a load on a hot key', () => {
   });
 
   it('blames the last saturated box, and not the service whose threads wait for it', () =>
-    assert.match(play({ ...hotRow({}), threads: 20 }, PLAIN).fact, /^The hot key in PostgreSQL was at its limit\./));
+    assert.match(
+      play(
+        { ...hotRow({}), threads: 20, traffic: [traffic('order', 40, ['row'], { hot: 1, goals: { done: 3 } })] },
+        PLAIN,
+      ).fact,
+      /^The hot key in PostgreSQL was at its limit\./,
+    ));
 
   it('blames the box where it fills up before its hot key', () => {
     const row = target('row', ['database'], { keyRate: 10, rate: 10, servers: 1 });
     assert.match(
       play(challengeOf([row], [traffic('order', 40, ['row'], { hot: 0.1 })]), PLAIN).fact,
-      /^PostgreSQL was at/,
+      /^PostgreSQL got 40/,
     );
   });
 
@@ -321,5 +330,148 @@ describe('incidents from a drawing’s own boxes', () => {
     const through = (broker) => incident(`u[Users] --> api[API] --> q[[${broker}]] --> w[Worker]`, 'consumer-down');
     assertOutcome('broke', ...through('Redis Pub/Sub'));
     assertOutcome('held', ...through('SQS'));
+  });
+});
+
+describe('what a mechanism costs', () => {
+  const row = (takes, allows, more = {}) => ({ ...target('row', ['database'], takes, allows), ...more });
+
+  it('a batch waits until it is full', () => {
+    const challenge = challengeOf(
+      [row({ keyRate: 10 }, { batch: 500 })],
+      [traffic('order', 40, ['row'], { hot: 1, goals: { p99: 1 } })],
+    );
+    assertOutcome('held', challenge, PLAIN, using(['batch', 'db', '20']));
+    assertOutcome('broke', challenge, PLAIN, using(['batch', 'db', '80']));
+  });
+
+  it('a split key makes an operation visit every part', () => {
+    const challenge = challengeOf(
+      [row({ keyRate: 10, rate: 100, servers: 1 }, { split: 500 })],
+      [traffic('order', 40, ['row'], { hot: 1 }), traffic('count', 2, ['row'], { does: 'reads', wholeKey: true })],
+    );
+    assertOutcome('held', challenge, PLAIN, using(['split', 'db', '8']));
+    assert.match(play(challenge, PLAIN, using(['split', 'db', '50'])).fact, /^PostgreSQL got 140 requests a second/);
+  });
+
+  it('a count of servers has a limit on both sides, and a drawn count can be corrected', () => {
+    const challenge = challengeOf([row({ rate: 10 }, {}, { utilization: { atLeast: 0.4, below: 0.7 } })], [traffic('order', 40, ['row'])]);
+    const drawn = PLAIN.replace('PostgreSQL', 'PostgreSQL, 11 shards');
+    assert.deepEqual(setUp(challenge, drawn).questions.at(-1).answer, { value: '11', source: 'drawing' });
+    assert.match(play(challenge, drawn).fact, /utilization was 36% \(goal: at least 40%\)/);
+    assertOutcome('held', challenge, drawn, { answers: { 'servers db': '10' } });
+    assert.match(play(challenge, drawn, { answers: { 'servers db': '5' } }).fact, /\(goal: below 70%\)/);
+  });
+
+  describe('a cache', () => {
+    const view = { does: 'reads', hitRate: 0.99, copies: 20, goals: { errors: 0.01, fresh: 5 } };
+    const challenge = challengeOf([row({ rate: 10, servers: 1 })], [traffic('view', 100, ['row'], view)]);
+    const kept = (ttl, box = 'api') => ({ ...using(['local-copy', box]), answers: { [`ttl ${box}`]: ttl } });
+
+    it('is stale for its TTL, and each copy is fetched again after it', () => {
+      assert.match(setUp(challenge, PLAIN, using(['local-copy', 'api'])).obstacle, /For how long does API keep/);
+      assertOutcome('held', challenge, PLAIN, kept('4 s'));
+      assert.match(play(challenge, PLAIN, kept('6')).fact, /could be 6 s old/);
+      assert.match(play(challenge, PLAIN, kept('1')).fact, /got 20 requests a second/);
+    });
+
+    it('adds its TTL to that of the next one', () =>
+      assert.match(
+        play(challenge, 'u[Users] --> cdn[CDN, TTL 3 s] --> api[API, local cache for 3 s] --> db[(PostgreSQL)]').fact,
+        /could be 6 s old/,
+      ));
+
+    it("isn't shared on a user's device", () => {
+      const { outcome, notes } = play(challenge, PLAIN, kept('4', 'u'));
+      assert.equal(outcome, 'broke');
+      assert.match(notes[0], /one user’s device/);
+    });
+
+    it('breaks a challenge that rules it out', () =>
+      assert.match(
+        play({ ...challenge, rulesOut: ['local-copy'] }, PLAIN, kept('4')).fact,
+        /gives wrong answers here/,
+      ));
+  });
+
+  it('jitter spreads a burst, and counts toward its deadline', () => {
+    const challenge = challengeOf(
+      [row({ rate: 50, servers: 1 })],
+      [
+        traffic('join', 10, ['row'], { goals: { p99: 1 } }),
+        traffic('return', 200, ['row'], { seconds: 1, goals: { done: 10 } }),
+      ],
+    );
+    const outcomes = ['1', '7', '12'].map((delay) => play(challenge, PLAIN, using(['jitter', 'u', delay])).outcome);
+    assert.deepEqual(outcomes, ['broke', 'held', 'broke']);
+  });
+});
+
+describe('a fallback', () => {
+  const slow = (allows) =>
+    challengeOf(
+      [{ ...target('provider', ['outside service'], { seconds: 0.1 }, allows), words: ['twilio'] }],
+      [traffic('page', 5, ['provider'], { goals: { errors: 0.01 } })],
+      {
+        incident: { box: 'provider', fault: 'slow', seconds: 20 },
+      },
+    );
+  const [drawing, guarded] = ['u[Users] --> api[API] --> p[Twilio]', using(['timeout', 'p', '500'], ['fallback', 'p'])];
+
+  it("breaks an operation that can't have one", () =>
+    assert.match(play(slow({}), drawing, guarded).fact, /can’t do without Twilio/));
+
+  it('needs the box that stands in', () => {
+    const challenge = slow({ fallback: { what: 'a second provider', by: ['outside service'], words: [], unless: [] } });
+    assert.match(play(challenge, drawing, guarded).fact, /needs a second provider/);
+    assertOutcome('held', challenge, `${drawing}\napi --> q[PagerDuty]`, guarded);
+  });
+});
+
+describe('a store that is read', () => {
+  const challenge = challengeOf(
+    [target('store', ['database'], { seconds: 0.1 }), target('recent', ['cache'])],
+    [
+      traffic('alert', 5, ['recent'], { does: 'reads' }),
+      traffic('report', 5, ['store'], { fills: ['recent'], goals: {} }),
+    ],
+    { incident: { box: 'store', fault: 'slow', seconds: 5 } },
+  );
+  const drawing =
+    'u[Users] --> api[API] --> r[(Redis)] & q[[Kafka]]\nq --> w[Worker] --> db[(PostgreSQL)] & r\nq --> v[Window worker] --> r';
+  const factOn = (...more) => play(challenge, drawing, { paths: { report: ['u', 'api', 'q', 'w', 'db', ...more] } });
+
+  it('has to be filled by a path', () => assert.match(factOn().fact, /^Nothing fills Redis/));
+  it('is late behind a worker that waits for the slow box', () =>
+    assert.match(factOn('r').fact, /through Worker, which also waits/));
+  it('is in time behind a worker of its own', () => assert.equal(factOn('v', 'r').outcome, 'held'));
+});
+
+describe('a failover', () => {
+  const failover = (more) =>
+    challengeOf([target('row', ['database'])], [traffic('add', 5, ['row'], { goals: { errors: 0.25 } })], {
+      seconds: 90,
+      incident: { box: 'row', fault: 'failover', seconds: 60, ...more },
+    });
+  const synchronous = { answers: { replication: 'synchronous' } };
+  const on = (product, more) => [failover(more), PLAIN.replace('PostgreSQL', product), synchronous];
+
+  it('takes as long as in the product, whatever the drawing claims of a managed one', () => {
+    assert.match(
+      play(...on('RDS PostgreSQL, failover 2 s', { meanwhile: true })).fact,
+      /a failover took 60 s\. For “add”, \d+% of/,
+    );
+    assertOutcome('held', ...on('DynamoDB', { meanwhile: true }));
+  });
+
+  it('states the seconds that count, and shows no trouble at the users outside them', () => {
+    assert.equal(
+      setUp(...on('PostgreSQL')).goals.at(-1),
+      'Requests count only once a replica has taken over: from 76 s to 90 s',
+    );
+    const { outcome, playback } = play(...on('PostgreSQL'));
+    assert.deepEqual([outcome, playback.counted], ['held', [76, 90]]);
+    assert.equal(playback.seconds[30].caption, 'add: 100% errors (not counted)');
+    assert.equal(playback.seconds[30].boxes[0].trouble, undefined);
   });
 });

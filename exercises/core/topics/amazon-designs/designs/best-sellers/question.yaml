@@ -78,6 +78,16 @@ conditions:
       remedy: Deduplicate by the sale's ID before counting.
       area: failures
       words: [idempotency key, seen + id]
+    - id: serve-lists
+      does: has the finished lists ready for shoppers
+      otherwise: Each of 30,000 views a second sorts a whole category.
+      remedy: Compute each list ahead of time, and serve it from a cache or a CDN.
+      area: scaling
+      operations: [view]
+      by: [cache, cdn, database, object store]
+      evident: [cache, cdn]
+      words: [precomput, materializ, top k, top 100, sorted set, zset, snapshot, leaderboard]
+      doubts: [group by + request, group by + view, order by + request]
 mistakes:
   - answer: Increment the product's row in a SQL database for each sale.
     why: The popular product's row gets 2,000 updates a second, but can handle only about 500. The waiting updates use up the connection pool, so other requests fail too.

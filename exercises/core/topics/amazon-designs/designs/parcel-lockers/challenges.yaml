@@ -6,6 +6,7 @@ challenges:
     title: Two customers want the last slot
     subject: Races
     replaces: [never-overbook]
+    words: { reserve: [booking], tables: [reservation, slot] }
     hint: Which single statement decides who gets the slot? And what happens when the winner's app sends its request again?
     fix: In one transaction, insert the reservation under its request ID, and take the slot with an update that checks the allotment. A retry finds its own row.
     drills:
@@ -21,13 +22,12 @@ challenges:
     numbers: { parcels: [150, 250], outage: [20, 30] }
     seconds: 90
     boxes:
-      - { id: provider, ask: Which box is the provider that delivers the code?, by: [outside service], words: [sms, twilio, text, push, email], takes: { seconds: 0.2 } }
+      - { id: provider, ask: Which box is the provider that delivers the code?, by: [outside service], words: [sms, twilio, text, push, email], takes: { seconds: 0.2 }, allows: { fallback: { what: a second provider, by: [outside service], words: [provider, backup, secondary, pagerduty, opsgenie, vonage, sinch, sns] } } }
     traffic:
       - { name: report a drop-off, does: writes, rate: parcels, reaches: [provider], words: [locker, kiosk, event, courier], goals: { errors: 0.01, done: 60, kept: true } }
     incident: { box: provider, fault: down, seconds: outage }
-    because:
-      fallback: No default can stand in for the message. For a second provider, choose "Something else".
     hint: After you've answered the site, what remembers that this customer hasn't been told yet?
+    fix: Record the notification in the drop-off's transaction, and let a worker send it from a durable queue until the provider accepts it. For a long outage, switch to a second provider.
     cost: A retry can send the same code twice. An outage no longer shows up as errors, so you have to alert on the age of the oldest unsent message.
     proofs:
       tempting:

@@ -5,7 +5,7 @@ challenges:
     title: The deal of the day is on TV
     subject: Hot keys
     dive: catalog-reads
-    situation: You planned for 9,000 views a second of one deal. After a TV spot, it gets {views}, at 5 kB each. A new price still has to show within a minute.
+    situation: You planned for 9,000 views a second of one deal. After a TV spot, it gets {views}, spread over 300 servers. A new price still has to show within a minute, and can take 45 s to reach the box that your servers read.
     numbers: { views: [90000, 120000, 150000] }
     seconds: 30
     boxes:
@@ -17,11 +17,12 @@ challenges:
         inMemory: { unit: reads, keyRate: 50000 }
         allows: { split: 100 }
     traffic:
-      - { name: view the deal, does: reads, rate: views, hot: 1, hitRate: 0.99, cachedBy: [cdn, local copy], reaches: [product], words: [shopper, catalog], goals: { errors: 0.01, p99: 0.1 } }
+      - { name: view the deal, does: reads, rate: views, hot: 1, hitRate: 0.99, cachedBy: [cdn, local copy], copies: 300, reaches: [product], words: [shopper, catalog], goals: { errors: 0.01, p99: 0.1, fresh: 15 } }
     because:
       servers: One product lives on one shard. If you mean read replicas, copy the hot key.
       fallback: A page without the product sells nothing. To show an older copy, you have to keep one.
     hint: Every shopper gets the same 5 kB, and it may be a few seconds old. How often does it have to be fetched?
+    fix: Keep a hot product in each server's memory or in a CDN, with TTLs that add up to no more than the time that the change pipeline leaves you.
     cost: Each layer of copies uses up part of the minute that a new price may take. Two shoppers can see different prices, so checkout has to read the source of truth.
     proofs:
       tempting:
@@ -31,29 +32,33 @@ challenges:
       alternative:
         drawing: |
           flowchart LR
-            users[Shoppers] --> cdn[CDN] --> api[Catalog service] --> db[(PostgreSQL)]
+            users[Shoppers] --> cdn[CDN, TTL 10 s] --> api[Catalog service] --> db[(PostgreSQL)]
 
   - id: feed
     kind: load
     title: A seller uploads 10 million updates
     subject: Overload
     dive: index-freshness
-    situation: One seller's feed arrives at {rows} rows a second, and has to be applied within four hours. Meanwhile, the other sellers make {edits} edits a second, which it must not delay.
-    numbers: { rows: [10000, 15000, 20000], edits: [2000, 2500, 1500], capacity: [4000, 5000, 3000] }
+    situation: One seller's feed of 10 million rows arrives at {rows} rows a second. Meanwhile, the other sellers make {edits} edits a second, which it must not delay, so the database needs some headroom.
+    numbers: { rows: [10000, 15000, 20000], edits: [2000, 2500, 1500], capacity: [3500, 4000, 3000] }
     boxes:
       - id: store
         ask: Which box is the source of truth for prices?
         by: [database]
         words: [offer, price, product, catalog]
         takes: { unit: updates, servers: 1, rate: capacity }
+        utilization: { below: 0.95 }
+        allows: { priority: false }
       - { id: intake, ask: Which box is the first to read the rows of a feed?, by: [server], words: [feed, import*, bulk, ingest*, api] }
     traffic:
       - { name: edit, does: writes, rate: edits, reaches: [store], words: [listing, live, seller service, seller api], goals: { errors: 0.01, done: 5 } }
-      - { name: feed row, does: writes, rate: rows, mayWait: true, from: intake, reaches: [store], words: [feed, bulk, import*], goals: { rate: 700 } }
+      - { name: feed row, does: writes, rate: rows, mayWait: true, from: intake, reaches: [store], words: [feed, bulk, import*], goals: { total: { of: 10000000, within: 12600 } } }
     because:
       servers: That is all the write capacity that you pay for, and a faster feed would use up whatever you add.
+      priority: A database serves its connections in the order in which they ask.
       batch: Each row changes a different offer, so a batch only saves round trips.
     hint: Where does an edit wait behind the feed's rows, and how fast does the feed really have to go?
+    fix: Give feeds a queue of their own, and drain it at a rate that meets the deadline and still leaves the database room for the edits.
     cost: A feed takes hours, so shoppers see a mix of old and new prices. One of its rows can also arrive after a newer edit, and must not overwrite it.
     proofs:
       tempting:
@@ -72,6 +77,7 @@ challenges:
     title: A price changes twice in a second
     subject: Ordering
     replaces: [propagate]
+    sameAs: { tables: store, reprice: edit }
     hint: What tells search about a change if the server dies right after the commit? And what if the older change arrives last?
     fix: Raise a version with each price, and feed search from the table's change stream. The indexer writes only if the version is newer.
     drills:

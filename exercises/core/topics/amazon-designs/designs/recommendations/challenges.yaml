@@ -7,32 +7,34 @@ challenges:
     subject: Slow dependencies
     replaces: [fall-back]
     dive: backpressure
-    situation: After a bad release, getting a shopper's ranked products takes {slow} s. Pages still ask {pages} times a second, and each needs something useful within 150 ms.
+    situation: After a bad release, getting a shopper's ranked products takes {slow} s. Pages still ask {pages} times a second. Each needs something useful within 150 ms, of which its other calls take 70.
     numbers: { pages: [10000, 8000, 12000], slow: [2, 1, 5] }
     seconds: 30
     boxes:
       - id: ranker
         ask: Which box do you call for a shopper's scores or ranked list?
         by: [server, outside service, database, cache]
+        needs: { what: a model service or a store of ranked lists, by: [outside service, database, cache], words: [rank*, scor*, model, inference, ml, recommend*, personal*, sagemaker] }
         words: [rank*, scoring, inference, sagemaker, model serv*, precomputed]
         takes: { seconds: 0.012 }
         allows: { fallback: true }
     traffic:
-      - { name: recommend, does: reads, rate: pages, reaches: [ranker], goals: { errors: 0.01, p99: 0.15 } }
+      - { name: recommend, does: reads, rate: pages, reaches: [ranker], goals: { errors: 0.01, p99: 0.08 } }
     incident: { box: ranker, fault: slow, seconds: slow }
     because:
       servers: Every server has the same release, and is just as slow.
       local-copy: Each shopper's list is different. Showing a shared or older list instead is a fallback.
     hint: How long can you wait before you give up, and what does the page show then?
+    fix: Give the call a timeout that fits into what is left of the page's budget, and fall back to a list of popular products.
     cost: A generic list sells less than a personalized one, and a tight timeout also drops some healthy answers. Pages show no errors, so you have to alert on the fallback rate.
     proofs:
       tempting:
         drawing: |
           flowchart LR
-            users[Shoppers] --> api[API] -- timeout 500 ms, fallback --> ranker[Ranking service]
+            users[Shoppers] --> api[API] -- timeout 100 ms, fallback --> ranker[Ranking service]
       alternative:
         drawing: |
           flowchart LR
-            users[Shoppers] --> api[API] -- timeout 100 ms, circuit breaker, fallback --> lists[(Redis precomputed lists)]
+            users[Shoppers] --> api[API] -- timeout 60 ms, circuit breaker, fallback --> lists[(Redis precomputed lists)]
 
   - { id: just-viewed, kind: dive, title: A shopper has just looked at a tent, subject: Derived data, dive: index-freshness }

@@ -5,6 +5,7 @@ challenges:
     title: Three devices change one cart
     subject: Races
     replaces: [concurrent-changes, add-once]
+    sameAs: { tables: carts, add: add an item }
     hint: Writing back what you read can undo another device's change, and a plain increment runs again on a retry. Can one atomic write guard against both?
     fix: Write the item only if its version is unchanged, and record the request ID in the same write, so that a retry changes nothing.
     drills:
@@ -15,30 +16,32 @@ challenges:
     kind: incident
     title: An availability zone goes dark
     subject: Failover
+    replaces: [record]
     dive: replication
-    situation: Shoppers are making {changes} changes a second when the zone with your carts' primary loses power, and stays down. Apps can retry for the {failover} s of a failover. After that, adding has to work, and every confirmed item has to be there.
-    numbers: { changes: [6000, 9000], failover: [5, 8] }
-    seconds: 40
+    situation: Shoppers are adding {changes} items a second when the zone with your carts' primary loses power, and stays down. The failover takes as long as it does in the product that you drew. Apps hide a pause of 15 s by retrying, but then shoppers see errors. Every confirmed item has to be there afterward.
+    numbers: { changes: [6000, 9000] }
+    seconds: 90
     boxes:
-      - id: record
-        ask: Which box has an item when you confirm that it was added?
-        by: [database, cache, queue]
+      - id: carts
+        ask: Which box keeps the carts?
+        by: [database, cache]
         words: [cart + store, cart + table, cart + db, dynamodb, cart]
     traffic:
-      - { name: add an item, does: writes, rate: changes, reaches: [record], goals: { errors: 0.01, kept: true } }
-    incident: { box: record, fault: failover, seconds: failover }
-    hint: How many zones have the item at the moment the shopper sees "added"?
+      - { name: add an item, does: writes, rate: changes, reaches: [carts], goals: { errors: 0.25, kept: true } }
+    incident: { box: carts, fault: failover, seconds: 60, meanwhile: true }
+    hint: How many zones have the item when the shopper sees "added"? And where do new items go while no node takes writes?
+    fix: Confirm an item once a second zone has it, in a store that has no leader or elects one in seconds. With a slow failover, accept changes in a replicated queue.
     cost: Every change waits for a second zone, and you pay for three copies. With a leader, writes pause during its election. Without one, you have to merge conflicting carts.
     proofs:
       tempting:
         drawing: |
           flowchart LR
-            users[Shoppers] --> api[Cart service] --> redis[(Redis carts)] -.-> db[(MySQL)]
-        answers: { replication: asynchronous }
+            users[Shoppers] --> api[Cart service] --> db[(RDS PostgreSQL Multi-AZ)]
+        answers: { replication: synchronous }
       alternative:
         drawing: |
           flowchart LR
-            users[Shoppers] --> api[Cart service] --> db[(Cassandra carts, quorum writes)]
+            users[Shoppers] --> api[Cart service] --> db[(Amazon MemoryDB for Redis)]
         answers: { replication: synchronous }
 
   - { id: two-versions, kind: dive, title: A phone and a laptop disagree, subject: Races, dive: concurrent-edits }

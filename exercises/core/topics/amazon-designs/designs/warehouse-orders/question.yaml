@@ -154,6 +154,15 @@ conditions:
       remedy: Give each order an idempotency key, and let the warehouse deduplicate by shipment ID.
       area: failures
       words: [idempotency key]
+    - id: hand-over
+      does: keeps an order until its warehouse can take it
+      otherwise: An order that is placed while the warehouse is down fails or is never shipped.
+      remedy: Write shipments to an outbox with the order, and deliver them through a durable queue.
+      area: failures
+      by: [queue, database, server]
+      evident: [queue]
+      words: [change data capture, workflow, temporal, step functions]
+      doubts: [fire and forget, best effort, dual write]
 mistakes:
   - answer: Check the cached availability, confirm the order, and decrement the stock afterward.
     why: Every customer who orders within the same minute sees the last unit, and each gets a confirmation.

@@ -68,6 +68,12 @@ conditions:
       otherwise: A full node rejects new entries or runs out of memory.
       remedy: Evict the least recently used entries, and remove expired ones.
       words: [lru, lfu, evict, tiny lfu, least recently, sieve, slru]
+    - id: hot-key
+      does: keeps the hottest key from overloading its node
+      otherwise: One node gets 45,000 more gets a second than the others, however many nodes there are.
+      remedy: Cache hot keys in the clients for a moment, or copy them to several nodes.
+      area: scaling
+      words: [hot key, hot entr, near cache, local cache, l 1, client side cach, in process, read replica, replica read, reads from replica, key + suffix, salt]
 mistakes:
   - answer: Choose the node by the key's hash modulo the number of nodes.
     why: Going from 40 to 41 nodes moves 98% of the keys. Until the cache has refilled, the databases get many times the reads that they can take.

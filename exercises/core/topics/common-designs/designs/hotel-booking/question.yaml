@@ -78,6 +78,13 @@ conditions:
       area: failures
       operations: [book]
       words: [idempotency key]
+    - id: find-hotels
+      does: keeps searches off the booking database
+      otherwise: Searches read 15 million inventory rows a second, and bookings queue behind them.
+      remedy: Serve searches from an index or a cache that follows the database.
+      area: scaling
+      operations: [search]
+      words: [search index, elasticsearch, opensearch, cache, redis, read replica]
   flow:
     ask: Two stays overlap on a night with one room left, and one guest retries. A third guest pays just as their hold expires. Walk me through booking and paying.
     operation: book

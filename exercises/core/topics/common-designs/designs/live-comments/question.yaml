@@ -79,6 +79,13 @@ conditions:
       by: [pub/sub, queue, cache, cdn]
       evident: [pub/sub]
       words: [pub sub, subscri*, fan out, dispatch, relay, broadcast, channel, topic]
+    - id: sample
+      does: cuts the largest stream down to what a viewer can read
+      otherwise: The largest stream alone needs 2 billion deliveries a second.
+      remedy: Pick about ten comments a second for each stream before the fan-out, and send them in batches.
+      area: scaling
+      words: [sampl, downsampl, throttl, thinning, selector, curat, top 10, max 10, at most 10, cap, capped]
+      doubts: [every comment + every viewer, all comments + all viewers]
 mistakes:
   - answer: Send every comment to every viewer, and let the app drop what it can't show.
     why: That's 2 billion deliveries a second on one stream, and 400 kB a second for each phone.

@@ -6,24 +6,26 @@ challenges:
     subject: Overload
     replaces: [admit]
     dive: gpu-scheduling
-    situation: A viral post brings {free} messages a second from free users, on top of {paid} from paying users. Each of your 80 GPU servers has 64 slots, and an answer holds one for 8 s. Here, a message is done once its answer starts. Paying users must not notice, and the free tier has to stay open.
+    situation: A viral post brings {free} messages a second from free users, on top of {paid} from paying users. Each of your 80 GPU servers has 64 slots, and an answer holds one for 8 s. Here, a message is done once its answer starts. Paying users must not notice. The free tier has to stay open, and whoever gets in must not wait long.
     numbers: { free: [800, 900, 750], paid: [200, 150, 250] }
     seconds: 30
     boxes:
       - id: gpus
         ask: Which box runs the model?
         by: [server, outside service]
+        needs: { what: a model server, by: [outside service], words: [gpu, vllm, inference, llm, model, triton, sglang, tensorrt] }
         words: [gpu, vllm, inference, llm, model]
         takes: { unit: new answers, servers: 80, rate: 8 }
+        allows: { fallback: true }
     traffic:
       - { name: paid message, does: writes, rate: paid, reaches: [gpus], words: [paid, paying, premium, high], goals: { errors: 0.01, done: 2 } }
-      - { name: free message, does: writes, rate: free, mayWait: true, reaches: [gpus], words: [free, low], goals: { rate: 200 } }
+      - { name: free message, does: writes, rate: free, mayWait: true, reaches: [gpus], words: [free, low], goals: { rate: 280, done: 5 } }
     because:
       servers: A new GPU server takes ten minutes to start.
       batch: The 64 slots are already one continuous batch.
       local-copy: Each conversation is different, so answers can't be reused.
-      fallback: A smaller model needs GPUs too. To divert free users, limit the rate at which they reach this one.
     hint: The fleet starts 640 answers a second, however long the line is. Who is ahead of a paying user in that line?
+    fix: Admit only as many free messages as the GPUs have room for beside the paying users. Reject the rest, or send them to a smaller model.
     cost: Free users wait or get a 429. Strict priority can starve them, so their queue needs a deadline. A fixed limit leaves expensive slots idle when paying users are quiet.
     proofs:
       tempting:

@@ -65,6 +65,13 @@ conditions:
       area: failures
       words: [visib, invisib, lease, in flight, inflight, redeliver, requeue, ack timeout, ack deadline, unacked]
       unless: [delete on receive, delete on read, deleted on receive, remove on receive]
+    - id: replicate
+      does: has a message in a second zone before the send is confirmed
+      otherwise: The loss of one server or zone loses confirmed messages.
+      remedy: Replicate each partition across three zones, and confirm once a majority has the message.
+      area: failures
+      words: [synchronous replication, 2 of 3, two of three, acks all, in sync replica, isr, chain replication]
+      doubts: [asynchronous replication, memory only]
 mistakes:
   - answer: Confirm a send once the leader has it, and replicate in the background.
     why: The producer has moved on when the leader dies, and the new leader has never seen the message.

@@ -15,3 +15,9 @@ deepDives:
       rate: 100
       records: 100000000
       freshSeconds: 300
+
+  - dive: hot-reads
+    with:
+      key: place
+      hotRate: 60000
+      nodeLimit: 20000

@@ -71,6 +71,14 @@ conditions:
       remedy: Feed the index by change data capture, or keep the spatial index in the database itself.
       words: [change data capture, indexer, index updat, index build, index worker, reindex, rebuild, refresh, sync, upsert, postgis, read replica]
       within: 300
+    - id: find-by-location
+      does: finds the places in an area without scanning the rest
+      otherwise: Each search computes the distance to millions of places.
+      remedy: Use a geospatial index, such as geohashes, a quadtree or an R-tree.
+      area: scaling
+      operations: [search]
+      words: [geohash, geo index, geo point, geo distance, geo query, geo search, geo shard, redis geo*, geospatial, spatial, quadtree, r tree, kd tree, bkd, postgis, gist, s 2, h 3, grid, elasticsearch, opensearch]
+      doubts: [full scan, table scan, b tree + lat, btree + lat, between + lat]
 mistakes:
   - answer: Index latitude and longitude as two ordinary columns, and query both ranges.
     why: Each index yields a band around the globe with tens of thousands of places. At 50 ms a query, 10,000 searches a second overload even a dozen replicas.

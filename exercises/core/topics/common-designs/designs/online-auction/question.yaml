@@ -71,6 +71,13 @@ conditions:
       otherwise: An auction that nobody looks at never ends, and its winner is never told.
       remedy: Run a job that closes due auctions with a conditional write.
       words: [closer, closing, close, schedul, timer, cron, sweep, finaliz, settle, expir, delay queue, delayed, winner]
+    - id: push-prices
+      does: shows watchers a new highest bid within a second
+      otherwise: Watchers bid against an old price, or 500,000 of them poll every second.
+      remedy: Publish accepted bids to servers that hold the watchers' connections.
+      by: [server, gateway, cdn]
+      words: [persistent connection, push gateway, push server, real time gateway, realtime]
+      doubts: [short poll]
   flow:
     ask: Two people bid just as the auction closes, and an app retries if it gets no answer. Walk me through the steps of one bid.
     operation: bid

@@ -7,16 +7,17 @@ challenges:
     subject: Capacity
     replaces: [buffer]
     dive: backpressure
-    situation: The contest begins, and {submissions} submissions a second arrive. Each keeps one core busy for {cpu} s, and a machine has 16 cores. New machines take five minutes to start, so you have only those that are already running.
+    situation: The contest begins, and {submissions} submissions a second arrive. Each keeps one core busy for {cpu} s, and a machine has 16 cores. New machines take five minutes to start, so you have only those that are already running, and you pay for all of them.
     numbers: { submissions: [200, 160, 350], cpu: [2, 3, 1.5] }
     seconds: 120
     boxes:
-      - { id: runner, ask: Which box runs the submitted code?, by: [server], words: [runner, executor, worker, sandbox], takes: { concurrency: 16, seconds: cpu } }
+      - { id: runner, ask: Which box runs the submitted code?, by: [server], needs: { what: a pool of workers, by: [server], unless: [api] }, words: [runner, executor, worker, sandbox], takes: { concurrency: 16, seconds: cpu }, utilization: { atLeast: 0.5 } }
     traffic:
       - { name: submission, does: writes, rate: submissions, reaches: [runner], words: [submit], goals: { errors: 0.01, done: 10 } }
     because:
       batch: Each submission needs its own CPU time.
     hint: A queue adds no cores. By Little's law, how many submissions are running at any moment?
+    fix: Multiply the submissions a second by their CPU time, divide by the cores of a machine, add headroom, and start that many before the contest.
     cost: You start the fleet before the contest from a forecast, and pay for idle machines if fewer people come.
     proofs:
       tempting:

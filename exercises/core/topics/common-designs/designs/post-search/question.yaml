@@ -86,6 +86,13 @@ conditions:
       area: scaling
       words: [aggregat + like, batch + like, like + count, like + window, like + flush, like + every, rollup, milestone, rerank]
       doubts: [per like, each like, every like]
+    - id: match-words
+      does: finds the posts that contain a word
+      otherwise: Each search scans 55 TB of text.
+      remedy: Build an inverted index, sharded by time and document.
+      operations: [search]
+      words: [inverted, posting list, postings, elasticsearch, opensearch, lucene, solr, vespa, search index, index shard, full text, search cluster, hot index, recent index]
+      doubts: [full scan, table scan, ilike, sql like, like query]
 mistakes:
   - answer: Spread all five years over the shards by post ID, and ask every shard for each search.
     why: Each search becomes hundreds of shard queries, nearly all for old posts that won't make the first page. Even with only 200 very large shards, that's 25 times the load, which overwhelms the cluster.

@@ -17,13 +17,14 @@ challenges:
         by: [outside service]
         words: [twilio, pagerduty, telephone, phone, voice, provider]
         takes: { seconds: 1 }
-        allows: { fallback: true }
+        allows: { fallback: { what: a second provider, by: [outside service], words: [provider, backup, secondary, pagerduty, opsgenie, vonage, sinch, sns] } }
     traffic:
       - { name: page, does: writes, rate: pages, reaches: [provider], goals: { errors: 0.01, p99: 25, done: 25 } }
     incident: { box: provider, fault: down, seconds: outage }
     because:
       servers: All of your servers would wait for the same provider.
     hint: A queue keeps the page, but doesn't wake anyone. When do you stop waiting, and what do you try then?
+    fix: Give the call a timeout of a few seconds, and then page through a second, independent provider.
     cost: The fallback has to be an independent provider, which you pay for and test regularly. The first call may still go through, so a phone can ring twice.
     proofs:
       tempting:

@@ -100,7 +100,7 @@ conditions:
   flow:
     ask: Two laptops edited the same version of a file, and both commit at once. One of them gets no answer and retries. Walk me through one commit.
     operation: save
-    faults: [race, crash with retry, timeout]
+    faults: [race, crash with retry, timeout, failover]
     plain:
       operations:
         save: Two laptops have both edited version `:base`. Store `:edit` as the content, or return 409, and that laptop keeps a conflicted copy.

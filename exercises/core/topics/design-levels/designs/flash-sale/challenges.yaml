@@ -6,25 +6,34 @@ challenges:
     subject: Hot keys
     replaces: [spread-stock]
     dive: flash-stock
-    situation: It's noon, and {orders} buyers a second try to reserve the console. They may wait their turn, but the sale has to move, and customers who order anything else must not notice it.
-    numbers: { orders: [8300, 5000, 7000], row: [500, 400, 450] }
+    situation: It's noon, and {orders} buyers a second try to reserve the console. They may wait their turn, but the sale has to move. The product page reads the whole count 100 times a second, and customers who order anything else must not notice the sale. Shards cost money.
+    numbers: { orders: [8300, 7000, 7500], row: [500, 450, 480] }
     seconds: 40
     boxes:
       - id: stock
         ask: Which box decides whether a console is left?
         by: [database, cache]
         words: [stock, inventory, counter, token, reservation]
-        takes: { unit: updates, keyRate: row, servers: 1, concurrency: 200 }
-        inMemory: { unit: updates, keyRate: 50000 }
-        allows: { split: 50000, batch: 100 }
+        takes: { unit: operations, keyRate: row }
+        inMemory: { unit: operations, keyRate: 50000 }
+        allows: { split: 50000, batch: 100, priority: false }
+      - id: orders
+        ask: Which box records each order?
+        by: [database]
+        words: [order, reservation, stock, inventory]
+        takes: { unit: operations, rate: 1000 }
+        utilization: { atLeast: 0.4, below: 0.95 }
+        allows: { servers: 30, priority: false }
     traffic:
-      - { name: other order, does: writes, rate: 300, reaches: [stock], words: [regular, normal, other], goals: { errors: 0.01, done: 3 } }
-      - { name: console order, does: writes, rate: orders, hot: 1, mayWait: true, reaches: [stock], words: [sale, waiting room, admission, reserve], goals: { rate: 250 } }
+      - { name: other order, does: writes, rate: 300, reaches: [orders], words: [regular, normal, other], goals: { errors: 0.01, done: 3 } }
+      - { name: console order, does: writes, rate: orders, hot: 1, mayWait: true, reaches: [stock, orders], words: [sale, waiting room, admission, reserve], goals: { rate: 250 } }
+      - { name: count the stock, does: reads, rate: 100, wholeKey: true, hitRate: 0.9, cachedBy: [cache, local copy], reaches: [stock] }
     because:
-      servers: One row lives on one shard, however many shards there are.
+      servers: Finance approves no more than 30, and one row lives on one of them.
+      priority: A database serves its connections in the order in which they ask.
       fallback: Confirming an order without checking the stock oversells.
-      local-copy: A cached count can't decide who gets the last console.
-    hint: Every buyer who waits for the row's lock holds a connection. Can there be more rows, or fewer buyers at a time?
+    hint: How many rows does the count need, or how many buyers may reach one? Then add up what the database has to do, including the reads of every row.
+    fix: Split the stock over enough rows, keep the count in memory, or admit only as many buyers as one row can take. Then size the database for what still reaches it.
     cost: With split stock, a buyer can hit an empty row while others still have consoles. A waiting room keeps one exact count, but the sale takes minutes. A count in memory is fast, but a failover can forget reservations.
     proofs:
       tempting:
@@ -36,43 +45,21 @@ challenges:
           flowchart LR
             users[Users] --> gate[API gateway] --> order[Order Lambda] --> db[(DynamoDB)]
         mechanisms: [{ mechanism: rate-limit, box: gate, value: "350" }]
+        answers: { servers db: "1" }
 
   - id: expiry
     kind: race
     defining: true
     title: The last console
     subject: Races
-    replaces: [never-oversell]
+    replaces: [never-oversell, failover]
+    words: { expire: [sweep*] }
+    sameAs: { tables: orders, reserve: console order }
     hint: Which single statement decides who has the console, and what does the loser do next?
     fix: Store the reservation under its request ID and decrement the stock conditionally, in one transaction. Before you charge, move the reservation to a state that can't expire, and use an idempotency key.
     drills:
       reserve: [isolation/saleor-oversells, idempotency/retry-finds-its-own-seat]
       pay: [saga/woocommerce-cancels-paid-order, idempotency/key-saved-after-the-charge]
     cost: A buyer whose payment is under way keeps the console past the deadline, so that state needs a time limit and a job that asks the provider what happened.
-
-  - id: failover
-    kind: incident
-    title: The inventory database dies mid-sale
-    subject: Failover
-    situation: You're confirming {orders} reservations a second when the machine that records them dies for good. Promoting a standby takes {failover} s. A forgotten reservation is a console that is sold twice.
-    numbers: { orders: [400, 300], failover: [10, 15] }
-    seconds: 40
-    boxes:
-      - { id: record, ask: Which box has a reservation when you confirm it?, by: [database, cache, queue], words: [reservation, stock, inventory, order] }
-    traffic:
-      - { name: console order, does: writes, rate: orders, reaches: [record], goals: { errors: 0.01, kept: true } }
-    incident: { box: record, fault: failover, seconds: failover }
-    hint: Which machines have the reservation at the moment the buyer sees "reserved"?
-    cost: Each commit holds its row lock for a round trip to another zone, so a hot row gets slower. Orders still fail until the standby is promoted.
-    proofs:
-      tempting:
-        drawing: |
-          flowchart LR
-            users[Users] --> api[API] --> redis[(Redis stock counter)] -.-> db[(PostgreSQL)]
-        answers: { replication: asynchronous }
-      alternative:
-        drawing: |
-          flowchart LR
-            users[Users] --> api[API] --> redis[(Redis)] & db[(DynamoDB reservations)]
 
   - { id: holds, kind: dive, title: Buyers who never pay, subject: Reservations, dive: reservations }

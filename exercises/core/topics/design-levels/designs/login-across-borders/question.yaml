@@ -76,7 +76,7 @@ conditions:
     ask: A customer and a thief enter the same one-time code at the same instant. Walk me through the steps that accept a code.
     operation: login at home
     records: [{ name: code, rule: one holder, example: the one-time code }]
-    faults: [race, crash with retry, lock expiry]
+    faults: [race, crash with retry, lock expiry, failover]
     plain:
       operations:
         login: Two devices enter code 1. Use it up for `:user`, in this table or in a Redis key, or refuse.

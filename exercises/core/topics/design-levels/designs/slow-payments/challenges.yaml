@@ -6,26 +6,27 @@ challenges:
     subject: Slow dependencies
     replaces: [isolate]
     dive: slow-dependency
-    situation: At {payments} payments a second, the provider starts to take {slow} s for each charge. Payments may wait or fail, but the checkout page and the status of orders have to stay fast.
+    situation: At {payments} payments a second, the provider starts to take {slow} s for each charge. Charges still succeed if you wait for them, and you want some revenue. Other payments may wait or fail, but the checkout page and the status of orders have to stay fast.
     numbers: { payments: [300, 500, 400], slow: [20, 15, 10] }
-    seconds: 45
+    seconds: 120
     threads: 2000
     boxes:
       - { id: provider, ask: Which box is the payment provider?, by: [outside service], words: [payment, stripe, psp, adyen], takes: { seconds: 0.4 } }
       - { id: pages, ask: Which box serves the checkout page and an order's status?, by: [server], words: [checkout, order, shop, store, web, api] }
     traffic:
       - { name: view the order, does: reads, rate: 2700, reaches: [pages], goals: { errors: 0.01, p99: 0.5 } }
-      - { name: pay, does: writes, rate: payments, mayWait: true, reaches: [provider], words: [checkout, order, charge] }
+      - { name: pay, does: writes, rate: payments, mayWait: true, patience: 60, reaches: [provider], words: [checkout, order, charge], goals: { rate: 12 } }
     incident: { box: provider, fault: slow, seconds: slow }
     because:
       fallback: No default can stand in for a charge.
     hint: Multiply the payments a second by the time that each one holds a thread.
+    fix: "Keep slow charges away from the threads that serve pages: send them from workers behind a queue, or cap them with a bulkhead that is large enough for payments to go on."
     cost: With a queue, the customer sees "pending", and may hear about a declined card later. With a timeout or a bulkhead, you lose sales, and a charge that timed out may still go through.
     proofs:
       tempting:
         drawing: |
           flowchart LR
-            users[Users] --> shop[Shop service] -- timeout 30 s, circuit breaker --> stripe[Stripe]
+            users[Users] --> shop[Shop service] -- timeout 2 s, circuit breaker --> stripe[Stripe]
       alternative:
         drawing: |
           flowchart LR

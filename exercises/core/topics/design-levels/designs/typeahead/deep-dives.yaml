@@ -33,7 +33,6 @@ deepDives:
       freshSeconds: 3600
 
   - dive: hot-reads
-    retired: true
     about: [precomputed]
     opening: Every search starts with one letter. Say the most common one is asked for {hotRate} times a second, and the server that holds it can spare {nodeLimit}. What do you do?
     with:

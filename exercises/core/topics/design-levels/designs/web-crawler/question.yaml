@@ -92,6 +92,12 @@ conditions:
       by: [object store, database]
       evident: [object store]
       words: [page, content, html, warc]
+    - id: remember-urls
+      does: remembers which URLs it has seen
+      otherwise: Pages link to each other, so the crawler fetches the same ones forever.
+      remedy: Check each link against a set of the hashes of seen URLs.
+      by: [database, cache]
+      words: [seen, dedup, bloom, visited, known url, url table, url db, url store, url set, if absent, if not exists]
 mistakes:
   - answer: Use one global queue, and as many workers as needed.
     why: Links cluster by host. The next thousand URLs are often from one site, which gets a thousand requests at once and blocks you.

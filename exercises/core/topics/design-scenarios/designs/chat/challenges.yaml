@@ -4,7 +4,8 @@ challenges:
     defining: true
     title: Two people send at once
     subject: Ordering
-    replaces: [order]
+    replaces: [order, check-mark]
+    sameAs: { tables: history, post: send, fetch: catch up }
     hint: Can message 8 become visible before message 7? And how does the store tell a resend from a new message?
     fix: Take the sequence number and store the message in one transaction, so that numbers become visible in order. The request ID is the message's key.
     drills:
@@ -18,7 +19,7 @@ challenges:
     title: The evening peak
     subject: Partitioning
     dive: ordering
-    situation: People send {sends} messages a second, to four recipients on average. Devices that were offline ask for a conversation's missed messages {reads} times a second, and no cache has those. The history is spread over 64 shards.
+    situation: People send {sends} messages a second, to four recipients on average. Devices that were offline ask for a conversation's missed messages {reads} times a second, and no cache has those. Shards cost money.
     numbers: { sends: [28000, 35000, 24000], reads: [14000, 18000, 20000] }
     seconds: 30
     boxes:
@@ -26,27 +27,29 @@ challenges:
         ask: Which box keeps the messages?
         by: [database]
         words: [message, conversation, history, inbox]
-        takes: { unit: operations, servers: 64, rate: 5000, keyRate: 5000 }
+        takes: { unit: operations, rate: 1500, keyRate: 1500 }
+        utilization: { atLeast: 0.4 }
+        allows: { servers: 200 }
     choices:
       - id: key
         ask: What decides the shard of a message?
         options:
           - id: message
-            label: The message's ID, so that writes are spread evenly
+            label: The message's ID
             words: [by message id]
             numbers: { copies: 1, shards: 64, hottest: 0 }
-            means: A conversation's messages can be anywhere, so catching up queries all 64 shards.
+            means: A conversation's messages can be anywhere, so catching up queries every shard, and more shards don't help.
           - id: hour
-            label: The hour or day it was sent, so that new messages stay together
+            label: The hour or day it was sent
             numbers: { copies: 1, shards: 1, hottest: 1 }
             means: All {sends} writes a second go to the newest shard.
           - id: conversation
-            label: The conversation's ID, so that members share one copy
+            label: The conversation's ID
             words: [by conversation, per conversation, by chat, by channel]
             numbers: { copies: 1, shards: 1, hottest: 0.001 }
             means: A send writes to one shard, and catching up is one range read.
           - id: member
-            label: The member's ID, so that each member has their own copy
+            label: The ID of each member
             words: [by recipient]
             numbers: { copies: 5, shards: 1, hottest: 0.001 }
             means: A send writes five copies on average, and catching up is one range read.
@@ -54,46 +57,21 @@ challenges:
       - { name: send, does: writes, rate: sends, hot: hottest, reaches: [history], work: { history: copies }, goals: { errors: 0.01, done: 1 } }
       - { name: catch up, does: reads, rate: reads, reaches: [history], work: { history: shards }, words: [history, sync], goals: { errors: 0.01, p99: 1 } }
     because:
-      servers: More shards help neither a query that visits all of them nor a key that lives on one.
+      servers: Finance approves no more than 200. More would help neither a query that visits all of them nor a key that lives on one.
       split: With a random suffix, catching up has to query every part.
       batch: A batch saves round trips, but each message is still a row.
     hint: How many shards does one device have to ask, and how many take this second's writes?
+    fix: Shard the messages by conversation, so that a send and a catch-up each touch one shard, and run as many shards as both need together.
     cost: By conversation, a user's list of chats needs its own index, and a busy group stays on one shard. By member, a message to a group of 500 is written 500 times.
     proofs:
       tempting:
         drawing: |
           flowchart LR
-            users[Phones] --> chat[Chat service] --> db[(Cassandra messages)]
+            users[Phones] --> chat[Chat service] --> db[(Cassandra messages x64)]
         answers: { key: hour }
       alternative:
         drawing: |
           flowchart LR
-            users[Phones] --> chat[Chat service] --> log[[Kafka]] --> worker[Fan-out worker] --> db[(DynamoDB inboxes)]
+            users[Phones] --> chat[Chat service] --> log[[Kafka]] --> worker[Fan-out worker] --> db[(DynamoDB inboxes x170)]
             chat -- reads --> db
         answers: { key: member }
-
-  - id: check-mark
-    kind: incident
-    title: A machine dies after the check mark
-    subject: Failover
-    situation: One shard takes {sends} messages a second when its primary dies for good. Replacing it takes {failover} s. A phone that has shown the check mark never sends that message again.
-    numbers: { sends: [440, 600], failover: [5, 10] }
-    seconds: 40
-    boxes:
-      - { id: record, ask: Which box has a message when its sender gets the check mark?, by: [database, cache, queue], words: [conversation, message, history] }
-    traffic:
-      - { name: send, does: writes, rate: sends, reaches: [record], goals: { errors: 0.01, kept: true } }
-    incident: { box: record, fault: failover, seconds: failover }
-    hint: How many machines have the message when the check mark appears?
-    cost: Every send waits for another zone, which also lowers the rate that one conversation can take. During the failover, phones show their messages as pending and retry.
-    proofs:
-      tempting:
-        drawing: |
-          flowchart LR
-            users[Phones] --> chat[Chat service] --> db[(MySQL messages)]
-        answers: { replication: asynchronous }
-      alternative:
-        drawing: |
-          flowchart LR
-            users[Phones] --> chat[Chat service] --> log[[Kafka]] --> worker[Worker] --> db[(Cassandra)]
-        answers: { record: log, replication: synchronous }

@@ -6,7 +6,7 @@ challenges:
     subject: Capacity
     replaces: [share-peak]
     dive: scheduling
-    situation: At 9:00, {runs} runs become due in the same second, a third of them for one customer's project. Here, a run is done once it starts. A worker makes 500 calls at a time, which take about a second each. You can afford 300 workers, but only those that are already running count.
+    situation: At 9:00, {runs} runs become due in the same second, a third of them for one customer's project. Here, a run is done once it starts. A worker makes 500 calls at a time, which take about a second each. Only workers that are already running count, and you pay for all of them.
     numbers: { runs: [830000, 750000, 800000] }
     seconds: 30
     boxes:
@@ -24,36 +24,37 @@ challenges:
         needs: { what: a pool of workers, by: [server], unless: [api] }
         words: [worker, executor, runner]
         takes: { unit: runs, rate: 500 }
-        allows: { servers: 300 }
+        utilization: { atLeast: 0.5 }
     choices:
       - id: key
         ask: What decides a run's partition in the box that you search?
         options:
           - id: minute
-            label: Its due minute, with one range read that finds all of the due runs
+            label: Its due minute
             numbers: { hottest: 1 }
             means: All {runs} runs have the same key.
           - id: customer
-            label: Its customer or project, with a poller for each partition
+            label: Its customer or project
             words: [by customer, by tenant]
             numbers: { hottest: 0.33 }
             means: A third of the runs have the same key.
           - id: job
-            label: A hash of its job ID, with all partitions polled in parallel
+            label: Its job ID
             words: [by job]
             numbers: { hottest: 0 }
             means: The runs are spread evenly, so no key is hot.
           - id: ahead
-            label: Its due minute, so that timers can load it five minutes early
+            label: Its due minute, which is read five minutes early
             words: [prefetch]
             numbers: { hottest: 0, early: { times: [runs], over: [300] } }
             means: Loading ahead takes {early} runs a second from that key, so it isn't hot at 9:00.
     traffic:
       - { name: run, does: writes, rate: runs, seconds: 1, hot: hottest, from: due, reaches: [workers], goals: { errors: 0.01, done: 10 } }
     because:
-      servers: One key lives on one shard, and the budget is 300 workers.
+      servers: One key lives on one shard.
       batch: The store's rate already assumes batched claims, and each run needs its own HTTP call.
     hint: Divide the runs by ten seconds. How many partitions hand out that many, and how many calls are then in flight?
+    fix: Spread the due runs over partitions by job ID, or load them ahead of time, and keep enough workers running to start them all within ten seconds.
     cost: You size the shards and workers for ten seconds of each hour, at about 70 times the average load. Jitter would be far cheaper, but it changes your promise to customers.
     proofs:
       tempting:
@@ -77,6 +78,7 @@ challenges:
     title: A worker wakes up too late
     subject: Leases
     replaces: [survive-worker]
+    words: { work: [executor, runner], takeover: [worker, executor, runner], tables: [execution, run] }
     hint: A paused worker doesn't know that it has lost the run. What can its last update compare to find out?
     fix: Claim the run with a conditional update that raises the attempt number. That number is a fencing token, which the final update checks.
     drills:

@@ -6,7 +6,7 @@ challenges:
     title: Fresh reads at the peak
     subject: Capacity
     dive: replication
-    situation: Teams send {reads} gets and {writes} puts a second. Each key has three replicas, and a get has to see the last acknowledged put. You can afford 60 servers.
+    situation: Teams send {reads} gets and {writes} puts a second. Each key has three replicas, and a get has to see the last acknowledged put. Servers cost money.
     numbers: { reads: [400000, 450000, 380000], writes: [50000, 40000, 80000] }
     seconds: 30
     boxes:
@@ -16,7 +16,7 @@ challenges:
         needs: { what: a store or a service that keeps the data, by: [database, cache], words: [storage, node, replica, shard, partition, leader, follower, kv] }
         words: [storage, store, replica, node, leader]
         takes: { unit: operations, rate: 20000 }
-        allows: { servers: 60 }
+        utilization: { atLeast: 0.5 }
     choices:
       - id: read
         ask: Which replicas does a get go to?
@@ -38,11 +38,12 @@ challenges:
     traffic:
       - { name: get, does: reads, rate: reads, reaches: [nodes], work: { nodes: asked }, goals: { errors: 0.01, p99: 0.1 } }
       - { name: put, does: writes, rate: writes, reaches: [nodes], work: { nodes: 3 }, goals: { errors: 0.01, done: 1 } }
+    rulesOut: [local-copy]
     because:
-      servers: That is the budget.
       local-copy: A cached value can miss the last put.
       batch: Each key in a batch still counts as an operation.
     hint: Count operations on replicas, not requests from clients. Then leave some headroom.
+    fix: "Count the operations on replicas: a put costs three, and a get as many as it asks. Divide by what a server can take, and add headroom."
     cost: Quorum reads double the work of every get. A leader lease relies on bounded clock drift, and a partition pauses for a few seconds when its leader dies.
     proofs:
       tempting:

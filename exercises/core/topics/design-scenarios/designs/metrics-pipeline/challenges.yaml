@@ -5,7 +5,7 @@ challenges:
     title: Everybody opens a dashboard
     subject: Slow dependencies
     dive: alert-path
-    situation: During an outage, hundreds of engineers open dashboards, and every call to the store behind them takes {slow} s. Charts may be late. But your {checks} rule evaluations a second each need fresh samples before the next round, ten seconds later.
+    situation: During an outage, hundreds of engineers open dashboards, and every call to the store behind them takes {slow} s. Charts may be late. But agents have to keep reporting, and your {checks} rule evaluations a second each need fresh samples before the next round, ten seconds later.
     numbers: { slow: [30, 20, 25], checks: [500, 1000, 800] }
     seconds: 60
     boxes:
@@ -18,13 +18,15 @@ challenges:
       - { id: samples, ask: Which box does it get its samples from?, by: [database, cache, queue, pub/sub], words: [alert, recent, stream] }
     traffic:
       - { name: evaluate a rule, does: reads, rate: checks, from: rules, reaches: [samples], goals: { errors: 0.01, p99: 10 } }
-      - { name: report, does: writes, rate: 1000, reaches: [store], words: [agent, ingestion, collector] }
+      - { name: report, does: writes, rate: 1000, reaches: [store], fills: [samples], words: [agent, ingestion, collector], goals: { errors: 0.01, p99: 1 } }
     incident: { box: store, fault: slow, seconds: slow }
+    rulesOut: [local-copy]
     because:
       servers: New shards would first have to copy data from the overloaded ones.
       fallback: A rule that assumes a value either misses the outage or pages everyone.
       local-copy: A cached result doesn't have the samples that show the outage.
     hint: An urgent rule only needs the last few minutes. Where else are those samples, or where could they be?
+    fix: Put a log behind ingestion, and give the alert rules a consumer of their own, so that their samples never wait for the dashboards' store.
     cost: You run a second query engine or a second store, and an alert can disagree with its chart. Rules that look back for days still depend on the main store.
     proofs:
       tempting:

@@ -90,6 +90,14 @@ conditions:
       by: [cache, database]
       words: [feed cache, timeline, feed list, feed store, feed table, feeds, inbox, precomput, fan out, feed + redis]
       doubts: [join]
+    - id: celebrities
+      does: handles a post by an account with 30 million followers
+      otherwise: One such post takes minutes to fan out, and everyone else's posts wait behind it.
+      remedy: Skip the fan-out for very popular accounts, and merge their posts in when a feed is read.
+      area: scaling
+      words: [celeb, popular, hybrid, influencer, hot account, big account, large account, threshold, pull, vip]
+      unless: ["30 m + fan out + includ"]
+      doubts: [all followers, every follower]
 mistakes:
   - answer: Fan out every post on write, and add workers until it's fast enough.
     why: The average hides the account with 30 million followers. One post from that account is as much work as 150,000 ordinary posts.

@@ -6,7 +6,7 @@ challenges:
     subject: Overload
     replaces: [urgent-first]
     dive: urgent-notifications
-    situation: Marketing starts a campaign, and hands you {campaign} emails a second. Meanwhile, {codes} customers a second are waiting for a sign-in code by email. Both use one account at the provider.
+    situation: Marketing starts a campaign of 5 million emails, and hands you {campaign} a second. Meanwhile, {codes} customers a second are waiting for a sign-in code by email. Both use one account at the provider.
     numbers: { campaign: [4000, 5000, 6000], codes: [200, 300, 400], quota: [2000, 2200, 2500] }
     seconds: 40
     boxes:
@@ -17,12 +17,13 @@ challenges:
         takes: { unit: emails, quota: quota, seconds: 0.2 }
     traffic:
       - { name: sign-in code, does: writes, rate: codes, reaches: [provider], words: [otp, urgent, high, transactional, code, critical], goals: { errors: 0.01, done: 10 } }
-      - { name: campaign, does: writes, rate: campaign, mayWait: true, reaches: [provider], words: [marketing, bulk, low], goals: { rate: 1000 } }
+      - { name: campaign, does: writes, rate: campaign, mayWait: true, reaches: [provider], words: [marketing, bulk, low], goals: { total: { of: 5000000, within: 4800 } } }
     because:
       servers: The quota is for your account, however many workers send.
       batch: The quota counts emails, not calls.
       fallback: A code that isn't sent locks the customer out.
     hint: Codes compete with the campaign in two places, in your own backlog and for the provider's quota.
+    fix: Keep codes and campaigns in separate queues, and drain the campaign's at a rate that leaves part of the provider's quota for the codes.
     cost: The campaign takes longer, and quota that you reserve for codes is wasted while nobody signs in. Every team will also claim that its messages are urgent.
     proofs:
       tempting:
@@ -41,6 +42,7 @@ challenges:
     title: A worker crashes while sending
     subject: Idempotency
     replaces: [send-once]
+    words: { notify: [worker, sender] }
     hint: What happens to the message if the worker dies just before the call, and what if it dies just after?
     fix: Store the notification under its ID, and skip it once it's marked as sent. Mark it and acknowledge the message only after the provider's call.
     drills:

@@ -109,7 +109,7 @@ conditions:
   flow:
     ask: One client replaces a file while another downloads it, and your server can crash halfway through. Walk me through the upload.
     operation: upload
-    faults: [race, crash with retry, crash without retry]
+    faults: [race, crash with retry, crash without retry, failover]
     plain:
       operations:
         upload: Replace file 1 with two parts, at positions 1 and 2, whose bytes are `'new'`.

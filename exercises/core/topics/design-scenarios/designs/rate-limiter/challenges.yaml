@@ -1,40 +1,5 @@
 challenges:
-  - id: flood
-    kind: load
-    defining: true
-    title: One customer ignores every 429
-    subject: Hot keys
-    dive: rate-limits
-    situation: On top of the usual 200,000 requests a second, one customer's retry loop sends {flood} more. Nearly all of those will be rejected, but the limiter still has to decide on each one. You can afford 16 shards.
-    numbers: { flood: [100000, 150000, 200000] }
-    seconds: 30
-    boxes:
-      - id: counters
-        ask: Which box has the count that all servers share?
-        by: [cache, database, server]
-        needs: { what: a store or a service that keeps the counts in memory, by: [database, cache], words: [memory, count*, limit*, bucket, quota] }
-        words: [counter, redis, bucket, memcached]
-        takes: { unit: updates, rate: 50000, keyRate: 50000 }
-        allows: { servers: 16, batch: 20, split: 10 }
-    traffic:
-      - { name: normal call, does: reads, rate: 200000, reaches: [counters], goals: { errors: 0.01, p99: 0.05 } }
-      - { name: flood call, does: reads, rate: flood, hot: 1, hitRate: 0.95, cachedBy: [local copy], mayWait: true, reaches: [counters], goals: { p99: 0.05 } }
-    because:
-      servers: That is the budget, and one customer's count lives on one shard anyway.
-      batch: A customer only has 100 tokens a second, so larger batches would leave other servers without any.
-      split: Each part gets a share of the 100 requests, and smaller shares throttle customers too early.
-      fallback: Failing open would let the flood through, just when the limit matters.
-    hint: A rejection costs the shard as much as an approval. Does a server have to ask again right after it was told no?
-    cost: The limit gets less exact. Tokens that servers hold allow a larger burst, and a remembered rejection or a split count can refuse a customer who has quota left.
-    proofs:
-      tempting:
-        drawing: |
-          flowchart LR
-            users[Customers] --> api[API x50] -- Lua script --> redis[(Redis x16)]
-      alternative:
-        drawing: |
-          flowchart LR
-            users[Customers] --> gate[API gateway] --> limiter[Limiter service, local cache of rejections] --> redis[(Redis x8)]
+  - { id: flood, kind: dive, defining: true, title: One customer ignores every 429, subject: Hot keys, dive: rate-limits }
 
   - id: slow-counters
     kind: incident
@@ -54,6 +19,7 @@ challenges:
       local-copy: Tokens in memory soon run out. If a server then counts on its own, that is a fallback.
       batch: A batch of tokens soon runs out, and the next one is just as slow.
     hint: How long does a request wait for the count, and what does the server decide without it?
+    fix: Give the call to the counters a timeout well below 50 ms, and fail open, with a rough limit in each server's memory.
     cost: While you fail open, customers can exceed their limits, so each server needs a rough limit of its own. A limit that protects sign-in should fail closed instead.
     proofs:
       tempting:
@@ -70,6 +36,7 @@ challenges:
     title: Two servers want the last token
     subject: Races
     replaces: [atomic-update]
+    sameAs: { tables: counters, admit: call }
     hint: What can the other server do between your read of the bucket and your write?
     fix: Check and take the token in one atomic step, such as a conditional update, a Redis script or INCR.
     drills:

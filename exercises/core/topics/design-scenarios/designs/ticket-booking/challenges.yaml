@@ -5,6 +5,7 @@ challenges:
     title: Two fans, one seat, and a late payment
     subject: Races
     replaces: [one-buyer, charge-once]
+    sameAs: { tables: orders }
     hint: A hold can expire between your check and the provider's answer. What keeps the seat during the charge, or returns the money if the seat is gone?
     fix: Hold the seat with one conditional write that accepts the holder's own retry. Charge with an idempotency key, sell only if the holder is unchanged, and refund otherwise.
     drills:
@@ -16,28 +17,31 @@ challenges:
     kind: load
     title: The sale opens
     subject: Overload
-    replaces: [absorb-crowd]
+    replaces: [absorb-crowd, seats]
     dive: backpressure
-    situation: The sale opens, and fans try to hold {attempts} seats a second. Not all of them need an answer now, but the sale has to move, and fans who already have a hold must be able to check out.
-    numbers: { attempts: [7000, 9000, 6000], capacity: [2000, 2500, 1500] }
+    situation: The sale opens, and 200,000 fans arrive at {attempts} a second. Wherever you keep the holds, each fan who gets in costs your database five queries. Fans may wait for their turn, but those who already have a hold must be able to check out, so the database needs some headroom.
+    numbers: { attempts: [7000, 9000, 6000], capacity: [5800, 6000, 5700] }
     seconds: 30
     boxes:
-      - id: seats
-        ask: Which box decides who holds a seat?
-        by: [database, cache]
-        words: [hold, lock, seat + table, ticket, booking]
-        takes: { unit: updates, rate: capacity, servers: 1 }
-        inMemory: { unit: updates, rate: 50000, servers: 1 }
+      - id: orders
+        ask: Which box keeps the seats that are sold?
+        by: [database]
+        words: [seat + table, order, ticket, booking]
+        takes: { unit: queries for this concert, rate: capacity, servers: 1 }
+        utilization: { below: 0.95 }
+        allows: { priority: false }
     traffic:
-      - { name: checkout, does: writes, rate: 100, reaches: [seats], words: [customer, fan, checkout, order, booking, reservation], goals: { errors: 0.01, done: 2 } }
-      - { name: hold, does: writes, rate: attempts, mayWait: true, reaches: [seats], words: [customer, fan, waiting room, admission, hold, booking, reservation], goals: { rate: 30 } }
+      - { name: checkout, does: writes, rate: 100, reaches: [orders], work: { orders: 5 }, words: [customer, fan, checkout, order, booking, reservation], goals: { errors: 0.01, done: 2 } }
+      - { name: hold, does: writes, rate: attempts, mayWait: true, reaches: [orders], work: { orders: 5 }, words: [customer, fan, waiting room, admission, hold, booking, reservation], goals: { total: { of: 200000, within: 300 } } }
     because:
-      servers: That rate is all that you can afford for one concert.
+      servers: The rest of the database is taken by other events.
+      priority: A database serves its connections in the order in which they ask.
       split: The attempts are already spread over 10,000 seats.
       local-copy: A cached seat map can't decide who gets a seat.
       fallback: A hold that isn't recorded gives one seat to two fans.
     hint: Nineteen of twenty fans won't get a seat. Do they all have to reach the database in the first half minute?
-    cost: A waiting room is one more service, and it has to keep places fairly, because plain rejections reward bots that retry. Holds in memory are fast, but a failover can forget them, so the sale has to check again.
+    fix: Put a waiting room in front of the sale, and admit fans at a rate that leaves the database room for checkouts.
+    cost: A waiting room is one more service, and it has to keep places fairly, because plain rejections reward bots that retry.
     proofs:
       tempting:
         drawing: |
@@ -46,26 +50,29 @@ challenges:
       alternative:
         drawing: |
           flowchart LR
-            users[Fans] --> api[Booking service] --> redis[(Redis seat holds)] & db[(MySQL)]
+            users[Fans] --> gate[API gateway] --> api[Booking service] --> redis[(Redis seat holds)] & db[(MySQL)]
+        mechanisms: [{ mechanism: rate-limit, box: gate, value: "800" }]
 
   - id: slow-provider
     kind: incident
     title: Payments slow down mid-sale
     subject: Slow dependencies
     dive: side-effects
-    situation: At {payments} payments a second, the provider starts to take {slow} s for each one. Payments may wait or fail, but other fans still have to get their holds.
+    situation: At {payments} payments a second, the provider starts to take {slow} s for each one. Payments still succeed if you wait for them. Some may wait or fail, but other fans still have to get their holds.
     numbers: { payments: [100, 150], slow: [30, 25] }
     threads: 1000
+    seconds: 150
     boxes:
       - { id: provider, ask: Which box is the payment provider?, by: [outside service], words: [payment, stripe, psp, adyen], takes: { seconds: 1 } }
       - { id: booking, ask: Which service takes a request for a hold?, by: [server], words: [booking, reservation, hold, seat, api] }
     traffic:
       - { name: hold, does: writes, rate: 500, reaches: [booking], words: [customer, fan], goals: { errors: 0.01, p99: 2 } }
-      - { name: pay, does: writes, rate: payments, mayWait: true, reaches: [provider], words: [customer, fan, checkout, payment] }
+      - { name: pay, does: writes, rate: payments, mayWait: true, patience: 60, reaches: [provider], words: [customer, fan, checkout, payment], goals: { rate: 12 } }
     incident: { box: provider, fault: slow, seconds: slow }
     because:
       fallback: No default can stand in for a charge.
     hint: How many payments are in flight at once, and what does each of them occupy that a hold needs too?
+    fix: "Take payments off the threads that serve holds: charge from workers behind a queue, use non-blocking calls, or cap them with a bulkhead."
     cost: A payment in the background leaves the order pending, and the hold has to outlast it. A bulkhead turns away fans whose holds are running out, and a charge that timed out may still go through.
     proofs:
       tempting:

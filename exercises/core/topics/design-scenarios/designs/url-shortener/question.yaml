@@ -82,7 +82,7 @@ conditions:
   flow:
     ask: Two people shorten different URLs at the same instant, and both servers come up with the same code. Walk me through the steps that give each a link of their own.
     operation: create
-    faults: [race]
+    faults: [race, failover]
     plain:
       operations:
         shorten: Ana and Ben each shorten their `:url`. Both servers draw the same `:code` first, and `:spare` next. You may also make your own codes.

@@ -6,8 +6,8 @@ challenges:
     title: Converting 1.9 billion rows while the store is open
     subject: Migrations
     dive: live-migration
-    situation: You start converting the existing orders, with a job that can send {rows} rows a second. Customers read and write {live} rows a second in the same database, and must not notice. The schedule gives this table a little over a week.
-    numbers: { rows: [20000, 15000, 12000], live: [500, 800, 1000], capacity: [6200, 6500, 6800] }
+    situation: You start converting the existing orders, with a job that can send {rows} rows a second. Customers read and write {live} rows a second in the same database, and must not notice. Its replicas fall behind if it has no headroom.
+    numbers: { rows: [20000, 15000, 12000], live: [500, 800, 1000], capacity: [6400, 6700, 7000] }
     seconds: 20
     boxes:
       - id: orders
@@ -15,14 +15,18 @@ challenges:
         by: [database]
         words: [old, primary, order]
         takes: { unit: rows, servers: 1, rate: capacity }
+        utilization: { below: 0.95 }
+        allows: { priority: false }
       - { id: job, ask: Which box converts the existing rows?, by: [server], words: [backfill, migrat*, job, worker] }
     traffic:
       - { name: use the store, does: writes, rate: live, reaches: [orders], words: [customer, shop, checkout], goals: { errors: 0.01, done: 2 } }
-      - { name: convert a row, does: writes, rate: rows, mayWait: true, from: job, reaches: [orders], words: [backfill], goals: { rate: 3000 } }
+      - { name: convert a row, does: writes, rate: rows, mayWait: true, from: job, reaches: [orders], words: [backfill], goals: { total: { of: 1900000000, within: 432000 } } }
     because:
       servers: Every write goes to the one primary, and sharding it would be a second migration.
+      priority: A database serves its connections in the order in which they ask.
       batch: The limit already assumes batches. Each row still has to be rewritten, logged and replicated.
     hint: How much of the database is left after the customers' share, and what keeps the job within that?
+    fix: Pace the job between the rate that meets the deadline and what the database has left after the customers.
     cost: The backfill takes days, and new writes have to fill both columns for all that time. A fixed rate wastes the quiet hours, so real jobs adjust it to the replication lag.
     proofs:
       tempting:
@@ -35,6 +39,6 @@ challenges:
           flowchart LR
             users[Customers] --> shop[Shop service] --> db[(MySQL)]
             job[Migration job] --> ranges[[SQS]] --> worker[Worker] --> db
-        answers: { rate-limit ranges: "4,000" }
+        answers: { rate-limit ranges: "5,200" }
 
   - { id: switch, kind: dive, title: Changing the primary key without downtime, subject: Migrations, dive: live-migration }

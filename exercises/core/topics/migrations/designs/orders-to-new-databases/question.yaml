@@ -88,6 +88,13 @@ conditions:
       remedy: Compare the rows continuously, and shadow the reads.
       area: failures
       words: [verif, compar, checksum, shadow, reconcil, diff, validat]
+    - id: both-views
+      does: finds a seller's orders when they are sharded by buyer
+      otherwise: Each seller's page asks all 16 databases.
+      remedy: Keep a second index or copy, keyed by seller.
+      area: scaling
+      words: [seller]
+      doubts: [scatter]
 mistakes:
   - answer: Take the site down for a night, copy everything, and cut over.
     why: The copy takes three and a half days. And if something is wrong the next morning, rolling back loses every order since the cutover.

@@ -1,0 +1,83 @@
+/** Plays a load or an incident without thinking. One that often holds then tests nothing. */
+import { AS_DRAWN, NO_BOX, SOMETHING_ELSE, type Approach, type MechanismId } from '../../shared/contract/challenge.ts';
+import { shuffled } from '../../shared/util/shuffle.ts';
+import { variantsOf, type ChallengeInput, type RunChallenge } from '../../design/checks/challenges/challenge.ts';
+import { setUpChallenge } from '../../design/checks/challenges/setup.ts';
+
+/** What people draw for any question. */
+export const STOCK_DRAWING = `flowchart LR
+  users[Users] --> lb[Load balancer] --> api[API]
+  api --> redis[(Redis)] & db[(PostgreSQL)]
+  api --> kafka[[Kafka]] --> worker[Worker] --> db & redis
+`;
+
+/** A challenge has to hold in a smaller share of the tries. */
+const TOO_OFTEN = 0.1;
+const MAX_TRIES = 60;
+/** If none of this many tries has held, the share is very likely below the limit. */
+const ENOUGH_TRIES = 20;
+
+const GUESSES = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000];
+/** People guess larger numbers for these. */
+const SCALES: Partial<Record<string, number>> = { 'rate-limit': 200, timeout: 10, bulkhead: 5 };
+
+export interface BlindResult {
+  readonly tries: number;
+  readonly held: number;
+  readonly isGuessable: boolean;
+}
+
+/**
+ * Tries the stock drawing with random boxes, options and numbers, until the verdict is clear.
+ * @param hasMechanisms whether each try has every mechanism that the challenge doesn't rule out, at every box
+ */
+export async function playBlindly(
+  challenge: RunChallenge,
+  hasMechanisms: boolean,
+  holds: (input: ChallengeInput) => Promise<boolean>,
+): Promise<BlindResult> {
+  const outcomes = new Map<string, boolean>();
+  let [tries, held] = [0, 0];
+  while (tries < MAX_TRIES && held < TOO_OFTEN * MAX_TRIES && (tries < ENOUGH_TRIES || held > 0)) {
+    const input = guess({ ...challenge, isRough: true }, hasMechanisms, tries++);
+    const key = JSON.stringify([input.variant, input.approach]);
+    if (!outcomes.has(key)) outcomes.set(key, await holds(input));
+    held += Number(outcomes.get(key));
+  }
+  return { tries, held, isGuessable: held >= TOO_OFTEN * tries };
+}
+
+function guess(challenge: RunChallenge, hasMechanisms: boolean, round: number): ChallengeInput {
+  const pick = <Item>(subject: string, items: readonly Item[]): Item =>
+    items[shuffled(`${round} ${subject} ${challenge.id} ${round}`, items.length)[0]!]!;
+  const numberFor = (id: string): string => String(pick(id, GUESSES) * (SCALES[id.split(' ')[0]!] ?? 1));
+  const variant = round % variantsOf(challenge);
+  let approach: Approach = AS_DRAWN;
+  for (;;) {
+    const input = { text: STOCK_DRAWING, challenge, variant, approach };
+    const { questions, mechanisms: offers } = setUpChallenge(input);
+    const open = questions.filter(({ id }) => !Object.hasOwn(approach.answers, id));
+    const answers = open.map(({ id, kind, options }) => {
+      const real = options.map((option) => option.id).filter((each) => each !== NO_BOX && each !== SOMETHING_ELSE);
+      return [id, kind === 'number' ? numberFor(id) : real.length > 0 ? pick(id, real) : NO_BOX] as const;
+    });
+    const isDue = hasMechanisms && approach.mechanisms.length === 0;
+    const wanted = isDue ? offers.filter(({ id }) => !isRuledOut(id, challenge)) : [];
+    if (open.length === 0 && wanted.length === 0) return input;
+    approach = {
+      ...approach,
+      answers: { ...approach.answers, ...Object.fromEntries(answers) },
+      mechanisms: [
+        ...approach.mechanisms,
+        ...wanted.flatMap(({ id, boxes }) =>
+          boxes.map((box) => ({ mechanism: id, box: box.id, value: numberFor(id) })),
+        ),
+      ],
+    };
+  }
+}
+
+/** With one of these every try would break, whatever else the challenge asks. */
+function isRuledOut(mechanism: MechanismId, { rulesOut = [], boxes }: RunChallenge): boolean {
+  return rulesOut.includes(mechanism) || (mechanism === 'fallback' && !boxes.some(({ allows }) => allows.fallback));
+}

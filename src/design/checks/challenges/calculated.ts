@@ -1,0 +1,101 @@
+/** The goals that follow from a challenge's numbers and paths, without a run. Each function gives its misses in words. */
+import { SECOND } from '../../../engine/sim/time.ts';
+import type { Component } from '../../drawing/model/model.ts';
+import { about, duration, percent } from '../../report/words.ts';
+import { MECHANISMS } from '../mechanisms.ts';
+import type { Binding } from './binding.ts';
+import { cachesOn, demandAt } from './demand.ts';
+import { chainTo, type Stop } from './routes.ts';
+
+/** Misses that make a run pointless, because the design doesn't do its job even when it's fast. */
+export function flawsOf(binding: Binding): readonly string[] {
+  return [...binding.objections, ...unfilledStores(binding)];
+}
+
+/** A run shows a few thousand requests, so a small overload or one behind a cache could escape it. */
+export function overloadsOf(binding: Binding): readonly string[] {
+  const firm = binding.routes.filter(({ traffic }) => traffic.goals.errors !== undefined && !traffic.mayWait);
+  const steady = firm.filter(({ traffic }) => traffic.seconds === undefined);
+  return binding.boxes.flatMap((box) => {
+    const { unit, keyRate = Infinity } = binding.capacityOf(box);
+    const { load, hotLoad } = demandAt(binding, box, steady);
+    const [most, mostHot] = [throughputOf(binding, box), keyRate * (binding.effectAt(box).keys ?? 1)];
+    const tell = (what: string, asked: number, limit: number): string =>
+      `${what} got ${about(asked, 3)} ${unit} a second, and can take ${about(limit, 3)}.`;
+    if (hotLoad > mostHot && hotLoad / mostHot >= load / most)
+      return tell(`The hot key in ${box.name}`, hotLoad, mostHot);
+    return load > most ? tell(box.name, load, most) : [];
+  });
+}
+
+/** What a design pays for its mechanisms. */
+export function excessesOf(binding: Binding): readonly string[] {
+  return [...guardsTooTight(binding), ...staleCopies(binding), ...idleServers(binding)];
+}
+
+/** The units of work a second that all servers of a box can do. */
+export function throughputOf(binding: Binding, box: Component): number {
+  const { rate, concurrency, seconds } = binding.capacityOf(box);
+  const each = rate ?? (concurrency !== undefined && seconds !== undefined ? concurrency / seconds : Infinity);
+  return each * binding.serversOf(box);
+}
+
+/** A store only has what some path brings there, and only in time if that path doesn't wait for the box in trouble. */
+function unfilledStores({ targets, routes, struck }: Binding): readonly string[] {
+  const fillings = routes.flatMap(({ traffic: { name, fills = [] }, walked }) =>
+    fills.map((id) => ({ name, stops: walked, box: targets.get(id)! })),
+  );
+  return fillings.flatMap(({ name, stops, box }) => {
+    if (box === struck) return [];
+    const filling = stops.find((stop) => stop.box === box);
+    if (!filling) return `Nothing fills ${box.name}: the path of “${name}” doesn’t reach it.`;
+    const troubled = stops.find((stop) => stop.box === struck);
+    const waits = (stop: Stop): boolean =>
+      stop === troubled || (stop === troubled?.caller && stop.box.role === 'server');
+    const blocked = chainTo(filling).find(waits);
+    if (!blocked) return [];
+    const cause = blocked === troubled ? 'is in trouble' : `also waits for ${struck!.name}`;
+    return `${box.name} gets its data through ${blocked.box.name}, which ${cause}. So the data is late there too.`;
+  });
+}
+
+/** A guard of the box that the incident strikes has to let a normal day's calls through. */
+function guardsTooTight(binding: Binding): readonly string[] {
+  const { struck, routes, numbers, uses } = binding;
+  const seconds = struck && binding.capacityOf(struck).seconds;
+  if (!struck || seconds === undefined) return [];
+  const callers = routes.filter(({ stops }) => stops.some(({ box }) => box === struck));
+  const rate = callers.reduce(
+    (sum, { traffic }) => sum + numbers.of(traffic.rate) * (1 - numbers.of(traffic.hitRate ?? 0)),
+    0,
+  );
+  const healthy = { time: seconds * SECOND, inFlight: rate * seconds };
+  return uses.flatMap(
+    ({ mechanism, box, value }) => (box === struck && MECHANISMS[mechanism].objectionTo?.(value, healthy)) || [],
+  );
+}
+
+/** A cache can fetch a copy just before it expires in the next one, so their TTLs add up. */
+function staleCopies(binding: Binding): readonly string[] {
+  return binding.routes.flatMap((route) => {
+    const { name, goals } = route.traffic;
+    if (goals.fresh === undefined) return [];
+    const age = cachesOn(binding, route).reduce((sum, box) => sum + (binding.ttls.get(box) ?? 0), 0);
+    const allowed = binding.numbers.of(goals.fresh);
+    return age > allowed
+      ? `For “${name}”, a cached answer could be ${duration(age * SECOND)} old (goal: at most ${duration(allowed * SECOND)}).`
+      : [];
+  });
+}
+
+function idleServers(binding: Binding): readonly string[] {
+  return binding.challenge.boxes.flatMap(({ id, utilization: { atLeast } = {} }) => {
+    const box = binding.targets.get(id)!;
+    const servers = binding.serversOf(box);
+    if (atLeast === undefined || servers === 1) return [];
+    const [share, least] = [demandAt(binding, box).load / throughputOf(binding, box), binding.numbers.of(atLeast)];
+    return share < least
+      ? `You pay for ${about(servers, 4)} servers of ${box.name}, and their utilization was ${percent(Math.floor(share * 100) / 100)} (goal: at least ${percent(least)}).`
+      : [];
+  });
+}

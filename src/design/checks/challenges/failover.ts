@@ -1,0 +1,29 @@
+/** How long a product takes to replace the node that took its writes. docs/teaching/challenges.md has the sources. */
+import { SECOND } from '../../../engine/sim/time.ts';
+import { affirms } from '../../drawing/model/mentions.ts';
+import type { Component } from '../../drawing/model/model.ts';
+import { settingsOf, type Kind } from '../../run/kinds.ts';
+
+/** In seconds, at the favorable end of what their makers state. The first that fits decides. */
+const MANAGED: readonly (readonly [words: readonly string[], seconds: number])[] = [
+  [['aurora'], 30],
+  [['rds + cluster'], 35],
+  [['rds', 'multi az + postgres*', 'multi az + mysql'], 60],
+];
+/** SQL databases whose replicas elect a leader, as those of a key-value store do. */
+const CONSENSUS = ['spanner', 'cockroach*', 'yugabyte*', 'tidb'];
+
+/**
+ * In seconds. The drawing can state a time, but not a shorter one than a managed service takes.
+ * @param usual of a SQL database with one primary. Nothing takes longer
+ */
+export function failoverTimeOf(box: Component, usual: number): number {
+  const stated = box.drawnSettings.failover === undefined ? undefined : box.drawnSettings.failover / SECOND;
+  const [, managed] = MANAGED.find(([words]) => affirms(box.words, words)) ?? [];
+  if (managed !== undefined) return Math.min(usual, Math.max(managed, stated ?? 0));
+  const kind: Kind = affirms(box.words, CONSENSUS) ? 'key-value-store' : (box.kind ?? 'database');
+  return Math.min(
+    usual,
+    stated ?? (kind === 'database' ? usual : settingsOf({ kind, settings: {} }).failover / SECOND),
+  );
+}

@@ -1,0 +1,152 @@
+/** Puts a challenge on a drawing: names its boxes, finds its routes, and settles their capacities. */
+import type { ChallengeQuestion, MechanismId } from '../../../shared/contract/challenge.ts';
+import type { Component, DesignModel } from '../../drawing/model/model.ts';
+import { readModel } from '../../drawing/model/read-model.ts';
+import { cacheRecent } from '../../drawing/reading/recent.ts';
+import { MECHANISMS, type Placement } from '../mechanisms.ts';
+import type { Amount, Capacity, ChallengeInput, RunChallenge, Target, Traffic } from './challenge.ts';
+import { failoverTimeOf } from './failover.ts';
+import { isShownAs, mismatchOf } from './needs.ts';
+import { Numbers } from './numbers.ts';
+import { Questions, tellReplication, type Replication } from './questions.ts';
+import { roleIn } from './roles.ts';
+import { mayCopyLocally, routeOf, type Route, type Stop } from './routes.ts';
+
+/** A challenge on one drawing, before any mechanism. */
+export class Layout {
+  readonly challenge: RunChallenge;
+  readonly model: DesignModel;
+  readonly numbers: Numbers;
+  /** The target boxes, by the id of a target. */
+  readonly targets: ReadonlyMap<string, Component>;
+  /** The route of each operation. Empty while a box is open. */
+  readonly paths: readonly Route[] = [];
+  /** The same, once the choices have settled their numbers. */
+  readonly routes: readonly Route[] = [];
+  /** How the box that fails over replicates. */
+  readonly replication: Replication | undefined;
+  /** Why a box can't do what the candidate says it does, and why a mechanism gives wrong answers. */
+  readonly objections: string[] = [];
+  /** What the candidate stated, what follows from it, and what was capped or left out. */
+  readonly notes: string[] = [];
+  protected readonly asking: Questions;
+
+  /** @throws UserError if the challenge names a number that it doesn't have */
+  constructor({ text, challenge, variant, approach }: ChallengeInput) {
+    const { boxes, choices, traffic, incident } = challenge;
+    this.challenge = challenge;
+    this.model = modelOf(text);
+    this.numbers = new Numbers(challenge, variant);
+    this.asking = new Questions(this.model, approach.answers);
+    this.targets = this.asking.askBoxes(boxes);
+    const chosen = choices.flatMap((choice) => this.asking.askChoice(choice) ?? []);
+    if (this.targets.size < boxes.length) return;
+    this.paths = traffic.map((each) => routeOf(each, traffic, this.targets, this.model, approach));
+    if (chosen.length < choices.length) return;
+    this.objections.push(...boxes.flatMap((target) => mismatchOf(this.targets.get(target.id)!, target, chosen) ?? []));
+    for (const { label, numbers, means } of chosen) {
+      this.numbers.define(numbers);
+      this.notes.push(`You chose “${label}”. ${this.numbers.fill(means)}`);
+    }
+    this.routes = this.paths;
+    if (incident?.fault === 'failover') this.replication = this.asking.askReplication(this.struck!);
+    if (this.replication) this.notes.push(tellReplication(this.replication));
+  }
+
+  get questions(): readonly ChallengeQuestion[] {
+    return this.asking.asked;
+  }
+
+  get stops(): readonly Stop[] {
+    return this.routes.flatMap(({ stops }) => stops);
+  }
+
+  /** The boxes on any route. */
+  get boxes(): readonly Component[] {
+    return [...new Set(this.stops.map(({ box }) => box))];
+  }
+
+  /** The box that the incident strikes. */
+  get struck(): Component | undefined {
+    return this.challenge.incident && this.targets.get(this.challenge.incident.box);
+  }
+
+  /** In seconds: the outage, each slow call, or the failover. */
+  get incidentTime(): number {
+    const { seconds = 0, fault, meanwhile } = this.challenge.incident ?? {};
+    const stated = this.numbers.of(seconds);
+    return fault === 'failover' && meanwhile && this.struck ? failoverTimeOf(this.struck, stated) : stated;
+  }
+
+  /** Whether the challenge has another operation that may wait instead of this one. */
+  isUrgent({ mayWait }: Traffic): boolean {
+    return !mayWait && this.challenge.traffic.some((other) => other.mayWait);
+  }
+
+  /** What the interviewer states about a box. If it is the target twice, the first target decides. */
+  capacityOf(box: Component): Capacity<number> {
+    const stated = this.targetsAt(box).map(
+      ({ takes, inMemory, instead }) =>
+        instead?.find((kind) => isShownAs(box, kind))?.takes ?? ((roleIn(box) === 'cache' && inMemory) || takes),
+    );
+    const { unit = 'requests', ...amounts } = stated.reduce((first, next) => ({ ...next, ...first }), {});
+    return {
+      unit,
+      ...Object.fromEntries(Object.entries(amounts).map(([name, amount]) => [name, this.numbers.of(amount)])),
+    };
+  }
+
+  targetsAt(box: Component): readonly Target[] {
+    return this.challenge.boxes.filter(({ id }) => this.targets.get(id) === box);
+  }
+
+  /** Where a candidate can put a mechanism, whether or not it helps. */
+  placesFor(mechanism: MechanismId): readonly Component[] {
+    const { place } = MECHANISMS[mechanism];
+    // The first is the default, and most mechanisms belong on a server.
+    if (place === 'code')
+      return ['server', 'gateway', 'client'].flatMap((role) => this.boxes.filter((box) => box.role === role));
+    return this.boxes.filter((box) => (place === 'path' ? box.role !== 'client' : this.targetsAt(box).length > 0));
+  }
+
+  protected placementOf(box: Component): Placement {
+    const { routes, numbers } = this;
+    const {
+      fallback = false,
+      priority = true,
+      ...amounts
+    } = this.targetsAt(box).reduce<Target['allows']>((first, { allows }) => ({ ...allows, ...first }), {});
+    return {
+      allows: {
+        ...Object.fromEntries(Object.entries<Amount>(amounts).map(([id, most]) => [id, numbers.of(most)])),
+        fallback: Number(fallback !== false),
+        priority: Number(priority),
+      },
+      scalesOut: this.scalesOut(box),
+      isStruck: box === this.struck,
+      getsDeferrableWork: routes.some(
+        ({ traffic, stops }) => traffic.mayWait && stops.some((stop) => stop.box === box),
+      ),
+      mayCopyLocally: routes.some(mayCopyLocally),
+      isDevice: box.role === 'client' && this.targetsAt(box).length === 0,
+      sendsBurst: routes.some(
+        ({ traffic, stops }) => traffic.seconds !== undefined && stops.some((stop) => stop.box === box),
+      ),
+    };
+  }
+
+  protected scalesOut(box: Component): boolean {
+    const { servers, rate, concurrency } = this.capacityOf(box);
+    return servers === undefined && (rate ?? concurrency) !== undefined;
+  }
+}
+
+const modelOf = cacheRecent((text) => withoutCounts(readModel(text)));
+
+/** A run may have another count than "API x4" says. */
+function withoutCounts(model: DesignModel): DesignModel {
+  const renamed = [...model.components].map(
+    ([id, box]) => [id, { ...box, name: box.name.replace(/ [x×] ?\d+$/, '') }] as const,
+  );
+  return { ...model, components: new Map(renamed) };
+}

@@ -1,0 +1,93 @@
+import assert from 'node:assert/strict';
+import { assess } from '../../../../src/design/checks/assess.ts';
+import { setUpWalkthrough, walkthroughOf } from '../../../../src/design/checks/challenges/walkthrough.ts';
+import { FLOWS } from '../../../../src/design/checks/check.ts';
+import { AS_DRAWN } from '../../../../src/shared/contract/challenge.ts';
+
+const box = (id, ask = `Which box is the ${id}?`) => ({ id, ask, by: ['database'], words: [id] });
+const load = (boxes, name, more = {}) => ({
+  boxes,
+  choices: [],
+  traffic: [{ name, does: 'reads', words: [], reaches: boxes.map(({ id }) => id), ...more }],
+});
+const task = {
+  records: [],
+  calls: [],
+  faults: ['race'],
+  requests: 2,
+  given:
+    'table run (id primary key, state)\ninsert into run values (1, 0)\nwork x2:\nfinally: run[1].state = 1 else "Twice."',
+};
+const setUp = (walkthrough, drawing, approach = {}) =>
+  setUpWalkthrough(walkthrough, `flowchart LR\n${drawing}`, { ...AS_DRAWN, ...approach });
+const hopsOf = ({ paths }) => paths.map(({ hops }) => hops.map(({ from, to }) => `${from} ${to}`).join(', '));
+
+describe('the walk-through', () => {
+  const FEED =
+    'app[Mobile App] --> gw[API Gateway] --> api[Feed Service] --> posts[(Posts table)] & likes[(Likes table)]\napp --> cdn[CloudFront]';
+  const viewing = walkthroughOf([load([box('posts')], 'view')]);
+
+  it('asks once for what challenges share', () => {
+    const shared = walkthroughOf([load([box('posts')], 'view'), load([box('posts'), box('likes')], 'view')]);
+    const setup = setUp(shared, FEED);
+    assert.deepEqual(
+      setup.questions.map(({ id }) => id),
+      ['posts', 'likes'],
+    );
+    assert.deepEqual(hopsOf(setup), ['app gw, gw api, api posts, api likes']);
+  });
+
+  it('is left out if one id has two meanings', () =>
+    assert.equal(
+      walkthroughOf([load([box('posts')], 'view'), load([box('posts', 'Which other?')], 'edit')]),
+      undefined,
+    ));
+
+  it('keeps a box that lacks an arrow, and names that arrow', () => {
+    const { paths, obstacle } = setUp(viewing, FEED, { paths: { view: ['app', 'cdn', 'gw', 'api', 'posts'] } });
+    assert.deepEqual(paths[0].undrawn, { from: 'cdn', to: 'gw' });
+    assert.match(obstacle, /needs an arrow from CloudFront to API Gateway/);
+  });
+
+  it('keeps the boxes behind the target', () =>
+    assert.deepEqual(hopsOf(setUp(viewing, FEED, { paths: { view: ['api', 'posts', 'likes'] } })), [
+      'api posts, api likes',
+    ]));
+
+  const SCHEDULER = `users[Clients] --> api[Job Service] --> jobs[(Jobs table)] & runs[(Runs table)]
+    watcher[Watcher service] -- polls --> runs
+    watcher --> q[[SQS]] --> pool[Executor service] --> runs`;
+
+  it("takes a worker's work from its queue, and not from the table that it writes", () => {
+    const workers = { ...box('executor'), by: ['server'] };
+    const due = load([box('runs'), workers], 'run', { does: 'writes', from: 'runs', reaches: ['executor'] });
+    assert.deepEqual(hopsOf(setUp(walkthroughOf([due]), SCHEDULER)), ['runs watcher, watcher q, q pool']);
+  });
+
+  it('proposes the boxes of a race by its words', () => {
+    const setup = setUp(walkthroughOf([], { task, words: { work: ['executor'], tables: ['runs'] } }), SCHEDULER);
+    assert.deepEqual([setup.questions[0].text, ...hopsOf(setup)], ['Which box keeps the table “run”?', 'pool runs']);
+  });
+
+  it('asks nothing for a race that is the same as a load', () => {
+    const race = { task, sameAs: { tables: 'posts', work: 'view' } };
+    const { questions, paths } = setUp(walkthroughOf([load([box('posts')], 'view')], race), FEED);
+    assert.deepEqual([questions.length, paths.length], [1, 1]);
+  });
+
+  it("runs a race's statements on the confirmed boxes, unless they name others", () => {
+    const boxesOf = (heading) => {
+      const text = `flowchart LR\n${SCHEDULER}\n%% flow\n%% ${heading}:\n%%   update run set state = state + 1 where id = 1\n%% end flow`;
+      const approach = { ...AS_DRAWN, answers: { tables: 'runs' }, paths: { work: ['q', 'pool', 'runs'] } };
+      const [{ report }] = assess({ text, approaches: { [FLOWS.id]: approach } }, [{ ...FLOWS, task }]).results;
+      return report.failure.story.boxes.filter(Boolean);
+    };
+    assert.deepEqual(
+      [boxesOf('work'), boxesOf('work on api')],
+      [
+        ['pool', 'runs'],
+        ['api', 'runs'],
+      ],
+    );
+  });
+});
