@@ -61,8 +61,9 @@ function guess(challenge: RunChallenge, hasMechanisms: boolean, round: number): 
       const real = options.map((option) => option.id).filter((each) => each !== NO_BOX && each !== SOMETHING_ELSE);
       return [id, kind === 'number' ? numberFor(id) : real.length > 0 ? pick(id, real) : NO_BOX] as const;
     });
+    // Where a count of servers matters, it's one of the questions.
     const isDue = hasMechanisms && approach.mechanisms.length === 0;
-    const wanted = isDue ? offers.filter(({ id }) => !isRuledOut(id, challenge)) : [];
+    const wanted = isDue ? offers.filter(({ id }) => id !== 'servers' && !isRuledOut(id, challenge)) : [];
     if (open.length === 0 && wanted.length === 0) return input;
     approach = {
       ...approach,

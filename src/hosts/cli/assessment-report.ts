@@ -100,7 +100,7 @@ function tellRun(result: Result): readonly string[] {
 }
 
 function tellChallenge({ id, title, outcome, fact, notes, setup }: Played): string {
-  const { questions, paths, givens } = setup;
+  const { situation, goals, questions, paths, givens } = setup;
   const unconfirmed = questions.filter(({ answer }) => answer?.source !== 'candidate');
   const asked = unconfirmed.map((question) => {
     const { text, answer, unit } = question;
@@ -113,6 +113,7 @@ function tellChallenge({ id, title, outcome, fact, notes, setup }: Played): stri
   const isOpen = questions.some(({ answer }) => !answer) && outcome === 'open';
   return [
     `${title}: ${outcome === 'open' ? 'not checked' : outcome}.${isOpen ? '' : ` ${fact}`}`,
+    ...(outcome === 'held' ? [] : [situation, `Goals: ${goals.join('; ')}.`]),
     ...notes,
     ...paths.map(
       ({ operation, hops }) =>

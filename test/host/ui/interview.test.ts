@@ -59,7 +59,7 @@ describe('a mock interview with challenges, in the window', () => {
       await interview.locator(`.figure-box[data-box=${box}]`).click();
     await press(interview, 'Done');
     await press(interview, 'Yes, go on');
-    await interview.getByText('7,000 buyers a second').waitFor();
+    await interview.getByText('8,000 buyers a second').waitFor();
     await interview.getByText('Kafka ⇢ Worker → PostgreSQL').waitFor();
   });
 });

@@ -155,7 +155,7 @@ export class Binding extends Layout {
 
   private askTimeout(): readonly Use[] {
     const { struck, challenge } = this;
-    if (!struck || challenge.incident?.fault === 'failover' || this.valueOf('timeout', struck) !== undefined) return [];
+    if (!struck || challenge.incident?.fault === 'failover' || this.amountOf('timeout', struck) !== undefined) return [];
     const caller = this.stops.find(({ box, buffer }) => box === struck && !buffer)?.caller;
     return caller
       ? this.asking.askAmount(
@@ -170,7 +170,7 @@ export class Binding extends Layout {
   private askOverflow(): readonly Use[] {
     const route = this.routes.find(({ traffic }) => traffic.mayWait);
     if (!route || this.challenge.incident) return [];
-    const has = (mechanism: MechanismId) => route.stops.find(({ box }) => this.valueOf(mechanism, box) !== undefined);
+    const has = (mechanism: MechanismId) => route.stops.find(({ box }) => this.amountOf(mechanism, box) !== undefined);
     const box = has('fallback')?.box;
     if (!box || route.stops.some(({ buffer }) => buffer) || has('rate-limit') || has('bulkhead')) return [];
     return this.asking.askAmount('rate-limit', box, `Beyond what rate does “${route.traffic.name}” get the fallback?`);
@@ -184,7 +184,7 @@ export class Binding extends Layout {
     }
   }
 
-  private valueOf(mechanism: MechanismId, { id }: Component): number | undefined {
+  private amountOf(mechanism: MechanismId, { id }: Component): number | undefined {
     return this.used.get(`${mechanism} ${id}`)?.value;
   }
 
@@ -195,7 +195,7 @@ export class Binding extends Layout {
       return (rate ?? keyRate ?? quota ?? concurrency) !== undefined;
     };
     const isPaced = (stop: Stop): boolean =>
-      this.valueOf('rate-limit', stop.box) !== undefined || drawnConcurrency(stop) !== undefined;
+      this.amountOf('rate-limit', stop.box) !== undefined || drawnConcurrency(stop) !== undefined;
     return this.routes.flatMap(({ traffic, stops }) => {
       const stop = traffic.mayWait ? stops.find((each) => each.buffer && isLimited(each)) : undefined;
       if (!stop?.buffer || stop.caller?.box === stop.buffer || chainTo(stop).some(isPaced)) return [];

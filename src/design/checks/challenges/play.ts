@@ -58,7 +58,10 @@ function run(binding: Binding): ChallengeResult {
   const missed = measurements.filter(({ isMet }) => !isMet).map(({ sentence }) => sentence);
   const causes = overloads.length > 0 || missed.length === 0 ? overloads : tellBottleneck(binding, testbed, trial);
   const strained = [...causes, ...missed];
-  const misses = [...(strained.length > 0 ? strained : lackOfHeadroom(binding, testbed, trial)), ...excessesOf(binding)];
+  const misses = [
+    ...(strained.length > 0 ? strained : lackOfHeadroom(binding, testbed, trial)),
+    ...excessesOf(binding),
+  ];
   const held = misses.length === 0;
   const said = held ? [...measurements.map(({ sentence }) => sentence), tellBasis(binding)] : misses;
   const fact = [tellIncident(binding), ...said].join(' ').trim();

@@ -355,7 +355,10 @@ describe('what a mechanism costs', () => {
   });
 
   it('a count of servers has a limit on both sides, and a drawn count can be corrected', () => {
-    const challenge = challengeOf([row({ rate: 10 }, {}, { utilization: { atLeast: 0.4, below: 0.7 } })], [traffic('order', 40, ['row'])]);
+    const challenge = challengeOf(
+      [row({ rate: 10 }, {}, { utilization: { atLeast: 0.4, below: 0.7 } })],
+      [traffic('order', 40, ['row'])],
+    );
     const drawn = PLAIN.replace('PostgreSQL', 'PostgreSQL, 11 shards');
     assert.deepEqual(setUp(challenge, drawn).questions.at(-1).answer, { value: '11', source: 'drawing' });
     assert.match(play(challenge, drawn).fact, /utilization was 36% \(goal: at least 40%\)/);
@@ -424,7 +427,7 @@ describe('a fallback', () => {
   it('needs the box that stands in', () => {
     const challenge = slow({ fallback: { what: 'a second provider', by: ['outside service'], words: [], unless: [] } });
     assert.match(play(challenge, drawing, guarded).fact, /needs a second provider/);
-    assertOutcome('held', challenge, `${drawing}\napi --> q[PagerDuty]`, guarded);
+    assertOutcome('held', challenge, `${drawing}\napi --> q[SendGrid]`, guarded);
   });
 });
 

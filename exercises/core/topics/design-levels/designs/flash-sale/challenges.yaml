@@ -7,7 +7,7 @@ challenges:
     replaces: [spread-stock]
     dive: flash-stock
     situation: It's noon, and {orders} buyers a second try to reserve the console. They may wait their turn, but the sale has to move. The product page reads the whole count 100 times a second, and customers who order anything else must not notice the sale. Shards cost money.
-    numbers: { orders: [8300, 7000, 7500], row: [500, 450, 480] }
+    numbers: { orders: [8300, 8000, 8600], row: [500, 480, 520] }
     seconds: 40
     boxes:
       - id: stock
@@ -22,7 +22,7 @@ challenges:
         by: [database]
         words: [order, reservation, stock, inventory]
         takes: { unit: operations, rate: 1000 }
-        utilization: { atLeast: 0.4, below: 0.95 }
+        utilization: { atLeast: 0.5, below: 0.95 }
         allows: { servers: 30, priority: false }
     traffic:
       - { name: other order, does: writes, rate: 300, reaches: [orders], words: [regular, normal, other], goals: { errors: 0.01, done: 3 } }

@@ -20,14 +20,14 @@ challenges:
     replaces: [absorb-crowd, seats]
     dive: backpressure
     situation: The sale opens, and 200,000 fans arrive at {attempts} a second. Wherever you keep the holds, each fan who gets in costs your database five queries. Fans may wait for their turn, but those who already have a hold must be able to check out, so the database needs some headroom.
-    numbers: { attempts: [7000, 9000, 6000], capacity: [5800, 6000, 5700] }
+    numbers: { attempts: [7000, 9000, 6000], capacity: [5600, 5650, 5550] }
     seconds: 30
     boxes:
       - id: orders
         ask: Which box keeps the seats that are sold?
         by: [database]
         words: [seat + table, order, ticket, booking]
-        takes: { unit: queries for this concert, rate: capacity, servers: 1 }
+        takes: { unit: queries for this concert, rate: capacity, servers: 1, seconds: 0.04 }
         utilization: { below: 0.95 }
         allows: { priority: false }
     traffic:
