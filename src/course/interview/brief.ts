@@ -4,6 +4,9 @@ import type { Brief } from '../../shared/contract/questions.ts';
 import { formatNumber } from '../../shared/util/numbers.ts';
 import { capitalized, listed } from '../../shared/util/text.ts';
 import { generalConditions } from '../../design/checks/general-conditions.ts';
+import { parsePhrase } from '../../design/drawing/reading/values.ts';
+
+const NOTABLE_SKEW = 0.01;
 
 /** It states nothing, so it gets all of the general goals. */
 const PLAIN_DESIGN = 'flowchart LR\n  users[Users] --> api[API] --> db[(Database)]\n';
@@ -19,7 +22,7 @@ export function briefOf(conditions: Conditions | undefined): Brief {
   }
   const { load, requests, given, goals, failures } = conditions;
   const total = requests.reduce((sum, { share }) => sum + share, 0);
-  const facts = Object.entries(given).map(([kind, settings]) => `${kind}: ${settings}`);
+  const facts = Object.entries(given).flatMap(([kind, settings]) => tellGiven(kind, settings));
   return {
     load: [rateOf(load), ...facts].join('; '),
     operations: requests.map((request) => `${capitalized(request.name)}: ${rateOf((load * request.share) / total)}`),
@@ -28,6 +31,17 @@ export function briefOf(conditions: Conditions | undefined): Brief {
       meanwhile.length === 0 ? when : `${when} (meanwhile, ${listed(meanwhile)})`,
     ),
   };
+}
+
+/** The number of keys and a slight skew only tune a run, and mean nothing to a candidate. */
+function tellGiven(kind: string, settings: string): readonly string[] {
+  const phrases = settings.split(', ').flatMap((phrase) => {
+    const { name, value } = parsePhrase(phrase, ['time', 'keys', 'hotKey']) ?? {};
+    if (name === 'keys' || (name === 'hotKey' && Number(value) < NOTABLE_SKEW)) return [];
+    if (name === 'hotKey') return `${formatNumber(Number(value) * 100)}% of the requests are for one key`;
+    return name === 'time' ? `${phrase} for each call` : phrase;
+  });
+  return phrases.length === 0 ? [] : [`${kind}: ${phrases.join(', ')}`];
 }
 
 function rateOf(perSecond: number): string {
