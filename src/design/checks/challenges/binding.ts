@@ -155,7 +155,8 @@ export class Binding extends Layout {
 
   private askTimeout(): readonly Use[] {
     const { struck, challenge } = this;
-    if (!struck || challenge.incident?.fault === 'failover' || this.amountOf('timeout', struck) !== undefined) return [];
+    if (!struck || challenge.incident?.fault === 'failover' || this.amountOf('timeout', struck) !== undefined)
+      return [];
     const caller = this.stops.find(({ box, buffer }) => box === struck && !buffer)?.caller;
     return caller
       ? this.asking.askAmount(

@@ -95,7 +95,7 @@ conditions:
     ask: Two riders on the same corner get the same nearest driver. Walk me through the steps that reserve that driver.
     operation: ride
     records: [{ name: driver, rule: one holder, example: the nearest driver }]
-    faults: [race, crash with retry, lock expiry, failover]
+    faults: [race, crash with retry, lock expiry]
     plain:
       operations:
         reserve: Ana and Ben both ask for driver 1. Reserve the driver for `:user`, in this table or in a Redis key, or refuse.
