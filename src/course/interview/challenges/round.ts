@@ -96,8 +96,8 @@ export function makeMove(agenda: Agenda, before: Round, move: ChallengeMove, des
 /** A demonstration can show a flaw, but holding in one earns nothing. */
 function demonstrated({ run }: Trial, state: TrialState): Partial<ChallengeRecord> {
   if (!run?.isDemonstration || !hasHeld(state)) return {};
-  const { fact, notes } = state.attempts.at(-1)!.result;
-  return { standing: 'not checked', fact: ['It held, but was only a demonstration.', fact, ...notes].join(' ') };
+  const { fact } = state.attempts.at(-1)!.result;
+  return { standing: 'not checked', fact: `It held, but was only a demonstration. ${fact}` };
 }
 
 /** What proposes a trial's paths. The check of the boxes has operations of its own. */

@@ -63,7 +63,7 @@ function run(binding: Binding): ChallengeResult {
     ...excessesOf(binding),
   ];
   const held = misses.length === 0;
-  const said = held ? [...measurements.map(({ sentence }) => sentence), tellBasis(binding)] : misses;
+  const said = held ? measurements.map(({ sentence }) => sentence) : misses;
   const fact = [tellIncident(binding), ...said].join(' ').trim();
   const cached = testbed.design.requests.flatMap(({ name, way }) => {
     const missRate = Math.min(...way.map(({ share = 1 }) => share));
@@ -72,7 +72,7 @@ function run(binding: Binding): ChallengeResult {
   return {
     outcome: held ? 'held' : 'broke',
     fact,
-    notes: [...notes, ...cached],
+    notes: [...notes, ...cached, ...(held ? [tellBasis(binding)] : [])],
     costs: [...new Set(uses.map(({ mechanism }) => MECHANISMS[mechanism].cost))],
     ...(!challenge.isRough && { playback: playbackOf(binding, testbed, trial, fact) }),
   };

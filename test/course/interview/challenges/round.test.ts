@@ -139,3 +139,11 @@ describe('the walk-through', () => {
     assert.equal(advance(walking, begun).open.id, 'slow');
   });
 });
+
+describe('a demonstration', () => {
+  const showing = agendaWith(dives, { challenges: [{ ...HOT, run: { isDemonstration: true } }] });
+  const standingAfter = (script) => makeMove(showing, play(script), { kind: 'next' }, 'a').challenges[0].standing;
+
+  it('earns nothing if it holds, and still shows a flaw', () =>
+    assert.deepEqual(['held', 'broke'].map(standingAfter), ['not checked', 'unsolved']));
+});

@@ -49,7 +49,7 @@ challenges:
             numbers: { copies: 1, shards: 1, hottest: 0.001 }
             means: A send writes to one shard, and catching up is one range read.
           - id: member
-            label: The ID of each member
+            label: The member's ID, with a copy for each
             words: [by recipient]
             numbers: { copies: 5, shards: 1, hottest: 0.001 }
             means: A send writes five copies on average, and catching up is one range read.
