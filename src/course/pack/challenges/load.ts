@@ -77,7 +77,9 @@ function problemWithNames({ kind, boxes, choices, traffic, incident }: RunChalle
     [from, reaches, fills, Object.keys(work)].flat(),
   );
   const needed = choices.flatMap(({ options }) => options.flatMap(({ needs = {} }) => Object.keys(needs)));
-  const unknown = [...named, ...needed].find((name) => !boxes.some(({ id }) => id === name));
+  const unknown = [...named, ...needed, ...boxes.flatMap(({ apartFrom = [] }) => apartFrom)].find(
+    (name) => !boxes.some(({ id }) => id === name),
+  );
   if (unknown !== undefined) return [`There is no box "${unknown}".`, 'Add it to "boxes", or correct the id.'];
   const repeated = [[...boxes, ...choices].map(({ id }) => id), traffic.map(({ name }) => name)].flatMap((names) =>
     names.filter((name, at) => names.indexOf(name) < at),
@@ -132,7 +134,7 @@ function problemWithNumbers(
   );
   evaluate(numbers, [
     ...boxes.map(({ allows }) => ({ ...allows, fallback: 0, priority: 0 })),
-    ...traffic.flatMap(({ work = {}, copies = 0 }) => [work, { copies }]),
+    ...traffic.flatMap(({ work = {}, copies = 0, lag = 0 }) => [work, { copies, lag }]),
   ]);
   if (evaluate(numbers, limits).some((limit) => !(limit > 0 && limit < Infinity)))
     return ['A limit is 0 or infinite.', 'Correct or remove it.'];

@@ -57,6 +57,7 @@ const Target = v.strictObject({
   by: list(v.picklist(ROLES), 'The kinds of boxes that it can be.', 1, ROLES.length),
   words: words('Terms on its label, the most telling first. They only propose an answer.'),
   needs: optional(Need, 'What the named box has to be. Any other breaks the challenge.'),
+  apartFrom: v.exactOptional(slug('The id of a box that has to be another one in the drawing.')),
   takes: v.optional(described(Capacity, 'Its limits. It has no others.'), {}),
   inMemory: optional(Capacity, 'Its limits instead, if it is a cache.'),
   instead: v.exactOptional(
@@ -101,7 +102,7 @@ const Goals = v.strictObject({
     v.strictObject({ of: wholeNumber(1, 1e12, 'Requests in all.'), within: wholeNumber(1, 1e8, 'Seconds.') }),
     'A rate, which the candidate has to work out from these two.',
   ),
-  fresh: optional(Amount, 'Seconds for which caches may keep a copy, all together. We ask for their TTLs.'),
+  fresh: optional(Amount, 'Seconds within which a change has to show. We ask for the TTL of each cache.'),
   kept: optional(v.boolean(), 'Whether every confirmed write has to survive.'),
 });
 
@@ -123,6 +124,7 @@ const Traffic = v.strictObject({
     list(v.picklist(['cdn', 'cache', 'local copy']), 'Which caches can. By default, all.', 1, 3),
   ),
   copies: optional(Amount, 'How many servers keep an in-process copy, and fetch it again once for each TTL.'),
+  lag: optional(Amount, 'Seconds that a change needs to reach the box. They count toward "fresh".'),
   wholeKey: optional(v.boolean(), 'Whether it has to visit every part of a split key.'),
   mayWait: optional(v.boolean(), 'Whether rate limits are meant for this operation.'),
   retries: optional(v.boolean(), 'Whether a rejected request comes back, so that a rate limit delays it.'),

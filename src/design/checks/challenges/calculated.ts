@@ -9,7 +9,7 @@ import { chainTo, type Stop } from './routes.ts';
 
 /** Misses that make a run pointless, because the design doesn't do its job even when it's fast. */
 export function flawsOf(binding: Binding): readonly string[] {
-  return [...binding.objections, ...unfilledStores(binding)];
+  return [...binding.objections, ...sharedBoxes(binding), ...unfilledStores(binding)];
 }
 
 /** A run shows a few thousand requests, so a small overload or one behind a cache could escape it. */
@@ -20,11 +20,9 @@ export function overloadsOf(binding: Binding): readonly string[] {
     const { unit, keyRate = Infinity } = binding.capacityOf(box);
     const { load, hotLoad } = demandAt(binding, box, steady);
     const [most, mostHot] = [throughputOf(binding, box), keyRate * (binding.effectAt(box).keys ?? 1)];
-    const tell = (what: string, asked: number, limit: number): string =>
-      `${what} got ${about(asked, 3)} ${unit} a second, and can take ${about(limit, 3)}.`;
-    if (hotLoad > mostHot && hotLoad / mostHot >= load / most)
-      return tell(`The hot key in ${box.name}`, hotLoad, mostHot);
-    return load > most ? tell(box.name, load, most) : [];
+    // By how much is the candidate's to work out.
+    const what = hotLoad > mostHot && hotLoad / mostHot >= load / most ? `The hot key in ${box.name}` : box.name;
+    return hotLoad > mostHot || load > most ? `${what} got more ${unit} than it can take.` : [];
   });
 }
 
@@ -38,6 +36,15 @@ export function throughputOf(binding: Binding, box: Component): number {
   const { rate, concurrency, seconds } = binding.capacityOf(box);
   const each = rate ?? (concurrency !== undefined && seconds !== undefined ? concurrency / seconds : Infinity);
   return each * binding.serversOf(box);
+}
+
+function sharedBoxes({ challenge: { boxes }, targets }: Binding): readonly string[] {
+  return boxes.flatMap(({ id, ask, apartFrom }) => {
+    const [box, other] = [targets.get(id)!, boxes.find((each) => each.id === apartFrom)];
+    return other && targets.get(other.id) === box
+      ? `${box.name} can’t be the answer to both “${other.ask}” and “${ask}”`
+      : [];
+  });
 }
 
 /** A store only has what some path brings there, and only in time if that path doesn't wait for the box in trouble. */
@@ -78,24 +85,31 @@ function guardsTooTight(binding: Binding): readonly string[] {
 /** A cache can fetch a copy just before it expires in the next one, so their TTLs add up. */
 function staleCopies(binding: Binding): readonly string[] {
   return binding.routes.flatMap((route) => {
-    const { name, goals } = route.traffic;
+    const { name, goals, lag = 0 } = route.traffic;
     if (goals.fresh === undefined) return [];
-    const age = cachesOn(binding, route).reduce((sum, box) => sum + (binding.ttls.get(box) ?? 0), 0);
+    const age = cachesOn(binding, route).reduce(
+      (sum, box) => sum + (binding.ttls.get(box) ?? 0),
+      binding.numbers.of(lag),
+    );
     const allowed = binding.numbers.of(goals.fresh);
     return age > allowed
-      ? `For “${name}”, a cached answer could be ${duration(age * SECOND)} old (goal: at most ${duration(allowed * SECOND)}).`
+      ? `For “${name}”, a change could take ${duration(age * SECOND)} to show (goal: within ${duration(allowed * SECOND)}).`
       : [];
   });
 }
 
+/** The smallest count that carries the load is never too large. */
 function idleServers(binding: Binding): readonly string[] {
-  return binding.challenge.boxes.flatMap(({ id, utilization: { atLeast } = {} }) => {
-    const box = binding.targets.get(id)!;
+  return binding.challenge.boxes.flatMap(({ id, utilization: { atLeast, below = 1 } = {} }) => {
+    if (atLeast === undefined) return [];
+    const { numbers, targets } = binding;
+    const box = targets.get(id)!;
     const servers = binding.serversOf(box);
-    if (atLeast === undefined || servers === 1) return [];
-    const [share, least] = [demandAt(binding, box).load / throughputOf(binding, box), binding.numbers.of(atLeast)];
-    return share < least
-      ? `You pay for ${about(servers, 4)} servers of ${box.name}, and their utilization was ${percent(Math.floor(share * 100) / 100)} (goal: at least ${percent(least)}).`
+    const share = demandAt(binding, box).load / throughputOf(binding, box);
+    const isSmallest = share * servers >= numbers.of(below) * (servers - 1);
+    const [least, seen] = [numbers.of(atLeast), percent(Math.floor(share * 100) / 100)];
+    return share < least && !isSmallest
+      ? `You pay for ${about(servers, 4)} servers of ${box.name}, and their utilization was ${seen} (goal: at least ${percent(least)}).`
       : [];
   });
 }

@@ -83,6 +83,8 @@ export interface Target {
   /** Whether we propose a box of its first role if no label fits. */
   readonly prefersFirstRole?: boolean;
   readonly needs?: Need;
+  /** The id of a target that has to be another box. */
+  readonly apartFrom?: string;
   readonly takes: Capacity;
   readonly inMemory?: Capacity;
   /** Its limits instead, if it is one of these. The first that fits decides. */
@@ -161,6 +163,8 @@ export interface Traffic extends Operation {
   readonly work?: Readonly<Record<string, Amount>>;
   /** How many servers keep an in-process copy, which each fetches again when it expires. */
   readonly copies?: Amount;
+  /** The seconds that a change needs to reach the box, which leave less for caches. */
+  readonly lag?: Amount;
   /** Whether it has to visit every part of a split key. */
   readonly wholeKey?: boolean;
   readonly mayWait?: boolean;

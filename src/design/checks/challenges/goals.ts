@@ -94,7 +94,7 @@ export function tellGoals(traffic: Traffic, numbers: Numbers): readonly string[]
   const { fresh, kept } = traffic.goals;
   const goals = [
     ...levels,
-    ...(fresh === undefined ? [] : [`cached for at most ${duration(numbers.of(fresh) * SECOND)} in total`]),
+    ...(fresh === undefined ? [] : [`a change shows within ${duration(numbers.of(fresh) * SECOND)}`]),
     ...(kept ? ['no confirmed write lost'] : []),
   ];
   return goals.length === 0 ? [] : [`“${traffic.name}”: ${listed(goals)}`];
@@ -107,7 +107,7 @@ export function measure(binding: Binding, route: Route, trial: Trial, span: Span
     const { value, isMet } =
       goal.kind === 'done'
         ? judgeDelay(goal, arrivalsOf(binding, route).spread * SECOND, trial)
-        : judgeLevel(goal, traffic, trial, span);
+        : judgeLevel(goal, traffic, trial, span, limitOn(binding, route));
     return { isMet, ...wordsFor(goal, value) };
   });
   const miss = levels.find(({ isMet }) => !isMet);
@@ -121,7 +121,12 @@ function judgeDelay(goal: ServiceLevel, spread: Micros, trial: Trial) {
   return { value, isMet: value < goal.below };
 }
 
-function judgeLevel(goal: ServiceLevel | Throughput, traffic: Traffic, trial: Trial, span: Span) {
+/** The lowest rate limit on a route. A sample of the requests can seem to exceed it. */
+function limitOn(binding: Binding, { traffic, stops }: Route): number {
+  return Math.min(...stops.map(({ box }) => binding.effectAt(box, traffic).admits ?? Infinity));
+}
+
+function judgeLevel(goal: ServiceLevel | Throughput, traffic: Traffic, trial: Trial, span: Span, limit: number) {
   const { requests, errors } = experienceOf(trial.users(span), kindOf(traffic, trial));
   const succeeded = requests * (1 - errors);
   if (goal.kind !== 'throughput') {
@@ -132,7 +137,7 @@ function judgeLevel(goal: ServiceLevel | Throughput, traffic: Traffic, trial: Tr
   const counter = trial.plan.parts.find(({ box }) => box.id === counterId(traffic));
   // A job's writes count however long they have waited.
   const answered = counter && traffic.from !== undefined ? Infinity : succeeded / (span[1] - span[0]);
-  const value = Math.min(answered, counter ? trial.mean(counter, 'arrivals', span) : Infinity);
+  const value = Math.min(limit, answered, counter ? trial.mean(counter, 'arrivals', span) : Infinity);
   return { value, isMet: value >= goal.atLeast };
 }
 

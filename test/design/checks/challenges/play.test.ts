@@ -60,7 +60,7 @@ describe('a load on a hot key', () => {
     assert.equal(outcome, 'broke');
     assert.match(
       fact,
-      /^The hot key in PostgreSQL got 40 requests a second, and can take 10\. For “order”, \d+% of requests failed/,
+      /^The hot key in PostgreSQL got more requests than it can take\. For “order”, \d+% of requests failed/,
     );
   });
 
@@ -89,7 +89,7 @@ describe('a load on a hot key', () => {
     const row = target('row', ['database'], { keyRate: 10, rate: 10, servers: 1 });
     assert.match(
       play(challengeOf([row], [traffic('order', 40, ['row'], { hot: 0.1 })]), PLAIN).fact,
-      /^PostgreSQL got 40/,
+      /^PostgreSQL got more/,
     );
   });
 
@@ -156,6 +156,14 @@ describe('what a box has to be', () => {
       play(byOption, 'u[Users] --> box[API]', { answers }).fact,
       'You chose “It keeps them”. That needs a store, and your drawing doesn’t show API as one.',
     ));
+
+  it("can't be two boxes that have to be apart", () => {
+    const boxes = [target('old', ['database']), { ...target('new', ['database']), apartFrom: 'old' }];
+    assert.match(
+      play(challengeOf(boxes, [traffic('copy', 5, ['old', 'new'])]), PLAIN).fact,
+      /can’t be the answer to both/,
+    );
+  });
 
   it('guides the proposal', () =>
     assert.equal(setUp(byStake, 'u[Users] --> api[List API] --> db[(List table)]').questions[0].answer.value, 'db'));
@@ -351,7 +359,7 @@ describe('what a mechanism costs', () => {
       [traffic('order', 40, ['row'], { hot: 1 }), traffic('count', 2, ['row'], { does: 'reads', wholeKey: true })],
     );
     assertOutcome('held', challenge, PLAIN, using(['split', 'db', '8']));
-    assert.match(play(challenge, PLAIN, using(['split', 'db', '50'])).fact, /^PostgreSQL got 140 requests a second/);
+    assert.match(play(challenge, PLAIN, using(['split', 'db', '50'])).fact, /^PostgreSQL got more requests/);
   });
 
   it('a count of servers has a limit on both sides, and a drawn count can be corrected', () => {
@@ -366,6 +374,17 @@ describe('what a mechanism costs', () => {
     assert.match(play(challenge, drawn, { answers: { 'servers db': '5' } }).fact, /\(goal: below 70%\)/);
   });
 
+  it('the smallest count that carries the load is never too idle', () => {
+    const challenge = challengeOf(
+      [row({ rate: 10 }, {}, { utilization: { atLeast: 0.7 } })],
+      [traffic('order', 11, ['row'])],
+    );
+    assert.deepEqual(
+      ['2', '3'].map((count) => play(challenge, PLAIN, { answers: { 'servers db': count } }).outcome),
+      ['held', 'broke'],
+    );
+  });
+
   describe('a cache', () => {
     const view = { does: 'reads', hitRate: 0.99, copies: 20, goals: { errors: 0.01, fresh: 5 } };
     const challenge = challengeOf([row({ rate: 10, servers: 1 })], [traffic('view', 100, ['row'], view)]);
@@ -374,14 +393,19 @@ describe('what a mechanism costs', () => {
     it('is stale for its TTL, and each copy is fetched again after it', () => {
       assert.match(setUp(challenge, PLAIN, using(['local-copy', 'api'])).obstacle, /For how long does API keep/);
       assertOutcome('held', challenge, PLAIN, kept('4 s'));
-      assert.match(play(challenge, PLAIN, kept('6')).fact, /could be 6 s old/);
-      assert.match(play(challenge, PLAIN, kept('1')).fact, /got 20 requests a second/);
+      assert.match(play(challenge, PLAIN, kept('6')).fact, /could take 6 s to show/);
+      assert.match(play(challenge, PLAIN, kept('1')).fact, /got more requests/);
+    });
+
+    it('has only the time that the lag of a change leaves', () => {
+      const lagging = { ...challenge, traffic: [{ ...challenge.traffic[0], lag: 2 }] };
+      assert.match(play(lagging, PLAIN, kept('4')).fact, /could take 6 s to show/);
     });
 
     it('adds its TTL to that of the next one', () =>
       assert.match(
         play(challenge, 'u[Users] --> cdn[CDN, TTL 3 s] --> api[API, local cache for 3 s] --> db[(PostgreSQL)]').fact,
-        /could be 6 s old/,
+        /could take 6 s to show/,
       ));
 
     it("isn't shared on a user's device", () => {

@@ -17,7 +17,7 @@ challenges:
         inMemory: { unit: reads, keyRate: 50000 }
         allows: { split: 100 }
     traffic:
-      - { name: view the deal, does: reads, rate: views, hot: 1, hitRate: 0.99, cachedBy: [cdn, local copy], copies: 300, reaches: [product], words: [shopper, catalog], goals: { errors: 0.01, p99: 0.1, fresh: 15 } }
+      - { name: view the deal, does: reads, rate: views, hot: 1, hitRate: 0.99, cachedBy: [cdn, local copy], copies: 300, lag: 45, reaches: [product], words: [shopper, catalog], goals: { errors: 0.01, p99: 0.1, fresh: 60 } }
     because:
       servers: One product lives on one shard. If you mean read replicas, copy the hot key.
       fallback: A page without the product sells nothing. To show an older copy, you have to keep one.

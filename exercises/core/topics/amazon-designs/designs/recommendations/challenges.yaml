@@ -14,7 +14,7 @@ challenges:
       - id: ranker
         ask: Which box do you call for a shopper's scores or ranked list?
         by: [server, outside service, database, cache]
-        needs: { what: a model service or a store of ranked lists, by: [outside service, database, cache], words: [rank*, scor*, model, inference, ml, recommend*, personal*, sagemaker] }
+        needs: { what: a model service or a store of ranked lists, by: [outside service], words: [precomputed, list, candidate, feature, rank*, scor*, model, inference, ml, recommend*, personal*, sagemaker] }
         words: [rank*, scoring, inference, sagemaker, model serv*, precomputed]
         takes: { seconds: 0.012 }
         allows: { fallback: true }

@@ -10,7 +10,7 @@ challenges:
     replaces: [spread-queue]
     dive: queue-storage
     situation: You get {sends} messages a second, and each is sent, received and deleted. A third of them are for one queue, and come from one producer. Each operation has 2 kB, and goes to three replicas. Servers cost money.
-    numbers: { sends: [20000, 24000, 22000] }
+    numbers: { sends: [20000, 21000, 19000] }
     seconds: 30
     boxes:
       - id: store
@@ -18,10 +18,10 @@ challenges:
         by: [database, queue, cache, server]
         needs: { what: a store or a service that keeps the messages, by: [database, cache, queue], words: [broker, storage, node, partition, log, leader, disk, queue] }
         words: [storage, broker, leader, message, log]
-        takes: { unit: operations, rate: 5000, keyRate: 5000 }
+        takes: { unit: operations, rate: 3200, keyRate: 3200 }
         instead:
           - { by: [queue], words: [log, kafka, append only], takes: { unit: operations, rate: 18000, keyRate: 18000 } }
-        utilization: { atLeast: 0.4 }
+        utilization: { atLeast: 0.7 }
         allows: { split: 30, batch: 10 }
     choices:
       - id: key
@@ -60,6 +60,6 @@ challenges:
       alternative:
         drawing: |
           flowchart LR
-            users[Clients] --> api[API] --> db[(MySQL messages, 20 shards)]
+            users[Clients] --> api[API] --> db[(MySQL messages, 24 shards)]
         answers: { key: queue }
-        mechanisms: [{ mechanism: split, box: db, value: "8" }]
+        mechanisms: [{ mechanism: split, box: db, value: "12" }]

@@ -8,10 +8,10 @@ challenges:
     replaces: [buffer]
     dive: backpressure
     situation: The contest begins, and {submissions} submissions a second arrive. Each keeps one core busy for {cpu} s, and a machine has 16 cores. New machines take five minutes to start, so you have only those that are already running, and you pay for all of them.
-    numbers: { submissions: [200, 160, 350], cpu: [2, 3, 1.5] }
+    numbers: { submissions: [200, 170, 280], cpu: [2, 2.5, 1.5] }
     seconds: 120
     boxes:
-      - { id: runner, ask: Which box runs the submitted code?, by: [server], needs: { what: a pool of workers, by: [server], unless: [api] }, words: [runner, executor, worker, sandbox], takes: { concurrency: 16, seconds: cpu }, utilization: { atLeast: 0.5 } }
+      - { id: runner, ask: Which box runs the submitted code?, by: [server], needs: { what: a pool of workers, by: [server], unless: [api] }, words: [runner, executor, worker, sandbox], takes: { concurrency: 16, seconds: cpu }, utilization: { atLeast: 0.6 } }
     traffic:
       - { name: submission, does: writes, rate: submissions, reaches: [runner], words: [submit], goals: { errors: 0.01, done: 10 } }
     because:

@@ -8,7 +8,7 @@ challenges:
     subject: Hot keys
     replaces: [book, matching]
     dive: order-matching
-    situation: After an earnings report, one symbol gets {orders} orders a second. They have to become durable in one order, so each commit waits for the one before it, and takes 2 ms. Risk checks leave you 40 ms of the 50 for an acknowledgment, and the network takes about 25 of those.
+    situation: After an earnings report, one symbol gets {orders} orders a second. They have to become durable in one order, so each commit waits for the one before it, and takes 2 ms. Risk checks leave you 36 ms of the 50 for an acknowledgment, and the network takes about 25 of those.
     numbers: { orders: [5000, 4500, 6000] }
     seconds: 20
     boxes:
@@ -20,7 +20,7 @@ challenges:
         takes: { unit: commits, keyRate: 500, seconds: 0.002 }
         allows: { batch: 1000 }
     traffic:
-      - { name: order, does: writes, rate: orders, hot: 1, reaches: [log], words: [sequencer, order], goals: { errors: 0.01, p99: 0.04, done: 0.04 } }
+      - { name: order, does: writes, rate: orders, hot: 1, reaches: [log], words: [sequencer, order], goals: { errors: 0.01, p99: 0.036, done: 0.036 } }
     rulesOut: [split]
     because:
       servers: One symbol's orders take turns, however many servers there are.
@@ -36,6 +36,6 @@ challenges:
       alternative:
         drawing: |
           flowchart LR
-            users[Clients] --> api[Order API] -- batches of 25 --> db[(PostgreSQL journal)]
+            users[Clients] --> api[Order API] -- batches of 22 --> db[(PostgreSQL journal)]
 
   - { id: resent-order, kind: dive, title: A broker sends an order again, subject: Idempotency, replaces: [failover], dive: duplicates }

@@ -6,7 +6,7 @@ challenges:
     subject: Caching
     replaces: [fetch]
     dive: flag-evaluation
-    situation: The products' {servers} servers get {requests} requests a second, and check 40 flags for each. One call can fetch all flags. A change has to reach every server within ten seconds, of which publishing and downloading take four.
+    situation: The products' {servers} servers get {requests} requests a second, and check 40 flags for each. One call can fetch all flags. A change has to reach every server within ten seconds, of which publishing and downloading take four. A pushed change can get lost, so servers have to ask by themselves too.
     numbers: { servers: [5000, 5500, 4500], requests: [500000, 800000, 400000] }
     seconds: 30
     boxes:
@@ -17,40 +17,25 @@ challenges:
         needs: { what: a store or a service for flags, by: [cdn, cache, database, object store, queue, pub/sub], words: [flag, config*, rule, relay, stream*, sse, distribut*, delivery, eval*, sidecar, agent, proxy, edge, control plane] }
         words: [cdn, relay, stream, flag service, redis]
         takes: { unit: calls, servers: 1, rate: 1300 }
-    choices:
-      - id: update
-        ask: Who starts the transfer of a change?
-        options:
-          - id: poll
-            label: The product's server
-            words: [poll*, every]
-            numbers: { pollers: servers }
-            means: A server that keeps a copy asks again whenever that expires.
-          - id: push
-            label: The flag system
-            words: [sse, push*, stream*, websocket, watch]
-            numbers: { pollers: 0 }
-            means: A server that keeps a copy needs no calls. This run doesn't check the open connections.
     traffic:
-      - { name: fetch flags, does: reads, rate: requests, from: product, reaches: [source], hitRate: 1, cachedBy: [local copy], copies: pollers, goals: { errors: 0.01, p99: 1, fresh: 6 } }
+      - { name: fetch flags, does: reads, rate: requests, from: product, reaches: [source], hitRate: 1, cachedBy: [local copy], copies: servers, lag: 4, goals: { errors: 0.01, p99: 1, fresh: 10 } }
     because:
       servers: That is all the capacity that you pay for.
       batch: One call already fetches all flags.
       fallback: A default ignores the rollout percentage and the kill switch.
     hint: How large are the rules of all 3,000 flags together, and how often do they change?
-    fix: Keep all rules in each server's memory, and evaluate them there. Push changes, or poll as seldom as the ten seconds allow.
+    fix: Keep all rules in each server's memory, evaluate them there, and poll as seldom as the ten seconds allow.
     cost: You maintain an SDK for each language, and all of them have to put a customer in the same bucket. Servers disagree for a few seconds after a change.
     proofs:
       tempting:
         drawing: |
           flowchart LR
             users[Users] --> app[Product servers, local cache for 30 s] --> flags[Flag service] --> redis[(Redis)]
-        answers: { update: poll }
       alternative:
         drawing: |
           flowchart LR
             admins[Engineers] --> api[Admin API] --> db[(etcd)] --> relay[Relay service] -- SSE --> app[App servers with SDK]
-        answers: { ttl app: "1" }
+        answers: { ttl app: "5.5" }
         mechanisms: [{ mechanism: local-copy, box: app }]
 
   - { id: outage, kind: dive, defining: true, title: The products can't reach you, subject: Slow dependencies, dive: flag-evaluation }

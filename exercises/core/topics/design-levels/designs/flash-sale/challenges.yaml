@@ -6,7 +6,7 @@ challenges:
     subject: Hot keys
     replaces: [spread-stock]
     dive: flash-stock
-    situation: It's noon, and {orders} buyers a second try to reserve the console. They may wait their turn, but the sale has to move. The product page reads the whole count 100 times a second, and customers who order anything else must not notice the sale. Shards cost money.
+    situation: It's noon, and {orders} buyers a second try to reserve the console. They may wait their turn, but the sale has to move. The product page reads the whole count 100 times a second, and the 3,000 customers a second who order anything else must not notice the sale. Shards cost money.
     numbers: { orders: [8300, 8000, 8600], row: [500, 480, 520] }
     seconds: 40
     boxes:
@@ -21,11 +21,11 @@ challenges:
         ask: Which box records each order?
         by: [database]
         words: [order, reservation, stock, inventory]
-        takes: { unit: operations, rate: 1000 }
-        utilization: { atLeast: 0.5, below: 0.95 }
+        takes: { unit: operations, rate: 800 }
+        utilization: { atLeast: 0.7, below: 0.95 }
         allows: { servers: 30, priority: false }
     traffic:
-      - { name: other order, does: writes, rate: 300, reaches: [orders], words: [regular, normal, other], goals: { errors: 0.01, done: 3 } }
+      - { name: other order, does: writes, rate: 3000, reaches: [orders], words: [regular, normal, other], goals: { errors: 0.01, done: 3 } }
       - { name: console order, does: writes, rate: orders, hot: 1, mayWait: true, reaches: [stock, orders], words: [sale, waiting room, admission, reserve], goals: { rate: 250 } }
       - { name: count the stock, does: reads, rate: 100, wholeKey: true, hitRate: 0.9, cachedBy: [cache, local copy], reaches: [stock] }
     because:
@@ -45,7 +45,7 @@ challenges:
           flowchart LR
             users[Users] --> gate[API gateway] --> order[Order Lambda] --> db[(DynamoDB)]
         mechanisms: [{ mechanism: rate-limit, box: gate, value: "350" }]
-        answers: { servers db: "1" }
+        answers: { servers db: "5" }
 
   - id: expiry
     kind: race

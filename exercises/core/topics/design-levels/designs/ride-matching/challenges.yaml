@@ -6,8 +6,8 @@ challenges:
     subject: Partitioning
     replaces: [storage]
     dive: proximity
-    situation: At the peak, {drivers} drivers each report a location every four seconds. Half of them are in one country, and 50,000 in its largest city. Each location has to be searchable before the next one arrives. The same servers answer the searches, and servers cost money.
-    numbers: { drivers: [1000000, 1100000, 1200000] }
+    situation: At the peak, {drivers} drivers each report a location every four seconds. Half of them are in one country, and 50,000 in its largest city. Each location is written to two servers, and has to be searchable before the next one arrives. The same servers answer the searches, and servers cost money.
+    numbers: { drivers: [1000000, 950000, 1100000] }
     seconds: 40
     boxes:
       - id: locations
@@ -15,12 +15,12 @@ challenges:
         by: [cache, database, server]
         needs: { what: a store or a service that keeps locations in memory, by: [database, cache], words: [memory, location, geo*, h3, s2, quadtree, index, tracking] }
         words: [redis + geo*, redis + location, location + store, location + db, postgis, h3, quadtree, geo + index, location]
-        takes: { unit: updates, rate: 3000, keyRate: 3000 }
+        takes: { unit: updates, rate: 3000, keyRate: 6000 }
         instead:
-          - { by: [cache, server], takes: { unit: updates, rate: 15000, keyRate: 15000 } }
-          - { words: [cassandra, scylla*, dynamodb, bigtable, hbase, wide column], takes: { unit: updates, rate: 8000, keyRate: 8000 } }
-        utilization: { atLeast: 0.4 }
-        allows: { servers: 60, split: 60 }
+          - { by: [cache, server], takes: { unit: updates, rate: 15000, keyRate: 30000 } }
+          - { words: [cassandra, scylla*, dynamodb, bigtable, hbase, wide column], takes: { unit: updates, rate: 8000, keyRate: 16000 } }
+        utilization: { atLeast: 0.7 }
+        allows: { servers: 100, split: 100 }
     choices:
       - id: key
         ask: What is the partition key of the locations?
@@ -48,9 +48,9 @@ challenges:
             numbers: { skew: 0 }
             means: Updates spread evenly. Every search has to ask all shards, which this run doesn't check.
     traffic:
-      - { name: location, does: writes, rate: { times: [drivers], over: [4] }, hot: skew, reaches: [locations], words: [driver, location], goals: { errors: 0.01, done: 4 } }
+      - { name: location, does: writes, rate: { times: [drivers], over: [4] }, hot: skew, reaches: [locations], work: { locations: 2 }, words: [driver, location], goals: { errors: 0.01, done: 4 } }
     because:
-      servers: Finance approves no more than 60.
+      servers: Finance approves no more than 100.
       split: More keys than servers add no capacity.
       batch: A batch saves round trips, but each driver's entry still has to change.
     hint: Does a location that is obsolete in four seconds need a transaction? And how many of the updates go to your busiest key?
@@ -65,7 +65,7 @@ challenges:
       alternative:
         drawing: |
           flowchart LR
-            users[Drivers] --> api[API] --> db[(Cassandra locations x45)]
+            users[Drivers] --> api[API] --> db[(Cassandra locations x80)]
         answers: { key: area }
         mechanisms: [{ mechanism: split, box: db, value: "4" }]
 

@@ -19,16 +19,16 @@ challenges:
     title: The evening peak
     subject: Partitioning
     dive: ordering
-    situation: People send {sends} messages a second, to four recipients on average. Devices that were offline ask for a conversation's missed messages {reads} times a second, and no cache has those. Shards cost money.
-    numbers: { sends: [28000, 35000, 24000], reads: [14000, 18000, 20000] }
+    situation: People send {sends} messages a second, to four recipients on average, and each also causes two writes for receipts. Devices that were offline ask for a conversation's missed messages {reads} times a second, and no cache has those. Shards cost money.
+    numbers: { sends: [28000, 30000, 26000], reads: [14000, 12000, 18000] }
     seconds: 30
     boxes:
       - id: history
         ask: Which box keeps the messages?
         by: [database]
         words: [message, conversation, history, inbox]
-        takes: { unit: operations, rate: 1500, keyRate: 1500 }
-        utilization: { atLeast: 0.4 }
+        takes: { unit: operations, rate: 2000, keyRate: 2000 }
+        utilization: { atLeast: 0.7 }
         allows: { servers: 200 }
     choices:
       - id: key
@@ -37,22 +37,22 @@ challenges:
           - id: message
             label: The message's ID
             words: [by message id]
-            numbers: { copies: 1, shards: 64, hottest: 0 }
+            numbers: { copies: 3, shards: 64, hottest: 0 }
             means: A conversation's messages can be anywhere, so catching up queries every shard, and more shards don't help.
           - id: hour
             label: The hour or day it was sent
-            numbers: { copies: 1, shards: 1, hottest: 1 }
-            means: All {sends} writes a second go to the newest shard.
+            numbers: { copies: 3, shards: 1, hottest: 1 }
+            means: All writes go to the newest shard.
           - id: conversation
             label: The conversation's ID
             words: [by conversation, per conversation, by chat, by channel]
-            numbers: { copies: 1, shards: 1, hottest: 0.001 }
-            means: A send writes to one shard, and catching up is one range read.
+            numbers: { copies: 3, shards: 1, hottest: 0.001 }
+            means: A send and its receipts go to one shard, and catching up is one range read.
           - id: member
             label: The member's ID, with a copy for each
             words: [by recipient]
-            numbers: { copies: 5, shards: 1, hottest: 0.001 }
-            means: A send writes five copies on average, and catching up is one range read.
+            numbers: { copies: 7, shards: 1, hottest: 0.001 }
+            means: A send writes five copies on average and two receipts, and catching up is one range read.
     traffic:
       - { name: send, does: writes, rate: sends, hot: hottest, reaches: [history], work: { history: copies }, goals: { errors: 0.01, done: 1 } }
       - { name: catch up, does: reads, rate: reads, reaches: [history], work: { history: shards }, words: [history, sync], goals: { errors: 0.01, p99: 1 } }
@@ -72,6 +72,6 @@ challenges:
       alternative:
         drawing: |
           flowchart LR
-            users[Phones] --> chat[Chat service] --> log[[Kafka]] --> worker[Fan-out worker] --> db[(DynamoDB inboxes x170)]
+            users[Phones] --> chat[Chat service] --> log[[Kafka]] --> worker[Fan-out worker] --> db[(DynamoDB inboxes x140)]
             chat -- reads --> db
         answers: { key: member }

@@ -24,7 +24,7 @@ challenges:
         needs: { what: a pool of workers, by: [server], unless: [api] }
         words: [worker, executor, runner]
         takes: { unit: runs, rate: 500 }
-        utilization: { atLeast: 0.5 }
+        utilization: { atLeast: 0.75 }
     choices:
       - id: key
         ask: What decides a run's partition in the box that you search?
@@ -68,7 +68,7 @@ challenges:
           flowchart LR
             users[Customers] --> api[API] --> db[(DynamoDB runs)]
             poller[Dispatcher service] -- polls --> db
-            poller --> queue[[SQS]] --> worker[Executor service x250]
+            poller --> queue[[SQS]] --> worker[Executor service x195]
         answers: { due: db, key: minute }
         mechanisms: [{ mechanism: split, box: db, value: "20" }]
 

@@ -16,7 +16,7 @@ challenges:
         needs: { what: a store or a service that keeps the data, by: [database, cache], words: [storage, node, replica, shard, partition, leader, follower, kv] }
         words: [storage, store, replica, node, leader]
         takes: { unit: operations, rate: 20000 }
-        utilization: { atLeast: 0.5 }
+        utilization: { atLeast: 0.65 }
     choices:
       - id: read
         ask: Which replicas does a get go to?

@@ -12,7 +12,7 @@ challenges:
     numbers: { writes: [1000, 800], outage: [20, 25] }
     boxes:
       - { id: old, ask: Which box is the old database?, by: [database], words: [old, legacy, source] }
-      - { id: shards, ask: Which box stands for the new shards?, by: [database], words: [new, shard] }
+      - { id: shards, ask: Which box stands for the new shards?, by: [database], words: [new, shard], apartFrom: old }
     traffic:
       - { name: change an order, does: writes, rate: writes, reaches: [old, shards], words: [cdc, debezium, outbox], goals: { errors: 0.01, p99: 1, kept: true } }
     incident: { box: shards, fault: down, seconds: outage }
