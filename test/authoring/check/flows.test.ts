@@ -36,6 +36,15 @@ describe("the check of a pack's flows", () => {
     ]);
   });
 
+  it('reports an operation without a sentence, and a sentence without an operation', () => {
+    const plain = { operations: { pay: 'Pay.' }, must: ['One gets it.'] };
+    const flow = { ...LAST_SEAT.effect, given: 'book x2:', plain };
+    assert.deepEqual(complaintsAbout({ ...scenario(safe, racy), conditions: { flow } }).slice(0, 2), [
+      'conditions.flow.plain.operations: The operation "book" has no sentence.',
+      'conditions.flow.plain.operations: There is no operation "pay" in "given".',
+    ]);
+  });
+
   it("reports a task's test with another result, and takes no unreadable flow for a failure", () => {
     const flow = { ...LAST_SEAT.effect, tests: { fail: [racy, safe, 'juggle'], pass: [safe, racy] } };
     assert.deepEqual(complaintsAbout({ ...scenario(safe, racy), conditions: { flow } }), [
