@@ -131,7 +131,7 @@ probes:
     because: A row gets its ID before it commits, so a slow transaction can appear behind the job's position and be skipped. Read the commit log, or mark rows as counted.
 
   - id: append-key
-    ask: The entries are partitioned by {key} and sorted by time. The lock waits are gone, but one node is still overloaded. What now?
+    ask: Each write now appends an entry, partitioned by {key} and sorted by time. No write waits for a row's lock, but one node still gets too many. What now?
     right: Add a hash bucket of the entry to the partition key.
     wrong:
       - text: Partition by the minute instead, and sort by the entry's ID.
@@ -139,7 +139,7 @@ probes:
       - text: Add virtual nodes, for a more finely balanced ring.
         note: One partition key still has one place on the ring.
       - text: Add read replicas, to take the pressure off that node.
-        note: Every replica has to apply every write too.
+        note: Read replicas only take over reads. This node's load is writes, and every replica has to apply all of them too.
     hint: Appending removed the contention for a row. Did it spread the writes?
     because: All entries with one partition key go to one node. A bucket in the key spreads them over several, and the job reads all of the buckets.
 

@@ -78,7 +78,7 @@ probes:
     number: 13 + buildMinutes * 3
     unit: minutes
     hint: Take a search that just misses a build.
-    because: The delays add up to {answer} minutes. For breaking news, merge in a small index of trending queries.
+    because: A search that just misses a build waits {buildMinutes * 2} minutes for the next, so the delays add up to {answer}. For breaking news, add a small index of trending queries, which takes only seconds to rebuild.
 
   - id: remove-term
     ask: A defamatory suggestion has to disappear within a minute, and the next build is half an hour away. What do you do?

@@ -96,7 +96,7 @@ probes:
     right: Set the threshold for merging far below the split size.
     wrong:
       - text: Lower the capacity of a leaf, which makes each split cheaper.
-        note: Smaller leaves mean more crossings and more splits.
+        note: A smaller leaf of the quadtree covers less of the map, so moving points enter and leave it more often, and it splits and merges more.
       - text: Rebalance the tree with rotations after each update.
         note: A quadtree's shape follows the map. There's nothing to rotate.
       - text: Add read replicas of the tree, to spread out the updates.

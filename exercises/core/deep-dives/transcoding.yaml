@@ -28,7 +28,7 @@ approaches:
   - id: on-demand
     name: Transcoding for each viewer
     says: I store only the original. When a viewer presses play, a server transcodes it on the fly, at the bitrate that suits their connection.
-    unfit: There are 500 views for each upload, so you repeat the work hundreds of times, and a CDN can't share the result.
+    unfit: A video is watched hundreds of times, and you'd transcode it for every view. Each viewer also gets different bytes, so a CDN has nothing to cache.
 
 probes:
   - id: workers

@@ -25,21 +25,21 @@ questions:
     kind: choice
     difficulty: intermediate
     prompt: |
-      A PostgreSQL leader replicates asynchronously to two standbys. It confirms an order, loses its network a millisecond later, and after 30 s a standby is promoted. The old leader comes back undamaged. What happened to the order?
+      A PostgreSQL leader replicates asynchronously to two replicas. It confirms an order and loses its network a millisecond later. After 30 s, a failover makes a replica the new leader. The old leader comes back undamaged. What happened to the order?
     options:
       - text: It's safe, because the old leader had it on disk before it answered.
         note: It is on that disk. But the old leader has to follow the new one now, and its own history no longer counts.
-      - text: It's gone, unless the promoted standby had already received it.
+      - text: It's gone, unless the new leader had already received it.
         right: true
         note: The new leader's history wins. What only the old leader has is dropped, or kept aside for somebody to sort out by hand.
       - text: The old leader sends it to the new one as soon as they can talk.
-        note: Replication goes from the leader to the standbys, never back. Merging two histories takes a store that was built for it.
+        note: Replication goes from the leader to the replicas, never back. Merging two histories takes a store that was built for it.
       - text: The client notices that the order is missing and sends it again.
         note: The client was told that the order is confirmed. It has no reason to retry.
     solution: |
       An acknowledgment from an asynchronous leader means "on one disk". The failover promotes another disk. Everything that was acknowledged and not yet replicated is at risk.
 
-      Synchronous replication to at least one standby closes the gap, for a round trip per write, and writes stop when no standby can be reached.
+      Waiting for at least one replica (synchronous replication) closes the gap. It costs a round trip per write, and writes stop when no replica can be reached.
     references:
       - "Kleppmann 2017, chapter 5, “Handling node outages”"
 

@@ -3,7 +3,7 @@ questions:
     kind: choice
     difficulty: intermediate
     prompt: |
-      A table is provisioned for 10,000 write units a second. CloudWatch shows 1,050 consumed, and 900 throttled writes a second. The exceptions say `TableWriteKeyRangeThroughputExceeded`. The items have less than 1 KB. What is going on?
+      A table is provisioned for 10,000 WCU. Its dashboard in CloudWatch shows 1,050 consumed, and 900 throttled writes a second. The exceptions say `TableWriteKeyRangeThroughputExceeded`. The items have less than 1 KB. What is going on?
     options:
       - text: The table needs more write units. Auto scaling is too slow.
         note: The table uses a tenth of its units. More of them change nothing.

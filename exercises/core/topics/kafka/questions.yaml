@@ -26,7 +26,7 @@ questions:
         note: The errors stop, but records can be lost, and consumers see nothing until all three are in sync.
       - text: Allow unclean leader elections.
         note: The partition has a leader. It has too few followers.
-      - text: Raise replica.lag.time.max.ms, so that a restarting broker stays in sync.
+      - text: Let followers lag for longer, so that a restarting broker stays in sync.
         note: A broker that's down can't acknowledge anything, so writes still can't reach three replicas.
       - text: Set min.insync.replicas to 2.
         right: true
@@ -158,7 +158,7 @@ questions:
     difficulty: advanced
     title: Counting clicks from Kafka
     prompt: |
-      The consumer stores its offset in the same transaction as the click count, so a replay changes nothing. The collector can crash before it replies, and then the phone sends the click again with the same ID.
+      This consumer stores each record's offset in the same transaction as the click count, so a replay changes nothing. But the collector can crash before it replies, and then the phone resends the click with the same ID. Change the consumer so that the click counts once.
     drawing: |
       flowchart LR
         users[Users] --> api[Collector service] --> clicks[[Kafka]] --> worker[Counting worker] --> db[(Postgres)]

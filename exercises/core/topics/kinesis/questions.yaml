@@ -5,7 +5,7 @@ questions:
     prompt: |
       A game writes one event for each move, 200 bytes, with the ID of the match as partition key. Since the championship final began, players have been reporting missing moves. Per second:
 
-      | shard | IncomingRecords | IncomingBytes | WriteProvisionedThroughputExceeded |
+      | shard | records accepted | bytes accepted | records throttled |
       | --- | --- | --- | --- |
       | 1 | 130 | 26 KB | 0 |
       | 2 | 1,000 | 200 KB | 640 |
@@ -16,7 +16,7 @@ questions:
     options:
       - text: Split shard 2 in the middle.
         note: The match has one hash, so all of its moves end up in one of the halves again.
-      - text: Switch to on-demand mode before the second half begins.
+      - text: Switch to on-demand mode, which adds shards automatically.
         note: On-demand mode splits busy shards too, but by default it doesn't divide a key either.
       - text: Aggregate several moves into one record.
         right: true

@@ -360,14 +360,14 @@ questions:
     solution: |
       The first holder reads the total and pauses. Its lock expires, a second holder updates the total, and the first one wakes up and overwrites that update.
 
-      The store has to reject the stale writer. With a **fencing token**, the read must carry the token too: otherwise the old holder can still write between the new holder's read and its write. An atomic update in the database is simpler, and needs no lock.
+      The store has to reject the stale writer. With a **fencing token**, the read must carry the token too: otherwise the old holder can still write between the new holder's read and its write. These steps take tokens from a Redis counter for brevity, but real tokens need a source that survives a crash, such as etcd. An atomic update in the database is simpler, and needs no lock.
 
   - id: bid-without-a-lock
     kind: flow
     difficulty: beginner
     title: An auction on S3
     prompt: |
-      An auction's top bid is an object in S3, which has conditional writes but no atomic update. Locks can expire while their holders are paused. Build a flow in which the highest bid wins.
+      An auction's top bid is a file in Amazon S3, which your steps treat as a row. S3 can reject a write if the file has changed, but it can't compare bids for you. Locks can expire while their holders are paused. Build a flow in which the highest bid wins.
     drawing: |
       flowchart LR
         users[Users] --> api[Bidding service] --> store[(S3)]

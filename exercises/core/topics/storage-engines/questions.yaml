@@ -87,7 +87,7 @@ questions:
         note: The disk has the headroom. An operator has probably set the limit to protect the clients, and it does the opposite.
       - text: Raise the limit on files in level 0.
         note: The pause comes a little later. Until then, reads are slower, and the merge is larger when it comes.
-      - text: Move to a disk with more IOPS.
+      - text: Move to a faster disk.
         note: The disk is half idle, so it isn't what holds compaction back.
     solution: |
       These are write stalls. Files pile up in level 0 because compaction falls behind. The disk is at most 50% utilized, so something else holds compaction back. It must be a setting: a rate limit, or too few threads.
