@@ -219,7 +219,11 @@ export class Execution extends RowAccess {
     )
       lockParents(this, table, row);
     if (this.interruption) return [];
-    if (this.statement.isPlanned) this.transaction.newRow = this.env.program.slots.numberOfRow(row);
+    if (this.statement.isPlanned && this.transaction.newRow === ABSENT) {
+      this.transaction.newRow = this.env.program.slots.numberOfRow(row);
+      // Another insert can draw the next ID, and store its row first.
+      if (table.defaults.some((each) => each.kind === 'serial' && !each.isImplied) && this.pauses('slow')) return [];
+    }
     // "On conflict" looks at its own index first, and a duplicate in any other is still an error.
     for (const key of onConflict?.columns ? [...keys.filter(isExpected), ...keys] : keys) {
       const duplicate = duplicateIn(this, table, key.index, row, slot, lock);

@@ -346,6 +346,12 @@ export class Parser implements ExpressionReader {
     for (let sign; (sign = this.tokens.take('*', '/', '%', 'div'));) {
       if (sign === 'div') this.use('if, ifnull, div');
       left = calculation(sign, this.number(left), this.number(this.conversion()), this.server);
+      if (sign === '%' && typeOf(left).kind === 'float')
+        this.names.assembly.leaveOpen(
+          'the flow takes the remainder of a float',
+          'PostgreSQL rejects that. Use an integer or a decimal.',
+          this.names.authoredAt,
+        );
     }
     return left;
   }

@@ -126,7 +126,7 @@ export function comparison(
   server: Server | undefined,
 ): Expression {
   if (name !== '=' && name !== 'is') for (const each of [left, right]) requireOrder(each);
-  const operands = [adapted(left, typeOf(right)), adapted(right, typeOf(left))];
+  const operands = [adapted(left, typeOf(right), server), adapted(right, typeOf(left), server)];
   return { kind: 'apply', name, operands, isCaseless: areCaseless(operands, server) };
 }
 
@@ -139,8 +139,10 @@ export function requireOrder(expression: Expression): void {
 }
 
 /** An operand as it's compared with one of this type. */
-function adapted(operand: Expression, other: ColumnType): Expression {
+function adapted(operand: Expression, other: ColumnType, server: Server | undefined): Expression {
   const own = typeOf(operand);
+  // PostgreSQL reads a value beside a date as a date, and so drops its time of day.
+  const time = server === 'PostgreSQL' && other.length !== undefined ? other : TIME;
   const isWord = operand.kind === 'value' && typeof operand.value === 'string' && !isNumeric(operand.value);
   if (
     (own.kind === 'text' && isNumber(other)) ||
@@ -152,9 +154,9 @@ function adapted(operand: Expression, other: ColumnType): Expression {
       'Give both sides the same type.',
     );
   if (other.isUuid && operand.kind !== 'value' && operand.kind !== 'column') return cast(operand, other);
-  if (operand.kind !== 'value') return other.kind === 'time' && own.kind !== 'time' ? cast(operand, TIME) : operand;
+  if (operand.kind !== 'value') return other.kind === 'time' && own.kind !== 'time' ? cast(operand, time) : operand;
   if (typeof operand.value !== 'string' || other.kind === 'text') return operand;
   return isNumber(other)
     ? typed(constant(Number(operand.value)), DECIMAL)
-    : constant(literalFor(other.kind === 'time' ? TIME : other, operand.value));
+    : constant(literalFor(other.kind === 'time' ? time : other, operand.value));
 }

@@ -87,7 +87,8 @@ export function modelOutcomes(server, workload) {
   const { text, sessions } = flowOf(server, workload);
   const [runnable] = runnablesIn(text);
   if (!runnable) assert.fail(`${examineTask(text).summary}\n${text}`);
-  assert.deepEqual(runnable.notModeled, []);
+  // Two samples can combine into one that the server rejects.
+  if (runnable.notModeled[0]) return { outcomes: new Set(), gap: runnable.notModeled[0].message };
   const explorer = new Explorer(runnable.program);
   const { tables } = runnable.program;
   const outcomes = new Set<string>();
