@@ -56,6 +56,7 @@ describe('a figure’s playground', () => {
     };
     await step('vote yes');
     await step('commit');
+    await button('Step forward').press('Enter');
     const dot = (await page.locator('.seq-packet').first().boundingBox())!;
     await page.mouse.click(dot.x + dot.width / 2, dot.y + dot.height / 2);
     await choose('Drop it');

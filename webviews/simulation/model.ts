@@ -255,7 +255,11 @@ export class SimulationModel {
     this.isHeld = true;
     this.playback.arrive();
     this.playback.stop();
-    void this.seek(() => ({ step: this.view.value.cursor.step + 1 }));
+    void this.seek(() => {
+      const { play, nextTime, cursor } = this.view.value;
+      // A puzzle's run only goes on with the next move.
+      return play?.puzzle && nextTime === null ? { time: cursor.time } : { step: cursor.step + 1 };
+    });
   }
 
   stepBack(): void {

@@ -150,7 +150,8 @@ function remarkOn({ moves, objection, explanation, fix, level }: PuzzleView, dea
     const since = deadEnd.mistake ? ` It was still in reach before this move: ${deadEnd.mistake.label}.` : '';
     return `${nearMiss}The goal is out of reach now.${since}`;
   }
-  if (moves.every(({ isOffered }) => !isOffered)) return `${nearMiss}No moves are left. Undo one, or start over.`;
+  if (moves.every(({ isOffered }) => !isOffered))
+    return `${nearMiss}The goal wasn’t reached, and no moves are left. Undo one, or start over.`;
   return objection === null ? nearMiss : `Part of that move had no effect. ${objection}`;
 }
 

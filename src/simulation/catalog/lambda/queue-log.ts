@@ -41,7 +41,7 @@ export function messagesOfQueue(moment: PicturedMoment<LambdaMessage>): LogView 
         markers: bracket(Math.round(badDead), dead.records.length, collateral, 'bad'),
       },
     ],
-    legend: 'A box is a message.',
+    legend: `A box is a message${total(waiting) + handled + deadLetters > MESSAGES_PER_BATCH ? ', and a row shows up to ten' : ''}.`,
   });
 }
 

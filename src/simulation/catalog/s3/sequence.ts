@@ -49,7 +49,7 @@ export function sequenceOfS3(moment: PicturedMoment<S3Message>): SequenceView {
       response: describeResponse,
       // Only drawn if the scene gives the index a lifeline of its own.
       lookup: ({ key }) => (key === null ? undefined : `look up ${key}`),
-      entries: ({ entries: [entry] }) => entry && `it’s “${contentOf(entry.etag)}”`,
+      entries: ({ entries: [entry] }) => entry && `version ${entry.version}: “${contentOf(entry.etag)}”`,
     },
     arrivals: {
       // Caches only matter if the scene gives the front ends lifelines of their own.
