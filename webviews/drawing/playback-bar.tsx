@@ -67,7 +67,6 @@ export function PlaybackBar({ player, takesFocus, onClose, onOpen }: PlaybackBar
   const { playback, second, last, isMoving, link, snapshot } = player;
   const first = useRef<HTMLButtonElement>(null);
   useLayoutEffect(() => void (takesFocus && first.current?.focus({ preventScroll: true })), [playback]);
-  const shareOf = (at: number): string => `${Math.min(100, (100 * at) / last)}%`;
   const close = (): void => {
     onClose();
     document.querySelector<HTMLElement>('[role=application]')?.focus();
@@ -85,25 +84,19 @@ export function PlaybackBar({ player, takesFocus, onClose, onOpen }: PlaybackBar
           >
             {isMoving ? <PauseIcon /> : <PlayIcon />}
           </button>
-          <input
-            type="range"
-            class={playback.counted && 'has-window'}
-            style={
-              playback.counted && { '--since': shareOf(playback.counted[0]), '--until': shareOf(playback.counted[1]) }
-            }
-            aria-label="Time"
-            aria-valuetext={`${second} s: ${snapshot!.caption}`}
-            max={last}
-            value={second}
-            onInput={({ currentTarget }) => player.goTo(currentTarget.valueAsNumber)}
-          />
+          <span class="run-time">
+            <input
+              type="range"
+              aria-label="Time"
+              aria-valuetext={`${second} s: ${snapshot!.caption}`}
+              max={last}
+              value={second}
+              onInput={({ currentTarget }) => player.goTo(currentTarget.valueAsNumber)}
+            />
+            {playback.counted && <Counted span={playback.counted} last={last} />}
+          </span>
           <span class="factor">{second} s</span>
           <span class="caption">{snapshot!.caption}</span>
-          {playback.counted && (
-            <span class="window-key">
-              Counted: {playback.counted[0]} to {playback.counted[1]} s
-            </span>
-          )}
           {onOpen && (
             <button type="button" class="link" onClick={onOpen}>
               Open the full run
@@ -131,5 +124,16 @@ export function PlaybackBar({ player, takesFocus, onClose, onOpen }: PlaybackBar
       )}
       {playback?.note && <p class="muted small">{playback.note}</p>}
     </div>
+  );
+}
+
+/** Underlines the seconds that count toward a goal. */
+function Counted({ span: [since, until], last }: { readonly span: readonly [number, number]; readonly last: number }) {
+  const shareOf = (seconds: number): string => `${(100 * seconds) / last}%`;
+  const style = { marginLeft: shareOf(since), width: shareOf(Math.min(until, last) - since) };
+  return (
+    <span class="run-counted" style={style} title={`Requests count from ${since} s to ${until} s`}>
+      counted
+    </span>
   );
 }

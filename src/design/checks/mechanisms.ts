@@ -168,6 +168,7 @@ export const MECHANISMS: Readonly<Record<MechanismId, Mechanism>> = {
     words: ['admit', 'admission', 'waiting room', 'paced', 'rate limited', 'throttled'],
     setting: 'rateLimit',
     isOnlyDrawn: true,
+    sparesUrgentWork: true,
     effect: (rate, { isUrgent }) => ({ pace: rate, ...(!isUrgent && { admits: rate }) }),
     // That of a provider is its quota, and that of a store is for each partition.
     isStatedAt: ({ role }) => role === 'server' || role === 'gateway',

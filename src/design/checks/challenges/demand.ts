@@ -51,10 +51,12 @@ export function demandAt(binding: Binding, box: Component, routes = binding.rout
     if (!stop) continue;
     const { rate, seconds = 1 } = arrivalsOf(binding, route);
     const allowed = traffic.seconds === undefined ? 0 : numbers.of(traffic.goals.done ?? 0);
+    // A request that one box has rejected makes no further calls.
+    const earlier = stops.slice(0, stops.indexOf(stop)).filter(({ buffer }) => !buffer);
+    const admitted = (each: Stop): number => binding.effectAt(each.box, traffic).admits ?? Infinity;
     const passing = chainTo(stop).reduce(
-      (before, each) =>
-        Math.min(before * missRateBefore(binding, each, route), binding.effectAt(each.box, traffic).admits ?? Infinity),
-      (rate * seconds) / Math.max(seconds, allowed),
+      (before, each) => Math.min(before * missRateBefore(binding, each, route), admitted(each)),
+      Math.min((rate * seconds) / Math.max(seconds, allowed), ...earlier.map(admitted)),
     );
     const work = passing * workAt(binding, box, traffic);
     load += work;

@@ -103,10 +103,12 @@ export class Layout {
   /** Where a candidate can put a mechanism, whether or not it helps. */
   placesFor(mechanism: MechanismId): readonly Component[] {
     const { place } = MECHANISMS[mechanism];
-    // The first is the default, and most mechanisms belong on a server.
+    // The first is the default: a server for code, and the box in trouble for a guard.
     if (place === 'code')
       return ['server', 'gateway', 'client'].flatMap((role) => this.boxes.filter((box) => box.role === role));
-    return this.boxes.filter((box) => (place === 'path' ? box.role !== 'client' : this.targetsAt(box).length > 0));
+    if (place === 'path') return this.boxes.filter(({ role }) => role !== 'client');
+    const targets = this.boxes.filter((box) => this.targetsAt(box).length > 0);
+    return [...targets.filter((box) => box === this.struck), ...targets.filter((box) => box !== this.struck)];
   }
 
   protected placementOf(box: Component): Placement {

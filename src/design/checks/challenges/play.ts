@@ -67,7 +67,7 @@ function run(binding: Binding): ChallengeResult {
   const fact = [tellIncident(binding), ...said].join(' ').trim();
   const cached = testbed.design.requests.flatMap(({ name, way }) => {
     const missRate = Math.min(...way.map(({ share = 1 }) => share));
-    return missRate < 1 ? `We assumed that ${percent(missRate)} of “${name}” misses the cache.` : [];
+    return missRate < 1 ? `In this run, ${percent(missRate)} of “${name}” missed the cache.` : [];
   });
   return {
     outcome: held ? 'held' : 'broke',

@@ -16,7 +16,7 @@ import { duration, percent } from '../../report/words.ts';
 import { Binding } from './binding.ts';
 import type { ChallengeInput, Operation, Target } from './challenge.ts';
 import { tellGoals } from './goals.ts';
-import { MECHANISMS, parseAmount, tellUse } from '../mechanisms.ts';
+import { MECHANISMS, parseAmount, tellUse, type Use } from '../mechanisms.ts';
 import { optionFor } from './questions.ts';
 import { pathOf, type Route } from './routes.ts';
 import { tellWindow } from './timeline.ts';
@@ -39,7 +39,7 @@ export function setUpChallenge(input: ChallengeInput): ChallengeSetup {
       ...(challenge.threads === undefined
         ? []
         : [`Each service has ${formatNumber(numbers.of(challenge.threads))} threads in total.`]),
-      ...uses.map((use) => `${tellUse(use)}.`),
+      ...uses.map((use) => `${tellUse(use)}${tellScope(use, binding)}.`),
       ...(boxes.length > 0 ? ['Nothing else limits this run.'] : []),
     ],
     mechanisms: offersIn(binding),
@@ -86,13 +86,25 @@ function offersIn(binding: Binding): readonly MechanismOffer[] {
   });
 }
 
-function tellUtilization({ id, utilization = {} }: Target, { targets, numbers }: Binding): readonly string[] {
+/** A limit that spares urgent work isn't a total. */
+function tellScope({ mechanism, box }: Use, binding: Binding): string {
+  const passing = binding.routes.filter(({ stops }) => stops.some((stop) => stop.box === box && !stop.buffer));
+  const limited = passing.filter(({ traffic }) => !binding.isUrgent(traffic)).map(({ traffic }) => `“${traffic.name}”`);
+  const isPartial = MECHANISMS[mechanism].sparesUrgentWork && limited.length > 0 && limited.length < passing.length;
+  const isQueue = binding.stops.some(({ buffer }) => buffer === box);
+  return isPartial && !isQueue ? `, only for ${listed(limited)}` : '';
+}
+
+function tellUtilization({ id, utilization = {} }: Target, binding: Binding): readonly string[] {
+  const { challenge, targets, numbers } = binding;
+  const deadline = challenge.traffic.find(({ seconds }) => seconds !== undefined)?.goals.done;
+  const window = deadline === undefined ? '' : `, over the first ${duration(numbers.of(deadline) * SECOND)}`;
   const { atLeast, below } = utilization;
   const bounds = [
     ...(atLeast === undefined ? [] : [`at least ${percent(numbers.of(atLeast))}`]),
     ...(below === undefined ? [] : [`below ${percent(numbers.of(below))}`]),
   ];
-  return bounds.length === 0 ? [] : [`${targets.get(id)?.name ?? 'Servers'}: utilization ${listed(bounds)}`];
+  return bounds.length === 0 ? [] : [`${targets.get(id)?.name ?? 'Servers'}: utilization ${listed(bounds)}${window}`];
 }
 
 function tellCapacity(box: Component, binding: Binding): readonly string[] {

@@ -274,6 +274,15 @@ describe('a rate limit beside urgent work', () => {
     const challenge = challengeOf([target('row', ['database'], { rate: 50, servers: 1 })], operations);
     assertOutcome('broke', challenge, PLAIN);
     assertOutcome('held', challenge, PLAIN, using(['rate-limit', 'api', '10']));
+    assert.match(setUp(challenge, PLAIN, using(['rate-limit', 'api', '10'])).givens.join(' '), /only for “campaign”/);
+  });
+
+  it('also keeps the rejected requests from the boxes that are called later', () => {
+    const store = { ...target('row', ['database'], { rate: 10 }), utilization: { atLeast: 0.5 } };
+    const orders = traffic('order', 80, ['count', 'row'], { mayWait: true, goals: { rate: 5 } });
+    const challenge = challengeOf([target('count', ['cache']), store], [orders]);
+    const approach = { ...using(['rate-limit', 'r', '8']), answers: { 'servers db': '10' } };
+    assert.match(play(challenge, `${PLAIN} & r[(Redis)]`, approach).fact, /utilization was 8%/);
   });
 });
 

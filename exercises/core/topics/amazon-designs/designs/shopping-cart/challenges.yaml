@@ -18,7 +18,7 @@ challenges:
     subject: Failover
     replaces: [record]
     dive: replication
-    situation: Shoppers are adding {changes} items a second when the zone with your carts' primary loses power, and stays down. The failover takes as long as it does in the product that you drew. Apps hide a pause of 15 s by retrying, but then shoppers see errors. Every confirmed item has to be there afterward.
+    situation: Shoppers are adding {changes} items a second when the zone with your carts' primary loses power, and stays down. The failover takes as long as it does in the product that you drew. Adding may pause for about 15 s, which is a quarter of the next minute. Every confirmed item has to be there afterward.
     numbers: { changes: [6000, 9000] }
     seconds: 90
     boxes:

@@ -20,7 +20,7 @@ challenges:
         allows: { priority: false }
     traffic:
       - { name: normal batch, does: writes, rate: 2000, reaches: [writer], words: [agent, ingest], goals: { errors: 0.01, done: 30 } }
-      - { name: noisy batch, does: writes, rate: flood, mayWait: true, reaches: [writer], words: [agent, ingest, overflow, noisy], goals: { rate: 250 } }
+      - { name: noisy batch, does: writes, rate: flood, mayWait: true, reaches: [writer], words: [agent, ingest, overflow, noisy], goals: { total: { of: 16000, within: 60 } } }
     because:
       servers: The flood starts in seconds, and you can't keep a fleet idle for it.
       priority: It indexes batches in the order in which they arrive.

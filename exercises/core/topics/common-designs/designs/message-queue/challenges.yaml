@@ -9,7 +9,7 @@ challenges:
     subject: Hot keys
     replaces: [spread-queue]
     dive: queue-storage
-    situation: You get {sends} messages a second, and each is sent, received and deleted. A third of them are for one queue, and come from one producer. Each operation has 2 kB, and goes to three replicas. Servers cost money.
+    situation: You get {sends} messages a second, and each is sent, received and deleted. A third of them are for one queue, and come from one producer. The limits below already allow for replication, and servers cost money.
     numbers: { sends: [20000, 21000, 19000] }
     seconds: 30
     boxes:
@@ -43,7 +43,7 @@ challenges:
             label: Its own ID, or a random number
             words: [any partition, random partition]
             numbers: { hottest: 0 }
-            means: The busy queue's messages are spread evenly. Each costs three operations.
+            means: The busy queue's messages are spread evenly. Sending, receiving and deleting one are three operations.
     traffic:
       - { name: message, does: writes, rate: sends, hot: hottest, reaches: [store], work: { store: 3 }, goals: { errors: 0.01, done: 1 } }
     because:

@@ -9,7 +9,7 @@ challenges:
     situation: The index is unreachable for {outage} s, while people write {posts} posts a second. Posting has to work as usual, and none of those posts may be missing from the results afterward.
     numbers: { posts: [3000, 4000], outage: [20, 25] }
     boxes:
-      - { id: index, ask: Which box finds the posts that contain a word?, by: [database, cache, server], needs: { what: a store or a service that keeps the index, by: [database, cache], words: [memory, index, lucene, shard, search + node] }, words: [inverted, elasticsearch, opensearch, search index] }
+      - { id: index, ask: Which box finds the posts that contain a word?, by: [database, cache, server], needs: { what: an inverted index, words: [index, inverted, posting, lucene, elastic*, opensearch, solr, vespa, gin, full text, shard, search] }, words: [inverted, elasticsearch, opensearch, search index] }
     traffic:
       - { name: post, does: writes, rate: posts, reaches: [index], words: [ingest*, indexer, indexing, index worker, cdc], goals: { errors: 0.01, p99: 1, kept: true } }
     incident: { box: index, fault: down, seconds: outage }

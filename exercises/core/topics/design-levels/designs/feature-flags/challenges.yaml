@@ -6,7 +6,7 @@ challenges:
     subject: Caching
     replaces: [fetch]
     dive: flag-evaluation
-    situation: The products' {servers} servers get {requests} requests a second, and check 40 flags for each. One call can fetch all flags. A change has to reach every server within ten seconds, of which publishing and downloading take four. A pushed change can get lost, so servers have to ask by themselves too.
+    situation: The products' {servers} servers get {requests} requests a second, and check 40 flags for each. One call can fetch all flags, and your budget pays for 1,300 calls a second, whatever answers them. A change has to reach every server within ten seconds, of which publishing and downloading take four. A pushed change can get lost, so servers have to ask by themselves too.
     numbers: { servers: [5000, 5500, 4500], requests: [500000, 800000, 400000] }
     seconds: 30
     boxes:
@@ -15,7 +15,7 @@ challenges:
         ask: Which box does it get flags from, over the network?
         by: [server, gateway, cdn, cache, database, object store, queue, pub/sub]
         needs: { what: a store or a service for flags, by: [cdn, cache, database, object store, queue, pub/sub], words: [flag, config*, rule, relay, stream*, sse, distribut*, delivery, eval*, sidecar, agent, proxy, edge, control plane] }
-        words: [cdn, relay, stream, flag service, redis]
+        words: [cdn, cloudfront, fastly, akamai, relay, stream, flag service, redis]
         takes: { unit: calls, servers: 1, rate: 1300 }
     traffic:
       - { name: fetch flags, does: reads, rate: requests, from: product, reaches: [source], hitRate: 1, cachedBy: [local copy], copies: servers, lag: 4, goals: { errors: 0.01, p99: 1, fresh: 10 } }

@@ -26,7 +26,7 @@ challenges:
         allows: { servers: 30, priority: false }
     traffic:
       - { name: other order, does: writes, rate: 3000, reaches: [orders], words: [regular, normal, other], goals: { errors: 0.01, done: 3 } }
-      - { name: console order, does: writes, rate: orders, hot: 1, mayWait: true, reaches: [stock, orders], words: [sale, waiting room, admission, reserve], goals: { rate: 250 } }
+      - { name: console order, does: writes, rate: orders, hot: 1, mayWait: true, reaches: [stock, orders], words: [sale, waiting room, admission, reserve], goals: { total: { of: 50000, within: 180 } } }
       - { name: count the stock, does: reads, rate: 100, wholeKey: true, hitRate: 0.9, cachedBy: [cache, local copy], reaches: [stock] }
     because:
       servers: Finance approves no more than 30, and one row lives on one of them.

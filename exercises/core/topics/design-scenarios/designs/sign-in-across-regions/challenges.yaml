@@ -20,7 +20,7 @@ challenges:
       - { id: sessions, ask: "In that region, which box checks that a request is signed in?", by: [server, gateway], words: [verif*, validat*, session, jwt, auth] }
     traffic:
       - { name: signed-in request, does: reads, rate: 20000, reaches: [sessions], work: { sessions: 0.0004 }, goals: { errors: 0.01, p99: 1 } }
-      - { name: sign-in attempt, does: writes, rate: attempts, mayWait: true, reaches: [passwords], goals: { rate: 2100, done: 5 } }
+      - { name: sign-in attempt, does: writes, rate: attempts, mayWait: true, reaches: [passwords], goals: { total: { of: 125000, within: 60 }, done: 5 } }
     because:
       servers: The botnet can add attempts faster than you can add cores.
       batch: Each password has its own salt, and needs its own hash.
