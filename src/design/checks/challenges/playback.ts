@@ -9,7 +9,6 @@ import { loadText } from '../../report/live/words.ts';
 import { experienceOf } from '../../run/measurements.ts';
 import { duration, percent } from '../../report/words.ts';
 import type { Binding } from './binding.ts';
-import type { Route } from './routes.ts';
 import { usersId, type Testbed } from './testbed.ts';
 import { ONSET, spanOf, windowOf } from './timeline.ts';
 
@@ -39,20 +38,25 @@ export function tellIncident({ challenge: { incident }, struck, incidentTime }: 
 }
 
 function snapshotAt(at: number, binding: Binding, { hosts }: Testbed, trial: Trial): Snapshot {
-  const states = trial.plan.parts.map((part) => ({
-    second: trial.seconds(part, [at, at + 1])[0],
-    fault: part.box.id === binding.struck?.id ? faultAt(at, binding) : '',
-  }));
+  const operations = binding.routes.map((route, kind) => {
+    const [since, until] = spanOf(route.traffic, binding);
+    const counts = route.traffic.goals.errors !== undefined && since <= at && at < until;
+    return { route, counts, ...experienceOf(trial.users([at, at + 1]), kind) };
+  });
+  // Errors that no goal counts are in the caption. On the boxes, they would make a run that held look broken.
+  const excused = operations.filter(({ counts }) => !counts).map(({ route }) => usersId(route));
+  const isFailing = operations.some(({ counts, errors }) => counts && errors > 0);
+  const states = trial.plan.parts.map((part) => {
+    const [second] = trial.seconds(part, [at, at + 1]);
+    const arrows = second?.arrows.map((arrow) => (isFailing ? arrow : { ...arrow, failures: 0 })) ?? [];
+    return {
+      second: second && { ...second, arrows },
+      fault: part.box.id === binding.struck?.id ? faultAt(at, binding) : '',
+    };
+  });
   const { boxes, flows } = measuredSnapshot(trial.plan, trial.scale, states);
-  const counts = ({ traffic }: Route): boolean => {
-    const [since, until] = spanOf(traffic, binding);
-    return traffic.goals.errors !== undefined && since <= at && at < until;
-  };
-  // Errors that no goal counts are in the caption, but no trouble at the users.
-  const excused = binding.routes.filter((route) => !counts(route)).map(usersId);
-  const parts = binding.routes.flatMap((route, kind) => {
-    const { requests, errors } = experienceOf(trial.users([at, at + 1]), kind);
-    const remark = errors > 0 && !counts(route) ? ' (not counted)' : '';
+  const parts = operations.flatMap(({ route, counts, requests, errors }) => {
+    const remark = errors > 0 && !counts ? ' (not counted)' : '';
     return requests > 0 ? `${route.traffic.name}: ${percent(errors)} errors${remark}` : [];
   });
   const drawnId = (id: string): string => hosts.get(id) ?? id;

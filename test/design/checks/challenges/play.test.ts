@@ -500,7 +500,7 @@ describe('a failover', () => {
     assertOutcome('held', ...on('DynamoDB', { meanwhile: true }));
   });
 
-  it('states the seconds that count, and shows no trouble at the users outside them', () => {
+  it('states the seconds that count, and shows only the fault outside them', () => {
     assert.equal(
       setUp(...on('PostgreSQL')).goals.at(-1),
       'Requests count only once a replica has taken over: from 76 s to 90 s',
@@ -508,6 +508,9 @@ describe('a failover', () => {
     const { outcome, playback } = play(...on('PostgreSQL'));
     assert.deepEqual([outcome, playback.counted], ['held', [76, 90]]);
     assert.equal(playback.seconds[30].caption, 'add: 100% errors (not counted)');
-    assert.equal(playback.seconds[30].boxes[0].trouble, undefined);
+    assert.deepEqual(
+      playback.seconds[30].boxes.map(({ trouble }) => trouble?.split(',')[0]),
+      [undefined, undefined, 'failing over'],
+    );
   });
 });

@@ -5,7 +5,7 @@ challenges:
     title: The last room, and a payment at the deadline
     subject: Races
     replaces: [last-room, failover]
-    words: { book: [reserv*], expire: [sweep*], tables: [reservation] }
+    words: { book: [reservation], expire: [sweep*], tables: [reservation] }
     hint: A stay needs all of its nights or none. And when the payment and the expiry both find the booking held, which single write decides between them?
     fix: Store the booking under its request ID and take all nights in one transaction, with an update that checks the allotment. Before you charge, move the hold to a state that can't expire, and use an idempotency key.
     drills:

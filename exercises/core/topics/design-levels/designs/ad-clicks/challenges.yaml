@@ -5,7 +5,7 @@ challenges:
     title: A click arrives twice
     subject: Idempotency
     replaces: [count-once]
-    words: { click: [aggregat*, count*, flink], tables: [state, count*] }
+    words: { click: [aggregation, aggregator, count*, flink], tables: [state, count*] }
     hint: Both the phone and the queue can repeat a click. What recognizes the repeat, and can a crash separate that record from the count?
     fix: Record the click's ID and raise the count in one transaction, and acknowledge the message only after the commit.
     drills:

@@ -5,7 +5,7 @@ challenges:
     title: Two servers pick the same code
     subject: Races
     replaces: [unique-codes, failover]
-    words: { shorten: [write, creat*], tables: [url] }
+    words: { shorten: [write, create, creation], tables: [url] }
     hint: What can happen between seeing that a code is free and storing it? And what does the loser do next?
     fix: "Let a unique key decide: insert the code without checking first, and take another one after a conflict."
     drills:
