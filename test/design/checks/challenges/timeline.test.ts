@@ -1,0 +1,14 @@
+import assert from 'node:assert/strict';
+import { ONSET, scheduleOf } from '../../../../src/design/checks/challenges/timeline.ts';
+import { SECOND } from '../../../../src/engine/sim/time.ts';
+
+describe('the schedule of an incident', () => {
+  it('keeps a box down for as long as the incident says', () => {
+    const binding = { challenge: { incident: { fault: 'down' } }, incidentTime: 10, routes: [], struck: { id: 'db' } };
+    const schedule = scheduleOf(binding, { nodeOf: () => 1 });
+    assert.deepEqual(
+      schedule.map(({ at, action }) => `${action.kind} after ${at / SECOND - ONSET} s`),
+      ['crash after 0 s', 'restart after 10 s'],
+    );
+  });
+});
