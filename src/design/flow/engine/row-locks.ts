@@ -35,8 +35,9 @@ export function blockersOf(env: Environment, own: Transaction, wanted: LockReque
     if (target !== wanted.target) return false;
     return ON_ENTRIES[wanted.mode]?.includes(mode) ?? strengthOf(mode) + strengthOf(wanted.mode) >= CONFLICT;
   };
+  // One that only stands in line came later than those who wait for a holder, so it's in nobody's way.
   return rivalsOf(env, own).filter(
-    ({ locks, wants }) => locks.some(conflicts) || (wanted.isQueued && wants !== undefined && conflicts(wants)),
+    ({ locks, wants }) => locks.some(conflicts) || (wanted.isQueued && wants?.isQueued === false && conflicts(wants)),
   );
 }
 
