@@ -11,7 +11,7 @@ interface SchedulerProps {
 }
 
 export function Scheduler({ play, schedule, onChange, onGiveUp }: SchedulerProps) {
-  const { story, stored, moves } = play;
+  const { story, stored, moves, goBackTo } = play;
   const section = useRef<HTMLElement>(null);
   // The button that had the focus may be gone after its move.
   useLayoutEffect(() => {
@@ -22,10 +22,17 @@ export function Scheduler({ play, schedule, onChange, onGiveUp }: SchedulerProps
     <section ref={section} class="flow-result flow-scheduler" aria-label="Scheduler">
       <div class="flow-verdict" role="status">
         <strong>
-          {moves.length > 0
-            ? 'You are the scheduler. Pick what happens next, and break the flow.'
-            : 'This order does no harm. Try another one.'}
-        </strong>
+          {moves.length === 0
+            ? 'This order does no harm. Try another one.'
+            : goBackTo === undefined
+              ? 'You are the scheduler. Pick what happens next, and break the flow.'
+              : 'No order from here breaks the flow.'}
+        </strong>{' '}
+        {goBackTo !== undefined && (
+          <button type="button" class="link" onClick={() => onChange(schedule.slice(0, goBackTo))}>
+            Go back to before move {goBackTo + 1}
+          </button>
+        )}
         <p class="muted">{stored.join(' ')}</p>
       </div>
       <div class="flow-moves" role="group" aria-label="Moves">

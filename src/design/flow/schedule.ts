@@ -2,7 +2,7 @@
 import type { FlowPlay } from '../../shared/contract/flow-report.ts';
 import type { IntendedEffect } from '../../shared/contract/flow.ts';
 import { UserError } from '../../shared/util/user-error.ts';
-import { FLOW_LIMITS } from './engine/check.ts';
+import { FLOW_LIMITS, isSafeFrom } from './engine/check.ts';
 import { Environment } from './engine/environment.ts';
 import type { FlowEvent } from './engine/events.ts';
 import { after, Explorer, type Reached } from './engine/explorer.ts';
@@ -24,7 +24,6 @@ type Option = Position & { readonly move: Move; readonly view: FlowPlay['moves']
 
 const VARIANTS: Readonly<Record<string, string>> = {
   slow: 'start, and pause',
-  'between locks': 'take only some of its locks',
   'kept lock': 'keep the lock',
   'last row': 'lock the last row only',
   'other row': 'take another row',
@@ -45,14 +44,18 @@ export function playSchedule(text: string, effect: IntendedEffect, choices: read
   if (!runnable) throw new UserError("This flow can't run.", 'Check its pack.');
   const { program, judge } = runnable;
   const first: Position = { world: firstWorld(program), events: [], faults: 0 };
-  const position = choices.reduce((before, choice) => optionsAt(before, runnable)[choice] ?? before, first);
+  const positions = [first];
+  for (const choice of choices) positions.push(optionsAt(positions.at(-1)!, runnable)[choice] ?? positions.at(-1)!);
+  const position = positions.at(-1)!;
   const { world, events, faults } = position;
   const options = optionsAt(position, runnable);
   const env = new Environment(program, world);
   const isStuck = world.attempts.length > 0 && !options.some(({ move }) => move.isProgress);
   const finding = judge.findingAt({ env, isStuck, hadFault: faults > 0, isSequential: false });
   const isBroken = finding && !(finding.repair && judge.allowsRepairs);
+  const lastOpen = positions.findLastIndex((each) => !isSafeFrom(program, judge, each));
   return {
+    ...(lastOpen >= 0 && lastOpen < choices.length && { goBackTo: lastOpen }),
     story: storyOf(events, runnable),
     stored: tellTables(program.tables, env, runnable),
     moves: isBroken ? [] : options.map(({ view }) => view),
@@ -71,7 +74,7 @@ function optionsAt(position: Position, runnable: Runnable): readonly Option[] {
   const moves = [...ordinaryMoves(env, kinds), ...(position.faults < FLOW_LIMITS.faults ? faultMoves(env, kinds) : [])];
   const outcomes: Reached[] = [];
   new Explorer(program).takeAll(position, moves, outcomes);
-  return outcomes.map(({ world, before }) => {
+  return outcomes.flatMap(({ world, before }) => {
     const { move, choices } = before!;
     const added: FlowEvent[] = [];
     after(program, position.world, move, added, choices);
@@ -83,6 +86,8 @@ function optionsAt(position: Position, runnable: Runnable): readonly Option[] {
       ...draftOf({ ...(main as FlowEvent & { kind: 'crash' }), kind: 'crash' }, events, runnable)!,
       label: main.kind === 'start' ? 'start' : 'finish',
     };
+    // To a person, a statement is one move.
+    if (main.kind === 'step' && main.variant === 'between locks') return [];
     const variant = VARIANTS[(main.kind === 'step' ? main.variant : move.fault) ?? ''];
     const operation = 'actor' in main ? program.operations[main.actor.operation] : undefined;
     const view = {

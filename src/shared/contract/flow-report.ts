@@ -91,6 +91,8 @@ export const FlowPlay = v.object({
   stored: v.array(text),
   /** What can happen next. */
   moves: v.array(v.object({ who: text, label: text, isFault: v.boolean() })),
+  /** If no run from here breaks the flow: the number of moves to keep. */
+  goBackTo: v.exactOptional(index),
   /** Once the run has broken the flow. */
   broken: v.nullable(FlowReport),
 });

@@ -267,6 +267,8 @@ describe('a flow of statements', () => {
     assert.equal(played('ABABABAB').broken.verdict, 'unsafe');
     const { broken, moves } = played('AAAABBB');
     assert.deepEqual([broken, moves], [null, []]);
+    const backTo = ['AAB', 'AAAA', 'AAAAB'].map((order) => played(order).goBackTo);
+    assert.deepEqual(backTo, [undefined, 2, 2], 'It is out of reach once Ana has written before Ben has read.');
   });
 
   it("doesn't guess whether a word in a key is a parameter", () => {

@@ -6,7 +6,7 @@ import { eventsTo, Explorer, type Reached } from './explorer.ts';
 import { ordinaryMoves } from './moves.ts';
 import type { Expression, Program, Repair } from './program.ts';
 import { isReducible, Reduction } from './reduction.ts';
-import { fullSearch, reducedSearch, type CheckedState, type Visit } from './search.ts';
+import { fullSearch, reducedSearch, searchFrom, type CheckedState, type Visit } from './search.ts';
 import type { NotModeled } from './values.ts';
 import { firstWorld, type World } from './world.ts';
 
@@ -123,6 +123,25 @@ function resultOf<Damage>(
   if (explorer.gap) return { verdict: 'undecided', gap: explorer.gap, states, applied, coverage };
   if (!first) return { verdict: 'safe', states, applied, coverage };
   return { verdict: 'eventually right', repairs: [...repaired.keys()], states, applied, coverage };
+}
+
+/** A person waits for the answer after each move. */
+const MAX_STATES_AHEAD = 5_000;
+
+/** True only if every run from this state was searched, and none does damage. */
+export function isSafeFrom<Damage>(program: Program, judge: Judge<Damage>, start: Reached): boolean {
+  const explorer = new Explorer(program);
+  let states = 0;
+  for (const visit of searchFrom(explorer, start, FLOW_LIMITS.faults)) {
+    if (++states > MAX_STATES_AHEAD) return false;
+    try {
+      const finding = judge.findingAt(visit);
+      if (finding && !(finding.repair && judge.allowsRepairs)) return false;
+    } catch (error) {
+      explorer.drop(error);
+    }
+  }
+  return !explorer.gap;
 }
 
 const MAX_PLAIN_MOVES = 100;
