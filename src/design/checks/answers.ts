@@ -24,8 +24,12 @@ export function refuseStrayAnswers(answers: Answers, checks: readonly Check[], r
   const replaced = replacedBy(checks);
   const played = results.filter((result) => result.kind === 'load' || result.kind === 'incident');
   for (const { id, setup } of played) {
-    const refused = answersTo(id, answers).find(
-      ([key]) => !takes(setup, key) && !replaced.includes(key) && !isEarly(setup, key),
+    const given = answersTo(id, answers);
+    // A script that answers a former question was written for other paths, and other boxes on them.
+    const isFormer = given.some(([key]) => replaced.includes(key));
+    const isUnchecked = isFormer || setup.questions.some(({ kind, answer }) => kind === 'box' && !answer);
+    const refused = given.find(
+      ([key]) => !takes(setup, key) && !replaced.includes(key) && !(isUnchecked && key.includes(' ')),
     );
     if (refused)
       throw new UserError(
@@ -67,11 +71,6 @@ function approachOf(answers: readonly Entry[]): Approach {
       return mechanism && box && !['none', 'no', 'off'].includes(value) ? { mechanism, box, value } : [];
     }),
   };
-}
-
-/** Whether it's about a path or a mechanism, which can't be checked while a box is open. */
-function isEarly({ questions }: ChallengeSetup, key: string): boolean {
-  return key.includes(' ') && questions.some(({ kind, answer }) => kind === 'box' && !answer);
 }
 
 function takes({ questions, paths, mechanisms }: ChallengeSetup, key: string): boolean {

@@ -79,8 +79,8 @@ export interface IntendedEffect {
 /** Where a flow runs, in the ids of a drawing's boxes. */
 export interface Placement {
   readonly tables: string;
-  /** By operation. */
-  readonly services: Readonly<Record<string, string>>;
+  /** By operation: those on its path, the likeliest first. The first that has the arrows for its statements runs them. */
+  readonly services: Readonly<Record<string, readonly string[]>>;
 }
 
 export const ACTIONS = [

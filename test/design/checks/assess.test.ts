@@ -237,7 +237,7 @@ describe('the verdict on a drawing and a challenge', () => {
   });
 
   it('still takes the answers to a former challenge, and to a former question', () => {
-    const answers = { 'rush.split db': '8', 'rush.key': 'id', 'failover.record': 'db' };
+    const answers = { 'rush.split db': '8', 'rush.key': 'id', 'rush.path former': 'users,db', 'failover.record': 'db' };
     assert.equal(outcomeAfter(answers, { ...rush, replaces: ['one-holder', 'key', 'failover'] }, PLAIN), 'sound');
     assert.throws(() => outcomeAfter({ 'failover.record': 'db' }), /There is no question/);
   });

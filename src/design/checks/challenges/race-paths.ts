@@ -68,7 +68,7 @@ export function proposeForRace(
   /** Work that is fetched from a store begins at the box that fetches it. */
   const wayTo = ({ id }: Component): readonly string[] => {
     const chain = finder.chainTo(id);
-    return chain.length === 0 || chain.some((each) => holdsData(components.get(each)!.role)) ? [id] : chain;
+    return chain.length === 0 || chain.some((each) => isStore(components.get(each)!)) ? [id] : chain;
   };
   const meritOf = (box: Component): number => {
     const callees = calleesOf(box);
@@ -88,10 +88,15 @@ export function proposeForRace(
   return service ? [...wayTo(service), tables.id] : finder.chainTo(tables.id);
 }
 
-/** The service that runs an operation's statements: the last one on its path before the tables. */
-export function serviceOn(path: readonly Component[], tables: Component): Component | undefined {
-  const isService = ({ role }: Component): boolean => role === 'server';
-  return path.slice(0, Math.max(0, path.lastIndexOf(tables))).findLast(isService) ?? path.findLast(isService);
+/** The ids of the services on a path. The last one before the tables comes first, and then those before it. */
+export function servicesOn(path: readonly Component[], tables: Component): readonly string[] {
+  const end = Math.max(0, path.lastIndexOf(tables));
+  const ranked = [...path.slice(0, end).toReversed(), ...path.slice(end).toReversed()];
+  return ranked.filter(({ role }) => role === 'server').map(({ id }) => id);
+}
+
+function isStore({ role }: Component): boolean {
+  return holdsData(role) && role !== 'queue';
 }
 
 function stemOf(name: string): string {

@@ -13,7 +13,7 @@ import {
   namesOfOperations,
   operationsOf,
   proposeForRace,
-  serviceOn,
+  servicesOn,
   TABLES,
   tablesOf,
   type Race,
@@ -89,10 +89,9 @@ export function placementOf(
   const { components } = readModel(text);
   const tables = components.get(answers[askedAs(race, TABLES)] ?? '');
   if (!tables) return {};
-  const services = namesOfOperations(race).flatMap((name) => {
+  const services = namesOfOperations(race).map((name) => {
     const path = (paths[askedAs(race, name)] ?? []).flatMap((id) => components.get(id) ?? []);
-    const service = serviceOn(path, tables);
-    return service ? [[name, service.id] as const] : [];
+    return [name, servicesOn(path, tables)] as const;
   });
   return { placement: { tables: tables.id, services: Object.fromEntries(services) } };
 }

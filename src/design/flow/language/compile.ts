@@ -47,6 +47,8 @@ export interface Compilation {
 interface Draft extends Heading {
   readonly line: number | undefined;
   readonly body: readonly SourceLine[];
+  /** The services of its walk-through, if its heading names none. */
+  readonly onPath?: readonly string[];
 }
 
 const MAX_OPERATIONS = 8;
@@ -80,10 +82,10 @@ export function compileStatements(source: Source, boxes: Boxes): Compilation {
   setUp(top, given, guard);
   setUp(top, own, guard);
 
-  const placed = (draft: Draft): Draft => ({
-    ...draft,
-    service: draft.service ?? boxes.get(placement?.services[draft.name])?.id,
-  });
+  const placed = (draft: Draft): Draft => {
+    const onPath = (placement?.services[draft.name] ?? []).filter((id) => boxes.get(id));
+    return draft.service ? draft : { ...draft, service: onPath[0], onPath };
+  };
   const drafts = problems.length > 0 ? [] : draftsOf(top, given, own, headless, guard).map(placed);
   const triggers = new Map<Draft, Trigger>();
   for (const draft of drafts) guard(draft.line, () => triggers.set(draft, triggerOf(top, draft)));
@@ -307,7 +309,7 @@ function reachingService({ assembly: { boxes }, service, steps }: Emitter, draft
   const unreached = (from: string) => steps.filter(({ box }) => box && !boxes.reaches(from, box));
   // A gateway reaches all that the services behind it do, but runs no statements.
   const others = draft.service
-    ? []
+    ? (draft.onPath ?? [])
     : boxes.all.filter(({ kind }) => can(kind, 'run') && kind !== 'gateway').map(({ id }) => id);
   const chosen = [service, ...others].find((id) => unreached(id).length === 0) ?? service;
   for (const { box, line } of draft.line === undefined ? [] : unreached(chosen))

@@ -75,6 +75,16 @@ describe('the walk-through', () => {
     assert.deepEqual([questions.length, paths.length], [1, 1]);
   });
 
+  it('runs a request that only publishes on the service before the queue', () => {
+    const flow = 'work:\n  publish to q\nconsumer of q:\n  update run set state = state + 1 where id = 1';
+    const drawing = 'u[Users] --> api[API] --> q[[Kafka]] --> w[Worker] --> db[(PostgreSQL)]';
+    const { paths } = setUp(walkthroughOf([], { task }), drawing);
+    const text = `flowchart LR\n${drawing}\n%% flow\n${flow.replaceAll(/^/gm, '%% ')}\n%% end flow`;
+    const approach = { ...AS_DRAWN, answers: { tables: 'db' }, paths: { work: paths[0].path } };
+    const [{ report }] = assess({ text, approaches: { [FLOWS.id]: approach } }, [{ ...FLOWS, task }]).results;
+    assert.deepEqual(report.failure.story.boxes.filter(Boolean).toSorted(), ['api', 'db', 'q', 'w']);
+  });
+
   it("runs a race's statements on the confirmed boxes, unless they name others", () => {
     const boxesOf = (heading) => {
       const text = `flowchart LR\n${SCHEDULER}\n%% flow\n%% ${heading}:\n%%   update run set state = state + 1 where id = 1\n%% end flow`;
