@@ -8,7 +8,14 @@ import {
   type PastInterview,
   type ScenarioRef,
 } from '../interview/past.ts';
-import { isChecked, isRightAtFirst, isSecondGuess, wasMissed } from '../interview/report/standings.ts';
+import {
+  isChecked,
+  isRightAtFirst,
+  isSecondGuess,
+  isSolved,
+  needsPractice,
+  wasMissed,
+} from '../interview/report/standings.ts';
 import type { DistributedSystemsTopic } from '../pack/model.ts';
 import { daysUntil } from '../practice/days.ts';
 import { designScenarios } from '../practice/interview.ts';
@@ -36,8 +43,8 @@ export interface WeakSubject {
 }
 
 /**
- * How many challenges were right the first time: at first sight, or days later with other numbers. Second guesses are
- * counted apart, because a failed run has shown where to look.
+ * How many challenges were solved at first sight, or days later with other numbers, and how many of those took a
+ * second guess, after a failed run had shown where to look.
  * @param past the oldest first
  */
 export function designReadiness(
@@ -48,7 +55,7 @@ export function designReadiness(
   if (scenarios === 0) return undefined;
   const attempts = countingAttempts(past);
   return {
-    ...toward(attempts.filter(isRightAtFirst).length, scenarios * CHALLENGES_PER_DESIGN),
+    ...toward(attempts.filter(isSolved).length, scenarios * CHALLENGES_PER_DESIGN),
     secondGuesses: attempts.filter(isSecondGuess).length,
   };
 }
@@ -69,9 +76,11 @@ export function weakestSubjects(past: readonly PastInterview[]): WeakSubject[] {
 
 /**
  * For each challenge, its latest attempt that counts. A failure always does, and a success unless it came from memory.
- * @param takesSameNumbers lets a challenge that has no other numbers, such as a race, stop being a weakness
+ * @param isForWeaknesses takes a second guess as a failure, and lets a challenge that has no other numbers, such as a
+ * race, stop being a weakness
  */
-function countingAttempts(past: readonly PastInterview[], takesSameNumbers = false): Attempt[] {
+function countingAttempts(past: readonly PastInterview[], isForWeaknesses = false): Attempt[] {
+  const isFailure = isForWeaknesses ? wasMissed : needsPractice;
   const counting = new Map<string, Attempt>();
   const seen = new Map<string, { at: number; variant: number }>();
   for (const interview of past) {
@@ -86,9 +95,9 @@ function countingAttempts(past: readonly PastInterview[], takesSameNumbers = fal
       // Scenarios share their deep dives.
       const key = challenge.dive ?? `${scenarioKey}/${challenge.id}`;
       const before = seen.get(key) ?? seen.get(scenarioKey);
-      const hasOtherNumbers = takesSameNumbers || before?.variant !== challenge.variant;
+      const hasOtherNumbers = isForWeaknesses || before?.variant !== challenge.variant;
       const isFresh = !before || (daysUntil(at, before.at) >= MIN_DAYS_BETWEEN && hasOtherNumbers);
-      if (wasMissed(challenge) || (isChecked(challenge) && isFresh && !isGuided))
+      if (isFailure(challenge) || (isChecked(challenge) && isFresh && !isGuided))
         counting.set(key, { ...challenge, scenario });
       seen.set(key, { at, variant: challenge.variant });
     }

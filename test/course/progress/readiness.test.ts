@@ -45,8 +45,8 @@ describe('readiness for a design round', () => {
     it(`is ${done} after ${name}`, () =>
       assert.deepEqual(designReadiness(past, topics), { done, of: 24, secondGuesses: 0 }));
 
-  it('counts a second guess apart', () =>
-    assert.deepEqual(designReadiness([mock(1, 'fixed when asked')], topics), { done: 0, of: 24, secondGuesses: 1 }));
+  it('says how many were second guesses', () =>
+    assert.deepEqual(designReadiness([mock(1, 'fixed when asked')], topics), { done: 1, of: 24, secondGuesses: 1 }));
 
   it("isn't shown without scenarios", () => assert.equal(designReadiness([], topics.slice(0, 1)), undefined));
 });

@@ -90,8 +90,8 @@ export function readinessLines(
     designs && {
       label: l10n.t('Design round'),
       detail: [
-        l10n.t('{0} of {1} challenges right the first time', designs.done, designs.of),
-        ...(designs.secondGuesses === 0 ? [] : [l10n.t('{0} more only on a second guess', designs.secondGuesses)]),
+        l10n.t('{0} of {1} challenges solved', designs.done, designs.of),
+        ...(designs.secondGuesses === 0 ? [] : [l10n.t('{0} only on a second guess', designs.secondGuesses)]),
       ].join(', '),
       command: commandOf('mockInterview', ''),
       isMet: designs.done === designs.of,
