@@ -16,7 +16,7 @@ export function watchingCursors(out: Emitter, layout: Layout, step: Step, compil
   compile();
   for (const table of tables) {
     const later = `select 1 from ${table} other where other.id != :user and other.version >= own.version`;
-    out.when(anyOf(out, `from ${table} own where id = :user and not :had_${table} and exists (${later})`), () =>
+    out.onlyIf(anyOf(out, `from ${table} own where id = :user and not :had_${table} and exists (${later})`), () =>
       new Body(out).expand([
         `insert into ${layout.marks} values (concat('skipped ', :user), true) on conflict do nothing`,
       ]),

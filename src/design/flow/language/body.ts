@@ -167,7 +167,7 @@ export class Body {
             each.operands.some((operand) => operand.kind === 'value' && typeof operand.value === 'number'))),
     );
     const isError = this.read(text).catches.length > 0;
-    out.when(condition, () => {
+    out.onlyIf(condition, () => {
       if (!isError) this.mark(text, line, isLimit);
       this.block(children);
       out.emit({ kind: 'jump', to: after });
@@ -238,7 +238,7 @@ export class Body {
       out.place(handler);
       if (this.writeTransactions.has(last.step)) out.emit({ kind: 'rollback' });
       out.assign(last.target, constant(null));
-      out.when(apply('not', apply('contains', last.caught, LAST_ERROR)), () => this.rethrow());
+      out.onlyIf(apply('not', apply('contains', last.caught, LAST_ERROR)), () => this.rethrow());
       out.place(after);
     }
     last.caught.value = arrayOf([last.caught.value, ...failures]);
@@ -254,7 +254,7 @@ export class Body {
   private rethrow(thrown = LAST_ERROR): void {
     this.silentStep(false);
     for (const error of FAILURES)
-      this.out.when(apply('is', thrown, constant(error)), () => this.out.emit({ kind: 'fail', error }));
+      this.out.onlyIf(apply('is', thrown, constant(error)), () => this.out.emit({ kind: 'fail', error }));
   }
 
   private unroll({ variable, values }: Loop, children: readonly Sentence[]): void {
@@ -325,7 +325,7 @@ export class Body {
           'Write "catch", and maybe "duplicate", "serialization failure", "deadlock", "declined" or "timeout".',
         );
       for (const step of tried) this.expect(step, catches);
-      out.when(apply('contains', constant(arrayOf(catches)), LAST_ERROR), () => {
+      out.onlyIf(apply('contains', constant(arrayOf(catches)), LAST_ERROR), () => {
         this.block(clause.children);
         out.emit({ kind: 'jump', to: after });
       });
@@ -485,7 +485,7 @@ export class Body {
     const { out } = this;
     out.define('_retries');
     out.assign('_retries', out.expression('_retries + 1'));
-    out.when(out.expression(`_retries <= ${MAX_RETRIES}`), () => {
+    out.onlyIf(out.expression(`_retries <= ${MAX_RETRIES}`), () => {
       this.cleanUp();
       out.emit({ kind: 'restart' });
     });

@@ -229,7 +229,7 @@ export function compileItemCall(out: Emitter, call: ItemCall, targets: readonly 
   const require = (test: Expression, error: Failure): void => {
     const index = out.define('_holds');
     emit({ kind: 'select', query: { ...itemOf(call, [test]), isAggregate: true, lock: 'update' }, into: [index] });
-    out.when(apply('not', apply('coalesce', { kind: 'variable', index }, constant(false))), () =>
+    out.onlyIf(apply('not', apply('coalesce', { kind: 'variable', index }, constant(false))), () =>
       out.emit({ kind: 'fail', error }),
     );
   };
@@ -259,7 +259,7 @@ export function requireDistinctItems(out: Emitter, calls: readonly ItemCall[]): 
   for (const [position, { table, fields }] of calls.entries())
     for (const other of calls.slice(0, position).filter((each) => each.table === table)) {
       const isSame = table.key.map((column) => apply('is', fields.get(column)!, other.fields.get(column)!));
-      out.when(
+      out.onlyIf(
         isSame.reduce((one, next) => apply('and', one, next)),
         () => out.emit({ kind: 'fail', error: 'invalid value' }),
       );

@@ -133,7 +133,7 @@ export class Emitter implements Names {
     label.at = this.instructions.length;
   }
 
-  when(condition: Expression, compile: () => void): void {
+  onlyIf(condition: Expression, compile: () => void): void {
     const after = this.label();
     this.emit({ kind: 'jump', to: after, unless: condition });
     compile();

@@ -153,6 +153,6 @@ export function compileLock(out: Emitter, text: string, target: string | undefin
   if (/unlock|release/i.test(verb)) return out.emit({ kind: 'unlock', box: box.id, name });
   const lasts = /xact/i.test(verb) ? 'transaction' : box.kind === 'database' ? 'session' : 'lease';
   out.emit({ kind: 'lock', box: box.id, name, lasts, isCounted: lasts === 'session' });
-  if (!/try/i.test(verb) && seconds !== 0) out.when(out.expression('rows = 0'), () => out.emit({ kind: 'wait' }));
+  if (!/try/i.test(verb) && seconds !== 0) out.onlyIf(out.expression('rows = 0'), () => out.emit({ kind: 'wait' }));
   out.assign(target ?? alias, ROW_COUNT);
 }

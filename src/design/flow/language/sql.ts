@@ -350,7 +350,7 @@ export function noteResult(out: Emitter, { into, query }: Statement, names: read
     { kind: 'variable', index: into[position]! },
   ]);
   if (names.length > 0)
-    out.when(query.isAggregate ? constant(true) : out.expression('rows = 1'), () => out.note(...values.slice(1)));
+    out.onlyIf(query.isAggregate ? constant(true) : out.expression('rows = 1'), () => out.note(...values.slice(1)));
 }
 
 /** Whether an update only tests for equality, and computes nothing from the stored row. */
