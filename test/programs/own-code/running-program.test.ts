@@ -5,10 +5,13 @@ import { inProject } from '../../../scripts/lib/project.ts';
 import { LabChild } from '../../../src/course/grader/child-process.ts';
 import { ProgramBuilder } from '../../../src/course/grader/languages/program-builder.ts';
 import { Programs } from '../../../src/programs/own-code/programs.ts';
+import { prepareReaper } from '../../../src/shared/os/reaper.ts';
 import { noting, standIns } from '../../shared/os/stand-ins.ts';
 
 describe("the owner of a program's process", () => {
   const replace = standIns();
+  // Its shell would be spawned with the first program, unless an earlier test has started it.
+  before(prepareReaper);
 
   /** A program whose process does what the kind of a request says. `did` is what its owner has done to the process. */
   function started() {
