@@ -29,11 +29,11 @@ export class StorageSafety extends Stateful implements Monitor<StorageMessage> {
     const clients = nodes[0]?.life;
     if (!(clients instanceof StorageClients)) return [];
     return clients.dealings.flatMap(({ engine, state: { confirmed, stale } }): readonly Violation[] => {
-      const { name, life, lives } = nodes[engine]!;
+      const { label, life, lives } = nodes[engine]!;
       const violated = (message: string) => [{ property: STORAGE_PROPERTIES.durable.id, step, message }];
       if (stale)
         return violated(
-          `Version ${stale.confirmed} of k${stale.key} was confirmed, and ${name} gives ${stale.version === null ? 'an error' : `version ${stale.version}`}.`,
+          `Version ${stale.confirmed} of k${stale.key} was confirmed, and ${label} gives ${stale.version === null ? 'an error' : `version ${stale.version}`}.`,
         );
       if (lives === before[engine] || !(life instanceof StorageEngine)) return [];
       const lost = [...confirmed].filter(([key, version]) => (life.versionOf(key) ?? -1) < version);
@@ -41,7 +41,7 @@ export class StorageSafety extends Stateful implements Monitor<StorageMessage> {
       if (!first) return [];
       const rows = lost.length === 1 ? 'A confirmed write is' : `${lost.length} confirmed writes are`;
       return violated(
-        `${rows} gone from ${name}${lost.length === 1 ? ':' : ', such as'} version ${first[1]} of k${first[0]}.`,
+        `${rows} gone from ${label}${lost.length === 1 ? ':' : ', such as'} version ${first[1]} of k${first[0]}.`,
       );
     });
   }

@@ -16,7 +16,7 @@ export function elementsOfStorage({ simulator: { nodes } }: TracedMoment<Storage
   if (clients instanceof StorageClients && isQuiet(clients)) return { comesFirst: true, tables: engines.map(placesIn) };
   const seconds = clients instanceof StorageClients ? clients.dealings.map(({ state }) => itemsOf(state.past)) : [];
   const seriesOf = (shared: Omit<Line, 'name'>, valueOf: (second: ClientSecond) => number): SeriesView[] =>
-    engines.map(({ name }, place) => seriesOver(seconds[place] ?? [], { ...shared, name }, valueOf));
+    engines.map(({ label }, place) => seriesOver(seconds[place] ?? [], { ...shared, name: label }, valueOf));
   return {
     comesFirst: true,
     series: [
@@ -43,7 +43,7 @@ function tableOf(engines: readonly Node<StorageMessage>[]): ElementsView['tables
   });
   return {
     name: 'Amplification',
-    columns: engines.map(({ name }) => name),
+    columns: engines.map(({ label }) => label),
     rows: [
       row('rows written per write', ({ state }) => writeAmplification(state.totals)),
       row('pages read per read', ({ state }) => readAmplification(state.totals)),

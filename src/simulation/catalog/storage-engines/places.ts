@@ -17,7 +17,7 @@ import { versionText } from './view.ts';
 const FOLLOWED: readonly Key[] = [1, 2];
 
 /** The table of where an engine keeps its keys. The engine may be down: its log and its disk are there all the same. */
-export function placesIn({ name, life, disk }: Node<StorageMessage>): TableView {
+export function placesIn({ name, label, life, disk }: Node<StorageMessage>): TableView {
   const isTree = name === 'btree';
   const inMemory = (key: Key): Version | undefined =>
     life instanceof BTreeEngine || life instanceof LsmEngine ? life.versionInMemory(key) : undefined;
@@ -35,7 +35,7 @@ export function placesIn({ name, life, disk }: Node<StorageMessage>): TableView 
     return isUnsafe ? 'being written' : versionText(versionInPages(disk, key));
   };
   return {
-    name: `Versions in ${name}`,
+    name: `Versions in ${label}`,
     columns: FOLLOWED.map((key) => `k${key}`),
     rows: [
       { name: 'in memory', cells: FOLLOWED.map((key) => textOf(inMemory(key))) },
