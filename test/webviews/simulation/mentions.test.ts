@@ -20,7 +20,6 @@ describe('a mention in a text', () => {
   it('is found by the names on the screen, once for each thing', async () => {
     await expectMarked('raft', '[n1] asks [n2]. Then n1 waits.');
     await expectMarked('raft', 'n10 and n1-2 are others.');
-    await expectMarked('saga', 'Look at the [ledger of payment], and at the [stock ledger].');
     await expectMarked('dynamodb', 'Watch the [burst credits], and the [chart] below.');
     await expectMarked('storage-engines', 'Look at [Amplification], and then at [Longest wait]. Crash [lsm].');
     await expectMarked('replicated-store', 'A user in [Virginia].');
@@ -42,10 +41,10 @@ describe('the simulation panel: mentions', () => {
   const { show } = simulationPanels();
 
   it('scrolls to the mentioned thing and points at it', async () => {
-    const intro = { title: 'Look', text: 'Crash stock. Look at the ledger of payment.' };
-    const panel = await show(await sessionAt(1_000_000, 'saga'), BESIDE_A_LESSON, { intro });
-    const ledger = panel.page.locator('[data-shows="payment ledger"]');
-    const isPointedAt = (): Promise<boolean> => ledger.evaluate((element) => element.getAnimations().length > 0);
+    const intro = { title: 'Look', text: 'Crash lsm. Look at Amplification.' };
+    const panel = await show(await sessionAt(1_000_000, 'storage-engines'), BESIDE_A_LESSON, { intro });
+    const table = panel.page.locator('[data-shows="Amplification"]');
+    const isPointedAt = (): Promise<boolean> => table.evaluate((element) => element.getAnimations().length > 0);
     const broken = await panel.page.evaluate(() => {
       const text = document.querySelector<HTMLElement>('.guide')!;
       return Array.from({ length: 200 }, (_, more) => 150 + more).filter((width) => {
@@ -55,25 +54,25 @@ describe('the simulation panel: mentions', () => {
     });
     assert.deepEqual(broken, [], 'No line begins with punctuation, at any width.');
     assert.equal(await isPointedAt(), false);
-    await panel.button('ledger of payment').click();
+    await panel.button('Amplification').click();
     assert.equal(await isPointedAt(), true);
-    const isInSight = await ledger.evaluate((element) => {
+    const isInSight = await table.evaluate((element) => {
       const { x, y, width, height } = element.getBoundingClientRect();
       return element.contains(document.elementFromPoint(x + width / 2, y + height / 2));
     });
     assert.ok(isInSight);
     // By keyboard, the learner continues from there.
-    await panel.button('stock').press('Enter');
-    assert.ok(await panel.node('stock').evaluate((element) => element.matches(':focus')));
+    await panel.button('lsm').press('Enter');
+    assert.ok(await panel.node('lsm').evaluate((element) => element.matches(':focus')));
   });
 
   it('points at the thing that was clicked in a lesson, once', async () => {
-    const session = createSession('saga');
-    const pointedAt = { name: 'Ledger of payment', askedAt: 1 };
+    const session = createSession('storage-engines');
+    const pointedAt = { name: 'amplification', askedAt: 1 };
     const look = { tools: false, picture: 'space-time' };
     const panel = await show(session, { width: 430, height: 700, kept: { look } }, { pointedAt });
     const focused = () => panel.page.locator(':focus').getAttribute('data-shows');
-    await panel.until(async () => (await focused()) === 'payment ledger', 'the ledger that has the focus');
+    await panel.until(async () => (await focused()) === 'Amplification', 'the table that has the focus');
     const again = await show(session, { kept: panel.opened.kept() }, { pointedAt });
     assert.equal(await again.page.locator(':focus').getAttribute('aria-labelledby'), 'now-heading');
   });

@@ -127,7 +127,6 @@ const series = (name: string, chart: string, ...values: number[]) => ({
   points: values.map((value, place): [number, number] => [(place + 1) * 40_000, value]),
 });
 const only = (elements: Partial<ElementsView>) => ({ elements: { ...NO_ELEMENTS, ...elements } });
-const entries = ['+1', '−3', '+5'].map((mark, place) => ({ label: `event ${place}`, mark, settled: place === 0 }));
 const PROBLEMS = (['wrong', 'weak', 'refused', 'unknown'] as const).map((kind, id) =>
   operation(id, {
     problem: { kind, why: `Why ${id}.` },
@@ -169,29 +168,6 @@ export const cards = simulation(
                 { from: 0, to: 0.25, label: 'p1', owner: 0, heat: 1.2, note: 'Hot.' },
                 { from: 0.25, to: 1, label: 'p2', owner: 1, heat: 1, note: '' },
               ],
-            },
-          ],
-        }),
-      ],
-      'audit .elements',
-      [
-        'then there are lanes',
-        only({
-          lanes: [
-            {
-              name: 'log',
-              node: 0,
-              first: 0,
-              entries: entries.slice(0, 2),
-              cursors: [1, 2].map((position) => ({ name: `r${position}`, position })),
-            },
-            { name: 'none', node: null, first: 0, entries: [], cursors: [] },
-            {
-              name: 'account',
-              node: 0,
-              first: 4,
-              entries,
-              cursors: [],
             },
           ],
         }),

@@ -34,10 +34,10 @@ function setUp(simulation: typeof guided | typeof scene, opened: unknown[] = [])
 describe('the things that a lesson can mention', () => {
   it("are in the topic's first simulation, which opens for them", async () => {
     const { mentioned, names, asked } = setUp(guided);
-    assert.ok((await names()).includes('payment ledger'));
+    assert.ok((await names()).includes('payment'));
     assert.deepEqual(await mentioned.thingsOf(TOPIC, true), [], 'unless the lesson has figures');
-    await mentioned.pointAt(TOPIC, 'ledger of payment');
-    assert.deepEqual(asked, [[{ ...TOPIC, itemId: 'order' }, 2, 'ledger of payment']]);
+    await mentioned.pointAt(TOPIC, 'payment');
+    assert.deepEqual(asked, [[{ ...TOPIC, itemId: 'order' }, 2, 'payment']]);
   });
 
   it('are in a scene that nobody has played yet', async () => {
