@@ -74,7 +74,10 @@ async function act({ page, button }: PanelPage): Promise<number> {
   return timeOf(page.getByRole('menuitem').first(), 'act');
 }
 
-/** Uses a control, and waits for the frame after the answer to its request. */
+/**
+ * Uses a control, and waits for the frame after the answer to its request.
+ * @param method or its beginning: the other side of a comparison has `actOnTwin`
+ */
 function timeOf(control: Locator, method: string): Promise<number> {
   return control.evaluate(async (element: HTMLElement, wanted) => {
     const send = window.sendToExtension;
@@ -82,7 +85,7 @@ function timeOf(control: Locator, method: string): Promise<number> {
     const answered = new Promise<void>((resolve) => {
       window.sendToExtension = (text) => {
         const request = JSON.parse(text);
-        if (request.method === wanted)
+        if (request.method.startsWith(wanted))
           window.addEventListener('message', ({ data }) => data.id === request.id && resolve());
         return send(text);
       };
