@@ -1,6 +1,7 @@
 /** What has happened so far, from top to bottom: each request with its result, and the servers that answered it. */
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { ClusterView, HistoryRow, RequestRow } from '../../../../src/shared/contract/views/cluster.ts';
+import { useSize } from '../size.ts';
 import { rowsToHide } from './layout.ts';
 import { Dividers, Toned } from './parts.tsx';
 
@@ -10,7 +11,9 @@ const MAX_AIR = 7;
 /** Shows as many whole rows as fit. */
 export function History({ view: { history, dividers } }: { readonly view: ClusterView }) {
   const box = useRef<HTMLDivElement>(null);
-  useLayoutEffect(() => fitRows(box.current!, history));
+  const { width, height } = useSize(box);
+  // Measuring forces a layout, and most steps leave the history as it is.
+  useLayoutEffect(() => fitRows(box.current!, history), [JSON.stringify(history), width, height]);
   return (
     <div class="cluster-history" ref={box}>
       <div class="cluster-heading">
