@@ -24,14 +24,14 @@ const entry = (itemId: string) => ({ kind: 'simulation', topicId: 'locks', itemI
 const play = (name: string, text = SCENE) =>
   call('dsim_run_scene', { scene: name }, undefined, {
     pool: localPool,
-    topics: async () => [{ topicId: 'locks', examples: [scene('riddle', true), scene('work')] }],
-    course: () => SearchIndex.of([entry('riddle'), entry('work')]),
+    topics: async () => [{ topicId: 'locks', examples: [scene('riddle', true), scene('holder')] }],
+    course: () => SearchIndex.of([entry('riddle'), entry('holder')]),
     compile: async () => compile(text),
   });
 
 describe("an assistant's run of a scene", () => {
   it('tells the story between the events, without the answers to its questions', async () => {
-    const { text } = await play('locks/work');
+    const { text } = await play('locks/holder');
     assert.match(text, /STORY: It begins\.\n.*ASKS THE LEARNER: Who wins\?\n[^]*lock grants c1 a lease/);
     assert.match(text, /\n- The work is done\. True\./);
     assert.doesNotMatch(text, /The first\.|It asked first/);
@@ -39,9 +39,9 @@ describe("an assistant's run of a scene", () => {
 
   it('plays no puzzle, whether it is named or found', async () => {
     assert.match((await play('riddle')).text, /^"riddle" is a puzzle/);
-    assert.match((await play('lease')).text, /^"work" \(id: locks\/work/);
+    assert.match((await play('lease')).text, /^"holder" \(id: locks\/holder/);
   });
 
   it('starts no program', async () =>
-    assert.match((await play('work', 'scenario "A" system maelstrom "true"')).text, /only a person may start one/));
+    assert.match((await play('holder', 'scenario "A" system maelstrom "true"')).text, /only a person may start one/));
 });

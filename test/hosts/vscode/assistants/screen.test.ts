@@ -54,7 +54,7 @@ describe('what the learner is looking at', () => {
     const exercise = pack.modules
       .flatMap(({ topics }) => topics.flatMap(({ exercises }) => exercises))
       .find(({ exerciseId }) => exerciseId === 'lamport-clocks');
-    const copy = { folder: vscode.Uri.file('/work/clocks'), found: { pack, exercise } };
+    const copy = { folder: vscode.Uri.file('/learner/clocks'), found: { pack, exercise } };
     const request = { sources: [{ path: exercise.entry, text: 'my code' }], tests: [{ text: 'a hidden test' }] };
     const [first, second] = exercise.cases;
     for (const { id } of [first, second]) tests.ended(copy, request, { id, state: 'failed', message: `${id} broke.` });
