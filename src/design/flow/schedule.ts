@@ -2,7 +2,7 @@
 import type { FlowPlay } from '../../shared/contract/flow-report.ts';
 import type { IntendedEffect } from '../../shared/contract/flow.ts';
 import { UserError } from '../../shared/util/user-error.ts';
-import { FLOW_LIMITS, isSafeFrom } from './engine/check.ts';
+import { breachAt, FLOW_LIMITS, isSafeFrom } from './engine/check.ts';
 import { Environment } from './engine/environment.ts';
 import type { FlowEvent } from './engine/events.ts';
 import { after, Explorer, type Reached } from './engine/explorer.ts';
@@ -51,15 +51,14 @@ export function playSchedule(text: string, effect: IntendedEffect, choices: read
   const options = optionsAt(position, runnable);
   const env = new Environment(program, world);
   const isStuck = world.attempts.length > 0 && !options.some(({ move }) => move.isProgress);
-  const finding = judge.findingAt({ env, isStuck, hadFault: faults > 0, isSequential: false });
-  const isBroken = finding && !(finding.repair && judge.allowsRepairs);
+  const finding = breachAt({ env, isStuck, hadFault: faults > 0, isSequential: false }, judge);
   const lastOpen = positions.findLastIndex((each) => !isSafeFrom(program, judge, each));
   return {
     ...(lastOpen >= 0 && lastOpen < choices.length && { goBackTo: lastOpen }),
     story: storyOf(events, runnable),
     stored: tellTables(program.tables, env, runnable),
-    moves: isBroken ? [] : options.map(({ view }) => view),
-    broken: isBroken
+    moves: finding ? [] : options.map(({ view }) => view),
+    broken: finding
       ? reportOnFailure(
           { ...finding, events, end: world, needsRace: faults === 0 && program.faults.includes('race') },
           runnable,

@@ -125,6 +125,12 @@ function resultOf<Damage>(
   return { verdict: 'eventually right', repairs: [...repaired.keys()], states, applied, coverage };
 }
 
+/** What breaks the flow in a state. Damage that a repair may undo doesn't. */
+export function breachAt<Damage>(state: CheckedState, judge: Judge<Damage>): DamageFinding<Damage> | undefined {
+  const finding = judge.findingAt(state);
+  return finding?.repair && judge.allowsRepairs ? undefined : finding;
+}
+
 /** A person waits for the answer after each move. */
 const MAX_STATES_AHEAD = 5_000;
 
@@ -135,8 +141,7 @@ export function isSafeFrom<Damage>(program: Program, judge: Judge<Damage>, start
   for (const visit of searchFrom(explorer, start, FLOW_LIMITS.faults)) {
     if (++states > MAX_STATES_AHEAD) return false;
     try {
-      const finding = judge.findingAt(visit);
-      if (finding && !(finding.repair && judge.allowsRepairs)) return false;
+      if (breachAt(visit, judge)) return false;
     } catch (error) {
       explorer.drop(error);
     }
