@@ -23,15 +23,15 @@ approaches:
   - id: buffer
     name: A buffer alone
     says: Samples wait in a durable log until the store can take them, so none is lost. Alert rules query a read replica of the store.
-    unfit: The replica can't be fresher than the store, which falls {slowMinutes * 0.6} minutes behind. So your alerts fire that late too.
+    unfit: The store takes only 40% of the samples, so it and its replica fall {slowMinutes * 0.6} minutes behind. Your alerts would fire that late too.
 
 probes:
   - id: lag
     ask: The store ingests in order, at 40% of the arrival rate. After {slowMinutes} minutes, how many seconds old is its newest sample?
     number: slowMinutes * 36
     unit: s
-    hint: How many seconds' worth of samples has the store ingested in that time?
-    because: The store's newest sample is {answer} seconds old. Dashboards should show that lag, or engineers will mistake old data for current data.
+    hint: How much has the store ingested in that time?
+    because: In {slowMinutes * 60} seconds, the store gets through only {slowMinutes * 24} seconds of samples, so its newest one is {answer} seconds old.
 
   - id: groups
     ask: How do the store's writers and the alert path read the same Kafka topic?
@@ -40,10 +40,10 @@ probes:
       - text: In one consumer group, so both stay at the same offset.
         note: Members of one group split the partitions, so each would see only some samples.
       - text: From separate partitions, with half for each of them.
-        note: The store and the alerts would each miss half the series.
+        note: Each would get only half of the samples, and both need all of them.
       - text: In a chain, with the writers passing samples on.
-        note: Then alerts wait for the store again.
-    hint: The store and the alerts both need every sample, each at its own pace.
+        note: Alerts would then get each sample only after the slow store has taken it.
+    hint: Both need every sample, each at its own pace.
     because: Each consumer group tracks its own position, so the store can lag while the alerts stay current.
 
   - id: restart
@@ -53,10 +53,10 @@ probes:
       - text: At the last offset that it committed.
         note: Its rules need the five minutes before that offset, which were only in memory.
       - text: At the newest entry in each partition.
-        note: Its rules would have no full window for the next five minutes.
+        note: With no earlier samples, its rules couldn't look back for the next five minutes.
       - text: At the oldest entry that the log still has.
-        note: Alerts wait while it reads hours of data.
-    hint: Which samples did the server hold in memory before it restarted?
+        note: It would read hours of old samples before any new alert could fire.
+    hint: Which samples did it have in memory?
     because: Rereading the last five minutes gives the rules their full window back within moments.
 
   - id: drain
@@ -64,7 +64,7 @@ probes:
     number: slowMinutes * 3
     unit: minutes
     hint: Only the spare capacity drains the backlog.
-    because: The store gains only 100,000 samples a second, so it needs {answer} minutes. The recovery lasts longer than the incident.
+    because: The store has only 100,000 a second to spare, so each minute of falling behind takes three to make up, or {answer} in all.
 
 references:
   - title: "Apache Kafka documentation: Design, on the offsets of consumer groups"

@@ -5,7 +5,7 @@ defaults:
 vary:
   alerts: [12000, 30000]
 opening: The network fails, and {alerts} rules fire within a minute. What do the on-call engineers get, and how does an unrelated problem still get through?
-hint: The bottleneck is the engineer who reads the pages. How many separate problems are there really?
+hint: How many separate problems are there really?
 
 approaches:
   - id: group
@@ -31,36 +31,36 @@ probes:
     number: alerts * 3 / 1000
     unit: s
     hint: Count the groups.
-    because: The calls take {answer} seconds, instead of {alerts / 10} with one call for each alert.
+    because: There are {alerts * 3 / 100} groups with one call each, which takes {answer} seconds. Calling for every alert would take {alerts / 10}.
 
   - id: group-key
-    ask: A teammate adds the host's name to the grouping key, for more detail. What happens in the next storm?
+    ask: You send one page for each group of alerts. A teammate adds the host's name to the grouping key. What happens in the next storm?
     right: Pages multiply, because each host forms its own group.
     wrong:
       - text: Pages get longer, because each one lists all its hosts.
-        note: No two hosts share a group anymore.
+        note: Each host now has a group of its own, so a page lists only one host.
       - text: Pages come later, once all of the hosts have reported.
         note: A group is sent after a fixed time, without waiting for particular hosts.
       - text: Pages get lost, with hosts overwriting each other.
         note: Hosts have different keys, so they can't overwrite each other.
-    hint: How many pages does each group send, and how many groups are there now?
-    because: Each host now forms its own group, and pages by itself. Keep host names in the page's text.
+    hint: How many groups are there now?
+    because: A thousand failing hosts now make a thousand groups, and each sends a page. Put host names in the page's text instead.
 
   - id: cause-late
     ask: "\"Cluster unreachable\" should suppress the services' alerts. The labels match, and yet all teams were paged. What's the likeliest cause?"
     right: The services' rules fired before the cluster's did.
     wrong:
       - text: Both evaluators reported the same cluster alert.
-        note: A second copy of the cluster alert would suppress the others just as well.
+        note: That would only make a second copy of the cluster alert, which suppresses the others just as well.
       - text: The network team hadn't acknowledged its own page.
         note: An alert suppresses others as soon as it fires, acknowledged or not.
       - text: The groups waited too long before they were sent.
         note: A longer wait would have given the cluster alert more time to suppress them.
-    hint: An alert can suppress a page only if it's already firing when that page is sent.
-    because: The services' pages went out before there was anything to suppress them. The rule for a cause has to fire faster than the rules for its symptoms.
+    hint: When can one alert suppress another?
+    because: The services' pages went out before there was anything to suppress them. So the cluster's rule has to fire faster.
 
   - id: escalate
-    ask: The provider accepts the call, but the engineer sleeps through it. What gets the incident handled?
+    ask: Your phone provider places the call, but the on-call engineer sleeps through it. What gets the incident handled?
     right: A stored timer that calls the next person until one acknowledges.
     wrong:
       - text: Retries with backoff until the provider reports success.
@@ -70,20 +70,20 @@ probes:
       - text: A second provider that takes over on errors.
         note: The first provider reported no error, so the second would never be used.
     hint: What proves that a page has worked?
-    because: Keep calling people until one of them acknowledges. Store the timer, so that a restart doesn't end the escalation.
+    because: Only an acknowledgment shows that a person is awake. The timer is stored so that a restart doesn't end the escalation.
 
   - id: flapping
     ask: An error rate hovers around its threshold, and pages anew every few minutes. What fixes that without delaying the first page?
     right: Resolve it only after a long healthy stretch.
     wrong:
       - text: Fire it only after a long unhealthy stretch.
-        note: That delays the first page.
+        note: The first page would then have to wait for that whole stretch.
       - text: Evaluate the rule several times as often.
-        note: The rate would cross the threshold even more often, and page each time.
+        note: You'd catch even more crossings of the threshold, and page for each.
       - text: Average the error rate over the last half hour.
-        note: A new problem then takes longer to show.
+        note: A sudden problem takes minutes to move that average, so the first page is late.
     hint: Does the alert have to resolve as quickly as it fires?
-    because: The alert fires quickly and resolves slowly, which is called hysteresis. It pages once, and stays open until the problem is really gone.
+    because: The alert still fires right away, but a brief dip no longer closes it, so it pages only once. That's called hysteresis.
 
 references:
   - title: "Prometheus documentation: Alertmanager, on grouping and inhibition"

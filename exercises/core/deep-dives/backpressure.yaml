@@ -18,7 +18,7 @@ vary:
   waitSeconds: [3, 5, 10]
   burstSeconds: [45, 90, 120]
 opening: For {burstSeconds} seconds, {work} arrive at {arrivals} a second, and {bottleneck} can take {capacity} a second. What happens to the rest, and how do you protect {urgent}?
-hint: The extra work has to wait somewhere or be turned away. Which is it, and who decides?
+hint: Does the extra work wait somewhere, or is it turned away?
 
 approaches:
   - id: buffer
@@ -57,14 +57,14 @@ probes:
     ask: "Say the {work} wait in one line, first in, first out: {arrivals} a second come in for {burstSeconds} seconds, and {capacity} a second go out. How many seconds does the one that arrives last have to wait?"
     number: (arrivals - capacity) * burstSeconds / capacity
     unit: s
-    hint: Work out the backlog at the end of the burst. All of it goes first.
-    because: The backlog reaches {(arrivals - capacity) * burstSeconds}, which takes {answer} seconds to drain. Anything that joins the same line waits that long too.
+    hint: Work out the backlog at the end of the burst.
+    because: The line grows by {arrivals - capacity} a second, to {(arrivals - capacity) * burstSeconds}. At {capacity} a second, that takes {answer} seconds to drain.
 
   - id: draw-queue
-    ask: Show me where that backlog lives in your drawing, so that it survives a restart.
+    ask: Show me where the waiting {work} are in your drawing, so that they survive a restart.
     draw: [queue, pub/sub, database]
-    hint: It needs a box that stores things durably, with an arrow in and an arrow out.
-    because: A backlog in a server's memory is lost with that server.
+    hint: It needs a durable box, with arrows in and out.
+    because: If they waited in a server's memory, a restart would lose them.
 
   - id: stale-work
     ask: The burst is over, and the workers run at full speed. But nearly everything that they finish is so old that it's no longer wanted. What helps most right now?
@@ -76,15 +76,15 @@ probes:
         note: The consumers aren't idle. They're busy with items that are too old.
       - text: Put a circuit breaker in front of {bottleneck}, to let it recover.
         note: A breaker stops calls to something that's failing. Here, pausing would only make the backlog older.
-    hint: The workers finish plenty of items. How many of those are still useful?
-    because: Expired items use up capacity, and make the fresh ones late too. Once you skip them, all of the capacity goes to useful work.
+    hint: How much of what the workers finish is still useful?
+    because: Expired items use up capacity, and make the fresh ones late too. Skipping them leaves it all for useful work.
 
   - id: queue-signal
     ask: You get one alert for this queue. It has to catch both a flood and a stuck consumer, even on a quiet night. What do you alert on?
     right: The age of the oldest waiting message.
     wrong:
       - text: The number of messages that are waiting.
-        note: On a quiet night, a stuck consumer leaves only a few messages, for hours.
+        note: On a quiet night, few messages pile up behind a stuck consumer, so the alert wouldn't fire.
       - text: The p99 processing time of the workers.
         note: Processing time leaves out the wait in the queue, and a stuck consumer reports none.
       - text: The error rate that the producers see.
@@ -96,21 +96,21 @@ probes:
     ask: New {work} arrive at {arrivals} a second. Say things get so bad that you reject nearly all of them. The client makes up to three attempts, and so does your gateway for each of those. How many attempts a second reach you?
     number: arrivals * 9
     unit: /s
-    hint: The gateway repeats each of the client's attempts, so the two layers multiply.
-    because: Three times three attempts makes {answer} a second. Retry in one layer only, and keep a rejection much cheaper than the work.
+    hint: The gateway repeats each of the client's attempts.
+    because: Each of the client's three attempts becomes three at the gateway, so you get nine times the traffic, or {answer} a second.
 
   - id: shed-signal
     ask: Now {bottleneck} gets five times slower than usual, while the traffic is normal. Which limit protects you without any retuning?
     right: A fixed cap on how many calls may be in flight at once.
     wrong:
       - text: A token bucket set to the usual peak rate.
-        note: The rate is normal, so the bucket admits everything.
+        note: Calls arrive at their normal rate, so the bucket admits them all, and they pile up.
       - text: A threshold on your servers' CPU utilization.
         note: Your servers use almost no CPU while they wait, so that threshold never trips.
       - text: A sliding-window quota for each client.
-        note: No client is sending more than usual.
-    hint: By Little's law, what grows when latency rises at the same rate?
-    because: Calls in flight equal the rate times the latency. So when calls slow down, the same cap automatically admits fewer each second.
+        note: No client is sending more than usual, so no quota would turn a call away.
+    hint: What grows when calls take longer?
+    because: Each call now holds its place five times as long, so a full cap automatically admits only a fifth as many each second.
 
   - id: retry-policy
     ask: You reject a wave of callers at once, and tell them all to retry after {waitSeconds} seconds. What do you see next?
@@ -121,12 +121,12 @@ probes:
       - text: A smooth load, spread out by the load balancer.
         note: The load balancer spreads the calls over servers, but not over time.
       - text: A smaller wave, with the repeats filtered by their keys.
-        note: You processed none of those calls, so there are no duplicates to filter.
-    hint: You rejected all of them at the same moment, with the same delay.
+        note: An idempotency key filters out calls that you've already processed, and you rejected all of these.
+    hint: When does each of them come back?
     because: Callers that wait for the same time come back together. A random delay, called jitter, spreads them out.
 
   - id: shared-limit
-    ask: Each class now has its own queue and its own workers. During the flood, {urgent} still fail, although their queue is empty. Where do you look first?
+    ask: Each class of work has its own queue and workers. Another class floods you, and {urgent} fail, although their queue is empty. Where do you look first?
     right: At a downstream limit, such as a quota, that both classes share.
     wrong:
       - text: At the priority field, which the broker may be ignoring.
@@ -139,55 +139,55 @@ probes:
     because: Separate queues don't help if both classes use up the same quota, connection pool or database. Cap the flooding class below that shared limit.
 
   - id: idle-share
-    ask: "You switch to strict priority: lower classes get only what the top class leaves over. What can go wrong now?"
+    ask: "You serve classes of work by strict priority: lower ones get only what the top class leaves over. What can go wrong?"
     right: The lowest class may wait forever while the top stays busy.
     wrong:
       - text: Capacity sits idle whenever the top class has nothing to do.
         note: That happens with fixed shares. With priorities, the lower classes use the idle capacity.
       - text: Items within the top class are no longer served in order.
-        note: Within a class, it's still first in, first out.
+        note: Priority only chooses between classes. Within one, it's still first in, first out.
       - text: The classes can deadlock, with each one waiting for the other.
         note: The top class never waits for a lower one to be served.
     hint: What if the top class alone fills the capacity?
-    because: The lowest class can get nothing at all, which is called starvation. Weighted shares guarantee each class a minimum, and lend out what it doesn't use.
+    because: If the top class fills the capacity, nothing is left over, which is called starvation. Weighted shares guarantee each class a minimum.
 
   - id: admit-rate
     ask: Say each sender that you let in makes three calls to {bottleneck}, which can take {capacity} a second. You want it to run at 60% utilization. How many senders do you admit each minute?
     number: capacity * 0.6 / 3 * 60
-    hint: Start from the calls that you can afford each second, and mind the unit.
-    because: You can afford {capacity * 0.6} calls a second, which is {answer} senders a minute.
+    hint: How many calls can you afford each second?
+    because: At 60%, you can afford {capacity * 0.6} calls a second. That's {capacity * 0.2} senders a second, or {answer} a minute.
 
   - id: skip-line
     ask: One sender ignores the line, and calls the endpoint behind it directly. What stops it?
     right: The endpoint requires a signed, expiring admission token issued to that sender.
     wrong:
       - text: The client library doesn't send anything until it's that sender's turn.
-        note: This sender doesn't use your library.
+        note: A sender can call the endpoint without using your library.
       - text: A rate limit for each IP address, enforced at the edge.
         note: One call is far below any rate limit, and it has still skipped the line.
       - text: Mutual TLS between the gateway and the service behind it.
-        note: The call comes through the gateway like any other.
+        note: That only proves that the call came through the gateway, which it did. It doesn't show that the sender waited.
     hint: How does the endpoint know that a caller has waited?
     because: The endpoint itself has to check that a caller has waited. A signed token proves that without a database lookup.
 
   - id: admit-signal
-    ask: You admit at a fixed rate. Then {bottleneck} slows to half its speed. What should the gate do?
+    ask: A gate admits senders at a fixed rate. Then {bottleneck} slows to half its speed. What should the gate do?
     right: Admit a new sender only when another has finished.
     wrong:
       - text: Keep the rate, and raise the timeouts to match.
         note: You'd admit twice as much as gets finished, so the rest piles up.
       - text: Keep the rate, and hedge slow calls to cut the tail latency.
-        note: Hedging adds load to something that already has too much.
+        note: Hedging sends a second copy of each slow call, which adds to the overload.
       - text: Raise the rate as the line grows, to keep the wait bounded.
         note: More senders would then wait at {bottleneck}, which is already overloaded.
-    hint: A fixed rate doesn't notice a slowdown. What could tell the gate about it?
+    hint: What could tell the gate about a slowdown?
     because: If you limit how many senders are inside, a slower system automatically admits fewer. That's backpressure.
 
   - id: queue-limit
     ask: Suppose callers give up after {waitSeconds} seconds, and {bottleneck} takes {capacity} a second. Waiting may use a quarter of that time. How many may be in line?
     number: capacity * waitSeconds / 4
     hint: How many are served within the allowed wait?
-    because: The line may hold {answer}. Size a queue by the wait that you can accept, not by the memory that you have.
+    because: A caller may wait {waitSeconds / 4} seconds, and {answer} get served in that time. Anyone further back in line would wait too long.
 
   - id: stays-down
     ask: Suppose an overload got through. New traffic is back to normal, but calls still time out and are retried, and {bottleneck} stays saturated. What ends that?
@@ -198,7 +198,7 @@ probes:
       - text: Shortening the timeouts, so callers retry sooner.
         note: Callers would abandon and repeat even more work.
       - text: Enlarging the queue until nothing is rejected.
-        note: Calls then wait longer, and still time out.
+        note: In a longer queue, calls wait even longer, so they still time out and are retried.
     hint: What is causing the load now?
     because: The retries keep the overload going after its cause is gone, which is a metastable failure. Admitting less lets calls finish in time, and the retries stop.
 
@@ -207,13 +207,13 @@ probes:
     right: Give each sender a line of its own and serve those lines in turn.
     wrong:
       - text: Drop the same percentage of everyone's traffic.
-        note: The quiet senders lose as large a share as the noisy one.
+        note: The quiet senders would lose requests too, although they didn't cause the flood.
       - text: Serve everything strictly in the order of its arrival.
         note: The flooding sender would fill the line, and get most of the capacity.
       - text: Put one token bucket in front of all of them.
-        note: The noisy sender takes most of the tokens.
+        note: The flooding sender would take most of the tokens, and leave few for the others.
     hint: Which of the senders should have to wait?
-    because: With fair queuing, small senders get all that they ask for, and the large one gets the rest.
+    because: Each sender gets the same turns, so a flood only lengthens that sender's own line. That's fair queuing.
 
 references:
   - title: "Netflix: concurrency-limits, on Little's law and shares for classes of traffic"

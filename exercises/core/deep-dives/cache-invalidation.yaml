@@ -11,7 +11,7 @@ defaults:
   staleSeconds: 10
   copies: 1000000
 opening: You answer from a cached {value}, and then there's a {change}. After {staleSeconds} seconds, nothing may use the old copy anymore. How do you make sure of that?
-hint: A copy can expire by itself, or you can tell the cache to drop it. What if that message is lost?
+hint: If you tell the cache to drop the copy, what if that message is lost?
 
 approaches:
   - id: ttl
@@ -36,63 +36,63 @@ approaches:
   - id: write-both
     name: Writing to both
     says: The code that makes the change writes the new value to the database and to the cache, so copies never need to expire.
-    unfit: Two writers reach the database in one order, and the cache in the other. The cache now has the older value, and nothing ever corrects it.
+    unfit: Two writers can reach the database in one order, and the cache in the other. The cache then keeps the older value forever.
 
 probes:
   - id: flow
     ask: Now show me in your flow. Change its steps so that an old {value} can't stay in the cache for good.
     flow: true
     hint: Let a slow reader load the old value just before the write.
-    because: A fill can arrive after the invalidation, so the cache needs a version, a lease or an expiry.
+    because: A slow reader can put the old value back after you've invalidated it. The cache has to refuse that value, or let it expire.
 
   - id: refresh-load
     ask: There are {copies} copies in constant use, and each lives for the full {staleSeconds} seconds. Now the product wants changes to take effect five times as fast. How many refreshes a second does the source get then?
     number: copies / (staleSeconds / 5)
     unit: /s
-    hint: Each copy is fetched once in each lifetime, whether or not it has changed.
-    because: Refreshes go from {copies / staleSeconds} to {answer} a second. With a TTL alone, you refetch every copy even when nothing has changed.
+    hint: Each copy is fetched once per lifetime, changed or not.
+    because: Each copy may now live only {staleSeconds / 5} seconds before it's fetched again, so refreshes go from {copies / staleSeconds} to {answer} a second.
 
   - id: source-down
-    ask: The source is unreachable for ten minutes. Can you keep answering, and still keep your staleness bound?
+    ask: The source is unreachable for ten minutes. Can you keep answering, and still never use a copy that's more than {staleSeconds} seconds old?
     right: No. Once the copies expire, I have to give up one of the two.
     wrong:
       - text: Yes, by serving stale copies while I revalidate in the background.
-        note: Revalidation fails too, so the copies get ten minutes old.
+        note: Revalidating needs the source too, so the copies get ten minutes old.
       - text: No, unless a circuit breaker opens in front of the source.
-        note: A breaker only makes the fetch fail sooner.
+        note: A breaker only makes the fetch fail sooner. It doesn't get you a fresh copy.
       - text: Yes, by refreshing each copy early, before it expires.
         note: An early refresh needs the source too.
     hint: What does a holder do when its copy expires?
-    because: With no source, you can either fail requests or serve old data. Decide which for each kind of data, before the outage.
+    because: You can't refresh an expired copy, so you either fail the request or serve old data. Decide which before the outage.
 
   - id: lagging-source
-    ask: To spare the primary, refreshes now read from a replica. The TTL is {staleSeconds} seconds. What's the bound on staleness now?
+    ask: Cached copies are now refreshed from a replica. The TTL is {staleSeconds} seconds. How stale can a copy get?
     right: The TTL plus however far the replica is lagging behind.
     wrong:
       - text: Still the TTL, within which every copy is fetched again.
-        note: The new copy is already as old as the replica's lag.
+        note: Fetching again doesn't make it current, because the replica itself may be behind.
       - text: The larger of the TTL and the lag, as the two run in parallel.
         note: They don't run in parallel. The TTL starts only when you fetch the replica's old value.
       - text: Twice the TTL, if one refresh misses the change.
-        note: A stuck replica makes every refresh miss the change.
-    hint: The TTL counts from the fetch, and the value may already be old by then.
-    because: A value can be old when you fetch it, and then stays cached for the whole TTL. So stop reading from a replica that lags too far.
+        note: A replica that's far behind can make many refreshes in a row miss the change.
+    hint: How old can a value be when you fetch it?
+    because: A value can already be old when you fetch it, and then stays cached for the whole TTL.
 
   - id: stale-set
-    ask: Suppose the TTL were a day. No server crashed and no message was lost, but the cache has had the old {value} for an hour. How did it get there?
+    ask: Each write commits, and then deletes the cached copy. The TTL is a day. Nothing crashed or got lost, but the cache has had the old {value} for an hour. How?
     right: A reader loaded it before the write, and stored it after the delete.
     wrong:
       - text: A reader hit the cache between the database's commit and the delete.
         note: That reader sees the old value once. Then the delete removes it.
       - text: Two writers sent their deletes in the opposite order of their commits.
-        note: Deletes give the same result in any order.
+        note: The copy is gone after both deletes, whichever comes first.
       - text: A stampede of readers all filled the cache after the delete.
         note: They loaded after the commit, so they all have the new value.
-    hint: A reader that misses first loads the value, and then stores it. What can happen in between?
-    because: The delete came too early to remove the reader's old value. This race is the stale set, and a lease or a version check lets the cache refuse that value.
+    hint: What can happen while a reader fills the cache?
+    because: The delete came before the reader stored its old value, so nothing removes that value. A version check would let the cache refuse it.
 
   - id: lost-delete
-    ask: The server commits the {change}, and crashes before the delete. What makes sure that the delete still happens?
+    ask: The server commits the {change}, and crashes before it deletes the cached copy. What makes sure that the delete still happens?
     right: A separate process tails the commit log and sends deletes.
     wrong:
       - text: The server deletes the copy first, and commits only afterward.
@@ -108,40 +108,40 @@ probes:
     ask: Your hit ratio is 98%. A bulk update invalidates so much that it drops to 80%. By what factor do the database's reads grow?
     number: 20 / 2
     hint: The database sees only the misses.
-    because: Misses go from 2% to 20%, which is {answer} times the load. Pace bulk invalidations.
+    because: The database gets only the misses, and those go from 2% to 20% of reads, which is {answer} times as many.
 
   - id: silent-stream
-    ask: A follower hasn't received anything for five minutes. How does it know whether its copies are current?
+    ask: A server updates its cache from a stream of changes, and has received nothing for five minutes. How does it know whether its copies are current?
     right: It relies on heartbeats that carry the stream's position.
     wrong:
       - text: It checks that its TCP connection is still open.
-        note: A connection can be half open, or the publisher behind it can be stuck.
+        note: The connection can stay open while the publisher at the other end is stuck.
       - text: It can rely on the stream's at-least-once delivery.
         note: At-least-once delivery says that a change will arrive, but not when.
       - text: It checks the sequence numbers that it has received for any gaps in between.
-        note: A gap shows only when a later message arrives.
+        note: You see a gap only when a later message arrives, and none has.
     hint: "\"Nothing has changed\" and \"I'm cut off\" look the same."
-    because: Without heartbeats, a quiet stream looks like a broken one. A follower that misses them has to reload, or stop trusting its copies.
+    because: Heartbeats arrive even when nothing changes, so the server can tell a quiet stream from a broken one.
 
   - id: snapshot-gap
-    ask: A new server starts empty. It loads a snapshot, and then follows the stream. Where in the stream does it begin?
+    ask: A new server loads a snapshot into its empty cache, and then follows the stream of changes. Where in the stream does it begin?
     right: At the position that the snapshot was taken at.
     wrong:
       - text: At the newest entry, once the snapshot has finished loading.
         note: You'd miss the changes made while it loaded.
       - text: At the time on its own clock when it began to load.
-        note: The snapshot may be older than that, and clocks differ.
+        note: The snapshot may be older than that, so you'd miss the changes in between.
       - text: At the offset that its consumer group committed last.
         note: That offset is another server's progress. It says nothing about what this snapshot contains.
-    hint: Every change has to be either in the snapshot or in the part of the stream that you read.
-    because: The snapshot has to record its stream position. If you start later than that, you miss changes for good. Starting earlier is harmless if changes have versions.
+    hint: No change may fall between the snapshot and the stream.
+    because: The snapshot has every change up to that position, and the stream has the rest, so the server misses none.
 
   - id: stream-bound
     ask: Heartbeats come every {staleSeconds / 20} seconds. A follower that has missed eight in a row reloads everything, which takes {staleSeconds / 5} seconds. It's cut off right after a heartbeat. For how many seconds can it use an old copy?
     number: staleSeconds * 0.6
     unit: s
-    hint: The follower keeps answering while it waits for heartbeats, and while it reloads.
-    because: Noticing takes {staleSeconds * 0.4} seconds, and with the reload it's {answer}. That's within your {staleSeconds}, as long as the source survives all followers reloading at once.
+    hint: It keeps answering while it waits, and while it reloads.
+    because: Missing eight heartbeats takes {staleSeconds * 0.4} seconds. The follower uses old copies for the {staleSeconds / 5} seconds of reloading too, which makes {answer}.
 
 references:
   - title: "Redis documentation: Client-side caching, on invalidation races, lost connections and TTLs"

@@ -7,7 +7,7 @@ vary:
   candidates: [300, 800]
   budgetMs: [40, 90]
 opening: There are 50 million products, and scoring one for a shopper takes 0.02 ms. How do you pick the best 20 within 150 ms, including what they viewed a minute ago?
-hint: You can afford the model for only a tiny share of the catalog. What picks that share?
+hint: You can score only a tiny share of the catalog. What picks it?
 
 approaches:
   - id: lists
@@ -25,32 +25,32 @@ approaches:
   - id: nightly
     name: Nightly lists
     says: A nightly job scores products for every customer, and stores the best 20. A request just reads that customer's list.
-    unfit: A view has to affect the recommendations within a minute, and this list is up to a day old.
+    unfit: That list is up to a day old, so it can't reflect what the shopper viewed a minute ago.
 
   - id: everything
     name: Scoring everything in parallel
     says: I shard the catalog over a fleet of scoring servers. Each scores its part for the request, and I merge their best 20.
-    unfit: One request takes 1,000 seconds of CPU time. At 10,000 a second, that's 10 million cores.
+    unfit: Scoring 50 million products takes 1,000 seconds of CPU time. You'd need almost 7,000 cores to answer a single request in 150 ms.
 
 probes:
   - id: cores
     ask: You score {candidates} candidates for each of 10,000 requests a second, at 0.02 ms each. How many cores do you need at 50% utilization?
     number: candidates * 0.4
     hint: Start with one request's CPU time.
-    because: You need {answer} cores. More candidates give better recommendations, but the cost grows in proportion.
+    because: A request takes {candidates * 0.02} ms of CPU time, so 10,000 a second keep {candidates * 0.2} cores busy. At 50% utilization, you need {answer}.
 
   - id: recall
-    ask: New products are never recommended, although the ranker scores them well in tests. What do you change?
+    ask: You pick candidates by past views, and a model ranks them. New products are never recommended, although it scores them well in tests. What do you change?
     right: Add a source of candidates that goes by the attributes of products.
     wrong:
       - text: Boost the score of recent products in the ranking model.
-        note: The ranker scores them well already, but never gets them as candidates.
+        note: A boost can't help a product that the model never gets to score.
       - text: Retrain the ranker every hour instead of daily.
-        note: The ranker isn't what leaves them out.
+        note: The model already scores new products well, so retraining won't change anything.
       - text: Shorten the TTL of the cached recommendations.
         note: A freshly computed list leaves out new products too.
     hint: Which products does the ranker get to see?
-    because: Candidates that are based on views never include a product that has none yet. That's the cold start problem, and matching by attributes avoids it.
+    because: A new product has no views yet, but it does have a category and a brand to match on. That solves the cold start problem.
 
   - id: features
     ask: Scoring is quick, but fetching the features of {candidates} candidates one by one takes too long. What do you do?
@@ -59,20 +59,20 @@ probes:
       - text: Add shards to the feature store to spread the lookups.
         note: You'd still make one round trip for each candidate.
       - text: Cache each shopper's final list for an hour.
-        note: A cached list would ignore what the shopper viewed a minute ago.
+        note: That list would ignore whatever the shopper views during the hour.
       - text: Move the model to GPUs, and score in batches.
-        note: Scoring isn't the slow part.
+        note: GPUs speed up scoring, but the time goes into fetching features.
     hint: Which features are the same for all shoppers?
-    because: The time goes into round trips. Product features are the same for everyone and change slowly, so only the shopper's features need a fresh read.
+    because: Product features are the same for all shoppers, so most will be in the cache. One batched call replaces hundreds of round trips.
 
   - id: budget
     ask: After the network and the lookups, {budgetMs} ms are left. You keep half of that in reserve. How many candidates can one core score, at 0.02 ms each?
     number: budgetMs / 2 / 0.02
     hint: Divide the usable time by the cost of one.
-    because: One core can score {answer} of the 50 million products. So the cheap step that picks the candidates does nearly all of the selecting.
+    because: You can use {budgetMs / 2} ms, which at 0.02 ms each is enough for {answer} candidates.
 
   - id: versions
-    ask: You deploy a retrained shopper model, but keep yesterday's product index. What happens?
+    ask: You match a shopper's embedding against an index of product embeddings. You retrain the shopper model, but keep yesterday's index. What happens?
     right: Results turn bad without any error.
     wrong:
       - text: Results stay good, except that new products are missing.
@@ -80,7 +80,7 @@ probes:
       - text: Queries fail until the index has been rebuilt.
         note: The vectors still have the same length, so the index reports no error.
       - text: Queries slow down while the index adapts to it.
-        note: An index doesn't learn from queries.
+        note: The index doesn't adapt to a model. It searches the same vectors as before, just as fast.
     hint: What makes two embeddings comparable?
     because: Embeddings are comparable only if they come from the same training run. So switch the shopper model and the product index together.
 
@@ -91,14 +91,14 @@ probes:
       - text: Train on a full year of clicks, so that it learns more.
         note: The older clicks would also be joined with today's features.
       - text: Refresh the online features more often than you do now.
-        note: However fresh they are, live features can't include a click that hasn't happened yet.
+        note: Fresher features don't help, because the model was trained on ones from after each click.
       - text: Hold out a random tenth of the joined rows for validation.
         note: The validation rows also have today's features, so they would look just as good.
     hint: What did the features know at the time of the click?
     because: Today's features already reflect the clicks that the model should predict, which is called leakage. In production, the model doesn't have that help.
 
   - id: fallback
-    ask: The ranker is overloaded and misses its deadline. You already have the candidates. What does the page get?
+    ask: A first stage has picked a shopper's candidates, but the ranker is overloaded and misses its deadline. What does the page get?
     right: The candidates, in the first stage's order.
     wrong:
       - text: The result of a retry on another ranker.
@@ -106,7 +106,7 @@ probes:
       - text: The faster of two hedged calls to the ranker.
         note: Hedging sends extra calls to a fleet that's already overloaded.
       - text: An error, which makes the page back off.
-        note: The page has to show something useful.
+        note: The shopper would see no recommendations, although you have products to show.
     hint: What's the best answer that needs no ranker?
     because: The candidates were picked for this shopper, so they're useful even without ranking.
 

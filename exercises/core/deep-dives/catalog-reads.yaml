@@ -25,18 +25,18 @@ approaches:
   - id: long-ttl
     name: A long TTL, and a delete on each update
     says: I cache each product for a day in a sharded cache. The service that saves an update then deletes the entry, and the next view reloads it.
-    unfit: A slow reader puts the old price back after the delete, and it stays for a day. The deal also lands on a single cache node.
+    unfit: A slow reader can put the old price back after the delete, where it stays for a day. And all views of the deal hit one cache node.
 
 probes:
   - id: deal
-    ask: The deal gets 9,000 views a second on {servers} servers. Each keeps it for five seconds, and coalesces its misses. How many reads a second reach the shared cache?
+    ask: One product gets 9,000 views a second on {servers} servers. Each keeps it for five seconds, and coalesces its misses. How many reads a second reach the shared cache?
     number: servers / 5
     unit: /s
-    hint: How often does one server have to reload the deal?
-    because: Each server asks once every five seconds, so the shared cache gets {answer} reads a second. In return, a price can be five seconds older.
+    hint: How often does one server have to reload it?
+    because: Each of the {servers} servers asks once every five seconds, so the shared cache gets {answer} reads a second.
 
   - id: old-price
-    ask: A reader misses, and loads the old price. The stream writes the new one to the cache, and then the reader writes its own. What prevents that?
+    ask: A reader misses the cache, and loads the old price. The change stream caches the new one, and then the reader overwrites it. What prevents that?
     right: The cache refuses a version below the one that it has.
     wrong:
       - text: The reader loads with a strongly consistent read.
@@ -45,7 +45,7 @@ probes:
         note: The reader writes to the cache directly, so the stream's order doesn't cover it.
       - text: The stream deletes the entry instead of writing it.
         note: The reader would still write its old price after the delete.
-    hint: How could the cache tell that the write that arrives last has older data?
+    hint: How could the cache tell which write has older data?
     because: If each value carries its version from the database, the cache keeps the newest one, in whatever order the writes arrive.
 
   - id: offers
@@ -53,40 +53,40 @@ probes:
     right: Price changes stay small, and sellers don't conflict.
     wrong:
       - text: A page then needs fewer reads to show all the prices.
-        note: One document would be a single read.
+        note: It needs more reads, if anything. With the offers inside the document, one read gets everything.
       - text: A hot product's views spread over more partitions.
         note: Every view of that product still reads the same records.
       - text: A product and its prices then change atomically.
         note: An atomic change is easier if everything is in one document.
     hint: Nine in ten updates change only a price.
-    because: A price change then writes one small record that belongs to one seller. If offers share the product's partition key, one query still fetches them all.
+    because: A price change then writes one small record that belongs to one seller, instead of a large document that all sellers share.
 
   - id: feed-time
     ask: A seller uploads 10 million updates into the queue for live edits, which drains {feedRate} a second. How many minutes does the next edit wait?
     number: 10000000 / feedRate / 60
     unit: minutes
     hint: The edit waits behind all 10 million updates.
-    because: The edit waits {answer} minutes, and your goal is one. Bulk uploads need their own throttled queue.
+    because: The edit is behind all 10 million updates, so it waits {answer} minutes. Give bulk uploads their own queue.
 
   - id: feed-order
-    ask: A seller fixes a price by hand. Two hours later, their earlier feed reaches that row. How does the fix survive?
+    ask: A seller uploads a bulk feed of prices, and then fixes one by hand. Two hours later, the feed's import reaches that row. How does the fix survive?
     right: Each write carries its submission time, and the later wins.
     wrong:
       - text: Each write gets the next version number as it's applied.
         note: The feed's row is applied later, so it gets the higher version and wins.
       - text: Live edits have a queue with a higher priority than feeds.
-        note: Priority made the fix go first, and the feed then overwrites it.
+        note: Priority only makes the fix go first. The feed still overwrites it later.
       - text: The feed locks each row for as long as it's updating it.
         note: The fix finished two hours ago, so a lock doesn't hold the feed back.
     hint: Which order did the seller intend?
     because: The seller submitted the fix after the feed, so the fix should win, even though the feed's row is processed later.
 
   - id: long-tail
-    ask: With a TTL of 30 seconds, the hit rate is poor, although the cache is half empty. Why?
+    ask: You cache millions of products with a TTL of 30 seconds. The hit rate is poor, although the cache is half empty. Why?
     right: Most expire before their next view.
     wrong:
       - text: The deal keeps evicting the other products.
-        note: The deal is a single entry, and a half-empty cache evicts nothing.
+        note: The cache is half empty, so it doesn't have to evict anything.
       - text: The entries all expire at the very same moment.
         note: Entries are loaded at different times, so they expire at different times.
       - text: The keys are spread unevenly over the nodes.

@@ -7,7 +7,7 @@ vary:
   perServer: [20000, 40000]
   bytes: [150, 300]
 opening: One stream has a million viewers and 2,000 comments a second. How does a comment get to their screens within two seconds, and which comments do?
-hint: Multiply those two numbers. How many comments can a person read, and how many servers hold the viewers?
+hint: Multiply those two numbers. How many comments can a person read?
 
 approaches:
   - id: sample-first
@@ -25,59 +25,59 @@ approaches:
   - id: everything
     name: Sending everything
     says: I push every comment to every viewer over WebSockets, through pub/sub, and the app shows as many as fit on the screen.
-    unfit: That's two billion deliveries a second, or {bytes * 0.016} Tbit/s, and the apps discard 199 of every 200.
+    unfit: A million viewers times 2,000 comments is two billion deliveries a second, and a person can read only a few of those comments.
 
   - id: inboxes
     name: An inbox for each viewer
     says: Workers copy each comment's ID into a list for each viewer, as in a news feed, and the apps fetch their lists every second.
-    unfit: That's two billion writes a second, to build a million identical lists.
+    unfit: Copying 2,000 comments to a million lists takes two billion writes a second, and all of those lists are identical.
 
 probes:
   - id: bandwidth
     ask: A server holds {perServer} viewers, and sends each ten comments a second, of {bytes} bytes. How many Mbit/s is that?
     number: perServer * bytes * 80 / 1000000
     hint: Mind bits and bytes.
-    because: Each server sends {answer} Mbit/s, even with only ten comments a second. Serialize each batch once, and write it to all sockets.
+    because: The server sends {perServer * 10} comments a second, at {bytes * 8} bits each, which is {answer} Mbit/s.
 
   - id: broker
     ask: A million viewers sit on servers that hold {perServer} each. If all 2,000 comments a second go on the channel, how many messages a second does the broker send?
     number: 1000000 / perServer * 2000
     unit: /s
     hint: Who subscribes, viewers or servers?
-    because: The broker sends {answer} messages a second for this one channel. Publishing only ten comments a second would cut that 200-fold.
+    because: The broker sends each comment once to each of the {1000000 / perServer} servers, which makes {answer} messages a second.
 
   - id: own-comment
     ask: Only one comment in 200 is shown, so authors think that theirs were lost. What do you do?
     right: Have each app show its own user's comment without the server.
     wrong:
       - text: Queue the others, and show them when there's room.
-        note: That queue grows by 1,990 a second.
+        note: Comments arrive 200 times as fast as you show them, so that queue would grow forever.
       - text: Have the app resend it until it's been shown.
         note: Each comment would be sent about 200 times before it's picked.
       - text: Read the sampled comments from the primary.
         note: The comments are hidden by sampling, not by a lagging replica.
     hint: Who really needs to see that comment?
-    because: The author's app can show the comment right away, at no cost to your servers. The comment is still stored for the replay.
+    because: The app already has the text, so it can show it to its author at no cost to your servers.
 
   - id: placement
     ask: Viewers connect to random servers, so each server subscribes to thousands of streams. How do you cut that down?
     right: Route by stream, and spill over when a server is full.
     wrong:
       - text: Hash each stream to exactly one connection server.
-        note: No single server can hold a million viewers.
+        note: A popular stream can have a million viewers, and no single server can hold them.
       - text: Hash by viewer, so each one returns to the same server.
         note: Viewers of one stream would still be scattered over all servers.
       - text: Route to the server with the fewest connections.
-        note: Counting connections ignores which stream a viewer is watching.
+        note: That ignores which stream a viewer is watching, so each server still gets a mix of them all.
     hint: Most streams are tiny, and one is huge.
     because: If a stream's viewers share a server, only that server has to subscribe.
 
   - id: catch-up
-    ask: A server dies, and its {perServer} viewers of the largest stream reconnect ten seconds later. What do they load?
+    ask: A stream gets 2,000 comments a second. A server dies, and its {perServer} viewers reconnect ten seconds later. Which comments do they load?
     right: The latest 50 from a shared cached copy.
     wrong:
       - text: All stored comments after their own last ID.
-        note: That's 20,000 comments for each of them.
+        note: Ten seconds' worth is 20,000 comments for each viewer, far more than anyone can read.
       - text: What the pub/sub channel has kept for their server.
         note: A pub/sub channel doesn't store messages for a subscriber that's gone.
       - text: The latest 50, in a consistent database read.
@@ -86,7 +86,7 @@ probes:
     because: Viewers only need the latest few comments, and all can get the same ones. One cached answer keeps the reconnecting crowd off the database.
 
   - id: storage
-    ask: All 2,000 comments a second are stored, and a partition takes 1,000 writes. The replay reads them by time. What's the partition key?
+    ask: You store one stream's 2,000 comments a second, and a partition takes 1,000 writes. A replay reads them by time. What's the partition key?
     right: The stream and one of a few hashed suffixes.
     wrong:
       - text: The stream and the minute of the comment.
@@ -94,7 +94,7 @@ probes:
       - text: The stream alone, with the time as the sort key.
         note: The whole stream would be one partition, which takes only 1,000 writes a second.
       - text: The comment's own randomly generated ID.
-        note: The replay then can't find one minute of one stream.
+        note: The comments would be scattered over all partitions, so a replay couldn't look them up by stream and time.
     hint: Writes in the same second have to spread out.
     because: The suffixes spread the writes over a few partitions. The replay reads each of them, and merges the comments by time.
 

@@ -10,7 +10,7 @@ defaults:
 vary:
   editors: [6, 8, 12]
 opening: Two devices change the same {document} at the same time, and neither has seen the other's {edit}. One of them may have been offline. What does the {document} look like afterward?
-hint: Saving the whole thing loses one side. Do you refuse the second {edit}, or combine the two?
+hint: Do you refuse the second {edit}, or combine the two?
 
 approaches:
   - id: operations
@@ -35,7 +35,7 @@ approaches:
   - id: last-write
     name: Last write wins
     says: Each save of the {document} carries a timestamp from a synchronized clock, and every replica keeps the one with the latest.
-    unfit: The replicas agree, but on one device's version. The other device's {edit} was confirmed, and is gone without a trace.
+    unfit: Every replica keeps the later save and discards the other, so one device's {edit} is silently lost.
     topic: time-and-order
 
 probes:
@@ -55,7 +55,7 @@ probes:
         note: If the first one didn't arrive, the user's {edit} is lost.
       - text: It resends it without an ID, if its operations commute.
         note: Operations that commute can be applied in any order. But adding something twice still adds it twice.
-    hint: The device can't know whether the operation reached the server.
+    hint: Did the operation reach the server?
     because: A device ID and a counter let the server recognize a repeat, and acknowledge it without applying it.
 
   - id: optimistic-view
@@ -67,18 +67,18 @@ probes:
       - text: It discards its pending one, as the server's order is final.
         note: The server will still apply that operation, so the user would see it vanish and come back.
       - text: It compares their timestamps, and keeps the later one.
-        note: Both operations have to take effect, so you can't keep just one.
-    hint: The device has to end up with the same contents as the server.
-    because: The device keeps the server's confirmed state apart from its own pending operations. When another operation arrives, it applies that first and adjusts its own.
+        note: That would throw away one device's {edit}, and both have to take effect.
+    hint: How does the device end up matching the server?
+    because: The device applies the other operation first, and adjusts its own to follow it. That's the server's order, so both get the same result.
 
   - id: version-retries
     ask: Say {editors} devices save at once, all based on the same version. Each one that's refused merges and tries again right away. In the worst case, how many saves are refused in total?
     number: editors * (editors - 1) / 2
-    hint: One gets through in each round, and all the others are refused.
-    because: The refused saves add up to {answer}, because only one wins each round.
+    hint: Only one gets through in each round.
+    because: Only one save wins each round, so {editors - 1} are refused, then {editors - 2}, and so on, which adds up to {answer}.
 
   - id: after-conflict
-    ask: A save is refused. The client library fetches the new version number, and sends the same contents again with it. What have you built?
+    ask: A save is refused, because another device saved first. The client library fetches the new version number, and resends the same contents with it. What have you built?
     right: Last write wins, with one more round trip.
     wrong:
       - text: Optimistic concurrency control, as it's meant to work.
@@ -88,7 +88,7 @@ probes:
       - text: An idempotent retry, which leaves the data as it was.
         note: "The data does change: these contents replace what the other device saved."
     hint: What happened to the other device's {edit}?
-    because: The library overwrites the other device's change, as if there were no version check. It has to apply its change to the new contents, or keep both.
+    because: The library overwrites the other device's change, as if there were no version check. It should merge the two first.
 
   - id: three-way
     ask: Your copy has an entry that the server's copy lacks. To merge, you have to know whether you added it or they removed it. What tells you?
@@ -100,50 +100,50 @@ probes:
         note: A Merkle tree finds where the copies differ, which you already know.
       - text: The sizes of the two copies' entry lists.
         note: Your list is longer whether you added the entry or they removed it.
-    hint: The two copies alone can't tell you which side changed. What else could you compare them with?
+    hint: What else could you compare the two copies with?
     because: If the starting version has the entry, they removed it, and otherwise you added it. That's a three-way merge.
 
   - id: tombstones
     ask: Over its life, a {document} has had 5,000 elements added, and 90% of them removed. Say it's a sequence CRDT with no garbage collection, and each element that it has to remember takes 20 bytes of metadata. How many KB of metadata is that?
     number: 5000 * 20 / 1000
     unit: KB
-    hint: What does the CRDT need when an old device mentions a removed element?
-    because: Removed elements stay as tombstones, so all 5,000 count, which is {answer} KB. You can drop a tombstone only when no device can still refer to it.
+    hint: What if an offline device mentions a removed element?
+    because: The CRDT keeps a marker, called a tombstone, for each removed element, since another device may still refer to it. So all 5,000 count, which is {answer} KB.
 
   - id: remove-add
-    ask: Say it's an observed-remove set. One device removes an element, while another adds that same element again. What's the result after they sync?
+    ask: Your CRDT is an observed-remove set. One device removes an element, while another adds that same element again. What's the result after they sync?
     right: It's there, since the removal covers only the additions that it saw.
     wrong:
       - text: It's gone. A tombstone takes precedence over a concurrent addition of it.
-        note: That's a two-phase set, where nothing can ever be added again.
+        note: That's the rule of another CRDT, the two-phase set, in which a removed element can never come back.
       - text: It depends on which of the two has the later timestamp.
         note: An observed-remove set doesn't use timestamps.
       - text: It depends on which change reaches the server first.
-        note: Then replicas could disagree, and it wouldn't be a CRDT.
+        note: A CRDT has to give the same result in whichever order the changes arrive.
     hint: Each addition has its own unique tag.
-    because: The new addition has a tag that the removal never saw, so it survives.
+    because: Each addition gets a unique tag, and a removal deletes only the tags that its device has seen. The new tag isn't among them.
 
   - id: crdt-rule
-    ask: Now there's a rule that a {document} may never exceed a fixed size. Each device checks it before each {edit}. Does the rule hold?
+    ask: You merge with a CRDT, and a {document} may never exceed a fixed size. Each device checks that before each {edit}. Does the rule hold?
     right: No. Two valid changes can merge into a state that breaks it.
     wrong:
       - text: Yes. Strong eventual consistency preserves what each replica has checked.
         note: Strong eventual consistency promises the same state everywhere, but not a valid one.
       - text: Yes, provided that changes are delivered in causal order.
-        note: These two are concurrent, so causal order says nothing about them.
+        note: Two devices can each add something before hearing from the other, and causal order doesn't prevent that.
       - text: No. The replicas can diverge once the limit is reached.
         note: The replicas still converge, on a state that's too large.
     hint: Each device has room for one more, and each adds one.
-    because: Each device sees room for its own change, and the merge keeps both. A limit across replicas needs coordination, or a repair after the merge.
+    because: Each device sees room for its own change, and the merge keeps both, so together they exceed the size.
 
   - id: log-replay
     ask: Suppose you keep each {edit} of a {document}, {editors * 5000} so far, with a snapshot after every {editors * 50}. How many does a load replay on average?
     number: editors * 25
     hint: A load starts from the latest snapshot.
-    because: A load replays about {answer}, half of the gap between snapshots. Keep older changes only for as long as an offline device may need them.
+    because: A load replays only what came after the latest snapshot. On average, that's half of the {editors * 50} between snapshots, or {answer}.
 
   - id: local-durable
-    ask: A user makes a {edit} offline, and the app is killed. What has to be true for it to count exactly once?
+    ask: A user changes the {document} offline, and the app is killed. What has to be true for that {edit} to count exactly once?
     right: It was on the device's disk, together with its ID.
     wrong:
       - text: It was on the device's disk, and gets its ID when sent.
@@ -151,9 +151,9 @@ probes:
       - text: The app sends what's pending when it's closed.
         note: The app is offline, and is killed without warning.
       - text: The server keeps that device's session open.
-        note: The server has never seen the change.
-    hint: The app may have sent the change just before it was killed, and will send it again.
-    because: The disk keeps the change from being lost, and the stored ID keeps it from counting twice. Remove it only after the server acknowledges it.
+        note: The device was offline, so the server's session knows nothing about the change.
+    hint: The app may send the change again after a restart.
+    because: The disk keeps the change from being lost, and the stored ID lets the server recognize it if it's sent twice.
 
   - id: diverged
     ask: A merge bug leaves two devices with different contents at the same version. How would you notice?
@@ -166,7 +166,7 @@ probes:
       - text: Alert on the rate of saves that the server refuses.
         note: The server accepted every save, so that alert stays quiet.
     hint: Neither device sees an error.
-    because: Only the contents differ, so you have to compare the contents. On a mismatch, save the local copy and reload from the server.
+    because: The versions match, so only the contents can reveal the bug, and a hash is a cheap way to compare them.
 
 references:
   - title: "ProseMirror Guide: Collaborative editing, on a central order and rebasing"

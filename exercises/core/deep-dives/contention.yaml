@@ -17,7 +17,7 @@ vary:
   contenders: [20, 30, 60]
   stallSeconds: [8, 15, 20]
 opening: Two {writes} for the same {record} arrive at the same instant, on different servers. How do you make sure that {rule}?
-hint: Both servers can read the same old value. Which single place decides who goes first?
+hint: Which single place decides who goes first?
 
 approaches:
   - id: conditional-write
@@ -49,54 +49,54 @@ approaches:
   - id: expiring-lock
     name: A lock with a TTL in a cache
     says: I take a distributed lock with a short TTL, then read, check and write the record, and release the lock at the end.
-    unfit: A server pauses for longer than the TTL, and a second one gets the lock. The first wakes up and writes too, because the store knows nothing about the lock.
+    unfit: A server can pause for longer than the TTL, so a second one gets the lock. The first then wakes up and writes too, and the store accepts both.
     topic: leases-and-fencing
 
 probes:
   - id: flow
     ask: Now show me in your flow. Change its steps so that {rule}, however two requests interleave.
     flow: true
-    hint: Look between the step that reads and the step that writes. What can the other request do there?
-    because: The check and the write have to be one atomic step, or happen under a lock that the store itself enforces.
+    hint: What can the other request do between your read and your write?
+    because: Another request can change the record between your check and your write. So make them one atomic step, or hold the store's lock across both.
 
   - id: unknown-outcome
     ask: Your conditional write times out. You send it again, and this time the condition fails. What do you tell the user?
     right: Nothing yet, since I first have to look for my request's ID in the record.
     wrong:
       - text: That it failed, and that another request got to the record before theirs did.
-        note: Your own first attempt may have changed the record.
+        note: The condition may have failed only because your own first attempt went through.
       - text: That it succeeded on the first of my two attempts.
-        note: Your first attempt may never have arrived.
+        note: Your first attempt may never have arrived, and another request may have changed the record.
       - text: Nothing yet. I read the current value, and reapply my change to it.
         note: If the first attempt went through, you've now applied it twice.
-    hint: A timeout doesn't say whether the first attempt was applied.
+    hint: Was the first attempt applied?
     because: The condition may have failed because your own first attempt succeeded. If the write also stores the request's ID, you can look it up and tell.
 
   - id: write-ceiling
     ask: Say each update holds the record's lock for {lockMs} ms, and the store has 16 shards. One {record} gets {hotRate} valid {writes} a second for ten seconds. How many are still waiting at the end?
     number: (hotRate - 1000 / lockMs) * 10
-    hint: Updates of one record run one after another. Subtract what it can take from the arrivals.
-    because: The record takes {1000 / lockMs} a second, whatever the number of shards, so about {answer} pile up. You have to batch them, split the record or turn some away early.
+    hint: Updates of one record run one after another.
+    because: The record is on one shard, and its lock allows {1000 / lockMs} updates a second. The other {hotRate - 1000 / lockMs} a second pile up, to {answer}.
 
   - id: lost-write
     ask: The primary confirms a write and dies. Its asynchronous replica takes over. Can you still promise that {rule}?
     right: No. I'd have to wait for a replica's acknowledgment before I confirm a write.
     wrong:
       - text: Yes. The new primary evaluates the same condition, so it rejects any conflicting write.
-        note: The new primary's data may lack the last write.
+        note: The new primary may lack the last write, so it would check the condition against old data.
       - text: Yes. The write was in the write-ahead log before I confirmed it.
-        note: That log is on the server that just died.
+        note: That log is on the server that just died, and the replica may not have received the write.
       - text: No. I'd have to add timestamps, since a replica may apply writes out of order.
-        note: A replica applies the primary's log in order.
+        note: A replica applies the primary's log in order, so timestamps would add nothing.
     hint: What had the replica received when the primary confirmed?
-    because: The replica may lack the confirmed write, so it could accept a conflicting one. Waiting for the replica prevents that, at the cost of a round trip for each commit.
+    because: The replica may lack the confirmed write, so it could accept a conflicting one. Waiting for it prevents that.
 
   - id: lock-throughput
     ask: You have 20 application servers and a pool of 100 connections. A transaction takes {lockMs} ms from its SELECT FOR UPDATE to its commit. How many {writes} a second can one {record} take?
     number: 1000 / lockMs
     unit: /s
     hint: How many of those transactions can hold the lock at once?
-    because: The transactions run one after another, and one second divided by {lockMs} ms is {answer}. More servers or connections don't raise that.
+    because: The transactions run one after another, however many servers you have, and one second divided by {lockMs} ms is {answer}.
 
   - id: lock-pool
     ask: Suppose one {record} gets {hotRate} {writes} a second. Now requests that have nothing to do with it time out too, while the database's CPU is mostly idle. What's the likeliest cause?
@@ -107,18 +107,18 @@ probes:
       - text: Reads of other rows wait until the locking transactions commit.
         note: With MVCC, a plain read doesn't wait for a row lock, even on the same row.
       - text: The write-ahead log is saturated by the commits on the hot row.
-        note: That row commits only {1000 / lockMs} times a second, which is a light load for the log.
+        note: The row's lock lets only one commit through at a time, which is a light load for the log.
     hint: What does a request hold while it waits?
-    because: Each request that waits for the row holds a connection, so none is left for other requests. Set a short lock timeout, and limit how many requests for one {record} may reach the database.
+    because: Each request that waits for the row holds a database connection, so none is left for other requests. A short lock timeout frees them.
 
   - id: deadlock
     ask: Some transactions have to lock two rows. Under load, a few of them stall and are then aborted. What's the fix?
     right: Always lock the rows in the order of their primary keys.
     wrong:
       - text: Raise the isolation level of those transactions to serializable.
-        note: The explicit locks are still taken, and still wait for each other.
+        note: At any isolation level, two transactions can each lock one row and wait for the other's.
       - text: Raise the lock timeout, so that the other transaction can finish.
-        note: The other transaction is waiting too, so it never finishes.
+        note: Each transaction is waiting for the other, so neither finishes, however long you wait.
       - text: Commit after the first row, and then lock the second.
         note: Then a crash between the two commits leaves half of the change.
     hint: One transaction holds A and wants B. What is the other one doing?
@@ -127,11 +127,11 @@ probes:
   - id: wasted-attempts
     ask: Say {contenders} {writes} read the same version of a {record}. Each one that loses reads again and retries at once, until it gets through. In the worst case, how many write attempts are there in total?
     number: contenders * (contenders + 1) / 2
-    hint: One wins in each round. The first round has {contenders} attempts, and the second has one fewer.
-    because: The attempts add up to about {answer}. Twice as many competing requests cause four times the work.
+    hint: Only one wins in each round.
+    because: Only one wins each round, so there are {contenders} attempts, then {contenders - 1}, and so on, which adds up to {answer}.
 
   - id: fewer-conflicts
-    ask: Suppose one {record} gets {hotRate} {writes} a second, and most attempts now fail on the version. What do you change?
+    ask: A write succeeds only if the {record}'s version hasn't changed since it was read. At {hotRate} {writes} a second, most attempts fail. What do you change?
     right: Make the business rule the condition, so that only real conflicts fail.
     wrong:
       - text: Read the version from a replica, and leave only the writes to the primary.
@@ -140,18 +140,18 @@ probes:
         note: More servers send more attempts at the same version, and still only one wins.
       - text: Switch to serializable snapshot isolation, and let the database resolve it.
         note: The database would abort all but one transaction, and you'd retry those just as before.
-    hint: A version rejects every concurrent change. Which changes do you really have to reject?
-    because: The store then evaluates the rule against the current value, so a request fails only if it really breaks the rule.
+    hint: Which concurrent changes do you really have to reject?
+    because: The store then checks directly that {rule}. A write no longer fails just because another one came first.
 
   - id: owner-backlog
     ask: The owner of a {record} dies, and failover takes {stallSeconds} seconds. Its {hotRate} {writes} a second queue up meanwhile, and the new owner handles {hotRate * 1.25} a second. Once it has started, how many seconds does it need to catch up?
     number: stallSeconds / 0.25
     unit: s
-    hint: New requests keep arriving, so only the spare capacity drains the backlog.
-    because: The backlog is {hotRate * stallSeconds}, and it shrinks by {hotRate * 0.25} a second. That takes {answer} seconds.
+    hint: Only the spare capacity drains the backlog.
+    because: The failover leaves {hotRate * stallSeconds} waiting, and the new owner has only {hotRate * 0.25} a second to spare. That takes {answer} seconds.
 
   - id: old-owner
-    ask: The old owner wasn't dead, only paused. It wakes up and commits a decision that it made before the pause. What stops it?
+    ask: The server that owns the {record} pauses, and is replaced. It wakes up and commits a decision that it made before the pause. What stops it?
     right: The store, which has seen a higher epoch number.
     wrong:
       - text: The owner itself, which verifies its lease right before each write.
@@ -159,29 +159,29 @@ probes:
       - text: The consensus service, which has revoked its leadership by a quorum.
         note: The old owner hasn't heard of that, and its write doesn't pass through that service.
       - text: The new owner, which waits out a full lease period first.
-        note: A pause can be longer than any period that you choose.
-    hint: The old owner can't know that it was replaced. Which component can?
+        note: The old owner can stay paused for longer than that, and write afterward.
+    hint: Which component can know that the owner was replaced?
     because: Each new owner gets a higher epoch number, also called a fencing token. The store rejects any write that carries an older one.
 
   - id: when-to-confirm
-    ask: To go faster, the owner decides in memory and saves its decisions in batches. What's the earliest that it can tell a user that they succeeded?
+    ask: To go faster, the {record}'s only writer decides in memory and saves its decisions in batches. What's the earliest that it can tell a user that they succeeded?
     right: When the store has acknowledged the whole batch that contains that request.
     wrong:
       - text: As soon as it has decided, being the only writer for that key.
-        note: If the owner crashes before saving the batch, that decision is lost.
+        note: If it crashes before saving the batch, a decision that it has confirmed is lost.
       - text: When it has handed the batch to the store's client library.
         note: The batch could still be lost on its way, or rejected by the store.
       - text: When it has decided, and then renewed its lease on that key.
-        note: A lease says who may write. It doesn't preserve what was decided.
+        note: The lease only lets it keep writing. The decision is still in memory, where a crash loses it.
     hint: What survives if the owner crashes right after it replies?
-    because: A decision survives a crash only once it's stored. Each request waits a few milliseconds, and one write covers many decisions, which is called group commit.
+    because: A decision survives a crash only once it's stored. One write still covers many decisions, which is called group commit.
 
   - id: slow-check
     ask: A teammate adds a remote check of {contenders * 2} ms to the part that runs one at a time for each {record}. That part took {lockMs} ms. How many {writes} a second can one {record} take now?
     number: 1000 / (contenders * 2 + lockMs)
     unit: /s
     hint: Only one request is in that part at a time.
-    because: The limit drops to {answer} a second, because every request now waits for the others' remote checks. Make remote calls before the part that runs one at a time.
+    because: Each request now takes {contenders * 2 + lockMs} ms while the others wait, so only {answer} fit into a second.
 
   - id: plain-transaction
     ask: A new code path reads the {record}, checks it in code and writes it, all in one transaction at read committed. Is that safe?
@@ -205,9 +205,9 @@ probes:
       - text: Right after the commit, from the same request.
         note: The server can crash after the commit and before it publishes.
       - text: In parallel with the commit, with retries.
-        note: The commit and the message can each succeed without the other.
-    hint: The message has to go out if the commit succeeds, even after a crash, and never otherwise.
-    because: A record that's saved in the same transaction exists exactly when the change does. That's the transactional outbox.
+        note: The message can go out while the commit fails, or the other way around.
+    hint: What if the server crashes right after the commit?
+    because: The change and its message commit together or not at all, and a background job publishes the message even after a crash. That's the transactional outbox.
 
 references:
   - title: "PostgreSQL documentation: Transaction Isolation, on conditional updates at read committed"

@@ -7,7 +7,7 @@ vary:
   pages: [600, 1000]
   sitePages: [5000000, 12000000]
 opening: Say you fetch about {pages} pages a second, but no site may get more than one request a second, and most links on a page lead to the same site. How does a fetcher choose its next URL?
-hint: In a single queue, many URLs in a row are for the same host. How could you group the URLs instead?
+hint: How could you group the URLs, instead of keeping one queue?
 
 approaches:
   - id: owner
@@ -25,7 +25,7 @@ approaches:
   - id: fifo
     name: One queue, and a pause in each fetcher
     says: All fetchers take URLs from one queue, breadth first. Each one waits a second before it asks the same host again.
-    unfit: Twenty fetchers each keep to the limit, and the site gets twenty requests a second.
+    unfit: Each fetcher counts only its own requests, so with twenty fetchers, a site can get twenty a second.
 
 probes:
   - id: largest
@@ -33,29 +33,29 @@ probes:
     number: sitePages * 1.5 / 86400
     unit: days
     hint: How many fetchers may work on that site at once?
-    because: The site takes {answer} days however many fetchers you have, so you have to choose its most valuable pages.
+    because: You may fetch only one of its pages every 1.5 seconds, however many fetchers you have, so the site takes {answer} days.
 
   - id: hosts
     ask: A fetch takes 2 seconds, and you then leave that host alone for one more. How many hosts need to have URLs waiting for you to reach {pages} pages a second?
     number: pages * 3
     hint: How many pages a second does one host yield?
-    because: Each host yields a page every three seconds, so you need {answer} hosts. A polite crawler gets its throughput from visiting many hosts at once.
+    because: Each host yields a page every three seconds, so for {pages} pages a second, you need {answer} hosts at once.
 
   - id: cut-off
-    ask: A fetcher can't reach the store that leases hosts to it, but it can still reach the web. What should it do?
+    ask: Fetchers lease hosts from a store, so that each host gets only one request a second. One fetcher can reach the web, but not the store. What should it do?
     right: Stop fetching before its leases run out.
     wrong:
       - text: Fall back to a local limit of one request a second per host.
         note: Another fetcher will take over the host, and also send one request a second.
       - text: Keep going, and send a fencing token with each request.
-        note: Websites don't check your tokens.
+        note: A fencing token works only if the receiver checks it, and websites don't.
       - text: Keep going at half the rate until the store is back.
         note: The host's next owner sends at the full rate, so together you'd exceed the limit.
     hint: Who is hurt by a pause, and who by a second fetcher?
-    because: Once the leases expire, other fetchers take over those hosts. Pausing hurts no user, while carrying on would break your promise to the sites.
+    because: Once its leases expire, other fetchers take over those hosts. If it kept going, each host would get requests from two fetchers.
 
   - id: trap
-    ask: A site's calendar links to the next month forever, and each page is a little different. What keeps it from filling the frontier?
+    ask: A site's calendar links to the next month forever, and each page is a little different. What keeps it from filling your queue of URLs?
     right: A budget for the number of pages and link depth of each site.
     wrong:
       - text: The set of the URLs that you've already seen.
@@ -65,10 +65,10 @@ probes:
       - text: Normalizing the order of query parameters.
         note: The URLs would still differ in their month.
     hint: Every one of those URLs is really new.
-    because: An endless supply of new URLs is a crawler trap. Deduplication can't stop it, so you need a limit for each site.
+    because: Every one of those pages is new, so no duplicate check stops them, but a budget cuts the site off.
 
   - id: priority
-    ask: Important pages should be fetched first. How does that fit with politeness?
+    ask: Important pages should be fetched first, but each host may get only one request a second. How do you choose the next URL?
     right: Take the best URL among the hosts that are due.
     wrong:
       - text: Take the best URL overall, and wait for its host.
@@ -77,11 +77,11 @@ probes:
         note: Both fleets would then fetch from the same host, and exceed its limit.
       - text: Let idle hosts save up requests for a burst.
         note: A burst would exceed the limit of one request a second.
-    hint: You must never break the rate limit, while importance is only a preference.
-    because: Politeness decides which hosts are eligible, and priority chooses among them.
+    hint: Which of the two is only a preference?
+    because: You consider only hosts whose second has passed, so you keep to the limit without waiting. Importance decides among their URLs.
 
   - id: robots
-    ask: URLs can wait in the frontier for weeks. When do you apply a site's robots.txt?
+    ask: URLs can wait in the queue for weeks. When do you apply a site's robots.txt?
     right: Right before the fetch, from a recent cached copy.
     wrong:
       - text: When the link is found, before it joins the queue.
@@ -89,9 +89,9 @@ probes:
       - text: Right before the fetch, downloading it every time.
         note: Half of your allowed requests to that site would go to robots.txt.
       - text: After the fetch, before the page is indexed.
-        note: You've then made the forbidden request.
+        note: By then, you've already fetched a page that the site may have told you not to.
     hint: The rules can change, and fetching them is a request too.
-    because: Cache the rules for each host for up to a day, and check each URL as it leaves the queue.
+    because: The rules may change while a URL waits, so check at the last moment. Caching them saves a second request for each page.
 
 references:
   - title: "Heritrix documentation: Configuring Crawl Jobs, on politeness and robots.txt"

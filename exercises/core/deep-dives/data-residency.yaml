@@ -5,7 +5,7 @@ defaults:
 vary:
   rttMs: [180, 220]
 opening: A customer from India logs in while in the US, and their data may be stored only in India. How do you find their home from an email address, and where are the password and the code checked?
-hint: A one-time code must work only once, worldwide. Which region can check that, and what may the others know?
+hint: Which region can check that a code is used only once?
 
 approaches:
   - id: directory
@@ -23,7 +23,7 @@ approaches:
   - id: replicate
     name: Encrypted replicas
     says: I replicate the accounts to all regions in encrypted form, so that the nearest one can check the password and the code.
-    unfit: Each region needs the key, so the data is in effect stored abroad. And a one-time code would work once in each region.
+    unfit: Each region could decrypt its copy, so the data is in effect stored abroad. And a one-time code would work once in each region.
 
   - id: geo
     name: Routing by location
@@ -32,35 +32,35 @@ approaches:
 
 probes:
   - id: hash
-    ask: Why isn't a plain SHA-256 of the address good enough for the directory?
+    ask: A worldwide directory maps email addresses to home regions, and has to hide the addresses. Why isn't a plain SHA-256 of each good enough?
     right: A thief can hash a list of likely addresses and compare.
     wrong:
       - text: With 60 million addresses, some hashes will collide.
         note: With 256 bits, a collision among 60 million hashes is practically impossible.
       - text: It needs a random salt for each row, like a password.
-        note: With a random salt, you can't look up an address.
+        note: You'd have to find the row to get its salt, so you couldn't look up an address.
       - text: Similar addresses give hashes that are close together.
         note: One changed letter changes the whole hash.
     hint: How hard is it to guess people's email addresses?
-    because: Addresses are easy to guess, so a plain hash hides little. With a keyed hash (HMAC), the table is useless without the key, although it's still personal data.
+    because: Email addresses are easy to guess, and anyone can compute a plain hash. With a keyed hash (HMAC), a thief would need the key too.
 
   - id: latency
-    ask: The home is a round trip of {rttMs} ms away. The password and the code are separate requests, and each opens a new connection with TCP and TLS 1.3. How many ms do the crossings add in total?
+    ask: You forward a login to its home region, a round trip of {rttMs} ms away. The password and the code are separate requests, and each opens a new connection with TCP and TLS 1.3. How many ms does that add?
     number: rttMs * 6
     unit: ms
     hint: Each handshake takes a round trip before the request does.
-    because: Six round trips take {answer} ms. Warm connections between regions cut that to two.
+    because: TCP, TLS and the request itself each take a round trip, and you do that twice, which makes {answer} ms.
 
   - id: home-down
-    ask: India is unreachable from the US. What happens to the traveler's login?
+    ask: A traveler whose data may be stored only in India logs in from the US, and India is unreachable. What happens?
     right: The US refuses it until India is back.
     wrong:
       - text: The US checks it, and reconciles the code later.
         note: The password hash is only in India, so the US can't check it.
       - text: The US and Europe decide it, as a majority.
-        note: Neither the US nor Europe has this account.
+        note: Neither of them has this account's data, so they have nothing to check the login against.
       - text: The US uses what it cached at the last login.
-        note: That cache would be personal data abroad.
+        note: That cache would store the traveler's data in the US, which isn't allowed.
     hint: What would another region need to know?
     because: Only India may have the data that checks a login, so no other region can step in. Any redundancy has to be inside India.
 
@@ -68,10 +68,10 @@ probes:
     ask: Suppose each of three regions allowed ten wrong six-digit codes by itself. An attacker has the passwords of {rttMs * 2000} accounts. About how many do they break into?
     number: rttMs * 2000 * 30 / 1000000
     hint: Work out the chance for one account.
-    because: The attacker gets 30 guesses for each account, and breaks into about {answer}. One counter in the home region would cut that to a third.
+    because: Three regions allow 30 guesses out of a million codes for each account, so the attacker breaks into about {answer}.
 
   - id: once
-    ask: The same valid code reaches two servers in the home region at once. What lets only one in?
+    ask: The same valid one-time code reaches two servers at once. What lets only one of the logins in?
     right: An update of the account that requires the code to be unused.
     wrong:
       - text: A consistent read of the account before the write.
@@ -80,11 +80,11 @@ probes:
         note: Both requests arrive within those thirty seconds.
       - text: An idempotency key on each of the requests.
         note: An attacker who copied the code would just send a different key.
-    hint: Both servers can read the account before either one writes to it.
+    hint: Both servers can read before either one writes.
     because: A conditional update checks the code and marks it as used in one step, so only one server succeeds.
 
   - id: logs
-    ask: The US only forwards these logins. Where is it most likely to store personal data anyway?
+    ask: The US region only forwards Indian customers' logins to India. Where is it most likely to store their personal data anyway?
     right: In the gateway's request logs and traces.
     wrong:
       - text: In the public keys that verify India's tokens.
@@ -93,8 +93,8 @@ probes:
         note: Those counters are totals, with no customer's data in them.
       - text: In the CDN's copy of the login page.
         note: The login page is the same for everyone.
-    hint: What does a server write down about each request, even if it only forwards it?
-    because: Logs and traces record addresses and request bodies unless you stop them. Residency rules cover those too, so redact before anything is written.
+    hint: What does a server write down about each request?
+    because: Logs and traces can record email addresses and request bodies, even for forwarded requests. So redact those before anything is written.
 
 references:
   - title: "OWASP: Multifactor Authentication Cheat Sheet, on single-use codes and limits on attempts"

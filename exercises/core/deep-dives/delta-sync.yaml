@@ -23,7 +23,7 @@ approaches:
   - id: whole
     name: Uploading the whole file
     says: The client sends the file straight to a versioned bucket, as a multipart upload in parallel, and the other devices download it.
-    unfit: At 10 Mbit/s, the upload alone takes {sizeMb * 0.8} seconds. You'd also store petabytes of unchanged bytes each day.
+    unfit: On a 10 Mbit/s link, the upload alone takes {sizeMb * 0.8} seconds, and you have ten. Each version would also store all the unchanged bytes again.
 
 probes:
   - id: insert
@@ -31,20 +31,20 @@ probes:
     number: sizeMb * 0.75
     unit: MB
     hint: What happens to the boundaries after that byte?
-    because: Every block after the new byte shifts, so {answer} MB look new. Cutting chunks by their content, with a rolling hash, recognizes the shifted data.
+    because: Every block after the new byte shifts, so three-quarters of the file, or {answer} MB, look new. Choosing block boundaries by content avoids that.
 
   - id: commit-order
-    ask: A laptop may close at any moment of a save. In which order do you write?
+    ask: A save uploads the file's bytes, and records a new version in the database. The laptop may close at any moment. In which order do you write?
     right: The bytes first, since unused ones do no harm.
     wrong:
       - text: The version first, so others can start downloading.
         note: If the laptop closes then, the current version points to bytes that don't exist.
       - text: Both in parallel, with retries for either one.
-        note: A closed laptop doesn't retry.
+        note: If the laptop closes, the version may be recorded without its bytes, and nothing retries the upload.
       - text: Both inside a single database transaction.
         note: The bytes go to the object store, which isn't part of the database's transaction.
     hint: Which half-finished state can other devices live with?
-    because: Other devices see a version only after its metadata is committed, and by then its bytes are stored. Garbage collection removes the bytes of unfinished saves.
+    because: If the laptop closes in between, no version points to those bytes, so other devices just keep the old file.
 
   - id: journal
     ask: A device was offline for a week. Deleting a file removes its row from the files table. How does the device learn what has changed?
@@ -64,18 +64,18 @@ probes:
     number: sizeMb * 3.5
     unit: MB
     hint: Unchanged bytes are stored once.
-    because: All versions take {answer} MB, instead of {sizeMb * 51} as full copies. But before you delete a chunk, you have to check that no other version needs it.
+    because: The first version takes {sizeMb} MB, and each save adds {sizeMb * 0.05}, which makes {answer} MB. Full copies would take {sizeMb * 51}.
 
   - id: naming
-    ask: Clients compress chunks, and don't all have the same compressor. What do you hash to name a chunk?
+    ask: You name each chunk of a file by a hash, so that equal chunks are stored once. Clients use different compressors. What do you hash?
     right: The plain bytes, before they're compressed.
     wrong:
       - text: The compressed bytes, exactly as they're stored.
         note: Two clients with different compressors would give the same chunk two names.
       - text: The file's path and the chunk's offset.
-        note: The path and offset stay the same when the contents change.
+        note: An edited chunk would keep its name, so you'd take it for one that you already have.
       - text: The plain bytes and the file's version.
-        note: Then no two versions share a chunk.
+        note: An unchanged chunk would get a new name in each version, and be stored again.
     hint: Equal contents need equal names.
     because: The same contents then get the same name, whichever compressor a client uses.
 

@@ -7,7 +7,7 @@ vary:
   prepMinutes: [18, 24]
   rate: [300, 800]
 opening: An order will be ready in {prepMinutes} minutes, and couriers move all the time. How do you find one, and make sure that the order gets exactly one?
-hint: Slightly old locations are fine for finding nearby couriers. Is old data also fine for assigning one?
+hint: Slightly old data is fine for finding couriers. Is it fine for assigning one?
 
 approaches:
   - id: offer
@@ -25,58 +25,58 @@ approaches:
   - id: index-flag
     name: Trusting the location index
     says: I take the nearest courier that the location index shows as free, assign the order, and then mark them as busy there.
-    unfit: Two dispatchers both see that courier as free, and both assign an order.
+    unfit: Two orders can both find that courier free before either marks them as busy, so the courier gets both.
 
 probes:
   - id: late-tap
-    ask: Ana's offer expires, and you offer the order to Ben. Then Ana's acceptance arrives. What does its write have to check?
+    ask: You offer an order to courier Ana. That expires, and you offer it to Ben. Then Ana's acceptance arrives. What does its write have to check?
     right: That the order still carries her offer's ID.
     wrong:
       - text: That the order is still in the offered state.
-        note: The order is in the offered state, but now the offer is Ben's.
+        note: That check passes, because the order is now offered to Ben. Ana would take it from him.
       - text: That she tapped in time, by her phone's clock.
         note: Even if she tapped in time, Ben may be accepting the order right now.
       - text: That she has no other delivery yet.
         note: Ana is free, but that doesn't stop Ben from getting the same order.
-    hint: How does the write tell Ana's expired offer from Ben's current one?
-    because: Ben's offer has a new ID, so Ana's late acceptance fails its condition. The offer's ID works like a fencing token.
+    hint: How does the write tell Ana's offer from Ben's?
+    because: Ben's offer has a new ID, so Ana's late acceptance fails that check, and only Ben can get the order.
 
   - id: lead-time
-    ask: The food takes {prepMinutes} minutes, and the drive to the restaurant 7. It takes four offers of 30 seconds to find a courier. How many minutes after the cooking starts do you begin?
+    ask: The food takes {prepMinutes} minutes, and the drive to the restaurant 7. It takes four offers of 30 seconds to find a courier. How many minutes into the cooking do you start looking?
     number: prepMinutes - 9
     unit: minutes
     hint: Work backward from the pickup.
-    because: You start after {answer} minutes. If you start earlier, the courier waits for the food, and if later, the food gets cold.
+    because: The offers take 2 minutes and the drive 7, so you start 9 minutes before the food is ready, at minute {answer}.
 
   - id: stale-grid
     ask: The server with a city's courier locations crashes. Phones report every five seconds. How do you recover?
     right: Start empty and wait for new reports.
     wrong:
       - text: Replay the day's reports from a durable log.
-        note: All but the last five seconds of that log are out of date.
+        note: Only each phone's latest report matters, so you'd replay a whole day for its last five seconds.
       - text: Cancel the city's open offers, and assign again.
-        note: The offers are stored in the database, so the crash didn't affect them.
+        note: That server held only locations. The offers to couriers are in the database, and are still valid.
       - text: Restore last minute's snapshot before serving.
         note: Every phone will have reported again before that snapshot has loaded.
-    hint: How long does it take until every phone has reported again?
-    because: Within five seconds, the phones have replaced everything that was lost. So locations can live in memory, and only assignments need to be durable.
+    hint: How soon will every phone report again?
+    because: Within five seconds, the phones have reported again, and replaced everything that was lost.
 
   - id: idle
-    ask: Suppose you assign at once, at {rate} orders a second. The food takes {prepMinutes} minutes, and the drive to the restaurant 7. How many couriers are standing around at any time?
+    ask: You send a courier as soon as an order is placed, at {rate} orders a second. The food takes {prepMinutes} minutes, and the drive to the restaurant 7. How many couriers are waiting at any time?
     number: rate * (prepMinutes - 7) * 60
     hint: Multiply the rate by the wait.
-    because: About {answer} couriers are waiting at restaurants. So when you dispatch a courier matters as much as which one you pick.
+    because: Each courier waits {prepMinutes - 7} minutes for the food, and {rate * 60} arrive each minute, so about {answer} are waiting.
 
   - id: nearest
-    ask: The nearest courier is often across a river. Routing calls are expensive. What do you do?
+    ask: The nearest courier on your grid is often across a river. Asking a routing service for travel times is expensive. What do you do?
     right: Shortlist by distance, and rank those by travel time.
     wrong:
       - text: Use smaller cells, so that distances are more precise.
         note: A more precise straight line still crosses the river.
       - text: Search only within the restaurant's own cell.
-        note: Cells don't follow rivers, and you'd miss close neighbors.
+        note: A river can run through a cell too, and you'd miss close couriers just outside it.
       - text: Compute travel times whenever a courier reports.
-        note: That's 300,000 reports a second, times each restaurant.
+        note: Couriers report every few seconds, and each report would cost a routing call for every nearby restaurant.
     hint: Use the cheap measure to limit the costly one.
     because: Straight-line distance is cheap, so use it to find a few candidates. Then pay for routing calls only for those.
 

@@ -16,7 +16,7 @@ vary:
   retryHours: [30, 36, 48]
   idBytes: [32, 64]
 opening: The {sender} sends a {request}, gets no answer, and sends it again. The first one may or may not have gone through. How do you make sure that {effect}?
-hint: You have to recognize the second one. What identifies it, and where do you remember that?
+hint: What identifies the second one, and where do you remember that?
 
 approaches:
   - id: same-transaction
@@ -47,7 +47,7 @@ approaches:
   - id: broker
     name: Relying on the broker
     says: I turn on exactly-once delivery in the message broker, so my own code sees each {request} only once and needs no check.
-    unfit: The broker recognizes repeats of its own sends. When the {sender} tries again, that's a new message to it. And a consumer that crashes after its write still gets the message again.
+    unfit: The broker only drops repeats of a message that it already has. When the {sender} tries again, your server publishes a new message, so you get both.
     topic: messaging
 
 probes:
@@ -55,19 +55,19 @@ probes:
     ask: Now show me in your flow. Change its steps so that {effect}, even with a crash and a retry.
     flow: true
     hint: What if the server crashes between recording the ID and making the change?
-    because: The ID and the effect have to be stored atomically. In either order, two separate writes lose or repeat something.
+    because: If you record the ID first, a crash can lose the change. If you record it last, a retry can repeat the change. So store both atomically.
 
   - id: concurrent-retry
-    ask: The retry reaches a second server while the first attempt is still running and hasn't committed. What keeps both from going through?
+    ask: A retry with the same idempotency key reaches a second server, while the first attempt hasn't committed yet. What keeps both from going through?
     right: A unique constraint on the key lets only one of the two commit.
     wrong:
       - text: The second server looks up the key first, and finds it there.
         note: The first attempt hasn't committed, so the lookup finds nothing.
       - text: Snapshot isolation makes the second transaction see the first one's key.
-        note: A snapshot hides exactly those writes that haven't committed.
+        note: A snapshot shows only committed writes, and the first attempt hasn't committed its key.
       - text: Sticky sessions send both attempts to the same server, in order.
-        note: A retry often comes on a new connection, and one server runs requests concurrently too.
-    hint: Both servers look, and both find nothing. What happens when they write?
+        note: One server also runs requests concurrently, so both attempts could still go through.
+    hint: Both servers find no key. What happens when they write?
     because: Both servers can look up the key and find nothing. With a unique constraint, only one insert succeeds, and the other server returns that one's result.
 
   - id: key-storage
@@ -75,10 +75,10 @@ probes:
     number: rate * retryHours * 3600 * idBytes / 1000000000
     unit: GB
     hint: You can't know in advance which ones will be repeated.
-    because: You need every ID of the last {retryHours} hours, which is {answer} GB before replication. A repeat that comes later than you remember counts as new.
+    because: You can't know which ones will be repeated, so you keep every ID for {retryHours} hours, which is {answer} GB.
 
   - id: who-makes-key
-    ask: Everything depends on that ID. Where does it come from?
+    ask: You recognize a repeated {request} by its ID. Where does that ID come from?
     right: It's fixed before the first attempt, and the {sender} reuses it.
     wrong:
       - text: The API gateway assigns a UUID to each incoming request.
@@ -86,54 +86,54 @@ probes:
       - text: The server hashes the contents together with the time of arrival.
         note: The retry arrives later, so its hash is different.
       - text: A Snowflake generator issues it when the record is written.
-        note: That's unique for each write, so the retry gets a new one.
-    hint: It has to be the same for a retry, and different for a second {request} that merely looks the same.
-    because: Only the sender knows whether it's repeating itself. It has to keep the ID across its retries, and across restarts.
+        note: The retry is a second write, so the generator gives it a new ID.
+    hint: Who knows that it's a retry?
+    because: Only the {sender} knows whether it's retrying or sending something new, so it has to supply the same ID each time.
 
   - id: late-repeat
-    ask: A {request} is stored, and later canceled. Then a delayed copy of the original arrives. How do you keep it from coming back?
+    ask: One {request} is stored, and later canceled. Then a delayed copy of the original arrives. How do you keep it from coming back?
     right: Keep the record with a canceled mark, and insert if absent.
     wrong:
       - text: Delete the record on cancellation, and insert only if it's absent.
         note: The copy finds no record, and creates it again.
       - text: Use an upsert, which is idempotent however often it runs.
-        note: It's idempotent as long as nothing happens in between. Here, it overwrites the cancellation.
+        note: The upsert would overwrite the cancellation with the original contents.
       - text: Resolve it with last write wins, by the server's time of arrival.
-        note: The delayed copy arrives last, so it wins.
-    hint: What does the store have to remember in order to refuse the copy?
+        note: The delayed copy arrives last, so it would overwrite the cancellation.
+    hint: What does the store have to remember?
     because: The canceled record, called a tombstone, makes the late insert fail. Keep it for as long as a delayed copy can arrive.
 
   - id: state-restore
-    ask: The consumer increments totals in an external database as it goes. It crashes, restores its last checkpoint, and reads on from there. What's in the database afterward?
+    ask: A consumer skips IDs that it has seen, and increments totals in an external database. It crashes, and resumes from its last checkpoint. What's in the database afterward?
     right: Totals that are too high, by everything that was replayed.
     wrong:
       - text: The right totals, with the replay filtered out by the restored IDs.
-        note: The IDs went back to the checkpoint too, so the replay looks new.
+        note: The checkpoint has only the IDs from before it, so the replayed messages look new.
       - text: The right totals, if the checkpoints are in exactly-once mode.
         note: That mode covers only the consumer's own state, not the database.
       - text: Totals that are too low, by what came after the checkpoint.
         note: The consumer made those writes before the crash, and nothing took them back.
-    hint: The consumer's state and position went back to the checkpoint. What didn't?
-    because: The database keeps the increments from before the crash, and gets them again. Write absolute totals instead, or commit the output together with the checkpoint.
+    hint: What didn't go back to the checkpoint?
+    because: The database keeps the increments from before the crash, and gets them again in the replay. Write absolute totals instead.
 
   - id: partition-by
-    ask: You scale out to 20 consumers, each with its own set of IDs. What does the log have to guarantee?
+    ask: Twenty consumers share a partitioned log, and each remembers the IDs that it has seen. What does the log have to guarantee?
     right: That both copies of a {request} land in the same partition.
     wrong:
       - text: That messages have one total order across all partitions.
-        note: Two consumers would still each see one copy, in whatever order.
+        note: Even in order, the two copies of a {request} could go to different consumers, and each would see it as new.
       - text: That the producer spreads messages evenly, in round-robin order.
-        note: Then the two copies go to different consumers.
+        note: Then a {request} and its repeat go to different consumers, and each sees it as new.
       - text: That a message is on all replicas before it's read.
-        note: Replication protects against loss. It doesn't send both copies to the same consumer.
+        note: Replication protects against loss. It doesn't help a consumer recognize a repeat.
     hint: A consumer can only recognize what it has seen itself.
-    because: A consumer can only spot a duplicate if it gets both copies. So partition by the ID, or by a field that both copies share.
+    because: A consumer can only spot a duplicate if it gets both copies, so partition by the ID.
 
   - id: short-memory
     ask: You get {rate} {request}s a second, and 2% are sent twice. One repeat in {retryHours * 10} comes after you've forgotten its ID. How many take effect twice each day?
     number: rate * 86400 * 0.02 / (retryHours * 10)
     hint: Start with the repeats of one day.
-    because: About {answer} take effect twice each day. To prevent that, refuse anything that's older than the IDs that you remember.
+    because: You get {rate * 86400 * 0.02} repeats a day, and one in {retryHours * 10} looks new, which makes {answer}.
 
   - id: other-body
     ask: Because of a bug, the {sender} reuses an ID for a different {request}. What should happen?
@@ -145,8 +145,8 @@ probes:
         note: The first one has already taken effect, and replacing the record doesn't undo that.
       - text: It's given a fresh ID, and processed as a new one.
         note: Each retry of it would get a fresh ID too, and take effect again.
-    hint: The ID is the same and the contents differ. Is that a retry?
-    because: Store a hash of the contents with the ID. If they don't match, return an error, so that the sender learns about its bug.
+    hint: Is that really a retry?
+    because: An error tells the {sender} about its bug. To notice the difference, store a hash of the contents with each ID.
 
   - id: filter-ids
     ask: To save memory, a teammate wants to keep the seen IDs only in a Bloom filter. What would that do?

@@ -7,7 +7,7 @@ vary:
   gets: [300000, 600000]
   overhead: [80, 120]
 opening: A node's memory is full, and another entry arrives. What do you drop, and how do you find it without slowing down the gets?
-hint: You want to keep what will be read again. What predicts that, and what does tracking it cost?
+hint: What predicts that an entry will be read again?
 
 approaches:
   - id: lru
@@ -25,7 +25,7 @@ approaches:
   - id: ttl-only
     name: Expiry alone
     says: Every entry has a TTL, and a timer removes it when that runs out. New entries get the space that this frees up.
-    unfit: More is written than fits. Once memory is full, you refuse new entries while unread ones wait out their TTL.
+    unfit: Memory is full now, and no TTL may run out for a while. Until one does, you'd refuse new entries and keep ones that are never read.
 
 probes:
   - id: misses
@@ -33,10 +33,10 @@ probes:
     number: gets * 0.06
     unit: /s
     hint: The databases see the misses.
-    because: The databases get {answer} more reads a second. Misses go from 4% to 10%, so their load is two and a half times what it was.
+    because: Misses go from 4% to 10% of the gets, and each one reads a database. The extra 6% is {answer} reads a second.
 
   - id: list-lock
-    ask: On 32 cores, gets are hardly faster than on two. They all wait for the list's lock. What do you change?
+    ask: Your cache keeps its entries in one LRU list. On 32 cores, gets are hardly faster than on two, because they wait for that list's lock. What do you change?
     right: Split the keys into segments, each with a list.
     wrong:
       - text: Use a read-write lock, so gets run in parallel.
@@ -55,18 +55,18 @@ probes:
       - text: Give the popular entries a much longer time to live.
         note: The popular entries are evicted for space, long before they expire.
       - text: Coalesce concurrent misses for the same key.
-        note: The job reads each key only once, so there's nothing to coalesce.
+        note: Coalescing merges simultaneous reads of one key, but the job reads each key only once.
       - text: Evict in the order of insertion instead.
-        note: The job's keys are the newest by that order too.
-    hint: How often is each of the job's keys read, compared with a popular key?
-    because: The job's keys never get a second hit, so they only push out each other. That's a segmented LRU.
+        note: The job's keys are the newest insertions, so the popular ones would still be evicted first.
+    hint: How often is each of the job's keys read?
+    because: You evict entries on probation first. The job's keys never get a second hit, so they only push out each other. That's a segmented LRU.
 
   - id: small-entries
     ask: One team stores 200 million entries of 40 bytes. Pointers and metadata add {overhead} bytes to each. How many GB do they take?
     number: 0.2 * (40 + overhead)
     unit: GB
     hint: Count the bookkeeping too.
-    because: The entries take {answer} GB for only 8 GB of data. So count a team's quota in real memory, including the overhead.
+    because: Each entry really takes {40 + overhead} bytes, so they need {answer} GB for only 8 GB of data.
 
   - id: expired
     ask: You check the TTL only when an entry is read. What does that cost you?

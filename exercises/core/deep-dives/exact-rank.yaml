@@ -7,7 +7,7 @@ vary:
   players: [80000000, 120000000]
   shards: [6, 8]
 opening: A player somewhere in the middle of the table asks for their exact rank, and the players around them. Scores change 2,000 times a second. How do you answer within 100 ms?
-hint: A rank is the number of players with a higher score. What can count those without visiting them?
+hint: What can count the players with a higher score without visiting them?
 
 approaches:
   - id: sorted-set
@@ -25,12 +25,12 @@ approaches:
   - id: count-query
     name: Counting in the database
     says: I put a B-tree index on the score, and count the rows above the player's. Read replicas take the load of those queries.
-    unfit: A B-tree doesn't know how many entries come before a given one, so it has to count them. For the median player, that's {players / 2} entries.
+    unfit: The database has to walk through the index to count the rows above. For a player in the middle of {players}, that's {players / 2} entries.
 
   - id: batch
     name: Precomputed ranks
     says: A job sorts all players every few minutes, and stores each one's rank in their row, so that a read is a single lookup.
-    unfit: A result has to show within five seconds, and one result can change millions of ranks.
+    unfit: Scores change 2,000 times a second, so a rank that's a few minutes old is no longer exact.
 
 probes:
   - id: memory
@@ -38,43 +38,43 @@ probes:
     number: players * 400 / 1000000000
     unit: GB
     hint: Start with one season's size.
-    because: A node needs {answer} GB. That fits on one machine, so add replicas for reads before you think of shards.
+    because: Two seasons take {players * 200 / 1000000000} GB, and keeping half free doubles that to {answer}.
 
   - id: cluster
-    ask: You move the leaderboard to a Redis Cluster with ten primaries. What happens to its capacity for writes?
+    ask: The leaderboard is one sorted set. You move it to a Redis Cluster with ten primaries. What happens to its capacity for writes?
     right: It stays the same, because the set is a single key.
     wrong:
       - text: It grows tenfold, because members are hashed to slots.
-        note: Redis Cluster hashes a set's key, not its members.
+        note: Redis Cluster hashes only the set's key, so all of its members stay on one node.
       - text: It grows unevenly, with each node taking a score range.
         note: Redis Cluster places whole keys, and knows nothing about scores.
       - text: It drops, with each write waiting for a majority.
-        note: The primaries don't vote on writes.
+        note: A primary accepts a write by itself, without waiting for the others.
     hint: What's the unit that a cluster distributes?
-    because: Redis keeps each key on one primary, and the whole leaderboard is one key. To use more nodes, you have to split the set yourself.
+    because: Redis keeps each key on one primary, so that one still gets every write. To use more, you have to split the set.
 
   - id: ties
     ask: Tied players share a rank, as in 1, 2, 2, 4. How do you compute one player's?
     right: Count the players with a strictly higher score, and add one.
     wrong:
       - text: Count the distinct scores above theirs, and add one.
-        note: That gives the fourth player rank 3.
+        note: The fourth player has only two distinct scores above them, so they'd get rank 3 instead of 4.
       - text: Take their position in the sorted order, from one.
-        note: The two tied players have different positions.
+        note: The two tied players would get 2 and 3, instead of sharing rank 2.
       - text: Count the players with the same or a higher score.
-        note: That gives both tied players rank 3.
+        note: Each tied player would count the leader and both of them, and get rank 3 instead of 2.
     hint: Try each rule on the example.
-    because: Tied players have the same number of players above them, so they get the same rank. Their positions in the sorted order would differ.
+    because: Tied players have the same number of players above them, so they get the same rank.
 
   - id: scatter
     ask: Suppose you split the ranking over {shards} shards by player ID. Players ask for 9,000 exact ranks a second. How many count queries a second do the shards get in total?
     number: 9000 * shards
     unit: /s
     hint: Where are the players with a higher score?
-    because: Better players can be on any shard, so each lookup asks all of them, which makes {answer} queries a second. Sharding by player adds memory, but no read capacity.
+    because: Better players can be on any shard, so each lookup asks all {shards}, which makes {answer} queries a second.
 
   - id: replayed
-    ask: Updates reach the set at least once, and sometimes out of order. Scores only rise. What does the worker write?
+    ask: A worker copies match results into the ranking. They can arrive twice, or out of order, and scores only rise. What does it write?
     right: The player's total, if it beats the stored one.
     wrong:
       - text: The match's points, as an atomic increment.
@@ -84,7 +84,7 @@ probes:
       - text: The match's points, under a lock on the player.
         note: A repeated update also gets the lock, and adds the points again.
     hint: Which operation ignores both repeats and order?
-    because: Keeping the higher total gives the same result however often and in whatever order updates arrive. In Redis, ZADD with GT does that in one step.
+    because: Keeping the higher total gives the same result however often and in whatever order updates arrive.
 
   - id: spans
     ask: What lets a tree or a skip list find a rank in logarithmic time, while scores keep changing?
@@ -93,10 +93,10 @@ probes:
       - text: Each entry stores its own current rank.
         note: When one player passes a million others, a million stored ranks change.
       - text: A hash map leads straight to each player's entry.
-        note: A hash map finds the entry, but not how many players come before it.
+        note: A hash map finds the entry, but doesn't say how many players come before it.
       - text: The leaves are chained together in order.
         note: You'd still have to walk along millions of leaves to count them.
-    hint: An ordinary index finds a player's entry quickly too. What would it need to know to give the rank?
+    hint: An ordinary index finds an entry quickly too. What does it lack?
     because: Each link stores how many players it skips, and you add up those numbers on the way to a player. An update changes only the counts along its own path.
 
 references:

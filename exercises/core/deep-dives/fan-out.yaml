@@ -13,7 +13,7 @@ defaults:
 vary:
   spareSeconds: [2, 4, 8]
 opening: A new {item} has to reach every {reader} of its {source}. Most have few {reader}s, and the largest has {most}. When do you do that work, and where does the {item} go?
-hint: You can do the work when it's written, or when it's read. Which of the two happens more often?
+hint: You can do the work on each write or on each read. Which happens more often?
 
 approaches:
   - id: on-write
@@ -45,10 +45,10 @@ probes:
     number: most / (writeRate / 2)
     unit: s
     hint: Only the spare capacity is available for it.
-    because: At {writeRate / 2} spare writes a second, it takes {answer} seconds. That's why very large audiences are usually served on read.
+    because: Only {writeRate / 2} writes a second are spare, and each {reader} needs one, so the last waits {answer} seconds.
 
   - id: behind-big
-    ask: Say all fan-out shares one queue, and the list store can't go any faster. While the largest job runs, every small {source}'s {item}s are late too. What fixes that?
+    ask: Workers copy each {item} into its {reader}s' lists, from one queue, and the list store can't go any faster. One huge job makes all the small ones late. What fixes that?
     right: Give large jobs their own queue, so that small ones can pass.
     wrong:
       - text: Partition the queue by {source}, and process each partition in order.
@@ -56,12 +56,12 @@ probes:
       - text: Autoscale the workers on the depth of the queue.
         note: More workers don't make the list store any faster.
       - text: Raise the visibility timeout for the large job.
-        note: A longer timeout only avoids repeats. The small jobs still wait behind the large one.
+        note: That only keeps the large job from being handed out twice. The small jobs still wait behind it.
     hint: The small jobs are cheap. What are they waiting for?
-    because: The small jobs are stuck behind the large one, which is head-of-line blocking. With a queue of their own, they no longer wait for it.
+    because: In one queue, the small jobs wait until the huge one is done, which is head-of-line blocking.
 
   - id: worker-crash
-    ask: A worker crashes halfway through a batch, and the batch is delivered again. How do you keep the {item} from showing up twice?
+    ask: A worker is adding a {item} to a batch of {reader}s' lists. It crashes halfway, and the batch is delivered again. How do you keep the {item} from showing up twice?
     right: Make each list a set, keyed by the {item}'s ID.
     wrong:
       - text: Acknowledge the batch before starting on it.
@@ -69,8 +69,8 @@ probes:
       - text: Record the {item}'s ID as processed, and skip it next time.
         note: If you record it before the writes, a crash loses half of them. If after, a crash repeats half.
       - text: Turn on exactly-once delivery in the broker.
-        note: The broker can't undo writes to your list store.
-    hint: Half of the writes will be made again. Can that be harmless?
+        note: The broker still has to redeliver the unfinished batch, and it can't undo the writes already made.
+    hint: Can repeating a write be harmless?
     because: Adding an ID that's already in the set changes nothing, so the repeated batch does no harm.
 
   - id: lookups
@@ -78,7 +78,7 @@ probes:
     number: reads * sources
     unit: /s
     hint: Can you tell which ones have the newest 20 without asking?
-    because: Each read has to ask every {source} that it covers, which makes {answer} lookups a second.
+    because: Any of the {sources} {source}s could have the newest {item}s, so each read asks them all. That makes {answer} lookups a second.
 
   - id: slowest-shard
     ask: A read asks 100 shards in parallel. Each answers in 5 ms, except that one call in a hundred, at random, takes a second. What do users see?
@@ -91,72 +91,72 @@ probes:
       - text: The p99 gets worse, but the median stays at 5 ms.
         note: Most reads include at least one slow call, so the median rises too.
     hint: A read is fast only if every one of its calls is.
-    because: All 100 are fast only 37% of the time. Hedge the slow calls, or answer without the stragglers.
+    because: A read waits for its slowest call, and the chance that all 100 are fast is 0.99 to the 100th power, or only 37%.
 
   - id: next-page
-    ask: The user scrolls to the second page, while new {item}s keep arriving. How do you fetch it from the merged sources?
+    ask: You merge the newest {item}s of many {source}s into pages of 20, while new ones keep arriving. How do you fetch the second page?
     right: Ask each source for what's older than the last one shown, and merge again.
     wrong:
       - text: Ask each source for its entries 21 through 40, and merge those.
-        note: The first page didn't take 20 from each source.
+        note: The first page showed only a few from each source, so you'd skip the rest of their first 20.
       - text: Merge again from the top, and skip the first 20 of the result.
         note: New arrivals have pushed everything down, so some are shown twice.
       - text: Keep a database cursor open on each shard, with a consistent snapshot for that user.
-        note: Every shard would hold an open cursor for each user who might scroll.
+        note: Every shard would have to hold an open cursor for each user who might scroll, which is far too many.
     hint: What stays fixed while new entries arrive at the top?
-    because: New arrivals don't change what's older than the last entry shown. So one cursor, made of that entry's time and ID, works for all sources. That's keyset pagination.
+    because: New arrivals don't change what's older than the last entry shown, so nothing is skipped or repeated. That's keyset pagination.
 
   - id: hybrid-lookups
-    ask: There are {reads} reads a second. A reader follows {sources} {source}s, and one in ten of those counts as large. How many lists do you fetch each second?
+    ask: There are {reads} reads a second. A reader follows {sources} {source}s. One in ten is too large to copy into readers' own lists. How many lists do you fetch each second?
     number: reads * (sources / 10 + 1)
     unit: /s
     hint: Each read needs its own list, and what else?
-    because: Each read fetches its own list and {sources / 10} more, so {answer} a second. The large lists are few and shared, so they cache very well.
+    because: Each read fetches the reader's own list, and those of {sources / 10} large {source}s. For {reads} reads, that's {answer} a second.
 
   - id: crossing
-    ask: A large {source} shrinks below the threshold, so you stop merging it in on reads, and start copying its new {item}s. What do its {reader}s notice?
+    ask: You fetch a large {source}'s {item}s on each read. It shrinks, so you stop that, and copy its new {item}s into its {reader}s' lists instead. What do they notice?
     right: Its recent {item}s vanish from their view.
     wrong:
       - text: Its recent {item}s show up twice, once from each path.
-        note: That can happen in the other direction, when a small {source} becomes large.
+        note: You no longer fetch them on reads, so there's no second path to show them twice.
       - text: Its recent {item}s move, as the two paths converge.
         note: Nothing ever copies the earlier {item}s into the lists.
       - text: Its new {item}s are late, until the cache has warmed up.
-        note: The new ones take the ordinary path. Think about the earlier ones.
+        note: New {item}s are copied as quickly as any other {source}'s. Think about the earlier ones.
     hint: Where are the {item}s that it wrote while it was large?
-    because: Its earlier {item}s were never copied into the lists, and you've stopped merging them in. Keep merging for a while, or copy them over.
+    because: Its earlier {item}s were never copied into the lists, and you've stopped fetching them. So keep fetching for a while.
 
   - id: threshold
     ask: Workers do {writeRate} list writes a second, and 70% of that is taken. One {item} may use the rest for {spareSeconds} seconds. Up to how many {reader}s can you fan out on write?
     number: writeRate * 0.3 * spareSeconds
     hint: Only the spare capacity counts.
-    because: The spare capacity covers up to {answer} {reader}s in that time. So the threshold follows from your deadline and your headroom.
+    because: The spare 30% is {writeRate * 0.3} writes a second, and each {reader} takes one write. In {spareSeconds} seconds, that covers {answer}.
 
   - id: deleted-item
     ask: A {item} is deleted after its ID has reached many lists. How does it disappear quickly?
     right: Reads drop IDs that no longer resolve.
     wrong:
       - text: Workers remove it from each list, in a second fan-out.
-        note: A second fan-out takes as long as the first, and can even overtake it.
+        note: Removing it from every list takes as long as adding it did, and readers see it until then.
       - text: The affected lists are dropped and rebuilt.
-        note: That's a full rebuild for each reader.
+        note: You'd rebuild every {reader}'s whole list just to remove one entry.
       - text: It drops out as newer ones push it down.
         note: Readers would keep seeing the deleted {item} until then.
-    hint: The lists hold only IDs. Where does a read get the contents?
-    because: The contents are stored in one place, so deleting them there hides the {item} from every list at once.
+    hint: Where does a read get the contents?
+    because: The lists hold only IDs, and a read looks up the contents in one place. Deleting them there hides the {item} everywhere at once.
 
   - id: own-item
-    ask: An author reloads right after writing, and their {item} isn't there yet. What's the cheapest fix?
+    ask: Workers copy each {item} into readers' lists in the background. An author reloads right after writing, and theirs isn't there yet. What's the cheapest fix?
     right: Merge the author's own latest ones into what they read.
     wrong:
       - text: Confirm it only once every reader can see it.
-        note: The author then waits for the whole audience.
+        note: The author would have to wait until every {reader}'s list has been written.
       - text: Keep the author on the same application server.
-        note: The lists aren't on that server.
+        note: Every server reads the same lists, and the {item} isn't in them yet.
       - text: Read all of the lists from their primaries.
         note: The {item} isn't in any list yet, because its job is still in the queue.
-    hint: Which reader is the only one who knows that the {item} exists?
-    because: Only the author can notice the delay, so only the author needs to read their own writes. Everyone else can wait for the fan-out.
+    hint: Who can notice that the {item} is missing?
+    because: Only the author knows that the {item} exists, so only their read needs the extra lookup. Everyone else can wait for the workers.
 
 references:
   - title: "The System Design Primer: Design the Twitter timeline, on fan-out and accounts with many followers"

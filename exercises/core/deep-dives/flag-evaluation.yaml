@@ -25,11 +25,11 @@ approaches:
   - id: remote
     name: A flag service with a cache
     says: Products ask my replicated service for a customer's flags in one batched call, and cache the answer for a few seconds.
-    unfit: Most customers aren't in that cache, so nearly every request waits for you. When you're down, every product loses its flags.
+    unfit: A customer's flags are rarely still cached from a few seconds ago, so most requests call your service. When it's down, products lose their flags.
 
 probes:
   - id: cold-start
-    ask: Your service is down, and a product starts new servers. Which rules do they use?
+    ask: Your flag service is down, and a product starts new servers. Which flag rules do they use?
     right: The last snapshot, from storage that works without me.
     wrong:
       - text: The defaults in the code, which are the safest values.
@@ -45,7 +45,7 @@ probes:
     ask: All 5,000 servers load the full set of {flags} rules, at 500 bytes each, within {pollSeconds} seconds. How many Gbit/s is that?
     number: 5000 * flags * 4000 / pollSeconds / 1000000000
     hint: Mind bits and bytes.
-    because: The downloads add up to {answer} Gbit/s. So serve snapshots from a CDN, and only when they've changed.
+    because: Each server loads {flags * 500 / 1000000} MB, and 5,000 of those in {pollSeconds} seconds make {answer} Gbit/s.
 
   - id: rollout
     ask: A flag goes from 5% to 20% of customers. How do all servers agree on who's in, and keep the first 5%?
@@ -58,17 +58,17 @@ probes:
       - text: Seed each server's random generator with the same value.
         note: Servers see customers in different orders, so they'd still draw differently.
     hint: A customer needs a fixed place between 0 and 100.
-    because: The hash gives each customer a fixed number from 0 to 100, on every server. Anyone below 5 is also below 20, and no server has to store anything.
+    because: The hash gives each customer the same number from 0 to 100 on every server, and anyone below 5 is also below 20.
 
   - id: propagation
-    ask: Say a server is polling, every {pollSeconds} seconds. Publishing takes a second, the CDN keeps a file for two, and the download takes one. At worst, after how many seconds does a kill switch work?
+    ask: A server polls a CDN for flag rules every {pollSeconds} seconds. Publishing takes a second, the CDN keeps an old file for two, and the download takes one. At worst, after how many seconds does a change take effect?
     number: pollSeconds + 4
     unit: s
     hint: In the worst case, each stage takes its full time.
-    because: The stages add up to {answer} seconds, against a goal of ten. Each failed poll adds another {pollSeconds}.
+    because: Publishing, the CDN's old copy and the download take 4 seconds. A server that has just polled waits {pollSeconds} more, which makes {answer}.
 
   - id: bad-snapshot
-    ask: You publish a snapshot that one SDK version can't parse. What should that SDK do?
+    ask: You publish a snapshot of the flag rules that one SDK version can't parse. What should that SDK do?
     right: Keep its old rules, and report the version that it's on.
     wrong:
       - text: Exit, so that the server restarts from a clean state.
@@ -77,19 +77,19 @@ probes:
         note: Thousands of flags would flip at once, on every server with that SDK.
       - text: Use the rules up to the error, and drop the rest.
         note: The product would run with a mix of flags that no team has tested.
-    hint: Whatever the SDK does, it does on thousands of servers within seconds.
+    hint: Thousands of servers will do the same thing at once.
     because: The old rules are known to work, so a bad snapshot only delays a change.
 
   - id: salt
-    ask: Rollouts hash only the customer's ID. What goes wrong?
+    ask: Each flag's percentage rollout picks customers by a hash of only their ID. What goes wrong?
     right: The same customers get every risky change first.
     wrong:
       - text: A customer's result differs from server to server.
         note: The same ID gives the same hash on every server.
       - text: Customers drop out when the share is raised.
-        note: A customer whose number is below the old share is also below the higher one.
+        note: A customer whose hash is in the lowest 5% is also in the lowest 20%, so they stay in.
       - text: Old customers are picked more often than new ones.
-        note: A good hash hides the order of the IDs.
+        note: A hash scrambles the IDs, so old and new customers have the same chance.
     hint: Which customers get two different flags that are both at 5%?
     because: Every flag picks the customers with the lowest hashes first. Hash the flag's name together with the ID, so that each rollout picks different ones.
 

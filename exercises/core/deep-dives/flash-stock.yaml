@@ -7,7 +7,7 @@ vary:
   rowLimit: [250, 400]
   lagMs: [50, 400]
 opening: Each second, 8,300 buyers try to reserve a console, and the stock is one number. Say a database row takes {rowLimit} updates a second. How do you keep up, and never sell more than you have?
-hint: You can split the number, move it somewhere faster, or let fewer buyers reach it. Where is the check atomic?
+hint: You can split the number, move it somewhere faster, or let fewer buyers reach it.
 
 approaches:
   - id: buckets
@@ -31,22 +31,22 @@ approaches:
   - id: combine
     name: Pre-aggregation
     says: Each server confirms reservations against its cached count, adds them up in memory, and flushes the sum every two seconds.
-    unfit: Between two flushes, the servers confirm 16,600 reservations without seeing each other's. Near the end, that oversells.
+    unfit: In those two seconds, the servers confirm 16,600 reservations without seeing each other's. Near the end, they sell more than you have.
 
   - id: optimistic
     name: Optimistic locking
     says: Each request reads the stock with its version, and writes it back if the version is unchanged. Losers retry with backoff.
-    unfit: The row still takes {rowLimit} updates a second, and now nearly every attempt conflicts and comes back.
+    unfit: The row still takes only {rowLimit} updates a second. Nearly all of the 8,300 find that the version has changed, and their retries add to the load.
 
 probes:
   - id: rows
     ask: Suppose all 8,300 attempts a second reach the database, and a row takes {rowLimit}. Over how many rows do you split the stock to keep each at half its limit?
     number: 8300 / rowLimit * 2
     hint: How many updates a second may one row get?
-    because: You need about {answer} rows. The limit comes from each row's lock, so all of the rows can be in one database.
+    because: Each row may get {rowLimit / 2} updates a second, so 8,300 need about {answer} rows.
 
   - id: empty-bucket
-    ask: Near the end, a buyer's decrement matches no row, because that bucket is empty. What now?
+    ask: The stock is split over many rows, called buckets. Near the end, a buyer picks one that's empty. What now?
     right: Try others, and remember the empty one briefly.
     wrong:
       - text: Tell the buyer that the consoles are sold out.
@@ -62,10 +62,10 @@ probes:
     ask: Redis grants 8,300 reservations a second, and its replica is {lagMs} ms behind. It fails over, which takes 10 seconds. How many consoles does it hand out a second time?
     number: 8.3 * lagMs
     hint: Which decrements does the replica lack?
-    because: The replica missed about {answer} decrements, and hands those consoles out again. That's why you confirm to a buyer only after the database has assigned a unit.
+    because: The replica never got the last {lagMs} ms of reservations, so it hands those {answer} consoles out again.
 
   - id: leaked
-    ask: A server decrements the counter, and crashes before it writes the reservation. How does that console get back on sale?
+    ask: A server's script decrements the stock in Redis, and the server crashes before it writes the reservation to the database. How does that console get back on sale?
     right: The script also records a hold that a job checks against the database.
     wrong:
       - text: The server increments the counter in its error handler.
@@ -74,7 +74,7 @@ probes:
         note: The script has finished, and Redis has no rollback.
       - text: The counter has a TTL, which undoes the decrement.
         note: A TTL would delete the whole counter, not undo one decrement.
-    hint: After the crash, where is there any record of who took that console?
+    hint: What records who took that console?
     because: If the script records each hold along with the decrement, a job can find holds that never became reservations, and put those consoles back.
 
   - id: retry
@@ -88,33 +88,33 @@ probes:
       - text: A rate limit of one request a second for each buyer.
         note: The retry comes a few seconds later, so it passes that limit.
     hint: How can the write tell that this buyer already has a console?
-    because: The retry violates the unique key, so its decrement is rolled back with it. The buyer then gets the first reservation.
+    because: The database refuses a second reservation for the same buyer, and rolls back its change to the stock too.
 
   - id: sell-out
     ask: Suppose the database confirms {rowLimit * 0.8} reservations a second. There are 50,000 consoles and 500,000 buyers. After how many seconds is the last console reserved?
     number: 50000 / (rowLimit * 0.8)
     unit: s
     hint: Only the buyers who get a console need a write.
-    because: The consoles are gone after {answer} seconds. Tell buyers who are far back in line early that they're unlikely to get one.
+    because: Only the 50,000 winners need a reservation, and at {rowLimit * 0.8} a second, that takes {answer} seconds.
 
   - id: tries
-    ask: Only 2 of {rowLimit / 10} buckets still have stock. A request keeps picking at random, and remembers nothing. How many tries does it take on average?
+    ask: The stock is split into {rowLimit / 10} buckets, and only 2 still have any. A request keeps picking at random, and remembers nothing. How many tries does it take on average?
     number: rowLimit / 20
     hint: What's the chance that one try picks a bucket with stock?
-    because: A request needs {answer} tries on average, so the load on the database multiplies just as the stock runs out.
+    because: One try in {answer} finds stock, so a request needs that many on average. The database's load multiplies just as the stock runs out.
 
   - id: sold-out
     ask: All consoles are reserved, and 450,000 people keep trying. One holder in five won't pay. How do you answer the crowd?
     right: From a flag that's cached briefly, since stock can return.
     wrong:
       - text: From a flag that's set for good when the stock hits zero.
-        note: About 10,000 consoles will come back unpaid, and no one could buy them.
+        note: A fifth of the consoles will come back unpaid, and you'd still be saying "sold out".
       - text: With a locking read of the stock, since it has to be exact.
-        note: The whole crowd then queues for that lock.
+        note: All 450,000 people would wait in line for one row's lock.
       - text: With a fifth more reservations, to cover the dropouts.
         note: If more of them pay than you expect, you've sold consoles that you don't have.
-    hint: Does it do harm if "sold out" is a few seconds out of date?
-    because: A slightly outdated "sold out" can't oversell, so it's safe to cache. It has to expire, so that buyers can get the consoles that come back unpaid.
+    hint: Is a slightly outdated "sold out" harmful?
+    because: A cached "sold out" flag keeps the crowd off the database. It expires quickly, so buyers can get the consoles that come back unpaid.
 
 references:
   - title: "Redis documentation: Programmability, on atomic scripts"

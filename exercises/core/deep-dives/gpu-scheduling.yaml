@@ -7,7 +7,7 @@ vary:
   tokens: [600, 800]
   rate: [320, 640]
 opening: A GPU server streams 64 answers at once, and a new one takes ten minutes to start. Demand jumps past your fleet. How do requests get a slot, so that paying users still see words within two seconds?
-hint: You can't add capacity in time. Who waits, for how long, and who is turned away?
+hint: Who waits, for how long, and who is turned away?
 
 approaches:
   - id: priority
@@ -25,14 +25,14 @@ approaches:
   - id: queue
     name: One durable queue
     says: All messages go into one durable queue. GPU servers pull from it as slots free up, and I autoscale on the queue's depth.
-    unfit: At 60% over capacity, the wait grows to six minutes before new servers arrive. Paying users wait with everyone else.
+    unfit: The queue keeps growing for the ten minutes that new servers take to start, and paying users wait in it with everyone else.
 
 probes:
   - id: fleet
     ask: Say {rate} messages arrive each second. An answer has {tokens} tokens, at 50 a second, and a server runs 64 at once. How many servers are fully busy?
     number: rate * tokens / 50 / 64
     hint: How long does an answer hold its slot?
-    because: By Little's law, {rate * tokens / 50} answers are running, on {answer} servers.
+    because: An answer takes {tokens / 50} seconds, so {rate * tokens / 50} are running at any time. At 64 for each server, that's {answer} servers.
 
   - id: batching
     ask: A server starts 64 answers together, and takes the next 64 when all are done. Most slots are idle. What do you change?
@@ -48,36 +48,36 @@ probes:
     because: A short answer then no longer holds its slot until the longest one ends. That's continuous batching.
 
   - id: quota
-    ask: One user stays below your limit on requests, and still takes a large share of the GPUs. How do you limit them?
+    ask: One user stays below your limit on requests, but their long answers take a large share of the GPUs. How do you limit them?
     right: Reserve tokens up front, and refund the unused ones.
     wrong:
       - text: Deduct the tokens once each answer has finished.
         note: The user can start many long answers before the first one is counted.
       - text: Count their requests in an exact sliding window instead.
-        note: One request can cost a hundred times another.
+        note: That still counts requests, and one long answer can cost as much as a hundred short ones.
       - text: Limit the bytes in each message that they send.
         note: A short message can ask for a long answer.
     hint: You learn a request's cost only at its end.
-    because: Tokens measure the real GPU work. Reserving them when a request starts means that answers which are still running count against the limit.
+    because: GPU work grows with the tokens that a model generates. Charging for them up front means that unfinished answers count against the limit too.
 
   - id: queue-bound
     ask: A full pool frees {rate} slots a second. The first words are due in 2 seconds, and processing the prompt takes 1.5. How many requests may wait in its queue?
     number: rate / 2
     hint: How long may the last one wait?
-    because: A request may wait for only half a second, so the queue may hold {answer}. Any request behind those would be too late, so reject it right away.
+    because: A request may wait for only half a second, in which {answer} slots free up. Any request behind those would be too late.
 
   - id: routing
     ask: A conversation's next message arrives. Why prefer the server that handled the last one?
     right: It may still have the KV cache of the earlier turns.
     wrong:
       - text: It has the only copy of the conversation's earlier turns.
-        note: The earlier turns are stored in your database.
+        note: The earlier turns are stored in your database, where any server can get them.
       - text: It has adapted the model's weights to this conversation.
-        note: Serving doesn't change the weights.
+        note: Answering doesn't change a model's weights, so every server has the same model.
       - text: It generates each of the later tokens much faster.
         note: Generating the later tokens costs the same on any server.
     hint: What does a server compute before the first token?
-    because: That server can reuse its work on the earlier turns, so the first token comes sooner. This is prefix caching.
+    because: The KV cache holds what the model computed from the earlier turns. Reusing it saves that work, so the first token comes sooner.
 
   - id: prefill
     ask: Whenever a very long prompt joins a server, the other answers there stall. What helps?

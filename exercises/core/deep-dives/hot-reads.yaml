@@ -15,7 +15,7 @@ vary:
   servers: [120, 300]
   loadMs: [100, 400]
 opening: One {key} is suddenly read {hotRate} times a second. Say the node that holds it can spare {nodeLimit} reads a second. What do you do?
-hint: One key lives in one place. Where else could copies of it be?
+hint: Where else could copies of that key be?
 
 approaches:
   - id: local-cache
@@ -50,20 +50,20 @@ probes:
     number: servers / ttlSeconds
     unit: /s
     hint: How often does one server have to ask?
-    because: Each server asks once for each TTL, so the node gets {answer} reads a second, whatever the traffic.
+    because: Each of the {servers} servers asks once every {ttlSeconds} seconds, so the node gets {answer} reads a second, whatever the traffic.
 
   - id: back-in-time
-    ask: Suppose the value changes. A user reloads three times, and sees the new value, then the old one, then the new one. Why?
+    ask: Each of your servers caches a value for a few seconds, and it changes. A user reloads three times, and sees the new value, the old one, and the new one. Why?
     right: The servers' copies expire at different times.
     wrong:
       - text: A stampede of refreshes overwrote the value in the store.
-        note: Refreshes only read from the store.
+        note: A refresh only reads from the store, so it can't overwrite anything there.
       - text: The servers' clocks have drifted, and their TTLs differ in length.
-        note: It happens with perfect clocks too.
+        note: Clock drift changes a TTL of a few seconds by less than a millisecond. You'd see this with perfect clocks too.
       - text: The LRU policy evicted the new value, and kept the old.
-        note: A server has only one entry for the key.
+        note: A server has only one entry for the key, so it never chooses between an old and a new value.
     hint: How many copies are there, and when was each one loaded?
-    because: Each reload can reach a different server, and some still have the old copy. If that matters, keep a user on one server, or have the client send the newest version that it has seen.
+    because: Each reload can reach a different server, and some still have the old copy. If that matters, keep a user on one server.
 
   - id: expiry-herd
     ask: The copy in one cache expires. Loading it again takes {loadMs} ms, and in that time every read at that cache misses and goes to the source. What stops that?
@@ -72,21 +72,21 @@ probes:
       - text: Random jitter on the TTL, to spread out the expirations.
         note: That spreads out different entries. This one entry still expires for all of its readers at once.
       - text: A much longer TTL, for a higher hit ratio.
-        note: The stampede would be rarer, but just as large.
+        note: The copy would expire less often, but each time, just as many reads would hit the source.
       - text: An LFU eviction policy, so that a hot key is never dropped.
         note: The entry wasn't evicted. Its TTL ran out.
     hint: All of those reads want the same thing.
     because: The first miss loads the value, and the other reads wait for that result. That's request coalescing.
 
   - id: copies-needed
-    ask: The {key} gets {hotRate} reads a second, and a node can spare {nodeLimit}. You want each node at no more than half of that. If the value changed 5 times a second, how many writes a second would the cluster do for it?
+    ask: You copy a {key} to several nodes, to spread its {hotRate} reads a second. A node can spare {nodeLimit}, and you use only half of that. The value changes 5 times a second. How many writes a second is that in total?
     number: hotRate / (nodeLimit / 2) * 5
     unit: /s
-    hint: First find the number of copies. How many of them does one change touch?
-    because: You need {hotRate / (nodeLimit / 2)} copies, and each change goes to all of them, so {answer} a second. Copies divide the reads and multiply the writes.
+    hint: First find the number of copies.
+    because: You need {hotRate / (nodeLimit / 2)} copies, and each of the 5 changes goes to all of them, which makes {answer} writes a second.
 
   - id: partial-update
-    ask: Say the copies are separate keys. A writer updates half of them, and crashes. What do readers see?
+    ask: A hot value is copied under several keys, and each read picks one. A writer updates half of them, and crashes. What do readers see?
     right: Old and new at random, until the old copies expire.
     wrong:
       - text: The new value, once the updated copies outvote the others.
@@ -95,8 +95,8 @@ probes:
         note: These are separate writes, and no transaction rolls them back.
       - text: The new value soon, as the nodes gossip their changes to each other.
         note: To the nodes, the copies are unrelated keys, so they exchange nothing.
-    hint: Each read picks one copy.
-    because: Each read picks one copy at random, and nothing keeps the copies equal. Give each a TTL, and retry the update from a durable record.
+    hint: What would bring the other half up to date?
+    because: Nothing updates the other half, so what a reader sees depends on which copy it picks. A TTL limits how long that lasts.
 
   - id: find-hot
     ask: You can't afford copies of every key, and you don't know in advance which will be hot. How do you find out within seconds?
@@ -107,27 +107,27 @@ probes:
       - text: Put the requested keys into a Bloom filter on each node.
         note: A Bloom filter says whether a key was seen at all, but not how often.
       - text: Export a metric for each key, and alert on the largest.
-        note: You'd need one time series for every key that you have.
-    hint: Do you need to see every request to spot a key that gets a large share of them?
+        note: With millions of keys, that's millions of metrics, which would overload your monitoring.
+    hint: Do you need to see every request?
     because: A hot key stands out even if you sample one request in a thousand.
 
   - id: layered-age
-    ask: Suppose the lifetimes were left at their defaults. An edge keeps a response for 60 seconds, and gets it from a regional cache that keeps it for 120. Browsers keep it for another 60. Each layer starts its own timer when it fetches. At worst, how many seconds after a change does a user still see the old value?
+    ask: An edge keeps a response for 60 seconds, and gets it from a regional cache that keeps it for 120. Browsers keep it for another 60. Each layer starts its own timer when it fetches. At worst, how many seconds after a change does a user still see the old value?
     number: 60 + 120 + 60
     unit: s
     hint: Each layer can fetch just before the one behind it expires.
-    because: Independent TTLs add up, to {answer} seconds. Passing the age along, as HTTP's Age header does, keeps the total to one lifetime, which you set from your freshness goal.
+    because: Each layer can fetch the old value just before the one behind it expires, so the three lifetimes add up to {answer} seconds.
 
   - id: cache-key
-    ask: It's one {key}, and the response is public and cacheable. Still, the hit ratio is close to zero. What do you check first?
+    ask: Everyone requests the same {key} through your CDN, and the response is public and cacheable. Still, the hit ratio is close to zero. What do you check first?
     right: Whether something like a tracking parameter or a cookie is part of the cache key.
     wrong:
       - text: Whether the cache is large enough to hold the whole working set.
         note: This is a single response, which fits into any cache.
       - text: Whether anycast is spreading the users over too many edge locations.
-        note: Each location would miss once, and then hit.
+        note: Each location would miss only once, and then serve its own copy.
       - text: Whether the origin is too slow to keep the cache filled.
-        note: One successful load would fill it.
+        note: Even a slow origin has to answer only once, and later requests would be hits.
     hint: When does a cache consider two requests the same?
     because: If the cache key includes something that differs between users, no two requests match. Include only what changes the response.
 
@@ -135,10 +135,10 @@ probes:
     ask: All copies of the {key} are dropped at once, at {hotRate} reads a second. A load takes {loadMs} ms, and nothing coalesces them. How many loads start before the first one ends?
     number: hotRate * loadMs / 1000
     hint: Every read in that time is a miss.
-    because: About {answer} loads start, all for the same value. So overwrite a hot value with the new one instead of deleting it.
+    because: Every read misses until the first load ends, so {loadMs} ms of traffic starts {answer} loads of the same value.
 
   - id: missing-key
-    ask: The hot {key} is deleted, but the reads keep coming, and they now all reach the source. Why?
+    ask: A hot {key} is deleted, but the reads keep coming, and now they all go past the cache to the source. Why?
     right: A lookup that finds nothing isn't cached.
     wrong:
       - text: The delete has moved the key to another node's range.
@@ -146,7 +146,7 @@ probes:
       - text: The copies expire in step, for lack of any jitter.
         note: Copies that expire together would cause spikes, not a steady load.
       - text: The eviction policy now treats the key as cold.
-        note: There's no entry to evict.
+        note: Eviction only chooses among entries that are in the cache, and this key has none.
     hint: What do you keep when the source says "not found"?
     because: The source has no value, so the cache stores nothing and every read misses. Cache "not found" for a short time, which is called negative caching.
 
@@ -161,7 +161,7 @@ probes:
       - text: Take a distributed lock around the reload.
         note: The other reads would then wait for the lock instead.
     hint: Does the old copy have to be gone first?
-    because: Reads keep getting the old copy while the new one loads, so none has to wait. A hot value will certainly be read again, so the reload isn't wasted.
+    because: Reads keep getting the old copy while the new one loads, so none has to wait.
 
 references:
   - title: "groupcache, on coalescing loads and copying hot keys"

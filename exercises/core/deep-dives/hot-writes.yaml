@@ -46,47 +46,47 @@ approaches:
 
 probes:
   - id: how-many-parts
-    ask: The {key} gets {hotRate} {writes} a second, and a record takes {keyLimit}. You want each part at no more than half of its limit. The total is read 20 times a second. How many record reads a second is that?
+    ask: You split a counter that gets {hotRate} {writes} a second into parts. A part takes {keyLimit} a second, and you use only half of that. The total is read 20 times a second. How many reads of parts a second is that?
     number: hotRate / (keyLimit / 2) * 20
     unit: /s
-    hint: First find the number of parts. How many of them does one read need?
-    because: You need {hotRate / (keyLimit / 2)} parts, and each read touches all of them, so {answer} a second. Split only the keys that are hot, or cache the sum.
+    hint: First find the number of parts.
+    because: You need {hotRate / (keyLimit / 2)} parts, and each of the 20 reads adds up all of them, which makes {answer} a second.
 
   - id: which-suffix
-    ask: Each part remembers the IDs of the writes that it has applied, so that retries don't count twice. How does a write choose its part?
+    ask: A counter is split into parts. Each remembers the IDs of its writes, so that retries don't count twice. How does a write choose its part?
     right: By a hash of the write's own ID.
     wrong:
       - text: At random, for the most even spread.
-        note: The retry picks another part, which has never seen that ID.
+        note: A retry could pick another part, which has never seen that ID and counts it again.
       - text: By a hash of the {key}'s ID.
         note: All of these writes have the same {key}, so they'd all pick the same part.
       - text: By the current second, in rotation.
         note: Then all writes of one second hit the same part, and a retry hits another.
-    hint: It has to spread different writes, and still send a retry to the same place.
+    hint: Where does a retry have to go?
     because: Hashing the write's ID spreads the writes as evenly as a random choice. And a retry lands on the same part, which recognizes it.
 
   - id: limit-across
-    ask: Suppose the total must never pass a fixed limit. How do you enforce that across the parts?
+    ask: A counter is split into several parts, and its total must never pass a fixed limit. How do you enforce that?
     right: Give each part a share of the limit, and check that in its write.
     wrong:
       - text: Add up all parts with strongly consistent reads, and then write to one.
-        note: Many writers see the same sum, and all go ahead.
+        note: Many writers can read the same sum just below the limit, and then all add to it.
       - text: Use a CRDT counter, whose parts converge on the right total.
         note: The parts do converge, but on a total that can be over the limit.
       - text: Check a cached total, which is refreshed after every write.
-        note: Concurrent writers all pass the same check.
+        note: Many writers can check the total before any of them refreshes it, and together pass the limit.
     hint: Only a check within one record is atomic.
-    because: Each part checks its own share atomically, so the sum can't pass the limit. That's called escrow. If one part runs out, the write tries another.
+    because: No part can pass its share, and the shares add up to the limit, so the total can't pass it either. That's called escrow.
 
   - id: flush-rate
-    ask: Say {servers} servers do the aggregating, and each flushes every {flushSeconds} seconds. The {key}'s traffic doubles from {hotRate} {writes} a second. How many updates a second reach its record?
+    ask: Each of {servers} servers adds up {writes} in memory, and flushes its sum every {flushSeconds} seconds. The {key}'s traffic doubles from {hotRate} {writes} a second. How many updates a second reach its record?
     number: servers / flushSeconds
     unit: /s
-    hint: How many updates for this {key} are in one server's flush?
-    because: Each server sends one update for each flush, so {answer} a second, whatever the traffic. The price is a total that's up to {flushSeconds} seconds behind.
+    hint: How many updates for this {key} are in one flush?
+    because: Each of the {servers} servers sends one update every {flushSeconds} seconds, which makes {answer} a second, whatever the traffic.
 
   - id: crash-buffer
-    ask: A server crashes with a full buffer. Suppose you can't afford to lose any {writes}. What has to be true?
+    ask: A server buffers {writes} in memory, and crashes before it flushes them to the store. What has to be true for none to be lost?
     right: They're in a durable log that can be replayed after the crash.
     wrong:
       - text: The server flushes its buffer in a shutdown hook before it exits.
@@ -96,10 +96,10 @@ probes:
       - text: The flush interval is shorter than the clients' timeout.
         note: A shorter interval loses fewer, but those in the buffer are still lost.
     hint: Where else do they exist at the moment of the crash?
-    because: Whatever was only in the buffer is gone, so you need a durable copy to replay. Commit the log's offset only after each flush.
+    because: The crash wipes the buffer, so another server has to count those {writes} again from the log.
 
   - id: flush-retry
-    ask: A flush says "add 340", and times out. How do you retry it safely?
+    ask: One of many servers flushes its count to a shared total with "add 340", and that times out. How do you retry it safely?
     right: Number each server's flushes, and store its last number with the total.
     wrong:
       - text: Use the store's atomic increment, which is safe under concurrency.
@@ -112,13 +112,13 @@ probes:
     because: The store applies a flush only if its number is higher than that server's last one. So a repeated flush changes nothing.
 
   - id: sum-tail
-    ask: The job rolls up every 30 seconds. An exact read takes the last total, and adds the newer entries. At {hotRate} {writes} a second, how many entries does such a read scan on average?
+    ask: Each write appends an entry, and a job totals them every 30 seconds. An exact read adds the newer entries to the last total. At {hotRate} {writes} a second, how many does it scan on average?
     number: hotRate * 15
     hint: On average, how long ago was the last run?
     because: The last total is 15 seconds old on average, so a read scans {answer} entries.
 
   - id: sum-cursor
-    ask: Say the entries are rows with auto-increment IDs, and the job remembers the highest ID that it has counted. Over time, the total comes out slightly low. Why?
+    ask: A job adds up new rows with auto-increment IDs, and remembers the highest ID that it has counted. Over time, the total comes out slightly low. Why?
     right: A lower ID can commit after the job has passed it.
     wrong:
       - text: Rolled-back transactions leave gaps in the sequence of IDs.
@@ -127,28 +127,28 @@ probes:
         note: The sequence never hands out a value twice.
       - text: The job sometimes crashes after adding, before it saves its cursor.
         note: That would count rows twice, and make the total too high.
-    hint: When is an ID assigned, and when does the row become visible?
-    because: A row gets its ID before it commits, so a slow transaction can appear behind the job's position and be skipped. Read the commit log, or mark rows as counted.
+    hint: When does a row become visible?
+    because: A row gets its ID before it commits. If row 7 commits after the job has counted row 8, the job never goes back for it.
 
   - id: append-key
-    ask: Each write now appends an entry, partitioned by {key} and sorted by time. No write waits for a row's lock, but one node still gets too many. What now?
+    ask: Each write appends an entry, partitioned by {key} and sorted by time. One node still gets too many writes. What now?
     right: Add a hash bucket of the entry to the partition key.
     wrong:
       - text: Partition by the minute instead, and sort by the entry's ID.
         note: At any moment, all writes then go to the newest partition.
       - text: Add virtual nodes, for a more finely balanced ring.
-        note: One partition key still has one place on the ring.
+        note: Virtual nodes spread different keys. These writes all have one partition key, so they still go to one node.
       - text: Add read replicas, to take the pressure off that node.
-        note: Read replicas only take over reads. This node's load is writes, and every replica has to apply all of them too.
-    hint: Appending removed the contention for a row. Did it spread the writes?
-    because: All entries with one partition key go to one node. A bucket in the key spreads them over several, and the job reads all of the buckets.
+        note: Replicas take over reads, but this node is overloaded by writes, and would still get all of them.
+    hint: What decides which node gets a write?
+    because: All entries with one partition key go to one node. Adding a bucket number turns that key into several, which can be on different nodes.
 
   - id: pile-up
-    ask: Before your fix, the record takes {keyLimit} updates a second. Say {keyLimit * 4} a second arrive for {servers} seconds, and all wait in line. How many seconds does the last one wait?
+    ask: A record takes {keyLimit} updates a second. Say {keyLimit * 4} a second arrive for {servers} seconds, and all wait in line. How many seconds does the last one wait?
     number: servers * 3
     unit: s
     hint: Work out the backlog at the end.
-    because: The last update waits {answer} seconds. Meanwhile, each waiting update holds a connection that other keys need.
+    because: The line grows by {keyLimit * 3} a second, to {keyLimit * 3 * servers}. At {keyLimit} a second, that takes {answer} seconds to drain.
 
   - id: spot-hot
     ask: Writes are being throttled, while the cluster is at 10% of its capacity. What would confirm a hot key?
@@ -157,14 +157,14 @@ probes:
       - text: A comparison of the bytes stored on each of the shards.
         note: One busy counter takes no more space than a quiet one.
       - text: A rise in the p99 latency of the whole table.
-        note: A higher p99 has many possible causes.
+        note: A higher p99 has many possible causes, and doesn't point to any one key.
       - text: A rise in the number of distinct keys written.
         note: The number of different keys says nothing about the busiest one.
-    hint: The cluster's average hides a single overloaded key. What would show it?
+    hint: What would show a single overloaded key?
     because: If one key makes up most of the throttled writes, that key has hit its own limit, however idle the cluster is.
 
   - id: cache-writes
-    ask: A teammate would rather put a write-through cache in front of the record. What does that do for the {writes}?
+    ask: A teammate puts a write-through cache in front of an overloaded counter's record. What does that do for the {writes}?
     right: It passes every one on to the record.
     wrong:
       - text: It absorbs most of them, given the high hit rate.
@@ -174,7 +174,7 @@ probes:
       - text: It spreads them over the nodes of the cache.
         note: All of these writes have one key, so they go to one cache node.
     hint: What does a write-through cache do before it confirms a write?
-    because: A write-through cache updates the record for every write, so it only saves reads. To relieve a hot record, you have to combine the writes or spread them.
+    because: A write-through cache confirms a write only after updating the record, so the record gets just as many. It only saves reads.
 
 references:
   - title: "Amazon DynamoDB Developer Guide: Write sharding, on random and calculated suffixes"

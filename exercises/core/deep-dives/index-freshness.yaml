@@ -17,7 +17,7 @@ defaults:
 vary:
   outageMinutes: [10, 15, 45]
 opening: A {record} is saved, and has to show in the {index} within {freshSeconds} seconds. How does it get there, even if the {index} was down at that moment?
-hint: There are two stores, and no transaction across them. What remembers that the second one still needs the change?
+hint: What remembers that the {index} still needs the change?
 
 approaches:
   - id: change-log
@@ -42,7 +42,7 @@ approaches:
   - id: dual-write
     name: Dual writes
     says: The service writes to the source and then to the {index} in the same request, and retries if the second write fails.
-    unfit: The server crashes between the two writes, and its retries die with it. That {record} is missing from the {index}, and nothing knows.
+    unfit: If the server crashes between the two writes, nothing is left to retry the second, so that {record} never reaches the {index}.
     topic: messaging
 
 probes:
@@ -50,75 +50,75 @@ probes:
     ask: Now show me in your flow. Change its steps so that every saved {record} reaches the {index}, even after a crash.
     flow: true
     hint: Try a crash right after the first write.
-    because: The change and the promise to pass it on have to be one atomic write.
+    because: Save the change and an event about it in one atomic write. After a crash, the event is still there for a consumer to apply.
 
   - id: catch-up
     ask: The {index} is down for {outageMinutes} minutes, while {rate} changes a second keep coming. Afterward, you can apply {rate * 1.2} a second, in order. How many minutes until it's current again?
     number: outageMinutes * 5
     unit: minutes
-    hint: New changes keep coming, so only the spare capacity works off the backlog.
-    because: You can apply only {rate * 0.2} more changes a second than arrive, so it takes {answer} minutes. Size the pipeline for catching up, not just for normal traffic.
+    hint: Only the spare capacity works off the backlog.
+    because: You have only {rate * 0.2} changes a second to spare, so each minute of the outage takes five to make up, or {answer} in all.
 
   - id: out-of-order
-    ask: A {record} is changed twice in a row. Because of a retry, the first change is applied last. How do you keep it from winning?
+    ask: One {record} is changed twice in a row. Because of a retry, the first change reaches the {index} last. How do you keep it from winning?
     right: Send the source's version along, and have the {index} refuse older ones.
     wrong:
       - text: Make each update an idempotent upsert, keyed by the {record}'s ID.
-        note: An upsert of the old contents overwrites the new ones.
+        note: The late upsert would still overwrite the newer contents with the older ones.
       - text: Stamp each update with the consumer's clock, and let the last write win.
         note: The retry runs later, so the older change gets the later timestamp.
       - text: Deduplicate the events by their ID before they're applied.
-        note: These are two different events, and each is applied once.
+        note: The two changes have different IDs, so both are applied, still in the wrong order.
     hint: Who knows the true order of the two changes?
-    because: Only the source knows which change came last. With its version numbers, updates can be repeated or reordered without harm. Deletes need a version too.
+    because: The late change carries a lower version than the one that the {index} already has, so it's ignored.
 
   - id: rebuild
     ask: You have to build a new {index} from scratch, while writes go on. The change log keeps only the last week. What are the steps?
     right: Note the log's position, copy everything, replay from there, and switch.
     wrong:
       - text: Copy everything, then follow the log from its newest entry, and switch.
-        note: You'd miss changes to rows that you had already copied.
+        note: You'd miss changes that were made during the copy to rows that you had already copied.
       - text: Switch first, follow the log from there, and then copy all the old data in.
         note: Queries see an almost empty index for the whole copy.
       - text: Replay the log from its oldest retained entry, and switch.
         note: The log covers a week, so you'd miss everything older.
     hint: The copy takes hours, and rows change behind it.
-    because: The replay covers whatever changed during the copy. The log has to keep its entries for at least that long.
+    because: The replay brings in whatever changed during the copy, so the new {index} misses nothing.
 
   - id: missed-row
-    ask: The job asks for rows whose modification time is after the newest one that it has seen. Now and then, a change never arrives, even with perfect clocks. Why?
+    ask: A job polls for rows whose modification time is after the newest one that it has seen. Now and then, it misses a change, even with perfect clocks. Why?
     right: A transaction got its timestamp early, and committed after the job had passed it.
     wrong:
       - text: The index on the modification time is updated asynchronously, after the commit.
-        note: In a relational database, an index changes with the row.
+        note: A relational database updates its indexes in the same transaction as the row, so they never lag.
       - text: The row was changed twice between runs, so the job saw only one change.
         note: The job would still have seen the row's latest state, which is all that it needs.
       - text: The job's snapshot blocks the writer, which then rolls back.
         note: A snapshot read blocks no writer, and a rollback leaves no change to miss.
-    hint: When is the timestamp taken, and when does the row become visible?
-    because: A slow transaction's row becomes visible with an old timestamp, which the job has already passed. Overlap each run with the last by more than your longest transaction, or read the commit log.
+    hint: When does a changed row become visible?
+    because: The row becomes visible only at the commit, and by then the job is asking for later timestamps. So let the runs overlap.
 
   - id: deleted-row
-    ask: A {record} is deleted from the source. How does the job find out?
+    ask: A job polls the source for rows with a recent modification time. How does it find out that one was deleted?
     right: It can't, unless a delete leaves a marked row behind.
     wrong:
       - text: The delete updates the modification time, like any change.
         note: The row is gone, and its modification time with it.
       - text: The job sees the gap in the sequence of primary keys.
-        note: The job reads only changed rows, so it sees gaps everywhere.
+        note: Unchanged rows are missing from the job's results too, so a gap doesn't mean a delete.
       - text: A read at repeatable read still returns the deleted row.
-        note: Only in a transaction that began before the delete.
+        note: Only a transaction that began before the delete still sees the row, and it looks unchanged there.
     hint: What does the job's query return for a row that's gone?
     because: A query can only return rows that exist. So mark a row as deleted, and remove it only after the job has seen the mark.
 
   - id: rebuild-time
-    ask: A rebuild reads a snapshot of {records} entries at {rebuildRate} a second, and the next starts as soon as it ends. There are {rate} changes a second. At its largest, how many changes does the live layer have to hold?
+    ask: A rebuild reads a snapshot of {records} entries at {rebuildRate} a second, and the next starts as soon as it ends. A small live layer holds what the serving index lacks. At {rate} changes a second, how many does it hold at most?
     number: records / rebuildRate * 2 * rate
-    hint: How old is the main index's snapshot just before that index is replaced?
-    because: A rebuild takes {records / rebuildRate} seconds, and its result then serves for as long again. So the live layer covers two rebuilds, or {answer} changes.
+    hint: How old is an index's snapshot just before it's replaced?
+    because: An index takes {records / rebuildRate} seconds to build, and then serves for as long again. The live layer holds the changes from both periods, which is {answer}.
 
   - id: hide-deleted
-    ask: An entry has to be removed right now, but it's in the main {index}, which is immutable. What do you do?
+    ask: Queries merge an immutable main {index} with a small live layer of recent changes. An entry in the main one has to go right now. What do you do?
     right: Add a tombstone to the live layer, and filter by it.
     wrong:
       - text: Remove it from the live layer, which takes precedence in the merge.
@@ -127,11 +127,11 @@ probes:
         note: The next query would find the entry in the main index again.
       - text: Start a rebuild at once, with a higher priority.
         note: Queries would keep returning the entry until that rebuild ends.
-    hint: If an entry isn't in the live layer, queries assume that it's unchanged.
+    hint: How could the live layer overrule the main one?
     because: A tombstone is a record that says "this entry is deleted", and queries filter their results by it.
 
   - id: drop-delta
-    ask: A new main {index} goes live. What can you drop from the live layer?
+    ask: A live layer holds recent changes, while the main {index} is rebuilt from a snapshot. When that's done, what can you drop from the live layer?
     right: The changes from before the rebuild's snapshot was taken.
     wrong:
       - text: The changes from before the moment when the rebuild finished.
@@ -139,7 +139,7 @@ probes:
       - text: All of it, in the same atomic step as the switch.
         note: The new index lacks every change that was made during its build.
       - text: The entries whose IDs also occur in the new one.
-        note: The new index may have an older version of those entries.
+        note: The new index may have an older version of those entries, so you'd lose their latest changes.
     hint: Which changes does the new main index contain?
     because: The new index contains the data as of its snapshot, and nothing later. So the live layer has to keep every change since then.
 
@@ -148,7 +148,7 @@ probes:
     number: outageMinutes * 15
     unit: s
     hint: The whole bulk edit is ahead of it.
-    because: The change waits {answer} seconds. Give bulk edits their own queue, so that ordinary changes still show within {freshSeconds} seconds.
+    because: The change is behind the whole bulk edit, so it waits {answer} seconds. Give bulk edits their own queue.
 
   - id: measure-lag
     ask: How do you know that changes really reach the {index} in time?
@@ -161,7 +161,7 @@ probes:
       - text: Alert on the error rate of the writes that feed it.
         note: A stuck job writes nothing, so it has no errors.
     hint: A stalled pipeline reports no errors.
-    because: A test record that you keep changing, called a canary, measures the whole path. It also reveals a pipeline that has stopped without errors.
+    because: The time until that record's change shows up in a query is your real delay. If it never does, the pipeline has stopped.
 
   - id: bad-record
     ask: The {index} rejects one malformed {record} every time, and everything behind it waits. What do you do?
@@ -174,7 +174,7 @@ probes:
       - text: Restart the job from its last checkpoint.
         note: After the restart, the job would get stuck on the same record again.
     hint: Will another attempt ever succeed?
-    because: Retrying can't fix a malformed record, so move it out of the way. After you've fixed the cause, index that record's current state.
+    because: Retrying can't fix a malformed record, so move it out of the way, and index it after you've fixed the cause.
 
 references:
   - title: "Debezium documentation: Outbox Event Router"

@@ -7,7 +7,7 @@ vary:
   shards: [600, 1500]
   words: [15, 30]
 opening: Five years make 180 billion posts. A user searches for two words, and wants the newest or the most liked matches. What does the index look like, and how do you split it over machines?
-hint: Each word has a list of posts. You can split by word, by post or by time. Which shards does a search then need?
+hint: You can split by word, by post or by time. Which shards does a search then need?
 
 approaches:
   - id: by-time
@@ -25,20 +25,20 @@ approaches:
   - id: by-term
     name: By term
     says: I hash the words over the shards, so each word's whole list is in one place. A search fetches its words' lists, and intersects them.
-    unfit: A common word's list has billions of entries, which can't cross the network in 500 ms. A trending word also overloads its shard.
+    unfit: A common word is in billions of posts, and each search would send that list to another shard to intersect it. That takes far too long.
 
 probes:
   - id: intersect
-    ask: One word is in a thousand of a shard's posts, and the other in ten million. How do you find the posts with both?
+    ask: Each word has a sorted list of its posts. One has a thousand entries, and another ten million. How do you find the posts with both words?
     right: Walk the short list, and skip ahead in the long one.
     wrong:
       - text: Walk both lists in step, one entry after another.
         note: That reads ten million entries for at most a thousand matches.
       - text: Take the newest hundred of each, and intersect those.
-        note: The newest hundred of each list hardly overlap, so you'd miss most matches.
+        note: The long list's newest hundred cover a much shorter time than the short list's, so you'd miss most matches.
       - text: Put the long list in a hash set, and probe that.
         note: Building the set would read all ten million entries.
-    hint: Both lists are sorted by post ID.
+    hint: Do you have to read all of the long list?
     because: You look up only the short list's thousand posts in the long list. Skip pointers let you jump over the entries in between.
 
   - id: fan-out
@@ -46,7 +46,7 @@ probes:
     number: 400 * shards
     unit: /s
     hint: Each wide search is one query on each shard.
-    because: The wide searches cause {answer} shard queries a second. They're only a tenth of the searches, but they decide the size of the cluster.
+    because: Each second, 400 searches ask all {shards} shards, which makes {answer} shard queries.
 
   - id: likes
     ask: Say the index is Elasticsearch. There are 20,000 likes a second, and results can be sorted by them. How do the counts get into the index?
@@ -57,32 +57,32 @@ probes:
       - text: They don't. I look up the count of each match.
         note: A common word has millions of matches, and you'd need a lookup for each.
       - text: They don't. I sort the newest thousand matches.
-        note: The most liked post may be years old.
+        note: The most liked post may be years old, so it wouldn't be among those thousand.
     hint: What does an update cost in an index of immutable segments?
-    because: In Elasticsearch, each update reindexes the post. So write the counts rarely, and rerank the top results by their exact counts. Some engines, such as Vespa, can update a number in place.
+    because: Elasticsearch reindexes the whole post for each update. A batch turns all of a post's likes from those minutes into one update.
 
   - id: postings
-    ask: Each of 180 billion posts has {words} distinct words, and a compressed entry takes 2 bytes. How many TB are the lists, with three copies?
+    ask: Each of 180 billion posts has {words} distinct words, and an index entry takes 2 bytes. How many TB is the index, with three copies?
     number: 0.18 * words * 6
     unit: TB
     hint: There's one entry for each word of each post.
-    because: The lists take {answer} TB, or {answer * 1000 / shards} GB for each of {shards} shards. That could fit in memory, but old posts are rarely searched, so SSDs are a much cheaper place for them.
+    because: Each post adds {words} entries of 2 bytes, so one copy takes {0.18 * words * 2} TB, and three take {answer}.
 
   - id: rare-word
-    ask: Sorted by recency, which search touches the most shards?
+    ask: Shards are split by time, and a search wants one page of the newest matches. Which search touches the most shards?
     right: A misspelled word that hardly any post has.
     wrong:
       - text: A common word that's in most of the posts.
         note: The newest shards alone have enough matches to fill the page.
       - text: A hashtag that has been trending since noon.
-        note: All of its matches are in the newest shards.
+        note: Today's posts alone fill the page, so the search stops at the newest shards.
       - text: Two common words that often go together.
-        note: The newest shards have plenty of posts with both words.
+        note: The newest shards have enough posts with both words, so the search stops there.
     hint: When can a search stop?
     because: A search goes back in time until its page is full. A rare word never fills the page, so that search reaches every shard.
 
   - id: stragglers
-    ask: A wide search usually waits for some shard that happens to pause. What cuts that wait?
+    ask: A search that asks every shard usually waits for one that happens to pause. What cuts that wait?
     right: Asking a second replica whenever a shard's answer is late.
     wrong:
       - text: Splitting the index into more, smaller shards.
@@ -92,7 +92,7 @@ probes:
       - text: Retrying the whole search after a timeout.
         note: The retry is just as likely to meet a paused shard.
     hint: It's a different shard each time.
-    because: Two replicas rarely pause at the same moment, so one of them answers quickly. These hedged requests add only a few percent of load.
+    because: Two replicas rarely pause at the same moment, so one of them answers quickly. That's a hedged request.
 
 references:
   - title: "Vespa documentation: the guide to sizing, on sending each query to all nodes"

@@ -7,7 +7,7 @@ vary:
   nodes: [24, 60]
   reads: [300000, 600000]
 opening: Say your keys are spread over {nodes} nodes, and nodes join and fail every week. How does a client find a key's node, and what moves when the cluster changes?
-hint: Think about how many keys change their node when you add one.
+hint: How many keys move when you add a node?
 
 approaches:
   - id: ring
@@ -33,10 +33,10 @@ probes:
     number: reads / 3
     unit: /s
     hint: What share of the larger cluster is new?
-    because: A third of the keys move, with {answer} reads a second. Add nodes gradually, or copy the data before you move the traffic.
+    because: The new nodes are {nodes / 2} of {nodes * 1.5}, so they take over a third of the keys, and with them {answer} reads a second.
 
   - id: virtual-nodes
-    ask: What do virtual nodes give you that one point for each machine doesn't?
+    ask: On a hash ring, what do virtual nodes give you that one point for each machine doesn't?
     right: A failed machine's load spreads over many others.
     wrong:
       - text: A hot key's reads spread over several machines.
@@ -44,8 +44,8 @@ probes:
       - text: Far fewer keys move when a new machine is added.
         note: A new machine takes about the same share of the keys either way.
       - text: Each key survives the failure of its own machine.
-        note: That takes replicas. A virtual node copies nothing.
-    hint: When a machine fails, which machines take over its part of the ring?
+        note: Virtual nodes only decide which machine has a key. They don't make a second copy of it.
+    hint: Who takes over a failed machine's part of the ring?
     because: With one point, the next machine on the ring inherits the whole load. With many points, each small range goes to a different machine.
 
   - id: old-map
@@ -59,14 +59,14 @@ probes:
       - text: The move copies the key before it changes the owner.
         note: This write arrives after the key was copied, so the new node never gets it.
     hint: Which node is sure to see that write?
-    because: A client's map can always be out of date, so each node has to check that it owns a key. The refusal tells the client to fetch a new map.
+    because: The old node is the only one that sees the write, and its refusal tells the client to look up the new owner.
 
   - id: controller
-    ask: The controller is down for ten minutes, and all nodes are healthy. What should clients notice?
+    ask: A controller assigns partitions to nodes, and clients cache that map. The controller is down for ten minutes, and all nodes are healthy. What should clients notice?
     right: Nothing, since they route by their cached maps.
     wrong:
       - text: Writes fail, while reads go on from the replicas.
-        note: A write needs nothing from the controller.
+        note: A client sends its writes straight to a node, so they don't need the controller either.
       - text: New keys fail, since they have no partition yet.
         note: A client hashes any key to a partition, without asking the controller.
       - text: Slower requests, which now go to every node.
@@ -79,7 +79,7 @@ probes:
     number: reads / nodes / 2
     unit: /s
     hint: Two survivors share each lost node's load.
-    because: Each survivor gets {answer} more reads a second, which is 50% more. So nodes can't normally run above two-thirds of their capacity.
+    because: Every two survivors share one lost node's load, so each gets 50% more, or {answer} more reads a second.
 
   - id: flapping
     ask: A node drops out for a minute, and others take over its keys. Then it rejoins with its data intact. What's the risk?
@@ -90,22 +90,22 @@ probes:
       - text: It gets a burst of misses for all of its keys.
         note: The node still has its data, so reads will find those keys.
       - text: Its keys now hash to different positions.
-        note: A key's hash never changes.
+        note: A key's hash depends only on the key, so it doesn't change when a node leaves or rejoins.
     hint: Where did that minute's writes go?
-    because: That minute's writes went to other nodes, so this one has old values. It has to catch up, or start empty, before it serves reads.
+    because: That minute's writes went to other nodes, so this one has to catch up before it serves reads.
 
   - id: zones
     ask: You keep three copies of each key, on three machines picked by hash. One of your three zones fails. What happens?
     right: A few percent of the keys lose all their copies.
     wrong:
       - text: Each of the keys loses exactly one of its copies.
-        note: The hash can pick several machines in one zone.
+        note: The hash can put two or three of a key's copies in the same zone.
       - text: A third of the keys lose all their copies.
-        note: All three picks land in that zone for only one key in 27.
+        note: Each copy has a one-in-three chance of being in that zone, so all three are there for only one key in 27.
       - text: Some keys lose two copies, but none loses three.
         note: The hash can pick all three machines in that zone.
     hint: Does the hash know about zones?
-    because: The hash ignores zones, so about one key in 27 has all three copies in the failed one. You have to place the copies in different zones on purpose.
+    because: The hash ignores zones, so each copy has a one-in-three chance of being in the failed one. For one key in 27, all three are.
 
 references:
   - title: "Redis Cluster specification, on hash slots and redirecting stale clients"

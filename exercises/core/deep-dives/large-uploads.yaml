@@ -17,7 +17,7 @@ vary:
   linkMbit: [4, 20]
   partMb: [6, 12]
 opening: A user uploads a {file} of {sizeMb} MB over a connection that drops every few minutes. How do the bytes get into storage, and when does the {file} count as saved?
-hint: Starting over each time may never finish. What's the unit that you retry, and who keeps track?
+hint: What's the unit that you retry, and who keeps track?
 
 approaches:
   - id: multipart
@@ -55,11 +55,11 @@ probes:
     ask: The uplink is {linkMbit} Mbit/s, and each part is {partMb} MB. The client sends four parts at a time. When the connection drops, they're half done on average. How many seconds of uploading are lost?
     number: 4 * partMb / 2 * 8 / linkMbit
     unit: s
-    hint: An unfinished part is sent again from its start. Mind bits and bytes.
-    because: The client loses {2 * partMb} MB, or {answer} seconds of uploading. On a weak link, smaller parts and fewer at a time lose less.
+    hint: An unfinished part starts over. Mind bits and bytes.
+    because: Four half-sent parts are {2 * partMb} MB to send again, which takes {answer} seconds at {linkMbit} Mbit/s.
 
   - id: who-confirms
-    ask: The upload completes in storage, and the client dies before it tells your API. Your record still says "uploading". What fixes that?
+    ask: A client uploads straight to storage, and dies before it tells your API that it's done. Your record still says "uploading". What fixes that?
     right: An event from storage, backed by a job that checks old records.
     wrong:
       - text: Marking the record as saved when I hand out the signed URLs.
@@ -69,43 +69,43 @@ probes:
       - text: An idempotency key on the client's call to my API.
         note: A key makes a repeated call safe, but the client is dead and won't call.
     hint: Who else knows that the upload is complete?
-    because: The storage knows that the upload is complete, even if the client has died. Its event may come in addition to the client's report, so handle it idempotently.
+    because: The storage knows that the upload is complete, so it can tell you without the client. The job catches any event that you miss.
 
   - id: orphans
-    ask: Months later, you're paying for far more storage than all visible {file}s add up to. There's no versioning. What's the likeliest cause?
+    ask: Clients upload in parts. Months later, you're paying for far more storage than all visible {file}s add up to. There's no versioning. What's the likeliest cause?
     right: Parts of uploads that were never completed or aborted.
     wrong:
       - text: Parts that were retried, and are now stored twice in the {file}.
-        note: A part with the same number replaces the earlier one.
+        note: A retried part replaces the earlier attempt, so it's stored only once.
       - text: Signed URLs that were issued, but have never been used.
-        note: A signed URL is only a signature. Nothing is stored for it.
+        note: A signed URL only gives permission to upload, and takes no storage.
       - text: The parts of completed uploads, kept beside the whole.
-        note: On completion, the parts become the object.
+        note: When an upload completes, its parts become the object, so there's no second copy.
     hint: What happens when a user gives up halfway?
     because: The parts of an abandoned upload stay in storage and are billed, but don't show up as objects. Abort incomplete uploads after a few days.
 
   - id: shifted-chunks
-    ask: Say the chunks have a fixed size of {partMb} MB. A user inserts one byte in the middle of a {file} of {sizeMb} MB. About how many MB does the client upload?
+    ask: A client uploads only chunks with new hashes, and cuts them at a fixed {partMb} MB. A user inserts one byte in the middle of a {file} of {sizeMb} MB. About how many MB does it upload?
     number: sizeMb / 2
     unit: MB
     hint: What happens to the chunk boundaries after that byte?
-    because: Every later chunk shifts and gets a new hash, so the client uploads about {answer} MB. Cutting chunks by their content limits that to a chunk or two.
+    because: Every chunk after that byte shifts and gets a new hash, so the client uploads half the {file}, or {answer} MB.
 
   - id: hash-claim
     ask: "You deduplicate across all users: if you already have a hash, the client skips that chunk. What's the main risk?"
     right: Anyone who knows a hash can claim the contents, or learn that you have them.
     wrong:
       - text: At billions of chunks, two different ones will get the same SHA-256 hash.
-        note: With 256 bits, that's far less likely than any hardware failure.
+        note: With 256 bits, even billions of chunks are practically certain to get different hashes.
       - text: One user's edit changes the shared chunk for all of the other users.
-        note: Chunks are immutable. An edit makes a new one.
+        note: An edit creates a new chunk with a new hash, and the other users keep the old one.
       - text: Two users who upload the same chunk at once will corrupt it.
-        note: They write identical bytes under the same name.
+        note: Both write identical bytes under the same name, so either order gives the same chunk.
     hint: What has the client proved by sending a hash?
-    because: Knowing a hash doesn't prove that a user has the file. Deduplicate only within an account, or make the client prove that it has the bytes.
+    because: An attacker can send just the hash of someone else's chunk, skip the upload, and then download it as their own. So deduplicate only within an account.
 
   - id: chunk-cleanup
-    ask: A job deletes chunks that no {file} refers to. Now and then, a freshly saved {file} is missing a chunk for good. Why?
+    ask: An upload skips chunks that you already have, and a job deletes chunks that no {file} refers to. Now and then, a new {file} is missing a chunk for good. Why?
     right: The chunk was deleted between "I have that one" and the commit.
     wrong:
       - text: The chunk store is eventually consistent, and hasn't caught up yet.
@@ -115,7 +115,7 @@ probes:
       - text: The chunk's signed URL expired between its upload and the commit.
         note: An expired URL stops new requests. It doesn't remove what was stored.
     hint: When does an upload's reference to a chunk begin to exist?
-    because: Until the upload commits, nothing refers to the chunks that it reuses, so the job can delete them. Pin them during the upload, or delete only after a grace period.
+    because: Until the upload commits, a chunk that it skipped can look unused, so the job deletes it. Protect those chunks during the upload.
 
   - id: proxy-bandwidth
     ask: Each second, {uploads} uploads start, with {averageMb} MB on average. A server can take in 5 Gbit/s. How many servers do you need just to receive the bytes, at 50% utilization?
@@ -128,12 +128,12 @@ probes:
     right: From the offset that the server has stored.
     wrong:
       - text: From 300 MB, where the last successful write to the socket ended.
-        note: Some of that was still in buffers when the connection dropped.
+        note: Some of those bytes may still have been in the client's buffers, and never reached the server.
       - text: From the last byte that TCP acknowledged to the client.
-        note: TCP acknowledges bytes that have arrived, even if they aren't stored.
+        note: TCP acknowledges bytes when they arrive, and the server may have lost them before storing them.
       - text: From 300 MB minus one part, to leave a safe overlap.
-        note: More than one part may have been lost on the way.
-    hint: Bytes that the client has sent may not have been received, or stored.
+        note: More than one part may have been lost on the way, which would leave a hole in the {file}.
+    hint: Sent bytes may not have been stored.
     because: Only the server knows how many bytes it has stored safely, so the client asks it.
 
   - id: other-server
@@ -145,9 +145,9 @@ probes:
       - text: The offset is in a replicated cache that all servers can read.
         note: The next server would know the offset, but the bytes were on the old one.
       - text: Connection draining gives it 30 seconds to finish.
-        note: This upload needs many minutes, so 30 seconds won't do.
+        note: A large upload takes many minutes, so it would still be cut off.
     hint: What does the next server need?
-    because: Any server can continue the upload if the bytes and the offset aren't on the old one. So store each piece durably before you acknowledge it.
+    because: The next server can then see what has arrived, and carry on from there. So store each piece before you acknowledge it.
 
 references:
   - title: "tus: the resumable upload protocol, on asking the server for its offset"

@@ -11,7 +11,7 @@ defaults:
 vary:
   leaseSeconds: [15, 20]
 opening: "A {worker} takes a {task} and goes silent. It may be dead, or just slow: a long {task} takes {longSeconds} seconds. How does the {task} get done, without two {worker}s spoiling each other's result?"
-hint: You can't tell dead from slow. How long does a {worker} own the {task}, and what if it comes back afterward?
+hint: How long does a {worker} own the {task}, and what if it comes back afterward?
 
 approaches:
   - id: heartbeat
@@ -37,53 +37,53 @@ approaches:
   - id: lock-forever
     name: A lock without an expiry
     says: The {worker} marks the {task} as taken in one atomic write, and clears the mark in a finally block, so only one ever runs it.
-    unfit: The machine loses power, so no finally block runs. The {task} stays marked as taken forever.
+    unfit: If the machine loses power, no finally block runs, so the {task} stays marked as taken forever.
 
 probes:
   - id: flow
     ask: Now show me in your flow. Change its steps so that it's safe when a {worker} crashes, or pauses and comes back.
     flow: true
-    hint: Let the claim expire while the first {worker} is paused. What does it do when it wakes up?
-    because: A claim that expires means that the work can run twice, so its effect has to be fenced or idempotent.
+    hint: What if a paused {worker} wakes up after its claim has expired?
+    because: Once a claim expires, two {worker}s can run the same {task}. So the store has to reject the old one's write, or repeating it has to be harmless.
 
   - id: takeover-time
     ask: A {worker} counts as dead after {leaseSeconds} seconds of silence. One dies just before the end of a {task} that takes {longSeconds} seconds, and it saved no progress. About how many seconds after the first start is the {task} done?
     number: longSeconds * 2 + leaseSeconds
     unit: s
-    hint: Add up the lost run, the wait and what comes after it.
-    because: The lost run, the silence and a whole new run make {answer} seconds. For long work, checkpoints save more than quicker detection does.
+    hint: The new run starts from the beginning.
+    because: The lost run takes {longSeconds} seconds, noticing takes {leaseSeconds}, and the new run takes {longSeconds} again, which makes {answer}.
 
   - id: zombie
-    ask: The first {worker} was only paused. A second one has taken over, and now the first wakes up and reports its result. What keeps it from overwriting the second one's?
+    ask: One {worker} pauses, and a second takes over its {task}. Then the first wakes up and writes its result. What keeps it from overwriting the second one's?
     right: The store takes a result only with the current attempt's number.
     wrong:
       - text: The {worker} checks that it still owns the {task} just before it writes.
         note: It can pause again between the check and the write.
       - text: The claim lives in a consensus store, which allows only one owner.
-        note: The store has one owner, but the first {worker} still believes that it's the one.
+        note: The consensus store knows the new owner, but the first {worker} doesn't ask it again, and writes anyway.
       - text: The store keeps the result with the later timestamp.
-        note: The {worker} that woke up writes last, so it has the later timestamp.
+        note: The {worker} that woke up writes last, so its stale result would win.
     hint: The first {worker} doesn't know that any time has passed.
-    because: Each takeover raises the attempt's number, so the store can reject the old {worker}'s result. That's a fencing token. Effects outside that store can still happen twice.
+    because: Each takeover raises the attempt's number, so the store can reject the old {worker}'s result. That's a fencing token.
 
   - id: stuck-alive
-    ask: A {task} hangs forever on a network call. The heartbeat runs on a thread of its own. What happens?
+    ask: A {task} hangs forever on a network call. The heartbeat that renews its lease runs on a thread of its own. What happens?
     right: The lease keeps being renewed forever.
     wrong:
       - text: The lease runs out, and another {worker} takes over.
         note: The heartbeat thread keeps renewing the lease.
       - text: The liveness probe fails, and the process is restarted.
-        note: The process is alive, and answers its probe.
+        note: Only one thread is stuck, so the process still answers its probe.
       - text: It moves to the dead-letter queue after its last attempt.
-        note: The first attempt never ends.
+        note: The first attempt never ends, so it's never counted as a failure.
     hint: What does that heartbeat prove?
-    because: The heartbeat thread keeps running while the work hangs, so it proves only that the process is alive. Give each attempt a deadline, or renew only on progress.
+    because: The heartbeat thread keeps running while the work hangs, so no other {worker} takes over. Give each attempt a deadline.
 
   - id: copies
-    ask: Say the timeout is {leaseSeconds} seconds, and a healthy {task} takes {longSeconds}. There are plenty of idle {worker}s. By the time the first one finishes, how many have started on it in total?
+    ask: A queue hands out an unfinished {task} again every {leaseSeconds} seconds, and a healthy one takes {longSeconds}. There are plenty of idle {worker}s. By the time the first one finishes, how many have started on it?
     number: longSeconds / leaseSeconds
-    hint: What happens each time that the timeout passes without an acknowledgment?
-    because: The {task} is handed out again every {leaseSeconds} seconds, so about {answer} {worker}s start on it. A timeout long enough to prevent that would also delay every recovery.
+    hint: What happens each time that the timeout passes?
+    because: Another {worker} starts every {leaseSeconds} seconds for {longSeconds} seconds, so about {answer} end up doing the same work.
 
   - id: poison
     ask: One {task} crashes the whole process of every {worker} that takes it. How do you stop that?
@@ -96,40 +96,40 @@ probes:
       - text: Have the {worker} raise a failure count when an attempt ends.
         note: The process crashes before it can raise the count.
     hint: The {worker} doesn't live to report anything.
-    because: The queue counts each delivery before the {worker} starts, so even a crash counts. After a few deliveries, it moves the {task} to a dead-letter queue.
+    because: The queue counts each delivery before the {worker} starts, so even an attempt that crashes is counted.
 
   - id: false-death
-    ask: The coordinator can't reach one {worker}, which is healthy and can still reach the store. The coordinator reassigns its share right away. Who works on that share now?
+    ask: The coordinator can't reach one {worker}, which is healthy and can still reach the store. It gives that {worker}'s share to another right away. Who works on that share now?
     right: Both of them, until the store fences the old one.
     wrong:
       - text: Only the new one, as the coordinator has revoked the old assignment.
         note: The coordinator can't reach the old {worker} to tell it.
       - text: Only the new one, if a quorum agreed on the failure.
-        note: A quorum makes the decision unique. It doesn't stop the old process.
+        note: The old {worker} doesn't hear what the quorum decided, so it keeps working.
       - text: Neither of them, until the network partition has healed.
         note: Both can reach the store, so both keep working.
     hint: Declaring a process dead doesn't stop it.
-    because: The old {worker} doesn't know that it was replaced, so it carries on. Give each assignment a number, and have the store reject writes with an older one.
+    because: The old {worker} doesn't know that it was replaced, so it carries on until the store rejects its writes. That's fencing.
 
   - id: coordinator-down
-    ask: The coordinator itself fails over, and the new one starts with no recent heartbeats. What should it do first?
+    ask: The coordinator that assigns work to {worker}s fails over, and the new one starts with no recent heartbeats. What should it do first?
     right: Load the saved assignments, and give heartbeats time to arrive.
     wrong:
       - text: Reassign the share of every {worker} without a valid heartbeat.
-        note: The {worker}s are all healthy, and you'd restart all of their work at once.
+        note: No {worker} has had time to send it a heartbeat, so you'd restart everyone's work at once.
       - text: Rebalance all shares from scratch, starting from a consistent state.
         note: You'd move work that was running fine, and run it twice.
       - text: Tell all {worker}s to stop, until it has rebuilt its view.
         note: Then each failover of the coordinator is a full outage.
     hint: Are the heartbeats missing because the {worker}s failed?
-    because: The heartbeats are missing because the coordinator was away, not the {worker}s.
+    because: The {worker}s are probably fine, and just haven't reached the new coordinator yet. If it waits for them, their work carries on undisturbed.
 
   - id: checkpoints
     ask: A deployment kills {leaseSeconds * 3} {worker}s, each at a random point in a {task} of {longSeconds} seconds. None has saved any progress. About how many seconds of work are lost?
     number: leaseSeconds * 3 * longSeconds / 2
     unit: s
     hint: How far along is the average {task} when it's killed?
-    because: The average {task} is half done, so you lose about {answer} seconds of work. Let {worker}s finish or save a checkpoint before they stop.
+    because: The average {task} is half done, so each {worker} loses {longSeconds / 2} seconds, which makes {answer} in all.
 
   - id: when-done
     ask: A {worker} has to save its result, and report the {task} as done. In which order?
@@ -145,7 +145,7 @@ probes:
     because: After a crash between the two steps, the {task} runs again instead of being lost. So saving its result has to be idempotent.
 
   - id: claim-ahead
-    ask: To save round trips, a {worker} claims ten at once, and keeps only the current one's claim alive. What happens?
+    ask: To save round trips, a {worker} claims ten {task}s at once, but renews only the claim that it's working on. What happens?
     right: The waiting ones expire and are also run somewhere else.
     wrong:
       - text: The waiting ones are lost if it crashes.
@@ -153,9 +153,9 @@ probes:
       - text: The waiting ones stay hidden until it starts them.
         note: The store doesn't know which ones it has started, so all claims run out.
       - text: The current one expires ten times as fast.
-        note: Each claim has its own deadline.
+        note: Each claim has its own deadline, which doesn't depend on how many others the {worker} holds.
     hint: When does each claim's time begin?
-    because: All ten claims start to run out at once, so the nine that wait are handed to others. Claim only what you can start, or renew everything that you hold.
+    because: All ten claims start to run out at once, so the nine that wait are handed to others. Renew everything that you hold.
 
 references:
   - title: "Amazon SQS Developer Guide: Visibility timeout"

@@ -23,36 +23,36 @@ approaches:
   - id: leaky
     name: A queue that leaks
     says: I put each customer's requests into a queue, and release one every 10 ms, so that the API sees a perfectly even rate.
-    unfit: The last request in a burst of {burst} waits about {burst * 10} ms, and the limiter may add only 5 ms.
+    unfit: In a burst of {burst}, the last request waits about {burst * 10} ms, even though the customer may be within their limit. That's too slow for an API call.
 
 probes:
   - id: most
     ask: A token bucket holds {burst} tokens, and refills at 100 a second. After an idle minute, how many requests can pass within half a second?
     number: burst + 50
     hint: The bucket can't hold more than its cap.
-    because: The {burst} saved tokens and half a second's refill let {answer} requests pass. The bucket's size limits the burst, and the refill rate limits the average.
+    because: The {burst} saved tokens and 50 more from half a second's refill let {answer} requests pass.
 
   - id: estimate
     ask: A sliding window counter had {burst * 1.2} requests in the last whole second, and has 10 in this one, which is three-quarters over. What's its estimate?
     number: burst * 0.3 + 10
     hint: How much of the last second is still in the window?
-    because: A quarter of the last second's count, plus this second's 10, makes {answer}. That assumes that the last second's requests were evenly spread.
+    because: A one-second window still covers a quarter of the previous second. So it counts a quarter of those {burst * 1.2}, plus the 10, which makes {answer}.
 
   - id: clock
-    ask: Each server passes its own time to the shared store, and some customers get far more than their limit. What's the fix?
+    ask: Servers refill a token bucket in a shared store, each by its own clock. Some customers get far more than their limit. What's the fix?
     right: Take the time from the shared store itself.
     wrong:
       - text: Use each server's monotonic clock instead.
-        note: Monotonic clocks can't be compared between machines.
+        note: Each machine's monotonic clock starts from a different point, so they'd disagree even more.
       - text: Use the time in the client's request header.
-        note: Then the customer decides how much time has passed.
+        note: A customer could then send a later time, and get more tokens.
       - text: Use microseconds instead of milliseconds.
         note: The servers' clocks disagree just as much in microseconds.
-    hint: If the servers' clocks differ, what does the store see as requests alternate between them?
-    because: When the clocks differ, the stored time jumps back and forth, and each jump forward earns tokens again. One clock avoids that.
+    hint: What does the store see as requests alternate between servers?
+    because: A slow clock sets the bucket's time back, and a fast one then adds tokens for the same period again. With one clock, that can't happen.
 
   - id: rejected
-    ask: A customer steadily sends 120 requests a second, and almost none get through. What's the bug?
+    ask: A customer with a limit of 100 requests a second steadily sends 120, and almost none get through. What's the bug?
     right: Rejected requests are counted too.
     wrong:
       - text: The check and the update aren't one atomic step.
@@ -60,12 +60,12 @@ probes:
       - text: The customer's key expires too early.
         note: An expired key would give the customer a fresh allowance.
       - text: The count is read from a lagging replica.
-        note: An outdated count wouldn't block nearly all requests for good.
-    hint: You'd expect 100 a second to pass. What else could be using up the allowance?
+        note: A lagging count would let extra requests through at times. It wouldn't keep blocking nearly all of them.
+    hint: What else could be using up the allowance?
     because: The rejected requests keep the count above the limit, so it never recovers. Count only the requests that you admit.
 
   - id: idle
-    ask: Millions of customers are idle. When can you drop one's state without changing any decision?
+    ask: You store a key with each customer's remaining allowance, and millions are idle. When can you drop a key without changing any decision?
     right: Once their whole allowance has come back.
     wrong:
       - text: One second after the key was first created.
@@ -75,7 +75,7 @@ probes:
       - text: When their last connection has closed.
         note: They could reconnect to get a fresh allowance.
     hint: What do you assume when the key is missing?
-    because: You treat a missing key as a full allowance, so deleting a full one changes nothing. A short TTL that each request renews does that for you.
+    because: You treat a missing key as a full allowance, so deleting a full one changes nothing.
 
 references:
   - title: "Redis documentation: Rate limiter, on fixed windows, sliding windows and token buckets"
