@@ -40,24 +40,24 @@ approaches:
 
 probes:
   - id: log-retention
-    ask: You copy {rows} rows at {copyRate} a second, and only then start to replay. The log grows by {writes} changes a second. How many hours of log do you need to keep, at least?
+    ask: You copy {rows} rows at {copyRate} a second, and only then replay the log, which grows by {writes} changes a second. How many hours of log do you need to keep, at least?
     number: rows / copyRate / 3600
     unit: hours
     hint: The replay starts at the position where the copy began.
-    because: The log has to cover the whole copy, so {answer} hours, plus a margin for a restart.
+    because: The replay needs every change since the copy began, so keep {answer} hours, plus a margin for a restart.
 
   - id: cutover
-    ask: The replay is about a second behind, and stays there. How do you switch the writes without losing any?
+    ask: The new side replays the old side's changes, and stays a second behind. How do you switch the writes without losing any?
     right: Stop writes to the old side, wait for the replay to finish, and then switch.
     wrong:
       - text: Flip a feature flag for all servers at once, at the moment when the lag is lowest.
-        note: Servers see the flag at different times, and the last second is still on its way.
+        note: Servers see the flag at different times, so for a while both sides take writes.
       - text: Shift the writes gradually, from 1% of the requests to all of them.
         note: Then one row is written on both sides, and the replay overwrites newer data.
       - text: Switch now, and let the replay deliver the rest afterward.
-        note: An old change then lands on top of a newer one.
+        note: A replayed old change can then overwrite a newer write.
     hint: At any moment, a row may have only one side that takes its writes.
-    because: Pausing writes for a few seconds lets the new side get every change before it takes over. The old side has to keep refusing writes, so that a late one fails instead of getting lost.
+    because: The pause lets the new side get every change before it takes over. The old side keeps refusing writes, so that a late one fails instead of getting lost.
 
   - id: way-back
     ask: An hour after the switch, you find a serious bug on the new side. What lets you go back without losing that hour?
@@ -70,30 +70,30 @@ probes:
       - text: The switch is behind a flag that can be flipped back at once.
         note: The flag sends the traffic back, but not the last hour's data.
     hint: Where are the last hour's writes?
-    because: If you replicate changes back from the moment of the switch, the old side stays current. Without that, going back loses every write since.
+    because: The old side then has the last hour's writes too, so going back loses nothing.
 
   - id: backfill-race
-    ask: The backfill reads a row. A user then changes it, in both places. Then the backfill writes what it read. How do you prevent the damage?
+    ask: The backfill reads a row. A user then changes it, in the old and the new place. Then the backfill writes what it read. How do you prevent the damage?
     right: The backfill writes only where nothing newer is there yet.
     wrong:
       - text: The backfill reads from a consistent snapshot of the source.
         note: A snapshot makes the backfill's copy of the row even older.
       - text: The backfill uses idempotent upserts that are safe to repeat.
-        note: The upsert overwrites the user's change.
+        note: Even an idempotent upsert overwrites the user's change with the older row.
       - text: The backfill finishes before the dual writes are turned on.
-        note: Then every change during the backfill is missed.
+        note: Then a change to a row that's already copied never reaches the new place.
     hint: Which of the two writes should win, and how can the store tell?
-    because: The backfill's copy is older than the user's change, so it must not overwrite it. Make its write conditional on the version, and protect deleted rows the same way.
+    because: The backfill's copy is older than the user's change, so a write that's conditional on the version skips it. Deleted rows need that check too.
 
   - id: backfill-time
     ask: The backfill can do {copyRate} rows a second, but may run only during the eight quiet hours of each day. How many days do {rows} rows take?
     number: rows / copyRate / 28800
     unit: days
     hint: Work out how many rows one night covers.
-    because: The backfill takes {answer} days. So it has to be able to resume, and should slow down by itself when replicas lag.
+    because: The backfill takes {answer} days, so it has to be able to stop and resume.
 
   - id: verify
-    ask: The backfill is done. What convinces you that it's safe to move the reads?
+    ask: The backfill is done, and writes go to both sides. What convinces you that it's safe to move the reads?
     right: Comparing the values in every row, and rechecking mismatches.
     wrong:
       - text: Equal row counts on both sides, taken at the same instant.
@@ -109,7 +109,7 @@ probes:
     ask: You have {rows} rows, and copy {copyRate} a second. Verifying a slice takes as long as copying it. A slice may be blocked for 4 seconds. How many slices do you need?
     number: rows / (copyRate * 2)
     hint: How many rows can you copy and verify within the pause?
-    because: A slice can have {copyRate * 2} rows, so you need {answer} slices.
+    because: In 4 seconds, you can copy and verify {copyRate * 2} rows, so you need {answer} slices.
 
   - id: stale-router
     ask: A slice has moved, but one server still has the old routing cached, and writes to the old place. What prevents a lost write?
@@ -118,7 +118,7 @@ probes:
       - text: The routing table is kept in a strongly consistent store.
         note: That server isn't reading the table. It's using its cache.
       - text: The move waits for one cache TTL before it unblocks the slice.
-        note: A paused server, or a request that's under way, can outlast that.
+        note: A paused server can wake up after that wait, and still write to the old place.
       - text: Each server checks the routing again right before it writes.
         note: The slice can move between that check and the write.
     hint: Which of the two places is sure to see that write?
@@ -128,14 +128,14 @@ probes:
     ask: One row in a million was copied wrongly, out of {rows}. You compare a sample of {checkPercent * 10}%, and fix what you find. How many bad rows remain?
     number: rows / 1000000 * (1 - checkPercent / 10)
     hint: The sample contains only its share of the bad rows.
-    because: About {answer} bad rows remain. A sample shows that there's a bug, but only a full comparison finds every row that it damaged.
+    because: You fix only the bad rows that are in the sample, so about {answer} remain. Only a full comparison finds them all.
 
   - id: copy-pace
     ask: The copy slows down production at unpredictable times. How do you pace it?
     right: By feedback from production's latency and replica lag.
     wrong:
       - text: At a fixed rate that passed a load test in staging.
-        note: Production's spare capacity isn't fixed.
+        note: Production's load keeps changing, so at a busy moment that rate is too much.
       - text: In much larger transactions, which need fewer commits.
         note: Larger transactions hold their locks longer, and reach the replicas in bursts.
       - text: By the CPU utilization of the workers that do the copying.
@@ -150,11 +150,9 @@ probes:
       - text: It skips as many rows as it has copied, with OFFSET.
         note: Deleted rows shift the positions, and OFFSET has to read every row that it skips.
       - text: It goes on after the highest key on the new side.
-        note: Live changes may have put the newest keys there.
-      - text: It reopens the database cursor that it was reading from.
-        note: That cursor was closed when the crash ended its connection.
-    hint: Rows have been added and deleted in those two days. Which position is still valid?
-    because: A primary key marks the same place however the table changes, and an index finds it at once. The last batch has to be safe to repeat.
+        note: Live writes reach the new side too, so its highest key can be far ahead of the copy.
+    hint: Which position is still valid after rows are added and deleted?
+    because: A primary key marks the same place however the table changes. Rows after the checkpoint may be copied twice, so make that harmless.
 
 references:
   - title: "GitHub: gh-ost, on following the binary log and throttling the copy"

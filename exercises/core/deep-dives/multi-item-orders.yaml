@@ -25,12 +25,12 @@ approaches:
   - id: handler
     name: Undoing in an error handler
     says: I decrement each item's stock in turn, and save the order at the end. If a step fails, my error handler adds the others back.
-    unfit: A crash skips the handler, and nothing records what you took. Those units stay reserved forever.
+    unfit: If your server crashes halfway, the handler never runs, and no saved order says which units you took. They stay reserved forever.
 
   - id: cached
     name: Confirming from the cache
     says: I check all three in the availability cache, confirm the order, and publish an event from which each shard lowers its stock.
-    unfit: Two orders both see the last unit, and both customers get a confirmation.
+    unfit: Two orders can both see the last unit in the cache, so you promise it to both customers.
 
 probes:
   - id: last-unit
@@ -40,20 +40,20 @@ probes:
       - text: It succeeds too, since its snapshot still has the unit.
         note: That happens if you check with a separate SELECT, but this condition is in the update.
       - text: It's aborted with a serialization error to retry.
-        note: PostgreSQL raises that error only at stricter isolation levels.
+        note: PostgreSQL raises that error only at isolation levels stricter than read committed.
       - text: It deadlocks with the first, and one is aborted.
         note: A deadlock takes two locks, and these orders want the same one.
     hint: What does an update do when its row is locked?
-    because: After the wait, PostgreSQL checks the condition against the new value, and it fails. Your code sees that no row changed, and tries another warehouse.
+    because: Once the first order commits, PostgreSQL checks the second one's condition again, and finds no unit left. Your code sees that no row changed, and tries another warehouse.
 
   - id: stranded
     ask: Of {rate} orders a second, 5% stall after reserving two units. They're released after {stallSeconds} seconds. How many units are held for nothing at any time?
     number: rate * 0.1 * stallSeconds
     hint: Multiply the rate of stranded units by their wait.
-    because: About {answer} units are held by orders that will fail. Until they're released, other customers see them as sold.
+    because: Stalled orders take {rate * 0.1} units a second and keep them for {stallSeconds} seconds, so {answer} units look sold to other customers.
 
   - id: overtaken
-    ask: A reservation times out, so you send a release. The release arrives first. What should the shard do with it?
+    ask: Your request to reserve a unit times out, so you send a release. The release reaches the stock's shard first. What should the shard do with it?
     right: Store it, so that the late reservation is refused.
     wrong:
       - text: Ignore it, and report that there's nothing to undo.
@@ -62,18 +62,18 @@ probes:
         note: If the reservation never arrives, you've added a unit that doesn't exist.
       - text: Fail it until the reservation has shown up.
         note: The reservation may have been lost, and you'd retry forever.
-    hint: The reservation may still be on its way, or may have been lost.
-    because: The shard remembers that this reservation's ID was released. So the outcome is the same whether the reservation arrives late or never.
+    hint: The reservation may be late, or lost.
+    because: The shard remembers that this reservation was released, so the unit stays free whether the reservation arrives late or never.
 
   - id: hot-row
     ask: Suppose a transaction across shards holds a stock row's lock for {stallSeconds / 3} ms. A product is in five warehouses. At most how many orders a second can it take?
     number: 5000 / (stallSeconds / 3)
     unit: /s
-    hint: Each warehouse has one row for the product, which takes one transaction at a time.
-    because: The five rows allow about {answer} orders a second. With a local update of 2 ms, they would allow 2,500.
+    hint: Each warehouse's row takes one transaction at a time.
+    because: Each warehouse's row takes one order at a time, so five allow about {answer} a second. A shorter lock would allow more.
 
   - id: cleanup-race
-    ask: The job decides that an order has stalled, just as its slow server is about to confirm it. What does the job do first?
+    ask: A cleanup job wants to release a stalled order's stock, just as a slow server is about to confirm that order. What does the job do first?
     right: Cancel the order with a write that requires it to be still pending.
     wrong:
       - text: Release the stock, and then mark the order as canceled.
@@ -92,24 +92,24 @@ probes:
       - text: As the available units, since the shelf is the truth.
         note: Ten would then be available, and you'd sell the three reserved units again.
       - text: As the available units, if its timestamp is newer.
-        note: The report is newer, but it still doesn't know about the three reservations.
+        note: The report is newer, but its ten still include the three reserved units, so you'd sell those again.
       - text: Not at all while any reservation is open.
-        note: A popular product always has an open reservation, so you'd never update it.
+        note: A popular product always has an open reservation, so you'd never update its stock.
     hint: The warehouse knows what's on the shelf, and you know what's reserved.
-    because: The warehouse writes the units on hand, and you write the reserved ones. The available stock is the difference, so neither overwrites the other.
+    because: The warehouse writes the units on hand, and you write the reserved ones, so neither overwrites the other. The difference, seven, is available.
 
   - id: in-doubt
-    ask: A shard has prepared, and loses contact with the coordinator. What can it do with the stock row?
+    ask: In a two-phase commit, a shard has voted yes, and loses contact with the coordinator. What can it do with the locked stock row?
     right: Keep it locked, since either outcome is possible.
     wrong:
       - text: Abort after a timeout, and free it for other orders.
-        note: The other shards may already have committed.
+        note: The other shards may already have committed, and the order would be missing this item.
       - text: Commit after a timeout, since it has voted yes.
-        note: Another shard may have voted no.
+        note: Another shard may have voted no, and then all of them have to abort.
       - text: Follow the votes of a majority of the shards.
         note: A majority of yes votes isn't enough, because a single no aborts the transaction.
     hint: What did the shard promise by preparing?
-    because: By preparing, the shard promised to follow the coordinator's decision, so it has to wait for it. Replicating the coordinator keeps that wait short.
+    because: By voting yes, the shard promised to follow the coordinator's decision, so it has to wait for it. Replicating the coordinator keeps that wait short.
 
 references:
   - title: "Azure Architecture Center: Saga pattern, on compensation, orchestration and the lack of isolation"

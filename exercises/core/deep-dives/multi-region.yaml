@@ -51,20 +51,20 @@ probes:
     ask: A region takes {writes} writes a second, and its replication runs {lagSeconds} seconds behind. It's destroyed, and another takes over 60 seconds later. How many confirmed writes are lost?
     number: writes * lagSeconds
     hint: Which writes were confirmed, but existed only in the destroyed region?
-    because: You lose the writes of the last {lagSeconds} seconds, about {answer}. The 60 seconds are downtime, in which nothing is confirmed. The first number is what an RPO limits, and the second an RTO.
+    because: Only the last {lagSeconds} seconds of writes weren't replicated, so you lose about {answer}. Nothing is confirmed during the 60 seconds, so they count as downtime (RTO), not as data loss (RPO).
 
   - id: read-own-write
     ask: A user far from the primary creates a {record}, and uses it right away. The local replica doesn't have it yet. What do you do?
     right: On a miss, or if the replica is behind that write, ask the primary.
     wrong:
       - text: Read from a quorum of the replicas in the local region.
-        note: All of the local replicas are fed by the same delayed stream.
+        note: All local replicas get the primary's writes with the same delay, so none has it yet.
       - text: Keep the user on the same local replica, with sticky sessions.
         note: The write went to the primary, so that replica doesn't have it either.
       - text: Have the client wait for the average replication lag before it reads.
         note: The lag is often far above its average, and has no upper limit.
     hint: Which region is sure to have the new {record}?
-    because: The primary always has the user's own write, and only these few reads pay for the round trip. Don't cache the miss.
+    because: The primary always has the user's own write, and only these few reads pay for the trip there.
 
   - id: failover-decision
     ask: The second region can't reach the primary. Should it promote itself?
@@ -73,9 +73,9 @@ probes:
       - text: Not until it has missed three heartbeats in a row from the primary.
         note: The link may be down while the primary still serves its own users.
       - text: Yes, provided that it has applied everything that it received.
-        note: That says nothing about whether the primary is still taking writes.
+        note: The primary may still be taking writes, so you'd have two primaries.
       - text: Yes, and a low DNS TTL moves all of the clients over to it.
-        note: Open connections and cached answers keep some clients on the old one.
+        note: Some clients keep their connections or cached addresses, and go on writing to the old primary.
     hint: Can the second region tell a dead primary from a broken link?
     because: The primary may still be taking writes, and two primaries would diverge. So a third region or an operator decides, and first stops the old primary from writing.
 
@@ -87,7 +87,7 @@ probes:
     because: Four long round trips become one, which saves {answer} ms. Send the request across once, and run its queries next to the data.
 
   - id: home-down
-    ask: A home region is unreachable for an hour. What happens to writes for its {record}s, in the design as you've described it?
+    ask: Each {record} has a home region, and one is unreachable for an hour. In your design, what happens to writes for its {record}s?
     right: They fail, since no other region may decide for them.
     wrong:
       - text: They move to the nearest healthy region, by anycast.
@@ -95,18 +95,18 @@ probes:
       - text: They succeed, as the other regions still form a majority.
         note: In this design, no majority votes. Only the home region decides.
       - text: They're confirmed from a queue, and safely applied later.
-        note: You'd confirm them without checking them against the current state.
+        note: Only the home can check those writes, so it may later reject one that you've confirmed.
     hint: How many places may decide for one {record}?
-    because: Only the home may write its {record}s, so those are unavailable while all others keep working. To avoid that, each home needs a standby.
+    because: The {record}s of that home can't be written for an hour, while all others keep working. To avoid that, each home needs a standby.
 
   - id: move-home
-    ask: You move a {record} to a new home. Some routers still have the old entry cached. What prevents writes in both places?
+    ask: You move a {record} to a new home region. Some routers still have the old directory entry cached. What prevents writes in both places?
     right: The old home refuses writes before the new one starts.
     wrong:
       - text: The directory changes its entry in one strongly consistent write.
-        note: The routers are using their cached copies.
+        note: Those routers use their cached entry, so they never see that write.
       - text: The directory pushes an invalidation to all routers before it changes the entry.
-        note: One router misses it, or has a request already on its way.
+        note: A router can miss the invalidation, or already have a write on its way to the old home.
       - text: Both homes replicate to each other until the caches expire.
         note: Then both accept writes, which is what you wanted to prevent.
     hint: A stale router will send a write to the old home. What then?
@@ -117,42 +117,40 @@ probes:
     right: One confirmed change is silently dropped, maybe the later one.
     wrong:
       - text: The change that really came later survives, in every region.
-        note: Two different clocks decide which change counts as later, and they can disagree.
+        note: Each region stamps its change with its own clock, so the earlier change can get the later timestamp.
       - text: The second writer gets a conflict error, and can try again.
         note: Both changes were confirmed before either region knew of the other.
-      - text: The regions keep different values until an operator steps in.
-        note: The regions do converge by themselves, on one of the two values.
     hint: Both writers have been told that they succeeded.
-    because: The change with the higher timestamp wins, and since clocks differ, that may be the earlier one. Make changes mergeable, or let the safer one win, such as a revocation.
+    because: Only the change with the higher timestamp is kept, and since clocks differ, that may be the earlier one. If both matter, merge them instead.
 
   - id: global-rule
     ask: Something about a {record} may happen only once worldwide, such as claiming a name or using up a code. How do you enforce that?
     right: Send all of those writes to a single region.
     wrong:
       - text: Use a conditional write in whichever region gets the request.
-        note: Each region checks its own copy, and both succeed.
+        note: Each region checks only its own copy, so two claims in different regions both succeed.
       - text: Use a CRDT that converges on one winner in all regions.
         note: The regions converge only after both users have been told yes.
       - text: Use vector clocks to detect the concurrent claims.
         note: You'd detect the conflict afterward, when it has already happened twice.
     hint: Can a region say yes without hearing from the others?
-    because: Only one region that sees every claim can reject the second. Just these few writes have to pay for the trip there.
+    because: That region sees every claim, so it can reject the second. Only these few writes pay for the trip there.
 
   - id: commit-latency
-    ask: You have three regions. From the leader, the round trip to one is {rttMs / 3} ms, and to the other {rttMs} ms. A client next to the leader makes two writes, one after the other. About how many ms does that take?
+    ask: Three regions commit by majority. From the leader, the round trip to one is {rttMs / 3} ms, and to the other {rttMs} ms. A client next to the leader makes two writes, one after the other. About how many ms does that take?
     number: rttMs / 3 * 2
     unit: ms
     hint: How many regions make a majority, and does the leader count?
     because: The leader and its nearer neighbor are a majority, so two commits take {answer} ms. If that neighbor fails, each takes {rttMs} ms.
 
   - id: minority-read
-    ask: One region is cut off from the other two. What can it still do for its users?
+    ask: Three regions commit each write by majority, and one is cut off. What can it still do for its users?
     right: Serve reads that may be stale, and accept no writes.
     wrong:
       - text: Serve current reads from its log, but accept no writes at all.
         note: The other two regions go on committing, so its log isn't current.
       - text: Elect a local leader, and merge its log back afterward.
-        note: It can't get a majority, and logs aren't merged.
+        note: An election takes two of the three regions, and this one is alone.
       - text: Accept writes, as long as it was the leader before.
         note: A leader still needs a majority for each commit.
     hint: What can the cut-off region know about the other two?
@@ -163,13 +161,13 @@ probes:
     right: The loss of one replica, but not of either region.
     wrong:
       - text: The loss of either region, but of no replica after that.
-        note: Two of four isn't a majority.
+        note: Losing a region leaves two of four votes, which isn't a majority.
       - text: The loss of the region that doesn't have the leader.
-        note: The leader then has two votes of four.
+        note: The leader's region then has two of four votes, which isn't enough to commit.
       - text: The loss of any two replicas, in whichever regions.
-        note: A commit needs three of the four votes.
+        note: Losing two replicas leaves two votes, and a commit needs three.
     hint: Count the votes that are left.
-    because: A majority of four is three, and losing a region leaves two. You need a third location, even if it only holds a witness that votes.
+    because: A majority of four is three, and losing a region leaves two. You need a voter in a third location.
 
 references:
   - title: "Amazon DynamoDB Developer Guide: How global tables work, on conflicts and an isolated region"

@@ -6,7 +6,7 @@ defaults:
 vary:
   parcels: [40, 20]
   hours: [4, 9]
-opening: A site has been offline for {hours} hours. A customer types in their code. How does the locker decide whether to open, and which door?
+opening: A parcel locker site has been offline for {hours} hours. A customer types in their code. How does the locker decide whether to open, and which door?
 hint: The site can't ask anyone. What could it have been given earlier?
 
 approaches:
@@ -25,14 +25,14 @@ approaches:
   - id: cloud
     name: Asking the cloud
     says: The site sends the code to my service, which checks it and names the door. The site retries with backoff, and caches answers.
-    unfit: The link is down for hours, and a code is used only once, so it's never in the cache. The customer leaves without the parcel.
+    unfit: The site can't reach your service, and a code is used only once, so it's never in the cache. The customer leaves without the parcel.
 
 probes:
   - id: guesses
     ask: Say the keypad takes six-digit codes, and {parcels} parcels are waiting. About how many random guesses does it take to open some door?
     number: 1000000 / parcels
     hint: Any of the valid codes will do.
-    because: A thief needs about {answer} guesses. The site itself has to slow down guessing, since it may be offline.
+    because: Of a million codes, {parcels} open a door, so a thief needs about {answer} guesses. The locker has to slow down guessing, even offline.
 
   - id: revoke
     ask: A customer cancels for a refund while the site is offline with their parcel. What do you do?
@@ -41,14 +41,14 @@ probes:
       - text: Revoke the code in the database, and then refund.
         note: The site is offline, so it never sees the change in the database.
       - text: Issue a new code that replaces the old one, and refund.
-        note: The offline site can't learn of the new code.
+        note: The offline site can't learn of the new code, so the old one still opens the door.
       - text: Refund, since no pickup has been reported.
         note: An offline site can't report a pickup, even if there was one.
     hint: Does the offline site know about the cancellation?
     because: The site still accepts the code, so the customer could get both the parcel and the refund. Refund once the site has acknowledged the cancellation.
 
   - id: truth
-    ask: The site reconnects. The cloud has door 12 as empty, and the site says that a courier filled it. Which is right?
+    ask: A locker site reconnects. The cloud has door 12 as empty, and the site says that a courier filled it. Which is right?
     right: The site for its doors, and the cloud for bookings.
     wrong:
       - text: The cloud, which has the replicated system of record.
@@ -65,7 +65,7 @@ probes:
     number: 300 * hours * parcels / 10000
     unit: "%"
     hint: Multiply the tries by the chance of each.
-    because: The chance is about {answer}%, which is far too high. The keypad has to wait longer after each wrong code.
+    because: The thief gets {300 * hours} tries, each with a chance of {parcels} in a million, which makes about {answer}%. So the keypad has to wait longer after each wrong code.
 
   - id: reuse
     ask: A customer collects a parcel, and the compartment is refilled, all while offline. What keeps their code from opening it again?
@@ -76,20 +76,20 @@ probes:
       - text: The cloud puts it on a revocation list at the pickup.
         note: The site is offline, so the cloud doesn't know about the pickup.
       - text: It's cryptographically bound to the door's number.
-        note: The new parcel is behind the same door.
-    hint: The code itself is still valid. What has to remember that it was used?
-    because: A code can be single-use only if something remembers its use. The site writes the pickup to its disk, so that even a reboot doesn't erase it.
+        note: The new parcel is behind that same door, so the code opens it.
+    hint: What has to remember that the code was used?
+    because: The site saves the pickup on its own disk, so it refuses that code from then on, even after a reboot.
 
   - id: event-order
     ask: The site rebooted while offline, and its clock was reset. In which order do you apply its events?
     right: By a counter that the site keeps on disk.
     wrong:
       - text: By the site's monotonic clock at each event.
-        note: A monotonic clock starts over at each boot.
+        note: A monotonic clock starts over at each boot, so events after the reboot could sort first.
       - text: By the time when they reach the cloud.
         note: Retries can make events reach the cloud out of order.
       - text: By their timestamps, less the current skew.
-        note: The clock was off by a different amount before the reboot.
+        note: The clock was off by a different amount before the reboot, so you'd correct those events wrongly.
     hint: What survives a reboot and never goes back?
     because: A counter on disk keeps rising across reboots, so it gives the true order.
 

@@ -23,54 +23,52 @@ approaches:
   - id: inline
     name: One long request
     says: The order service calls each party in turn with a timeout, and its error handler undoes the earlier steps if one of them fails.
-    unfit: A restart runs no error handler. The hold stays on the card, and nothing ever moves that order again.
+    unfit: If your server restarts halfway, its error handler never runs. The money stays held on the card, and nothing moves that order again.
 
   - id: two-phase
     name: Two-phase commit
     says: A coordinator asks the payment, the restaurant and the dispatch to prepare, and commits all three in one distributed transaction.
-    unfit: The provider doesn't join your transactions, and you'd hold locks for minutes while people decide.
+    unfit: An outside payment provider won't join your transaction, and you'd hold locks for minutes while the restaurant decides.
 
 probes:
   - id: race
-    ask: The restaurant accepts just as the three-minute timer fires. How do you avoid cooking a canceled order?
+    ask: The restaurant accepts on its tablet just as a timer cancels the unanswered order. How do you avoid cooking a canceled order?
     right: Both update only a waiting order, and the tablet awaits the result.
     wrong:
       - text: The timer reads the order's state right before it cancels the order.
-        note: The acceptance can land between the read and the write.
+        note: The restaurant can accept between the timer's read and its write.
       - text: The tablet hides its button a few seconds before the deadline.
-        note: A tap can be delayed on the network for longer.
+        note: A tap can be delayed on the network, and still arrive as the timer fires.
       - text: The earlier timestamp wins, and the other change is reverted.
-        note: By then the card is released, or the food is cooking.
-    hint: The tablet and the timer both want to change the same waiting order.
+        note: By the time you revert one, the kitchen may be cooking, or the payment canceled.
+    hint: Both want to change the same waiting order.
     because: Only the first of the two updates finds the order still waiting. The kitchen starts cooking only when the tablet hears that its update succeeded.
 
   - id: open-orders
     ask: You take {rate} orders a second, and each lasts 40 minutes. How many are in progress at once?
     number: rate * 2400
     hint: Use Little's law, and mind the units.
-    because: There are {answer} orders in progress. That's far too many for waiting threads, so store them as rows with an indexed deadline.
+    because: Each order lasts 2,400 seconds, so {answer} are in progress. That's too many for a thread each, so store them as rows with a deadline.
 
   - id: late-authorization
-    ask: An order is canceled while its authorization is still in flight. The void finds nothing, and then the authorization succeeds. What cleans up?
+    ask: An order is canceled while its card authorization is in flight. Your request to void it finds nothing, and then it succeeds. What cleans up?
     right: The worker that gets the result rechecks the order.
     wrong:
       - text: The idempotency key makes the provider reject it.
-        note: The provider sees that authorization for the first time.
+        note: A key only catches repeats, and the provider sees this authorization for the first time.
       - text: The queue redelivers the void until it takes effect.
         note: The void was already answered and acknowledged, so the queue won't send it again.
-      - text: The order's transaction rolls the authorization back.
-        note: The provider isn't part of that transaction.
-    hint: The void came too early. Who is the first to learn that the authorization succeeded?
+    hint: Who is the first to learn that the authorization succeeded?
     because: The worker that receives the authorization sees that the order is canceled, and voids the authorization then.
 
   - id: timeouts
-    ask: Of {rate} orders a second, 4% get no answer from the restaurant. Your timers stop for 15 minutes. How many overdue orders pile up?
+    ask: Of {rate} orders a second, 4% get no answer from the restaurant. The timers that cancel those stop for 15 minutes. How many overdue orders pile up?
     number: rate * 0.04 * 900
     hint: Only the orders without an answer depend on a timer.
-    because: You get {answer} overdue orders, without a single error. So alert on the age of the oldest overdue order.
+    because: At {rate * 0.04} a second, {answer} orders pile up, and nothing reports an error. So alert on the age of the oldest one.
 
   - id: next-step
-    ask: A server commits "accepted", and crashes before it tells dispatch. What gets the order a courier?
+    ask: A server commits an order as "accepted", and crashes before it tells dispatch. What gets the order a courier?
     right: An event that was saved in the same commit as the state.
     wrong:
       - text: The broker's at-least-once delivery of events.
@@ -87,13 +85,13 @@ probes:
     right: A refused order is then cheap to undo.
     wrong:
       - text: A capture is safe to retry without any reference.
-        note: The provider still has to recognize a repeat.
+        note: A retried capture still needs a reference, or the provider can't tell that it's a repeat.
       - text: The two calls make the order and the payment atomic.
-        note: You can still crash between your write and either call.
+        note: You can still crash after saving the order and before calling the payment provider.
       - text: An authorization can't have an unknown outcome.
         note: An authorization can time out like any other call.
     hint: Which step is cheap to undo?
-    because: If the restaurant refuses, you only release a hold instead of refunding a charge. Put steps that are hard to undo after those that are likely to fail.
+    because: If the restaurant refuses, you only release the hold on the card, instead of refunding a charge. Put steps that are hard to undo last.
 
 references:
   - title: "Azure Architecture Center: Saga pattern, on compensation, orchestration and the lack of isolation"

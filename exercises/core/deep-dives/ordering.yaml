@@ -42,7 +42,7 @@ approaches:
   - id: timestamps
     name: Timestamps
     says: Each server gives the {event} a time-ordered unique ID from its own clock, which NTP keeps in sync, and readers sort by that ID.
-    unfit: One server's clock is {skewMs} ms behind. Its {event} sorts before one that a {reader} has already seen, so a request for "everything after my last ID" never returns it.
+    unfit: Say one server's clock is {skewMs} ms behind. Its new {event} gets a lower ID than one that a {reader} already has, so asking for "everything after my last ID" never returns it.
 
 probes:
   - id: flow
@@ -52,18 +52,18 @@ probes:
     because: The {event} has to get its place and be stored in one atomic step, before anyone is told about it.
 
   - id: counter-rate
-    ask: Taking a number and saving the {event} is one transaction of {stepMs} ms. The store has {partitions} shards. At most how many {event}s a second can one {scope} take?
+    ask: Taking the next number from a {scope}'s counter and saving the {event} is one transaction of {stepMs} ms. The store has {partitions} shards. At most how many {event}s a second can one {scope} take?
     number: 1000 / stepMs
     unit: /s
     hint: How many transactions can hold one counter at a time?
     because: The transactions take turns on one counter, so the limit is {answer} a second. More shards help only if the writes are for different {scope}s.
 
   - id: burned-number
-    ask: To go faster, a teammate takes the number from an atomic counter in a cache, and saves the {event} afterward. The cache never fails. What can a reader now see?
+    ask: A teammate takes each {event}'s sequence number from an atomic counter in a cache, and saves the {event} afterward. The cache never fails. What can a reader now see?
     right: Number 8 without number 7, which may show up later or not at all.
     wrong:
       - text: Two different {event}s that both have the number 7.
-        note: The increment is atomic, and this cache never fails.
+        note: An atomic counter that never fails can't hand out 7 twice.
       - text: The same numbers as before, only with less delay.
         note: Taking a number and saving are now separate steps, so saves can finish out of order.
       - text: A different final order than another reader sees.
@@ -78,76 +78,74 @@ probes:
       - text: It shows 43, moves its cursor there, and fills in 42 when it comes.
         note: If the push for 42 was lost, nothing will ever ask for it.
       - text: It holds 43 back, and waits for TCP to deliver 42.
-        note: TCP only resends data within one connection. The push for 42 may never have been sent.
+        note: TCP only resends what the server sent on this connection, and it may never have sent 42.
       - text: It compares vector clocks to see whether 43 depends on 42.
         note: The numbers already give you the order. The problem is that 42 is missing.
     hint: A push can get lost. Where is number 42 sure to be?
-    because: The store has everything, so the {reader} can fill any gap from there. It moves its cursor only over consecutive numbers.
+    because: The store has every {event}, so the {reader} gets 42 from there even if its push was lost.
 
   - id: blocked-partition
     ask: You have {partitions} partitions and {partitions * 2} consumers in the group. One {event} makes its consumer fail and retry forever. What percentage of all {scope}s is stuck?
     number: 100 / partitions
     unit: "%"
     hint: What else is in that partition, and who else may read it?
-    because: The whole partition waits, which is {answer}% of all {scope}s. Spare consumers can't help, because a partition has only one. Move the failing {scope}'s {event}s aside, so that the others can go on.
+    because: Everything behind it in that partition waits, which is {answer}% of all {scope}s. Spare consumers can't help, because only one may read a partition. Move the failing {scope}'s {event}s aside.
 
   - id: more-partitions
-    ask: You double the number of partitions while traffic is flowing. What happens to the order?
+    ask: A log picks each record's partition by a hash of its key. You double the partitions under traffic. What happens to the order?
     right: It breaks for the keys that move to another partition.
     wrong:
       - text: It holds once the broker has moved each key's history along.
         note: The broker leaves existing records where they are.
       - text: It can break, but only if the hash function changes too.
-        note: The hash is the same, but its remainder changes with the partition count.
+        note: The partition is the hash modulo the partition count, so keys move even with the same hash.
       - text: It holds, as long as the producers are idempotent.
         note: Idempotence only keeps one producer's retries in order within one partition.
     hint: Where does a key's next record go, and where are its unread ones?
-    because: A key's new records can go to a new partition and be read while its older ones still wait in the old partition. Drain first, or start with enough partitions.
+    because: A key's new records can be read from its new partition while older ones still wait in the old one. Drain first, or start with enough partitions.
 
   - id: parallel-consumer
     ask: One consumer is too slow, so it hands the {event}s to a pool of threads. How do you keep the order?
     right: Pick the thread by a hash of the {scope}'s ID.
     wrong:
       - text: Commit the offsets strictly in order, after each batch.
-        note: That makes recovery safe. The threads still finish in any order.
+        note: Offsets only record where to restart after a crash. The threads still finish in any order.
       - text: Have the threads take from one thread-safe FIFO queue.
         note: The threads start the {event}s in order, but can finish in any order.
       - text: Wrap each one in its own serializable transaction.
-        note: That gives some serial order, not necessarily the log's.
+        note: The transactions then act as if they took turns, but a later {event} can still go first.
     hint: Which {event}s may safely run at the same time?
-    because: Order matters only within a {scope}, and the hash keeps each {scope} on one thread. Commit an offset only when everything before it is done.
+    because: Order matters only within a {scope}, and the hash sends all of its {event}s to the same thread.
 
   - id: owner-restart
-    ask: The owner sends number 42 to the readers, and crashes before it's saved. A new owner takes over from the store. What goes wrong?
+    ask: One server, the owner, numbers the {event}s. It sends number 42 to readers, and crashes before saving it. A new owner continues from the store. What goes wrong?
     right: Different readers can end up with a different number 42.
     wrong:
       - text: The sequence has a permanent hole where number 42 should be.
         note: The store ends at 41, so the new owner uses 42 again.
       - text: Delivery pauses until the sender's retry gets number 42.
-        note: The new owner knows of no retry to wait for.
-      - text: The new owner sends 42 again, from the old one's memory.
-        note: The old owner's memory was lost in the crash.
+        note: The new owner never heard of 42, so it has no reason to wait for a retry.
     hint: What's the highest number that the new owner can find?
     because: The store ends at 41, so the new owner gives number 42 to something else. To prevent that, save first, and deliver afterward.
 
   - id: owner-rate
-    ask: Say the owner saves before it delivers. A save takes {stepMs} ms, with one in flight at a time, and each covers everything that's waiting. If a {event} arrives just after a save has begun, how many ms until it's durable?
+    ask: A server runs one save at a time. Each takes {stepMs} ms, and covers everything that's waiting. If a {event} arrives just after a save has begun, how many ms until it's durable?
     number: stepMs * 2
     unit: ms
     hint: The new {event} can't join the save that's already running.
-    because: The {event} waits for the running save and then for its own, which takes {answer} ms. In return, each save covers more as the load grows.
+    because: The {event} waits for the running save and then for its own, which takes {answer} ms.
 
   - id: two-owners
-    ask: During a network partition, two servers both believe that they own the {scope}. What keeps the order intact?
+    ask: During a network partition, two servers both believe that they own the {scope}, and number its {event}s. What keeps the order intact?
     right: A unique constraint on the sequence number, which fails one owner's insert.
     wrong:
       - text: Consistent hashing, which maps each {scope} to exactly one server.
-        note: The two servers have different views of the ring.
+        note: The servers disagree about who is alive, so each one's hash ring can pick itself.
       - text: Heartbeats, which make the old owner step down in time.
-        note: A paused server doesn't notice that it has missed any.
+        note: A paused owner doesn't notice that it has missed heartbeats, and writes again when it wakes up.
       - text: Hybrid logical clocks, which merge the two sequences afterward.
-        note: Readers have already seen two different histories by then.
-    hint: Neither server can know that it's the wrong one. What do both talk to?
+        note: By the time you merge, readers have already seen two different orders.
+    hint: What do both servers talk to?
     because: Both owners try to insert the same next number, and the store accepts only one. The loser has to reload or step down.
 
   - id: one-sequence
@@ -155,16 +153,16 @@ probes:
     number: 50000 / stepMs
     unit: /s
     hint: Do the shards help with one sequence?
-    because: The whole system can take only {answer} a second, however many shards it has. So keep an order only where you need one.
+    because: Commits of 50 take turns, so the limit is {answer} a second, however many shards you have. Keep an order only where you need one.
 
   - id: sender-order
     ask: One sender sends A and then B, without waiting. A is delayed, so everyone sees B first. How do you keep the sender's order?
     right: The sender gives each its own counter.
     wrong:
       - text: The servers stamp each with its exact time of arrival.
-        note: B really did arrive first.
+        note: B really did arrive first, so it gets the earlier stamp.
       - text: The store commits both in serializable transactions.
-        note: B and then A is also a serial order, so the store allows it.
+        note: Serializable only means that they take turns, and B can still go first.
       - text: Both get the same partition key in a log.
         note: A log keeps the order in which they arrive, and B arrives first.
     hint: Who knows that A came first?
@@ -175,9 +173,9 @@ probes:
     right: Just 41, with the retry recognized by its own ID.
     wrong:
       - text: Just 42, which replaces the unconfirmed number 41.
-        note: Readers have already seen 41.
+        note: Readers have already seen it as 41, so they'd get it twice.
       - text: Just 41, with the retry recognized by its number.
-        note: The sender never learned that number.
+        note: The sender never learned that number, so its retry can't carry it.
       - text: Both, with readers hiding equal contents.
         note: A sender may really want to send the same contents twice.
     hint: Does a sequence number identify a retry?

@@ -25,12 +25,12 @@ approaches:
   - id: like
     name: A range scan
     says: I keep the queries and their counts in a table with a B-tree index, and run a prefix match that's sorted by count and limited to ten.
-    unfit: The index finds the range, but each keystroke still ranks millions of rows. Short prefixes are the most common requests.
+    unfit: The index finds the millions of queries that start with "s", but the database still has to sort them by count for each request.
 
   - id: walk
     name: A plain trie
     says: I keep a trie in memory with a count at each leaf. A request walks down the prefix, and collects the best leaves below in a heap.
-    unfit: The subtree under "s" has millions of leaves, and you visit all of them on each keystroke.
+    unfit: Each of the millions of queries under "s" is a leaf, and you'd visit all of them for one keystroke.
 
 probes:
   - id: trie-memory
@@ -38,25 +38,25 @@ probes:
     number: queries * 2 * 80 * 2 / 1000000000
     unit: GB
     hint: The old trie keeps serving while the new one loads.
-    because: Two tries take {answer} GB, which fits on one ordinary server.
+    because: During the swap, the server holds both the old and the new trie. That's {answer} GB, which fits on one ordinary server.
 
   - id: table-memory
-    ask: Say each of {queries} queries adds 12 prefixes that no earlier one had. An entry takes 150 bytes on average. How many GB do the table and one replica take?
+    ask: A table has an entry of 150 bytes for each prefix. Each of {queries} queries adds 12 new prefixes. How many GB do the table and one replica take?
     number: queries * 12 * 150 * 2 / 1000000000
     unit: GB
     hint: There's an entry for each prefix, not for each query.
-    because: The table and its replica take {answer} GB, mostly for long prefixes with a single completion. Limit the length of prefixes to shrink it.
+    because: Two copies of {queries * 12} entries take {answer} GB. Most are long prefixes that match only one query, so limit the length.
 
   - id: build-lists
-    ask: The job has the exact top ten for "sa", "sb" and every other extension of "s". What does it need to get the exact top ten for "s"?
+    ask: You have the ten most frequent queries for "sa", "sb" and every other branch of "s". What do you need to get the exact top ten for "s"?
     right: Those lists and the query "s", since a winner also wins in its own branch.
     wrong:
       - text: A scan of all queries under "s", since truncated lists can't be merged exactly.
-        note: Each query is counted in only one branch, so these lists do merge exactly.
+        note: Each query's whole count is in one branch, so cutting that branch's list to ten loses no winner.
       - text: The first entry of each of those lists, ranked by their counts.
-        note: The two best queries may both start with "sp".
+        note: The two best queries may both start with "sp", and you'd miss the second.
       - text: Longer lists for the branches, with about a hundred entries each.
-        note: A branch's eleventh query can never be in the top ten for "s".
+        note: A branch's eleventh query already has ten better ones, so the extra entries never matter.
     hint: Each query belongs to exactly one branch.
     because: A query that is eleventh in its branch has ten better ones, so it can't be in the top ten for "s".
 
@@ -67,21 +67,21 @@ probes:
       - text: Give each server about three first letters of the alphabet.
         note: Far more queries start with "s" than with "x", so the load is uneven.
       - text: Shard by a hash of the full query, and merge the nine answers.
-        note: Then each server still gets every request.
+        note: Any server could then have matches for a prefix, so all nine still get every request.
       - text: Keep the top levels on one server, and the subtrees on the rest.
         note: Every request starts at the top of the trie, so that one server gets all of them.
     hint: Are you short of memory, or of throughput?
     because: Each copy can answer any request, so nine copies give nine times the throughput. Shard only when the trie outgrows one server's memory.
 
   - id: freshness
-    ask: Search logs land after 5 minutes. A build starts every {buildMinutes * 2} minutes and takes {buildMinutes}. The rollout and the caches add 8 more. At worst, after how many minutes does a search affect the suggestions?
+    ask: Search logs land after 5 minutes. An index build starts every {buildMinutes * 2} minutes and takes {buildMinutes}. The rollout and the caches add 8 more. At worst, after how many minutes does a search affect the suggestions?
     number: 13 + buildMinutes * 3
     unit: minutes
     hint: Take a search that just misses a build.
-    because: A search that just misses a build waits {buildMinutes * 2} minutes for the next, so the delays add up to {answer}. For breaking news, add a small index of trending queries, which takes only seconds to rebuild.
+    because: The search lands after 5 minutes, just misses a build, and waits {buildMinutes * 2} for the next. Building takes {buildMinutes} and the rollout 8, which makes {answer}.
 
   - id: remove-term
-    ask: A defamatory suggestion has to disappear within a minute, and the next build is half an hour away. What do you do?
+    ask: A defamatory suggestion has to disappear within a minute, and the next index build is half an hour away. What do you do?
     right: Filter every response by a blocklist.
     wrong:
       - text: Set its count to zero in the aggregated search logs.
@@ -91,16 +91,16 @@ probes:
       - text: Roll back to the previous snapshot on all servers.
         note: The previous snapshot was built from nearly the same searches, so it has the suggestion too.
     hint: The query is in the list of each of its prefixes.
-    because: A blocklist works at once, for every prefix, and survives rebuilds. Purge the caches too, and store a few spare completions to fill the gap.
+    because: The servers check the blocklist as they answer, so it works at once, for every prefix. Purge cached responses too.
 
   - id: late-reply
     ask: A user types "car", sees the right suggestions, and then sees them replaced by those for "ca". What's the fix?
     right: Have the client drop any reply that is for older input.
     wrong:
       - text: Debounce the keystrokes by about 50 ms.
-        note: Debouncing sends fewer requests, but two can still overlap.
+        note: That sends fewer requests, but a slow reply for "ca" can still arrive after the one for "car".
       - text: Route each user to the same index server.
-        note: One server also answers requests concurrently.
+        note: One server handles both requests at once, and can still finish "ca" last.
       - text: Send the requests over one HTTP/2 connection.
         note: Requests on one HTTP/2 connection can still finish in any order.
     hint: Two requests were in flight together.

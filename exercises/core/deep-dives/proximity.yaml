@@ -37,27 +37,25 @@ approaches:
   - id: two-indexes
     name: An index on each coordinate
     says: I put one B-tree index on latitude and another on longitude, and query for a range in both of them at once.
-    unfit: Each index narrows one dimension, to a strip that goes around the world. The database reads a whole strip to find one small box.
+    unfit: The latitude index finds a strip that goes around the world, and longitude is no better. The database reads a whole strip to find one small box.
 
 probes:
   - id: cell-candidates
     ask: Say the cells are squares with a side of {radiusKm} km, the same as the radius, and downtown has {density} {thing}s per square km. How many candidates does a search fetch there, if it mustn't miss any?
     number: 9 * radiusKm * radiusKm * density
     hint: The user can stand anywhere in their cell. Which cells can the circle reach?
-    because: A search has to fetch the user's cell and its eight neighbors, which have {answer} candidates. Only about a third of them are inside the circle, so dense areas need smaller cells.
+    because: The circle can reach the user's cell and its eight neighbors, which hold {answer} candidates. Only about a third are inside it, so dense areas need smaller cells.
 
   - id: cell-edge
-    ask: A teammate wants to save lookups, and searches only by the user's own geohash prefix. What happens?
+    ask: To save lookups, a teammate searches only the user's own map cell, by its geohash prefix. What happens?
     right: A {thing} across the street can be missed, since cells have edges.
     wrong:
       - text: Results are missed only at long prefixes, which neighbors don't share.
-        note: Short prefixes mean larger cells, and those have edges too.
+        note: A shorter prefix means a larger cell, but a user at its edge still misses what's just across.
       - text: Nothing is missed, as long as the cell is wider than the radius.
-        note: The user may be standing at the cell's edge.
-      - text: Results are missed only near the poles, where cells are distorted.
-        note: Every cell has edges, wherever it is.
+        note: However wide the cell is, a user at its edge misses what's just across.
     hint: Think of a user who stands right at a boundary.
-    because: Two points on either side of a boundary can have entirely different prefixes. Search the neighbors too, and filter by true distance.
+    because: A {thing} just across the edge is in another cell, with a different prefix. Search the neighboring cells too, and filter by true distance.
 
   - id: cell-shards
     ask: You outgrow one node, and shard by equal areas of the map. One shard is overloaded while most are idle. A search should still touch only a few shards. What do you do?
@@ -73,41 +71,41 @@ probes:
     because: Small shards for cities and large ones for empty land keep searches local and the load even.
 
   - id: tree-leaves
-    ask: A leaf splits when it passes 100 {thing}s, so say that it holds 50 on average. Downtown has {density} per square km. About how many leaves does a search with a radius of {radiusKm} km cover there? Go by area, and ignore that leaves stick out over the edge.
+    ask: A quadtree divides the map into squares, its leaves, with 50 {thing}s each on average. Downtown has {density} per square km. Going by area, about how many leaves does a search with a radius of {radiusKm} km cover there?
     number: 3.14 * radiusKm * radiusKm * density / 50
     hint: Start with the area of the circle.
-    because: The circle holds about {3.14 * radiusKm * radiusKm * density} {thing}s, in {answer} leaves. Small leaves don't make the result small, so in a dense area the search has to stop early.
+    because: The circle holds about {3.14 * radiusKm * radiusKm * density} {thing}s, in {answer} leaves. So in a dense area, stop the search once it has enough results.
 
   - id: tree-nearest
-    ask: You want the ten nearest, and the user's own leaf has ten. Are you done?
+    ask: You want the ten nearest {thing}s, and the user's own square, a leaf of the quadtree, has ten. Are you done?
     right: No. I have to check every leaf that's closer than the tenth result.
     wrong:
       - text: Yes. A leaf holds exactly the points that are closest to each other.
-        note: The user may be standing at the leaf's edge.
+        note: If the user stands at the leaf's edge, points just across it can be closer.
       - text: No. I also need the three sibling leaves, and then I'm done.
-        note: The closest leaf across the edge may have a different parent.
+        note: Siblings cover only two of the leaf's four sides, and a closer point may be across another.
       - text: No. I have to search every leaf at the same depth of the tree.
         note: That's most of the map, and distant leaves can't hold a closer result.
     hint: How far is the tenth result, and how far is the leaf's edge?
     because: A neighboring leaf can hold points that are closer than yours. Visit leaves by their distance, and stop when the next is farther away than your tenth result.
 
   - id: tree-updates
-    ask: Suppose positions change {moves} times a second, and leaves at their limit keep splitting and merging, which blocks searches. What helps?
+    ask: A quadtree splits a map square, or leaf, when it's full, and merges it back when it isn't. With {moves} moves a second, that happens constantly and blocks searches. What helps?
     right: Set the threshold for merging far below the split size.
     wrong:
       - text: Lower the capacity of a leaf, which makes each split cheaper.
-        note: A smaller leaf of the quadtree covers less of the map, so moving points enter and leave it more often, and it splits and merges more.
+        note: Smaller squares mean more edges for {thing}s to cross, so they split and merge even more often.
       - text: Rebalance the tree with rotations after each update.
-        note: A quadtree's shape follows the map. There's nothing to rotate.
+        note: Rotations reorder a binary tree's nodes. A quadtree's nodes are fixed parts of the map, so they can't be rotated.
       - text: Add read replicas of the tree, to spread out the updates.
-        note: Each replica has to apply every update.
-    hint: What happens at a full leaf when one {thing} keeps leaving and coming back?
+        note: Each replica has to apply every move, so it splits and merges just as often.
+    hint: Think of one {thing} that keeps leaving a full leaf and coming back.
     because: A leaf that has just split then has to lose many {thing}s before it merges again.
 
   - id: radius-growth
     ask: A search within {radiusKm} km matches 500 {thing}s, which you then sort by something other than distance. A user widens it to {radiusKm * 5} km. At the same density, how many do you have to rank to return the best 20?
     number: 500 * 25
-    hint: The spatial index doesn't know which are best. How does the area grow?
+    hint: How does the area grow?
     because: Five times the radius is 25 times the area, so you have to rank {answer}. Limit the radius, or precompute the best of each area.
 
   - id: index-unused
@@ -127,17 +125,17 @@ probes:
     ask: An entry with an ID, a position and its overhead takes {entryBytes} bytes. How many MB do three copies of the index of {things} {thing}s take?
     number: things * entryBytes * 3 / 1000000
     unit: MB
-    hint: Count only the index entries. The details are stored elsewhere.
-    because: The three copies take only {answer} MB. So it's the traffic that decides the number of servers, not the size of the index.
+    hint: Count all three copies.
+    because: The three copies take only {answer} MB. So traffic, not memory, decides how many servers you need.
 
   - id: degrees
     ask: A teammate computes distances straight from the differences in latitude and longitude. What happens in Oslo?
     right: East-west distances come out about twice too long.
     wrong:
       - text: North-south distances come out about twice too long.
-        note: A degree of latitude is nearly the same everywhere.
+        note: A degree of latitude is nearly the same length everywhere, so north-south distances are right.
       - text: All distances are off by one factor, in the same order.
-        note: Only degrees of longitude get shorter in the north.
+        note: Only degrees of longitude get shorter in the north, so the error depends on the direction.
       - text: The error is negligible within a few kilometers.
         note: The error is the same percentage at any distance.
     hint: Lines of longitude get closer together toward the poles.
@@ -150,9 +148,9 @@ probes:
       - text: The same results, with a much longer lifetime.
         note: The coordinates still differ for each user, so the keys never repeat.
       - text: The results under a hash of the coordinates.
-        note: Different coordinates have different hashes.
+        note: Different coordinates have different hashes, so the keys still never repeat.
       - text: The sorted results for the center of each city.
-        note: Most users aren't near the center of their city.
+        note: Most users aren't near the center, so they'd get results that are far away.
     hint: No two users stand on the same spot.
     because: Users in the same small area can share one list of candidates. You then compute the exact distances for each user.
 

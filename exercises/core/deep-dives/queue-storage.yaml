@@ -25,22 +25,22 @@ approaches:
   - id: pop
     name: Removing on receive
     says: Messages are in a replicated list. A receive atomically removes the first one and returns it, so no two consumers get the same.
-    unfit: If the consumer then crashes, its message is gone. But you promised at-least-once delivery.
+    unfit: If the consumer crashes before it finishes, the message is already gone, so you can't deliver it again.
 
   - id: offset
     name: One offset for each partition
     says: Messages are in replicated logs. For each partition, I store the highest offset that was deleted, and resume there after a crash.
-    unfit: Message 8 is deleted while the consumer of message 7 crashes. One offset can't record that gap, so 7 is lost.
+    unfit: Say message 8 is deleted, while the consumer of 7 crashes. You resume after 8, so 7 is never delivered again.
 
 probes:
   - id: in-flight
     ask: A queue delivers {rate} messages a second. Consumers take {workSeconds} seconds, and the visibility timeout is 60. How many messages are hidden at a time?
     number: rate * workSeconds
     hint: A message is hidden only until its consumer deletes it.
-    because: By Little's law, {answer} messages are hidden. That's how many would be delivered twice if you lost the leases.
+    because: Each message is hidden only for the {workSeconds} seconds until its consumer deletes it, so {answer} are hidden at a time.
 
   - id: failover
-    ask: A partition's leader dies with its leases. What does the new leader do?
+    ask: A partition's leader dies, and only it knew which messages consumers were working on. What does the new leader do?
     right: It offers every message that hasn't been deleted once more.
     wrong:
       - text: It starts after the newest message that has been deleted.
@@ -50,10 +50,10 @@ probes:
       - text: It moves the messages in flight to the dead-letter queue.
         note: The new leader doesn't know which messages were in flight, and they haven't failed.
     hint: Does at-least-once delivery allow a lost message, or a repeated one?
-    because: Some messages are delivered twice, which at-least-once delivery allows. That's why the leases can live in memory, while the messages have to be durable.
+    because: Messages that consumers were working on are delivered twice, which at-least-once delivery allows. So only the messages have to be durable, not who has them.
 
   - id: hot-queue
-    ask: One queue outgrows its partitions. What does it take to add another?
+    ask: A queue that promises no order outgrows its partitions. What does it take to add another?
     right: Publishing a new map of its partitions.
     wrong:
       - text: Rehashing the stored messages over all the partitions.
@@ -62,8 +62,8 @@ probes:
         note: That pause would protect an order that you never promised.
       - text: Copying an existing partition's log to it first.
         note: The copied messages would be delivered from both partitions.
-    hint: What did you promise about order?
-    because: The queue promises no order, so no message has to move. New sends start using the new partition, and receives look at all of them.
+    hint: Does it matter which partition has a message?
+    because: Any message can be in any partition, so none has to move. Sends start using the new partition, and receives look at all of them.
 
   - id: backlog
     ask: A queue gets {rate} messages a second, of 2 kB, and its consumers are down for a day. How many TB is that, with three replicas?
@@ -77,26 +77,24 @@ probes:
     right: Append those few again, and drop the file.
     wrong:
       - text: Write tombstones for the deleted messages.
-        note: Tombstones take even more space, and free none.
+        note: A tombstone only marks a message as deleted, so it frees no space.
       - text: Drop each file once 99% of it has been deleted.
-        note: You'd lose the remaining 1%, which you have confirmed to their senders.
-      - text: Shorten the queue's visibility timeout.
-        note: Those messages would be redelivered sooner, but they'd stay in the file.
+        note: You'd lose the remaining 1%, which no consumer has finished yet.
     hint: Nearly all of the file is garbage.
     because: Copying the few live messages to the newest file lets you delete the old one. That's compaction.
 
   - id: long-work
-    ask: A consumer needs 90 seconds for some messages, and the timeout is 60. Crashes should still be noticed quickly. What do you offer?
+    ask: A received message is redelivered when its 60-second lease ends, but some take 90 to process. Crashes should still be noticed quickly. What do you offer?
     right: A call that extends the lease of one message.
     wrong:
       - text: A timeout of an hour for that whole queue.
-        note: A crash then hides a message for an hour.
+        note: A crashed consumer's message then waits an hour for its redelivery.
       - text: A way to delete the message before the work.
         note: If the consumer then crashes, the message is lost.
       - text: Deduplication of the sends by a message ID.
         note: The message was sent only once. It's the delivery that repeats.
     hint: Only the consumer knows that it's still working.
-    because: A consumer that's still working keeps extending its lease, and one that has crashed doesn't.
+    because: A consumer that's still working keeps extending its lease. One that has crashed stops, so its message soon comes back.
 
 references:
   - title: "Amazon SQS Developer Guide: Visibility timeout"

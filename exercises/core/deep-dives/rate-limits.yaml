@@ -15,7 +15,7 @@ defaults:
 vary:
   batchTokens: [3, 6, 8]
 opening: Each {client} may have {limit} {requests} a {period}, and those can go through any of {servers} servers. How do the servers enforce one limit together?
-hint: Either the count lives in one place, or each server has a part of the allowance. What does each cost?
+hint: Either the count lives in one place, or each server has a part. What does each cost?
 
 approaches:
   - id: central
@@ -48,7 +48,7 @@ approaches:
   - id: divide
     name: A fixed share for each server
     says: I divide the limit by the number of servers. Each one enforces its own share in memory, so they never have to coordinate.
-    unfit: Each server's share is {limit / servers} a {period}. That works only if every {client}'s traffic is spread evenly. One that goes through only a few servers is throttled far below its limit.
+    unfit: Each server's share is only {limit / servers} a {period}. A {client} whose traffic goes through just a few servers is throttled far below its limit.
 
 probes:
   - id: flow
@@ -62,23 +62,23 @@ probes:
     number: floodRate * 1.4
     unit: /s
     hint: A rejected request needs a check too. Where do that {client}'s checks go?
-    because: The whole flood lands on one shard, on top of its usual {floodRate * 0.4}, which makes {answer}. Servers should remember a rejection locally for a moment.
+    because: The whole flood lands on one shard, on top of its usual {floodRate * 0.4}, which makes {answer}. Servers can spare it by remembering a rejection for a moment.
 
   - id: counter-race
-    ask: A token bucket reads the tokens, computes the refill and writes the new count back. Under load, too many {requests} get through. What's the fix?
+    ask: Each server reads a token bucket from a shared store, computes the refill and writes the new count back. Under load, too many {requests} get through. What's the fix?
     right: Run all three steps as one script inside the store.
     wrong:
       - text: Pipeline the read and the write in a single round trip.
-        note: The write depends on the read, and pipelining doesn't keep other clients out.
+        note: You need the read's result before you can write, and another server can still get in between.
       - text: Use a store that runs its commands on a single thread.
         note: Each command is atomic. Another server's commands still run between yours.
       - text: Read from the primary, and replicate synchronously.
-        note: Two servers still read the same fresh value.
+        note: Two servers can still both read "one token left" before either writes.
     hint: Two servers read "one token left" at the same moment.
     because: Two servers can both read the last token, and both spend it. The store runs a script atomically, so nothing can come between its read and its write.
 
   - id: store-down
-    ask: The shared store stops answering, and calls to it hang. The limiter must not take the service down, or leave it unprotected. What do the servers do?
+    ask: The store with the shared counts hangs. The limiter must not take the service down, or leave it unprotected. What do the servers do?
     right: Time out quickly, and fall back to an approximate limit in local memory.
     wrong:
       - text: Retry with exponential backoff until the store answers again.
@@ -87,65 +87,65 @@ probes:
         note: Then the limiter has taken the whole service down.
       - text: Fail open, once the standard 30-second timeout has passed.
         note: Each request hangs for 30 seconds first, and then nothing is limited.
-    hint: Think about how long a request waits, and about what still limits a flood.
+    hint: How long does a request wait, and what still limits a flood?
     because: A short timeout keeps requests from hanging on the store. The local limit is imprecise, but it still stops a flood.
 
   - id: overshoot
     ask: A {client} has used nothing so far. Right after a sync, it floods all {servers} servers at once. Each server admits whatever it believes is left of the {limit}. At worst, how many get through before the next sync?
     number: limit * servers
     hint: What does each server know about the others until then?
-    because: Each server admits the whole allowance, so {answer} get through. Frequent syncs limit how long an overshoot lasts, but not how large it is.
+    because: Until the next sync, each server believes that all {limit} are left, so {answer} get through.
 
   - id: lease-tokens
-    ask: You need a hard upper bound, and still no round trip for most requests. What do you change?
+    ask: Servers count locally and sync afterward, so they can overshoot the limit. You need a hard bound, still without a round trip for most requests. What do you change?
     right: Servers reserve tokens in batches, so none is spent twice.
     wrong:
       - text: Servers gossip their counts to each other, instead of using the store.
         note: The servers would still learn of each other's spending only afterward.
       - text: Servers keep the count in a CRDT that merges all increments.
-        note: The count converges after the requests have been admitted.
+        note: By the time the counts merge, the extra requests have already been admitted.
       - text: Servers use a local sliding-window log, which is exact.
-        note: That log is exact about only one server's traffic.
-    hint: If servers report what they've spent only afterward, it's too late to refuse.
+        note: That log sees only one server's requests, so together they still overshoot.
+    hint: Reporting what you've spent comes too late.
     because: Each token is handed to one server before it's spent, so the total can't pass the limit. The cost is that unused tokens on one server can throttle a {client} early.
 
   - id: window-edge
-    ask: The owner counts in fixed windows, and resets the count at the start of each {period}. With a limit of {limit}, what's the most that can get through within any span of one {period}?
+    ask: A server counts in fixed windows, and resets the count at the start of each {period}. With a limit of {limit}, what's the most that can get through within any span of one {period}?
     number: limit * 2
     hint: The span doesn't have to line up with a window.
     because: A full allowance at the end of one window and another at the start of the next make {answer}. A sliding window closes that gap.
 
   - id: owner-moves
-    ask: You add one server to the ring of {servers}. What happens to the limits?
+    ask: A hash ring gives each {client} an owner, one of {servers} servers, which keeps its count in memory. You add a server. What happens to the limits?
     right: A small share of {client}s start over with a fresh allowance.
     wrong:
       - text: Nearly all {client}s start over with a fresh allowance.
-        note: That's what hashing modulo the number of servers would do.
+        note: On a ring, the new server takes over only its own share, so most {client}s keep their owner.
       - text: All {client}s keep their counts, which move with the ring.
-        note: The ring moves the routing. The counts are in the old owner's memory.
+        note: The ring only reroutes requests. The counts stay behind in the old owner's memory.
       - text: A small share of {client}s are blocked until their counts are rebuilt.
         note: The new owner has no count for those {client}s, so it starts from zero.
     hint: Which keys move, and what does their new owner know?
-    because: About one {client} in {servers + 1} gets a new owner, and may briefly get twice its limit. That's usually acceptable, so the counts needn't be replicated.
+    because: About one {client} in {servers + 1} moves to the new server, which counts from zero. So it may briefly get twice its limit, which is usually acceptable.
 
   - id: owner-hot
-    ask: The traffic for one {client} is more than its owner can even reject. Others on that server suffer. What helps?
+    ask: All traffic for one {client} goes to one server, its owner, and is more than it can even reject. Others on that server suffer. What helps?
     right: Block that {client} in the layer in front, so it never arrives.
     wrong:
       - text: Add virtual nodes to the ring, and spread the load more evenly over it.
-        note: That {client} is one key, which still has one owner.
+        note: That {client} is a single key, so all of its traffic still goes to one server.
       - text: Lower that {client}'s limit on its owner for a while.
-        note: The owner is already rejecting nearly all of it.
+        note: The owner is overloaded just by rejecting requests, and a lower limit won't stop them from arriving.
       - text: Scale out the fleet, so that each server owns fewer keys.
-        note: This server is overloaded by a single key.
-    hint: The flood has to stop before it's concentrated on one server.
-    because: Even rejecting a request takes work. So the owner tells the routers to block that {client} for a short time, and they share that work.
+        note: This one {client} overloads a server by itself, however few other keys are there.
+    hint: The flood has to stop before it reaches one server.
+    because: Even rejecting a request takes work. The layer in front has many machines, so they can share that work.
 
   - id: held-tokens
     ask: Say servers reserve tokens in batches. Each of the {servers} may hold {batchTokens} unspent tokens of one {client}, while the shared bucket refills. By how many {requests} can a burst exceed the bucket?
     number: servers * batchTokens
     hint: The bucket refills even though the servers still hold tokens from it.
-    because: A burst can exceed the bucket by {answer}, the tokens that the servers hold. Keep batches small, and route each {client} to only a few servers.
+    because: A burst can spend the refilled bucket plus the {answer} tokens that the servers still hold. So keep the batches small.
 
 references:
   - title: "Gubernator: Architecture, on one owner for each limit"

@@ -50,7 +50,7 @@ probes:
     number: clients / 3 / handshakes
     unit: s
     hint: The limit is the rate of new connections, not how many a server can hold.
-    because: The last one is back after {answer} seconds, and far later if all retry at once. So reconnect with jitter, and size servers for new connections as well as open ones.
+    because: The {clients / 3} clients need {answer} seconds, and far longer if all retry at once. So have each wait a random time before it reconnects.
 
   - id: gap
     ask: A {client} is offline for five seconds, and misses a {update}. When it reconnects, in which order does it do things so that it misses nothing?
@@ -60,36 +60,34 @@ probes:
         note: You'd miss anything published between the fetch and the subscription.
       - text: Subscribe, and let the channel redeliver what wasn't acknowledged.
         note: A plain pub/sub channel delivers to whoever is listening, and keeps nothing.
-      - text: Resume the TLS session, so that TCP retransmits the rest.
-        note: It's a new TCP connection. The old one's buffers are gone.
-    hint: Something can be published between the two steps. Which order turns that into a duplicate rather than a gap?
-    because: Anything published between the two steps then arrives twice, and its sequence number reveals the duplicate. In the other order, it would never arrive.
+    hint: What if something is published between the two steps?
+    because: Anything published between the two steps then arrives twice, and the {client} drops the repeat. In the other order, it would never arrive.
 
   - id: slow-client
     ask: One {client} has a terrible connection, and reads more slowly than you send. What does its server do?
     right: Disconnect it at a buffer limit, since it can catch up later.
     wrong:
       - text: Apply backpressure to the channel until that {client} has caught up.
-        note: Now everybody on that channel is as slow as the slowest.
+        note: Then every other {client} that gets the same updates has to wait for the slow one.
       - text: Keep writing, and leave it to TCP's flow control.
         note: TCP stops taking your data, so it piles up in your server's memory.
       - text: Keep buffering, so that at-least-once delivery still holds.
-        note: An unlimited buffer uses up the server's memory.
+        note: That buffer keeps growing, until it uses up the server's memory.
     hint: The server has thousands of other connections to look after.
     because: An unlimited buffer would let a few slow receivers use up the server's memory. After a disconnect, the {client} fetches what it missed from the store.
 
   - id: stale-route
-    ask: A {client} moves from server A to server B, and B registers it. Then A notices the dead connection and cleans up. Now the {client} is connected but gets nothing. What's the fix?
+    ask: A {client} moves from server A to server B, and B writes its route to a registry. Then A notices the dead connection and deletes the route, so the {client} gets nothing. What's the fix?
     right: A removes the route only if it still names A's own connection.
     wrong:
       - text: The registry becomes linearizable for all reads and writes of routes.
-        note: A's delete really does come after B's write. A linearizable store applies it faithfully.
+        note: A's delete really does come after B's write, so a linearizable store applies it too.
       - text: Routes get a shorter TTL, and expire unless they're in use.
-        note: The route isn't outdated. A has deleted it.
+        note: A TTL removes outdated routes, but here A has deleted a valid one.
       - text: A and B take a distributed lock before they change the route.
         note: A and B would take turns, but A's delete would still come second.
     hint: Whose route did A remove?
-    because: A deleted the route that B had just written. If the delete is conditional on A's connection ID, it leaves B's route alone.
+    because: The route now names B's connection, so A's conditional delete leaves it alone.
 
   - id: half-open
     ask: A {client} loses its network without closing the connection. Your server writes a {update} to the socket, and the write succeeds. What do you know?
@@ -102,18 +100,18 @@ probes:
       - text: That the connection was alive at the time of the write.
         note: Your server just hasn't noticed yet that the connection is dead.
     hint: When does a write to a socket return?
-    because: A write returns as soon as your kernel has the bytes. Only an acknowledgment from the app proves delivery, so the {client} has to be able to fetch what it missed.
+    because: A write returns as soon as your kernel has the bytes. Only an acknowledgment from the {client} proves that they arrived.
 
   - id: between-polls
-    ask: A {update} is published after one request has been answered, and before the next one arrives. How does the {client} get it?
+    ask: With long polling, a {update} is published after one request has been answered, and before the next arrives. How does the {client} get it?
     right: The next request says what it saw last, and I answer from a store.
     wrong:
       - text: HTTP keep-alive holds the connection open between the requests.
-        note: The connection is open, but there's no request to answer.
+        note: Even on an open connection, the server can send something only in answer to a request.
       - text: Sticky sessions bring the next request back to the very same server.
-        note: That server had no request to answer either, and kept nothing.
+        note: That server had no request to answer when the {update} came, and didn't keep it.
       - text: The next request carries its local time, and I send whatever is newer.
-        note: The client's clock differs from yours, and what it missed is older than that request.
+        note: The {update} was published before that request, so it isn't newer, and you'd skip it.
     hint: No request is waiting at that moment.
     because: The store keeps every {update}, and each request says where the {client} left off. So nothing is lost between two requests.
 
@@ -122,10 +120,10 @@ probes:
     number: clients / 25
     unit: /s
     hint: Each one comes back as soon as its request times out.
-    because: The fleet gets {answer} requests a second while idle, and also holds {clients} open connections. Long polling saves requests, but not connections.
+    because: Each {client} asks again every 25 seconds, so even an idle fleet gets {answer} requests a second.
 
   - id: reconnect-cause
-    ask: You raise the hold time to five minutes to save requests. Now many requests fail after exactly 60 seconds. What's the likeliest cause?
+    ask: To save requests, you hold each long poll for up to five minutes. Now many fail after exactly 60 seconds. What's the likeliest cause?
     right: A proxy on the way closes connections that stay silent.
     wrong:
       - text: The servers have run out of ephemeral ports for new sockets.
@@ -142,18 +140,16 @@ probes:
     number: clients / (deadlineSeconds * 0.4)
     unit: /s
     hint: The cache's age and the polling interval add up.
-    because: The cache uses up most of the time, so each {client} has to poll every {deadlineSeconds * 0.4} s. That's {answer} requests a second, even when nothing changes.
+    because: The cache's age leaves only {deadlineSeconds * 0.4} s, so each {client} has to poll that often. That's {answer} requests a second, even when nothing changes.
 
   - id: poll-cost
-    ask: Nearly all polls find nothing new. You add ETags, so those get a 304. What does that save?
+    ask: Nearly all polls find nothing new. You add ETags, so those get an empty "304 Not Modified". What does that save?
     right: The bytes of the body, but none of the requests.
     wrong:
       - text: Most requests, as clients now answer from their own cache.
         note: A client has to ask in order to get the 304.
       - text: Most of the delay, as changes are now seen sooner.
         note: Clients still poll at the same interval, so they see changes no sooner.
-      - text: Most of the connections, as a 304 needs no handshake.
-        note: A 304 is an ordinary response on an ordinary connection.
     hint: What has to happen before a client gets a 304?
     because: A client still has to send a request to get the 304. Only a longer interval or a push reduces the number of requests.
 
@@ -162,7 +158,7 @@ probes:
     right: Add a random offset to the polling timer of each {client}.
     wrong:
       - text: Synchronize the clients' clocks more tightly.
-        note: More accurate clocks would line the polls up even better.
+        note: More accurate clocks would only make more clients poll at the same instant.
       - text: Autoscale on the request rate, not on CPU.
         note: A spike is over long before a new server starts.
       - text: Double the interval for every {client}.
@@ -175,7 +171,7 @@ probes:
     number: clients / idleSeconds * 700 * 3600 / 1000000000
     unit: GB
     hint: Start with the check-ins in one second.
-    because: The check-ins alone take {answer} GB an hour. Checking in more often would find dead connections sooner, but cost even more.
+    because: That's {clients / idleSeconds} check-ins a second, or {answer} GB an hour. Checking in less often would cost less, but find dead connections later.
 
   - id: last-lost
     ask: Updates are numbered. One is lost on its way to a {client}, and no other follows for an hour. How can it find out sooner?
@@ -185,8 +181,6 @@ probes:
         note: It has every update before the lost one, so it sees no gap.
       - text: By turning on TCP keepalive for its connection.
         note: The connection is fine, so keepalives would succeed.
-      - text: By checking a checksum on each of the updates.
-        note: The lost update never arrived, so there's no checksum to check.
     hint: A gap shows only when something comes after it.
     because: If each heartbeat or poll carries the server's latest number, the {client} sees that it's behind, and fetches the rest.
 
@@ -201,7 +195,7 @@ probes:
       - text: Lower the TTL of the service's DNS record.
         note: An open connection never looks up the DNS name again.
     hint: When does a load balancer make its choice?
-    because: A load balancer chooses a server only when a connection opens. So clients have to reconnect before the new servers get any, and doing that gradually avoids a storm.
+    because: A load balancer chooses a server only when a connection opens. So clients have to reconnect to reach the new servers, a few at a time.
 
 references:
   - title: "Centrifugo: Scaling WebSocket in Go and beyond, on pub/sub between servers and mass reconnects"

@@ -6,8 +6,8 @@ defaults:
 vary:
   pendingSeconds: [30, 60]
   rules: [120000, 150000]
-opening: The outage that you have to report can take your own evaluators and notifiers with it. How does the phone still ring within two minutes, and not once for each replica?
-hint: Compare the cost of a duplicate page with that of a missing one. What may paging depend on?
+opening: The outage that you have to report can also take down the servers that evaluate alerts and send pages. How does the phone still ring within two minutes, and not once for each replica?
+hint: Which is worse, a duplicate page or a missing one?
 
 approaches:
   - id: active-active
@@ -25,19 +25,19 @@ approaches:
   - id: consensus
     name: Exactly once, through consensus
     says: The servers elect a leader, which commits each page to a strongly consistent store before it calls, so that none goes out twice.
-    unfit: When the network fails, there may be no quorum. Paging then stops just when you need it.
+    unfit: In a network outage, the leader may not reach a majority, so it can't commit the page. No phone rings, just when you need it to.
 
 probes:
   - id: partition
-    ask: Two notifiers can't reach each other, and both know of a firing alert. What should happen?
+    ask: Two notifiers, the servers that send pages, can't reach each other. Both know of a firing alert. What should happen?
     right: Both of them page the on-call engineer.
     wrong:
       - text: The one with the lower ID pages, and the other doesn't.
         note: If the notifier with the lower ID is dead, no page goes out.
       - text: Whichever gets a lock in the database pages.
-        note: The same failure may have cut off the database.
+        note: The same failure may have cut off the database, and then neither one pages.
       - text: Both hold the page until they've compared logs.
-        note: They can compare logs only after the outage is over.
+        note: They can compare logs only once the network is back, so no one is paged during the outage.
     hint: Can either notifier tell whether the other is cut off or dead?
     because: Neither notifier can know whether the other has paged. A duplicate page is only annoying, while a missed one prolongs an outage.
 
@@ -46,10 +46,10 @@ probes:
     number: 55 + pendingSeconds
     unit: s
     hint: In the worst case, the problem shows up just after the rule has run.
-    because: The call is placed after {answer} of your 120 seconds. Every delay that you add to reduce noise comes out of that time.
+    because: The metric is 15 seconds late, and waits 15 for the rule's next run. Adding {pendingSeconds}, 5 and 20 makes {answer} seconds before the phone rings.
 
   - id: watchdog
-    ask: A bad configuration silently stops all notifiers from sending. How do you find out?
+    ask: A bad configuration silently stops all notifiers from sending pages. How do you find out?
     right: An outside service stops receiving a test alert that always fires.
     wrong:
       - text: A rule fires when the rate of sent pages drops to zero.
@@ -62,10 +62,10 @@ probes:
     because: The test alert takes the same path as real ones, and the outside service pages you when it stops arriving. That's a dead man's switch.
 
   - id: cores
-    ask: Say two sites each run all {rules} rules every 30 seconds, at 5 ms each. How many evaluations are running at once, in total?
+    ask: Say two sites each run all {rules} alert rules every 30 seconds, at 5 ms each. How many evaluations are running at once, in total?
     number: rules / 3000
     hint: Multiply the rate by the duration.
-    because: Only {answer} evaluations run at once. So running every rule twice costs very little, compared with one missed outage.
+    because: That's {rules / 15} evaluations a second of 5 ms each, so only {answer} run at once. Running every rule twice is cheap.
 
   - id: no-data
     ask: A rule says "more than 1% of orders fail". The order service dies, and reports nothing. What does the rule do?
@@ -74,24 +74,22 @@ probes:
       - text: It fires, since all of the orders are now failing.
         note: The dead service reports no metrics, so the rule sees no failures.
       - text: It fires once its pending period has passed.
-        note: The pending period starts only once the condition is true.
-      - text: It flaps between firing and resolved.
-        note: Without data, the rule never fires.
+        note: That waiting period starts only once the rule sees failures, and the dead service reports none.
     hint: Who counts the failures?
     because: The dead service was the one that counted the failures, so the rule has nothing to evaluate. Alert on missing data too, and probe the service from outside.
 
   - id: fingerprint
-    ask: Two evaluators report the same problem. By what does a notifier recognize that?
+    ask: Two replicas evaluate the same alert rule, and both report a problem. How do you recognize that it's the same one?
     right: The rule and its labels, without the replica's name.
     wrong:
       - text: The rule and the time at which it started to fire.
-        note: The two evaluators run at different moments, so their times differ.
+        note: The two replicas run the rule at different moments, so their times differ.
       - text: A UUID that the evaluator attaches to each new alert.
-        note: Each evaluator would make a different UUID.
+        note: Each replica would make a different UUID.
       - text: A hash of the message, with the measured value.
-        note: The two evaluators measure slightly different values.
-    hint: What's the same in both evaluators' reports?
-    because: Both evaluators report the same rule with the same labels. Anything that depends on who saw the problem, or when, would differ.
+        note: The two replicas measure slightly different values, so their hashes differ.
+    hint: What's the same in both reports?
+    because: Both reports name the same rule and labels, such as the failing service. Anything about who saw the problem, or when, would differ.
 
 references:
   - title: "Alertmanager documentation: High Availability, on preferring a duplicate page to a missed one"

@@ -46,7 +46,7 @@ approaches:
   - id: async
     name: Asynchronous replication
     says: I confirm once the leader has flushed it to its write-ahead log. Replicas in other zones follow within milliseconds.
-    unfit: That log was on the machine that's gone. With {writes} writes a second and {lagMs} ms of lag, up to {writes * lagMs / 1000} confirmed ones across the fleet exist on only one machine at any moment.
+    unfit: That log was on the machine that's gone. At {writes} writes a second and {lagMs} ms of lag, {writes * lagMs / 1000} confirmed ones aren't replicated yet, and you lose that machine's share.
 
 probes:
   - id: who-leads
@@ -54,40 +54,40 @@ probes:
     right: The one whose log is the most up to date.
     wrong:
       - text: Either one, as soon as it has been given a higher term number.
-        note: A higher term adds no data, and that follower may lack the last confirmed write.
+        note: A term number only counts elections. That follower may still lack the last confirmed write.
       - text: The one that first notices the missing heartbeats.
         note: The follower that notices first may be the one that's behind.
       - text: Neither, until a third replica has been rebuilt.
-        note: Two of three are still a majority.
+        note: The two followers are still a majority of three, so they can elect a leader now.
     hint: A confirmed write may be on only one of the two followers.
-    because: Only one follower may have the last confirmed write. So the election has to compare their logs, or the new leader could erase that write.
+    because: The last confirmed write may be on only one of the followers. If the other one took over, it would erase that write.
 
   - id: repair-time
     ask: The dead machine held {nodeTb} TB. Its partitions have their other replicas on 20 machines, and each of those can copy {repairMb} MB/s to a different target. How many minutes until everything has all of its copies again?
     number: nodeTb * 1000000 / (20 * repairMb) / 60
     unit: minutes
     hint: The copies run in parallel.
-    because: Together the machines copy {20 * repairMb} MB/s, so it takes {answer} minutes. Copying to a single replacement would take 20 times as long, which leaves more time for a second failure.
+    because: Together the machines copy {20 * repairMb} MB/s, so it takes {answer} minutes. Copying to a single replacement would take 20 times as long.
 
   - id: slow-follower
     ask: One follower is down, and the other one becomes slow. A teammate wants the leader to confirm alone until they recover. What do you say?
     right: That puts every write that we confirm meanwhile at risk of loss.
     wrong:
       - text: That's safe, provided that the leader flushes each write to disk.
-        note: That disk is in the one machine that you might lose.
+        note: If the leader's machine is destroyed, its disk goes with it, and there's no other copy.
       - text: That's risky only for reads, until the followers catch up.
         note: If the leader dies before the followers catch up, those writes are lost.
       - text: That's safe, as long as the leader still holds its lease.
-        note: A lease prevents a second leader. It doesn't copy anything.
+        note: A lease only prevents a second leader. Those writes would still be on just one machine.
     hint: What did you promise about a confirmed write?
-    because: Each of those writes would exist on only one machine. You can choose availability over durability, but it has to be a deliberate choice, not a silent fallback.
+    because: Each of those writes would exist on only one machine. You may accept that risk to stay available, but decide it deliberately.
 
   - id: copy-down
     ask: You confirm a write only when all three copies have it. One of the three machines stops answering. How do you keep accepting writes, and keep your guarantee?
     right: Send new writes to three healthy machines instead.
     wrong:
       - text: Confirm with two copies until the third is back.
-        note: Two more failures could then destroy a confirmed write.
+        note: Those writes would have only two copies, and you promised three.
       - text: Hold the writes until that machine has been repaired.
         note: The repair can take hours, and you'd accept nothing meanwhile.
       - text: Confirm now, and queue the third copy in memory.
@@ -100,33 +100,33 @@ probes:
     number: 4 * 1000
     unit: /s
     hint: How many replicas can be without that write?
-    because: Three replicas may lack the write, so each read has to ask four. That's {answer} replica reads a second, the price of writing to only two.
+    because: Three replicas may lack the write, so each read has to ask four, which makes {answer} a second.
 
   - id: failed-write
     ask: A write reaches one of three replicas, and the client gets an error. What do later quorum reads return?
     right: Either value, because it depends on which replicas answer.
     wrong:
       - text: The old value, once the failed write has been rolled back.
-        note: The store never rolls back a failed write.
+        note: Nothing rolls back a failed write, so that one replica keeps it.
       - text: The old value, with two replicas outvoting the third.
         note: A read takes the newest version that it sees. It doesn't count votes.
       - text: The new value, because read and write quorums always overlap.
-        note: Quorums overlap only for a write that reached a quorum, and this one didn't.
+        note: This write never reached a quorum, so a read can ask the two replicas that lack it.
     hint: It depends on which two replicas a read asks.
-    because: The one replica keeps the failed write, so a read sees it if it happens to ask that replica. An error means that the outcome is unknown, not that nothing was written.
+    because: The one replica keeps the failed write, so a read sees it only if it asks that replica. An error doesn't mean that nothing was written.
 
   - id: deleted-returns
     ask: A replica comes back after a month, and data that was deleted weeks ago reappears everywhere. Why?
     right: The others had purged their tombstones, so repair spread its old copy.
     wrong:
       - text: Its clock was behind, so its old copies won under last write wins.
-        note: An older timestamp would lose against the delete, if the delete were still recorded.
+        note: A slow clock makes its copies look older, so they'd lose against the delete.
       - text: Hinted handoff replayed the original writes to it when it came back online.
         note: The replica had those writes already. What it missed was the delete.
       - text: The delete had reached only a quorum, so it never took effect.
-        note: A quorum is enough, and the data was gone for weeks.
+        note: A quorum is enough for a delete to take effect, and the data really was gone for weeks.
     hint: How does repair tell "deleted" from "never received"?
-    because: A delete is recorded as a tombstone. Once those are purged, the old copy looks like data that the others lack. So wipe and rebuild a replica that was away for longer than you keep tombstones.
+    because: A tombstone records a delete. Once it's purged, repair takes the old copy for data that the others missed. So wipe a replica that was away that long.
 
   - id: repair-traffic
     ask: Say you use a Reed-Solomon code with 6 data and 3 parity fragments. A disk with {nodeTb} TB dies. How many TB do you read to rebuild it?
@@ -144,36 +144,34 @@ probes:
       - text: It's lost, unless that disk held only parity.
         note: Any six fragments will do, data or parity, but only five are left.
       - text: It's readable but slow, as it has to be decoded.
-        note: Decoding takes six fragments, and only five are left.
+        note: Decoding takes six of the nine fragments, and only five are left.
     hint: Count the fragments that are left.
     because: The zone took three fragments and the disk one, so five are left, and you need six. To survive both failures, you need more parity, such as 5 data and 4 parity fragments.
 
   - id: small-items
-    ask: Many {item}s are only a few KB. What does coding each one by itself cost you?
+    ask: Many {item}s are only a few KB. What does it cost to erasure-code each one into its own fragments?
     right: Several disk operations for each tiny read or write.
     wrong:
       - text: Durability, with weaker parity on short fragments.
-        note: The code tolerates the same losses at any size.
+        note: Parity covers the same number of lost fragments, however short they are.
       - text: Mostly CPU time, for the finite-field arithmetic.
         note: The CPU time grows with the number of bytes, and these have few.
-      - text: Consistency, as small fragments are updated in place.
-        note: Nothing here is updated in place.
     hint: A disk is limited in operations as well as in bytes.
-    because: Each tiny item would be spread over many disks, and cost an operation on each. Replicate small items first, pack them into large blocks, and encode those.
+    because: Each tiny item would be spread over many disks, and cost an operation on each. Pack small items into large blocks, and encode those.
 
   - id: one-spare
     ask: Suppose you rebuild {nodeTb} TB onto a single spare that writes {repairMb} MB/s, and half of that goes to live traffic. For how many hours is the redundancy reduced?
     number: nodeTb * 1000000 / (repairMb / 2) / 3600
     unit: hours
     hint: The rebuild can go only as fast as the spare can write.
-    because: The data lacks a copy for {answer} hours, and a second failure can hit in that time. So fast repair matters as much as the number of copies.
+    because: At {repairMb / 2} MB/s, the data lacks a copy for {answer} hours, and a second failure can hit in that time.
 
   - id: silent-damage
     ask: A disk silently corrupts data that is rarely read. What finds that while you can still repair it?
     right: A job that keeps rereading it against checksums.
     wrong:
       - text: A checksum that's verified on each client's read.
-        note: By the time of that read, the other copies may be gone too.
+        note: That read may be years away, and by then the other copies may be damaged too.
       - text: A regular comparison of the version numbers.
         note: The damage is in the data. Its version number is still intact.
       - text: A heartbeat that includes the disk's health status.

@@ -45,7 +45,7 @@ approaches:
   - id: open-transaction
     name: A transaction that stays open
     says: I lock the row of the {item} in a transaction, and commit when the {step} arrives. A rollback frees it automatically.
-    unfit: At {holdRate} holds a second, that's up to {holdRate * holdSeconds} open transactions, each with a connection that waits for a person.
+    unfit: Each transaction ties up a database connection while it waits. At {holdRate} holds a second, you'd need up to {holdRate * holdSeconds} connections.
 
   - id: cache-only
     name: A lock in a cache, and nothing else
@@ -69,51 +69,49 @@ probes:
       - text: The service checks Ana's deadline before it starts to process the {step}.
         note: The deadline can pass between that check and the write.
       - text: The final write runs at the serializable isolation level, so it conflicts with Ben's.
-        note: Ben's transaction has already committed. The two don't overlap, so nothing conflicts.
-    hint: What does the record look like after Ben's write, and how does his hold differ from Ana's?
+        note: Ben's transaction has already committed, so Ana's has nothing to conflict with.
+    hint: How does Ben's hold differ from Ana's in the record?
     because: The record now has the ID of Ben's hold, so Ana's write changes nothing. You then have to refuse or undo her {step}.
 
   - id: idle-holds
-    ask: You grant {holdRate} holds a second. Say four in five are confirmed after {confirmSeconds} seconds, and the rest are abandoned. In the steady state, how many holds are open at once?
+    ask: You grant {holdRate} holds a second. Four in five are confirmed after {confirmSeconds} seconds, and the rest expire after {holdSeconds}. How many holds are open at once?
     number: holdRate * (0.8 * confirmSeconds + 0.2 * holdSeconds)
-    hint: An abandoned hold stays for the full {holdSeconds} seconds. Multiply each group's rate by its duration.
-    because: By Little's law, {answer} holds are open, and {holdRate * 0.2 * holdSeconds} of them are abandoned. A shorter hold would block fewer.
+    hint: Multiply each group's rate by its duration.
+    because: Rate times duration gives {holdRate * 0.8 * confirmSeconds} holds that will be confirmed and {holdRate * 0.2 * holdSeconds} that will expire, or {answer} in all.
 
   - id: whose-clock
-    ask: One application server's clock is a minute fast, and it passes its own time into the condition. What's the worst that happens?
+    ask: The store replaces a hold if its deadline is before the time that a server passes in. One server's clock is a minute fast. What's the worst that happens?
     right: It takes over holds early, and those {holder}s are refused at the end.
     wrong:
       - text: It confirms one {item} for two {holder}s, whose holds both look valid.
-        note: The record names one holder at a time, and the final write checks that name.
+        note: The record names one holder at a time, and only that holder can confirm.
       - text: Its writes wait for a minute, until the store's clock has caught up with them.
-        note: The store doesn't wait for a time. It just evaluates the condition.
-      - text: Its writes are rejected for their timestamps in the future.
-        note: To the store, that time is just a value in a condition.
-    hint: Which part of the condition uses the time, and which part uses the holder?
-    because: The fast clock ends other people's holds early, which is unfair. But the final write checks the holder, so nothing is given out twice. Use the store's clock where you can.
+        note: The store only compares that time with the deadline. It doesn't wait for it.
+    hint: Does confirming a hold depend on the time, or on the holder?
+    because: That server ends other people's holds a minute early. But only the current holder can confirm, so nothing is given out twice. Use the store's clock where you can.
 
   - id: sweeper-delay
-    ask: A hold lasts {holdSeconds} seconds, and the job runs every {sweepSeconds} seconds. Now the job misses four runs in a row. At worst, how many seconds past its deadline does a {item} stay blocked?
+    ask: A hold lasts {holdSeconds} seconds, and a job releases expired ones every {sweepSeconds} seconds. It misses four runs in a row. At worst, how many seconds past its deadline does a {item} stay blocked?
     number: sweepSeconds * 5
     unit: s
-    hint: The worst case is a hold that expires just after the last good run.
-    because: The {item} stays blocked for five intervals, or {answer} seconds. Everything now depends on that job, so alert on the oldest expired hold.
+    hint: Take a hold that expires just after the last good run.
+    because: A hold that expires just after a good run waits for the fifth run after it, or {answer} seconds. So alert on the oldest expired hold.
 
   - id: sweeper-race
     ask: The job reads a list of expired holds, and then releases them one by one. In between, one of them is confirmed. How do you keep the job from releasing it?
     right: Each release repeats the check in its own write.
     wrong:
       - text: Leader election makes sure that only one job runs.
-        note: One job is enough for this race. The other party is the confirmation.
+        note: Even a single job can release a hold that was confirmed after it read the list.
       - text: The job reads its list from the primary, not from a replica.
         note: The list was right when the job read it. The change came afterward.
       - text: The job reads its list from a consistent snapshot.
-        note: A snapshot shows the past consistently. The confirmation came after it.
+        note: The confirmation came after the snapshot, so the list still has that hold.
     hint: The list is out of date as soon as the job has it.
     because: Each release is conditional on the hold still being unconfirmed. If the confirmation came first, the release changes nothing.
 
   - id: cache-failover
-    ask: The cache fails over and loses its last second of writes, including Ana's hold. Ben now holds the same {item}, and both try to confirm. What happens?
+    ask: Holds live in a cache, and confirming is a conditional write in the database. A failover loses Ana's hold, so Ben holds the same {item}, and both try to confirm. What happens?
     right: The first to confirm gets it, because the database decides.
     wrong:
       - text: Both get it, and one of the two has to be undone by hand later.
@@ -121,12 +119,12 @@ probes:
       - text: Ana gets it, with the earlier of the two holds.
         note: The cache has lost her hold, and the database never saw it.
       - text: Ben gets it, because the promoted replica is now the source of truth.
-        note: The cache was never the source of truth in your design.
+        note: The database never looks at the cache, so it accepts Ana if she confirms first.
     hint: Which write really decides?
-    because: The database's conditional write accepts only one of the two confirmations. The cache just makes such conflicts rare, so you need a way to undo the loser's {step}.
+    because: The database accepts only the first confirmation. The cache just makes such conflicts rare, so you need a way to undo the loser's {step}.
 
   - id: release-other
-    ask: Ana cancels just after her hold has expired and Ben has taken the {item}. Her server deletes the key. How do you protect Ben's hold?
+    ask: A hold is a cache key. Ana cancels just after hers has expired and Ben has taken the {item}, so her server deletes the key. How do you protect Ben's hold?
     right: Put a token into the key, and compare and delete in one step.
     wrong:
       - text: Read the key first, and send the delete only if it names Ana.
@@ -135,14 +133,14 @@ probes:
         note: Her server then deletes Ben's key on all of those nodes.
       - text: Add a grace period to the TTL, to cover late cancellations.
         note: A grace period only moves the expiry. Ana can still cancel just after it.
-    hint: The delete has to know whose hold it removes, at the moment when it runs.
-    because: A plain delete would remove Ben's hold. With a token for each hold, Ana's delete finds Ben's token in the key, and does nothing.
+    hint: The delete has to know whose hold it removes.
+    because: Each hold has its own token, so Ana's delete finds Ben's token in the key, and does nothing.
 
   - id: hoarding
     ask: A script takes {hoarded} holds a second, and never completes one. Each lasts {holdSeconds} seconds. How many does it keep blocked?
     number: hoarded * holdSeconds
     hint: Multiply the rate by the duration.
-    because: The script keeps {answer} blocked, at a rate that no rate limiter would notice. Limit the number of open holds for each account.
+    because: The script keeps {answer} blocked, with too few requests to trip a rate limit. So limit each account's open holds.
 
   - id: own-hold
     ask: Ana's hold succeeds, but the response is lost. The retry finds the {item} held. What should it do?
@@ -153,7 +151,7 @@ probes:
       - text: Release the hold, and take it again for her.
         note: You don't know that the hold is hers. It might be Ben's.
       - text: Succeed, if the hold is only a few seconds old.
-        note: A hold of Ben's could be just as new.
+        note: Ben could have taken it just as recently, and you'd tell Ana that his hold is hers.
     hint: How can the retry tell Ana's own hold from someone else's?
     because: If the hold stores the request's ID, a retry can recognize its own first attempt. It reports success, and keeps the original deadline.
 
@@ -162,13 +160,11 @@ probes:
     right: One attempt that the write refuses.
     wrong:
       - text: A double booking, unless the cache is write-through.
-        note: The write grants the hold, not the cached view.
+        note: Taking a hold is a conditional write in the database, which refuses the second one whatever the cache shows.
       - text: The first hold, which the second one replaces.
-        note: The second write's condition fails, so the first hold stays.
-      - text: A deadlock between the two requests.
-        note: Neither request waits for the other.
+        note: A hold is written only if the {item} is really free, so the first one stays.
     hint: Which step decides who gets the {item}?
-    because: The conditional write checks the real state, so the second {holder} is just told that it's taken. That's why the view may be stale.
+    because: Taking a hold is a conditional write on the real record, so the second {holder} is just told that it's taken.
 
 references:
   - title: "Redis documentation: Distributed Locks, on releasing only your own lock and on failover"

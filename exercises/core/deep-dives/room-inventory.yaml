@@ -33,32 +33,32 @@ probes:
     right: I roll back, because one of the nights is full.
     wrong:
       - text: Nothing, because the database aborts it by itself.
-        note: To the database, that statement succeeded.
+        note: Changing fewer rows than you hoped isn't an error, so the database aborts nothing.
       - text: I commit, and retry the third night separately.
         note: The guest would then hold a stay with one night missing.
       - text: I run it again, as the third row was locked.
         note: An update waits for a lock. It doesn't skip the row.
     hint: Is a row that doesn't match an error?
-    because: A full night just doesn't match the update, which isn't an error to the database. So compare the changed rows with the number of nights, and roll back if they differ.
+    because: The UPDATE skipped the full night without an error. So your code has to count the changed rows, and roll back if a night is missing.
 
   - id: rows
     ask: There are 200,000 hotels with five room types of 20 rooms each, bookable for {days} days. At 100 bytes a row, how many GB is the inventory?
     number: days / 10
     unit: GB
     hint: Guests book a type, not a particular room.
-    because: The inventory is {answer} GB, which fits in one database. If you shard, do it by hotel, so that a booking touches only one shard.
+    because: One row for each room type and night makes {answer} GB, which fits in one database. If you shard, do it by hotel, so that a booking touches one shard.
 
   - id: expiry
-    ask: A guest presses Pay in the last second of the hold, and the charge takes five seconds. How do you keep them from paying for a released room?
+    ask: A guest presses Pay a second before a job expires their hold on a room. The charge takes five seconds. How do you keep them from paying for a released room?
     right: Move the hold to "paying" first, if it's still held.
     wrong:
       - text: Check the deadline right before calling the provider.
         note: The deadline can pass while the charge is running.
       - text: Run the expiry job ten seconds behind the deadline.
-        note: That margin fails as soon as a charge takes twenty seconds.
+        note: A slow charge can take more than ten seconds, and the job then releases the room anyway.
       - text: Confirm the booking whenever a charge succeeds.
         note: Another guest may have the room by then.
-    hint: The payment and the expiry job both want to change the same hold.
+    hint: The payment and the job both want to change the same hold.
     because: Once the hold is in the paying state, the expiry job leaves it alone. That state needs its own deadline, in case the charge never returns.
 
   - id: throughput
@@ -69,29 +69,29 @@ probes:
     because: The attempts take turns on Saturday's row, for {answer} seconds. Once that night is sold out, refuse them before they lock anything.
 
   - id: lock-order
-    ask: Overlapping stays sometimes deadlock. What prevents that?
+    ask: Two bookings that lock some of the same nights sometimes deadlock. What prevents that?
     right: Taking the nights in date order in every transaction.
     wrong:
       - text: Locking only the first night of each stay.
-        note: Stays can overlap without sharing their first night.
+        note: Two stays can overlap without sharing their first night, so both could book the last room.
       - text: Running the bookings at the serializable level.
-        note: Serializable transactions still take the same row locks.
+        note: Serializable transactions still take the same row locks, and can deadlock on them.
       - text: Committing each of the nights by itself.
         note: A crash would then leave only part of a stay booked.
-    hint: Each of two transactions has locked a night that the other one wants.
-    because: If every transaction locks its nights in date order, none can hold a later night while it waits for an earlier one.
+    hint: Each has locked a night that the other wants.
+    because: Both bookings then go for their earliest shared night first, so the loser waits without holding any night that the winner needs.
 
   - id: release-twice
-    ask: The expiry job lowers the nights' counts, and crashes before it marks the hold as expired. What happens after its restart?
+    ask: A job releases an overdue hold by lowering each night's count of booked rooms. It crashes before it marks the hold as expired. What happens after its restart?
     right: It lowers them again, so the hotel can be oversold.
     wrong:
       - text: It skips that hold, so the room stays blocked for good.
-        note: The hold was never marked, so it still looks overdue.
+        note: The hold was never marked, so the job finds it overdue again.
       - text: It repeats an idempotent step, and all is well.
-        note: Lowering a count twice frees the rooms twice.
+        note: "\"Subtract one\" isn't idempotent, so repeating it frees a room that another guest has."
       - text: It fails on the check that counts aren't negative.
         note: Other bookings keep the counts above zero, so that check passes.
-    hint: What does the job see when it looks at that hold again?
+    hint: What does the job see after its restart?
     because: The hold still looks overdue, so the job releases its rooms a second time. Mark the hold and lower the counts in one transaction.
 
 references:

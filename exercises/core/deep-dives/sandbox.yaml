@@ -25,12 +25,12 @@ approaches:
   - id: subprocess
     name: A subprocess with a timeout
     says: The worker starts each submission as a child process in a temporary directory, and kills it when the time limit has passed.
-    unfit: Until then, it can read the worker's files and credentials, open connections, and fork until the machine dies.
+    unfit: Until the time limit, it can read the worker's files and credentials, open connections, and fork until the machine dies.
 
   - id: scan
     name: Scanning the source
     says: I scan the source for dangerous imports and system calls, reject what matches, and run the rest in a pool of warm interpreters.
-    unfit: Code can build any call at run time. It can then change the interpreter that judges the next user.
+    unfit: Code can assemble a forbidden call at run time, where your scan can't see it. It can then tamper with the interpreter that runs the next user's code.
 
 probes:
   - id: answers
@@ -38,19 +38,19 @@ probes:
     right: Pass in only the inputs, and compare on the host.
     wrong:
       - text: Mount the test directory as a read-only volume.
-        note: The submission only needs to read the answers in order to cheat.
+        note: Read-only stops writing, but the submission only needs to read the answers.
       - text: Encrypt them, and let the harness inside decrypt them.
-        note: The key would then be inside the sandbox too.
+        note: The key would then be inside the sandbox too, where the submission can read it.
       - text: Compile them into the harness that calls the code.
         note: The submission runs in the harness's process, and can read its memory.
     hint: Does the sandbox need the answers at all?
-    because: The answers never enter the sandbox, so the submission can't read them. The host also measures the time and decides the verdict.
+    because: The answers never enter the sandbox, so the submission can't read them.
 
   - id: cores
     ask: Say {rate} submissions arrive each second. Each takes a core for 2 s, and creating and destroying its sandbox takes that core for another {startSeconds} s. How many cores do you need at 60% utilization?
     number: rate * (2 + startSeconds) / 0.6
     hint: By Little's law, busy cores are the rate times the duration.
-    because: You need {answer} cores. Starting sandboxes in advance hides that time from users, but it still takes the CPU.
+    because: Each submission takes a core for {2 + startSeconds} s, so {rate * (2 + startSeconds)} cores are busy. For that to be 60%, you need {answer}.
 
   - id: sleeper
     ask: You limit CPU time to two seconds, and cap the memory. Still, some submissions occupy a runner for hours. Why?
@@ -61,7 +61,7 @@ probes:
       - text: They recurse without end, and fill the stack.
         note: Endless recursion crashes within moments.
       - text: They keep the garbage collector running.
-        note: The collector's work counts against the limit.
+        note: Garbage collection uses CPU time too, so the limit stops it.
     hint: What does the limit count?
     because: A waiting process uses no CPU time, so it never reaches the limit. Add a wall-clock deadline as well.
 
@@ -70,11 +70,11 @@ probes:
     right: Exploiting a kernel bug in one of the allowed system calls.
     wrong:
       - text: Overflowing a buffer in the language runtime.
-        note: That gives the attacker control of a process that they already control.
+        note: That only takes over the submission's own process, which is still inside the container.
       - text: Allocating memory until the host runs out.
-        note: The cgroup's limit stops that.
+        note: The container's memory limit stops it long before the host runs out.
       - text: Sending signals to the host's process IDs.
-        note: Its PID namespace doesn't show them.
+        note: A container sees only its own processes, so it can't signal the host's.
     hint: What do all containers on a host share?
     because: All containers use the host's kernel, so a kernel exploit takes over the host. A microVM has its own kernel, and the exploit gets only that one.
 
@@ -90,11 +90,9 @@ probes:
     right: It's unsafe, because source code can include the host's files.
     wrong:
       - text: It's safe, because none of the user's code runs until later.
-        note: "The compiler still follows the source's directives, such as #include."
+        note: "The compiler still obeys the source, which can #include a secret file from the host."
       - text: It's safe with a time limit and a memory limit on the compiler.
         note: Those limits don't restrict which files the compiler reads.
-      - text: It's unsafe unless the binary is linked statically.
-        note: The compiler has already read the host's files before it links anything.
     hint: What can a source file make a compiler do?
     because: A source file can make the compiler read any file that it has access to. So the compiler belongs in the sandbox too.
 
@@ -105,7 +103,7 @@ probes:
       - text: A CPU time limit for each of its processes.
         note: Each new child process starts with a fresh allowance.
       - text: A timer that kills the parent process.
-        note: Its children go on forking.
+        note: Killing the parent doesn't kill its children, and they go on forking.
       - text: A low scheduling priority for its user.
         note: The processes would multiply more slowly, but still fill the process table.
     hint: Each child is small and short-lived.

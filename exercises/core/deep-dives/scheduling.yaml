@@ -13,7 +13,7 @@ vary:
   claimMs: [40, 80, 100]
   batch: [50, 200]
 opening: Each {task} has to start within {lateSeconds} seconds of its time, even if servers die, and {burst} can be due at the same instant. How do you find the ones that are due?
-hint: The schedule has to survive a crash, and you can't scan all of it. What is it sorted by, and who looks?
+hint: You can't scan the whole schedule. What is it sorted by, and who looks?
 
 approaches:
   - id: poll-index
@@ -39,7 +39,7 @@ approaches:
   - id: key-expiry
     name: Expiry events of a cache
     says: I set a cache key that expires at the due time, and subscribe to the expiry events. Each event starts its {task}, without polling.
-    unfit: Your subscriber restarts, and a key expires in that moment. That event isn't stored anywhere, so the {task} never runs and nothing notices.
+    unfit: If a key expires while your subscriber is restarting, the event is lost, because the cache doesn't store it. That {task} never runs.
 
 probes:
   - id: flow
@@ -49,13 +49,13 @@ probes:
     because: A claim has to be atomic and has to expire, and the work has to be safe to repeat.
 
   - id: pollers
-    ask: Say {burst} are due at once. A poller claims {batch} at a time, and each claim takes {claimMs} ms. Up to {pollSeconds} seconds pass before the pollers notice. How many pollers do you need to claim them all within {lateSeconds} seconds of their time?
+    ask: Say {burst} {task}s are due at once. A poller claims {batch} at a time, and each claim takes {claimMs} ms. Up to {pollSeconds} seconds pass before the pollers notice. How many pollers do you need to claim them all within {lateSeconds} seconds of their time?
     number: burst / (batch * 1000 / claimMs) / (lateSeconds - pollSeconds)
     hint: Work out one poller's rate, and how much of the time is left.
     because: One poller claims {batch * 1000 / claimMs} a second, and has {lateSeconds - pollSeconds} seconds, so you need about {answer}.
 
   - id: same-rows
-    ask: You add pollers, and it gets no faster. They all select the oldest due rows FOR UPDATE. What do you change?
+    ask: You add pollers to claim due {task}s, and it gets no faster. They all select the oldest due rows FOR UPDATE. What do you change?
     right: Have each poller skip the rows that are locked.
     wrong:
       - text: Move the query to read replicas, one for each poller.
@@ -63,8 +63,8 @@ probes:
       - text: Add a covering index on the status and the due time, to speed up the scan.
         note: The pollers would find the same rows faster, and then still wait for each other.
       - text: Elect a leader among the pollers, and let it claim.
-        note: Then you have one poller again.
-    hint: Which rows does the second poller want while the first holds its locks?
+        note: Then only one poller works, which is no faster.
+    hint: Which rows does the second poller want?
     because: All pollers were waiting for the same locked rows. With SKIP LOCKED, each one takes different rows.
 
   - id: missed-window
@@ -72,13 +72,13 @@ probes:
     right: Everything that's due by now and isn't done or claimed.
     wrong:
       - text: Everything that's due in the current one-minute bucket.
-        note: You'd miss the three buckets that passed in the meantime.
+        note: You'd miss everything that came due in the three minutes before.
       - text: Everything that was created since the last checkpoint.
         note: A {task} that's due now may have been created long ago.
       - text: Everything that's due between now and the next poll.
         note: That query looks only forward, and misses everything that's overdue.
-    hint: Which query still returns a {task} that was due three minutes ago?
-    because: An overdue {task} stays in that result until it's done, so recovery needs no special code. Expired claims have to count as unclaimed.
+    hint: Which query finds a {task} that's three minutes overdue?
+    because: An overdue {task} keeps matching that query until it's done, however long the scheduler was down.
 
   - id: rescheduled
     ask: A {task} is moved to a later time, but its first timer is already set and may be firing. How do you keep it from running early?
@@ -87,11 +87,11 @@ probes:
       - text: I delete the old timer before I create the new one, in that order.
         note: The old timer may already have fired, and be on its way to a worker.
       - text: The new timer has the same deduplication ID, so it replaces the old.
-        note: Deduplication drops the newer message, and keeps the old one.
+        note: Deduplication drops the newer message, so the old timer is the one that fires.
       - text: I send the timer and the change through a FIFO queue.
         note: The change was sent after the timer, so the timer still comes first.
-    hint: Which of the two is the source of truth, the timer or the record?
-    because: A timer only reminds a worker to look at the record. If the stored time has moved, the claim fails, and the old timer does nothing.
+    hint: Is the timer or the record the source of truth?
+    because: When the old timer fires, the worker sees that the stored time is now later, and doesn't start the {task}.
 
   - id: consumers
     ask: Say {burst} timers fire at once. Starting one takes a worker {claimMs} ms, and each worker handles 10 at a time. How many workers do you need to start them all within {lateSeconds} seconds?
@@ -100,57 +100,55 @@ probes:
     because: One worker starts {10 * 1000 / claimMs} a second, so you need about {answer}. They have to be running already, because autoscaling reacts too late.
 
   - id: lost-timer
-    ask: Your service saves the {task}, and crashes before it sets the timer. The caller doesn't retry. What makes it run anyway?
+    ask: Your service saves the {task}, and crashes before it puts its timer into the queue. The caller doesn't retry. What makes it run anyway?
     right: A background job that periodically scans for overdue records.
     wrong:
       - text: The queue's at-least-once delivery guarantee.
-        note: That guarantee covers only messages that reached the queue.
+        note: That guarantee covers only messages that reached the queue, and this one never did.
       - text: A dead-letter queue with automatic redrive.
-        note: There's no message that could fail.
+        note: A dead-letter queue holds messages that failed, and this one was never sent.
       - text: An idempotent producer with unlimited retries.
         note: The producer was in the process that crashed, and its retries died with it.
     hint: The queue has never heard of this {task}.
-    because: The record is saved, so a scan finds it even though it has no timer. An outbox would prevent the gap in the first place.
+    because: The {task}'s record was saved, so the scan finds it even though it has no timer.
 
   - id: takeover
     ask: A scheduler renews the lease on its shards every 5 seconds, and the lease lasts 30. It dies right after a renewal. Its successor needs 15 seconds to load the timers. At worst, how many seconds late does a {task} start?
     number: 30 + 15
     unit: s
     hint: No one may take over while the lease is still valid.
-    because: The lease takes 30 seconds to run out, and loading takes 15, which makes {answer}. Your goal is {lateSeconds}, so compare the two. A shorter lease and a warm standby cut the delay.
+    because: The successor waits 30 seconds for the lease to run out, and loads for 15, which makes {answer}. A shorter lease and a standby with loaded timers cut that.
 
   - id: new-in-window
     ask: A scheduler has just loaded the next five minutes, and loads again in four. Now a new {task} is saved that's due in 20 seconds. What happens, unless you do something about it?
     right: It's late, and waits until the next load finds it in the store.
     wrong:
       - text: It's on time, from the next tick of the scheduler's timing wheel.
-        note: The scheduler's memory has only what it loaded earlier.
+        note: The timing wheel holds only what the scheduler loaded, and this {task} was saved after that.
       - text: It's on time, provided that the store is strongly consistent.
-        note: Consistency only helps when the scheduler reads the store, and it isn't reading.
-      - text: It runs twice, once from the store and once from memory.
-        note: Nothing runs from the store directly.
+        note: However consistent the store is, the scheduler won't read it for four minutes.
     hint: When does the scheduler next look at the store?
-    because: The scheduler knows only what it loaded, and won't look again for four minutes. Tell it about each new {task} that's due that soon, and keep a short poll as a backup.
+    because: The scheduler knows only what it loaded, and won't look again for four minutes. So tell it about each new {task} that's due before then.
 
   - id: quick-takeover
-    ask: A failover has to stay well within {lateSeconds} seconds, so you shorten the lease. What else do you need?
+    ask: One scheduler holds a lease, and keeps the timers in memory. A failover has to stay well within {lateSeconds} seconds, so you shorten the lease. What else do you need?
     right: A warm standby, and a conditional claim of each run.
     wrong:
       - text: A warm standby, and closely synchronized server clocks.
-        note: However good the clocks are, a paused owner can wake up and fire its timers.
+        note: Even with perfect clocks, a paused scheduler can wake up and fire the same timers as its successor.
       - text: A longer window of timers in the owner's memory.
-        note: The successor would then have even more to load.
+        note: The successor would then have more timers to load, and take even longer.
       - text: A handover of the timers in a shutdown hook.
         note: A server that crashes doesn't run its shutdown hook.
     hint: Loading takes time too, and short leases expire by mistake.
-    because: A warm standby has its timers loaded already. And if the old owner was only slow, the conditional claim lets just one of the two start each run.
+    because: A warm standby has its timers loaded already. And if the old scheduler was only slow, the conditional claim lets just one of the two start each run.
 
   - id: spread-burst
-    ask: Suppose nine in ten of the {burst} may start at any time within {claimMs * 3} seconds. The rest have {lateSeconds}. How many starts a second do you need at the peak?
+    ask: Suppose {burst} {task}s are due at once. Nine in ten may start at any time within {claimMs * 3} seconds, and the rest within {lateSeconds}. How many starts a second do you need at the peak?
     number: burst * 0.9 / (claimMs * 3) + burst * 0.1 / lateSeconds
     unit: /s
     hint: Spread each group evenly over its time, and add the rates.
-    because: You need about {answer} starts a second, down from {burst / lateSeconds}. Spreading out work that can wait is much cheaper than adding capacity.
+    because: Spreading each group over its own time takes about {answer} starts a second. Starting them all within {lateSeconds} seconds would take {burst / lateSeconds}.
 
   - id: time-partition
     ask: You partition the schedule by the minute in which things are due. What happens in a burst?
@@ -159,9 +157,7 @@ probes:
       - text: It spreads out evenly, once the minute has been hashed.
         note: Everything in that minute has the same key, and so the same hash.
       - text: Each lookup has to scan all of the partitions.
-        note: A lookup knows exactly which minute's partition to read.
-      - text: The overflow moves to the next minute's partition.
-        note: A record's key is its due minute, however busy that partition is.
+        note: A lookup for what's due now reads only the current minute's partition.
     hint: Where are the ones that are due now?
     because: Everything that's due at the same time has the same key, and so the same partition. Add a shard number to the key, and read all shards of that minute.
 
@@ -170,13 +166,13 @@ probes:
     right: Its ID and the time for which it was originally scheduled.
     wrong:
       - text: Its ID and the time at which it actually started.
-        note: The two schedulers start it at slightly different moments.
+        note: The two schedulers start it at slightly different moments, so the times won't match.
       - text: Its ID and the name of the scheduler.
-        note: The two schedulers have different names.
+        note: The two schedulers have different names, so the starts wouldn't match.
       - text: A UUID that's created when it starts.
         note: Each of the two starts would create its own UUID.
     hint: What do both schedulers agree on?
-    because: Both schedulers see the same ID and scheduled time. The next occurrence has a different time, so it isn't mistaken for a duplicate.
+    because: Both schedulers see the same ID and scheduled time, so the starts match. A recurring {task}'s next run has a different time, so it still happens.
 
 references:
   - title: "PostgreSQL documentation: SELECT, on SKIP LOCKED for tables that work as queues"

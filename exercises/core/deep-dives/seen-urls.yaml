@@ -5,7 +5,7 @@ defaults:
 vary:
   urls: [20000000000, 40000000000]
 opening: You extract 19,000 links a second, and say they lead to {urls} distinct URLs. How do you know which ones you've already seen?
-hint: You don't need the URL itself to recognize it. How much can you keep in memory, and what does a mistake cost?
+hint: You don't need the whole URL to recognize it. What does a mistake cost?
 
 approaches:
   - id: hashes
@@ -23,7 +23,7 @@ approaches:
   - id: recent
     name: A cache of recent URLs
     says: Each fetcher keeps the URLs that it has lately come across in an LRU cache, and queues those that aren't in it.
-    unfit: Whatever is evicted, or was seen by another fetcher, is crawled again. The crawl goes in circles.
+    unfit: A fetcher doesn't know the URLs that it has evicted, or that other fetchers saw. So you crawl the same pages over and over.
 
 probes:
   - id: set-size
@@ -31,39 +31,37 @@ probes:
     number: urls * 16 / 20 / 1000000000
     unit: GB
     hint: Mind bits and bytes, and the empty slots.
-    because: Each machine needs {answer} GB, so you can afford to keep all of the hashes.
+    because: With the empty slots, each URL takes 16 bytes, so a machine needs {answer} GB. That fits in memory.
 
   - id: filter-size
     ask: A Bloom filter with 1% false positives takes about ten bits for each entry. How many GB is that for {urls} URLs of 100 bytes?
     number: urls * 1.25 / 1000000000
     unit: GB
     hint: The filter doesn't store the URLs.
-    because: The filter takes {answer} GB, however long the URLs are.
+    because: The filter stores ten bits for each URL, not the URL itself, so it takes {answer} GB.
 
   - id: false-positive
-    ask: What does a Bloom filter's mistake mean for the crawl?
+    ask: A Bloom filter tells you which URLs you've seen. What does its mistake mean for the crawl?
     right: A new page is skipped every time that it's found.
     wrong:
       - text: A new page is skipped until another link leads to it.
         note: The second link has the same URL, so the filter makes the same mistake.
       - text: A known page is fetched a second time.
-        note: A known URL's bits are set and stay set, so it's always recognized.
-      - text: A known page is overwritten by another one.
-        note: The filter doesn't decide where pages are stored.
-    hint: Which of the filter's two answers, "seen" or "new", can be wrong?
-    because: The filter wrongly says "seen", and the same URL always tests the same bits. If you can't accept that, check each "seen" against the disk.
+        note: A Bloom filter never forgets a URL that was added, so it can't call a known page new.
+    hint: Which answer can be wrong, "seen" or "new"?
+    because: The filter wrongly says "seen" for a new URL, and says so each time. If you can't accept that, check each "seen" against an exact list on disk.
 
   - id: checkpoint
-    ask: After a crash, you restore the seen set from 12:05 and the queues from 12:00. What happens to URLs first found in between?
+    ask: After a crash, you restore the set of seen URL hashes from 12:05, and the fetch queues from 12:00. What happens to URLs first found in between?
     right: They're never queued or fetched again.
     wrong:
       - text: They're queued again when their links are found again.
         note: The seen set says that they're known, so they aren't queued.
       - text: They're fetched twice, which does little harm.
-        note: None of the restored queues has those URLs.
+        note: The 12:00 queues don't have those URLs, so nothing fetches them again.
       - text: They're rebuilt from the entries of the seen set.
         note: You can't get a URL back from its hash.
-    hint: Those URLs are in only one of the two restored structures.
+    hint: Which of the two has those URLs?
     because: The seen set says that those URLs are known, but no queue has them. So save the set and the queues in the same checkpoint.
 
   - id: mirrors
@@ -71,9 +69,9 @@ probes:
     right: Compare SimHash fingerprints of the pages' text.
     wrong:
       - text: Compare SHA-256 digests of the whole body.
-        note: One different byte changes the digest.
+        note: The footers differ, and one different byte changes the whole digest.
       - text: Compare the ETags that the servers send.
-        note: Each server makes up its own ETags.
+        note: Each server makes up its own ETags, so the copies won't match.
       - text: Compare the URLs after normalizing them.
         note: The copies are on different sites, so their URLs differ.
     hint: You need similar inputs to give similar results.

@@ -25,30 +25,30 @@ approaches:
   - id: date
     name: By date
     says: I give each shard a range of order numbers, so that lookups are simple and old shards never have to be split.
-    unfit: All new orders, and most reads, go to the newest shard. Both kinds of list still ask all 16.
+    unfit: Every new order has the highest number, so one shard takes all inserts. And a buyer's or seller's list has to ask all 16.
 
 probes:
   - id: by-number
-    ask: A service has only the number of an order from last year. How does it find the shard with one lookup?
+    ask: Orders are now sharded by buyer. A service has only the number of an order from before that. How does it find the shard with one lookup?
     right: In a table from old numbers to their buyers.
     wrong:
       - text: From the hash of the number, modulo 16.
         note: The order was placed by the hash of its buyer, not of its number.
       - text: From the bits of the number that name a shard.
-        note: Last year's numbers have no such bits.
+        note: That number was issued before there were shards, so no bits in it name one.
       - text: From the range of numbers on each shard.
-        note: Every shard has numbers from the whole range.
-    hint: The number was issued before there were shards.
-    because: An old number says nothing about its buyer, so you need a lookup table. New numbers can have their bucket built in.
+        note: Each buyer has old and new orders, so every shard has numbers from the whole range.
+    hint: What does an old number say about its buyer?
+    because: An old number says nothing about its buyer, so you need a lookup table. New numbers can include where the order is stored.
 
   - id: growth
     ask: Buyers hash into {buckets} buckets, spread evenly over 16 shards. You grow to 20. At least how many buckets move?
     number: buckets / 5
     hint: Only the new shards need to receive any.
-    because: About {answer} buckets move, which is a fifth. With the hash modulo the shard count, four-fifths of the orders would.
+    because: The four new shards need a fifth of the buckets, so about {answer} move. Hashing buyers straight to shards, modulo their count, would move four-fifths.
 
   - id: seller-write
-    ask: A seller marks an order as shipped. Where does that write go?
+    ask: Orders are sharded by buyer, with a copy sharded by seller. A seller marks one as shipped. Where does that write go?
     right: To the shard of that order's buyer.
     wrong:
       - text: To the seller's shard, which streams it to the other.
@@ -56,16 +56,16 @@ probes:
       - text: To both shards, in two parallel requests.
         note: One of the two writes can fail, and then the shards disagree.
       - text: To either one, with the later write winning.
-        note: One of two confirmed changes would be silently dropped.
+        note: If the buyer cancels at the same time, you confirm both changes, and silently drop one.
     hint: The buyer may be canceling at the same time.
-    because: The buyer's shard holds the order, so it can decide between shipping and canceling. Anything that sellers read is only a copy.
+    because: The buyer's cancellation would go to that shard too, so one place decides whether the order ships.
 
   - id: scatter
     ask: Suppose {lists} sellers' lists a second each ask all 16 shards for their newest 20 orders. At most how many rows a second are fetched and thrown away?
     number: lists * 300
     unit: /s
-    hint: Each list fetches 20 orders from every shard, and shows only 20.
-    because: You throw away up to {answer} rows a second. Every shard also gets every query, so more shards don't help.
+    hint: How many orders does each list fetch, and how many does it show?
+    because: Each list fetches 320 rows and shows 20, so you throw away up to {answer} a second. More shards would make that worse.
 
   - id: unique
     ask: The old table has a unique index on the payment's reference. You create it on every shard. What does it guarantee now?
@@ -74,7 +74,7 @@ probes:
       - text: Uniqueness overall, as it did before the move.
         note: A shard doesn't ask the others before it inserts a row.
       - text: Uniqueness overall, after a short lag.
-        note: Nothing replicates between shards.
+        note: Shards never exchange their rows, so none ever notices the duplicate.
       - text: Uniqueness overall, if it's serializable.
         note: The isolation level applies only within one shard's database.
     hint: What can one shard's index see?

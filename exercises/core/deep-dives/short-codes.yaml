@@ -7,7 +7,7 @@ vary:
   links: [7000000000, 35000000000]
   block: [50000, 200000]
 opening: Many servers create links at once, and you'll have billions of them. How does each link get a short code that no other link has?
-hint: Either codes can't collide by construction, or something detects a collision. Which do you choose?
+hint: Can you rule out a collision, or do you have to detect it?
 
 approaches:
   - id: random
@@ -37,29 +37,29 @@ approaches:
   - id: hash
     name: A truncated hash
     says: I hash the URL with SHA-256, and store the link under the first seven characters, so servers need no check or coordination.
-    unfit: Seven characters keep about 42 bits. With billions of links, millions collide, and each collision overwrites another user's link.
+    unfit: Seven characters are too few to keep billions of URLs apart. Millions get a code that's taken, and overwrite another user's link.
 
 probes:
   - id: collisions
     ask: Seven characters give 3.5 trillion codes, and {links} are taken. Of the next million new links, how many collide on their first try?
     number: links / 3500000
     hint: What share of the codes is taken?
-    because: About {answer} links need a second try. That's cheap to handle, but far too many to ignore.
+    because: One code in {3500000000000 / links} is taken, so about {answer} links need a second try. That's too many to ignore.
 
   - id: wasted
     ask: Each of 40 servers takes {block} codes at a time, and forgets the rest when it restarts, once a day. About how many codes are wasted in a year?
     number: 40 * block / 2 * 365
     hint: On average, how much of a batch is left?
-    because: You waste about {answer} codes, out of 3.5 trillion.
+    because: Each restart wastes half a batch on average, or about {answer} codes a year. Seven characters give you trillions, so that's harmless.
 
   - id: two-regions
-    ask: Both regions now create links, and replicate asynchronously. How do the codes stay unique?
+    ask: Two regions create links, and replicate asynchronously. How do the codes stay unique?
     right: Give each region its own set of first characters for its codes.
     wrong:
       - text: Use a conditional insert in each region's replica.
-        note: Both inserts succeed before either is replicated.
+        note: Each region checks only its own copy, so both can insert the same code.
       - text: Let the earlier link win when the regions sync.
-        note: By then, the other user has already shared that code.
+        note: By then, the later link's owner has shared a code that now leads to a stranger's page.
       - text: Look the code up in the other region first.
         note: Both regions can look, find nothing, and then insert the same code.
     hint: A region can check only its own copy.
@@ -79,48 +79,48 @@ probes:
     because: Your first insert may have succeeded before it timed out. If the row is yours, return its code, and otherwise try another.
 
   - id: enumerate
-    ask: A scraper walks through your links by counting up. How do you stop that, with codes that stay short and can't collide?
+    ask: Your codes come from a counter, so a scraper finds every link by counting up. How do you stop that, with codes that stay short and can't collide?
     right: Encrypt the number with a keyed cipher of the same width.
     wrong:
       - text: Hash the number, and keep the first seven characters.
-        note: A truncated hash can collide.
+        note: Two numbers can have hashes that start with the same seven characters.
       - text: Shuffle the base62 alphabet, and keep it secret.
-        note: Consecutive codes still differ only at the end.
+        note: Consecutive codes still differ only in the last character, so the scraper soon works out your alphabet.
       - text: Switch from the counter to Snowflake IDs.
-        note: Those take up to 11 characters, and follow the clock.
+        note: Those take up to 11 characters, and start with a timestamp, so they're still guessable.
     hint: You need a one-to-one mapping that outsiders can't compute.
-    because: Encryption maps different numbers to different codes, so they can't collide, and it hides their order. You can never change the key.
+    because: Different numbers encrypt to different codes, so they can't collide. Without the key, the scraper can't tell which code comes next.
 
   - id: counter-failover
-    ask: The store that hands out batches fails over to an asynchronous replica. What's the danger?
+    ask: A store hands out batches of unused codes to servers, and fails over to an asynchronous replica. What's the danger?
     right: Two servers get the same batch.
     wrong:
       - text: One batch can be skipped and never used.
-        note: A replica is behind, not ahead. And a gap does no harm.
+        note: A lagging replica knows of fewer batches, not more, so it wouldn't skip one.
       - text: Redirects fail until the replica is promoted.
-        note: A redirect doesn't ask that store.
+        note: A redirect only looks up an existing link, so it doesn't need that store.
       - text: Servers lose the batches that they hold.
         note: The servers keep their batches in their own memory.
     hint: What if the replica missed the last claim?
-    because: The replica may not know about the last batch, and hand it out again. Replicate claims synchronously, and keep a unique constraint on the code as a backstop.
+    because: The replica may not know that the last batch was handed out, and hand it out again. So replicate that record synchronously.
 
   - id: guessing
     ask: Say {links} links are scattered over 3.5 trillion codes. A scanner tries 100 codes a second. How many real links does it find in an hour?
     number: links / 3500000000000 * 360000
     hint: Each try succeeds with the share of codes that are taken.
-    because: The scanner finds about {answer} links an hour. Short codes aren't secret, so give private links longer ones.
+    because: The scanner makes 360,000 tries an hour, and about {answer} hit a link. So give private links longer codes.
 
   - id: alias
     ask: Users may now choose their own codes. How do you keep those from clashing with generated ones?
     right: Insert both kinds under one unique key, and handle the refusal.
     wrong:
       - text: Check that a chosen code is free, and trust the generated ones.
-        note: The generator may reach that code next year.
+        note: The generator may later produce a code that a user has chosen, and overwrite that link.
       - text: Keep chosen codes in a second table that redirects read first.
-        note: A chosen code can then hide an existing link.
+        note: A user could then choose an existing link's code, and take over its redirects.
       - text: Test each chosen code against a Bloom filter on the local server.
-        note: Two servers can both find the same code free.
-    hint: A user can choose a code before the generator gets to it, or after.
+        note: Each server's filter misses what the others just added, so two can accept the same code.
+    hint: Either the user or the generator can get to a code first.
     because: With one unique key, whichever insert comes second is refused. The generator then moves on to another code, or the user is asked to choose again.
 
   - id: birthday
@@ -128,13 +128,13 @@ probes:
     right: After a few million codes.
     wrong:
       - text: After a few billion codes.
-        note: By then, one draw in a thousand collides.
+        note: By then, one draw in a thousand collides, so the first duplicate came long before.
       - text: After about a trillion codes.
-        note: By then, more than a quarter of all draws collide.
+        note: By then, over a quarter of all draws collide, so the first duplicate came long before.
       - text: After about 50,000 codes.
-        note: That's only about a billion pairs.
+        note: Those codes make about a billion pairs, and each pair matches only once in 3.5 trillion.
     hint: Count pairs of codes.
-    because: Any two codes can collide, so duplicates start at about the square root of 3.5 trillion. That's the birthday bound, and you could reach it on your first day.
+    because: Any two codes can match, and a few million codes make trillions of pairs. That's the birthday paradox.
 
 references:
   - title: "The System Design Primer: Design Pastebin.com (or Bit.ly), on base62 codes and checking for duplicates"

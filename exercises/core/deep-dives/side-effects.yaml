@@ -16,7 +16,7 @@ vary:
   outageMinutes: [15, 25, 40]
   inFlight: [10, 50]
 opening: You call the {provider} for a {action}, and the call times out. Or your own server crashes in the middle of it. How do you avoid both a second {action} and a lost one?
-hint: A timeout doesn't tell you what happened. What did you write down before the call, and what can the other side recognize?
+hint: What did you write down before the call, and what can the other side recognize?
 
 approaches:
   - id: provider-key
@@ -41,7 +41,7 @@ approaches:
   - id: mark-first
     name: Marking it as done first
     says: I atomically mark the {action} as done before I make the call. Any retry sees that mark and skips it, so it happens exactly once.
-    unfit: Your server sets the mark and crashes before the call. Every retry skips it, so the {action} never happens, and your records say that it did. That's at most once, not exactly once.
+    unfit: Say your server sets the mark, and crashes before the call. Every retry skips it, so the {action} never happens, although your records say that it did.
 
   - id: one-transaction
     name: The call inside a transaction
@@ -57,15 +57,15 @@ probes:
     because: Store the intent first, and record the outcome only after the call. If a repeat would do harm, send an idempotency key with it.
 
   - id: which-key
-    ask: A worker crashes during the call, and another worker picks up the same {action}. Which key does it send?
+    ask: A worker crashes while calling the {provider}, and another picks up the same pending {action}. Which idempotency key does it send?
     right: The ID of the pending record from before.
     wrong:
       - text: A fresh UUID that it saves before its own call.
         note: The {provider} would treat a new key as a new request.
       - text: The record's ID plus the retry counter, for a full audit trail.
-        note: The retry counter has changed, so the key has too.
+        note: The retry counter changes the key, so the {provider} sees a new request.
       - text: A hash of the request body and the current timestamp.
-        note: The second worker has a different timestamp.
+        note: The second worker has a different timestamp, so its key looks like a new request.
     hint: The other side has to see the two calls as the same one.
     because: The pending record was saved before the first call, so every worker finds the same ID. The {provider} can then recognize the second call as a repeat.
 
@@ -74,10 +74,10 @@ probes:
     number: outageMinutes * 2
     unit: minutes
     hint: Only the capacity that new work leaves over goes to the backlog.
-    because: You have {rate * outageMinutes * 60} pending calls, and {rate / 2} calls a second to spare, so it takes {answer} minutes. The product has to be able to show a pending state for that long.
+    because: You have {rate * outageMinutes * 60} pending calls, and new work leaves only {rate / 2} a second for them, so it takes {answer} minutes.
 
   - id: key-expired
-    ask: Say the {provider} remembers keys for a day. A pending {action} sits in a dead-letter queue for three days, and an operator wants to replay it. What do you do?
+    ask: Say the {provider} remembers idempotency keys for a day. A pending {action} sits in a dead-letter queue for three days, and an operator wants to replay it. What do you do?
     right: Look up what happened to it before sending anything new.
     wrong:
       - text: Replay it with the original key, which makes it idempotent.
@@ -86,11 +86,11 @@ probes:
         note: If the first call went through, you'd now have a second {action}.
       - text: Mark it as failed, and tell its owner to start over again.
         note: The {action} may have succeeded, with only the answer getting lost.
-    hint: What does the other side do with a key that it no longer knows?
+    hint: Does the other side still know the key?
     because: Once the {provider} has forgotten the key, a retry counts as a new request. So stop retrying before then, and look up anything older.
 
   - id: not-found
-    ask: Two seconds after the timeout, you ask the {provider}, and it has no record of the {action}. What do you know?
+    ask: Two seconds after your call timed out, the {provider} has no record of the {action}. What do you know?
     right: That it hasn't happened yet and still might.
     wrong:
       - text: That it failed, and that a new one is safe to send.
@@ -100,20 +100,20 @@ probes:
       - text: That it was rolled back when my connection closed.
         note: A server usually finishes a request even if its caller has gone.
     hint: Where could the first request be right now?
-    because: Your request may still be waiting in a queue, and take effect after your lookup. Cancel it by its reference, resend it with the same key, or wait until it can no longer run.
+    because: Your request may still be waiting in a queue, and take effect after your lookup. So cancel it, or wait until it can no longer run.
 
   - id: late-answer
-    ask: Your job and a callback both learn that the same {action} succeeded, at the same moment. Each would start the next step. How do you start it only once?
+    ask: Your polling job and a callback from the {provider} both learn at once that a pending {action} succeeded. How do you start the next step only once?
     right: Each tries a conditional update from pending, and only the winner continues.
     wrong:
       - text: Each reads the status first, and goes on only if it's still pending.
         note: Both read "pending" before either writes.
       - text: Deduplicate the callbacks by their event ID, in a table with a unique index.
-        note: That catches a second callback. The job has no event ID.
+        note: That catches a second callback, but the job isn't a callback, and still starts the step.
       - text: Delay the job by a minute, so the callback always comes first.
-        note: Callbacks can be late by any amount.
+        note: A callback can be a minute late too, and then both still arrive together.
     hint: Both want to move the same record from pending to done.
-    because: Only one of the two updates finds the record still pending. Save the next step in that same write, so that a crash can't lose it.
+    because: Only one of the two updates finds the record still pending, so only that one starts the next step.
 
   - id: crash-duplicates
     ask: You run {workers} workers. Each takes a batch of {inFlight}, makes the calls one by one, and then marks the whole batch as done. A bad deployment kills all of them at random moments. About how many duplicates do you expect?
@@ -126,12 +126,12 @@ probes:
     right: It can't be done, so we have to choose which to risk.
     wrong:
       - text: A transactional outbox gives us that guarantee on our side.
-        note: The outbox relay can make the call, crash before it marks the row, and call again.
+        note: The process that sends from the outbox can make the call, crash before recording it, and call again.
       - text: A distributed lock around the call gives us that guarantee.
         note: If the holder crashes after the call, the next one can't tell that it was made.
       - text: A FIFO queue with deduplication gives us that guarantee.
         note: The queue redelivers whatever wasn't acknowledged, including calls that were made.
-    hint: After a crash, can you tell "just before the call" from "just after the call"?
+    hint: After a crash, do you know whether the call was made?
     because: After a crash, you can't tell whether the call was made. Calling again risks a duplicate, and not calling risks a loss.
 
   - id: workflow-engine
@@ -143,7 +143,7 @@ probes:
       - text: It resumes on another worker, at the line after the call.
         note: No other worker knows that the call was made.
       - text: It runs the compensation, which makes the step atomic.
-        note: The engine doesn't know whether there's anything to compensate.
+        note: The engine never heard that the call was made, so it retries the step instead of undoing it.
     hint: What does the engine's history say about that step?
     because: The engine knows only that the step never reported back, so it runs the step again. You still have to make each step idempotent.
 
@@ -151,7 +151,7 @@ probes:
     ask: For {outageMinutes} minutes, 5% of your {rate} calls a second time out. Four in five of those did go through. If you sent them all again as new calls, how many duplicates would that make?
     number: rate * outageMinutes * 60 * 0.04
     hint: Only the calls that went through would be doubled.
-    because: You'd cause {answer} duplicates. A timeout often means that only the answer was lost.
+    because: Of all calls, 4% timed out but went through, so resending makes {answer} duplicates.
 
   - id: definite-failure
     ask: After which of these do you know that the {action} didn't happen?
@@ -164,7 +164,7 @@ probes:
       - text: Their server answered with a 500 at once.
         note: Their server can fail after it has committed the {action}.
     hint: Could the request have reached their code?
-    because: A refused connection means that the request was never sent. In the other three cases, it may have been processed.
+    because: A refused connection means that the request was never sent. After a reset or an error response, it may have been processed.
 
   - id: outage-attempts
     ask: The {provider} is down for an hour. Each {action} gets five attempts within a minute, and is then set aside. What do you change?
@@ -177,7 +177,7 @@ probes:
       - text: Hedge each call with a second one in parallel.
         note: Both calls would go to the same dead service.
     hint: Is anything wrong with the individual calls?
-    because: Nothing is wrong with the individual calls, so don't use up their attempts. A circuit breaker pauses all of them, and sends a few trial calls to learn when the {provider} is back.
+    because: A circuit breaker pauses all calls, so they don't use up their attempts. A few trial calls tell it when the {provider} is back.
 
 references:
   - title: "Brandur Leach: Implementing Stripe-like Idempotency Keys in Postgres. 2017"

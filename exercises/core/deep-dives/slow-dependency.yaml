@@ -25,30 +25,30 @@ approaches:
   - id: retry
     name: Timeouts and retries
     says: I call the provider within the request, with a 30-second timeout, and make up to three attempts with backoff and jitter.
-    unfit: Payments then want {300 * slowSeconds} slots, and you have 2,000. Customers who only browse get errors.
+    unfit: Each payment holds a slot for {slowSeconds} seconds, so they need {300 * slowSeconds}, and you have 2,000. None is left for customers who only browse.
 
 probes:
   - id: slots
     ask: How many calls have to be open at once to keep up with 300 payments a second, at {slowSeconds} seconds each?
     number: 300 * slowSeconds
     hint: Use Little's law.
-    because: You need {answer} open calls, up from 120. That's cheap with non-blocking I/O, if the provider allows that many.
+    because: Rate times duration makes {answer} open calls. That's cheap if they don't each block a thread, and if the provider allows that many.
 
   - id: turned-away
     ask: You allow {cap} calls at once, and each takes {slowSeconds} seconds. What percentage of the 300 payments a second can you complete?
     number: cap / slowSeconds / 3
     unit: "%"
     hint: Throughput is concurrency divided by latency.
-    because: You can complete only {answer}%. The limit protects the rest of the site, but the other payments have to wait or fail.
+    because: You complete {cap / slowSeconds} a second, which is {answer}%. The limit protects the rest of the site, but the other payments wait or fail.
 
   - id: pending
     ask: An order is saved, and its charge is still in the queue. What may happen already?
     right: Reserving the goods, since that can be undone.
     wrong:
       - text: Shipping the goods, since the queue is durable.
-        note: The queue guarantees an attempt, not a payment.
+        note: The queue only guarantees that you'll try the charge, and the card may be declined.
       - text: Sending the customer a receipt for the payment.
-        note: No money has moved yet.
+        note: The card hasn't been charged yet, and may be declined.
       - text: Offering a second card, to speed things up.
         note: The first charge is still going to run, so the customer could pay twice.
     hint: The card may still be declined.
@@ -59,7 +59,7 @@ probes:
     right: It stays closed for all of the calls.
     wrong:
       - text: It opens once half of the slots are occupied.
-        note: This breaker counts errors, and doesn't watch the slots.
+        note: This breaker counts only errors, however many calls are waiting.
       - text: It goes half-open, and lets a few calls through.
         note: A breaker goes half-open only after it has been open.
       - text: It opens after the first 30 seconds of this.

@@ -25,7 +25,7 @@ approaches:
   - id: rows
     name: A row for each sample
     says: I insert each sample as a row in a relational database, with an index on each label, and aggregate on read replicas.
-    unfit: That's 43 billion rows a day through one primary, each with several index writes. A year's chart reads billions of them.
+    unfit: That's 43 billion rows a day for one primary to insert and index, and a year's chart has to read billions of them.
 
 probes:
   - id: cardinality
@@ -33,7 +33,7 @@ probes:
     number: customers / 10
     unit: GB
     hint: Each combination of label values is a series.
-    because: That one metric takes {answer} GB. Each label multiplies the number of series, so IDs belong in logs and traces.
+    because: The label turns 50,000 series into {customers * 50000}, which take {answer} GB. So keep IDs out of labels, and put them in logs.
 
   - id: percentiles
     ask: A dashboard needs the p99 latency of the whole fleet. What does each server report?
@@ -42,14 +42,14 @@ probes:
       - text: Its p99 and its traffic, for a weighted average.
         note: No average of the servers' percentiles gives the percentile of all requests.
       - text: Its p99, so that I can take the p99 of those.
-        note: That would describe the worst servers, not the slowest requests.
+        note: That tells you about the worst servers, not the slowest 1% of all requests.
       - text: Its mean and its standard deviation.
-        note: Latency isn't normally distributed.
+        note: Those give you the p99 only for a bell curve, and latency has a long tail.
     hint: What can be merged without losing the answer?
     because: You can add up the servers' counts for each bucket, and read the p99 from the sum. Percentiles themselves can't be combined.
 
   - id: roll-up
-    ask: You roll a gauge up to five minutes. Charts should still show spikes and correct averages. What do you keep?
+    ask: You replace a metric's ten-second samples with one summary every five minutes. Charts should still show spikes and correct averages. What do you keep?
     right: The sum, the count and both extremes.
     wrong:
       - text: The average and the last of the samples.
@@ -58,7 +58,7 @@ probes:
         note: You can't compute an hour's average from those.
       - text: Every thirtieth sample, unchanged.
         note: The spike is usually among the 29 samples that you drop.
-    hint: Rollups get merged again, over time and over servers.
+    hint: Summaries get merged again, over time and over servers.
     because: The minimum and maximum keep the spikes, and the sum and count give the average.
 
   - id: disk
@@ -73,11 +73,11 @@ probes:
     right: A cap on the number of each team's active series.
     wrong:
       - text: A cap on the labels of each metric.
-        note: One label can have a million values.
+        note: Even one label can have a million values, and each makes a new series in memory.
       - text: A cap on each team's days of retention.
         note: Shorter retention frees disk space, but not memory.
       - text: A cap on each team's metric names.
-        note: All of these series belong to a single metric.
+        note: One metric can fill the memory by itself, with a series for each value of that label.
     hint: What does the memory grow with?
     because: Memory grows with the number of active series, so limit that. Refuse new series above the cap, and keep accepting samples for the existing ones.
 
@@ -86,13 +86,13 @@ probes:
     right: By a hash of the metric and its labels.
     wrong:
       - text: By a hash of the metric's name alone.
-        note: Some metrics have thousands of times as many series as others.
+        note: Some metrics have thousands of times as many series as others, and would overload their shard.
       - text: By the hour in which they were measured.
-        note: All current writes go to one shard.
+        note: All incoming samples are from the current hour, so they go to one shard.
       - text: By sending each to the next shard in turn.
         note: Every shard would then hold a few samples of every series, which compress badly.
     hint: Compression works on consecutive samples of one series.
-    because: All samples of a series then land on one shard, where they compress well. Millions of series spread evenly, although a query has to ask all shards.
+    because: Each series, one metric with one set of labels, stays on one shard, where its similar samples compress well. Millions of series spread evenly.
 
 references:
   - title: "Prometheus documentation: Histograms and summaries, on why percentiles can't be averaged"

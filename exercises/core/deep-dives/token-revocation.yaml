@@ -5,7 +5,7 @@ defaults:
 vary:
   tokenMinutes: [5, 20]
 opening: Three regions check 300,000 requests a second. How does a server know that a user is signed in, so that losing a region signs no one out, and "Sign me out everywhere" works within a minute?
-hint: A server that checks only the signature is fast, but never hears of a sign-out. What has to reach each region?
+hint: A signature doesn't show a sign-out. What has to reach each region?
 
 approaches:
   - id: deny-list
@@ -29,7 +29,7 @@ approaches:
   - id: refresh-only
     name: Deleting the refresh tokens
     says: Servers verify signed tokens that last a quarter of an hour. Signing out deletes the user's refresh tokens in all of the regions.
-    unfit: A stolen access token keeps working for up to 15 minutes, and you promised one minute.
+    unfit: A token that's already issued keeps working for up to 15 minutes after the sign-out, and you promised one minute.
 
 probes:
   - id: refreshes
@@ -37,17 +37,17 @@ probes:
     number: 15000000 / (tokenMinutes * 2) - 250000 / tokenMinutes
     unit: /s
     hint: Each user renews once in each lifetime.
-    because: You'd get about {answer} more renewals a second. That's more work than looking up a session for each of the 300,000 requests.
+    because: Each user would renew 30 times as often, which adds about {answer} renewals a second. Each of those has to look up a session.
 
   - id: lookups
     ask: Say three regions share {tokenMinutes * 30000} lookups a second equally. One fails, and all its users go to the nearest other. How many a second does that one's store get?
     number: tokenMinutes * 20000
     unit: /s
-    hint: The failed region's load goes to only one of the other two.
+    hint: Only one region takes the extra load.
     because: That store gets {answer} lookups a second, twice its usual load. It needs that capacity before the failure.
 
   - id: list-entry
-    ask: What do you put on the list for "Sign me out everywhere"?
+    ask: Servers check signed tokens against a revocation list. What do you put on it for "Sign me out everywhere"?
     right: The user and a time before which all of their sign-ins are void.
     wrong:
       - text: The IDs of all the tokens that the user has right now.
@@ -55,12 +55,12 @@ probes:
       - text: The user, whose tokens are all refused while listed.
         note: Then the user couldn't sign in again, even with the password.
       - text: The signing key that was used for their tokens.
-        note: Millions of other users' tokens are signed with that key.
+        note: That key also signed millions of other users' tokens, so you'd sign them all out.
     hint: A lagging region may issue one more token for an old session.
-    because: That one entry voids every session that began earlier, on any device, including tokens that are issued for it later. A new sign-in still works.
+    because: That one entry rejects every token from an earlier sign-in, on any device. A new sign-in comes after that time, so it still works.
 
   - id: cut-off
-    ask: Tokyo is cut off from the other regions for ten minutes, and a user signs out everywhere in Ireland. Can Tokyo keep the one-minute promise?
+    ask: Tokyo is cut off from the other regions for ten minutes, and a user signs out everywhere in Ireland. Can Tokyo honor that within a minute?
     right: Only by refusing sessions that may well be valid.
     wrong:
       - text: Yes, by reading from a quorum of its own replicas.
@@ -68,18 +68,18 @@ probes:
       - text: Yes, if revocations travel through a durable queue.
         note: The revocations would reach Tokyo only after the ten minutes.
       - text: Only by issuing tokens with a shorter lifetime.
-        note: Tokyo would renew those tokens from its own outdated sessions.
+        note: Tokyo hasn't heard of the sign-out, so it would keep renewing those tokens.
     hint: Can Tokyo learn of the sign-out while it's cut off?
-    because: Tokyo can't tell which sessions were revoked, so it has to refuse all of them or break the promise. A common compromise is to keep serving, but refuse risky actions.
+    because: Tokyo can't tell which sessions were revoked, so it has to refuse all of them or miss the deadline. A common compromise is to refuse only risky actions.
 
   - id: list-size
     ask: Suppose tokens last {tokenMinutes} minutes, sessions last 30 days, and 50 users a second sign out everywhere. How many entries would each server's revocation list need?
     number: 3000 * tokenMinutes
     hint: When does an entry stop mattering to a server?
-    because: The list needs about {answer} entries. After {tokenMinutes} minutes the revoked tokens have expired, and only the service that renews tokens still has to know.
+    because: An entry can go after {tokenMinutes} minutes, once the revoked tokens have expired. At 50 a second, that leaves about {answer}.
 
   - id: resurrect
-    ask: Ireland deletes a session. A moment later, Virginia rewrites it with a new "last seen" time. The last writer wins. What's the fix?
+    ask: Ireland deletes a session to revoke it. Before Virginia hears of that, it rewrites the session with a new "last seen" time, and the last writer wins. What's the fix?
     right: Store the revocation in a record of its own.
     wrong:
       - text: Make Virginia's write require that it exists.

@@ -14,7 +14,7 @@ vary:
   buckets: [48, 96, 288]
   shards: [8, 32]
 opening: You need the top {k} {item}s of {window}, out of {items} different ones. How do you count the {event}s, and keep that list current?
-hint: Counting when someone asks is too slow. What do you keep up to date, and how does an old {event} leave the count?
+hint: What do you keep up to date, and how does an old {event} leave the count?
 
 approaches:
   - id: exact-stream
@@ -47,7 +47,7 @@ approaches:
   - id: on-demand
     name: Counting on each request
     says: I index the {event}s by time, and run a GROUP BY with ORDER BY and LIMIT on a read replica for each request.
-    unfit: The index finds the rows, but each request still has to add up {events} of them.
+    unfit: The index finds the {event}s of {window}, but that's about {events} rows to add up for each request.
 
 probes:
   - id: bucket-memory
@@ -62,29 +62,27 @@ probes:
     right: When each {item} is counted on exactly one shard.
     wrong:
       - text: When the {event}s are spread evenly, in round-robin order.
-        note: An item can just miss every shard's list, and still have a top total.
+        note: An item's count is then split over all shards, so it can miss every shard's list and still have a top total.
       - text: When each shard reports twice as many as you need.
         note: Longer lists make a miss less likely, but not impossible.
       - text: When all shards report at the same watermark.
-        note: That aligns the time. A count that's split over shards can still miss every list.
-    hint: Can something be in the overall top without being in any shard's top?
-    because: If each count is complete on one shard, an overall winner is also a winner on its shard. If counts are split, you have to add them up before you cut the list.
+        note: The lists then cover the same time, but an item whose count is split over shards can still miss them all.
+    hint: Can an overall winner miss every shard's list?
+    because: An overall winner then has its whole count on one shard, so it's sure to be on that shard's list.
 
   - id: heap-decay
-    ask: You keep a heap of the top {k}, and update it on each {event}. Then the oldest bucket leaves the window. What goes wrong?
+    ask: You keep a heap of the top {k} in a sliding window, and update it on each {event}. Then the oldest time bucket leaves the window. What goes wrong?
     right: Something outside the heap may now belong in it, but is never added.
     wrong:
       - text: Nothing, if I subtract the bucket from each entry and reorder the heap.
-        note: The entries are then in order, but a better one may be outside the heap.
+        note: Those entries' counts have dropped, so a {item} outside the heap may now beat them.
       - text: The heap grows without bound, as expired entries pile up.
         note: The heap has a fixed size, so it can't grow.
-      - text: Late {event}s for that bucket are counted a second time.
-        note: They're outside the window, so they aren't counted at all.
-    hint: The heap looks at a {item} only when it gets a new {event}. What if other counts fall?
+    hint: When does the heap look at a {item}?
     because: When the leaders' counts fall, another {item} can overtake them without a new {event}, and the heap never looks at it. Rebuild the list from all counts when the window slides.
 
   - id: sketch-error
-    ask: The window has {events} {event}s. Your sketch has 5 rows of 10,000 counters. In any one row, about how much do other {item}s add to a given {item}'s counter, on average?
+    ask: The window has {events} {event}s. Your count-min sketch has 5 rows of 10,000 counters. In any one row, about how much do other {item}s add to a given {item}'s counter, on average?
     number: events / 10000
     hint: Each {event} raises one counter in every row.
     because: Each row spreads all {events} {event}s over 10,000 counters, which adds about {answer} to each. You can't trust ranks whose counts differ by less than the error.
@@ -94,26 +92,24 @@ probes:
     right: It may be too high, since collisions only add.
     wrong:
       - text: It may be too low, but it's never too high.
-        note: A collision only ever adds to a counter.
+        note: Other {item}s share its counters and add to them, so the number can be too high.
       - text: It may be off either way, and is right on average.
-        note: A counter is never too low, because collisions only add.
+        note: Other {item}s that share its counters can only add to them, so it's never too low.
       - text: It's within a fixed percentage of the true count.
-        note: The error depends on the total of all counts, not on this {item}'s own.
+        note: The error comes from other {item}s that share its counters, so it can dwarf a small count.
     hint: What does a collision do to a counter?
-    because: Other {item}s that share a counter can only add to it, so even the smallest counter may be too high. If ranks have to be exact, recount the top candidates.
+    because: Other {item}s share its counters, and can only add to them. If ranks have to be exact, recount the top candidates.
 
   - id: sketch-window
-    ask: How do you get old {event}s out of the sketch, as the window slides?
+    ask: How do you get old {event}s out of a count-min sketch, as the window slides?
     right: Keep a sketch for each time bucket, since sketches add up.
     wrong:
       - text: Put a TTL as long as the window on each counter.
-        note: One counter mixes old and new {event}s of many items.
+        note: One counter mixes old and new {event}s, so expiring it erases the new ones too.
       - text: Clear the counters of each {item} that drops out of the heap.
-        note: Other items share those counters.
-      - text: Rotate the hash functions, one row for each time bucket.
-        note: Then you can't find any of the earlier counts, and they still inflate the new ones.
+        note: Other items share those counters, so you'd erase their counts too.
     hint: Two sketches of the same shape can be added, cell by cell.
-    because: You get the window's counts by adding up its buckets' sketches, and you drop the oldest sketch as it slides. Keep each bucket's top candidates too, since a sketch can't list its keys.
+    because: You get the window's counts by adding up its buckets' sketches, and you drop the oldest sketch as the window slides.
 
   - id: batch-age
     ask: Say the job starts every 30 minutes, reads what has arrived by then, and takes 20 minutes. At worst, how many minutes pass before a {event} shows in the list?
@@ -123,7 +119,7 @@ probes:
     because: The {event} waits 30 minutes for the next run, and 20 for it to finish, which makes {answer}.
 
   - id: batch-incremental
-    ask: Each run reads all of {window} again, and that's too slow. What do you save between runs, so that the list stays exact?
+    ask: Each run of the ranking job reads all of {window} again, which is too slow. What do you save between runs, so that the list stays exact?
     right: Every {item}'s count for each time slice.
     wrong:
       - text: The top {k} of each time slice, to be merged.
@@ -131,9 +127,9 @@ probes:
       - text: A HyperLogLog of the {item}s in each slice.
         note: That estimates how many different ones there are, not how often each occurs.
       - text: The last list, to be updated with the new {event}s.
-        note: You have no counts for anything outside that list.
+        note: You have no counts for {item}s outside that list, so you can't tell when one should enter it.
     hint: What can be added up across slices without losing anything?
-    because: Complete counts for each slice can be added up exactly, which top lists can't. Each run then reads only the newest slice of raw data.
+    because: Each run then counts only the newest slice, and adds the saved counts of the others, which gives exact totals.
 
   - id: batch-publish
     ask: The job crashes while it's writing its results. How do you keep readers from seeing half of them?
@@ -149,13 +145,13 @@ probes:
     because: Readers see the old list until the new one is complete, because changing the pointer is atomic.
 
   - id: set-window
-    ask: The list covers {window}. How does an old {event} leave the score?
+    ask: Each {item}'s score in a sorted set counts its {event}s of {window}. How does an old {event} leave the score?
     right: I keep a set for each time bucket, and sum or subtract whole buckets.
     wrong:
       - text: I put a TTL on each member, and renew it with each increment.
-        note: A member that keeps getting {event}s then never loses any.
+        note: A popular {item} keeps renewing its TTL, so its old {event}s never leave.
       - text: I regularly remove the members whose score is below the window's start time.
-        note: The score is a count, not a time.
+        note: The score counts {event}s, so it doesn't tell you when they happened.
       - text: I put a TTL on the whole set, as long as the window itself.
         note: The whole list would then vanish at once, and start over.
     hint: A score doesn't remember when it was earned.
@@ -166,7 +162,7 @@ probes:
     number: shards * k * 2000
     unit: /s
     hint: Count one round of reports first.
-    because: The merge receives {answer} entries a second. So split only the lists that are too large for one shard.
+    because: That's {shards * k * 20000} entries every ten seconds, or {answer} a second. So spread a list over shards only if it's too large for one.
 
   - id: event-time
     ask: Counting stops for an hour, and then catches up. What keeps that hour from showing as one spike?
@@ -175,7 +171,7 @@ probes:
       - text: Counting each {event} by the worker's synchronized clock.
         note: The worker's clock says when the {event} was processed, which is an hour late.
       - text: Deduplicating each {event} by its ID first.
-        note: None of them is a duplicate.
+        note: The delayed {event}s aren't duplicates, so all of them still count at once.
       - text: Adding workers to get through the backlog faster.
         note: Catching up faster would make the spike even sharper.
     hint: "Each {event} has two times: when it happened, and when it was processed."
@@ -188,7 +184,7 @@ probes:
       - text: Write the whole list in one atomic step, so it's never mixed.
         note: The old list would then atomically replace the newer one.
       - text: Let the write that reaches the store last be the winner.
-        note: The write that arrives last is the old list.
+        note: The slow worker's old list arrives last, so it would win.
       - text: Have each of the workers take a lock while it's publishing.
         note: The slow worker gets the lock second, and still overwrites the newer list.
     hint: What does the store have to compare?

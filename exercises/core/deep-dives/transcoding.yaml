@@ -23,45 +23,45 @@ approaches:
   - id: one-worker
     name: One job for each video
     says: The upload puts a job on a queue. A worker takes it, and produces all renditions on one core. The fleet scales with the queue.
-    unfit: That job takes {minutes * 2} minutes, however many other workers you have.
+    unfit: On one core, that job takes {minutes * 2} minutes, however many other workers you have. You have only five.
 
   - id: on-demand
     name: Transcoding for each viewer
     says: I store only the original. When a viewer presses play, a server transcodes it on the fly, at the bitrate that suits their connection.
-    unfit: A video is watched hundreds of times, and you'd transcode it for every view. Each viewer also gets different bytes, so a CDN has nothing to cache.
+    unfit: You'd repeat the transcoding for every view of a video. And since each viewer's stream is made just for them, a CDN can't reuse it for others.
 
 probes:
   - id: workers
-    ask: The video needs {minutes * 2} CPU-minutes. Queueing, splitting, publishing and a reserve for retries leave you 40 seconds to transcode it. How many cores have to work on it at once?
+    ask: A video needs {minutes * 2} CPU-minutes, and the other steps leave you 40 seconds to transcode it. How many cores have to work on it at once?
     number: minutes * 3
     hint: Convert the work to CPU-seconds.
-    because: You need {answer} cores at once. A longer video then takes more cores, but no more time.
+    because: You have {minutes * 120} CPU-seconds of work and 40 seconds to do it, so you need {answer} cores.
 
   - id: cut
-    ask: Where do you cut the source?
+    ask: You transcode pieces of a video in parallel. Where do you cut it?
     right: At keyframes, so each piece decodes by itself.
     wrong:
       - text: At equal byte offsets, so the tasks are balanced.
         note: A byte offset can land in the middle of a frame.
       - text: At the boundaries of the upload's parts.
-        note: The upload's parts are cut by size, without regard to frames.
+        note: Those parts are cut by size, so one can end in the middle of a frame.
       - text: At every 300th frame, whatever its type.
-        note: That frame may refer to one in the previous piece.
+        note: That frame may store only what changed since the one before, which is in another piece.
     hint: Most frames are stored as differences from others.
     because: Most frames can be decoded only with the ones before them. A keyframe needs no others, so a piece that starts with one stands alone.
 
   - id: complete
-    ask: Tasks are delivered at least once. How do you know that a rendition is complete?
+    ask: Each chunk of a video is a task, delivered at least once. How do you know that all chunks are transcoded?
     right: Every one of its chunks has a row that is marked as done.
     wrong:
       - text: An atomic counter has reached the number of chunks.
         note: A repeated chunk counts twice, so the counter gets there while another is still running.
       - text: The queue has no more visible tasks for it.
-        note: Running tasks are invisible, and may fail.
+        note: The queue hides tasks while they run, and those may still fail.
       - text: The task for the last chunk has finished.
         note: Tasks finish in any order, so earlier chunks may still be running.
     hint: A task can finish twice.
-    because: Marking the same row twice changes nothing, so a repeated task can't stand in for a missing one. Write the output first, and the mark afterward.
+    because: Marking the same row twice changes nothing, so a repeated task can't stand in for a missing one.
 
   - id: fleet
     ask: Say 200,000 videos a day each take {minutes * 2} CPU-minutes. How many cores does a peak of twice the average keep busy?
@@ -74,7 +74,7 @@ probes:
     right: Run a second copy, and take the first result.
     wrong:
       - text: Wait for its lease to expire, and then retry.
-        note: The worker's heartbeats keep renewing the lease, so it never expires.
+        note: Each heartbeat renews the worker's lease on the task, so it never expires.
       - text: Add workers to the pool that serves the queue.
         note: The slow task has already left the queue, so new workers won't get it.
       - text: Raise the priority of that task's message.
@@ -83,7 +83,7 @@ probes:
     because: The video is ready only when its slowest chunk is, and a second copy will probably finish sooner. That's called speculative execution.
 
   - id: first
-    ask: Uploads spike, and the fleet can do only half the work. How do videos still become playable in time?
+    ask: Uploads spike, and the fleet can produce only half of the renditions, or quality levels. How do videos still become playable in time?
     right: Do one low rendition of every video first.
     wrong:
       - text: Cut the videos into much smaller chunks.
@@ -91,9 +91,9 @@ probes:
       - text: Finish each video fully, in order of arrival.
         note: The queue would keep growing, and later videos would miss their deadline.
       - text: Do the costliest rendition of each first.
-        note: That delays the moment when anything can play.
+        note: The costliest rendition takes the longest, so every video becomes playable later.
     hint: What's the least that a player needs?
-    because: One low rendition is cheap, and is enough to play the video. You add the others to the manifest when the spike is over.
+    because: One low rendition is cheap, and is enough to play the video. You add the others when the spike is over.
 
 references:
   - title: "Av1an, which encodes chunks of a video in parallel and resumes after an interruption"

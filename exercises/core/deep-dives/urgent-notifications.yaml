@@ -25,23 +25,23 @@ approaches:
   - id: one-queue
     name: One durable queue
     says: All notifications go into a durable queue with many partitions, and the workers scale out with its depth.
-    unfit: The provider is the limit. A code waits up to {campaign / 120000} minutes behind the campaign.
+    unfit: More workers can't help, since the provider takes only 2,000 a second. A code waits up to {campaign / 120000} minutes behind the campaign.
 
   - id: two-queues
     name: Separate queues alone
     says: Codes and campaigns have their own queues and workers. Each sends as fast as it can, and backs off when it's throttled.
-    unfit: The campaign uses up the quota that both share, so the provider throttles the codes too.
+    unfit: The campaign's workers use up the provider's 2,000 a second, so it throttles the codes too.
 
 probes:
   - id: duration
-    ask: Say urgent mail gets {reserved} of the 2,000 emails a second. How many minutes longer does the campaign of {campaign} take than with the whole quota?
+    ask: Say sign-in codes get {reserved} of the provider's 2,000 emails a second. How many minutes longer does a campaign of {campaign} take than with the whole quota?
     number: (campaign / (2000 - reserved) - campaign / 2000) / 60
     unit: minutes
     hint: Work out both durations.
-    because: The campaign takes {answer} minutes longer. That's the price of keeping quota free for the codes.
+    because: The campaign now sends {2000 - reserved} a second instead of 2,000, so it takes {answer} minutes longer.
 
   - id: scale-out
-    ask: Each campaign worker limits its own rate. During a large campaign, codes get throttled anyway. What's the likeliest cause?
+    ask: Each campaign worker limits its own rate. During a large campaign, the email provider throttles your sign-in codes anyway. What's the likeliest cause?
     right: Autoscaling has added more campaign workers.
     wrong:
       - text: The codes' queue has too few partitions for its load.
@@ -50,7 +50,7 @@ probes:
         note: It's the provider that refuses the codes, not your broker.
       - text: The codes are sent without the email's priority header.
         note: The provider's quota counts all emails, whatever their headers.
-    hint: Does the provider count each worker's emails, or all of them together?
+    hint: What does the provider's quota count?
     because: Each new worker brings its own allowance, so together they use up the provider's quota. All campaign workers have to share one token bucket.
 
   - id: unsubscribe
@@ -62,9 +62,9 @@ probes:
       - text: An unsubscribe event joins the same queue.
         note: The unsubscribe event would wait behind the email that it should stop.
       - text: The email's idempotency key is rotated.
-        note: A new key only makes the email look like a new one.
+        note: That key only prevents duplicates, and changing it doesn't stop the email.
     hint: The email can wait for most of an hour.
-    because: Only a check at the last moment sees a change that was made while the email waited. If you can't check, hold marketing emails back.
+    because: Only a check at the last moment sees that the customer unsubscribed while the email waited.
 
   - id: prefetch
     ask: Suppose a code reaches a worker that has already fetched {reserved} campaign emails. It sends ten at a time, in order, at 400 ms each. How many seconds does the code wait?
@@ -74,30 +74,28 @@ probes:
     because: The code waits {answer} seconds in the worker's own buffer. It needs priority in every place where messages wait, not just in the queue.
 
   - id: limiter-down
-    ask: The store with the campaigns' token bucket is down. What do the workers do?
+    ask: A token bucket keeps campaigns from using the email quota that sign-in codes need. Its store is down. What do the workers do?
     right: Campaigns pause, and codes go on.
     wrong:
       - text: Both go on, without any limit.
         note: The campaign would then take the whole quota, and block the codes.
       - text: Both pause until the store is back.
-        note: Then customers can't sign in.
+        note: Then no codes go out, and customers can't sign in.
       - text: Campaigns use the codes' workers.
-        note: Then codes wait behind them.
+        note: Then sign-in codes wait behind the campaign's emails.
     hint: Which of the two can wait?
     because: A campaign can wait, so it's safe to stop it while you can't limit it. Codes don't use that bucket, so they keep going.
 
   - id: old-codes
-    ask: The provider is back after 20 minutes. Codes are valid for five. What do you do with the waiting ones?
+    ask: The provider is back after 20 minutes. Sign-in codes are valid for five. What do you do with the waiting ones?
     right: Drop the expired ones, since they only delay the rest.
     wrong:
       - text: Send them all in order, since each one was accepted.
-        note: Fresh codes wait behind useless ones.
+        note: Most of them have expired, and fresh codes would wait behind those.
       - text: Extend their validity, and send them all right away.
-        note: Those users have left, and you've weakened the codes.
-      - text: Move them to the campaign queue, to go out later.
-        note: The codes have expired, so sending them later helps no one.
+        note: Those users have given up by now, and a longer validity gives attackers more time.
     hint: What is a late code worth?
-    because: An expired code is useless, and sending it delays a valid one. Give each message a deadline, and offer another channel during an outage.
+    because: An expired code is useless, and sending it delays a valid one. So give each message a deadline.
 
 references:
   - title: "Azure Architecture Center: Priority Queue pattern, on separate queues and workers"

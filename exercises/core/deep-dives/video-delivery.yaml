@@ -7,7 +7,7 @@ vary:
   hitPercent: [90, 98]
   segmentSeconds: [2, 6]
 opening: Viewers all over the world pull more than a terabit a second, on TVs and on phones whose bandwidth keeps changing. How does the video reach them without stalling?
-hint: Think about where the bytes come from, and who can tell that the connection has become slower.
+hint: Where do the bytes come from, and who notices that the connection has slowed?
 
 approaches:
   - id: adaptive
@@ -19,35 +19,35 @@ approaches:
   - id: one-file
     name: One file over a CDN
     says: I store one MP4 file of good quality behind a CDN. The player fetches it with range requests, and buffers ahead.
-    unfit: When the bandwidth stays below that file's bitrate, any buffer runs dry.
+    unfit: On a connection that's slower than that file's bitrate, the player empties its buffer faster than it refills, and stalls.
 
   - id: push
     name: Streaming servers
     says: Each player keeps a connection to my streaming servers, which measure its bandwidth and push frames of the right quality.
-    unfit: Every byte then leaves your own servers, far from the viewers, and no cache can share it.
+    unfit: Your own servers then send the whole terabit, far from the viewers. Each stream is made for one player, so a CDN can't help.
 
 probes:
   - id: origin
     ask: At the peak, a million viewers each pull 4 Mbit/s. The CDN serves {hitPercent}% of the bytes. How many Gbit/s reach your origin?
     number: 40 * (100 - hitPercent)
     hint: The origin sees the misses.
-    because: Your origin gets {answer} Gbit/s, mostly for videos that are watched too rarely to stay cached.
+    because: Viewers pull 4,000 Gbit/s, and the CDN misses {100 - hitPercent}% of that, so your origin gets {answer}.
 
   - id: switching
-    ask: What lets a player change its bitrate in the middle of a video, without a glitch?
+    ask: A video comes in several renditions, each with its own bitrate. What lets a player switch between them without a glitch?
     right: All renditions start their segments at the same keyframes.
     wrong:
       - text: All renditions have segments of the same size in bytes.
-        note: Segments of equal size would cover different stretches of time at each bitrate.
+        note: Equal sizes cover different stretches of time at each bitrate, so a switch would skip or repeat video.
       - text: The edge server keeps a session with the player's position.
-        note: The edge only serves files. It's the player that chooses the next one.
+        note: A CDN's edge server only serves files. The player knows its own position, and chooses the next one.
       - text: The player downloads two renditions side by side.
-        note: The player is switching because it's short of bandwidth.
+        note: The player often switches because it's short of bandwidth, and two downloads would make that worse.
     hint: The next segment comes from a different encoding.
     because: Each segment then covers the same seconds in every rendition, and decodes by itself. So the player can take the next one from any rendition.
 
   - id: shield
-    ask: A new video goes viral, and hundreds of edge locations miss on the same segments at once. What protects the origin?
+    ask: A new video goes viral, and hundreds of CDN edge locations miss on the same segments at once. What protects the origin?
     right: A shared cache tier behind the edges that merges their misses.
     wrong:
       - text: A much longer TTL on the segments at the edges.
@@ -64,20 +64,18 @@ probes:
     number: segmentSeconds * 15 / 8
     unit: s
     hint: Work out the bits in those segments.
-    because: The viewer waits {answer} seconds, which is why players start at a low bitrate.
+    because: Those segments are {segmentSeconds * 15} Mbit, which take {answer} seconds to download. That's why players start at a low bitrate.
 
   - id: replace
     ask: You encode a popular video again, with better settings. How do you publish it?
     right: Under new URLs with a new manifest.
     wrong:
       - text: Over the old files, followed by a purge of the CDN.
-        note: A player in mid-video gets new segments with its old manifest.
+        note: A player in mid-video would get new segments that don't match the manifest that it has loaded.
       - text: Over the old files, with new ETags on them.
-        note: Caches don't check the ETag until their copies expire.
-      - text: Over the old files, from last to first.
-        note: Each edge would still have its own mix of old and new segments.
+        note: Caches don't check the ETag until their copies expire, so viewers get a mix of old and new.
     hint: Caches and players still hold the old version.
-    because: Old and new segments never share a URL, so no player gets a mix of them. Segments can be cached forever, and only the manifest needs a short lifetime.
+    because: Old and new segments never share a URL, so no player gets a mix of them, and caches can keep them forever.
 
 references:
   - title: "Video.js HTTP Streaming: how the player chooses a bitrate for each segment"

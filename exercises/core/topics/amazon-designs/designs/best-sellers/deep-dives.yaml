@@ -11,8 +11,8 @@ deepDives:
       events: 300000000
       k: 100
     unfit:
-      batch: A run over {events} sales takes many minutes, and a sale has to show within one.
-      sketch: Sellers compare the ranks with their own numbers, so the counts have to be exact. In a small category, the sketch's error is larger than the counts themselves.
+      batch: One run over a day's {events} sales takes many minutes, and the lists may be only a minute old.
+      sketch: Sellers check the ranks against their own sales, and a sketch only estimates. In a small category, its error is larger than the counts themselves.
     goals:
       batch/batch-age: 1
 

@@ -23,6 +23,6 @@ deepDives:
       capacity: 6000
       urgent: checkout pages
     unfit:
-      buffer: The page waits 150 ms. By the time a queued request is scored, the shopper has moved on.
-      isolate: That protects some pages, but {arrivals - capacity} requests a second still wait in the other pools. Every page needs something to show within 150 ms.
-      admission: A page can't wait for its turn. It needs something to show within 150 ms.
+      buffer: A page waits only 150 ms for its scores, so a queued request is answered too late to be shown.
+      isolate: That protects one class of pages, but {arrivals - capacity} requests a second still wait in the other pools, and those pages load late.
+      admission: A shopper's page has to load within 150 ms, so it can't wait for a turn.

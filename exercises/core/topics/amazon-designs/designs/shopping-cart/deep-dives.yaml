@@ -18,7 +18,7 @@ deepDives:
       effect: the item is added only once
       rate: 2000
     unfit:
-      stream-state: The change shows only when the consumer's output is committed, and the shopper needs the new cart within 100 ms.
+      stream-state: The cart changes only at the consumer's next checkpoint, and the shopper has to see it within 100 ms.
 
   - dive: replication
     about: [keep-carts]
@@ -28,4 +28,4 @@ deepDives:
       nodeTb: 0.2
       repairMb: 20
     unfit:
-      erasure: A cart has 2 kB and changes all the time. Every change would rewrite all of its fragments, to save space on only 200 GB.
+      erasure: A cart has only 2 kB, and every change would rewrite all of its fragments. Carts take so little space that the saving isn't worth that.

@@ -10,7 +10,7 @@ deepDives:
       rate: 50
       outageMinutes: 60
     unfit:
-      at-least-once: Here, a duplicate is a second parcel on a truck. An order must ship only once.
+      at-least-once: If the first call got through, calling again ships a second parcel.
 
   - dive: duplicates
     about: [order-once]

@@ -13,7 +13,7 @@ deepDives:
       action: card authorization
       rate: 500
     unfit:
-      at-least-once: Here, a duplicate is a second hold on a customer's card, and no customer may be charged twice.
+      at-least-once: If the first call got through, calling again holds the money on the customer's card twice.
 
   - dive: proximity
     about: [locate]
@@ -26,4 +26,4 @@ deepDives:
     estimates:
       moves: locations
     unfit:
-      spatial-index: The database would log, replicate and reindex {moves} positions a second, each of which is obsolete five seconds later.
+      spatial-index: Couriers report {moves} positions a second. The database would write each to disk and reindex it, although it's obsolete five seconds later.

@@ -10,7 +10,7 @@ deepDives:
       action: charge
       rate: 100
     unfit:
-      at-least-once: Here, a duplicate is a second charge on a guest's card.
+      at-least-once: If the first call got through, calling again charges the guest twice.
 
   - dive: index-freshness
     with:

@@ -21,7 +21,7 @@ deepDives:
       freshSeconds: 5
       rebuildRate: 100000
     unfit:
-      rebuild-delta: A player whose score has changed is then in both rankings, so merging the two counts them twice. Ranks have to be exact.
+      rebuild-delta: A player whose score has changed is then in both rankings, so they're counted twice, and the ranks below them are wrong.
 
   - dive: hot-reads
     opening: The season is ending, and the top 100 is read {hotRate} times a second. Say its node can spare {nodeLimit} of those reads a second. What do you do?

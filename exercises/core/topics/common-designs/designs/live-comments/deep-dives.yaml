@@ -12,8 +12,8 @@ deepDives:
       deadlineSeconds: 2
       handshakes: 20000
     unfit:
-      poll: Batching takes one of your two seconds. The cache's age and the polling interval have to share the other, which takes over 4 million requests a second.
-      registry: The largest stream has a million viewers. That's a million lookups and sends for each comment, although they all sit on the same few dozen servers.
+      poll: Batching comments already takes one of the two seconds, so every viewer has to poll at least once a second. That's over 4 million requests a second.
+      registry: The largest stream has a million viewers, so each comment takes a million lookups and sends, all to the same few dozen servers.
 
   - dive: hot-reads
     opening: The largest stream takes off. Say {hotRate} viewers a second join it, and each loads the same latest 50 comments. The node that holds them can spare {nodeLimit} reads a second. What do you do?

@@ -13,7 +13,7 @@ deepDives:
       requests: messages
       floodRate: 500
     unfit:
-      local-sync: Between two syncs, each server admits the whole allowance. One user can start {limit * servers} answers, and fill three GPU servers.
+      local-sync: Until the next sync, each server thinks that the user still has all {limit} messages left. So one user can get {limit * servers} through.
 
   - dive: real-time
     about: [stream]
@@ -37,5 +37,5 @@ deepDives:
       burstSeconds: 600
       urgent: paying users' messages
     unfit:
-      buffer: The wait grows to six minutes, and paying users wait with everyone else. They should see words within two seconds.
-      autoscale: A GPU server takes ten minutes to start, so the burst is over by then. Until that time, retries only add load.
+      buffer: The queue grows until the wait is six minutes, and paying users wait in it with everyone else.
+      autoscale: The new GPU servers arrive only after the burst is over. Until then, retries just add load.

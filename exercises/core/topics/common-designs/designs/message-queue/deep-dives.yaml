@@ -9,7 +9,7 @@ deepDives:
       writes: 20000
       nodeTb: 2
     unfit:
-      erasure: A message has 2 kB, has to be confirmed within 50 ms, and is usually deleted seconds later. Coding each one multiplies the disk operations, to save space that you hardly use.
+      erasure: A message has 2 kB, and is usually deleted seconds later. Writing each as many fragments multiplies the disk operations, to save space that you hardly use.
 
   - dive: leases
     retired: true

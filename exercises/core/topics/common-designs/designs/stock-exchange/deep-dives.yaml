@@ -10,7 +10,7 @@ deepDives:
       scope: symbol
       reader: replica of the matching engine
     unfit:
-      counter: A database counter holds its row lock for milliseconds. That allows a few hundred orders a second, and the busiest symbol gets 5,000.
+      counter: Requests take turns on that counter, for milliseconds each. That allows a few hundred a second, and the busiest symbol gets 5,000.
 
   - dive: duplicates
     with:

@@ -14,7 +14,7 @@ deepDives:
       action: page
       rate: 4
     unfit:
-      reconcile: While you wait to learn what happened, no phone may be ringing. You have two minutes, and a second call costs far less than a missed one.
+      reconcile: While you wait to learn what happened, the engineer may not have been called at all. Ringing twice does far less harm than ringing late.
 
   - dive: leases
     retired: true

@@ -28,4 +28,4 @@ deepDives:
       deadlineSeconds: 0.5
       handshakes: 20000
     unfit:
-      poll: To see edits within half a second, browsers would send over 6 million requests a second, and hardly any two want the same document.
+      poll: Each browser would have to poll twice a second, which makes 6 million requests a second. A cache can't help, since few share a document.

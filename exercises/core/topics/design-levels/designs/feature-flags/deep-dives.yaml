@@ -24,4 +24,4 @@ deepDives:
       staleSeconds: 10
       copies: 5000
     unfit:
-      delete: The copies are in the memory of 5,000 servers. If you delete one, that server's next request depends on your service, and no product may be down when you are.
+      delete: A server whose copy you've deleted has to fetch the rules before it can answer. If your flag service is down then, so is that server.

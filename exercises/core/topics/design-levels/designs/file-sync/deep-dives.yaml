@@ -11,8 +11,8 @@ deepDives:
       offlineEdits: 20
       otherEdits: 30
     unfit:
-      operations: You see only the saved bytes of arbitrary formats. You have no operations to adjust, and a byte-level merge would corrupt a spreadsheet or a photo.
-      crdt: The files are in arbitrary formats that other programs write. A merge that converges can still be a file that no program can open.
+      operations: Other programs edit these files, so you see only the saved bytes, not operations. Merging bytes would corrupt a spreadsheet or a photo.
+      crdt: Other programs write these files, in formats that you don't know. All devices would get the same merged bytes, but the file might no longer open.
 
   - dive: real-time
     about: [notify]

@@ -34,5 +34,5 @@ deepDives:
     estimates:
       hotRate: attempts
     unfit:
-      combine: Between two flushes, servers confirm reservations without seeing each other's, so you oversell.
-      append: The total lags behind the entries, so you confirm reservations without knowing whether a console is left. A buyer pays for one that doesn't exist.
+      combine: Until it writes its update, each server sells consoles without seeing what the others have sold, so you oversell.
+      append: The total lags behind the new rows, so you keep confirming reservations after the last console is gone.

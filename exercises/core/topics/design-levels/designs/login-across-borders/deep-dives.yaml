@@ -20,6 +20,6 @@ deepDives:
       rttMs: 250
       writes: 700
     unfit:
-      one-primary: That copies every customer's data to the other regions, and it may only be stored in their home region.
-      multi-leader: That stores customers' data abroad. And with each region counting for itself, a code works three times and an attacker gets 30 guesses.
-      consensus: A majority of regions would store each customer's data, and it may only be stored in their home region.
+      one-primary: That copies every customer's data abroad, and the law says that it has to stay in their home region.
+      multi-leader: That stores customers' data abroad, which the law forbids. And a one-time code would work once in each region.
+      consensus: A majority of regions would store each customer's data, and the law says that it has to stay in their home region.

@@ -12,7 +12,7 @@ deepDives:
     estimates:
       moves: positions
     unfit:
-      spatial-index: The database would log, replicate and reindex {moves} positions a second, each of which is obsolete four seconds later.
+      spatial-index: The database would write {moves} positions a second to disk and reindex them, although each is obsolete four seconds later.
     vary:
       density: [60, 150, 200]
 

@@ -8,7 +8,7 @@ deepDives:
       action: charge
       rate: 300
     unfit:
-      at-least-once: Here, a duplicate is a second charge on a customer's card, and nobody may pay twice.
+      at-least-once: If the first call got through, calling again charges the customer twice.
 
   - dive: slow-dependency
     defining: true

@@ -17,7 +17,7 @@ deepDives:
     goals:
       batch/batch-age: 60
     unfit:
-      sketch: One small heap finds the most frequent searches overall. You need ten for every prefix, and most of those counts are smaller than the sketch's error.
+      sketch: One heap finds the top searches overall, but you need ten for every prefix. Most of those are so rare that the sketch's error exceeds their counts.
     vary:
       items: [30000000, 50000000]
 

@@ -30,5 +30,5 @@ deepDives:
       hotRate: 5000
       nodeLimit: 250
     unfit:
-      local-cache: That spares the storage, but every byte still leaves your own data center, far from the viewers. It's over a terabit a second on average.
-      copies: That spreads the reads, but every byte still leaves your own data center, far from the viewers. It's over a terabit a second on average.
+      local-cache: That spares the storage node, but your own data center still has to send all of that video to viewers far away.
+      copies: That spreads the reads, but your own data center still has to send all of that video to viewers far away.

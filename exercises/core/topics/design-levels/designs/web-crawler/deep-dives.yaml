@@ -24,4 +24,4 @@ deepDives:
       requests: fetches
       floodRate: 500
     unfit:
-      local-sync: The limit is one request. Every fetcher believes that it's still available, so the site gets 20 at once.
+      local-sync: Until the next sync, each fetcher thinks that the site's one request is unused, so the site can get 20 at once.

@@ -17,7 +17,7 @@ deepDives:
       perServer: 100000
       handshakes: 20000
     unfit:
-      poll: That's at least 5 million requests a second, and each device needs its own answer, so a shared cache can't absorb them.
+      poll: Every device would poll each second, which makes 5 million requests a second. Each needs its own answer, so a cache can't absorb them.
 
   - dive: duplicates
     about: [keep-messages]

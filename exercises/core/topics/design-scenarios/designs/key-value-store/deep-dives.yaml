@@ -7,7 +7,7 @@ deepDives:
       writes: 50000
       nodeTb: 2
     unfit:
-      erasure: Values are only 1 KB, and they get overwritten. Each read would touch several servers, and the load already needs almost as many servers as three full copies do.
+      erasure: Each read of a 1 KB value would have to collect fragments from several servers. You'd save disk space, but need as many servers for the load.
 
   - dive: key-placement
     about: [partition]

@@ -20,7 +20,7 @@ deepDives:
     estimates:
       rate: average
     unfit:
-      stream-state: The transfer takes effect only when the consumer's output is committed, and customers have to see their new balance immediately.
+      stream-state: The transfer takes effect only at the consumer's next checkpoint, and customers have to see their new balance at once.
 
   - dive: hot-writes
     opening: Every transfer pays a fee into the company's own account, {hotRate} times a second at the peak. Say one row takes {keyLimit} updates a second. What do you do?
@@ -32,4 +32,4 @@ deepDives:
     estimates:
       hotRate: peak
     unfit:
-      combine: A transfer then commits while its fee is only in a server's memory. After a crash, the books don't balance.
+      combine: A transfer then commits while its fee is only in a server's memory. If that server crashes, the customer has paid a fee that no account received.

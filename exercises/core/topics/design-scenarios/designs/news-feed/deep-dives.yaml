@@ -14,8 +14,8 @@ deepDives:
       reads: feeds
       lookups: on-read
     unfit:
-      on-read: At the peak, that's 3.6 million lookups a second, and each feed waits for the slowest of its {sources}. It has to open within 500 ms.
-      on-write: One post to {most} followers takes at least {most / writeRate} seconds, and it has to be in their feeds within ten.
+      on-read: Each feed then takes {sources} lookups, one for each account that the user follows, and waits for the slowest. At the peak, that's 3.6 million lookups a second.
+      on-write: At {writeRate} writes a second, one post takes {most / writeRate} seconds to reach {most} followers, and it has to be there within ten.
     goals:
       on-write/last-reader: 10
 
@@ -26,7 +26,7 @@ deepDives:
       hotRate: 20000
       nodeLimit: 5000
     unfit:
-      edge: The post is read while your servers assemble each user's own feed. No two of those responses are the same, so a cache in front can't share them.
+      edge: The post is served inside each user's own feed. No two feeds are the same, so a cache in front can't reuse a response.
 
   - dive: index-freshness
     about: [keep-posts]
@@ -38,4 +38,4 @@ deepDives:
       records: 300000000
       freshSeconds: 10
     unfit:
-      rebuild-delta: You'd rebuild 50 million feeds over and over, and the live layer would still need each post delivered to it within ten seconds.
+      rebuild-delta: You'd rebuild 50 million feeds over and over, and you'd still need a way to get each new post into the small store in time.

@@ -8,8 +8,8 @@ deepDives:
       writes: 2000
       nodeTb: 20
     unfit:
-      leader: You confirm with two of three copies. The fire takes one of them and the failed disk the other, so a confirmed file can be lost.
-      quorum: A quorum is two of three copies. The fire takes one of them and the failed disk the other, so a confirmed file can be lost.
+      leader: A majority is two of three copies. If the fire takes one of those and the failed disk the other, the confirmed file is lost.
+      quorum: A quorum is two of three copies. If the fire takes one of those and the failed disk the other, the confirmed file is lost.
 
   - dive: large-uploads
     about: [keep-contents]

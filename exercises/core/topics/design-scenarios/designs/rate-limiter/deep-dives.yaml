@@ -10,7 +10,7 @@ deepDives:
       servers: 50
       floodRate: 50000
     unfit:
-      local-sync: Between two syncs, each server admits the whole allowance. A customer can get {limit * servers} requests through, against a limit of {limit}.
+      local-sync: Until the next sync, each server thinks that the customer still has all {limit} requests left. So up to {limit * servers} get through.
     vary:
       floodRate: [30000, 80000]
 
@@ -27,5 +27,5 @@ deepDives:
       capacity: 80000
       urgent: critical calls
     unfit:
-      admission: These are API calls with a budget of 5 ms. They can't wait for a turn.
-      buffer: These callers are waiting for an answer, and you have 5 ms. By the time a queued request runs, its caller has timed out and sent it again.
+      admission: These callers are programs that need an answer right away, so they'd time out waiting for a turn.
+      buffer: These callers are waiting for an answer. By the time a queued request runs, its caller has timed out and sent it again.

@@ -10,7 +10,7 @@ deepDives:
       rttMs: 240
       writes: 2000
     unfit:
-      home-region: If a session lives only in its home region, losing that region signs its users out, and nobody may be signed out.
+      home-region: If a session lives only in its home region, losing that region signs all of its users out, and they have to stay signed in.
 
   - dive: cache-invalidation
     retired: true

@@ -18,7 +18,7 @@ deepDives:
       action: charge
       rate: 100
     unfit:
-      at-least-once: Here, a duplicate is a second charge on a buyer's card, and nobody may pay twice for a seat.
+      at-least-once: If the first call got through, calling again charges the buyer twice.
 
   - dive: backpressure
     opening: The sale opens, and 200,000 people go for the seats within {burstSeconds} seconds. Say the seat database can take {capacity} attempts a second. What happens to the rest, and how do you protect the buyers who are already paying?
@@ -30,6 +30,6 @@ deepDives:
       burstSeconds: 20
       urgent: payments
     unfit:
-      buffer: The last attempt waits three minutes for a seat that's long gone, and a hold has to be decided within two seconds.
+      buffer: The last person then waits three minutes in the queue for a seat that's long gone. Buyers need an answer within two seconds.
     goals:
       buffer/last-wait: 2

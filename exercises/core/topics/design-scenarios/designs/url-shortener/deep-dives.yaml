@@ -12,7 +12,7 @@ deepDives:
     estimates:
       writes: writes
     unfit:
-      home-region: Forwarding a redirect across the ocean takes {rttMs} ms, and it has to take less than 50 on both continents.
+      home-region: Each click in Europe then waits {rttMs} ms for the link's home in the US, and a redirect has to take less than 50.
 
   - dive: hot-reads
     about: [serve-nearby]

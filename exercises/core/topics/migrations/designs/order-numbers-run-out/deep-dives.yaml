@@ -21,4 +21,4 @@ deepDives:
     estimates:
       copyRate: pace
     unfit:
-      in-slices: A primary key can't be one column for some rows and another for the rest. All 40 services would have to route each query.
+      in-slices: The order number is the primary key, and a table can't use the old column as its key for some rows and the new one for the rest.

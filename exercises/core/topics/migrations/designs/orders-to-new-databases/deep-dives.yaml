@@ -11,7 +11,7 @@ deepDives:
     estimates:
       copyRate: pace
     unfit:
-      dual-write: These are separate databases. A crash between the two writes, or two updates in different orders, makes them diverge again after any comparison.
+      dual-write: No transaction covers both databases. A crash between the two writes leaves them different, even after you've compared them.
 
   - dive: shard-key
 
