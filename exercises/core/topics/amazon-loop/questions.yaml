@@ -4,9 +4,9 @@ questions:
     difficulty: intermediate
     prompt: An interviewer asks how you handled a slow checkout page. Which sentence gives them the most to bring to the debrief?
     options:
-      - text: We profiled the whole service as a team, and we brought the p99 latency from 2 s down to 300 ms.
+      - text: We profiled the whole service as a team, and we brought the load time from 2 s down to 300 ms.
         note: The result is measured, but the interviewer can't tell which part was yours.
-      - text: I traced it to one query and batched it, which cut the p99 from 2 s to 300 ms.
+      - text: I traced it to one query and batched it, which cut the load time from 2 s to 300 ms.
         right: true
         note: It has one event, your own action, and a result with a baseline.
       - text: I always profile before I optimize, because guesses about latency tend to be wrong.
@@ -71,13 +71,13 @@ questions:
     difficulty: intermediate
     prompt: After your story about a database migration, the interviewer asks what went wrong. Which answer is the strongest?
     options:
-      - text: Nothing did, because I had planned every step and rehearsed the cutover twice in staging.
+      - text: Nothing did, because I had planned every step and rehearsed the switch twice in staging.
         note: The interviewer wants to see how you learn, and now has no evidence of it.
       - text: The platform team was a month late. I escalated early, and we still made the date.
         note: That's another team's mistake and your success. It doesn't show that you can examine your own work.
       - text: We underestimated the complexity, and learned how much early communication matters.
         note: It sounds candid, but names no decision of yours, no impact and no mechanism.
-      - text: I didn't throttle the backfill, and it slowed checkout. Now I load test backfills.
+      - text: I copied the rows too fast, and it slowed checkout. Now I load test such jobs.
         right: true
         note: The mistake is yours, it had a cost, and it changed how you work.
     solution: |

@@ -65,13 +65,13 @@ questions:
     kind: choice
     difficulty: intermediate
     prompt: |
-      Services verify JWT access tokens locally, with the public key of the issuer. Tokens last 15 minutes. An administrator disables an account and revokes its refresh token. The user got a new access token 5 minutes ago. How long can they still call the services?
+      Services verify JWT access tokens locally, with the authorization server's public key. Tokens last 15 minutes. An administrator disables an account and revokes its refresh token. The user got a new access token 5 minutes ago. How long can they still call the services?
     options:
       - text: For 10 minutes.
         right: true
         note: The services see a valid signature and an expiry in the future.
       - text: Not at all.
-        note: The services never ask the issuer, so they know nothing of the revocation.
+        note: The services never ask the authorization server, so they know nothing of the revocation.
       - text: For 15 minutes.
         note: The lifetime counts from when the token was issued.
       - text: Until they log out.

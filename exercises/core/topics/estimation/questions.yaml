@@ -139,7 +139,7 @@ questions:
     kind: number
     difficulty: beginner
     prompt: |
-      A cache in front of a database answers 98% of 50,000 reads a second. After a deployment it's 95%. By what factor does the load on the database grow?
+      A cache in front of a database answers 98% of 50,000 reads a second. After a deployment, it answers only 95%. By what factor does the load on the database grow?
     answer: 2.5
     unit: times
     tolerance: 0.02
@@ -207,7 +207,7 @@ questions:
         note: That's right, in bytes.
       - text: 115 MB a second ≈ 14 Mbit a second
         right: true
-        note: It divides by 8 where it should multiply. 115 MB/s are 920 Mbit/s.
+        note: It divides by 8 where it should multiply. 115 MB/s is 920 Mbit/s.
     solution: |
       A byte has 8 bits, so the number of bits is the larger one: 920 Mbit/s. On average that nearly fills a network card of 1 Gbit/s, and at the peak it needs three.
     checkedOn: "2026-12-20"

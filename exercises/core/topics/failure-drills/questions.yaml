@@ -141,13 +141,13 @@ questions:
     kind: choice
     difficulty: intermediate
     prompt: |
-      **The vanished booking.** A customer has a confirmation, but the booking, x = 2, isn't in the database. The store has one leader and two followers. These are the logs, with exact clocks for once:
+      **The vanished booking.** A customer has a confirmation, but the booking, x = 2, isn't in the database. Its leader in Virginia takes the writes, and followers in Oregon and Ireland copy them. These are the logs, with times in seconds from exact clocks:
 
       ```
       1.501 Ana is told that x = 2 is written
       2.441 Oregon loses contact with the leader
       2.503 Ben gets an error: write x 3
-      3.868 Ireland takes over as leader of epoch 3
+      3.868 Ireland takes over as leader
       4.567 Virginia restarts
       4.622 Virginia learns that it was replaced
       4.731 Virginia drops x = 2
@@ -160,7 +160,7 @@ questions:
         note: The write was confirmed. Without this line, nobody was promised anything.
       - text: "2.503 Ben gets an error: write x 3"
         note: That's another write, and its client got an error. Nobody promised that client anything.
-      - text: "3.868 Ireland takes over as leader of epoch 3"
+      - text: "3.868 Ireland takes over as leader"
         note: A takeover is harmless if the new leader has everything that was confirmed.
       - text: "4.731 Virginia drops x = 2"
         right: true
@@ -180,17 +180,17 @@ questions:
     kind: choice
     difficulty: intermediate
     prompt: |
-      **The customer who pays again.** One order, and a card that is charged twenty times a second. No server has crashed, and there are no errors. This is the trace of the order:
+      **The customer who pays again.** A producer puts orders into a queue. A consumer charges the card for each, and sends an acknowledgment so that the queue deletes the order. Nothing has crashed, but order A1 is charged again and again:
 
       ```
       0.120 producer publishes A1
       0.130 queue    hands A1 to Consumer 1
       0.170 database card charged for A1
       0.185 queue    hands A1 to Consumer 1 again
-      0.190 queue    receives Consumer 1's acknowledgement of A1
+      0.190 queue    receives Consumer 1's acknowledgment of A1
       0.225 database card charged for A1
       0.235 queue    hands A1 to Consumer 1 again
-      0.245 queue    receives Consumer 1's acknowledgement of A1
+      0.245 queue    receives Consumer 1's acknowledgment of A1
       ```
 
       What's the cause?
@@ -201,13 +201,13 @@ questions:
         note: They arrive. Compare their times with the line above them.
       - text: The consumer fails after it has charged the card.
         note: It acknowledges the order each time, so it has finished its work.
-      - text: The queue's visibility timeout is shorter than the work.
+      - text: The queue's timeout for an acknowledgment is too short.
         right: true
-        note: The work and the messages take 60 ms together. After 50 ms, the queue assumes that the consumer is dead.
+        note: The work and the messages take 60 ms together. The queue's visibility timeout runs out sooner, so it assumes that the consumer is dead.
     solution: |
       **Evidence.** The queue hands out A1 at 0.130 and gets the acknowledgment at 0.190, 60 ms later. But at 0.185 it has already handed it out again. So each acknowledgment is late by a few milliseconds, and it's for a delivery that no longer counts.
 
-      **Mitigation.** First stop the consumer, since it costs real money. Then raise the timeout well above the longest run. For Lambda, Amazon recommends six times the function's timeout. And use the order's ID as the payment's idempotency key, so that a second charge is recognized.
+      **Mitigation.** First stop the consumer, since it costs real money. Then raise the timeout well above the longest run. For a consumer on AWS Lambda, Amazon recommends six times the function's timeout. And use the order's ID as the payment's idempotency key, so that a second charge is recognized.
     followUps:
       - Yesterday everything was fine, and nobody has touched the queue. What may have changed?
       - Why didn't the alarm on the dead-letter queue go off?

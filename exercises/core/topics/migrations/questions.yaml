@@ -6,10 +6,10 @@ questions:
       Customers' addresses move from one database to another, while everything is running. Put the steps in order.
     items:
       - Every server saves changes in both databases.
-      - A job copies the addresses that haven't changed since.
+      - A job copies the existing addresses to the new database.
       - Servers read both databases and report differences.
-      - One server shows what the new database has.
-      - All servers show what the new database has.
+      - One server shows customers addresses from the new database.
+      - All servers show customers addresses from the new database.
       - Servers stop writing to the old database.
     solution: |
       Each step relies on the one before. If the copy comes before the dual writes, changes made after it are missing. If customers see the new database before it was compared, they are the ones who find the differences. And the old database gets every change until the end, so that you can go back.
@@ -36,7 +36,7 @@ questions:
     kind: number
     difficulty: beginner
     prompt: |
-      A backfill has to copy 300 million rows. One row takes 20 ms from reading to writing, and the old database can take more readers. How many workers do you need to be done within 24 hours, if nothing goes wrong?
+      A backfill has to copy 300 million rows. Each worker copies one row at a time, in 20 ms, and the databases can take the load. How many workers do you need to be done within 24 hours, if nothing goes wrong?
     answer: 70
     unit: workers
     tolerance: 0.05

@@ -32,12 +32,12 @@ questions:
     kind: choice
     difficulty: intermediate
     prompt: |
-      A shop runs active-active in three regions, with synchronous replication. At 14:02, a migration overwrites every customer's address. What gets the addresses back?
+      A shop runs active-active in three regions, with synchronous replication. At 14:02, a faulty script overwrites every customer's address. What gets the addresses back?
     options:
       - text: Failing over to one of the other two regions.
-        note: They applied the migration before it was confirmed.
-      - text: An anti-entropy repair, which compares the three regions' checksums.
-        note: The regions agree, because all of them committed the migration.
+        note: They applied the script's writes before those were confirmed.
+      - text: A repair job that compares the three regions' data.
+        note: The regions agree, because all of them committed the script's writes.
       - text: Rebuilding this region's database from a replica elsewhere.
         note: The replica has the same wrong addresses.
       - text: A backup and its log, restored to 14:01.

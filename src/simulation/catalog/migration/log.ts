@@ -84,5 +84,5 @@ function serversOf({ simulator: { nodes }, nameOf }: Moment): LogClient[] {
 function judgePages(pages: Pages | undefined): LogLabel {
   if (pages?.missing) return logLabel('✗ empty pages', 'bad');
   if (pages?.outdated) return logLabel('✗ stale pages', 'bad');
-  return pages?.right ? logLabel('✓ pages correct', 'good') : logLabel('no pages');
+  return pages?.right ? logLabel('✓ pages correct', 'good') : logLabel('no page views');
 }
