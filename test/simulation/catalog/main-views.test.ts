@@ -119,6 +119,21 @@ describe('the traffic of a design', () => {
     for (const { load } of await partitionsOf('data-modeling/scenarios/by-customer.mmd'))
       assert.ok(load > 0 && load < 1);
   });
+
+  it('counts a request once where it enters a chain of boxes', async () => {
+    const words = await wordsAfter(
+      `system design ${textOf('what-users-suffer/scenarios/shop.mmd')} until 4s view traffic`,
+    );
+    const [requests, calls] = [/(\d+) requests\/s/, /(\d+) calls\/s/].map((rate) => Number(rate.exec(words)?.[1]));
+    assert.ok(Math.abs(calls - requests) < requests / 4, words);
+  });
+
+  it('draws a latency goal only if it applies to all requests', async () => {
+    const limitOf = async (design: string) =>
+      (await viewAfter(`system design ${textOf(`api-design/scenarios/${design}`)} until 3s view latency`)).chart.limit;
+    assert.ok(await limitOf('export-jobs.mmd'));
+    assert.ok(!(await limitOf('exports.mmd')));
+  });
 });
 
 describe('the writes view of a design', () => {

@@ -47,8 +47,9 @@ function simulationOfDesign(text: string, design: Design): SimulationDefinition<
   const parameters = designParameters(design);
   const fields = fieldsOfDesign(plan);
   const properties = goalsOf(design).map(propertyOf);
+  // The chart is of all requests, so a goal for one kind of request doesn't apply to it.
   const [p99] = goalsOf(design).flatMap((goal) =>
-    goal.kind === 'latency' && goal.percentile === 99 ? goal.below : [],
+    goal.kind === 'latency' && goal.percentile === 99 && goal.request === undefined ? goal.below : [],
   );
   return defineSimulation<DesignMessage>({
     ...wordsOfDesign(plan, fields),

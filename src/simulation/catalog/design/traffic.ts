@@ -12,6 +12,7 @@ import type { Part } from '../../../design/run/part.ts';
 import type { Plan } from '../../../design/run/plan.ts';
 import { SECOND, type Micros } from '../../../engine/sim/time.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
+import { counted } from '../kit/format.ts';
 import { chartOf, eventsOf } from '../kit/views/traffic-chart.ts';
 import { branches, outcome, status, wire } from '../kit/views/traffic.ts';
 import { contentsOf, SATURATED } from './contents.ts';
@@ -96,10 +97,14 @@ function statusOf({ node, behavior }: Part, { states, loads }: Measured): Status
   return second!.busy >= SATURATED ? status('bad', 'overloaded') : status('warning', trouble);
 }
 
+/** Calls from one box of the group to another don't cross the wire. */
 function wireInto(group: readonly Part[], { states }: Measured): Wire {
-  const seconds = group.flatMap(({ node }) => states[node]!.second ?? []);
+  const entries = group.filter(({ node }) => !group.some(({ callees }) => callees.has(node)));
+  const seconds = entries.flatMap(({ node }) => states[node]!.second ?? []);
   const arrows = states.flatMap(({ second }) => second?.arrows ?? []);
-  const retries = sum(arrows.flatMap(({ to, retries: count }) => (group.some(({ node }) => node === to) ? count : [])));
+  const retries = sum(
+    arrows.flatMap(({ to, retries: count }) => (entries.some(({ node }) => node === to) ? count : [])),
+  );
   return wire(
     ['active', sum(seconds.map(({ arrivals }) => arrivals)) - retries, 'calls'],
     ['retry', retries, 'retries'],
@@ -113,7 +118,9 @@ function stationOfGroup(group: readonly Part[], measured: Measured): Station {
   const rows = group.map((part) => {
     const { text, utilization } = measured.loads[part.node]!;
     const own = statusOf(part, measured);
-    const words = [text, own.text].filter(Boolean).join(', ');
+    const { fault, second } = measured.states[part.node]!;
+    const isOutOfService = fault !== '' && !second?.arrivals;
+    const words = [!isOutOfService && text, own.text].filter(Boolean).join(', ');
     return { name: part.box.label, node: part.node, load: utilization ?? 0, status: status(own.tone, words) };
   });
   return { name: 'Utilization', icon: 'service', status: status('plain', ''), parts: [branches('100%', rows)] };
@@ -168,7 +175,7 @@ function eventsIn({ parts }: Plan, moment: Moment): Chart['events'] {
         load: (factor) => `${times(factor)} the load`,
         slow: (factor, name) => `${name} ${times(factor)} slower`,
         servers: (count, name) => `${name} scales to ${count}`,
-        lose: (count, name) => `${name}: ${count} down`,
+        lose: (count, name) => `${name}: ${counted(Number(count), 'server')} down`,
         empty: (_, name) => `${name} emptied`,
       },
     },

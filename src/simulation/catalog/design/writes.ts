@@ -75,7 +75,7 @@ function confirmed(counts: readonly number[], { simulator }: Moment): Partial<Lo
   const records = counts.map((count, column): LogRecord => {
     const { errors, percentile } = experienceOf(usersSeconds(simulator, column * SECOND, (column + 1) * SECOND));
     if (count > 0) return { ...logLabel(whole(count), 'good', errors > 0 ? '' : duration(percentile(50))), column };
-    return { ...logLabel('0', 'warning', errors > 0 ? 'errors' : ''), column };
+    return { ...(errors > 0 ? logLabel('✗', 'warning', 'failed') : logLabel('0', 'warning')), column };
   });
   return { status: logLabel('confirmed'), records };
 }
