@@ -57,6 +57,8 @@ const PHONE1 = 0;
 const TUNNEL = [at(12, `cut ${PHONE1} ${LOG}`), at(35, 'heal')];
 
 describe('a job that counts clicks', () => {
+  it('gets clicks at a rate that doesn’t divide a minute evenly', () => assert.ok(billOf({ clicks: 62 }, [])[0]! > 0));
+
   for (const output of OUTPUTS)
     it(`bills clicks twice after crashes only if it adds each result: ${output}`, () => {
       assert.deepEqual(violatedBy({ output }, CRASHES), output === 'at-least-once' ? ['billed-once'] : []);

@@ -75,7 +75,8 @@ export class Phone extends Actor<StreamMessage, StreamNote, PhoneOptions> {
 
   private waitForClick(): void {
     const { pause } = this.options;
-    if (pause > 0) this.context.setTimer('click', this.context.random.between(pause / 2, 1.5 * pause));
+    if (pause > 0)
+      this.context.setTimer('click', this.context.random.between(Math.round(pause / 2), Math.round(1.5 * pause)));
   }
 
   private click(): void {
