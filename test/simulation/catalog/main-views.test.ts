@@ -156,3 +156,28 @@ describe('the writes view of a design', () => {
   it('marks none if the queue catches up', async () =>
     assert.deepEqual(await markersAfter('db --> queue[[Queue]] --> worker[Worker]', OUTAGE), ['Queue: was down']));
 });
+
+describe('the replicas of a Kafka partition', () => {
+  const standingsAfter = async (faults: string, until: string) => {
+    const { rows } = await viewAfter(`system kafka { records 0 } until ${until} view log at 200ms { ${faults} }`);
+    return rows.map(({ result }) => [result.text, result.detail].filter(Boolean).join(', '));
+  };
+
+  it('have no leader between its crash and the election', async () =>
+    assert.deepEqual(await standingsAfter('crash b1', '300ms'), ['last leader', 'in sync', 'in sync']));
+
+  it('tell which of those that are out of sync can be elected', async () =>
+    assert.deepEqual(await standingsAfter('crash b2\n wait 1s\n partition b3 from the rest', '3s'), [
+      '★ leader',
+      'out of sync',
+      'out of sync, but eligible',
+    ]));
+});
+
+describe('the windows of a streaming job', () => {
+  it('give the length of an outage only once it has lasted a second', async () => {
+    const after = (until: string) => wordsAfter(`system stream-processing until ${until} at 2s { crash job }`);
+    assert.match(await after('2100ms'), /crashed in this window/);
+    assert.match(await after('9s'), /down for [67] s/);
+  });
+});

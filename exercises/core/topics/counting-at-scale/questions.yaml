@@ -15,7 +15,7 @@ questions:
     kind: choice
     difficulty: intermediate
     prompt: |
-      A payment service keeps a Bloom filter of all idempotency keys that it has processed, in front of the table of those keys. Which shortcut is safe?
+      Each payment has a unique key. To recognize duplicates, a service stores every key that it has processed in a table, and adds it to a Bloom filter. Which shortcut is safe?
     options:
       - text: If the filter contains the key, reject the payment as a duplicate.
         note: A false positive would reject a new payment.

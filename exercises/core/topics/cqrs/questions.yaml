@@ -8,27 +8,27 @@ questions:
       ```text
       02:11:07  applied 811..820, total 820
       02:11:07  killed (out of memory)
-      02:11:12  started at 810
+      02:11:12  started at checkpoint 810
       02:11:12  applied 811..820, total 830
-      02:11:13  position 820 saved
+      02:11:13  checkpoint 820 saved
       ```
 
       What should you change in the code?
     options:
-      - text: Save the position before the totals.
+      - text: Save the checkpoint before the total.
         note: Then a crash at the same place makes events disappear, and you would have 810.
-      - text: Save the position after every event and not after every ten.
+      - text: Save the checkpoint after every event and not after every ten.
         note: That makes the gap shorter, but a crash in it still counts an order twice.
-      - text: Save the position in a shutdown hook as well.
-        note: A process that's killed for running out of memory runs no hooks.
-      - text: Write totals and position in one transaction.
+      - text: Save the checkpoint on shutdown as well.
+        note: A process that's killed for running out of memory runs no shutdown code.
+      - text: Save total and checkpoint in one transaction.
         right: true
         note: After the crash, both are at 810 or both are at 820.
     mistakes:
       - answer: Give the process more memory.
         why: A lack of memory killed it, so it feels like the cause. But the next deployment can stop it at the same point.
     solution: |
-      The totals were saved and the position wasn't, so ten events count twice. The checkpoint has to be saved atomically with the data. If that's impossible, store in each row the last event that it includes.
+      The total was saved and the checkpoint wasn't, so ten events count twice. If you can't use a transaction, store in each row the last event that it includes.
 
       The dashboard stays wrong after the fix. Rebuild the table from the log.
     references: ["Microsoft: Event Sourcing pattern, “Issues and considerations”"]
@@ -70,7 +70,7 @@ questions:
       - text: A replica answers the query and lags behind.
         note: A replica that is late delivers events later. It applies commits in order, so by itself it skips nothing that the primary wouldn't.
     solution: |
-      A sequence gives out numbers when they are asked for, and rows become visible when their transaction commits. So 101 can be visible before 100. The projection reads 101, saves it as its position, and never asks for 100 again.
+      Rows become visible when their transaction commits, so 101 can be visible before 100. The projection reads 101, saves it as its position, and never asks for 100 again.
 
       It has to stop in front of a gap until the missing transaction has committed or failed, or the events need a single writer. The rebuild works because all of these transactions are long done.
     followUps:
@@ -164,7 +164,7 @@ questions:
         claim: "finally: view has table = 2 and has balance-a < 100"
         note: It takes over only when it has caught up.
     solution: |
-      A rebuild is a projection that happens to begin at the first event. It survives crashes for the same reason as the live one: rows and position are saved together.
+      A rebuild survives crashes for the same reason as the live projection: rows and position are saved together.
   - id: switch-over
     kind: order
     difficulty: beginner
@@ -224,7 +224,7 @@ questions:
     difficulty: intermediate
     title: Keeping a search index current
     prompt: |
-      A search index has to follow the prices in Postgres. The service can crash at any step, and events can arrive twice or out of order. Build the write and the indexer.
+      A search index, Elasticsearch, has to follow the prices in Postgres. CDC sends each changed row, with its version, through a message log (Kafka) to an indexer. The catalog service can crash at any step, and changes can arrive twice or out of order. Build the service's write and the indexer.
     drawing: |
       flowchart LR
         users[Users] --> api[Catalog service] --> db[(Postgres)]

@@ -3,7 +3,7 @@ questions:
     kind: choice
     difficulty: intermediate
     prompt: |
-      Customers complain that they can overdraw their accounts. The store checks expected versions. This is the handler:
+      Customers complain that they can overdraw their accounts. The store checks expected versions, and `append` returns false on a conflict. This is the handler:
 
       ```ts
       async function withdraw(id: string, amount: number) {
@@ -32,7 +32,7 @@ questions:
       - answer: The appends need a lock.
         why: It looks like a race between two writes, and for those we reach for locks. But here a decision races with changes to the balance that it is based on.
     solution: |
-      Optimistic concurrency control promises that nobody has written since the decision was made. This loop asks for the newest version *after* the decision and so breaks the promise. The whole sequence belongs inside the loop: load, decide, append.
+      The expected version has to be the one that the decision was based on, so the whole sequence belongs inside the loop: load, decide, append.
     followUps:
       - Would the same loop be all right for a deposit?
     references: ["Greg Young: CQRS Documents, “Building an Event Storage”"]
@@ -72,7 +72,7 @@ questions:
       - text: Deleting snapshots isn't safe while commands are running.
         note: It is. A missing snapshot only makes loading slower.
     solution: |
-      Applying an event must do nothing but compute the next state. Put side effects into a separate reader that goes through the log once and remembers its position. Snapshots had hidden the mistake, because old events were hardly ever applied.
+      Put side effects into a separate reader that goes through the log once and remembers its position. Snapshots had hidden the mistake, because old events were hardly ever applied.
     references: ["Greg Young: CQRS Documents, “Events as a Storage Mechanism”"]
   - id: retry-without-id
     kind: what-happens-next
@@ -99,7 +99,7 @@ questions:
         claim: "finally: store has balance-a = 70"
         note: The event is in the log, whether the client knows it or not.
     solution: |
-      The expected version protects against decisions from a stale state. A retry decides from the newest state, and that state doesn't say that this command is already done. Put the command's ID into the event, and the handler can see it.
+      The newest state doesn't say that this command is already done. Put the command's ID into the event, and the handler can see it.
   - id: balance-by-hand
     kind: number
     difficulty: beginner
@@ -125,7 +125,7 @@ questions:
       - answer: "-55"
         why: It subtracts the declined withdrawal as if it had gone through.
     solution: |
-      The snapshot covers everything up to version 5. After that, the old withdrawal takes out 45, the declined one nothing, and the last one 30: 120 − 45 − 30 = 45.
+      The snapshot covers everything through version 5, and the declined withdrawal changes nothing: 120 − 45 − 30 = 45.
   - id: same-version-twice
     kind: choice
     difficulty: intermediate
@@ -168,7 +168,7 @@ questions:
       - Append the event with the version of the state.
       - Tell the client.
     solution: |
-      The steps before the decision only compute the current state. The client gets its answer last, when the event is stored. An earlier answer could promise something that a conflict or a crash takes back.
+      The client gets its answer last, when the event is stored. An earlier answer could promise something that a conflict or a crash takes back.
   - id: forget-me
     kind: short-answer
     difficulty: advanced
@@ -184,7 +184,7 @@ questions:
 
       **Now:** you have to copy the log once, with the personal fields encrypted, switch over, and delete this customer's key. Let the old backups expire on a schedule that your lawyers accept. Code has to cope with an unreadable name, so it shows something like "deleted customer".
 
-      Snapshots and read models have copies in plain text. Rebuild or clean them. Other systems that have read the events have copies as well, so tell them.
+      Snapshots, read models and other systems that have read the events have copies in plain text. Have those cleaned too.
   - id: which-part
     kind: design
     difficulty: advanced
@@ -204,5 +204,5 @@ questions:
 
       **Profiles and catalog: no.** Nobody needs last year's phone number to make a decision. A table with a history of changes answers "who changed this?" for a fraction of the price, and a profile has to be deletable.
 
-      **"Never lose data"** is about backups, replication and careful deletes. An event store needs all of these as well. It keeps history, but that doesn't protect the data.
+      **"Never lose data"** is about backups, replication and careful deletes. An event store needs all of these as well.
     references: ["Microsoft: Event Sourcing pattern, “When to use this pattern”"]

@@ -3,7 +3,7 @@ questions:
     kind: number
     difficulty: intermediate
     prompt: |
-      A topic has five replicas and `min.insync.replicas=2`. One broker has been down for an hour, and the other four stay in sync. A producer with `acks=all` gets an acknowledgment. How many brokers have the record at that moment?
+      A partition has five replicas and `min.insync.replicas=2`. One broker has been down for an hour, and the other four stay in sync. A producer with `acks=all` gets an acknowledgment. How many brokers have the record at that moment?
     answer: 4
     unit: brokers
     mistakes:
@@ -20,7 +20,7 @@ questions:
     kind: choice
     difficulty: intermediate
     prompt: |
-      To be extra safe, a team gives its topic three replicas and `min.insync.replicas=3`. Producers use `acks=all`. Now each rolling restart of the brokers causes minutes of `NotEnoughReplicasException`. What should they change?
+      To be extra safe, a team gives its topic three replicas and `min.insync.replicas=3`. Producers use `acks=all`. Now writes fail for minutes whenever the team restarts the brokers, one at a time. What should they change?
     options:
       - text: Set acks=1 in the producers during restarts.
         note: The errors stop, but records can be lost, and consumers see nothing until all three are in sync.
@@ -57,7 +57,7 @@ questions:
         claim: "finally: b2 has log-end = 2"
         note: The sequence number is part of the record, so the followers have copied it.
     solution: |
-      The producer got no answer, so it sends r1 to the new leader, which already has it. Each record carries the producer's ID and a sequence number, and both are replicated with the log. So the new leader acknowledges the retry without appending it.
+      The producer got no answer, so it sends r1 to the new leader. That leader has the producer's ID and r1's sequence number in its log, so it acknowledges the retry without appending it.
 
       Without idempotence, the retry would look like a new record, and consumers would get r1 twice.
     references: ["Apache Kafka documentation, “Message Delivery Semantics”"]
@@ -74,7 +74,7 @@ questions:
       - The leader moves the high watermark.
       - The producer's callback reports success.
     solution: |
-      `send()` returns once the record is in the producer's buffer, and doesn't wait for any broker. Followers send no separate confirmation: the offset of their next fetch tells the leader what they have. When all in-sync replicas are past the record, it is committed, and the leader answers.
+      `send()` returns once the record is in the producer's buffer, and doesn't wait for any broker. When the fetches of all in-sync followers are past the record, it is committed, and the leader answers.
 
       `fsync` isn't in the list. By default, the operating system writes the record to disk later.
     references: ["Apache Kafka documentation, “Replication”"]
@@ -128,7 +128,7 @@ questions:
         right: true
         note: The transaction covers the receipt and the offset, and nothing else.
     solution: |
-      The transaction is aborted, so the service reads the payment again and repeats everything. Kafka hides the first receipt. The first update of the balance stays.
+      The transaction is aborted, so the service reads the payment again and repeats everything.
 
       Store the payment's ID, or its offset, in the same PostgreSQL transaction as the balance, and skip the update if it's already there.
     references: ["Apache Kafka documentation, “Message Delivery Semantics”"]
@@ -158,7 +158,7 @@ questions:
     difficulty: advanced
     title: Counting clicks from Kafka
     prompt: |
-      This consumer stores each record's offset in the same transaction as the click count, so a replay changes nothing. But the collector can crash before it replies, and then the phone resends the click with the same ID. Change the consumer so that the click counts once.
+      Phones send ad clicks to a collector, which writes them to Kafka. This consumer stores each record's offset in the same transaction as the click count, so reading a record again changes nothing. But the collector can crash before it replies, and then the phone resends the click with the same ID. Change the consumer so that the click counts once.
     drawing: |
       flowchart LR
         users[Users] --> api[Collector service] --> clicks[[Kafka]] --> worker[Counting worker] --> db[(Postgres)]
@@ -192,6 +192,6 @@ questions:
         if rows = 1: update ad set total = total + 1 where id = 1
         commit
     solution: |
-      The phone's retry is appended as a second record with its own offset. The consumer processes each record exactly once, and so counts the click twice.
+      The phone's retry becomes a second record with its own offset, so the click counts twice.
 
       Offsets deduplicate deliveries, and not requests. This is the **end-to-end argument**: deduplicate on an ID that the phone created, in the transaction that counts the click.

@@ -3,7 +3,7 @@ questions:
     kind: choice
     difficulty: intermediate
     prompt: |
-      A colleague knows about lost messages and moves the call into the transaction:
+      To avoid lost messages, a colleague publishes inside the database transaction:
 
       ```ts
       await database.transaction(async (tx) => {
@@ -19,12 +19,12 @@ questions:
       - text: The message is sent, and the order is rolled back.
         right: true
         note: The commit comes last, and it can fail.
-      - text: Nothing, as long as the producer waits for all replicas.
-        note: That makes the message durable in Kafka. It says nothing about the database.
+      - text: Nothing, as long as Kafka stores the message durably.
+        note: That protects the message. It says nothing about the database.
       - text: Both are lost if the service crashes before the commit.
         note: If it crashes after the send, the message is out and only the order is lost. If it crashes before, nothing has happened, which is fine.
     solution: |
-      This is a dual write. Kafka takes no part in the database's transaction. Once `send` has returned, the message is out, and consumers may act on it. Then the commit fails, or the process dies, and they have shipped an order that doesn't exist. The transaction also stays open, with its locks, for as long as
+      This is still a dual write, because Kafka takes no part in the database's transaction. If the commit fails after `send`, consumers ship an order that doesn't exist. The transaction also stays open, with its locks, for as long as
       Kafka takes to answer.
     followUps:
       - What does the caller see if Kafka is down for a minute, here and with an outbox?
@@ -33,7 +33,7 @@ questions:
     kind: number
     difficulty: intermediate
     prompt: |
-      Encoding a video takes 100 seconds. The SQS queue has a visibility timeout of 30 seconds, nobody extends it, and plenty of idle workers are polling. How many workers are busy with one and the same video when the first of them finishes?
+      Encoding a video takes 100 seconds. The SQS queue has a visibility timeout of 30 seconds, and plenty of idle workers are waiting for messages. How many workers are busy with one and the same video when the first of them finishes?
     answer: 4
     unit: workers
     mistakes:
@@ -42,7 +42,7 @@ questions:
       - answer: "3"
         why: It counts the redeliveries, at 30, 60 and 90 seconds, and forgets the first delivery.
     solution: |
-      The message is delivered at 0 s and becomes visible again at 30, 60 and 90 s. Four workers encode the same video, and the bill is four times as high. The queue's own metrics look healthy: messages are received, and none is old.
+      The message is delivered at 0 s and becomes visible again at 30, 60 and 90 s. So four workers encode the same video.
 
       Set the timeout above the longest run you expect, or let the worker extend it while it works, which also keeps the wait after a crash short.
     followUps:
@@ -62,17 +62,17 @@ questions:
 
       Ten minutes ago, the committed offsets were 90,611, 88,517 and 89,790. All workers are up, and their CPUs are nearly idle. What is the most likely cause?
     options:
-      - text: The record at offset 88,517 can't be processed, and the worker tries it over and over.
+      - text: The message at offset 88,517 can't be processed, and the worker tries it over and over.
         right: true
         note: The offset hasn't moved at all, while the partition keeps growing.
-      - text: One customer sends far more than the others, so partition 1 is hot.
+      - text: One customer sends far more than the others, so partition 1 is overloaded.
         note: Then the offset would move, only too slowly, and worker-2 would be busy.
       - text: The group needs more workers.
         note: A fourth worker would get no partition, and worker-2 isn't short of CPU.
-      - text: worker-2 has lost its session, and the group is rebalancing.
+      - text: worker-2 has missed its heartbeats, and the group is rebalancing.
         note: Partition 1 would have gone to another worker long ago.
     solution: |
-      Two numbers give it away: the consumer lag is large, and the committed offset hasn't moved. In a slow partition it would still move. Everybody whose key lands in partition 1 waits behind one poison message, which is head-of-line blocking.
+      Everybody whose key lands in partition 1 waits behind one poison message, which is head-of-line blocking.
 
       First, read that record. Then either fix the consumer, or copy the record to a dead-letter topic and commit offset 88,518. Don't skip to the end of the log: that drops 2,400 healthy orders.
     followUps:
@@ -94,7 +94,7 @@ questions:
     solution: |
       Each partition has one reader in the group, so 12 of the 20 consumers work: 12 × 50 = 600 a second. The other 300 a second pile up, 18,000 a minute.
 
-      You can add partitions, but then keys move to other partitions, and their order is at risk during the change. Or you can make each consumer faster, with batches, or with threads that each take their own keys. A queue would have used all 20, and so would a Kafka share group, but neither keeps the order.
+      You can add partitions, but then keys move to other partitions, and their order is at risk during the change. Or you can make each consumer faster, with batches, or with threads that each take their own keys. A queue would use all 20, but not keep the order.
     references: ["Apache Kafka documentation, “Consumer Position”"]
   - id: crash-with-an-outbox
     kind: what-happens-next
@@ -121,7 +121,7 @@ questions:
         claim: "never: handled happens"
         note: Once the queue has the message, it doesn't need the producer anymore.
     solution: |
-      The outbox still holds A1, so the relay publishes it again. The queue treats it as a new message. The unique key at the other end keeps the customer from getting two parcels.
+      The outbox still holds A1, so the relay publishes it again, and the queue treats it as a new message.
     references: ["Morling 2019, “The Outbox Pattern”"]
   - id: signup-mail
     kind: design
@@ -180,16 +180,14 @@ questions:
       consumer of outbox:
         publish to events
     solution: |
-      Writing to the database and publishing to the broker is a **dual write**: whichever comes first, a crash can prevent the other.
-
-      A **transactional outbox** stores the event in the order's transaction, and a relay publishes it afterward. Change data capture does the same from the database's log. Both deliver at least once, so consumers have to deduplicate.
+      A crash can separate the two halves of a **dual write**. A **transactional outbox** stores the event in the order's transaction, and a relay publishes it afterward. Change data capture does the same from the database's log. Both deliver at least once, so consumers have to deduplicate.
 
   - id: ack-before-the-work
     kind: flow
     difficulty: beginner
     title: An invoice for each message
     prompt: |
-      A worker stores an invoice for each message. To keep the queue short, it acknowledges the message as soon as it has received it. Workers are restarted at every deployment.
+      A worker stores an invoice for each message. To keep the queue short, it acknowledges the message as soon as it has received it. Workers are restarted at every deployment. Change the worker so that each invoice is stored exactly once.
     drawing: |
       flowchart LR
         users[Users] --> api[Billing service] --> queue[[SQS]] --> worker[Worker] --> db[(Postgres)]
@@ -224,7 +222,7 @@ questions:
     difficulty: intermediate
     title: Sending marketing texts
     prompt: |
-      The SMS gateway has no idempotency keys. For marketing texts, the business would rather lose one in a crash than send it twice. Messages can be redelivered, and workers can crash. Build the flow.
+      The SMS provider can't recognize a repeated request. For marketing texts, the business would rather lose one in a crash than send it twice. Messages can be redelivered, and workers can crash. Build the worker, which has a database table called `sent`.
     drawing: |
       flowchart LR
         users[Users] --> api[Campaign service] --> queue[[SQS]] --> worker[Worker] --> db[(DynamoDB)]

@@ -41,12 +41,12 @@ questions:
       - Fetch the stored messages after the last known sequence number.
       - Merge the fetched and the buffered messages, and drop duplicates.
     solution: |
-      Subscribing before fetching makes the two overlap, and sequence numbers remove the duplicates. In the other order, a message that is sent between the two steps is missed.
+      Subscribing before fetching makes the two overlap, and sequence numbers remove the duplicates.
   - id: reconnect-window
     kind: number
     difficulty: intermediate
     prompt: |
-      A zone fails, and 600,000 clients have to reconnect. Each reconnect makes 3 queries. The database can serve 25,000 queries a second, and 10,000 of those are taken by normal traffic. Over how many seconds, at least, do the clients have to spread their attempts?
+      A data center fails, and 600,000 clients have to reconnect. Each reconnect makes 3 queries. The database can serve 25,000 queries a second, and 10,000 of those are taken by normal traffic. Over how many seconds, at least, do the clients have to spread their attempts?
     answer: 120
     unit: seconds
     tolerance: 0.02
@@ -109,7 +109,7 @@ questions:
     difficulty: advanced
     title: Numbering chat messages
     prompt: |
-      A device fetches the messages after the highest sequence number that it has seen. Two people send a message to the same conversation at once, and phones resend after a server crash. Store the messages so that no device skips one.
+      A device fetches the messages after the highest sequence number that it has seen. Two people send a message to the same conversation at once, and phones resend after a server crash. Store each message once, and number them so that no device skips one.
     drawing: |
       flowchart LR
         users[Users] --> api[Chat service] --> db[(Postgres)]

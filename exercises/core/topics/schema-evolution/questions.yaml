@@ -23,7 +23,7 @@ questions:
     kind: choice
     difficulty: intermediate
     prompt: |
-      Last year, an engineer deleted `int64 discount_cents = 4` from a Protobuf message. Today, a colleague adds `int64 tip_cents = 4`. The new code replays binary messages from two years ago. What does it make of an order with a discount of 500?
+      Last year, an engineer deleted `int64 discount_cents = 4` from a Protobuf message. Today, a colleague adds `int64 tip_cents = 4`. The new code reads binary messages from two years ago. What does it make of an order with a discount of 500?
     options:
       - text: It fails to parse the order, because the names differ.
         note: A binary message has no names in it.
@@ -98,7 +98,7 @@ questions:
     kind: order
     difficulty: intermediate
     prompt: |
-      An event has `amount`, in dollars, and you want `amount_cents` instead. Consumers must never have to handle both. The queue keeps events for four days, and any of them may be replayed. Put the steps in order.
+      An event has `amount`, in dollars, and you want `amount_cents` instead. Consumers must never have to handle both. The queue keeps events for four days, and consumers may reread any of them. Put the steps in order.
     items:
       - Add the new field to the schema, with a default.
       - Deploy producers that write both fields.
@@ -106,7 +106,7 @@ questions:
       - Deploy consumers that read only the new field.
       - Deploy producers that no longer write the old field.
     solution: |
-      At each step, every event in the queue has the field that the running consumers read. Before the last step, make sure that no consumer will be rolled back. Changing the unit of `amount` itself would pass every schema check, and make every bill wrong.
+      At each step, every event in the queue has the field that the running consumers read. Before the last step, make sure that no consumer will be rolled back.
     references: ["Confluent documentation: Schema Evolution and Compatibility"]
 
   - id: new-status

@@ -18,7 +18,7 @@ questions:
       - answer: '3'
         why: Document 3 also contains the term gaming.
     solution: |
-      The first two lists share 3, 8 and 21. Removing those in the third list leaves 8 and 21. The query never reads a document.
+      The first two lists share 3, 8 and 21. Removing those in the third list leaves 8 and 21.
   - id: deep-page
     kind: number
     difficulty: intermediate
@@ -41,7 +41,7 @@ questions:
     options:
       - text: Split the index into 30 shards.
         note: Every shard still gets every query, and pays the fixed cost for it.
-      - text: Use them as coordinators that merge the results.
+      - text: Use them to merge the shards' results.
         note: The shards are the bottleneck, and their load stays the same.
       - text: Add two replicas of each shard.
         right: true

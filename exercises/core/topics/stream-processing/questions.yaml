@@ -37,9 +37,7 @@ questions:
       - text: Nothing, because all of these orders are too late.
         note: Nothing is ever late with processing time.
     solution: |
-      The job reads 168 hours of orders in one, so each minute gets about 168 times the usual number.
-
-      With event time, the same job gives the right counts for last week, however fast it reads.
+      The job reads 168 hours of orders in one, so each minute gets about 168 times the usual number. Event time would give the right counts.
     references: ["Apache Flink documentation, Notions of Time"]
   - id: no-new-numbers
     kind: choice
@@ -47,7 +45,7 @@ questions:
     prompt: |
       A job reads the events of four factories from four partitions, one for each factory. One factory closes for the holidays. Since then, the job has had no new results for anybody, although it keeps up with reading. What do you change?
     options:
-      - text: Rebalance the partitions, since the load is now skewed.
+      - text: Add more workers, since the load is now uneven.
         note: The job keeps up with reading. It's waiting for a watermark, not for capacity.
       - text: Accept late events for longer.
         note: That concerns windows that have closed. Here, none closes.
@@ -120,27 +118,25 @@ questions:
         why: The window closes when the watermark passes its end, and the watermark is 20 s behind.
     solution: |
       The minute ends 60 s after the car, and its window closes 20 s later. If a checkpoint has just begun, the result waits for the next one, for up to 120 s. Together that makes 200 s.
-
-      More frequent checkpoints bring results earlier, while the job spends more time on saving its state.
     references: ["Tsafatinos et al. 2021, Exactly-Once"]
   - id: where-exactly-once-ends
     kind: choice
     difficulty: intermediate
     prompt: |
-      A Flink job takes checkpoints, reads from Kafka and writes to Kafka in transactions, and all consumers read committed records only. The job crashes now and then. Which effects can still happen twice?
+      A Flink job takes checkpoints, and writes its counts to a Kafka log in transactions. Readers of that log see only committed counts. Any of these programs can crash. Which effects can still happen twice?
     options:
       - text: A click raises a counter in the job's state.
         note: After a crash, the state goes back to the checkpoint, and so does the position in the log.
       - text: For each alert, the job itself sends an email.
         right: true
         note: The email is gone when the job goes back to its checkpoint, and then it sends another one.
-      - text: The job writes a count to another topic, and a dashboard reads it from there.
+      - text: The job writes a count to the log, and a dashboard reads it from there.
         note: The first attempt is never committed, so the dashboard doesn't see it.
-      - text: A consumer of that topic adds each count to a total in a database, and then commits its offset.
+      - text: A reader of the log adds each count to a total in a database, and then saves its offset.
         right: true
         note: If it crashes between the two, it adds the same count again. Kafka's transactions don't include the database.
     solution: |
-      Exactly-once semantics cover what is rolled back after a crash: the job's state, its offsets, and transactions that weren't committed. An email can't be taken back, and a database that isn't part of the transaction doesn't know that it should.
+      Exactly-once semantics cover what is rolled back after a crash: the job's state, its offsets, and transactions that weren't committed.
 
       For the database, store the offset in the same transaction as the total, or remember which counts you have already added. For the email, send an idempotency key that the mail service checks.
     references: ["Apache Kafka documentation, Message Delivery Semantics"]
@@ -175,7 +171,7 @@ questions:
       - text: None, because that is what the guarantee says.
         note: It holds as long as the job is back before the transaction times out.
     solution: |
-      Between saving the checkpoint and committing its transaction, there's a short gap. If the job crashes right there, it has to commit after its restart. After 30 minutes, there is nothing left to commit, and the job doesn't read events from before its checkpoint again.
+      A job that crashes between saving a checkpoint and committing its transaction has to commit after its restart.
 
       So the timeout has to be much longer than a checkpoint and the longest restart together. Kafka's brokers limit it, so you may have to raise that limit, too.
     references: ["Apache Flink documentation, Apache Kafka Connector, Fault Tolerance"]
@@ -195,7 +191,7 @@ questions:
       - text: Skip idle partitions, such as the old sensor's, and restart.
         note: The partitions are busy. The watermark is too high, not too low.
     solution: |
-      The reading has moved the watermark to 2038. It never goes back, and it's part of each checkpoint since then. So the state from before has to come back, and the job has to read everything since then again. If it didn't check the times, it would meet the same reading and jump again.
+      The reading has moved the watermark to 2038. It never goes back, and it's part of each checkpoint since then. So the state from before has to come back, and the job has to read everything since then again.
 
       If there is no such checkpoint anymore, start with an empty state at an old position in the log.
 

@@ -43,7 +43,7 @@ export const BANK_PROPERTIES = {
   view: {
     id: 'view-matches-log',
     title: 'View matches log',
-    headline: 'The read model disagrees with the event log',
+    headline: 'A read model had a wrong balance',
     meaning: 'Each balance that the read model answers with is what the events add up to that it has counted.',
     source: 'Microsoft, Event Sourcing pattern',
     section: 'Issues and considerations',

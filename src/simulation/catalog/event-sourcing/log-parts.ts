@@ -50,7 +50,7 @@ export function trueBalance(events: readonly Recorded[], account: AccountName): 
   const { balance } = accountAt(events, account);
   return balance < 0
     ? logLabel(dollars(balance), 'bad', '✗ overdrawn')
-    : logLabel(dollars(balance), 'plain', 'balance');
+    : logLabel(dollars(balance), 'plain', 'sum of events');
 }
 
 /** Each client's latest requests, with what it was told. */

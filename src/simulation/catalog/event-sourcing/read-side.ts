@@ -153,5 +153,5 @@ function tokenOf(moment: BankMoment): LogMarker[] {
   const query = deliveriesUntil(moment).findLast(({ message }) => message.type === 'query');
   if (!(life instanceof ReadModel) || query?.message.type !== 'query' || query.message.token === null) return [];
   const event = query.message.token + 1;
-  return [cursor(event, `${moment.nameOf(query.from)}’s token: wait for event ${event}`, 'active')];
+  return [cursor(event, `${moment.nameOf(query.from)}’s token: event ${event}`, 'active')];
 }

@@ -30,13 +30,14 @@ export function replicasOf(moment: Moment): LogView {
   const arrows = copiesInFlight(moment, rows, (message) =>
     message.type === 'records' ? message.records.map((_, place) => message.position.offset + place) : [],
   );
+  const settings = acks === 'all' ? `acks=all, min.insync.replicas=${minInSyncReplicas}` : `acks=${acks}`;
   return logView({
     clients: [producerOf(moment)],
     width: COLUMNS,
     headingOf: (offset) => `offset ${offset}`,
     rows,
     arrows,
-    legend: `acks=${acks}, min.insync.replicas=${minInSyncReplicas}. Records before the high watermark are committed.`,
+    legend: `${settings}. Records before the high watermark are committed.`,
   });
 }
 
@@ -44,12 +45,13 @@ function producerOf(moment: Moment): LogClient {
   const { nodes } = moment.simulator;
   const { disk, life } = nodes[PRODUCER]!;
   const { leader } = metadataIn(nodes[CONTROLLER]!.disk);
+  const hasLeader = leader !== null && nodes[leader]!.status !== 'crashed';
   const acknowledged = acknowledgedIn(disk).map(({ sequence }) => {
     const holders = BROKERS.filter((id) => logIn(nodes[id]!.disk).some((each) => each.sequence === sequence));
     const copies = holders.length;
     const detail = `${recordName(sequence)} acknowledged`;
     if (copies === 0) return logLabel('✗ lost', 'bad', detail);
-    if (leader !== null && !holders.includes(leader)) return logLabel('✗ not on the leader', 'bad', detail);
+    if (hasLeader && !holders.includes(leader)) return logLabel('✗ not on the leader', 'bad', detail);
     return logLabel(counted(copies, 'copy', 'copies'), copies === 1 ? 'warning' : 'good', detail);
   });
   const rejected = notesUntil<KafkaNote>(moment).flatMap(({ note }) => (note.note === 'rejected' ? note.sequence : []));
@@ -93,12 +95,15 @@ function replicaRow(moment: Moment, id: NodeId): LogRow {
   });
 }
 
-/** As the controller sees it. */
+/** As the controller sees it, except that a crashed broker leads nothing while the controller has yet to notice. */
 function standingOf({ simulator: { nodes, network } }: Moment, id: NodeId): LogLabel {
-  const { leader, isr } = metadataIn(nodes[CONTROLLER]!.disk);
-  if (id === leader) return logLabel('★ leader', 'active');
-  if (!isr.includes(id)) return logLabel('out of sync', 'warning');
-  return leader !== null && network.isBlocked(leader, id)
+  const { leader, lastKnownLeader, isr, elr } = metadataIn(nodes[CONTROLLER]!.disk);
+  const isCrashed = nodes[id]!.status === 'crashed';
+  if (id === leader && !isCrashed) return logLabel('★ leader', 'active');
+  if (id === (leader ?? lastKnownLeader)) return logLabel('last leader', 'warning');
+  if (!isr.includes(id))
+    return logLabel('out of sync', 'warning', elr.includes(id) && !isCrashed ? 'but eligible' : '');
+  return isCrashed || (leader !== null && network.isBlocked(leader, id))
     ? logLabel('in sync', 'warning', 'but can’t fetch')
     : logLabel('in sync');
 }

@@ -28,7 +28,7 @@ export const streamSimulation = defineSimulation<StreamMessage>({
   prevention: STREAM_PREVENTION,
   icons: { log: 'log', job: 'worker', bill: 'database' },
   defaultView: 'windows',
-  views: { windows: windowsOf },
+  views: { windows: windowsOf, counts: (moment) => windowsOf(moment, false) },
   describeNode: describeStreamNode,
   standing: standingOfStream,
   elements: elementsOfStream,

@@ -1,7 +1,7 @@
 /** Pictures each window as a column: the clicks that users made in it, what the job has counted, and what is billed. */
 import type { LogClient, LogMarker, LogRecord, LogView } from '../../../shared/contract/views/log.ts';
 import { billedIn, bookOn, clicksIn, repeatedIn } from '../../../engine/models/stream-processing/bill.ts';
-import { checkpointOn, Job } from '../../../engine/models/stream-processing/job.ts';
+import { Job } from '../../../engine/models/stream-processing/job.ts';
 import { partitionsIn } from '../../../engine/models/stream-processing/log.ts';
 import type { Result, StreamMessage, StreamNote } from '../../../engine/models/stream-processing/messages.ts';
 import { clicksOn } from '../../../engine/models/stream-processing/phone.ts';
@@ -20,7 +20,8 @@ type Moment = PicturedMoment<StreamMessage>;
 const MIN_COLUMNS = 4;
 const MAX_COLUMNS = 8;
 
-export function windowsOf(moment: Moment): LogView {
+/** @param showsCheckpoint whether the job's row says when it last saved one */
+export function windowsOf(moment: Moment, showsCheckpoint = true): LogView {
   const { nodes, now } = moment.simulator;
   const parameters = streamParameters(moment.values);
   const length = parameters.window;
@@ -34,12 +35,13 @@ export function windowsOf(moment: Moment): LogView {
   const madeIn = (start: Micros): number => [...made.values()].filter((window) => window === start).length;
   const { entries } = bookOn(nodes[BILL]!.disk);
   const billed = billedIn(entries, parameters);
-  const dropped = new Set(
-    notesUntil<StreamNote>(moment).flatMap(({ note }) => (note.note === 'dropped' ? note.click : [])),
-  );
-  const { life, disk } = nodes[JOB]!;
+  const notes = notesUntil<StreamNote>(moment);
+  const dropped = new Set(notes.flatMap(({ note }) => (note.note === 'dropped' ? note.click : [])));
+  const corrected = new Set(notes.flatMap(({ note }) => (note.note === 'result' && note.late ? note.window : [])));
+  const { life } = nodes[JOB]!;
   const operator = life instanceof Job ? life.state.operator : undefined;
-  const checkpoint = checkpointOn(disk);
+  const saved = notes.findLast(({ note }) => note.note === 'checkpoint');
+  const checkpoint = saved ? `checkpoint at ${Math.round(saved.at / SECOND)} s` : 'no checkpoint';
   const watermark = Math.floor(Math.min(now, operator?.watermark ?? 0) / length);
   const closed = watermark > 0 ? [cursor(watermark, 'watermark has passed')] : [];
 
@@ -50,12 +52,16 @@ export function windowsOf(moment: Moment): LogView {
     markers: [],
   };
   const job = nodeRow(moment, nodes[JOB]!, {
-    status: logLabel(checkpoint ? `checkpoint ${checkpoint.round}` : 'no checkpoint'),
+    ...(showsCheckpoint && { status: logLabel(checkpoint) }),
     records: perWindow((start) => {
       const late = [...dropped].filter((click) => made.get(click) === start).length;
       if (late > 0) return logLabel(`✗ ${late}`, 'bad', 'late, dropped');
       const open = operator?.windows.find((window) => window.start === start);
-      return open && { ...logLabel(String(open.clicks.length), 'active', 'so far'), state: 'open' };
+      if (!open) return undefined;
+      const count = String(open.clicks.length);
+      return open.reported > 0
+        ? logLabel(count, 'plain', 'closed, but kept')
+        : { ...logLabel(count, 'active', 'so far'), state: 'open' };
     }),
     markers: [...(parameters.usesEventTime ? closed : []), ...outageOf(moment, length)],
   });
@@ -77,6 +83,7 @@ export function windowsOf(moment: Moment): LogView {
         : billedBox(
             billed.filter(({ window }) => window === start),
             madeIn(start),
+            corrected.has(start),
           ),
     ),
   });
@@ -105,16 +112,17 @@ function outageOf({ trace, step, simulator }: Moment, length: Micros): LogMarker
     if (row.node !== JOB) continue;
     if (row.code === EVENT_CODES.restart) end = row.time;
     if (row.code !== EVENT_CODES.crash) continue;
-    const text = `✗ down for ${Math.round((end - row.time) / SECOND)} s`;
+    const seconds = Math.round((end - row.time) / SECOND);
+    const text = seconds > 0 ? `✗ down for ${seconds} s` : '✗ crashed in this window';
     return bracket(Math.floor(row.time / length), Math.ceil(end / length), text, 'bad');
   }
   return [];
 }
 
-function billedBox(results: readonly Result[], made: number): Box {
+function billedBox(results: readonly Result[], made: number, isCorrected: boolean): Box {
   const count = clicksIn(results).length;
   if (repeatedIn(results) > 0) return logLabel(`✗ ${count}`, 'bad', 'billed twice');
-  if (count === made) return logLabel(`✓ ${count}`, 'good');
+  if (count === made) return logLabel(`✓ ${count}`, 'good', isCorrected ? 'corrected' : '');
   return count > made
     ? logLabel(`✗ ${count}`, 'bad', `${count - made} too many`)
     : logLabel(String(count), 'warning', `${made - count} too few`);
