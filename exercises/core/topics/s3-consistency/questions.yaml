@@ -86,7 +86,7 @@ questions:
   - id: read-path
     kind: order
     difficulty: intermediate
-    prompt: An S3 server has cached where an object's data is, and the object has been overwritten since. Put the steps of the next GET in order, as Amazon has described them since 2021.
+    prompt: An S3 server has cached where an object's data is, and the object has been overwritten since. Put the steps of the next GET in order.
     items:
       - The server finds an entry for the key in the cache.
       - The witness says that this entry is stale.

@@ -68,7 +68,7 @@ questions:
     kind: what-happens-next
     difficulty: intermediate
     prompt: |
-      A new bucket gets 6,000 PUT requests a second, spread evenly over all names, for ten minutes. A partition serves 3,500 writes a second, and the model splits one that stays busy within five minutes. What happens?
+      A new bucket gets 6,000 PUT requests a second, spread evenly over all names, for ten minutes. A partition serves 3,500 writes a second. Assume that S3 splits a busy one within five minutes. What happens?
     scenario: |
       scenario "A launch with uploads"
       system s3 { additions 0, traffic 6000, operation put }

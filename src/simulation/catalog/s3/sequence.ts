@@ -36,15 +36,17 @@ export function sequenceOfS3(moment: PicturedMoment<S3Message>): SequenceView {
   return sequenceOf<S3Message, S3Note>(moment, {
     lanes: [...applications.slice(0, 1), { name: 'S3', nodes: servers }, ...applications.slice(1)],
     messages: {
-      get: ({ key }) => ({ text: `GET ${key}`, isMinor: true }),
+      get: ({ key }) => `GET ${key}`,
       list: () => 'LIST',
       put: ({ value, condition }) => `PUT “${value}”${describeCondition(condition, contentOf)}`,
-      'upload-parts': ({ first, last, partSize }) => ({
-        text: `parts ${whole(first)} to ${whole(last)}, ${partSize} MiB each`,
-        ...(last > MULTIPART.parts
-          ? { remark: { text: `✗ More than ${whole(MULTIPART.parts)} parts`, tone: 'bad' } }
-          : { pattern: `parts of ${partSize}` }),
-      }),
+      'upload-parts': ({ first, last, partSize }) =>
+        last > MULTIPART.parts
+          ? {
+              text: `parts ${whole(first)} to ${whole(last)}, ${partSize} MiB each`,
+              remark: { text: `✗ More than ${whole(MULTIPART.parts)} parts`, tone: 'bad' },
+            }
+          : // One row stands for all batches, so with numbers it would seem to send the same parts again and again.
+            `next batch of parts, ${partSize} MiB each`,
       'complete-upload': () => 'complete the upload',
       response: describeResponse,
       // Only drawn if the scene gives the index a lifeline of its own.
