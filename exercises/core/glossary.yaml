@@ -1407,7 +1407,7 @@ terms:
     meaning: A write that only takes effect if the data is still what the writer expects. If two clients try at once, one of them gets an error.
     topic: dynamodb-consistency
   - term: partition key
-    meaning: The part of an item's key that decides in which partition it's stored. Items with the same value are stored next to each other. If there are too many for one partition, DynamoDB may split them by sort key.
+    meaning: The value that decides which partition or shard stores an item or a record. Those with the same value are kept together.
     topic: dynamodb-partitions
   - term: adaptive capacity
     meaning: DynamoDB lets a busy partition use throughput that the others don't need, and splits it if it stays busy. A single item can't be split.

@@ -3,12 +3,12 @@ questions:
     kind: choice
     difficulty: intermediate
     prompt: |
-      A store like Dynamo has three replicas. A read asks all of them and gets these versions of a cart:
+      A store like Dynamo has three replicas. A read asks all of them and gets these versions of a cart. Each vector clock counts the changes in Virginia, Oregon and Ireland.
 
       ```
-      Virginia: {book, lamp}      clock [(Virginia, 3), (Oregon, 1)]
-      Oregon:   {book}            clock [(Virginia, 2), (Oregon, 1)]
-      Ireland:  {book, umbrella}  clock [(Virginia, 2), (Oregon, 1), (Ireland, 1)]
+      Virginia: {book, lamp}      [3,1,0]
+      Oregon:   {book}            [2,1,0]
+      Ireland:  {book, umbrella}  [2,1,1]
       ```
 
       What does the application get?
@@ -23,7 +23,7 @@ questions:
       - text: One cart with a book, a lamp and an umbrella.
         note: The store doesn't merge. It can't know what the values mean.
     solution: |
-      Compare the clocks pair by pair, with 0 for a server that isn't listed. Oregon's clock is nowhere higher than Virginia's or Ireland's, so its version is an ancestor and can be forgotten. Virginia is ahead of Ireland in one place (3 against 2) and behind in another (0 against 1). Neither includes the other, so both are returned as siblings.
+      Compare the clocks pair by pair. Oregon's clock is nowhere higher than Virginia's or Ireland's, so its version is an ancestor and can be forgotten. Virginia is ahead of Ireland in one place (3 against 2) and behind in another (0 against 1). Neither includes the other, so both are returned as siblings.
 
       The application merges them, and writes the result with a clock that includes both.
     references: ["DeCandia et al. 2007, section 4.4"]
@@ -85,7 +85,7 @@ questions:
     kind: order
     difficulty: intermediate
     sequences: [[1, 2, 3], [2, 4, 5]]
-    prompt: "In Dynamo, a key belongs to Virginia, Oregon and Ireland, and Ireland is down. In which order do these things happen to a new version?"
+    prompt: "In Dynamo, a key belongs to servers in Virginia, Oregon and Ireland, and Tokyo is next on the ring. Ireland is down. In which order do these things happen to a write?"
     items:
       - Virginia gives the new version a vector clock and stores it.
       - Virginia sends it to Oregon, and to Tokyo instead of Ireland, with a hint that it belongs to Ireland.
@@ -111,7 +111,7 @@ questions:
       at 8s { heal }
       expect violation of available
     outcomes:
-      - text: Both values, until somebody merges them.
+      - text: Both values, until the application merges them.
         claim: "finally: s2 has x = \"{2, 3}\""
         note: That would be Dynamo.
       - text: 3. The write of 2 has failed.

@@ -36,8 +36,8 @@ questions:
       | metric | value |
       | --- | --- |
       | orders written per second | 240 |
-      | `ReplicationLatency` to Oregon | 850 ms |
-      | `ReplicationLatency` to Ireland | 1,300 ms |
+      | replication lag to Oregon | 850 ms |
+      | replication lag to Ireland | 1,300 ms |
 
       The shop fails over to Oregon. About how many confirmed orders are missing there?
     answer: 204
@@ -140,7 +140,7 @@ questions:
     difficulty: intermediate
     title: The last console in stock
     prompt: |
-      One console is left. A purchase has to decrement the stock and store an order, which are two items in DynamoDB. Buyers race, and the service can crash whether or not the app retries. Build the flow.
+      One game console is left. A purchase has to decrement the stock and store an order, which are two items in DynamoDB. Buyers race, and the service can crash whether or not the app retries. Build the flow.
     drawing: |
       flowchart LR
         users[Users] --> api[Shop service] --> table[(DynamoDB)]

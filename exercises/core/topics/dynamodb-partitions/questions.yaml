@@ -3,9 +3,9 @@ questions:
     kind: choice
     difficulty: intermediate
     prompt: |
-      A table is provisioned for 10,000 WCU. Its dashboard in CloudWatch shows 1,050 consumed, and 900 throttled writes a second. The exceptions say `TableWriteKeyRangeThroughputExceeded`. The items have less than 1 KB. What is going on?
+      A table is provisioned for 10,000 WCU. Its metrics show 1,050 WCU in use, and 900 throttled writes a second. The errors give the reason `TableWriteKeyRangeThroughputExceeded`. The items are under 1 KB. What is going on?
     options:
-      - text: The table needs more write units. Auto scaling is too slow.
+      - text: The table has outgrown the write capacity that is provisioned for it.
         note: The table uses a tenth of its units. More of them change nothing.
       - text: A global secondary index has too few write units.
         note: That can throttle a table too, but then the reason begins with "Index" instead of "Table".

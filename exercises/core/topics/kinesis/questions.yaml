@@ -125,10 +125,10 @@ questions:
 
       ```
       w1 10:00:00 checkpoint 4711
-      w1 10:00:02 e-mails sent for 4712 to 4790
+      w1 10:00:02 emails sent for records 4712 to 4790
       w2 10:00:14 took lease of shard 3, starting after 4711
-      w2 10:00:15 e-mails sent for 4712 to 4790
-      w1 10:00:16 GC pause of 14.1 s
+      w2 10:00:15 emails sent for records 4712 to 4790
+      w1 10:00:16 woke up from a pause of 14 s
       w1 10:00:17 lost lease of shard 3
       ```
 

@@ -66,7 +66,7 @@ questions:
         note: That hurts tenants with small requests, and the large ones still dominate.
       - text: Autoscale the GPU fleet on the length of the queue.
         note: New servers take minutes, and that tenant can fill them too.
-      - text: Meter and schedule tenants by tokens.
+      - text: Count tokens in both the quotas and the queue.
         right: true
         note: Tokens are what uses the GPU.
       - text: Take one request from each tenant in turn.
