@@ -27,8 +27,8 @@ questions:
       A leader crashes while two slots are still in progress. Put the next steps in order, up to the first new command.
     items:
       - A follower hears nothing from the leader until its timeout expires.
-      - It picks a ballot of its own, higher than any it has seen, and forces its promise to disk.
-      - Acceptors promise, and report what they have accepted from its first unknown slot on.
+      - It sends prepare with a ballot higher than any it has seen.
+      - Acceptors promise, and report what they have accepted.
       - With promises from a majority, it becomes leader and goes through the slots up to the last one reported.
       - It proposes the reported values again, and no-ops for the holes between them.
       - It proposes a client's new command in the next slot.

@@ -50,7 +50,7 @@ questions:
       A run of three-phase commit in which nobody crashes, and yet one side commits and the other aborts. Put the events in order.
     items:
       - All participants vote yes.
-      - The coordinator forces its precommit record and sends a precommit to everyone.
+      - The coordinator sends a precommit to everyone.
       - The network splits. Flights has received its precommit, but Hotels and Cars haven't.
       - After one round trip without an answer, the coordinator assumes that Hotels and Cars have crashed, and commits with Flights.
       - Hotels has waited even longer without hearing anything, and starts the termination protocol.
@@ -111,7 +111,7 @@ questions:
     kind: short-answer
     difficulty: intermediate
     prompt: |
-      In each of these cases, who is in doubt and holding locks, and who has to come back to end it? There are two participants. Both have voted yes, and neither has heard anything since.
+      Two participants have voted yes, and neither has heard anything since. In each of these cases, who is blocked and holding locks, and who has to come back to end it?
 
       1. Two-phase commit; the coordinator is down.
       2. Two-phase commit; the coordinator and one participant are down.

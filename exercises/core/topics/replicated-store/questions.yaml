@@ -24,15 +24,15 @@ questions:
     kind: order
     difficulty: intermediate
     prompt: |
-      A shard moves from Raft group A to group B. Put the steps in order.
+      A shard moves from Raft group 0 to group 1. Put the steps in order.
     items:
-      - A commits the freeze, and refuses requests for the shard from then on.
-      - A's leader sends the shard's values and sessions to B.
-      - B commits the install, and starts serving the shard.
-      - B's leader confirms the handoff.
-      - A commits the deletion of its copy.
+      - Group 0 commits the freeze, and refuses requests for the shard from then on.
+      - Group 0's leader sends the shard's values and sessions to group 1.
+      - Group 1 commits the install, and starts serving the shard.
+      - Group 1's leader confirms the handoff.
+      - Group 0 commits the deletion of its copy.
     solution: |
-      The freeze comes first, so the handoff has every write that A will ever confirm. B confirms only after its commit, because A then deletes the only other copy.
+      The freeze comes first, so the handoff has every write that group 0 will ever confirm. Group 1 confirms only after its commit, because group 0 then deletes the only other copy.
     references:
       - "The lesson, stage 3"
 
@@ -40,19 +40,19 @@ questions:
     kind: choice
     difficulty: advanced
     prompt: |
-      Group A has frozen a shard and keeps sending it to group B. After a minute, there is still no confirmation. What may A do without risking linearizability?
+      Group 0 has frozen a shard and keeps sending it to group 1. After a minute, there is still no confirmation. What may group 0 do without risking linearizability?
     options:
       - text: Serve the shard again, because the move has clearly failed.
-        note: B may have installed the shard, and only its confirmations are lost. Then both groups would take writes.
+        note: Group 1 may have installed the shard, and only its confirmations are lost. Then both groups would take writes.
       - text: Serve reads from its frozen copy, and refuse writes.
-        note: B may already be taking writes, so those reads could be stale.
+        note: Group 1 may already be taking writes, so those reads could be stale.
       - text: Keep sending the handoff, and keep serving its other shards.
         right: true
-        note: This shard is unavailable at A until B answers, but no client sees a wrong value.
-      - text: Delete its copy, because the shard belongs to B now.
+        note: This shard is unavailable at group 0 until group 1 answers, but no client sees a wrong value.
+      - text: Delete its copy, because the shard belongs to group 1 now.
         note: If no handoff has arrived, that copy is the only one.
     solution: |
-      A can't tell a lost handoff from a lost confirmation. To take the shard back, it would need B to commit that it will never install this epoch, and that takes an answer from B too.
+      Group 0 can't tell a lost handoff from a lost confirmation. To take the shard back, it would need group 1 to commit that it will never install this epoch, and that takes an answer from group 1 too.
     references:
       - "The lesson, stage 3"
 

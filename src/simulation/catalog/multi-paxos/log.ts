@@ -37,7 +37,7 @@ function rowOf(node: Node<MultiPaxosMessage>, moment: Moment): LogRow {
   }
   const { role } = life.state;
   return nodeRow(moment, node, {
-    status: logLabel(role, role === 'leader' ? 'active' : 'plain'),
+    status: role === 'leader' ? logLabel(`leader, ballot ${life.ballot}`, 'active') : logLabel(role),
     isSource: role === 'leader',
     records: recordsOf(life.log, moment),
     result: logLabel(String(life.replica.state.executed), 'plain', 'executed'),

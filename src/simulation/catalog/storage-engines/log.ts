@@ -101,7 +101,7 @@ export function levelsOf(moment: Moment): LogView {
     clients: appWith(moment, [sending(moment), outcome]),
     width: Math.max(COLUMNS.boxes, ...rows.map(({ records }) => records.length)),
     rows,
-    legend: `New files arrive in level 0, and compaction moves their rows down. A box is up to ${boxPages} pages.`,
+    legend: `New files arrive in level 0, and compaction moves their rows down. A box is up to ${boxPages} pages. Colors tell files apart.`,
   });
 }
 
