@@ -22,7 +22,7 @@ interface Following {
 const FIRST: Following = { epoch: 1, leader: 0 };
 
 /** For versions that no client has asked for. */
-const NOBODY: OperationId = { client: -1, serial: 0 };
+export const NOBODY: OperationId = { client: -1, serial: 0 };
 
 export interface PartitionState extends ReplicaState {
   hearsLeader: boolean;

@@ -16,7 +16,7 @@ export const STORE_PROPERTIES = {
   consistency: {
     id: 'consistent',
     title: 'Consistent (C)',
-    headline: 'A client got a non-linearizable result',
+    headline: 'The replicas didn’t act as one copy',
     meaning: 'Clients can’t tell the store from a single copy: every read returns the latest write (linearizability).',
     source: GILBERT_LYNCH,
     section: '2.1',

@@ -59,7 +59,7 @@ function describeReplica({ id, life }: Node<StoreMessage>, rounds: readonly Roun
   const hasCopy = !(life instanceof QuorumReplica) || life.isHome;
   const wasLeader = notesUntil<StoreNote>(moment).some(({ node, note }) => node === id && note.note === 'steps-down');
   const follower = wasLeader ? 'former leader' : 'replica';
-  const role = hasCopy ? follower : 'fallback';
+  const role = hasCopy ? follower : 'stand-in';
   return {
     role: life.isLeader ? 'leader' : role,
     isLeader: life.isLeader,

@@ -10,12 +10,16 @@ type Moment = PicturedMoment<StoreMessage>;
 
 export function storeQuorums(moment: Moment): ClusterView {
   const view = storeCluster(moment);
-  const done = roundsUntil(moment).filter(({ outcome }) => outcome?.kind === 'completed');
-  const write = done.findLast(({ command }) => command.op === 'write');
-  if (!write) return view;
-  const read = done.findLast(
-    ({ command, invoked }) =>
-      command.op === 'read' && command.key === write.command.key && invoked >= write.outcome!.at,
+  const rounds = roundsUntil(moment);
+  const write = rounds.findLast(({ command }) => command.op === 'write');
+  // An earlier write's quorum would be taken for that of a write that is waiting or has failed.
+  if (write?.outcome?.kind !== 'completed') return view;
+  const read = rounds.findLast(
+    ({ command, invoked, outcome }) =>
+      outcome?.kind === 'completed' &&
+      command.op === 'read' &&
+      command.key === write.command.key &&
+      invoked >= write.outcome!.at,
   );
   const quorums = [write, ...(read ? [read] : [])].map((round) => ({
     name: `${round === write ? 'write' : 'read'} quorum`,
@@ -27,6 +31,6 @@ export function storeQuorums(moment: Moment): ClusterView {
 /** The replica that coordinates a request counts too, if it has a copy of the key. */
 function tookPart(node: number, { client, answered }: Round, { simulator: { nodes } }: Moment): boolean {
   const { life } = nodes[node]!;
-  const isFallback = life instanceof QuorumReplica && !life.isHome;
-  return answered.has(node) || (node === client - nodes.length / 2 && !isFallback);
+  const isStandIn = life instanceof QuorumReplica && !life.isHome;
+  return answered.has(node) || (node === client - nodes.length / 2 && !isStandIn);
 }

@@ -17,6 +17,7 @@ const DUPLICATE: Phrase = { text: 'The same request is applied again', tone: 'ba
 /** The sequence of all messages but routine ones. */
 export function storeSequence(moment: Moment): SequenceView {
   return drawSequence(moment, (message) => {
+    if (message.type === 'fetch') return 'send what I missed';
     const look = describePeerMessage(message, moment.nameOf.word);
     return look?.kind === 'routine' ? undefined : look?.label;
   });

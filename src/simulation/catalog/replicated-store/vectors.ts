@@ -14,7 +14,7 @@ interface Version {
   readonly vector: readonly number[];
 }
 
-/** A row for each write, with its vector. A counter stands out if it makes the write concurrent with another. */
+/** A row for each write, with its vector. A counter stands out if it causes a conflict that no write has resolved. */
 export function storeVectors(moment: PicturedMoment<StoreMessage>): LogView {
   const { simulator, nameOf } = moment;
   const width = simulator.nodes.length / 2;
@@ -24,9 +24,11 @@ export function storeVectors(moment: PicturedMoment<StoreMessage>): LogView {
     const vector = Array.from({ length: width }, (_, replica) => counts[replica] ?? 0);
     return { client, key: command.key, text: sayEntry(command.key, written.value, nameOf.word), vector };
   });
+  const othersOf = (version: Version) => versions.filter((other) => other !== version && other.key === version.key);
+  const successorOf = (version: Version) => othersOf(version).find((other) => covers(other, version));
   const rows = versions.slice(-MAX_WRITES).map((version): LogRow => {
-    const others = versions.filter((other) => other !== version && other.key === version.key);
-    const rivals = others.filter((other) => !covers(other, version) && !covers(version, other));
+    const successor = successorOf(version);
+    const rivals = successor ? [] : othersOf(version).filter((other) => !successorOf(other));
     const boxes = version.vector.map((count, replica) =>
       rivals.some(({ vector }) => count > vector[replica]!)
         ? logLabel(String(count), 'warning', `from ${nameOf(replica)}: higher`)
@@ -37,7 +39,7 @@ export function storeVectors(moment: PicturedMoment<StoreMessage>): LogView {
       status: logLabel(`by ${nameOf(version.client)} in ${nameOf(version.client - width)}`),
       records: inOrder(boxes),
       markers: [],
-      result: standingOf(version, others, rivals),
+      result: standingOf(successor, rivals),
     };
   });
   return logView({
@@ -52,9 +54,8 @@ function covers(one: Version, other: Version): boolean {
   return one.vector.every((count, replica) => count >= other.vector[replica]!);
 }
 
-function standingOf(version: Version, others: readonly Version[], rivals: readonly Version[]): LogLabel {
+function standingOf(successor: Version | undefined, rivals: readonly Version[]): LogLabel {
   if (rivals[0]) return logLabel('⚠ concurrent', 'warning', `with ${rivals[0].text}`);
-  const successor = others.find((other) => covers(other, version));
   return successor
     ? logLabel('replaced', 'plain', `by ${successor.text}`)
     : logLabel('✓ newest', 'good', 'has seen all others');

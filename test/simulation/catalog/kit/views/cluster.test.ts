@@ -41,6 +41,16 @@ describe('arrows between servers', () => {
     const delayed = view.arrows.map(({ to, flight }) => [to, flight.isDelayed]);
     assert.deepEqual(Object.fromEntries(delayed), { 1: true, 2: undefined });
   });
+
+  it('leave out the old values that a DynamoDB leader resends every second', async () => {
+    const { view } = await playToEnd(`system replicated-store { store dynamodb-eventually-consistent-reads }
+      until 2050ms view cluster
+      at 1ms { c1 does "write x 1" }`);
+    assert.deepEqual(
+      view.wires.map(({ label }) => label),
+      ['heartbeat'],
+    );
+  });
 });
 
 describe('the dividing line of a cluster', () => {
