@@ -25,7 +25,7 @@ questions:
     kind: choice
     difficulty: intermediate
     prompt: |
-      A PostgreSQL leader replicates asynchronously to two replicas. It confirms an order and loses its network a millisecond later. After 30 s, a failover makes a replica the new leader. The old leader comes back undamaged. What happened to the order?
+      A PostgreSQL leader replicates asynchronously to two replicas. It confirms an order and loses its network a millisecond later. After 30 s, a failover makes a replica the new leader. The old leader rejoins as a replica. What happened to the order?
     options:
       - text: It's safe, because the old leader had it on disk before it answered.
         note: It is on that disk. But the old leader has to follow the new one now, and its own history no longer counts.

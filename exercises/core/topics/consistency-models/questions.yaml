@@ -105,7 +105,7 @@ questions:
     kind: choice
     difficulty: intermediate
     prompt: |
-      A user removes her boss from an album and then uploads photos to it. For two seconds, the boss sees the photos. Album permissions and photos are in different tables, replicated separately. What is the weakest guarantee that would have prevented it?
+      A user removes her boss from an album and then uploads photos to it. For two seconds, the boss sees the photos. Album permissions and photos are in different tables, replicated separately. Which is the weakest of these guarantees that would have prevented it?
     options:
       - text: Linearizability
         note: It would, and everybody would pay round trips for it on every request. Something weaker is enough.

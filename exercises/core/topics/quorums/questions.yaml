@@ -51,7 +51,7 @@ questions:
         note: Anti-entropy looks at all keys, whether anybody reads them or not.
       - text: Read repair, because it starts as soon as the replica is back.
         note: It starts when somebody reads the key, and only for that key.
-      - text: Gossip, which spreads the missed writes once the replica rejoins.
+      - text: The nodes' regular status messages (gossip), once the replica rejoins.
         note: Gossip carries membership and node state, not the data.
       - text: Nothing has to, because R + W > N hides the stale versions for good.
         note: It hides them only while the other replicas are up. If you lose one of those, the stale version may be half of the next quorum.

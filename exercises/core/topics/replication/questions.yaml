@@ -126,7 +126,7 @@ questions:
     difficulty: beginner
     title: Bidding during a failover
     prompt: |
-      A Lua script in Redis compares and stores each bid atomically. Redis replicates asynchronously, and its primary can fail over.
+      An auction keeps its top bid in Redis, an in-memory store, and compares and stores each bid in one atomic step. Redis replicates asynchronously, and its leader can fail over. Postgres is set up to keep every write that it acknowledges. Make sure that no accepted bid is lost.
     drawing: |
       flowchart LR
         users[Users] --> api[Bidding service] --> db[(Postgres)]
