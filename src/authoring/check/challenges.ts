@@ -1,5 +1,6 @@
 /** Grades a scenario's loads and incidents as we grade exercises: wrong answers have to break, and right ones to hold. */
 import { AS_DRAWN } from '../../shared/contract/challenge.ts';
+import { formatNumber } from '../../shared/util/numbers.ts';
 import {
   isRunChallenge,
   variantsOf,
@@ -12,6 +13,9 @@ import type { Conclusion } from '../../design/checks/check.ts';
 import { playBlindly } from './blind-play.ts';
 import type { Place, QuestionSource } from './question-sources.ts';
 import type { Report } from './report.ts';
+import { findRoundGuess } from './round-guess.ts';
+
+const SOLUTION = 'The solution';
 
 export interface ChallengeCase {
   /** Such as "The solution". */
@@ -42,7 +46,7 @@ export function casesOf(challenge: RunChallenge, solution: string | undefined): 
   const { tempting, alternative } = challenge.proofs ?? {};
   const designs: readonly (readonly [string, Proof | undefined, ChallengeCase['expected']])[] = [
     ['The tempting design', tempting, 'broke'],
-    ['The solution', solution === undefined ? undefined : { ...AS_DRAWN, drawing: solution }, 'held'],
+    [SOLUTION, solution === undefined ? undefined : { ...AS_DRAWN, drawing: solution }, 'held'],
     ['The alternative', alternative, 'held'],
   ];
   return designs.flatMap(([name, proof, expected]) => {
@@ -73,7 +77,8 @@ export async function checkChallenge({ cases, file, at }: PackChallenge, pool: P
 }
 
 /** Warns of a challenge that guessing passes. The built-in course has no warnings. */
-export async function checkBlindPlay({ challenge, file, at }: PackChallenge, pool: Pool, warn: Report): Promise<void> {
+export async function checkBlindPlay(packed: PackChallenge, pool: Pool, warn: Report): Promise<void> {
+  const { challenge, cases, file, at } = packed;
   const holds = async (input: ChallengeInput): Promise<boolean> => (await play(input, pool))?.outcome === 'held';
   for (const hasMechanisms of [false, true]) {
     const { tries, held, isGuessable } = await playBlindly(challenge, hasMechanisms, holds);
@@ -85,6 +90,15 @@ export async function checkBlindPlay({ challenge, file, at }: PackChallenge, poo
       'Ask for a number with a limit on both sides, or make it a deep dive.',
     );
   }
+  const solution = cases.find(({ name }) => name === SOLUTION);
+  const guess = solution && (await findRoundGuess(solution.input, holds));
+  if (guess !== undefined)
+    warn(
+      file,
+      at,
+      `The solution holds in "${challenge.id}" with a guess of ${formatNumber(guess)} for its only number.`,
+      'Change the load or the limits, so that no round number and no number on the screen is right.',
+    );
 }
 
 async function play(

@@ -1,38 +1,5 @@
 challenges:
-  - id: deal
-    kind: load
-    defining: true
-    title: The deal of the day is on TV
-    subject: Hot keys
-    dive: catalog-reads
-    situation: You planned for 9,000 views a second of one deal. After a TV spot, it gets {views}, spread over 300 servers. A new price still has to show within a minute, and can take 45 s to reach the box that your servers read.
-    numbers: { views: [90000, 120000, 150000] }
-    seconds: 30
-    boxes:
-      - id: product
-        ask: Which box do your servers ask first for a product?
-        by: [cache, database]
-        words: [product cache, elasticache, redis, memcached, cache, product]
-        takes: { unit: reads, keyRate: 3000 }
-        inMemory: { unit: reads, keyRate: 50000 }
-        allows: { split: 100 }
-    traffic:
-      - { name: view the deal, does: reads, rate: views, hot: 1, hitRate: 0.99, cachedBy: [cdn, local copy], copies: 300, lag: 45, reaches: [product], words: [shopper, catalog], goals: { errors: 0.01, p99: 0.1, fresh: 60 } }
-    because:
-      servers: One product lives on one shard. If you mean read replicas, copy the hot key.
-      fallback: A page without the product sells nothing. To show an older copy, you have to keep one.
-    hint: Every shopper gets the same 5 kB, and it may be a few seconds old. How often does it have to be fetched?
-    fix: Keep a hot product in each server's memory or in a CDN, with TTLs that add up to no more than the time that the change pipeline leaves you.
-    cost: Each layer of copies uses up part of the minute that a new price may take. Two shoppers can see different prices, so checkout has to read the source of truth.
-    proofs:
-      tempting:
-        drawing: |
-          flowchart LR
-            users[Shoppers] --> api[Catalog service x100] --> cache[(Redis x30)] & db[(MongoDB)]
-      alternative:
-        drawing: |
-          flowchart LR
-            users[Shoppers] --> cdn[CDN, TTL 10 s] --> api[Catalog service] --> db[(PostgreSQL)]
+  - { id: fresh-pages, kind: dive, defining: true, title: Fast pages with changing prices, subject: Caching, replaces: [deal], dive: catalog-reads }
 
   - id: feed
     kind: load
@@ -40,7 +7,7 @@ challenges:
     subject: Overload
     dive: index-freshness
     situation: One seller's feed of 10 million rows arrives at {rows} rows a second. Meanwhile, the other sellers make {edits} edits a second, which it must not delay, so the database needs some headroom.
-    numbers: { rows: [10000, 15000, 20000], edits: [2000, 2500, 1500], capacity: [3500, 4000, 3000] }
+    numbers: { rows: [10000, 15000, 20000], edits: [2000, 2500, 1500], capacity: [3900, 4400, 3400] }
     boxes:
       - id: store
         ask: Which box is the source of truth for prices?
@@ -52,7 +19,7 @@ challenges:
       - { id: intake, ask: Which box is the first to read the rows of a feed?, by: [server], words: [feed, import*, bulk, ingest*, api] }
     traffic:
       - { name: edit, does: writes, rate: edits, reaches: [store], words: [listing, live, seller service, seller api], goals: { errors: 0.01, done: 5 } }
-      - { name: feed row, does: writes, rate: rows, mayWait: true, from: intake, reaches: [store], words: [feed, bulk, import*], goals: { total: { of: 10000000, within: 12600 } } }
+      - { name: feed row, does: writes, rate: rows, mayWait: true, from: intake, reaches: [store], words: [feed, bulk, import*], goals: { total: { of: 10000000, within: 9000 } } }
     because:
       servers: That is all the write capacity that you pay for, and a faster feed would use up whatever you add.
       priority: A database serves its connections in the order in which they ask.
@@ -65,12 +32,12 @@ challenges:
         drawing: |
           flowchart LR
             users[Clients] --> api[API] --> queue[[Kafka]] --> worker[Worker] --> db[(MongoDB)]
-        answers: { rate-limit queue: "2,800" }
+        answers: { rate-limit queue: "3,200" }
       alternative:
         drawing: |
           flowchart LR
             users[Clients] --> api[API] --> live[[Live queue]] & bulk[[Bulk queue]] --> worker[Worker] --> db[(MongoDB)]
-        answers: { rate-limit bulk: "1,000" }
+        answers: { rate-limit bulk: "1,300" }
 
   - id: two-prices
     kind: race
@@ -83,5 +50,3 @@ challenges:
     drills:
       reprice: [cqrs/index-follows-the-database]
     cost: Search lags behind the database, every change carries a version, and a removed product needs a tombstone so that a late update can't bring it back.
-
-  - { id: fresh-pages, kind: dive, title: Fast pages with changing prices, subject: Caching, dive: catalog-reads }

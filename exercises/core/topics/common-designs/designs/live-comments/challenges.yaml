@@ -7,9 +7,9 @@ challenges:
     subject: Overload
     replaces: [retry]
     dive: real-time
-    situation: Several servers crash together, and {dropped} viewers lose their connections. Their apps all notice after 5 s, and reconnect. Each new connection takes a TLS handshake and a token check. No viewer may be cut off for more than 20 s, and the 10,000 a second who join for the first time must not notice.
-    numbers: { dropped: [700000, 650000, 720000] }
-    seconds: 35
+    situation: Several servers crash together, and {dropped} viewers lose their connections. Their apps all notice after 5 s, and reconnect. Each new connection takes a TLS handshake and a token check. No viewer may be cut off for more than 23 s, and the 10,000 a second who join for the first time must not notice.
+    numbers: { dropped: [980000, 950000, 1000000] }
+    seconds: 40
     boxes:
       - id: edge
         ask: Which box accepts the viewers' connections?
@@ -19,8 +19,8 @@ challenges:
         takes: { unit: new connections, servers: 80, rate: 1000 }
         allows: { priority: false }
     traffic:
-      - { name: join, does: reads, rate: 10000, reaches: [edge], goals: { errors: 0.01, p99: 2 } }
-      - { name: reconnect, does: reads, rate: dropped, seconds: 1, mayWait: true, retries: true, patience: 30, reaches: [edge], goals: { errors: 0.01, done: 15 } }
+      - { name: join, does: reads, rate: 10000, reaches: [edge], goals: { errors: 0.01, p99: 1 } }
+      - { name: reconnect, does: reads, rate: dropped, seconds: 1, mayWait: true, retries: true, patience: 30, reaches: [edge], goals: { errors: 0.01, done: 18 } }
     because:
       servers: New servers take minutes to start, and this is over in seconds.
       priority: A server can't tell a returning viewer from a new one before the handshake.

@@ -7,8 +7,8 @@ challenges:
     replaces: [admit]
     dive: gpu-scheduling
     situation: A viral post brings {free} messages a second from free users, on top of {paid} from paying users. Each of your 80 GPU servers has 64 slots, and an answer holds one for 8 s. Here, a message is done once its answer starts. Paying users must not notice. The free tier has to stay open, and whoever gets in must not wait long.
-    numbers: { free: [800, 900, 750], paid: [200, 150, 250] }
-    seconds: 30
+    numbers: { free: [800, 900, 750], paid: [260, 240, 270] }
+    seconds: 150
     boxes:
       - id: gpus
         ask: Which box runs the model?
@@ -19,7 +19,7 @@ challenges:
         allows: { fallback: true }
     traffic:
       - { name: paid message, does: writes, rate: paid, reaches: [gpus], words: [paid, paying, premium, high], goals: { errors: 0.01, done: 2 } }
-      - { name: free message, does: writes, rate: free, mayWait: true, reaches: [gpus], words: [free, low], goals: { rate: 280, done: 5 } }
+      - { name: free message, does: writes, rate: free, mayWait: true, reaches: [gpus], words: [free, low], goals: { total: { of: 18500, within: 60 }, done: 5 } }
     because:
       servers: A new GPU server takes ten minutes to start.
       batch: The 64 slots are already one continuous batch.

@@ -8,19 +8,20 @@ challenges:
     subject: Overload
     replaces: [limit]
     dive: backpressure
-    situation: A large service is stuck in an error loop, and sends {flood} batches a second instead of {usual}. The others send 2,000, and their lines still have to be searchable in 30 s. The broken service's team needs a few times its usual volume, to find the bug.
-    numbers: { flood: [6000, 8000, 10000], usual: [60, 80, 100] }
+    situation: A large service is stuck in an error loop, and sends {flood} batches a second instead of {usual}. The others send 2,000, and their lines still have to be searchable in 30 s, so indexing needs some headroom. The broken service's team needs a few times its usual volume, to find the bug.
+    numbers: { flood: [15000, 12000, 18000], usual: [150, 120, 180] }
     seconds: 90
     boxes:
       - id: writer
         ask: Which box makes new lines searchable?
         by: [server, database]
         words: [elasticsearch, opensearch, clickhouse, indexer, writer, worker, ingester]
-        takes: { unit: batches, servers: 24, rate: 110 }
+        takes: { unit: batches, servers: 24, rate: 120 }
+        utilization: { below: 0.95 }
         allows: { priority: false }
     traffic:
       - { name: normal batch, does: writes, rate: 2000, reaches: [writer], words: [agent, ingest], goals: { errors: 0.01, done: 30 } }
-      - { name: noisy batch, does: writes, rate: flood, mayWait: true, reaches: [writer], words: [agent, ingest, overflow, noisy], goals: { total: { of: 16000, within: 60 } } }
+      - { name: noisy batch, does: writes, rate: flood, mayWait: true, reaches: [writer], words: [agent, ingest, overflow, noisy], goals: { total: { of: 33000, within: 60 } } }
     because:
       servers: The flood starts in seconds, and you can't keep a fleet idle for it.
       priority: It indexes batches in the order in which they arrive.
@@ -39,6 +40,6 @@ challenges:
         drawing: |
           flowchart LR
             agents[Clients] --> api[Collector service] --> log[[Main queue]] & extra[[Overflow queue]] --> writer[Worker] --> db[(ClickHouse)]
-        answers: { rate-limit extra: "500" }
+        answers: { rate-limit extra: "600" }
 
   - { id: acknowledged, kind: dive, title: A machine dies with acknowledged lines, subject: Replication, dive: replication }

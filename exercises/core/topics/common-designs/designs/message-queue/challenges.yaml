@@ -18,9 +18,9 @@ challenges:
         by: [database, queue, cache, server]
         needs: { what: a store or a service that keeps the messages, by: [database, cache, queue], words: [broker, storage, node, partition, log, leader, disk, queue] }
         words: [storage, broker, leader, message, log]
-        takes: { unit: operations, rate: 3200, keyRate: 3200 }
+        takes: { unit: operations, rate: 2900, keyRate: 2900 }
         instead:
-          - { by: [queue], words: [log, kafka, append only], takes: { unit: operations, rate: 18000, keyRate: 18000 } }
+          - { by: [queue], words: [log, kafka, append only], takes: { unit: operations, rate: 11000, keyRate: 11000 } }
         utilization: { atLeast: 0.7 }
         allows: { split: 30, batch: 10 }
     choices:

@@ -7,11 +7,11 @@ challenges:
     subject: Capacity
     replaces: [buffer]
     dive: backpressure
-    situation: The contest begins, and {submissions} submissions a second arrive. Each keeps one core busy for {cpu} s, and a machine has 16 cores. New machines take five minutes to start, so you have only those that are already running, and you pay for all of them.
-    numbers: { submissions: [200, 170, 280], cpu: [2, 2.5, 1.5] }
+    situation: The contest begins, and {submissions} submissions a second arrive. Each keeps one core busy for {cpu} s, which includes starting its sandbox, and a machine has 48 cores. New machines take five minutes to start, so you have only those that are already running, and you pay for all of them.
+    numbers: { submissions: [200, 170, 280], cpu: [2.5, 3, 1.8] }
     seconds: 120
     boxes:
-      - { id: runner, ask: Which box runs the submitted code?, by: [server], needs: { what: a pool of workers, by: [server], unless: [api] }, words: [runner, executor, worker, sandbox], takes: { concurrency: 16, seconds: cpu }, utilization: { atLeast: 0.6 } }
+      - { id: runner, ask: Which box runs the submitted code?, by: [server], needs: { what: a pool of workers, by: [server], unless: [api] }, words: [runner, executor, worker, sandbox], takes: { concurrency: 48, seconds: cpu }, utilization: { atLeast: 0.7 } }
     traffic:
       - { name: submission, does: writes, rate: submissions, reaches: [runner], words: [submit], goals: { errors: 0.01, done: 10 } }
     because:
@@ -28,6 +28,6 @@ challenges:
         drawing: |
           flowchart LR
             users[Users] --> api[API] --> db[(MySQL)]
-            runner[Sandbox worker x36] -- polls --> db
+            runner[Sandbox worker x12] -- polls --> db
 
   - { id: lost-runner, kind: dive, title: A runner dies mid-job, subject: Leases, dive: leases }

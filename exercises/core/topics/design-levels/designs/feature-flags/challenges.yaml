@@ -6,8 +6,8 @@ challenges:
     subject: Caching
     replaces: [fetch]
     dive: flag-evaluation
-    situation: The products' {servers} servers get {requests} requests a second, and check 40 flags for each. One call can fetch all flags, and your budget pays for 1,300 calls a second, whatever answers them. A change has to reach every server within ten seconds, of which publishing and downloading take four. A pushed change can get lost, so servers have to ask by themselves too.
-    numbers: { servers: [5000, 5500, 4500], requests: [500000, 800000, 400000] }
+    situation: The products' {servers} servers get {requests} requests a second, and check 40 flags for each. One call can fetch all flags, and your budget pays for 900 calls a second, whatever answers them. A change has to reach every server within ten seconds, of which publishing and downloading take three. A pushed change can get lost, so servers have to ask by themselves too.
+    numbers: { servers: [5000, 4800, 4700], requests: [500000, 800000, 400000] }
     seconds: 30
     boxes:
       - { id: product, ask: Which box runs the products' code?, by: [server, client], needs: { what: a product server, by: [server], words: [sdk, product, app, application, server, service] }, words: [product, sdk, app, application] }
@@ -16,9 +16,9 @@ challenges:
         by: [server, gateway, cdn, cache, database, object store, queue, pub/sub]
         needs: { what: a store or a service for flags, by: [cdn, cache, database, object store, queue, pub/sub], words: [flag, config*, rule, relay, stream*, sse, distribut*, delivery, eval*, sidecar, agent, proxy, edge, control plane] }
         words: [cdn, cloudfront, fastly, akamai, relay, stream, flag service, redis]
-        takes: { unit: calls, servers: 1, rate: 1300 }
+        takes: { unit: calls, servers: 1, rate: 900 }
     traffic:
-      - { name: fetch flags, does: reads, rate: requests, from: product, reaches: [source], hitRate: 1, cachedBy: [local copy], copies: servers, lag: 4, goals: { errors: 0.01, p99: 1, fresh: 10 } }
+      - { name: fetch flags, does: reads, rate: requests, from: product, reaches: [source], hitRate: 1, cachedBy: [local copy], copies: servers, lag: 3, goals: { errors: 0.01, p99: 1, fresh: 10 } }
     because:
       servers: That is all the capacity that you pay for.
       batch: One call already fetches all flags.
@@ -35,7 +35,7 @@ challenges:
         drawing: |
           flowchart LR
             admins[Engineers] --> api[Admin API] --> db[(etcd)] --> relay[Relay service] -- SSE --> app[App servers with SDK]
-        answers: { ttl app: "5.5" }
+        answers: { ttl app: "6.5" }
         mechanisms: [{ mechanism: local-copy, box: app }]
 
   - { id: outage, kind: dive, defining: true, title: The products can't reach you, subject: Slow dependencies, dive: flag-evaluation }

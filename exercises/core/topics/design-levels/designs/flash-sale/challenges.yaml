@@ -21,7 +21,7 @@ challenges:
         ask: Which box records each order?
         by: [database]
         words: [order, reservation, stock, inventory]
-        takes: { unit: operations, rate: 800 }
+        takes: { unit: operations, rate: 1100 }
         utilization: { atLeast: 0.7, below: 0.95 }
         allows: { servers: 30, priority: false }
     traffic:
@@ -45,7 +45,7 @@ challenges:
           flowchart LR
             users[Users] --> gate[API gateway] --> order[Order Lambda] --> db[(DynamoDB)]
         mechanisms: [{ mechanism: rate-limit, box: gate, value: "350" }]
-        answers: { servers db: "5" }
+        answers: { servers db: "4" }
 
   - id: expiry
     kind: race

@@ -186,7 +186,7 @@ mistakes:
       changes: |
         - shop -- writes --> stock[("Stock table<br/>conditional update, reservations expire<br/>split into 20 rows")]
         + shop -- writes --> stock[("Stock table<br/>conditional update, reservations expire")]
-        - %% stock: 20 partitions
+        - %% stock: 14 partitions
       misses: errors below 1%
   - answer: Read the stock, check that it is above zero, and write it back.
     why: Two buyers both read 1, both write 0, and both are confirmed.

@@ -17,10 +17,10 @@ challenges:
         words: [redis + geo*, redis + location, location + store, location + db, postgis, h3, quadtree, geo + index, location]
         takes: { unit: updates, rate: 3000, keyRate: 6000 }
         instead:
-          - { by: [cache, server], takes: { unit: updates, rate: 15000, keyRate: 30000 } }
-          - { words: [cassandra, scylla*, dynamodb, bigtable, hbase, wide column], takes: { unit: updates, rate: 8000, keyRate: 16000 } }
+          - { by: [cache, server], takes: { unit: updates, rate: 24000, keyRate: 48000 } }
+          - { words: [cassandra, scylla*, dynamodb, bigtable, hbase, wide column], takes: { unit: updates, rate: 7500, keyRate: 15000 } }
         utilization: { atLeast: 0.7 }
-        allows: { servers: 100, split: 100 }
+        allows: { servers: 120, split: 100 }
     choices:
       - id: key
         ask: What is the partition key of the locations?
@@ -50,7 +50,7 @@ challenges:
     traffic:
       - { name: location, does: writes, rate: { times: [drivers], over: [4] }, hot: skew, reaches: [locations], work: { locations: 2 }, words: [driver, location], goals: { errors: 0.01, done: 4 } }
     because:
-      servers: Finance approves no more than 100.
+      servers: Finance approves no more than 120.
       split: More keys than servers add no capacity.
       batch: A batch saves round trips, but each driver's entry still has to change.
     hint: Does a location that is obsolete in four seconds need a transaction? And how many of the updates go to your busiest key?
@@ -60,7 +60,7 @@ challenges:
       tempting:
         drawing: |
           flowchart LR
-            users[Drivers] --> api[API] --> redis[(Redis GEO x40)]
+            users[Drivers] --> api[API] --> redis[(Redis GEO x26)]
         answers: { key: status }
       alternative:
         drawing: |

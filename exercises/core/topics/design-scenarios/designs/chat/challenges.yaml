@@ -19,7 +19,7 @@ challenges:
     title: The evening peak
     subject: Partitioning
     dive: ordering
-    situation: People send {sends} messages a second, to four recipients on average, and each also causes two writes for receipts. Devices that were offline ask for a conversation's missed messages {reads} times a second, and no cache has those. Shards cost money.
+    situation: People send {sends} messages a second, to four recipients on average. Besides being stored, each message updates five people's conversation lists, and causes five writes for receipts. Devices that were offline ask for a conversation's missed messages {reads} times a second, and no cache has those. Shards cost money.
     numbers: { sends: [28000, 30000, 26000], reads: [14000, 12000, 18000] }
     seconds: 30
     boxes:
@@ -27,9 +27,9 @@ challenges:
         ask: Which box keeps the messages?
         by: [database]
         words: [message, conversation, history, inbox]
-        takes: { unit: operations, rate: 2000, keyRate: 2000 }
+        takes: { unit: operations, rate: 2500, keyRate: 2500 }
         utilization: { atLeast: 0.7 }
-        allows: { servers: 200 }
+        allows: { servers: 400 }
     choices:
       - id: key
         ask: What decides the shard of a message?
@@ -37,27 +37,27 @@ challenges:
           - id: message
             label: The message's ID
             words: [by message id]
-            numbers: { copies: 3, shards: 64, hottest: 0 }
+            numbers: { copies: 11, shards: 160, hottest: 0 }
             means: A conversation's messages can be anywhere, so catching up queries every shard, and more shards don't help.
           - id: hour
             label: The hour or day it was sent
-            numbers: { copies: 3, shards: 1, hottest: 1 }
+            numbers: { copies: 11, shards: 1, hottest: 1 }
             means: All writes go to the newest shard.
           - id: conversation
             label: The conversation's ID
             words: [by conversation, per conversation, by chat, by channel]
-            numbers: { copies: 3, shards: 1, hottest: 0.001 }
-            means: A send and its receipts go to one shard, and catching up is one range read.
+            numbers: { copies: 11, shards: 1, hottest: 0.001 }
+            means: A send causes 11 writes, and catching up is one range read.
           - id: member
             label: The member's ID, with a copy for each
             words: [by recipient]
-            numbers: { copies: 7, shards: 1, hottest: 0.001 }
-            means: A send writes five copies on average and two receipts, and catching up is one range read.
+            numbers: { copies: 15, shards: 1, hottest: 0.001 }
+            means: A send causes 15 writes, since it stores five copies, and catching up is one range read.
     traffic:
       - { name: send, does: writes, rate: sends, hot: hottest, reaches: [history], work: { history: copies }, goals: { errors: 0.01, done: 1 } }
       - { name: catch up, does: reads, rate: reads, reaches: [history], work: { history: shards }, words: [history, sync], goals: { errors: 0.01, p99: 1 } }
     because:
-      servers: Finance approves no more than 200. More would help neither a query that visits all of them nor a key that lives on one.
+      servers: Finance approves no more than 400. More would help neither a query that visits all of them nor a key that lives on one.
       split: With a random suffix, catching up has to query every part.
       batch: A batch saves round trips, but each message is still a row.
     hint: How many shards does one device have to ask, and how many take this second's writes?
@@ -67,11 +67,11 @@ challenges:
       tempting:
         drawing: |
           flowchart LR
-            users[Phones] --> chat[Chat service] --> db[(Cassandra messages x64)]
+            users[Phones] --> chat[Chat service] --> db[(Cassandra messages x160)]
         answers: { key: hour }
       alternative:
         drawing: |
           flowchart LR
-            users[Phones] --> chat[Chat service] --> log[[Kafka]] --> worker[Fan-out worker] --> db[(DynamoDB inboxes x140)]
+            users[Phones] --> chat[Chat service] --> log[[Kafka]] --> worker[Fan-out worker] --> db[(DynamoDB inboxes x220)]
             chat -- reads --> db
         answers: { key: member }

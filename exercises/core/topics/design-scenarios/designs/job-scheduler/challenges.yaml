@@ -6,8 +6,8 @@ challenges:
     subject: Capacity
     replaces: [share-peak]
     dive: scheduling
-    situation: At 9:00, {runs} runs become due in the same second, a third of them for one customer's project. Here, a run is done once it starts. A worker makes 500 calls at a time, which take about a second each. Only workers that are already running count, and you pay for all of them.
-    numbers: { runs: [830000, 750000, 800000] }
+    situation: At 9:00, {runs} runs become due in the same second, a third of them for one customer's project. Here, a run is done once it starts. A worker can start 560 runs a second. Only workers that are already running count, and you pay for all of them.
+    numbers: { runs: [830000, 780000, 880000] }
     seconds: 30
     boxes:
       - id: due
@@ -23,7 +23,7 @@ challenges:
         by: [server]
         needs: { what: a pool of workers, by: [server], unless: [api] }
         words: [worker, executor, runner]
-        takes: { unit: runs, rate: 500 }
+        takes: { unit: runs, rate: 560 }
         utilization: { atLeast: 0.75 }
     choices:
       - id: key
@@ -53,7 +53,7 @@ challenges:
     because:
       servers: One key lives on one shard.
       batch: The store's rate already assumes batched claims, and each run needs its own HTTP call.
-    hint: Divide the runs by ten seconds. How many partitions hand out that many, and how many calls are then in flight?
+    hint: Divide the runs by ten seconds. How many partitions hand out that many a second, and how many workers start them?
     fix: Spread the due runs over partitions by job ID, or load them ahead of time, and keep enough workers running to start them all within ten seconds.
     cost: You size the shards and workers for ten seconds of each hour, at about 70 times the average load. Jitter would be far cheaper, but it changes your promise to customers.
     proofs:
@@ -68,7 +68,7 @@ challenges:
           flowchart LR
             users[Customers] --> api[API] --> db[(DynamoDB runs)]
             poller[Dispatcher service] -- polls --> db
-            poller --> queue[[SQS]] --> worker[Executor service x195]
+            poller --> queue[[SQS]] --> worker[Executor service x170]
         answers: { due: db, key: minute }
         mechanisms: [{ mechanism: split, box: db, value: "20" }]
 

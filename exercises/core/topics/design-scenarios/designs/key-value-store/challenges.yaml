@@ -6,8 +6,8 @@ challenges:
     title: Fresh reads at the peak
     subject: Capacity
     dive: replication
-    situation: Teams send {reads} gets and {writes} puts a second. Each key has three replicas, and a get has to see the last acknowledged put. Servers cost money.
-    numbers: { reads: [400000, 450000, 380000], writes: [50000, 40000, 80000] }
+    situation: Teams send {reads} gets and {writes} puts a second. Each key has three replicas, and a get has to see the last acknowledged put. The servers are spread over three zones, and must be able to lose one. They also cost money.
+    numbers: { reads: [400000, 430000, 340000], writes: [50000, 45000, 75000] }
     seconds: 30
     boxes:
       - id: nodes
@@ -16,7 +16,7 @@ challenges:
         needs: { what: a store or a service that keeps the data, by: [database, cache], words: [storage, node, replica, shard, partition, leader, follower, kv] }
         words: [storage, store, replica, node, leader]
         takes: { unit: operations, rate: 20000 }
-        utilization: { atLeast: 0.65 }
+        utilization: { atLeast: 0.56, below: 0.67 }
     choices:
       - id: read
         ask: Which replicas does a get go to?
@@ -42,19 +42,19 @@ challenges:
     because:
       local-copy: A cached value can miss the last put.
       batch: Each key in a batch still counts as an operation.
-    hint: Count operations on replicas, not requests from clients. Then leave some headroom.
-    fix: "Count the operations on replicas: a put costs three, and a get as many as it asks. Divide by what a server can take, and add headroom."
+    hint: Count operations on replicas, not requests from clients. Then let two zones carry them all.
+    fix: "Count the operations on replicas: a put costs three, and a get as many as it asks. Divide by what a server can take, and add half as many again for the zone that can fail."
     cost: Quorum reads double the work of every get. A leader lease relies on bounded clock drift, and a partition pauses for a few seconds when its leader dies.
     proofs:
       tempting:
         drawing: |
           flowchart LR
-            users[Clients] --> router[Coordinator service] --> nodes[(Replica store, 30 shards)]
+            users[Clients] --> router[Coordinator service] --> nodes[(Replica store, 48 shards)]
         answers: { read: quorum }
       alternative:
         drawing: |
           flowchart LR
-            users[Clients] --> router[Coordinator service] -- quorum reads --> nodes[(Replica store, 60 shards)]
+            users[Clients] --> router[Coordinator service] -- quorum reads --> nodes[(Replica store, 76 shards)]
 
   - { id: growth, kind: dive, title: The cluster gets another server, subject: Partitioning, dive: key-placement }
 

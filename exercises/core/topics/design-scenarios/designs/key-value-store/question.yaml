@@ -104,7 +104,7 @@ mistakes:
   - answer: Run 30 servers, because three replicas of the data fit on them.
     why: That leaves no headroom. When the first server dies, there's nowhere to re-replicate its data.
   - answer: The server is hash(key) modulo the number of servers.
-    why: Add one server to 40, and nearly every key moves. Fix the number of partitions, and move whole partitions.
+    why: Add one server to 45, and nearly every key moves. Fix the number of partitions, and move whole partitions.
   - answer: Acknowledge a write at the leader, and replicate it asynchronously.
     why: It saves a millisecond, but a failover loses the acknowledged writes that the followers hadn't received.
     design:

@@ -20,7 +20,7 @@ challenges:
     replaces: [absorb-crowd, seats]
     dive: backpressure
     situation: The sale opens, and 200,000 fans arrive at {attempts} a second. Wherever you keep the holds, each fan who gets in costs your database five queries. Fans may wait for their turn, but those who already have a hold must be able to check out, so the database needs some headroom.
-    numbers: { attempts: [7000, 9000, 6000], capacity: [5600, 5650, 5550] }
+    numbers: { attempts: [7000, 9000, 6000], capacity: [5700, 5650, 5600] }
     seconds: 30
     boxes:
       - id: orders
@@ -32,7 +32,7 @@ challenges:
         allows: { priority: false }
     traffic:
       - { name: checkout, does: writes, rate: 100, reaches: [orders], work: { orders: 5 }, words: [customer, fan, checkout, order, booking, reservation], goals: { errors: 0.01, done: 2 } }
-      - { name: hold, does: writes, rate: attempts, mayWait: true, reaches: [orders], work: { orders: 5 }, words: [customer, fan, waiting room, admission, hold, booking, reservation], goals: { total: { of: 200000, within: 300 } } }
+      - { name: hold, does: writes, rate: attempts, mayWait: true, reaches: [orders], work: { orders: 5 }, words: [customer, fan, waiting room, admission, hold, booking, reservation], goals: { total: { of: 200000, within: 240 } } }
     because:
       servers: The rest of the database is taken by other events.
       priority: A database serves its connections in the order in which they ask.
@@ -51,7 +51,7 @@ challenges:
         drawing: |
           flowchart LR
             users[Fans] --> gate[API gateway] --> api[Booking service] --> redis[(Redis seat holds)] & db[(MySQL)]
-        mechanisms: [{ mechanism: rate-limit, box: gate, value: "800" }]
+        mechanisms: [{ mechanism: rate-limit, box: gate, value: "880" }]
 
   - id: slow-provider
     kind: incident

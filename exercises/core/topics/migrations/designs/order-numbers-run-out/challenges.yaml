@@ -7,7 +7,7 @@ challenges:
     subject: Migrations
     dive: live-migration
     situation: You start converting the existing orders, with a job that can send {rows} rows a second. Customers read and write {live} rows a second in the same database, and must not notice. Its replicas fall behind if it has no headroom.
-    numbers: { rows: [20000, 15000, 12000], live: [500, 800, 1000], capacity: [6400, 6700, 7000] }
+    numbers: { rows: [20000, 15000, 12000], live: [500, 800, 1000], capacity: [8200, 8400, 8600] }
     seconds: 20
     boxes:
       - id: orders
@@ -20,7 +20,7 @@ challenges:
       - { id: job, ask: Which box converts the existing rows?, by: [server], words: [backfill, migrat*, job, worker] }
     traffic:
       - { name: use the store, does: writes, rate: live, reaches: [orders], words: [customer, shop, checkout], goals: { errors: 0.01, done: 2 } }
-      - { name: convert a row, does: writes, rate: rows, mayWait: true, from: job, reaches: [orders], words: [backfill], goals: { total: { of: 1900000000, within: 432000 } } }
+      - { name: convert a row, does: writes, rate: rows, mayWait: true, from: job, reaches: [orders], words: [backfill], goals: { total: { of: 1900000000, within: 345600 } } }
     because:
       servers: Every write goes to the one primary, and sharding it would be a second migration.
       priority: A database serves its connections in the order in which they ask.
@@ -39,6 +39,6 @@ challenges:
           flowchart LR
             users[Customers] --> shop[Shop service] --> db[(MySQL)]
             job[Migration job] --> ranges[[SQS]] --> worker[Worker] --> db
-        answers: { rate-limit ranges: "5,200" }
+        answers: { rate-limit ranges: "6,500" }
 
   - { id: switch, kind: dive, title: Changing the primary key without downtime, subject: Migrations, dive: live-migration }

@@ -16,7 +16,7 @@ deepDives:
       old: the old column
       new: the new column
       rows: 1900000000
-      copyRate: 5000
+      copyRate: 6000
       writes: 50
     estimates:
       copyRate: pace

@@ -27,7 +27,7 @@ levels:
 estimates:
   - { id: days, ask: Days until the numbers run out, unit: days, times: [247483647], over: [1200000] }
   - { id: phones, ask: Phones with an old app after six months, times: [5000000, 0.2] }
-  - { id: pace, ask: Backfill rate in rows a second, unit: /s, times: [5000], within: [0.05, 10], note: "The backfill shares the database with live traffic, so it has to be throttled." }
+  - { id: pace, ask: Backfill rate in rows a second, unit: /s, times: [6000], within: [0.05, 10], note: "The backfill shares the database with live traffic, so it has to be throttled." }
   - { id: filled, ask: Duration of the backfill, unit: days, times: [1900000000], over: [pace, 86400] }
 turns:
   - prompt: Six weeks are left, and the team that owns parcel routing says that it needs three months. What do you do?
@@ -90,9 +90,9 @@ mistakes:
     why: The table is locked until 1.9 billion rows are rewritten. And the next morning, 39 other services still parse 32 bits.
     design:
       changes: |
-        - timer[Timer] --> filler["Backfill worker x2<br/>paced at 5,000 rows/s"] --> orders
+        - timer[Timer] --> filler["Backfill worker x2<br/>paced at 6,000 rows/s"] --> orders
         + timer[Timer] --> filler[ALTER TABLE] --> orders
-        - %% 50 batches of 100 rows are 5,000 rows a second.
+        - %% 60 batches of 100 rows are 6,000 rows a second.
         - %% filler -> orders: fan-out 100
         + %% The statement has the table to itself while it rewrites rows.
         + %% orders: 1 at a time, 0.2 ms, writes 0.2 ms
@@ -104,7 +104,7 @@ mistakes:
     why: The backfill shares the database with customers. At 50,000 rows a second, orders queue behind it until they time out.
     design:
       changes: |
-        - %% 50 batches of 100 rows are 5,000 rows a second.
+        - %% 60 batches of 100 rows are 6,000 rows a second.
         - %% filler -> orders: fan-out 100
         + %% filler -> orders: fan-out 1,000
       misses: errors of "order" below 1%
@@ -136,7 +136,7 @@ interview:
     - { id: format, question: Could we use UUIDs instead?, words: [uuid, string, random, snowflake, sequential, sortable, numeric], answer: "A lot of code sorts by order number and expects digits." }
     - { id: negative, question: Could we use negative numbers?, words: [minus, below zero, negative], answer: "Order numbers are printed for customers, so they have to be positive." }
     - { id: reuse, about: [duplicates], question: Can existing orders get new numbers?, words: [renumber, reuse, recycle, unique], answer: "An order keeps its number, and customers must never see one number on two orders." }
-    - { id: headroom, question: How fast can we backfill?, words: [spare, extra load, batch], answer: "The database can spare about 5,000 row updates a second." }
+    - { id: headroom, question: How fast can we backfill?, words: [spare, extra load, batch], answer: "The database can rewrite about 8,000 rows a second, and the store needs some of that." }
     - { id: testing, question: Is there a test system?, words: [staging, sandbox, test environment], answer: "All 12 teams share a staging environment, and partners can use it too." }
     - { id: rollback, about: [failure], question: Do we need to be able to roll back?, words: [rollback, roll back, revert, reversible], answer: "If a step breaks something, we want to undo it within minutes." }
     - { id: durability, about: [durability], question: Can we lose data?, answer: "No accepted order may be lost." }
