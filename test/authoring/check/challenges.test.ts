@@ -9,10 +9,11 @@ import { localPool } from '../../harness/local-pool.ts';
 const page = readFileSync(new URL('../../../docs/teaching/challenges.md', import.meta.url), 'utf8');
 const [EXAMPLE] = v.parse(ChallengesFile, parse(/```yaml\r?\n(.*?)```/s.exec(page)[1])).challenges;
 
+const solutionWith = (rows) => `flowchart LR\n  users --> api --> db[(PostgreSQL, split into ${rows} rows)]`;
+
 async function problemsOf(challenge, rows) {
-  const solution = `flowchart LR\n  users --> api --> db[(PostgreSQL, split into ${rows} rows)]`;
   const problems = [];
-  await checkChallenge({ cases: casesOf(challenge, solution) }, localPool(), (_file, _at, message) =>
+  await checkChallenge({ cases: casesOf(challenge, solutionWith(rows)) }, localPool(), (_file, _at, message) =>
     problems.push(message.split('.')[0]),
   );
   return problems;
@@ -20,16 +21,22 @@ async function problemsOf(challenge, rows) {
 
 describe("the pack check of the manual's challenge", () => {
   it('reports a solution that only holds with some of the numbers', async () =>
-    assert.deepEqual(await problemsOf(EXAMPLE, 12), ['The solution should hold in "viral-post", variant 2']));
+    assert.deepEqual(await problemsOf({ ...EXAMPLE, numbers: { likes: [10_500, 12_000] } }, 23), ['The solution should hold in "viral-post", variant 2']));
 
   async function warningsOf(challenge) {
     const warnings = [];
-    await checkBlindPlay({ challenge }, localPool(), (_file, _at, message) => warnings.push(message));
+    await checkBlindPlay({ challenge, cases: casesOf(challenge, solutionWith(27)) }, localPool(), (_file, _at, message) => warnings.push(message));
     return warnings.join();
   }
 
   it('has no warning, since the number has a limit on both sides', async () =>
     assert.equal(await warningsOf(EXAMPLE), ''));
+
+  it('warns of a range that has a round number in it', async () =>
+    assert.match(await warningsOf({ ...EXAMPLE, numbers: { likes: 8000 } }), /with a guess of 20 for its only number/));
+
+  it('warns of a range that has a number from the screen in it', async () =>
+    assert.match(await warningsOf({ ...EXAMPLE, numbers: { likes: 10_500, rows: 26 } }), /with a guess of 26/));
 
   it('warns of a load that any design carries', async () =>
     assert.match(

@@ -5,7 +5,7 @@ import { Approach, AS_DRAWN } from '../../../shared/contract/challenge.ts';
 import { DiveMove } from '../../../shared/contract/dives.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import { variantOf, type Dive } from '../../pack/deep-dives/dive.ts';
-import { answerDive, startDive } from '../deep-dives/conversation.ts';
+import { answerDive, followUpOn, startDive } from '../deep-dives/conversation.ts';
 import { drawNumbers, roundsOf, solvedProbes } from '../deep-dives/history.ts';
 import { outcomeOf } from '../deep-dives/outcome.ts';
 import { answerAloud, withReading } from '../deep-dives/spoken.ts';
@@ -155,7 +155,7 @@ function discuss(agenda: Agenda, round: Round, { trial, state }: OpenTrial): Rou
   const dives = divesBesides(agenda, round.challenges);
   // A load or an incident names the dive on its subject, and any other would be beside the point.
   const isRun = trial.kind === 'load' || trial.kind === 'incident';
-  return begin(agenda, closed, isRun ? dives.find(({ dive }) => dive === trial.dive) : dives[0]);
+  return begin(agenda, closed, isRun ? dives.find(({ dive }) => dive === trial.dive) : dives[0], round.challenges);
 }
 
 function close(round: Round, record: ChallengeRecord): Round {
@@ -164,17 +164,35 @@ function close(round: Round, record: ChallengeRecord): Round {
   return { ...round, ...carried, challenges: [...round.challenges, record], open: undefined };
 }
 
-/** A challenge that the learner has faced before gets other numbers. */
-function begin(agenda: Agenda, round: Round, next: Planned | undefined): Round {
+/**
+ * A challenge that the learner has faced before gets other numbers.
+ * @param answered the challenges that a deep dive can follow up on
+ */
+function begin(agenda: Agenda, round: Round, next: Planned | undefined, answered = round.challenges): Round {
   if (!next) return { ...round, open: undefined };
-  if (next.kind === 'dive') return { ...round, open: { kind: 'dive', state: beginDive(agenda, next.dive) } };
+  if (next.kind === 'dive') return { ...round, open: { kind: 'dive', state: beginDive(agenda, next.dive, answered) } };
   const last = agenda.faced.findLast(({ id }) => id === next.id);
   const approach = proposerFor(agenda, next) === next ? undefined : round.approach;
   return { ...round, open: startTrial(next.id, last ? (last.variant + 1) % next.variants : 0, approach) };
 }
 
-function beginDive({ dives, mistakes: { history = [] }, seed }: Agenda, id: string): DiveState {
+function beginDive(agenda: Agenda, id: string, answered: readonly ChallengeRecord[]): DiveState {
+  const { dives, mistakes, seed, isSpoken } = agenda;
   const dive = dives.find((each) => each.id === id)!;
+  const history = mistakes.history ?? [];
   const numbers = drawNumbers(dive, history, seed);
-  return { ...startDive(variantOf(dive, numbers) ?? dive, seed), numbers, solved: solvedProbes(dive, history) };
+  const trial = settlerOf(agenda, id, answered);
+  const settled = trial?.settles?.[id] ?? [];
+  const solved = [...solvedProbes(dive, history).filter((probe) => !settled.includes(probe)), ...settled];
+  const state = { ...startDive(variantOf(dive, numbers) ?? dive, seed), numbers, solved };
+  // A language model finds the answer in what was said before.
+  return trial && !isSpoken ? followUpOn(trial.title, state) : state;
+}
+
+/** The trial in which the candidate has already answered a deep dive's open question. */
+function settlerOf({ challenges }: Agenda, dive: string, answered: readonly ChallengeRecord[]): Trial | undefined {
+  const hasRun = ({ id }: Trial): boolean => answered.some((each) => each.id === id && each.standing !== 'not checked');
+  return challenges
+    .filter((each) => each.kind !== 'dive')
+    .find((trial) => Object.hasOwn(trial.settles ?? {}, dive) && hasRun(trial));
 }

@@ -30,6 +30,7 @@ export interface Trial extends Heading {
   readonly cost?: string | undefined;
   /** The id of the deep dive that "Something else" leads to. */
   readonly dive?: string | undefined;
+  readonly settles?: RunChallenge['settles'] | undefined;
   /** What it adds to the walk-through. */
   readonly run?: RunChallenge;
   readonly race?: Race & { readonly task: FlowTask };

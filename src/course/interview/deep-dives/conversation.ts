@@ -45,6 +45,12 @@ export function startDive(dive: Dive, seed: string): DiveState {
   };
 }
 
+/** A dive that has just begun, without its open question, which the challenge with this title has asked. */
+export function followUpOn(title: string, state: DiveState): DiveState {
+  const text = `Let's go deeper into “${title}”. ${WHICH_APPROACH}`;
+  return { ...state, phase: 'approach', lines: [{ by: 'interviewer', text }] };
+}
+
 /**
  * The state of a dive after the candidate's move.
  * @throws UserError if the move doesn't fit the step, or a number can't be read. Neither counts as an attempt.

@@ -48,13 +48,19 @@ export async function loadChallenges(
 }
 
 function problemOf(challenge: Challenge, { conditions, deepDives = [] }: Scenario): Problem | undefined {
+  const unknown = divesNamedBy(challenge).find((id) => !deepDives.some(({ dive }) => dive === id));
+  if (unknown !== undefined)
+    return [`The scenario has no deep dive "${unknown}".`, 'Add it to deep-dives.yaml, or correct the id.'];
   if (challenge.kind === 'race')
     return conditions?.flow ? undefined : ['A race needs a flow.', 'Add "flow" to the conditions in question.yaml.'];
-  if (challenge.dive !== undefined && !deepDives.some(({ dive }) => dive === challenge.dive))
-    return [`The scenario has no deep dive "${challenge.dive}".`, 'Add it to deep-dives.yaml, or correct the id.'];
   if (!isRunChallenge(challenge)) return undefined;
   if (!conditions) return ['The question has no "conditions".', 'Add them to question.yaml.'];
   return problemOfRun(challenge);
+}
+
+function divesNamedBy(challenge: Challenge): readonly string[] {
+  const settled = challenge.kind === 'dive' ? [] : Object.keys(challenge.settles ?? {});
+  return challenge.kind === 'race' || challenge.dive === undefined ? settled : [challenge.dive, ...settled];
 }
 
 /** The first name or number that keeps a load or an incident from running. */

@@ -166,6 +166,10 @@ const coaching = {
   hint: text('Points toward the fix.', 400),
   fix: v.exactOptional(text('The fix in a sentence or two, for the page "Before the Interview".', 400)),
   cost: text('The model answer to "What does the fix cost?"', 600),
+  settles: optional(
+    v.record(v.string(), list(slug('The id of a probe.'), 'Its follow-ups that this answers too.', 0, 12)),
+    'The deep dives whose open question this asks too. After it, they go straight to their follow-ups.',
+  ),
 };
 
 const replaces = v.exactOptional(

@@ -18,6 +18,8 @@ interface Coaching {
   readonly fix?: string;
   /** The model answer to "What does it cost?" */
   readonly cost: string;
+  /** By a deep dive whose open question it asks too: the follow-ups that it has answered as well. */
+  readonly settles?: Readonly<Record<string, readonly string[]>>;
 }
 
 interface Replacing {

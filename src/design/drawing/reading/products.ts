@@ -106,7 +106,8 @@ export const PRODUCTS: readonly Entry[] = [
   [
     'product',
     { 'key-value-store': 10 },
-    `DynamoDB, Dynamo, DDB, DocumentDB, Keyspaces, Amazon MemoryDB, Cosmos DB, Cosmos, Table Storage, Bigtable, Firestore, Cloud Datastore,
+    `DynamoDB, Dynamo, DDB, DocumentDB, Keyspaces, MemoryDB, MemoryDB for {Redis|Valkey}, Cosmos DB, Cosmos, Table Storage, Bigtable,
+    Firestore, Cloud Datastore,
     Realtime Database, Cassandra, Scylla, ScyllaDB, HBase, Mongo, MongoDB, Couchbase, CouchDB, RavenDB, Riak, Aerospike,
     FoundationDB, TiKV, etcd, RocksDB, LevelDB, BadgerDB, BoltDB, LMDB, Workers KV`,
   ],

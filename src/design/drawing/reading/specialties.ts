@@ -21,7 +21,8 @@ const SPECIALTIES: readonly Specialty[] = [
   {
     kind: 'in-memory-store',
     of: ['key-value-store'],
-    words: /redis|valkey|keydb|dragonfly|elasticache|memorystore|memcache|in.memory/i,
+    // MemoryDB speaks Redis's protocol, but confirms a write only once several zones have it.
+    words: /^(?!.*memorydb).*(?:redis|valkey|keydb|dragonfly|elasticache|memorystore|memcache|in.memory)/is,
     isOneOfThem: true,
   },
   // An analytics store has no primary either: its servers share the rows, and append them in batches.

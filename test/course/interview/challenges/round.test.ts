@@ -109,6 +109,20 @@ describe('a challenge that code decides', () => {
     assert.equal(advance(agendaWith(dives), play('broke')).open.kind, 'dive'));
 });
 
+describe('a deep dive whose open question a challenge has asked', () => {
+  const settling = agendaWith(dives.slice(1), { challenges: [{ ...HOT, title: 'Hot row', settles: { b: ['a'] } }] });
+  const diveAfter = (script, kind = 'next') => advance(settling, makeMove(settling, play(script), { kind }, 'a')).open.state;
+
+  it('goes straight to the approach, and asks what the challenge has answered last', () => {
+    const { phase, lines, solved } = diveAfter('held');
+    assert.deepEqual([phase, solved], ['approach', ['a']]);
+    assert.match(lines[0].text, /^Let's go deeper into “Hot row”/);
+  });
+
+  it('asks that question if nothing ran, or if the candidate has another approach', () =>
+    assert.deepEqual([diveAfter('draw').phase, diveAfter('broke', 'discuss').phase], ['open', 'open']));
+});
+
 describe('the walk-through', () => {
   const questions = [{ id: 'row', answer: { value: 'db', source: 'drawing' } }];
   const walkthrough = { setUp: (input) => ({ ...setUp(input), questions }) };

@@ -5,6 +5,7 @@ challenges:
     kind: race
     title: Two customers want the last slot
     subject: Races
+    settles: { reservations: [] }
     replaces: [never-overbook]
     words: { reserve: [booking], tables: [reservation, slot] }
     hint: Which single statement decides who gets the slot? And what happens when the winner's app sends its request again?

@@ -43,6 +43,7 @@ challenges:
     kind: race
     title: A price changes twice in a second
     subject: Ordering
+    settles: { index-freshness: [out-of-order] }
     replaces: [propagate]
     sameAs: { tables: store, reprice: edit }
     hint: What tells search about a change if the server dies right after the commit? And what if the older change arrives last?

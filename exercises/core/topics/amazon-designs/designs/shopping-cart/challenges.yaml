@@ -4,6 +4,7 @@ challenges:
     defining: true
     title: Three devices change one cart
     subject: Races
+    settles: { concurrent-edits: [], duplicates: [] }
     replaces: [concurrent-changes, add-once]
     sameAs: { tables: carts, add: add an item }
     hint: Writing back what you read can undo another device's change, and a plain increment runs again on a retry. Can one atomic write guard against both?
@@ -16,6 +17,7 @@ challenges:
     kind: incident
     title: An availability zone goes dark
     subject: Failover
+    settles: { replication: [] }
     replaces: [record]
     dive: replication
     situation: Shoppers are adding {changes} items a second when the zone with your carts' primary loses power, and stays down. The failover takes as long as it does in the product that you drew. Adding may pause for about 15 s, which is a quarter of the next minute. Every confirmed item has to be there afterward.

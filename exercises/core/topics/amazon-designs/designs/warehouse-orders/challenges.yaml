@@ -4,6 +4,7 @@ challenges:
     defining: true
     title: An order is canceled halfway
     subject: Races
+    settles: { duplicates: [late-repeat] }
     replaces: [reserve]
     words: { reserve: [order, inventory], cancel: [order, inventory], tables: [stock, inventory] }
     hint: The cancellation can arrive before the reservation that it undoes, and either can arrive twice. What does a late reservation find?

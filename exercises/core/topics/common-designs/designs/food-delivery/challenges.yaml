@@ -4,6 +4,7 @@ challenges:
     defining: true
     title: The restaurant accepts at the last second
     subject: Races
+    settles: { side-effects: [which-key] }
     replaces: [charge-once]
     words: { accept: [order], place: [order], deadline: [timer, saga, sweep*, workflow] }
     hint: The deadline can pass between reading an order's state and writing it. Which single statement picks the winner? For a new order, how do both you and the provider recognize a repeat?

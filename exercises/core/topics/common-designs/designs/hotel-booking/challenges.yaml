@@ -4,6 +4,7 @@ challenges:
     defining: true
     title: The last room, and a payment at the deadline
     subject: Races
+    settles: { room-inventory: [partial, expiry], side-effects: [which-key] }
     replaces: [last-room, failover]
     words: { book: [reservation], expire: [sweep*], tables: [reservation] }
     hint: A stay needs all of its nights or none. And when the payment and the expiry both find the booking held, which single write decides between them?

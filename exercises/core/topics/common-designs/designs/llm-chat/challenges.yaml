@@ -4,6 +4,7 @@ challenges:
     defining: true
     title: More messages than GPUs
     subject: Overload
+    settles: { gpu-scheduling: [] }
     replaces: [admit]
     dive: gpu-scheduling
     situation: A viral post brings {free} messages a second from free users, on top of {paid} from paying users. Each of your 80 GPU servers has 64 slots, and an answer holds one for 8 s. Here, a message is done once its answer starts. Paying users must not notice. The free tier has to stay open, and whoever gets in must not wait long.

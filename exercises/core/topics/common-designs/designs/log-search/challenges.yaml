@@ -6,6 +6,7 @@ challenges:
     defining: true
     title: One service logs a hundred times as much
     subject: Overload
+    settles: { backpressure: [] }
     replaces: [limit]
     dive: backpressure
     situation: A large service is stuck in an error loop, and sends {flood} batches a second instead of {usual}. The others send 2,000, and their lines still have to be searchable in 30 s, so indexing needs some headroom. The broken service's team needs a few times its usual volume, to find the bug.

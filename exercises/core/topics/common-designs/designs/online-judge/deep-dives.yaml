@@ -15,7 +15,7 @@ deepDives:
       work: submissions
       bottleneck: the runner fleet
       arrivals: 800
-      capacity: 320
+      capacity: 270
       urgent: contest submissions
     unfit:
       buffer: In one queue, contestants wait up to {(arrivals - capacity) * burstSeconds / capacity} seconds along with practice runs, and they expect a verdict within ten.

@@ -5,6 +5,7 @@ challenges:
     kind: incident
     title: Search goes down, and people keep posting
     subject: Derived data
+    settles: { index-freshness: [] }
     dive: index-freshness
     situation: The index is unreachable for {outage} s, while people write {posts} posts a second. Posting has to work as usual, and none of those posts may be missing from the results afterward.
     numbers: { posts: [3000, 4000], outage: [20, 25] }

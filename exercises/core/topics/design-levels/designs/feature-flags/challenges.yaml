@@ -4,6 +4,7 @@ challenges:
     defining: true
     title: Forty flags on every request
     subject: Caching
+    settles: { flag-evaluation: [] }
     replaces: [fetch]
     dive: flag-evaluation
     situation: The products' {servers} servers get {requests} requests a second, and check 40 flags for each. One call can fetch all flags, and your budget pays for 900 calls a second, whatever answers them. A change has to reach every server within ten seconds, of which publishing and downloading take three. A pushed change can get lost, so servers have to ask by themselves too.
@@ -16,7 +17,7 @@ challenges:
         by: [server, gateway, cdn, cache, database, object store, queue, pub/sub]
         needs: { what: a store or a service for flags, by: [cdn, cache, database, object store, queue, pub/sub], words: [flag, config*, rule, relay, stream*, sse, distribut*, delivery, eval*, sidecar, agent, proxy, edge, control plane] }
         words: [cdn, cloudfront, fastly, akamai, relay, stream, flag service, redis]
-        takes: { unit: calls, servers: 1, rate: 900 }
+        takes: { unit: paid calls, servers: 1, rate: 900 }
     traffic:
       - { name: fetch flags, does: reads, rate: requests, from: product, reaches: [source], hitRate: 1, cachedBy: [local copy], copies: servers, lag: 3, goals: { errors: 0.01, p99: 1, fresh: 10 } }
     because:

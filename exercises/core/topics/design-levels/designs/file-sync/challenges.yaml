@@ -6,6 +6,7 @@ challenges:
     defining: true
     title: Two laptops save the same file
     subject: Races
+    settles: { concurrent-edits: [] }
     replaces: [saved-version]
     words: { tables: [metadata] }
     hint: Can the version change between your check and your write? And what does the winner hear when it retries?

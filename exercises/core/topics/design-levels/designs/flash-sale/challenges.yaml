@@ -4,6 +4,7 @@ challenges:
     defining: true
     title: Everybody wants the same product
     subject: Hot keys
+    settles: { flash-stock: [rows], backpressure: [] }
     replaces: [spread-stock]
     dive: flash-stock
     situation: It's noon, and {orders} buyers a second try to reserve the console. They may wait their turn, but the sale has to move. The product page reads the whole count 100 times a second, and the 3,000 customers a second who order anything else must not notice the sale. Shards cost money.
@@ -52,6 +53,7 @@ challenges:
     defining: true
     title: The last console
     subject: Races
+    settles: { reservations: [late-confirm] }
     replaces: [never-oversell, failover]
     words: { expire: [sweep*] }
     sameAs: { tables: orders, reserve: console order }

@@ -74,6 +74,7 @@ challenges:
     defining: true
     title: Two riders get the same nearest driver
     subject: Races
+    settles: { reservations: [] }
     replaces: [one-rider, failover]
     words: { reserve: [match*, dispatch*], tables: [ride, trip, assignment] }
     hint: Both requests can see a free driver. Which single write picks the rider, and what does the winner's own retry find?

@@ -4,6 +4,7 @@ challenges:
     defining: true
     title: The provider has a bad day
     subject: Slow dependencies
+    settles: { slow-dependency: [] }
     replaces: [isolate]
     dive: slow-dependency
     situation: At {payments} payments a second, the provider starts to take {slow} s for each charge. Charges still succeed if you wait for them, and you want some revenue. Other payments may wait or fail, but the checkout page and the status of orders have to stay fast.
@@ -37,6 +38,7 @@ challenges:
     defining: true
     title: The customer presses Pay again
     subject: Idempotency
+    settles: { side-effects: [which-key], duplicates: [] }
     replaces: [charge-once]
     hint: After a crash, only the provider knows whether the card was charged. How can it recognize the second call?
     fix: Store the order under its request ID, and send the same ID to the provider as the idempotency key. An outbox finishes the charge after a crash.

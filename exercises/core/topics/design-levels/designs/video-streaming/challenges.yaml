@@ -4,6 +4,7 @@ challenges:
     defining: true
     title: Prime time
     subject: Capacity
+    settles: { video-delivery: [] }
     replaces: [serve-nearby]
     dive: video-delivery
     situation: This evening, {viewers} people are watching at 4 Mbit/s, so each fetches a 2 MB segment every four seconds. Your region can send 400 Gbit/s in total, which is 25,000 segments a second.

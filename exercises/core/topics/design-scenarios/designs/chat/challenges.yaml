@@ -4,6 +4,7 @@ challenges:
     defining: true
     title: Two people send at once
     subject: Ordering
+    settles: { ordering: [], duplicates: [] }
     replaces: [order, check-mark]
     sameAs: { tables: history, post: send, fetch: catch up }
     hint: Can message 8 become visible before message 7? And how does the store tell a resend from a new message?

@@ -4,6 +4,7 @@ challenges:
     defining: true
     title: The clock strikes nine
     subject: Capacity
+    settles: { scheduling: [consumers] }
     replaces: [share-peak]
     dive: scheduling
     situation: At 9:00, {runs} runs become due in the same second, a third of them for one customer's project. Here, a run is done once it starts. A worker can start 560 runs a second. Only workers that are already running count, and you pay for all of them.
@@ -77,6 +78,7 @@ challenges:
     defining: true
     title: A worker wakes up too late
     subject: Leases
+    settles: { leases: [zombie] }
     replaces: [survive-worker]
     words: { work: [executor, runner], takeover: [worker, executor, runner], tables: [execution, run] }
     hint: A paused worker doesn't know that it has lost the run. What can its last update compare to find out?

@@ -4,6 +4,7 @@ challenges:
     defining: true
     title: Two transfers want the same money
     subject: Races
+    settles: { duplicates: [], contention: [] }
     replaces: [no-overdraft, move-once, failover]
     words: { transfer: [ledger], tables: [ledger] }
     hint: Can the balance change between your check and your debit? And what do you tell a retry whose first attempt has already spent the money?

@@ -4,6 +4,7 @@ challenges:
     defining: true
     title: Everybody opens a dashboard
     subject: Slow dependencies
+    settles: { alert-path: [] }
     dive: alert-path
     situation: During an outage, hundreds of engineers open dashboards, and every call to the store behind them takes {slow} s. Charts may be late. But agents have to keep reporting, and your {checks} rule evaluations a second each need fresh samples before the next round, ten seconds later.
     numbers: { slow: [30, 20, 25], checks: [500, 1000, 800] }

@@ -4,6 +4,7 @@ challenges:
     defining: true
     title: Sign-in codes during a campaign
     subject: Overload
+    settles: { urgent-notifications: [] }
     replaces: [urgent-first]
     dive: urgent-notifications
     situation: Marketing starts a campaign of 5 million emails, and hands you {campaign} a second. Meanwhile, {codes} customers a second are waiting for a sign-in code by email. Both use one account at the provider.
@@ -41,6 +42,7 @@ challenges:
     kind: race
     title: A worker crashes while sending
     subject: Idempotency
+    settles: { side-effects: [] }
     replaces: [send-once]
     words: { notify: [worker, sender] }
     hint: What happens to the message if the worker dies just before the call, and what if it dies just after?

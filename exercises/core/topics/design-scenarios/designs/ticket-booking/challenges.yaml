@@ -4,6 +4,7 @@ challenges:
     defining: true
     title: Two fans, one seat, and a late payment
     subject: Races
+    settles: { reservations: [late-confirm], side-effects: [which-key] }
     replaces: [one-buyer, charge-once]
     sameAs: { tables: orders }
     hint: A hold can expire between your check and the provider's answer. What keeps the seat during the charge, or returns the money if the seat is gone?
@@ -17,6 +18,7 @@ challenges:
     kind: load
     title: The sale opens
     subject: Overload
+    settles: { backpressure: [admit-rate] }
     replaces: [absorb-crowd, seats]
     dive: backpressure
     situation: The sale opens, and 200,000 fans arrive at {attempts} a second. Wherever you keep the holds, each fan who gets in costs your database five queries. Fans may wait for their turn, but those who already have a hold must be able to check out, so the database needs some headroom.

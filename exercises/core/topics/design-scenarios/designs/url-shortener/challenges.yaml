@@ -4,6 +4,7 @@ challenges:
     defining: true
     title: Two servers pick the same code
     subject: Races
+    settles: { short-codes: [] }
     replaces: [unique-codes, failover]
     words: { shorten: [write, create, creation], tables: [url] }
     hint: What can happen between seeing that a code is free and storing it? And what does the loser do next?
