@@ -2,7 +2,7 @@ title: Evaluating flags
 topic: aws-resilience
 defaults:
   flags: 3000
-  pollSeconds: 5
+  pollSeconds: 6
 vary:
   flags: [5000, 8000]
   pollSeconds: [2, 4]
@@ -61,11 +61,11 @@ probes:
     because: The hash gives each customer the same number from 0 to 100 on every server, and anyone below 5 is also below 20.
 
   - id: propagation
-    ask: A server polls a CDN for flag rules every {pollSeconds} seconds. Publishing takes a second, the CDN keeps an old file for two, and the download takes one. At worst, after how many seconds does a change take effect?
-    number: pollSeconds + 4
+    ask: A server polls a CDN for flag rules every {pollSeconds} seconds. Publishing takes a second, the CDN keeps an old file for another, and the download takes one. At worst, after how many seconds does a change take effect?
+    number: pollSeconds + 3
     unit: s
     hint: In the worst case, each stage takes its full time.
-    because: Publishing, the CDN's old copy and the download take 4 seconds. A server that has just polled waits {pollSeconds} more, which makes {answer}.
+    because: Publishing, the CDN's old copy and the download take 3 seconds. A server that has just polled waits {pollSeconds} more, which makes {answer}.
 
   - id: bad-snapshot
     ask: You publish a snapshot of the flag rules that one SDK version can't parse. What should that SDK do?

@@ -97,5 +97,3 @@ probes:
 references:
   - title: "Vespa documentation: the guide to sizing, on sending each query to all nodes"
     url: https://docs.vespa.ai/en/performance/sizing-search.html
-  - title: "Vespa documentation: Partial updates, on changing a field in place"
-    url: https://docs.vespa.ai/en/writing/partial-updates.html
