@@ -21,11 +21,17 @@ async function problemsOf(challenge, rows) {
 
 describe("the pack check of the manual's challenge", () => {
   it('reports a solution that only holds with some of the numbers', async () =>
-    assert.deepEqual(await problemsOf({ ...EXAMPLE, numbers: { likes: [10_500, 12_000] } }, 23), ['The solution should hold in "viral-post", variant 2']));
+    assert.deepEqual(await problemsOf({ ...EXAMPLE, numbers: { likes: [10_500, 12_000] } }, 23), [
+      'The solution should hold in "viral-post", variant 2',
+    ]));
 
   async function warningsOf(challenge) {
     const warnings = [];
-    await checkBlindPlay({ challenge, cases: casesOf(challenge, solutionWith(27)) }, localPool(), (_file, _at, message) => warnings.push(message));
+    await checkBlindPlay(
+      { challenge, cases: casesOf(challenge, solutionWith(27)) },
+      localPool(),
+      (_file, _at, message) => warnings.push(message),
+    );
     return warnings.join();
   }
 

@@ -59,7 +59,7 @@ export async function playFlashSale(workbench: Workbench, look?: (moment: string
   await handInDesign(frame);
   await look?.('walk-through');
   await press(frame, 'Yes, go on');
-  await frame.getByRole('textbox', { name: 'How many servers' }).fill('18');
+  await frame.getByRole('textbox', { name: 'How many servers' }).fill('27');
   await run('It holds', 'broke', 'hot-row');
   await frame.getByRole('group', { name: 'Playback' }).waitFor();
   await press(frame, 'Add a mechanism');

@@ -31,8 +31,13 @@ export function excessesOf(binding: Binding): readonly string[] {
   return [...guardsTooTight(binding), ...staleCopies(binding), ...idleServers(binding)];
 }
 
+/** The share of a box's capacity that its load needs. */
+export function utilizationOf(binding: Binding, box: Component): number {
+  return demandAt(binding, box).load / throughputOf(binding, box);
+}
+
 /** The units of work a second that all servers of a box can do. */
-export function throughputOf(binding: Binding, box: Component): number {
+function throughputOf(binding: Binding, box: Component): number {
   const { rate, concurrency, seconds } = binding.capacityOf(box);
   const each = rate ?? (concurrency !== undefined && seconds !== undefined ? concurrency / seconds : Infinity);
   return each * binding.serversOf(box);
@@ -105,7 +110,7 @@ function idleServers(binding: Binding): readonly string[] {
     const { numbers, targets } = binding;
     const box = targets.get(id)!;
     const servers = binding.serversOf(box);
-    const share = demandAt(binding, box).load / throughputOf(binding, box);
+    const share = utilizationOf(binding, box);
     const isSmallest = share * servers >= numbers.of(below) * (servers - 1);
     const [least, seen] = [numbers.of(atLeast), percent(Math.floor(share * 100) / 100)];
     return share < least && !isSmallest

@@ -5,7 +5,7 @@ import type { Component } from '../../drawing/model/model.ts';
 import { SATURATED, Trial } from '../../report/trial.ts';
 import { percent } from '../../report/words.ts';
 import { Binding } from './binding.ts';
-import { excessesOf, flawsOf, overloadsOf, throughputOf } from './calculated.ts';
+import { excessesOf, flawsOf, overloadsOf, utilizationOf } from './calculated.ts';
 import type { ChallengeInput } from './challenge.ts';
 import { demandAt } from './demand.ts';
 import { measure, measureGrowth, type Measurement } from './goals.ts';
@@ -55,15 +55,13 @@ function run(binding: Binding): ChallengeResult {
   const isEndless = !challenge.incident && challenge.traffic.every(({ seconds }) => seconds === undefined);
   if (isEndless && measurements.every(({ isMet }) => isMet))
     measurements.push(...challenge.traffic.flatMap((traffic) => measureGrowth(traffic, numbers, trial)));
-  const missed = measurements.filter(({ isMet }) => !isMet).map(({ sentence }) => sentence);
+  const missed = missesIn(measurements);
   const causes = overloads.length > 0 || missed.length === 0 ? overloads : tellBottleneck(binding, testbed, trial);
   const strained = [...causes, ...missed];
-  const misses = [
-    ...(strained.length > 0 ? strained : lackOfHeadroom(binding, testbed, trial)),
-    ...excessesOf(binding),
-  ];
+  const utilizations = measureUtilization(binding, testbed, trial);
+  const misses = [...(strained.length > 0 ? strained : missesIn(utilizations)), ...excessesOf(binding)];
   const held = misses.length === 0;
-  const said = held ? measurements.map(({ sentence }) => sentence) : misses;
+  const said = held ? [...measurements, ...utilizations].map(({ sentence }) => sentence) : misses;
   const fact = [tellIncident(binding), ...said].join(' ').trim();
   const cached = testbed.design.requests.flatMap(({ name, way }) => {
     const missRate = Math.min(...way.map(({ share = 1 }) => share));
@@ -76,6 +74,10 @@ function run(binding: Binding): ChallengeResult {
     costs: [...new Set(uses.map(({ mechanism }) => MECHANISMS[mechanism].cost))],
     ...(!challenge.isRough && { playback: playbackOf(binding, testbed, trial, fact) }),
   };
+}
+
+function missesIn(measurements: readonly Measurement[]): readonly string[] {
+  return measurements.filter(({ isMet }) => !isMet).map(({ sentence }) => sentence);
 }
 
 /** A run that holds says nothing beyond what it ran. */
@@ -100,13 +102,18 @@ function trackWrites(binding: Binding): readonly Measurement[] {
   return [{ isMet, sentence: isMet ? 'No confirmed write was lost in this run.' : 'A confirmed write was lost.' }];
 }
 
-function lackOfHeadroom({ challenge, targets, numbers }: Binding, testbed: Testbed, trial: Trial): readonly string[] {
-  return challenge.boxes.flatMap(({ id, utilization: { below } = {} }) => {
+/** Only its upper bound can miss here, since idle servers are among the excesses. */
+function measureUtilization(binding: Binding, testbed: Testbed, trial: Trial): readonly Measurement[] {
+  const { challenge, targets, numbers } = binding;
+  return challenge.boxes.flatMap(({ id, utilization }) => {
+    if (!utilization) return [];
     const box = targets.get(id)!;
-    if (below === undefined) return [];
+    const told = (share: number): string => `The utilization of ${box.name} was ${percent(share)}`;
+    if (utilization.below === undefined)
+      return { isMet: true, sentence: `${told(Math.min(1, utilizationOf(binding, box)))}.` };
     const busy = trial.mean(trial.plan.parts[testbed.nodeOf(box.id)]!, 'busy', [0, trial.now]);
-    const most = numbers.of(below);
-    return busy < most ? [] : `The utilization of ${box.name} was ${percent(busy)} (goal: below ${percent(most)}).`;
+    const most = numbers.of(utilization.below);
+    return { isMet: busy < most, sentence: `${told(busy)}${busy < most ? '' : ` (goal: below ${percent(most)})`}.` };
   });
 }
 
@@ -126,7 +133,7 @@ function tellBottleneck(binding: Binding, testbed: Testbed, trial: Trial): reado
 
 /** Whether a box's hot key reaches its limit before the box as a whole does. */
 function isLimitedByKey(binding: Binding, box: Component): boolean {
-  const { load, hotLoad } = demandAt(binding, box);
+  const { hotLoad } = demandAt(binding, box);
   const keyUtilization = hotLoad / ((binding.capacityOf(box).keyRate ?? Infinity) * (binding.effectAt(box).keys ?? 1));
-  return keyUtilization > 0 && keyUtilization >= load / throughputOf(binding, box);
+  return keyUtilization > 0 && keyUtilization >= utilizationOf(binding, box);
 }

@@ -38,7 +38,7 @@ export function setUpChallenge(input: ChallengeInput): ChallengeSetup {
       ...boxes.flatMap((box) => tellCapacity(box, binding)),
       ...(challenge.threads === undefined
         ? []
-        : [`Each service has ${formatNumber(numbers.of(challenge.threads))} threads in total.`]),
+        : [`Each service that users wait for has ${formatNumber(numbers.of(challenge.threads))} threads in total.`]),
       ...uses.map((use) => `${tellUse(use)}${tellScope(use, binding)}.`),
       ...(boxes.length > 0 ? ['Nothing else limits this run.'] : []),
     ],

@@ -111,7 +111,8 @@ describe('a challenge that code decides', () => {
 
 describe('a deep dive whose open question a challenge has asked', () => {
   const settling = agendaWith(dives.slice(1), { challenges: [{ ...HOT, title: 'Hot row', settles: { b: ['a'] } }] });
-  const diveAfter = (script, kind = 'next') => advance(settling, makeMove(settling, play(script), { kind }, 'a')).open.state;
+  const diveAfter = (script, kind = 'next') =>
+    advance(settling, makeMove(settling, play(script), { kind }, 'a')).open.state;
 
   it('goes straight to the approach, and asks what the challenge has answered last', () => {
     const { phase, lines, solved } = diveAfter('held');

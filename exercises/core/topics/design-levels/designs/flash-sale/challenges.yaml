@@ -7,7 +7,7 @@ challenges:
     settles: { flash-stock: [rows], backpressure: [] }
     replaces: [spread-stock]
     dive: flash-stock
-    situation: It's noon, and {orders} buyers a second try to reserve the console. They may wait their turn, but the sale has to move. The product page reads the whole count 100 times a second, and the 3,000 customers a second who order anything else must not notice the sale. Shards cost money.
+    situation: It's noon, and {orders} buyers a second try to reserve the console. They may wait their turn, but the sale has to move. The product page reads the whole count 40 times a second, and the 3,000 customers a second who order anything else must not notice the sale. Shards cost money.
     numbers: { orders: [8300, 8000, 8600], row: [500, 480, 520] }
     seconds: 40
     boxes:
@@ -15,22 +15,22 @@ challenges:
         ask: Which box decides whether a console is left?
         by: [database, cache]
         words: [stock, inventory, counter, token, reservation]
-        takes: { unit: operations, keyRate: row }
+        takes: { unit: transactions, keyRate: row }
         inMemory: { unit: operations, keyRate: 50000 }
         allows: { split: 50000, batch: 100, priority: false }
       - id: orders
         ask: Which box records each order?
         by: [database]
         words: [order, reservation, stock, inventory]
-        takes: { unit: operations, rate: 1100 }
+        takes: { unit: transactions, rate: 560 }
         utilization: { atLeast: 0.7, below: 0.95 }
-        allows: { servers: 30, priority: false }
+        allows: { servers: 45, priority: false }
     traffic:
       - { name: other order, does: writes, rate: 3000, reaches: [orders], words: [regular, normal, other], goals: { errors: 0.01, done: 3 } }
       - { name: console order, does: writes, rate: orders, hot: 1, mayWait: true, reaches: [stock, orders], words: [sale, waiting room, admission, reserve], goals: { total: { of: 50000, within: 180 } } }
-      - { name: count the stock, does: reads, rate: 100, wholeKey: true, hitRate: 0.9, cachedBy: [cache, local copy], reaches: [stock] }
+      - { name: count the stock, does: reads, rate: 40, wholeKey: true, hitRate: 0.9, cachedBy: [cache, local copy], reaches: [stock] }
     because:
-      servers: Finance approves no more than 30, and one row lives on one of them.
+      servers: Finance approves no more than 45, and one row lives on one of them.
       priority: A database serves its connections in the order in which they ask.
       fallback: Confirming an order without checking the stock oversells.
     hint: How many rows does the count need, or how many buyers may reach one? Then add up what the database has to do, including the reads of every row.
@@ -46,7 +46,7 @@ challenges:
           flowchart LR
             users[Users] --> gate[API gateway] --> order[Order Lambda] --> db[(DynamoDB)]
         mechanisms: [{ mechanism: rate-limit, box: gate, value: "350" }]
-        answers: { servers db: "4" }
+        answers: { servers db: "7" }
 
   - id: expiry
     kind: race

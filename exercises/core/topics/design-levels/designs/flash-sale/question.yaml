@@ -41,13 +41,13 @@ turns:
     solution: We probably don't have to cancel anything. About 10,000 reservations will expire, and we simply don't put the first 1,000 back on sale. We keep a counter of the missing units, and each expired reservation decrements it until it reaches zero. If too few expire, we cancel the newest reservations that haven't started payment. Everyone who has paid gets a console.
   - prompt: Marketing wants a live count of the remaining stock on the sale page. 500,000 people have it open.
     estimates:
-      - { id: reads, ask: "Row reads a second, if each page polls once a second and each poll reads 20 rows", unit: /s, times: [500000, 20] }
+      - { id: reads, ask: "Row reads a second, if each page polls once a second and each poll reads 25 rows", unit: /s, times: [500000, 25] }
     areas: { requirements: [3], scaling: [1], trade-offs: [2] }
     rubric:
       - Sums the buckets once for all viewers, and serves the total from a cache.
       - Treats the displayed count as stale, and never decides a reservation from it.
       - Asks whether the count has to be exact, or shows an approximation.
-    solution: I'd sum the buckets once a second, and let the CDN serve the result. That's 20 reads a second instead of 10 million. The count is a second or two stale, and thousands of consoles are reserved in that time. So "fewer than 5,000 left" is more honest than "4,812", and the conditional update still decides who gets one.
+    solution: I'd sum the buckets once a second, and let the CDN serve the result. That's 25 reads a second instead of 12.5 million. The count is a second or two stale, and thousands of consoles are reserved in that time. So "fewer than 5,000 left" is more honest than "4,812", and the conditional update still decides who gets one.
     conditions:
       load: 508300
       requests:
@@ -175,7 +175,7 @@ mistakes:
     why: It's fast, but there are now two sources of truth. If the cache loses its last second of writes in a crash, those consoles are sold again.
     design:
       changes: |
-        - shop -- writes --> stock[("Stock table<br/>conditional update, reservations expire<br/>split into 20 rows")]
+        - shop -- writes --> stock[("Stock table<br/>conditional update, reservations expire<br/>split into 25 rows")]
         + shop -.-> counter[Stock in memory x2] --> stock[(Stock table)]
         + %% counter: service, 1 s, 8,000 at a time
       misses: no accepted order lost
@@ -184,9 +184,9 @@ mistakes:
     why: It's correct, but the row takes 500 updates a second. 8,300 orders a second queue for its lock, and nearly all of them time out.
     design:
       changes: |
-        - shop -- writes --> stock[("Stock table<br/>conditional update, reservations expire<br/>split into 20 rows")]
+        - shop -- writes --> stock[("Stock table<br/>conditional update, reservations expire<br/>split into 25 rows")]
         + shop -- writes --> stock[("Stock table<br/>conditional update, reservations expire")]
-        - %% stock: 14 partitions
+        - %% stock: 25 partitions
       misses: errors below 1%
   - answer: Read the stock, check that it is above zero, and write it back.
     why: Two buyers both read 1, both write 0, and both are confirmed.

@@ -38,7 +38,7 @@ challenges:
           - id: message
             label: The message's ID
             words: [by message id]
-            numbers: { copies: 11, shards: 160, hottest: 0 }
+            numbers: { copies: 11, shards: 156, hottest: 0 }
             means: A conversation's messages can be anywhere, so catching up queries every shard, and more shards don't help.
           - id: hour
             label: The hour or day it was sent
@@ -68,7 +68,7 @@ challenges:
       tempting:
         drawing: |
           flowchart LR
-            users[Phones] --> chat[Chat service] --> db[(Cassandra messages x160)]
+            users[Phones] --> chat[Chat service] --> db[(Cassandra messages x156)]
         answers: { key: hour }
       alternative:
         drawing: |
