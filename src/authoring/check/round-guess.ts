@@ -56,9 +56,11 @@ function decisionsIn({ uses, ttls }: Binding, approach: Approach): readonly Deci
 function numbersShown(binding: Binding): readonly number[] {
   const { challenge, numbers, boxes } = binding;
   const amounts = challenge.traffic.flatMap(({ rate, goals }) => [rate, goals.rate, goals.done, goals.fresh]);
-  const limits = boxes.flatMap((box) => Object.values(binding.capacityOf(box)));
+  const limits = boxes
+    .map((box) => binding.capacityOf(box))
+    .flatMap((each) => [each.servers, each.rate, each.concurrency, each.keyRate, each.quota]);
   return [
     ...[...Object.keys(challenge.numbers), ...amounts].flatMap((each) => (each === undefined ? [] : numbers.of(each))),
-    ...limits.filter((limit) => typeof limit === 'number'),
+    ...limits.filter((limit) => limit !== undefined),
   ];
 }

@@ -52,22 +52,30 @@ function sharedBoxes({ challenge: { boxes }, targets }: Binding): readonly strin
   });
 }
 
-/** A store only has what some path brings there, and only in time if that path doesn't wait for the box in trouble. */
+/** A store only has what some path brings there, and only in time if its writers and readers avoid the box in trouble. */
 function unfilledStores({ targets, routes, struck }: Binding): readonly string[] {
   const fillings = routes.flatMap(({ traffic: { name, fills = [] }, walked }) =>
     fills.map((id) => ({ name, stops: walked, box: targets.get(id)! })),
   );
+  const reads = routes.flatMap(({ traffic, stops }) => (traffic.does === 'reads' ? stops : []));
   return fillings.flatMap(({ name, stops, box }) => {
     if (box === struck) return [];
     const filling = stops.find((stop) => stop.box === box);
     if (!filling) return `Nothing fills ${box.name}: the path of “${name}” doesn’t reach it.`;
     const troubled = stops.find((stop) => stop.box === struck);
-    const waits = (stop: Stop): boolean =>
-      stop === troubled || (stop === troubled?.caller && stop.box.role === 'server');
-    const blocked = chainTo(filling).find(waits);
-    if (!blocked) return [];
-    const cause = blocked === troubled ? 'is in trouble' : `also waits for ${struck!.name}`;
-    return `${box.name} gets its data through ${blocked.box.name}, which ${cause}. So the data is late there too.`;
+    const waits = (stop: Stop): boolean => stop.box === troubled?.caller?.box && stop.box.role === 'server';
+    const writer = chainTo(filling).find((stop) => stop === troubled || waits(stop));
+    if (writer) {
+      const cause = writer === troubled ? 'is in trouble' : `also waits for ${struck!.name}`;
+      return `${box.name} gets its data through ${writer.box.name}, which ${cause}. So the data is late there too.`;
+    }
+    const reader = reads
+      .filter((stop) => stop.box === box)
+      .flatMap(chainTo)
+      .find(waits);
+    return reader
+      ? `${reader.box.name} reads ${box.name}, but also waits for ${struck!.name}. So its reads are late too.`
+      : [];
   });
 }
 

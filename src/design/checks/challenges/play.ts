@@ -21,6 +21,8 @@ const ROUGH_REQUESTS = 3_000;
 /** Requests a second in the run that follows each write. */
 const TRACKED_RATE = 20;
 
+const BACKLOG = 'Its backlog keeps growing, so requests will be late or fail.';
+
 export function playChallenge(input: ChallengeInput): ChallengeResult {
   const binding = new Binding(input);
   const answered = (value: string) => binding.questions.find(({ answer }) => answer?.value === value);
@@ -57,7 +59,8 @@ function run(binding: Binding): ChallengeResult {
     measurements.push(...challenge.traffic.flatMap((traffic) => measureGrowth(traffic, numbers, trial)));
   const missed = missesIn(measurements);
   const causes = overloads.length > 0 || missed.length === 0 ? overloads : tellBottleneck(binding, testbed, trial);
-  const strained = [...causes, ...missed];
+  // A small overload misses no goal before the run ends.
+  const strained = [...causes, ...(missed.length === 0 && causes.length > 0 ? [BACKLOG] : missed)];
   const utilizations = measureUtilization(binding, testbed, trial);
   const misses = [...(strained.length > 0 ? strained : missesIn(utilizations)), ...excessesOf(binding)];
   const held = misses.length === 0;
@@ -113,7 +116,10 @@ function measureUtilization(binding: Binding, testbed: Testbed, trial: Trial): r
       return { isMet: true, sentence: `${told(Math.min(1, utilizationOf(binding, box)))}.` };
     const busy = trial.mean(trial.plan.parts[testbed.nodeOf(box.id)]!, 'busy', [0, trial.now]);
     const most = numbers.of(utilization.below);
-    return { isMet: busy < most, sentence: `${told(busy)}${busy < most ? '' : ` (goal: below ${percent(most)})`}.` };
+    // Rounding must not make the share look as if it were on the other side of the goal.
+    return busy < most
+      ? { isMet: true, sentence: `${told(Math.floor(busy * 100) / 100)}.` }
+      : { isMet: false, sentence: `${told(Math.ceil(busy * 100) / 100)} (goal: below ${percent(most)}).` };
   });
 }
 

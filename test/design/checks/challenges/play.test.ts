@@ -481,6 +481,11 @@ describe('a store that is read', () => {
   it('is late behind a worker that waits for the slow box', () =>
     assert.match(factOn('r').fact, /through Worker, which also waits/));
   it('is in time behind a worker of its own', () => assert.equal(factOn('v', 'r').outcome, 'held'));
+
+  it('is late for a reader that waits for the slow box', () => {
+    const paths = { report: ['u', 'api', 'q', 'w', 'db', 'v', 'r'], alert: ['w', 'r'] };
+    assert.match(play(challenge, drawing, { paths }).fact, /^Worker reads Redis, but also waits for PostgreSQL/);
+  });
 });
 
 describe('a failover', () => {

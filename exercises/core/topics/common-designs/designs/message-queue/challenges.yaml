@@ -16,11 +16,11 @@ challenges:
       - id: store
         ask: Which box stores the messages?
         by: [database, queue, cache, server]
-        needs: { what: a store or a service that keeps the messages, by: [database, cache, queue], words: [broker, storage, node, partition, log, leader, disk, queue] }
+        needs: { what: your own storage servers or a database, by: [database, cache, queue], words: [broker, storage, node, partition, log, leader, disk, queue], unless: [kafka, sqs, rabbitmq, kinesis, pulsar] }
         words: [storage, broker, leader, message, log]
         takes: { unit: operations, rate: 2900, keyRate: 2900 }
         instead:
-          - { by: [queue], words: [log, kafka, append only], takes: { unit: operations, rate: 11000, keyRate: 11000 } }
+          - { by: [queue], words: [log, append only], takes: { unit: operations, rate: 11000, keyRate: 11000 } }
         utilization: { atLeast: 0.7 }
         allows: { split: 30, batch: 10 }
     choices:

@@ -8,7 +8,7 @@ challenges:
     title: A botnet tries stolen passwords
     subject: Overload
     dive: token-revocation
-    situation: At night, a botnet drives one region to {attempts} sign-in attempts a second. Each password hash takes 250 ms of CPU time, and the fleet that computes them has 640 cores. Real customers are among them, so the fleet has to answer nearly as many as it can. People who are already signed in make 20,000 requests a second there. Those take 0.1 ms of CPU time each to check, and have to keep working.
+    situation: At night, a botnet drives one region to {attempts} sign-in attempts a second. Each password hash takes 250 ms of CPU time, and the fleet that computes them has 80 servers with eight cores each. Real customers are among them, so the fleet has to answer nearly as many as it can. People who are already signed in make 20,000 requests a second there. Those take 0.1 ms of CPU time each to check, and have to keep working.
     numbers: { attempts: [10000, 8000, 15000] }
     seconds: 30
     boxes:
@@ -16,7 +16,7 @@ challenges:
         ask: In one of your regions, which box checks passwords?
         by: [server, outside service]
         words: [password, sign in, login, auth, identity]
-        takes: { unit: hashes, servers: 1, rate: 2560 }
+        takes: { unit: hashes, servers: 80, rate: 32 }
         utilization: { below: 0.95 }
       - { id: sessions, ask: "In that region, which box checks that a request is signed in?", by: [server, gateway], words: [verif*, validat*, session, jwt, auth] }
     traffic:
