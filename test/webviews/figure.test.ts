@@ -72,6 +72,14 @@ describe('a figure in a lesson', () => {
     assert.deepEqual(await placeOfText(), atFirst);
   });
 
+  it('leaves room for the clock of a long run', async () => {
+    const scene = DESIGN.replace(/system .*/, 'system saga { orders 0 }').replace('1s\nat 0s', '20min\nat 15min');
+    const { figure, button, says } = await show({ scene });
+    await says('The shop is open.');
+    const clock = (await figure.getByText('15 min 0.000 s', { exact: true }).boundingBox())!;
+    assert.ok(clock.x + clock.width <= (await button('As text').boundingBox())!.x, 'The clock overlaps the button.');
+  });
+
   async function atQuestion(view = {}) {
     const shown = await show(view);
     await shown.button('Next').press('Enter');

@@ -168,7 +168,7 @@ function Scrubber({ model }: { readonly model: SimulationModel }) {
   );
 
   return (
-    <div class="scrubber">
+    <div class="scrubber" style={{ '--clock-width': `${formatMoment(head.time).length}ch` }}>
       <div class="scrubber-marks" aria-hidden="true">
         {marks.map(({ step, time, label }) => (
           <span key={`${step}-${time}`} title={label} style={shareOf(time)} />
