@@ -786,10 +786,10 @@ terms:
     meaning: A client waits longer before each retry, usually twice as long as before, up to a limit.
     topic: retries
   - term: jitter
-    meaning: A random part of the wait before a retry. It keeps clients that failed together from coming back together.
+    meaning: A random part of a wait or a TTL. It keeps many retries, or expirations, from happening together.
     topic: retries
   - term: retry budget
-    meaning: A limit on the number of retries, such as one for every ten requests. It keeps retries from multiplying the load during an outage.
+    meaning: A limit on the number of retries, such as one for every ten successes. It keeps retries from multiplying the load during an outage.
     topic: retries
   - term: hedged request
     also: [hedging]
@@ -889,7 +889,7 @@ terms:
     topic: caching
   - term: time to live
     also: [TTL]
-    meaning: How long a cached value or a record stays valid before it expires.
+    meaning: How long a cached value, record or lease stays valid before it expires.
     topic: caching
   - term: negative caching
     meaning: Caching the fact that a key doesn't exist, so that repeated misses don't reach the database.
@@ -1013,7 +1013,7 @@ terms:
     meaning: After too many failures, a client stops calling a service for a while and fails at once. Then a few probes decide whether it goes back to normal.
     topic: circuit-breaker
   - term: bulkhead
-    meaning: Each dependency gets threads or connections of its own, so that a slow one can't use up those that the others need.
+    meaning: A limit on the threads or connections that one dependency may tie up, so that a slow one can't take them all.
     topic: circuit-breaker
   - term: cascading failure
     meaning: One component's failure overloads or blocks others, which then fail too.

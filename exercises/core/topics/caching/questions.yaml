@@ -31,9 +31,7 @@ questions:
       - text: Update the database, and let the value in the cache expire.
         note: Then everybody gets the old value until its TTL expires, including the user who has just changed it.
     solution: |
-      The database first. In the other order, any reader who comes between the two steps puts the old value back, and that is likely for a popular key.
-
-      Even the right order leaves a small gap: a reader who fetched the old value *before* the update may be slow, and set it *after* the delete. Leases close that gap.
+      Update the database first. Even that order leaves a small gap: a reader who fetched the old value *before* the update may be slow, and set it *after* the delete. Leases close that gap.
     references: ["Nishtala et al. 2013, section 2"]
   - id: how-a-value-gets-stale
     kind: order
@@ -150,7 +148,7 @@ questions:
     difficulty: beginner
     title: Two writers, one cache
     prompt: |
-      After each price change, the service writes the new price to the cache. Two editors change the same price at once.
+      After each price change, the service writes the new price to the cache. Two editors change the same price at once. Make sure that the cache doesn't keep the older price.
     drawing: |
       flowchart LR
         users[Users] --> api[Catalog service] --> db[(Postgres)]
@@ -190,7 +188,7 @@ questions:
     difficulty: intermediate
     title: A price change with cache-aside
     prompt: |
-      The service uses cache-aside: a writer invalidates the entry, and a reader that misses loads the price and caches it. Entries never expire. Keep the reader, and make sure that no stale price stays forever.
+      The service uses cache-aside: a writer invalidates the entry, and a reader that misses loads the price and caches it. So far, entries have no TTL. Make sure that no stale price stays forever, while readers still fill the cache.
     drawing: |
       flowchart LR
         users[Users] --> api[Catalog service] --> db[(Postgres)]

@@ -19,9 +19,6 @@ questions:
       By Little's law the number of calls in flight is their rate times their duration. On a good day that is 200 × 0.05 = 10 threads. If every
       call runs into its timeout, it is 200 × 3 = 600. The pool of 100 is exhausted after half a second, and from then on, even requests that don't
       need the dependency fail.
-
-      *Slow* failures are the ones that spread. So give each remote call a timeout not far above the latency that you expect, and let
-      breakers watch durations as well as errors.
     references:
       - "Nygard, Release It!, second edition, chapters 4 and 5"
 
@@ -33,7 +30,7 @@ questions:
     options:
       - text: The call timed out.
         right: true
-        note: The provider didn't answer in time. Whether it charged the card is another question, and an idempotency key answers that.
+        note: The provider didn't answer in time. Meanwhile, the call tied up a worker.
       - text: The provider answered 503 Service Unavailable.
         right: true
         note: The provider itself says that it can't serve the request.
@@ -45,8 +42,7 @@ questions:
         note: The call never reached the provider. If rejected calls counted, an open breaker would keep itself open.
     solution: |
       The question is whether the *dependency is able to serve*. Timeouts and 5xx answers suggest that it isn't. A deliberate refusal, such as a declined card, shows
-      that it is, so count it as a success or not at all. Decide which: if half of the traffic is declined cards and you
-      ignore them, the rate is based on the other half alone, and it takes longer to reach the minimum volume.
+      that it is, so count it as a success or not at all.
 
       Libraries often count *every* exception as a failure unless told otherwise.
     references:
@@ -55,18 +51,18 @@ questions:
   - id: order-of-an-outage
     kind: order
     difficulty: beginner
-    prompt: A dependency fails for a minute and recovers. Put the steps of its circuit breaker in order.
+    prompt: A dependency fails, and recovers a few seconds later. Put the steps of its circuit breaker in order.
     items:
       - It lets calls through, and the failure rate in its window rises.
-      - The failure rate reaches the threshold with enough calls in the window, and the circuit opens.
+      - The failure rate gets too high, and the breaker opens.
       - It rejects calls without making them.
       - The waiting time is over, and it lets the next few calls through as probes.
-      - Enough probes succeed, and the circuit closes with an empty window.
+      - The probes succeed, and the breaker closes with an empty window.
       - It lets all calls through again and records their results.
     solution: |
       The breaker needs no timer to go from open to half-open: it can look at the clock when the next call
       arrives. And the window starts *empty* after closing. With the old results still in it, the first failure
-      would open the circuit again, whatever the probes have shown.
+      would open the breaker again, whatever the probes have shown.
     references:
       - "Fowler, CircuitBreaker (2014)"
 

@@ -14,7 +14,7 @@ questions:
 
       What is wrong?
     options:
-      - text: Without backoff, a retry arrives before the provider has stored the key.
+      - text: Without a pause, a retry arrives before the provider has stored the key.
         note: No delay would help, because the retry doesn't carry the first attempt's key.
       - text: The key should be a hash of the amount and the card.
         note: Then a customer's second purchase of the same amount would be dropped as a duplicate.
@@ -70,9 +70,7 @@ questions:
       - text: Charge 30 dollars, since deduplication should match on both the key and the body.
         note: If this is a retry whose amount was recomputed, the customer pays twice.
     solution: |
-      The server can't know which of the two amounts counts, and every guess costs somebody money. A clear error lets the client's developers find the bug.
-
-      For that, the server has to keep a fingerprint of the request beside the key. The IETF draft suggests status 422.
+      The server can't know which of the two amounts counts. To notice the mismatch, it keeps a fingerprint of the request beside the key. The IETF draft suggests status 422.
     references: ["IETF draft, The Idempotency-Key HTTP Header Field, “Error Scenarios”"]
   - id: expired-keys
     kind: number
@@ -152,7 +150,7 @@ questions:
     difficulty: beginner
     title: Retrying a slow payment
     prompt: |
-      The provider takes a while, so the app times out and retries with the same request ID while the first attempt is still running. The service remembers the IDs that it has handled.
+      A charge takes a while, so the app times out and retries with the same request ID while the first attempt is still running. The service remembers the IDs that it has handled, yet cards get charged twice. The provider, Stripe, accepts idempotency keys.
     drawing: |
       flowchart LR
         users[Users] --> api[Payment service] --> db[(Postgres)]
@@ -221,7 +219,7 @@ questions:
     difficulty: intermediate
     title: Retrying a booking
     prompt: |
-      A conditional update gives the seat to only one buyer. The service can crash before it replies, and then the app retries.
+      A conditional update gives the seat to only one buyer. The service can crash before it replies, and then the app retries with the same request ID. Make sure that the buyer who got the seat is told so.
     drawing: |
       flowchart LR
         users[Users] --> api[Booking service] --> db[(Postgres)]

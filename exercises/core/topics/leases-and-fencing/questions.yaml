@@ -15,7 +15,7 @@ questions:
       - text: It makes sure that every client that waits gets its turn.
         note: Nothing here says who is next. The same client may get the lock again and again.
     solution: |
-      The hard case is a holder that falls silent. Without a TTL, the service would have to find out whether the holder has crashed, and it can't: an answer that doesn't
+      Without a TTL, the service would have to find out whether the holder has crashed, and it can't: an answer that doesn't
       arrive may be lost, late or never sent. With a TTL, it only has to wait.
 
       A lease can't guarantee a single writer: the TTL ends by two clocks, while the holder's writes take effect somewhere else, at some other time.
@@ -42,8 +42,7 @@ questions:
       In the worst case, the service's clock is fast, so its 30 s are over after 30 / 1.01 = 29.703 s of real time. The service may have granted the lease as early as the moment when the client sent its
       request. The client's clock is slow and advances by only 29.703 · 0.99 = 29.406 s in that time.
 
-      So the client may rely on the lease for `TTL · (1 − d) / (1 + d)`, counted from its own reading at the *request*. It doesn't matter how far apart the two clocks are,
-      because each side only compares its own readings.
+      So the client may rely on the lease for `TTL · (1 − d) / (1 + d)`, counted from its own reading at the *request*.
     references:
       - "Gray and Cheriton 1989, sections 3.1 and 5"
 
@@ -65,8 +64,6 @@ questions:
       - text: The holder's clock is an hour off, but runs at the right speed.
         note: Each side measures a duration by its own clock. As long as nobody sets the clock meanwhile, it doesn't matter what time it shows.
     solution: |
-      An error in the other direction only costs availability and extra messages.
-
       Leases don't need synchronized clocks. They need clocks with bounded *drift*. *Setting* a clock in the middle of a lease is
       a different matter, and that's why implementations use a monotonic clock.
     references:
@@ -148,8 +145,7 @@ questions:
 
       There were two additions, but the counter is 1. The writes arrived in the right order. The problem is that Ben computed his value from a state that was already out of date.
 
-      If Ben's read in step 2 raises the fence to 2, the store rejects Ana's write in step 3. The simulation calls the bug "a read does not raise the fence". A compare-and-set on the version would work as well. Step 4 would fail, because Ben read version 0 and the store is at version
-      1.
+      If Ben's read in step 2 raises the fence to 2, the store rejects Ana's write in step 3. A compare-and-set would work as well: step 4 would fail, because Ben read version 0 and the store is at version 1.
 
   - id: random-tokens
     kind: choice
@@ -169,11 +165,9 @@ questions:
       - text: The time of the grant, by the lock server's clock, would work instead.
         note: A wall clock can be set back, and two servers' clocks differ. A newer grant may then carry an earlier time.
     solution: |
-      A fence compares tokens, so they need an *order* that matches the order of the grants. Being unique isn't enough. That was one of Kleppmann's two
-      objections to Redlock: it can't generate numbers that only go up. A counter on one of its servers is lost when that server is, and counters on several servers
-      drift apart unless the servers run a consensus algorithm.
+      A fence compares tokens, so they need an *order* that matches the order of the grants. Being unique isn't enough.
 
-      A lock service with a replicated log already has such a number: the revision in etcd, or the `zxid` in ZooKeeper.
+      A coordination service already has a number that only goes up: the revision in etcd, or the `zxid` in ZooKeeper.
     references:
       - "Kleppmann 2016, Making the lock safe with fencing"
 
@@ -197,9 +191,6 @@ questions:
     solution: |
       Each token must be higher than *every* earlier one, whatever happened in between. So the service has to write it to disk before it hands it out, or take it from
       a replicated log.
-
-      What you see depends on what the store has seen. If the tokens are equal, updates get lost. If the store's token is higher, nobody gets any
-      work done.
     references:
       - "Kleppmann 2016, Making the lock safe with fencing"
 
@@ -219,12 +210,11 @@ questions:
       A lease is a *dead man's switch*, and here a background thread holds it down. The thread keeps running while the real work is blocked, stuck in an endless loop, or
       waiting for something that never comes.
 
-      - **Tie renewals to progress.** Renew the lease from the loop that does the work, after each piece. In the simulation, a client renews while it works, but not while
-        it waits for the store.
+      - **Tie renewals to progress.** Renew the lease from the loop that does the work, after each piece.
       - **Limit them.** Set a generous limit for the whole job, and don't renew a lease beyond it.
       - **Don't wait forever.** Give every request to the store a timeout, and retry it. The token lets the store recognize the retry.
 
-      Each of these can take the lock away from a client that is still working. That's what fencing is for. With fencing, ending a lease too early wastes some work and
+      Each of these can take the lock away from a client that is still working. With fencing, ending a lease too early wastes some work and
       does no other harm, so you can choose short timeouts.
 
   - id: term-arithmetic
@@ -303,15 +293,13 @@ questions:
       is too long, because a crash at the beginning would cost you the whole night.
 
       **Database.** The lock can live in the database, as a row with the holder, the token and the expiry time by the database's own clock. Taking the lock raises the
-      token. Each transaction that marks an invoice first checks that the token is still its own, and otherwise changes nothing. The check and the write happen atomically
-      in one place, and that's all fencing asks for.
+      token. Each transaction that marks an invoice first checks that the token is still its own, and otherwise changes nothing.
 
       **Provider.** It knows nothing about tokens. A gateway that checks the token before it calls the provider only moves the gap. But most providers accept idempotency keys. Use `invoice-17-2024-05`, the same on every machine and for every attempt. A second call with this key returns the result of the first.
 
       **Paused between the call and the mark.** Before the call, the job sets the invoice to *charging*, and the fence protects that write too. Then the machine is paused
       and another one gets the lock. It finds the invoice in *charging* and calls the provider with the same key. The provider returns the first result, and the machine
-      marks the invoice. When the first machine resumes, the database rejects its mark, because its token is lower. The customer is charged once, and the invoice is marked
-      once.
+      marks the invoice. When the first machine resumes, the database rejects its mark, because its token is lower.
 
       **What's left.** Providers forget keys after a while. If an invoice has been in *charging* for longer than that, don't just retry it. Ask the provider for its record
       of the charge, or hand it to a person.
@@ -324,7 +312,7 @@ questions:
     difficulty: intermediate
     title: A Redis lock with a TTL
     prompt: |
-      A Redis lock with a TTL protects a read-modify-write of a usage total. A server can pause for longer than the TTL.
+      A server takes a Redis lock with a TTL, reads a total, and writes it back plus one. It can pause for longer than the TTL. Make sure that no update is lost.
     drawing: |
       flowchart LR
         users[Users] --> api[Usage service] --> db[(Postgres)]
@@ -367,7 +355,7 @@ questions:
     difficulty: beginner
     title: An auction on S3
     prompt: |
-      An auction's top bid is a file in Amazon S3, which your steps treat as a row. S3 can reject a write if the file has changed, but it can't compare bids for you. Locks can expire while their holders are paused. Build a flow in which the highest bid wins.
+      An auction's top bid is a file in Amazon's file store, S3. Your steps treat the file as a row with a version. S3 can reject a write if the version has changed, but it can't compare bids for you. Locks can expire while their holders are paused. Build a flow in which the highest bid wins.
     drawing: |
       flowchart LR
         users[Users] --> api[Bidding service] --> store[(S3)]
@@ -391,7 +379,7 @@ questions:
     solution: |
       Use **optimistic concurrency control**: read the value with its version, and write only if the version is unchanged. After a conflict, read and check again.
 
-      The store decides at the moment of the write, so a pause does no harm. A lock can still reduce conflicts on a hot key, but correctness doesn't depend on it.
+      The store decides at the moment of the write, so a pause does no harm. A lock can still reduce conflicts, but correctness doesn't depend on it.
 
   - id: dynamodb-dns-race
     kind: flow

@@ -15,7 +15,7 @@ questions:
       - text: How soon more instances can be added.
         note: That may help, but with four attempts per request you would need several times the usual number.
     solution: |
-      The service runs at full throughput and users still time out, so it must be answering requests whose clients have timed out. The rollback removed the trigger, and retries keep the overload going. This is a metastable failure.
+      The rollback removed the trigger, and retries keep the overload going. This is a metastable failure.
 
       The next step is to break the loop. Empty the queues, shed part of the traffic, and ramp up when the retries have stopped.
     references: ["Bronson et al. 2021, section 2"]
@@ -64,7 +64,7 @@ questions:
       - The queue grows until requests wait for longer than the clients' timeout.
       - Clients time out and retry.
       - The workers are back, but they are busy with requests whose clients have timed out.
-      - New requests are let in slowly, and the retries stop.
+      - An operator empties the queue and cuts the traffic, and the retries stop.
     solution: |
       The retries begin when the waiting time passes the timeout, not when the workers fail. From then on the loop feeds itself, so it continues even when the workers are back. It ends when the load, retries included, drops below what the service can take.
     references: ["Bronson et al. 2021, section 2"]
@@ -110,7 +110,7 @@ questions:
     difficulty: beginner
     title: A shared rate limit
     prompt: |
-      Fifty API servers share a rate limit in Redis, and a customer has one request left in this window. Servers can crash. Wasting a slot is acceptable, but admitting too many requests isn't. Build the flow.
+      Fifty API servers count a customer's requests in Redis, and 99 of the 100 slots in this window are used. Servers can crash. Wasting a slot is acceptable, but admitting too many requests isn't. Build the flow.
     drawing: |
       flowchart LR
         users[Users] --> api[API service] --> redis[(Redis)]
@@ -132,4 +132,4 @@ questions:
     solution: |
       Redis runs one command at a time, but a `GET` followed by an `INCR` is two commands, and every server can see the same last slot between them.
 
-      Decide on the result of **one atomic operation**: the value that `INCR` returns, or a script that checks and increments. A crash or a retry can only waste a slot, so a rate limiter needs no idempotency key.
+      Decide on the result of **one atomic operation**: the value that `INCR` returns, or a script that checks and increments. A crash or a retry can only waste a slot.

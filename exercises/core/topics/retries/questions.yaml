@@ -39,7 +39,7 @@ questions:
     kind: choice
     difficulty: intermediate
     prompt: |
-      A healthy dependency has a p50 latency of 20 ms, a p99 of 80 ms, and a p99.9 of 250 ms. Your client has a timeout of 80 ms and retries once. What does that do on a normal day?
+      A healthy dependency has a median latency of 20 ms, a p99 of 80 ms, and a p99.9 of 250 ms. Your client has a timeout of 80 ms and retries once. What does that do on a normal day?
     options:
       - text: One call in a hundred is sent twice, and about one in 10,000 fails.
         right: true
@@ -51,9 +51,7 @@ questions:
       - text: One call in a thousand is sent twice, which is what a timeout is for.
         note: That would be true of a timeout of 250 ms.
     solution: |
-      A timeout cuts off calls that would have succeeded. At 80 ms that is 1% of them. They are sent again, so the load grows by 1%, and 1% of 1% fails twice.
-
-      If the dependency gets only a little slower, though, a tenth of the calls take more than 80 ms. The retries then come at the worst time. With 250 ms, one call in a thousand would be cut off.
+      A timeout at the p99 cuts off 1% of the calls that would have succeeded. If the dependency gets only a little slower, it may cut off a tenth, and the retries then come at the worst time.
     references: ["Brooker, Timeouts, retries, and backoff with jitter"]
   - id: storm-with-jitter
     kind: what-happens-next

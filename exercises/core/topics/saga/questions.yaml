@@ -3,7 +3,7 @@ questions:
     kind: choice
     difficulty: intermediate
     prompt: |
-      Your orchestrator has asked payment to charge a card. The call times out. The service accepts idempotency keys. What should the orchestrator do?
+      Your orchestrator has asked Payment to charge a card, and the call times out. Payment accepts idempotency keys. What should the orchestrator do?
     options:
       - text: Refund the charge and cancel the order, since the customer may have paid.
         note: The charge may still be in flight. If it arrives after the refund, the customer pays for a canceled order.
@@ -15,25 +15,25 @@ questions:
       - text: Send the charge again with a new key, so that it isn't mistaken for the old one.
         note: That is a second charge. The key names the operation, not the attempt.
     solution: |
-      A timeout says nothing about the outcome: the command may be lost, late or done. Only payment knows, so ask it again. The same key makes asking safe, because payment repeats
+      A timeout says nothing about the outcome: the command may be lost, late or done. Only Payment knows, so ask it again. The same key makes asking safe, because Payment repeats
       its answer instead of charging twice.
 
-      Canceling becomes an option when payment can't be reached for a long time. Even then the orchestrator has to keep sending the refund until it is confirmed, and payment has to refuse a charge whose refund came first.
+      Canceling becomes an option when Payment can't be reached for a long time. Even then the orchestrator has to keep sending the refund until it is confirmed, and Payment has to refuse a charge whose refund came first.
     references: ["Temporal: Saga pattern, “Best practices”"]
   - id: crash-points
     kind: choice
     difficulty: intermediate
     prompt: |
-      An orchestrator writes its log *after* it has sent a command: send "charge", then write "order accepted, charging". It crashes between the two, and restarts. The services are idempotent. What is the worst that can happen?
+      A faulty orchestrator sends "charge" first, and only then records the new order in its log. It crashes between the two, and restarts. The services are idempotent. What is the worst that can happen?
     options:
       - text: The card is charged, and nobody ever ships or refunds the order.
         right: true
         note: The order isn't in the log, so nobody finishes it or undoes it.
       - text: The card is charged twice, because the orchestrator repeats the command.
-        note: It would have to know of the order to repeat anything, and payment would recognize the key.
+        note: It would have to know of the order to repeat anything, and Payment would recognize the key.
       - text: The order is shipped without payment.
-        note: The orchestrator ships only after payment's answer, and it has forgotten the order.
-      - text: Nothing. The answer from payment tells the orchestrator about the order.
+        note: The orchestrator ships only after Payment's answer, and it has forgotten the order.
+      - text: Nothing. The answer from Payment tells the orchestrator about the order.
         note: The orchestrator ignores an answer for an order that it doesn't know. And if the answer arrived while it was down, it's lost.
     solution: |
       An effect without a record is dangerous. A record without an effect is harmless: after the restart, the orchestrator sends a command that it may have sent before, and the service recognizes it. So write the log first.
@@ -119,7 +119,7 @@ questions:
     difficulty: intermediate
     title: Booking a seat and charging a card
     prompt: |
-      A booking takes a seat and charges a card. The provider can decline the card, and the service can crash, after which the app retries. Build a flow in which a declined buyer keeps no seat, and no buyer pays without getting one.
+      A booking service takes a seat in its database, and charges a card at Stripe, which accepts idempotency keys. Stripe can decline the card. The service can crash, and then the buyer's app retries with the same request ID. Build a flow in which a declined buyer keeps no seat, and no buyer pays without getting one.
     drawing: |
       flowchart LR
         users[Users] --> api[Booking service] --> db[(Postgres)]
@@ -150,7 +150,7 @@ questions:
     solution: |
       Take the seat first, because that step is easy to undo. The charge is the **pivot**: once it succeeds, the booking only goes forward.
 
-      After a decline, a **compensating transaction** releases the seat, but only if this request holds it. Both forward steps carry the request ID, so a retry can run the saga again from the start.
+      After a decline, a **compensating transaction** releases the seat, but only if this buyer holds it. A retry finds its own seat and repeats the charge's key, so it can run the saga again from the start.
 
   - id: workflow-repeats-an-activity
     kind: flow

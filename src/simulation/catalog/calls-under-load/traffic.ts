@@ -58,7 +58,7 @@ function wireToService(moment: Moment, rates: Rates): Wire {
     ['active', rates.begun, 'new calls'],
     ['retry', rates.retries, 'retries'],
     ['success', rates.answered, 'answered'],
-    ['failure', rates.late, 'timed out'],
+    ['failure', rates.late, 'too late'],
     ['rejected', rates.blocked, 'fail fast'],
     ['rejected', rates.rejected, 'rejected'],
   );
@@ -129,7 +129,7 @@ function chartOfCalls(moment: Moment, clients: CallingClients | undefined): Char
   const showsRetries = moment.simulator.nodes.length <= DEPENDENCY;
   const seconds = itemsOf(clients?.tally.state.past ?? null);
   return chartOf(seconds, {
-    title: showsRetries ? 'Calls per second' : 'Results per second, without retries',
+    title: showsRetries ? 'Calls per second' : 'Calls per second, by final result',
     layers: [
       ['success', 'answered', ({ answered }) => answered],
       withTotal(seconds, ['failure', 'failed', (second) => failedIn(second) - blockedIn(second)]),
