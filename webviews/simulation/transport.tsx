@@ -146,6 +146,7 @@ export function Transport({
 }
 
 function Scrubber({ model }: { readonly model: SimulationModel }) {
+  const scrubber = useRef<HTMLDivElement>(null);
   const slider = useRef<HTMLInputElement>(null);
   const readout = useRef<HTMLSpanElement>(null);
   const { head, horizon, cursor, violations } = model.view.value;
@@ -156,9 +157,11 @@ function Scrubber({ model }: { readonly model: SimulationModel }) {
   useClock(
     model.clock,
     (time) => {
+      // After the last known step, the run grows while the thumb moves.
+      const end = Math.max(head.time, time);
+      scrubber.current?.style.setProperty('--clock-width', `${formatMoment(end).length}ch`);
       if (slider.current !== null) {
-        // After the last known step, the run grows while the thumb moves.
-        slider.current.max = String(Math.max(head.time, time));
+        slider.current.max = String(end);
         slider.current.value = String(time);
         slider.current.setAttribute('aria-valuetext', `${formatMoment(time)}, step ${cursor.step}`);
       }
@@ -168,7 +171,7 @@ function Scrubber({ model }: { readonly model: SimulationModel }) {
   );
 
   return (
-    <div class="scrubber" style={{ '--clock-width': `${formatMoment(head.time).length}ch` }}>
+    <div ref={scrubber} class="scrubber">
       <div class="scrubber-marks" aria-hidden="true">
         {marks.map(({ step, time, label }) => (
           <span key={`${step}-${time}`} title={label} style={shareOf(time)} />
