@@ -1,16 +1,35 @@
 /** Draws two-phase commit between the leaders. Of a group's own traffic, only the records that it replicates show. */
 import type { SequenceView } from '../../../shared/contract/views/sequence.ts';
+import type { TransactionId } from '../../../engine/protocols/atomic-commitment/transaction.ts';
+import { groupOf } from '../../../engine/protocols/commit-over-groups/layout.ts';
 import { GroupMember } from '../../../engine/protocols/commit-over-groups/member.ts';
 import { recordIn, type GroupMessage, type GroupNote } from '../../../engine/protocols/commit-over-groups/messages.ts';
+import type { NodeId } from '../../../engine/sim/process.ts';
+import type { EventId } from '../../../engine/sim/trace.ts';
 import { decisionCaptions, IN_DOUBT } from '../atomic-commitment/decision-captions.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
+import { notesUntil } from '../kit/notes.ts';
 import { sequenceOf } from '../kit/views/sequence.ts';
+import { groupParameters } from './parameters.ts';
 
 export function sequenceOfGroups(moment: PicturedMoment<GroupMessage>): SequenceView {
+  const layout = groupParameters(moment.values);
+  const notes = notesUntil<GroupNote>(moment);
+  const hasLed = (member: NodeId, before: EventId): boolean =>
+    notes.some(({ note, node, event }) => note.note === 'leader' && node === member && event < before);
+  const coordinates = (member: NodeId, transaction: TransactionId): boolean =>
+    notes.some(
+      ({ note, node }) =>
+        note.note === 'began' && note.transaction === transaction && groupOf(node, layout) === groupOf(member, layout),
+    );
   return sequenceOf<GroupMessage, GroupNote>(moment, {
     messages: {
       prepare: () => 'prepare',
-      vote: ({ yes }) => (yes ? 'yes' : 'no'),
+      vote({ yes }, { to, event }) {
+        // Followers get a copy, and ignore it.
+        if (!hasLed(to, event)) return undefined;
+        return yes ? 'yes' : 'no';
+      },
       decision: ({ decision }) => decision,
       AppendEntries({ entries }, { to }) {
         const records = entries.flatMap((entry) => recordIn(entry)?.record ?? []);
@@ -21,7 +40,8 @@ export function sequenceOfGroups(moment: PicturedMoment<GroupMessage>): Sequence
     },
     notes: {
       leader: ({ term }) => (term > 1 ? { text: 'new leader', tone: 'active' } : undefined),
-      prepared: () => IN_DOUBT,
+      // The coordinator's group makes the decision, so it is never in doubt.
+      prepared: ({ transaction }, { node }) => (coordinates(node, transaction) ? undefined : IN_DOUBT),
       decided: decisionCaptions(moment),
     },
     status: ({ life }) => (life instanceof GroupMember ? life.raft.state.role : undefined),

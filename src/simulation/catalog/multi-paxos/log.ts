@@ -15,6 +15,7 @@ type Moment = PicturedMoment<MultiPaxosMessage>;
 
 const MAX_SLOTS = 4;
 const MAX_REQUESTS = 2;
+const CHOSEN_HUE = 1;
 
 export function logOfMultiPaxos(moment: Moment): LogView {
   const rows = moment.simulator.nodes.filter(({ kind }) => kind === 'server').map((node) => rowOf(node, moment));
@@ -56,7 +57,8 @@ function boxOf(log: SlotLog, slot: Slot, { nameOf }: Moment): Box {
   if (!entry) return { ...logLabel('hole', 'bad'), state: 'open' };
   const { value, ballot, chosen } = entry;
   const label = logLabel(formatValue(value, nameOf), 'plain', chosen ? '✓ chosen' : `ballot ${ballot}`);
-  return { ...label, hue: ballot, ...(!chosen && { state: 'open' }) };
+  // Servers may have learned a chosen value in different ballots, so only an open slot has its ballot's color.
+  return chosen ? { ...label, hue: CHOSEN_HUE } : { ...label, hue: ballot, state: 'open' };
 }
 
 function clientsOf(moment: Moment): LogClient[] {

@@ -31,7 +31,7 @@ export function callsIn(notes: readonly Noted<MultiPaxosNote>[]): readonly Call[
 /** A request's answer, which is marked if it is certainly stale. */
 export function describeCall(call: Call, all: readonly Call[], nameOf: NameOf): LogLabel {
   const request = nameOf.command(formatKeyValue(call.command));
-  if (call.end === Infinity) return logLabel('no answer', 'warning', request);
+  if (call.end === Infinity) return logLabel('waiting…', 'active', request);
   const answer = `${nameOf.word(call.command.key)} = ${call.value ?? 'nothing'}`;
   return isStale(call, all) ? logLabel(`✗ ${answer}, stale`, 'bad', request) : logLabel(answer, 'plain', request);
 }

@@ -5,6 +5,7 @@ import { ensembleOf, rolesByName } from '../../../engine/protocols/paxos/ensembl
 import type { PaxosMessage, PaxosNote } from '../../../engine/protocols/paxos/messages.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { notesUntil } from '../kit/notes.ts';
+import { numbered } from '../kit/views/sequence-folding.ts';
 import { sequenceOf, type Occasion, type Wording } from '../kit/views/sequence.ts';
 import { choicesIn, type Choice } from './choices.ts';
 import { stateOf, type NodeState } from './node-state.ts';
@@ -22,14 +23,14 @@ export function sequenceOfPaxos(moment: PicturedMoment<PaxosMessage>): SequenceV
     // Rivals stand on opposite sides of the acceptors.
     lanes: [...new Set([...proposers.slice(0, 1), ...acceptors, ...proposers, ...learners])],
     messages: {
-      prepare: ({ ballot }) => ({ text: `prepare #${ballot}`, pattern: 'prepare' }),
+      prepare: ({ ballot }) => numbered(ballot, (n) => `prepare #${n}`),
       promise: ({ ballot, accepted }) =>
         accepted
-          ? { text: `promise #${ballot}, has ${accepted.value}`, tone: 'active', pattern: `has ${accepted.value}` }
-          : { text: `promise #${ballot}`, pattern: 'promise' },
-      accept: ({ ballot, value }) => ({ text: `accept #${ballot} ${value}`, pattern: `accept ${value}` }),
+          ? { ...numbered(ballot, (n) => `promise #${n}, has ${accepted.value}`), tone: 'active' }
+          : numbered(ballot, (n) => `promise #${n}`),
+      accept: ({ ballot, value }) => numbered(ballot, (n) => `accept #${n} ${value}`),
       accepted: ({ ballot }) => ({ text: `accepted #${ballot}`, isMinor: true }),
-      refused: ({ promised }) => ({ text: `✗ preempted by #${promised}`, tone: 'bad', pattern: 'refused' }),
+      refused: ({ promised }) => ({ ...numbered(promised, (n) => `✗ preempted by #${n}`), tone: 'bad' }),
       inquiry: () => 'what was accepted?',
     },
     notes: {

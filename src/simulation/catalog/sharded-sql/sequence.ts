@@ -1,10 +1,12 @@
 /** Draws the way of each query from a router to the shards, and the steps of a move. */
 import type { SequenceView } from '../../../shared/contract/views/sequence.ts';
 import { holdingOn } from '../../../engine/protocols/sharded-sql/database.ts';
+import { SQL_FLAWS } from '../../../engine/protocols/sharded-sql/flaws.ts';
 import type { SqlMessage, SqlNote } from '../../../engine/protocols/sharded-sql/messages.ts';
 import { shardName, type Query } from '../../../engine/protocols/sharded-sql/orders.ts';
 import { lostOrders } from '../../../engine/protocols/sharded-sql/properties.ts';
 import type { Node } from '../../../engine/sim/node.ts';
+import { flawIn } from '../kit/common-parameters.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { sequenceOf, type Wording } from '../kit/views/sequence.ts';
 import { sqlParameters } from './parameters.ts';
@@ -24,6 +26,9 @@ export function sequenceOfSql(moment: PicturedMoment<SqlMessage>): SequenceView 
       'index-query': ({ order }) => `index: order ${order}`,
       'index-result': () => ({ text: 'index entry', isMinor: true }),
       batch: ({ rows }) => (rows.length > 0 ? 'copy rows' : undefined),
+      // The flaw stands for a move without this step.
+      'stop-serving': () => (flawIn(SQL_FLAWS, moment.values) ? undefined : 'stop serving'),
+      'get-map': () => ({ text: 'newer map?', isMinor: true }),
       map: ({ version }) => `map v${version}`,
     },
     notes: {

@@ -4,8 +4,10 @@ import type { ThreePhaseMessage, ThreePhaseNote } from '../../../engine/protocol
 import { decisionCaptions, IN_DOUBT } from '../atomic-commitment/decision-captions.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { sequenceOf } from '../kit/views/sequence.ts';
+import { threePhaseParameters } from './parameters.ts';
 
 export function sequenceOfThreePhase(moment: PicturedMoment<ThreePhaseMessage>): SequenceView {
+  const { coordinators } = threePhaseParameters(moment.values);
   return sequenceOf<ThreePhaseMessage, ThreePhaseNote>(moment, {
     messages: {
       prepare: () => 'prepare',
@@ -19,7 +21,12 @@ export function sequenceOfThreePhase(moment: PicturedMoment<ThreePhaseMessage>):
     },
     notes: {
       voted: ({ yes }) => (yes ? IN_DOUBT : undefined),
-      precommitted: () => ({ text: 'precommitted', tone: 'active', state: 'waiting' }),
+      // A thick lifeline holds locks, and a coordinator has none.
+      precommitted: (_, { node }) => ({
+        text: 'precommitted',
+        tone: 'active',
+        state: node < coordinators ? 'up' : 'waiting',
+      }),
       terminating: () => ({ text: 'takes over', tone: 'active', state: 'waiting' }),
       decided: decisionCaptions(moment),
     },

@@ -64,10 +64,11 @@ describe('the layout of a sequence diagram', () => {
     );
   });
 
-  it('leaves out minor rows only if there is too little room', () => {
-    const rows = [{}, { weight: 'minor' }, {}];
-    assert.equal(textsOf(layoutOf(rows, 500, 300)), 'm0 m1 m2');
-    assert.equal(textsOf(layoutOf(rows, 500, 90)), 'm0 m2');
+  it('leaves out minor rows only if there is too little room, and says so if that fits', () => {
+    const rows = [{}, { weight: 'minor' }, { weight: 'minor' }, {}];
+    assert.equal(textsOf(layoutOf(rows, 500, 300)), 'm0 m1 m2 m3');
+    assert.equal(textsOf(layoutOf(rows, 500, 110)), '… m0 m3');
+    assert.equal(textsOf(layoutOf(rows, 500, 90)), 'm0 m3');
   });
 
   it('keeps the damage and the latest rows, and says where others are missing', () => {

@@ -49,6 +49,9 @@ const OMISSION: SequenceRow = {
   weight: 'normal',
 };
 
+/** Heads a diagram without its minor rows, in which replies would otherwise seem to come unasked. */
+const ABRIDGED: SequenceRow = { ...OMISSION, id: -1, remark: { text: 'Some messages aren’t shown', tone: 'plain' } };
+
 export function layOut(view: SequenceView, width: number, height: number, ruler: Ruler): Layout {
   const sheet = { width, lanes: view.lanes.length, ruler };
   const isWide = width >= Math.max(MIN_WIDTH_FOR_LARGE_TEXT, sheet.lanes * MIN_LANE_FOR_LARGE_TEXT);
@@ -71,7 +74,9 @@ function layOutOn(sheet: Sheet, view: SequenceView, height: number): Layout {
   const all = view.rows.map((row) => layOutRow(row, sheet));
   const space = bottom - top - MARGIN;
   const major = heightOf(all) <= space ? all : all.filter((each) => each.row.weight !== 'minor' || each === all.at(-1));
-  const rows = stack(shorten(major, space, sheet), top + MARGIN / 2, space);
+  const noted = major.length < all.length ? [layOutRow(ABRIDGED, sheet), ...major] : major;
+  const isComplete = heightOf(noted) <= space;
+  const rows = stack(isComplete ? noted : shorten(major, space, sheet), top + MARGIN / 2, space);
   const widened = (box: Box): Box => ({ ...box, width: Math.max(box.width, Math.min(room, box.width + 4 * MARGIN)) });
   const lanes = ends.map(({ x, name, status }, lane) => ({
     x,
@@ -79,7 +84,7 @@ function layOutOn(sheet: Sheet, view: SequenceView, height: number): Layout {
     status: status && { ...widened(status), y: (bottom + height - 1) / 2, height: height - bottom - 1 },
     spans: spansOf(lane, rows, top - 1, bottom),
   }));
-  return { sheet, lanes, rows, isComplete: heightOf(major) <= space };
+  return { sheet, lanes, rows, isComplete };
 }
 
 function heightOf(rows: readonly RowLayout[]): number {

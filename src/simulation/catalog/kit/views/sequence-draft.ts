@@ -12,8 +12,8 @@ export interface Caption {
   readonly tone?: Phrase['tone'];
   /** What this step means, in a line across the picture. With the tone `bad`, it marks the damage. */
   readonly remark?: Phrase | undefined;
-  /** Captions with the same pattern count as repetitions, such as "prepare #3" and "prepare #5". The text by default. */
-  readonly pattern?: string;
+  /** A number that doesn't keep the caption from counting as a repetition, and the text for any such number. */
+  readonly series?: { readonly number: number | string; readonly textOf: (number: string) => string };
   /** Whether it may be left out if there is too little room, such as an acknowledgment. */
   readonly isMinor?: boolean;
   /** For a change of state: how the lifeline continues until its next one. `up` by default. */
@@ -80,7 +80,7 @@ export class SequenceDraft {
     if (flight.caption.remark) this.remark(flight.caption.remark);
   }
 
-  /** Loses a message at a receiver that is down, so below the crash. */
+  /** Loses a message where it would arrive, so that it ends below the crash or the partition that stopped it. */
   refuse(message: number): void {
     const flight = this.flights.get(message);
     if (!flight) return;
@@ -150,7 +150,10 @@ export class SequenceDraft {
       each.id > row.id && this.isRecent(each) && !each.marks.has(arrow.to) && canJoin(each, arrow, caption);
     const arrival = candidates.find(fits) ?? this.addRow();
     const passed = this.drafted.slice(row.id + 1, arrival.id);
-    if (isSlow || passed.some((each) => touches(each, arrow.from))) arrow.leftIn = row.id;
+    const isTelling = (each: DraftRow): boolean =>
+      touches(each, arrow.from) || each.marks.get(arrow.to)?.state === 'down';
+    // Drawn wholly in its new row, it would seem to leave after what its sender did since, or after the receiver's crash.
+    if (isSlow || passed.some(isTelling)) arrow.leftIn = row.id;
     arrival.caption = caption;
     arrival.arrows.push(arrow);
     return arrival;

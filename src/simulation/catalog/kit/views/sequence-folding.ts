@@ -15,6 +15,11 @@ interface Repetition {
   readonly end: number;
 }
 
+/** A caption such as "prepare #3", which "prepare #5" repeats. Folded, they read "prepare #3…5". */
+export function numbered(number: number | string, textOf: (number: string) => string): Caption {
+  return { text: textOf(String(number)), series: { number, textOf } };
+}
+
 export function foldRows(rows: readonly DraftRow[]): readonly DraftRow[] {
   const shapes = rows.map(shapeOf);
   const folded: DraftRow[] = [];
@@ -24,7 +29,10 @@ export function foldRows(rows: readonly DraftRow[]): readonly DraftRow[] {
     const silence = first.at - previous.at;
     if (silence >= LONG_SILENCE) folded.push(lineAt(previous, `${roughly(silence)} later`));
     const { period, rounds, end } = repetitionAt(start, rows, shapes) ?? { period: 1, rounds: 1, end: start + 1 };
-    folded.push(...rows.slice(start, start + period));
+    const lastRound = start + (rounds - 1) * period;
+    folded.push(
+      ...rows.slice(start, start + period).map((row, position) => spanning(row, rows[lastRound + position]!)),
+    );
     if (rounds > 1) {
       const last = rows[end - 1]!;
       const duration = last.at > first.at ? ` in ${roughly(last.at - first.at)}` : '';
@@ -33,6 +41,22 @@ export function foldRows(rows: readonly DraftRow[]): readonly DraftRow[] {
     start = end;
   }
   return folded;
+}
+
+/** A row of the first round that stands for all rounds, through the same row of the last. */
+function spanning(first: DraftRow, last: DraftRow): DraftRow {
+  return {
+    ...first,
+    caption: first.caption && withRange(first.caption, last.caption),
+    marks: new Map([...first.marks].map(([lane, mark]) => [lane, withRange(mark, last.marks.get(lane))])),
+  };
+}
+
+function withRange(first: Caption, last: Caption | null | undefined): Caption {
+  const [from, to] = [first.series, last?.series];
+  return from && to && from.number !== to.number
+    ? { ...first, text: from.textOf(`${from.number}…${to.number}`) }
+    : first;
 }
 
 function repetitionAt(start: number, rows: readonly DraftRow[], shapes: readonly string[]): Repetition | undefined {
@@ -64,7 +88,7 @@ function shapeOf({ caption, arrows, marks, remark }: DraftRow): string {
 }
 
 function patternOf(caption: Caption | null): string | undefined {
-  return caption?.pattern ?? caption?.text;
+  return caption?.series?.textOf('…') ?? caption?.text;
 }
 
 function lineAt({ id, at }: DraftRow, text: string): DraftRow {

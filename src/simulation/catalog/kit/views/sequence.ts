@@ -166,6 +166,7 @@ function drawEvents<Message>(
 ): SequenceDraft {
   const draft = new SequenceDraft();
   const row = emptyRow();
+  let latestPartition: EventId = -1;
   const drawFault = (lane: number, fault: Caption): void => {
     const isShared = groups[lane]!.nodes.length > 1;
     markFault(draft, lane, isShared ? { ...fault, text: `${nameOf(row.node)}: ${fault.text}`, state: 'up' } : fault);
@@ -175,11 +176,12 @@ function drawEvents<Message>(
     const kind = EVENT_KINDS[row.code]!;
     const lane = laneOf.get(row.node);
     const caption = captions.get(event);
+    if (kind === 'partition') latestPartition = event;
     if (kind === 'deliver') draft.deliver(row.cause, hasEffect || caption !== undefined);
     if (caption && (kind === 'send' || kind === 'duplicate'))
       draft.send(event, { from: lane!, to: laneOf.get(row.target)!, arrivesAt: row.arrivesAt }, caption);
     else if (caption) draft.mark(lane!, caption);
-    else if (kind === 'refused') draft.refuse(row.cause);
+    else if (kind === 'refused' || (kind === 'blocked' && row.cause < latestPartition)) draft.refuse(row.cause);
     else if (kind === 'delay') draft.holdUp(row.cause, 'delayed');
     else if (LOSSES.has(kind)) draft.holdUp(row.cause, 'lost');
     else if (kind === 'partition') draft.remark(describePartition(trace.at(event), nameOf));

@@ -3,6 +3,7 @@ import * as v from 'valibot';
 import { Simulator } from '../../../../../src/engine/sim/simulator.ts';
 import { Trace } from '../../../../../src/engine/sim/trace.ts';
 import { SequenceView } from '../../../../../src/shared/contract/views/sequence.ts';
+import { numbered } from '../../../../../src/simulation/catalog/kit/views/sequence-folding.ts';
 import { sequenceOf } from '../../../../../src/simulation/catalog/kit/views/sequence.ts';
 import { describeSequence } from '../../../../../webviews/simulation/views/sequence/text.ts';
 import { examples } from '../../../../harness/expected.ts';
@@ -27,6 +28,7 @@ const create = (context) => ({
 function actionOf([name, verb, ...rest]: string[]) {
   const node = NAMES.indexOf(name);
   if (verb === 'cut') return { kind: verb, from: node, to: NAMES.indexOf(rest[0]) };
+  if (verb === 'isolate') return { kind: 'partition', groups: [[node], [0, 1, 2].filter((other) => other !== node)] };
   if (['crash', 'restart', 'pause', 'resume'].includes(verb)) return { kind: verb, node };
   return { kind: 'command', node, command: [verb, ...rest].join(' ') };
 }
@@ -74,6 +76,13 @@ describe('a sequence diagram of a trace', () => {
   it('marks arrivals and damage in the row of their message', () => {
     const view = draw(['1 a ping b'], { arrivals: { ping: () => 'hit' }, damage: [{ step: 5, text: 'Too late' }] });
     assert.deepEqual(describeSequence(view), ['a to b: ping; b [hit]; Too late', 'b to a: pong']);
+  });
+
+  it('gives the range of the numbers that change from one folded round to the next', () => {
+    const write = (_, { at }) => numbered(at / 1000, (n) => `write #${n}`);
+    const notes = () => numbered(7, (n) => `has ${n}`);
+    const view = draw(['1 a write b', '101 a write b', '201 a write b'], { messages: { write }, notes });
+    assert.deepEqual(describeSequence(view), ['a to b: write #1…201; b [has 7]', 'The last step: ↻ 3 times in 200 ms']);
   });
 
   it('knows that a node is down although its crash is too old to be read', () => {
