@@ -493,7 +493,7 @@ terms:
     meaning: A data type whose copies can be changed independently and merged in any order, with the same result everywhere.
     topic: crdts
   - term: tombstone
-    meaning: A mark that something was deleted. Without it, a replica that missed the deletion would bring the data back.
+    meaning: A mark that something was deleted. Without it, an older file or a replica that missed the deletion would bring the data back.
     topic: crdts
   - term: write conflict
     meaning: Two replicas accept concurrent writes to the same item, so neither write knew of the other.
@@ -675,7 +675,7 @@ terms:
     topic: paxos
   - term: ballot
     also: [ballot number]
-    meaning: The number of an attempt to get a value chosen. An acceptor that has promised a higher one refuses lower ones.
+    meaning: A numbered attempt to get a value chosen. An acceptor that has promised a higher one refuses lower ones.
     topic: paxos
   - term: Paxos
     also: [single-decree Paxos]

@@ -162,7 +162,7 @@ questions:
     difficulty: beginner
     title: Two fans, one seat
     prompt: |
-      Two fans click the last seat at once. The team has wrapped the booking in a transaction at read committed, the default in Postgres.
+      A ticket shop has wrapped its booking in a transaction at read committed, the default in Postgres.
     drawing: |
       flowchart LR
         users[Users] --> api[Booking service] --> db[(Postgres)]
@@ -170,6 +170,12 @@ questions:
       records:
         - { name: seat, rule: one holder, example: seat 14C }
       faults: [race]
+      plain:
+        operations:
+          book: Ana and Ben both want the last seat. Store the buyer as its holder, or refuse.
+        must:
+          - At most one booking succeeds.
+          - The seat has a holder exactly if a booking succeeded.
       given: |
         table seat (id primary key, holder)
         insert into seat values (1, null)
@@ -202,7 +208,7 @@ questions:
     difficulty: advanced
     title: Two withdrawals at once
     prompt: |
-      A balance is the sum of an account's ledger entries, and it covers one more withdrawal. Each withdrawal sums the entries under snapshot isolation, then inserts a new one. Two withdrawals arrive together.
+      A balance is the sum of an account's ledger entries. Each withdrawal sums them under snapshot isolation.
     drawing: |
       flowchart LR
         users[Users] --> api[Ledger service] --> db[(Postgres)]
@@ -210,6 +216,12 @@ questions:
       records:
         - { name: balance, rule: limited stock, example: the last $80 }
       faults: [race]
+      plain:
+        operations:
+          withdraw: Ana and Ben each withdraw the last $80. Add an entry, or refuse.
+        must:
+          - The balance doesn't end up negative.
+          - It drops by $80 for each successful withdrawal.
       given: |
         table entry (amount)
         insert into entry values (80)
@@ -242,7 +254,7 @@ questions:
     difficulty: advanced
     title: A bid at the deadline
     prompt: |
-      An auction ends while bids are still arriving. Bids use a conditional update, and a job announces the winner. Every accepted bid has to count.
+      An auction ends while bids are still arriving. Bids use a conditional update.
     drawing: |
       flowchart LR
         users[Users] --> api[Bidding service] --> db[(Postgres)]
@@ -251,6 +263,12 @@ questions:
       records:
         - { name: bid, rule: highest wins, example: the top bid, closes: true }
       faults: [race]
+      plain:
+        operations:
+          bid: Raises the top bid from 10 to 20 if the auction is open.
+          close: Meanwhile, a job stores the winning amount in `result`.
+        must:
+          - The result is 20 if the bid was accepted, and otherwise 10.
       given: |
         table auction (id primary key, amount, status)
         insert into auction values (1, 10, 'open')
@@ -286,6 +304,12 @@ questions:
         users[Users] --> api[Shop service] --> db[(Postgres)]
     effect:
       faults: [race]
+      plain:
+        operations:
+          checkout: Two buyers want the last unit. Add an allocation, or refuse.
+        must:
+          - There is at most one allocation.
+          - Allocations and successful checkouts are equal in number.
       given: |
         table stock (id primary key, quantity)
         insert into stock values (1, 1)
@@ -326,6 +350,12 @@ questions:
         users[Users] --> api[Booking service] --> db[(Postgres)]
     effect:
       faults: [race]
+      plain:
+        operations:
+          book: Two guests want the same slot. Add a booking, or refuse.
+        must:
+          - At most one booking is stored.
+          - Stored bookings and successful requests are equal in number.
       given: |
         table booking (host, slot, guest)
         book x2:
@@ -354,12 +384,18 @@ questions:
     difficulty: advanced
     title: Saleor's bulk updates deadlock
     prompt: |
-      Saleor's bulk updates ran into deadlocks. Here, two requests each change the same two rows in a single statement.
+      Saleor's bulk updates ran into deadlocks. Here, a single statement changes two rows.
     drawing: |
       flowchart LR
         users[Users] --> api[Shop service] --> db[(Postgres)]
     effect:
       faults: [race]
+      plain:
+        operations:
+          add: Two requests each add 1 to the quantity of both rows.
+        must:
+          - Both succeed, and the quantities end at 2.
+          - A reader never sees the two quantities differ.
       given: |
         table line (id primary key, quantity)
         insert into line values (1, 0), (2, 0)
@@ -386,12 +422,17 @@ questions:
     difficulty: beginner
     title: Lago loses a wallet credit
     prompt: |
-      In Lago, two jobs could change one wallet at the same time. In this simplified version, each credit reads the balance and stores a higher one.
+      In Lago, two jobs could change one wallet at the same time. This is a simplified version.
     drawing: |
       flowchart LR
         users[Users] --> api[Billing service] --> db[(Postgres)]
     effect:
       faults: [race]
+      plain:
+        operations:
+          credit: Two jobs add 10 and 20 to an empty wallet.
+        must:
+          - The balance ends at 30.
       given: |
         table wallet (id primary key, balance)
         insert into wallet values (1, 0)

@@ -99,7 +99,7 @@ questions:
     items:
       - The new server copies a consistent snapshot of the rows.
       - The new server replays changes until its lag is small.
-      - The old server starts to refuse writes.
+      - The old server stops serving the shard.
       - The new server reaches the last position of the old one's log.
       - Routers send writes to the new server.
       - The rows on the old server are deleted.
