@@ -484,7 +484,7 @@ terms:
     meaning: A node asks other nodes to ping a silent peer, so that one bad link doesn't look like a crash.
     topic: failure-detection
   - term: false positive
-    meaning: A test says yes although the truth is no, as when a failure detector suspects a healthy node.
+    meaning: A test says yes although the truth is no.
     topic: failure-detection
 
   # CRDTs and conflict resolution
@@ -1074,7 +1074,7 @@ terms:
     meaning: An ID that a client gives to a request and repeats with each retry. The server recognizes it and returns the first result instead of doing the work again.
     topic: idempotency
   - term: deduplication
-    meaning: Recognizing a repeated request or message by its ID, and skipping the work.
+    meaning: Recognizing a repeated request, message or piece of data by its ID, and skipping it.
     topic: idempotency
   - term: check-then-act
     meaning: A race in which the state changes between a check and the action that relies on it.
@@ -1134,7 +1134,7 @@ terms:
     meaning: A message is repeated until its consumer acknowledges it, so none is lost and some come twice.
     topic: messaging
   - term: at-most-once delivery
-    meaning: A message is sent once and never repeated, so none comes twice and some are lost.
+    meaning: No message is handled twice, but a failure can lose one.
     topic: messaging
   - term: exactly-once delivery
     also: [exactly-once processing, exactly-once semantics, effectively-once]
@@ -1160,7 +1160,7 @@ terms:
     meaning: Reading a database's own log to tell other systems about every change.
     topic: messaging
   - term: message broker
-    meaning: A server that stores messages from producers and delivers them to consumers.
+    meaning: A server that passes messages from producers to consumers. Most brokers also store them.
     topic: messaging
   - term: load leveling
     meaning: A queue absorbs a burst, so that consumers can work at a steady rate.
@@ -1328,7 +1328,7 @@ terms:
     meaning: A window that ends after a period without events.
     topic: stream-processing
   - term: checkpoint barrier
-    meaning: A marker that flows through a job with the events, and tells each operator when to save its state.
+    meaning: A marker that flows through a job with the events, and tells each worker when to save its state.
     topic: stream-processing
   - term: idempotent sink
     meaning: An output in which a repeated result replaces the earlier one, as with an upsert.
@@ -1491,7 +1491,7 @@ terms:
     meaning: Reading a value, changing it and writing it back. Without a lock or a condition, concurrent updates are lost.
     topic: s3-consistency
   - term: ETag
-    meaning: An identifier of an object's content. A write with If-Match succeeds only if the ETag is unchanged.
+    meaning: An identifier of an object's content, which changes whenever the content does.
     topic: s3-consistency
   - term: ABA problem
     meaning: A value changes and changes back, so a comparison wrongly concludes that nothing has happened.

@@ -175,9 +175,9 @@ describe('the replicas of a Kafka partition', () => {
 });
 
 describe('the windows of a streaming job', () => {
-  it('give the length of an outage only once it has lasted a second', async () => {
-    const after = (until: string) => wordsAfter(`system stream-processing until ${until} at 2s { crash job }`);
-    assert.match(await after('2100ms'), /crashed in this window/);
-    assert.match(await after('9s'), /down for [67] s/);
+  it('say when an outage began and ended, since its bracket spans whole windows', async () => {
+    const after = (steps: string) => wordsAfter(`system stream-processing until 9s at 2s { ${steps} }`);
+    assert.match(await after('crash job'), /down since 2 s/);
+    assert.match(await after('crash job wait 3s restart job'), /down 2–5 s/);
   });
 });

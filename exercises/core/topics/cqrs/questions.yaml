@@ -224,7 +224,7 @@ questions:
     difficulty: intermediate
     title: Keeping a search index current
     prompt: |
-      A search index, Elasticsearch, has to follow the prices in Postgres. CDC sends each changed row, with its version, through a message log (Kafka) to an indexer. The catalog service can crash at any step, and changes can arrive twice or out of order. Build the service's write and the indexer.
+      A search index, Elasticsearch, has to follow the prices in Postgres. CDC sends each changed row through a message log (Kafka) to an indexer. Changes can arrive twice or out of order.
     drawing: |
       flowchart LR
         users[Users] --> api[Catalog service] --> db[(Postgres)]
@@ -234,6 +234,13 @@ questions:
         - { name: price, rule: last write wins, copied: true }
       faults: [crash without retry, redelivery]
       eventually: false
+      plain:
+        operations:
+          edit: Two requests change product 1's price from 5, to 10 and to 20. Store `:price`.
+          consumer of product: The indexer gets each changed row, as `message.price` and `message.version`.
+        must:
+          - After a successful edit, the price is no longer 5.
+          - In the end, the index's `document` has the product's price.
       given: |
         table product (id primary key, price, version)
         insert into product values (1, 5, 0)

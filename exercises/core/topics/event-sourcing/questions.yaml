@@ -165,7 +165,7 @@ questions:
       - Upcast old kinds of events to today's format.
       - Apply the events to the snapshot, one after the other.
       - Check the business rules against the state, and decide on an event.
-      - Append the event with the version of the state.
+      - Append the event with the expected version.
       - Tell the client.
     solution: |
       The client gets its answer last, when the event is stored. An earlier answer could promise something that a conflict or a crash takes back.

@@ -158,7 +158,7 @@ questions:
     difficulty: advanced
     title: Counting clicks from Kafka
     prompt: |
-      Phones send ad clicks to a collector, which writes them to Kafka. This consumer stores each record's offset in the same transaction as the click count, so reading a record again changes nothing. But the collector can crash before it replies, and then the phone resends the click with the same ID. Change the consumer so that the click counts once.
+      Phones send ad clicks to a collector. This consumer stores each record's offset in the same transaction as the click count, so reading a record again changes nothing. But the collector can crash before it replies, and then the phone resends the click with the same ID. Fix the consumer.
     drawing: |
       flowchart LR
         users[Users] --> api[Collector service] --> clicks[[Kafka]] --> worker[Counting worker] --> db[(Postgres)]
@@ -167,6 +167,12 @@ questions:
         - { name: count, rule: counter }
       faults: [crash with retry, redelivery]
       requests: 1
+      plain:
+        operations:
+          click: The collector appends one click to Kafka. Each append gets a new offset.
+          consumer of clicks: Count the click in ad 1's `total`. A record has `message.id` and `message.offset`.
+        must:
+          - The click is counted exactly once.
       given: |
         table ad (id primary key, total)
         insert into ad values (1, 0)

@@ -152,7 +152,7 @@ questions:
     difficulty: beginner
     title: Announcing every order
     prompt: |
-      The warehouse ships an order when it sees the event "order placed". The service can crash at any step, and the customer may not retry. Build a flow in which every stored order is announced, and no other.
+      The warehouse ships an order when it sees the event "order placed". Build the order service.
     drawing: |
       flowchart LR
         users[Users] --> api[Order service] --> db[(Postgres)]
@@ -164,6 +164,12 @@ questions:
       event: order placed
       faults: [crash with retry, crash without retry]
       requests: 1
+      plain:
+        operations:
+          place: A customer places one order. Store it, and announce it on `events`.
+        must:
+          - An accepted order is stored exactly once.
+          - Every stored order is announced, and no other.
       given: |
         table orders (id primary key)
         place x1:
@@ -187,7 +193,7 @@ questions:
     difficulty: beginner
     title: An invoice for each message
     prompt: |
-      A worker stores an invoice for each message. To keep the queue short, it acknowledges the message as soon as it has received it. Workers are restarted at every deployment. Change the worker so that each invoice is stored exactly once.
+      To keep the queue short, a worker acknowledges each message as soon as it arrives. Workers are restarted at every deployment. Fix the worker.
     drawing: |
       flowchart LR
         users[Users] --> api[Billing service] --> queue[[SQS]] --> worker[Worker] --> db[(Postgres)]
@@ -196,6 +202,13 @@ questions:
         - { name: invoice, rule: one per request }
       faults: [crash without retry, redelivery]
       requests: 1
+      plain:
+        operations:
+          send: Queues one message for an invoice, whose ID is `:request_id`.
+          consumer of queue: The worker stores the invoice.
+        must:
+          - An accepted request's invoice is stored.
+          - No invoice is stored twice.
       given: |
         table invoice (id primary key)
         send x1:
@@ -222,7 +235,7 @@ questions:
     difficulty: intermediate
     title: Sending marketing texts
     prompt: |
-      The SMS provider can't recognize a repeated request. For marketing texts, the business would rather lose one in a crash than send it twice. Messages can be redelivered, and workers can crash. Build the worker, which has a database table called `sent`.
+      The SMS provider, Twilio, can't recognize a repeated request. For marketing texts, the business would rather lose one in a crash than send it twice. Build the worker, which has a database table called `sent`.
     drawing: |
       flowchart LR
         users[Users] --> api[Campaign service] --> queue[[SQS]] --> worker[Worker] --> db[(DynamoDB)]
@@ -232,6 +245,13 @@ questions:
         - { name: text, atMostOnce: true, withoutKeys: true }
       faults: [crash without retry, redelivery]
       requests: 1
+      plain:
+        operations:
+          send: Queues one message, whose ID is `:request_id`.
+          consumer of queue: The worker sends the text, with a call named `text`.
+        must:
+          - The text never goes out twice.
+          - In at least one run, it goes out.
       given: |
         table sent (id primary key)
         send x1:
@@ -255,13 +275,19 @@ questions:
     difficulty: beginner
     title: Forem's job outruns the commit
     prompt: |
-      Forem queued background jobs from inside a transaction. In this simplified version, the job looks up a new comment and sends a notification.
+      Forem queued background jobs from inside a transaction. This is a simplified version.
     drawing: |
       flowchart LR
         users[Users] --> api[Rails app] --> db[(Postgres)]
         api --> queue[[Job queue]] --> worker[Worker] --> db & mail[Email provider]
     effect:
       faults: [race]
+      plain:
+        operations:
+          post: Store comment 1, and queue its job.
+          consumer of queue: The job looks up the comment, and sends a notification if it's there.
+        must:
+          - The comment is stored, and gets exactly one notification.
       given: |
         table comment (id primary key)
         post x1:
@@ -293,12 +319,18 @@ questions:
     difficulty: beginner
     title: A Sidekiq job dies with its worker
     prompt: |
-      Sidekiq's basic fetch removes a job from its list in Redis, and then runs it. Removing it amounts to an `ack`. A worker can be killed at any time.
+      Sidekiq's basic fetch removes a job from its list in Redis, and then runs it. Removing it amounts to an `ack`.
     drawing: |
       flowchart LR
         users[Users] --> api[Rails app] --> queue[[Sidekiq queue]] --> worker[Worker] --> mail[Email provider]
     effect:
       faults: [crash without retry]
+      plain:
+        operations:
+          send: Queues one job.
+          consumer of queue: The worker emails a receipt, with a call named `receipt`.
+        must:
+          - An accepted job sends its receipt at least once.
       given: |
         send x1:
           publish to queue

@@ -109,7 +109,7 @@ questions:
     difficulty: advanced
     title: Numbering chat messages
     prompt: |
-      A device fetches the messages after the highest sequence number that it has seen. Two people send a message to the same conversation at once, and phones resend after a server crash. Store each message once, and number them so that no device skips one.
+      A device fetches the messages after the highest sequence number that it has seen. Number the messages so that no device skips one.
     drawing: |
       flowchart LR
         users[Users] --> api[Chat service] --> db[(Postgres)]
@@ -118,6 +118,13 @@ questions:
       records:
         - { name: message, rule: one per request, ordered: true }
       faults: [race, crash with retry, lock expiry]
+      plain:
+        operations:
+          send: Two people each send a message to conversation 1. Store it with its number.
+        must:
+          - At every moment, the stored numbers run from 1 without a gap.
+          - Only accepted messages are stored, each once, under its own number.
+          - In at least one run, both are stored.
       given: |
         table conversation (id primary key, last)
         insert into conversation values (1, 0)

@@ -18,7 +18,7 @@ export const MESSAGING_PROPERTIES = {
   lost: {
     id: 'no-lost-order',
     title: 'No lost order',
-    headline: 'A saved order was lost',
+    headline: 'A saved order will never be handled',
     meaning: 'Every order that was saved is handled, set aside as a dead letter, or still on its way.',
     source: 'Morling 2019',
     section: 'The Issue of Dual Writes',

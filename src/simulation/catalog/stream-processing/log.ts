@@ -43,7 +43,7 @@ export function windowsOf(moment: Moment, showsCheckpoint = true): LogView {
   const saved = notes.findLast(({ note }) => note.note === 'checkpoint');
   const checkpoint = saved ? `checkpoint at ${Math.round(saved.at / SECOND)} s` : 'no checkpoint';
   const watermark = Math.floor(Math.min(now, operator?.watermark ?? 0) / length);
-  const closed = watermark > 0 ? [cursor(watermark, 'watermark has passed')] : [];
+  const closed = watermark > 0 ? [cursor(watermark, `watermark is past ${(watermark * length) / SECOND} s`)] : [];
 
   const users = {
     name: 'Real clicks',
@@ -103,18 +103,18 @@ function windowsOfClicks({ simulator: { nodes } }: Moment, length: Micros): Read
   return new Map(clicks.map(({ id, time }) => [id, windowOf(time, length)]));
 }
 
-/** The windows in which the job was last down. */
+/** The windows in which the job was last down. The bracket spans whole windows, so its label has the times. */
 function outageOf({ trace, step, simulator }: Moment, length: Micros): LogMarker[] {
   const row = emptyRow();
-  let end = simulator.now;
+  let restart: Micros | undefined;
   for (let event = trace.eventsUntil(step) - 1; event >= 0; event--) {
     trace.read(event, row);
     if (row.node !== JOB) continue;
-    if (row.code === EVENT_CODES.restart) end = row.time;
+    if (row.code === EVENT_CODES.restart) restart = row.time;
     if (row.code !== EVENT_CODES.crash) continue;
-    const seconds = Math.round((end - row.time) / SECOND);
-    const text = seconds > 0 ? `✗ down for ${seconds} s` : '✗ crashed in this window';
-    return bracket(Math.floor(row.time / length), Math.ceil(end / length), text, 'bad');
+    const from = Math.round(row.time / SECOND);
+    const text = restart === undefined ? `✗ down since ${from} s` : `✗ down ${from}–${Math.round(restart / SECOND)} s`;
+    return bracket(Math.floor(row.time / length), Math.ceil((restart ?? simulator.now) / length), text, 'bad');
   }
   return [];
 }
