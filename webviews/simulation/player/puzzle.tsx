@@ -52,7 +52,7 @@ export function Puzzle({ model, play, puzzle, next }: PuzzleProps) {
         <div ref={status} role="status" tabIndex={-1}>
           <p>
             <Score puzzle={puzzle} isSolved={isSolved} isShown={play.input.isShown === true} />{' '}
-            <span class="muted">{puzzle.made.join(' → ')}</span>
+            <span class="muted">{puzzle.made.join(' → ') || scoringOf(puzzle)}</span>
           </p>
           <Remark text={remark} />
           {!isSolved && !deadEnd && hints.length > 0 && <Remark text={`Hint: ${hints.join(' ')}`} />}
@@ -128,6 +128,10 @@ function Score({ puzzle: { made, par }, isSolved, isShown }: ScoreProps) {
   const score = `${made.length} ${made.length === 1 ? 'move' : 'moves'} (par ${par})`;
   if (!isSolved) return <strong>{score}</strong>;
   return isShown ? <strong>A solution in {score}</strong> : <strong class="puzzle-solved">✓ Solved in {score}</strong>;
+}
+
+function scoringOf({ level }: PuzzleView): string {
+  return `Par is the fewest moves that win.${level ? ' Step lets time pass, and is free.' : ''}`;
 }
 
 function Remark({ text }: { readonly text: string }) {

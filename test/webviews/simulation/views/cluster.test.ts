@@ -45,4 +45,17 @@ describe('the cluster view', () => {
       assert.ok(await view.getByText('write lost').isVisible());
       assert.deepEqual(await view.evaluate(findSpoiledLabels), []);
     });
+
+  it('dashes a message until it has arrived', async () => {
+    const { session } = played(`scenario "Copies" system replicated-store { store last-writer-wins } until 1s
+      view cluster
+      at 100ms { c1 does "write x 1" }`);
+    // The copy for the nearer replica takes 41 ms, and the other one 55 ms.
+    await session.seek({ time: 148_000 });
+    const { page } = await panels.show(session, { width: 930, height: 800, kept: { look: { tools: false } } });
+    await page.locator('.cluster-message').first().waitFor();
+    const dashed = (tone: string) => page.locator(`.cluster-wires .cluster-${tone}:has([stroke-dasharray])`).count();
+    assert.equal(await page.locator('.cluster-wires .cluster-plain').count(), 1);
+    assert.deepEqual([await dashed('plain'), await dashed('active')], [0, 1]);
+  });
 });

@@ -90,7 +90,9 @@ function Arrow({ hop, start, end, y, time }: ArrowProps) {
       data-message={hop.message}
     >
       {isMoving && <path class="catch" d={way} />}
-      <path d={`${way}m-4 -6l4 6l4 -6`} stroke-dasharray={hop.isDelayed ? '1 4' : undefined} />
+      {/* A label can hide the moving dot, so the line itself shows that the message hasn't arrived. */}
+      <path d={way} stroke-dasharray={hop.isDelayed ? '1 4' : isMoving ? '4 3' : undefined} />
+      <path d={`M${end - 4} ${HEIGHT - 7}l4 6l4 -6`} />
       {isMoving &&
         (hop.isDelayed ? (
           <HeldSign x={end - 3 * bend} y={y} />
