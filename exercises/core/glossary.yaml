@@ -124,7 +124,7 @@ terms:
     meaning: During a network partition, an AP store keeps answering at every node, and may return stale data or accept conflicting writes.
     topic: cap
   - term: split brain
-    meaning: Two nodes both act as the leader, because neither knows of the other. Without a majority or fencing, both accept writes.
+    meaning: Two nodes both accept writes as the leader, because neither knows of the other.
     topic: replication
   - term: linearizable
     also: [linearizability]
@@ -944,7 +944,7 @@ terms:
     meaning: A lookup that doesn't find its key in the cache, and has to go to the slower store behind it.
     topic: caching
   - term: health check
-    meaning: A load balancer asks each server regularly whether it's able to work, and sends no requests to those that aren't.
+    meaning: A regular call that asks a server whether it's able to work. Servers that fail it get no requests.
     topic: load-balancing
   - term: power of two choices
     also: [two random choices]

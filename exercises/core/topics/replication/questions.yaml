@@ -126,7 +126,7 @@ questions:
     difficulty: beginner
     title: Bidding during a failover
     prompt: |
-      An auction keeps its top bid in Redis, an in-memory store, and compares and stores each bid in one atomic step. Redis replicates asynchronously, and its leader can fail over. Postgres is set up to keep every write that it acknowledges. Make sure that no accepted bid is lost.
+      An auction keeps its top bid in Redis, an in-memory store, and compares and stores each bid in one atomic step. Redis replicates asynchronously, and its leader can fail over. Postgres is set up to keep every write that it acknowledges.
     drawing: |
       flowchart LR
         users[Users] --> api[Bidding service] --> db[(Postgres)]
@@ -140,6 +140,11 @@ questions:
         insert into auction values (1, 0)
         bid(amount = 10 | 20):
         finally: greatest(auction.top, get(top)) = 20 else "The highest bid is lost."
+      plain:
+        operations:
+          bid: Two users bid 10 and 20 at the same time. Store the bid if it beats the top bid.
+        must:
+          - In the end, the top bid is 20, in the Redis key `top` or the Postgres column `auction.top`.
     broken: |
       bid:
         atomic:
