@@ -3,7 +3,7 @@ questions:
     kind: choice
     difficulty: intermediate
     prompt: |
-      A game writes one event for each move, 200 bytes, with the ID of the match as partition key. Since the championship final began, players have been reporting missing moves. Per second:
+      A game with hundreds of players in a match writes one record for each player's move, 200 bytes, with the ID of the match as partition key. Since the championship final began, players have been reporting missing moves. Per second:
 
       | shard | records accepted | bytes accepted | records throttled |
       | --- | --- | --- | --- |

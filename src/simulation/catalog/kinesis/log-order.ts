@@ -27,6 +27,10 @@ export function orderOf(moment: KinesisMoment): LogView {
   const reads = readsOf(moment, shards).filter(({ application, isRepeat }) => application === 1 && !isRepeat);
   const histories = shards.map(({ from }) => historyOf(from, reads));
   const history = histories.find((each) => each.some(({ isLate }) => isLate)) ?? histories[0] ?? [];
+  const latest = history.at(-1)?.shard;
+  const hasGap = shards.some(
+    (shard) => latest && shard.successors?.children.includes(latest.id) && !isRead(shard, reads),
+  );
   const lastBeforeSplit = shards.findLast(({ successors }) => successors)?.segments.at(-1);
   const timeline = new Timeline(
     secondOf({ at: moment.simulator.now }),
@@ -43,9 +47,9 @@ export function orderOf(moment: KinesisMoment): LogView {
   return logView({
     width: COLUMNS,
     headingOf: (column) => (timeline.numbers[column] === null ? '…' : ''),
-    rows: [...shards.map((shard) => shardRow(moment, shard, reads, timeline)), resultsRow(moment, history)],
+    rows: [...shards.map((shard) => shardRow(moment, shard, reads, timeline)), resultsRow(moment, history, hasGap)],
     arrows,
-    legend: 'Numbers: arrival time in seconds. Dashed: unread.',
+    legend: 'A box holds the records that arrived in that second. Dashed: unread.',
   });
 }
 
@@ -59,6 +63,10 @@ function historyOf(key: number, reads: readonly BatchRead[]): Processed[] {
     });
 }
 
+function isRead({ segments }: Shard, reads: readonly BatchRead[]): boolean {
+  return segments.every((segment) => reads.some(({ batch }) => batch === segment));
+}
+
 function boxOf({ shard, batch }: Pick<BatchRead, 'shard' | 'batch'>): Box {
   return { ...logLabel(String(secondOf(batch))), hue: shard.id };
 }
@@ -69,7 +77,7 @@ function shardRow(moment: KinesisMoment, shard: Shard, reads: readonly BatchRead
     secondOf(batch),
     { ...boxOf({ shard, batch }), ...(!done.has(batch) && { state: 'open' }) },
   ]);
-  const isFinished = shard.closedAt !== null && shard.segments.every((batch) => done.has(batch));
+  const isFinished = shard.closedAt !== null && isRead(shard, reads);
   const parents = shardsOf(moment).find(({ successors }) => successors?.children.includes(shard.id))?.successors
     ?.parents;
   const origin = parents ? `child of ${parents.join(' and ')}` : 'open';
@@ -93,12 +101,14 @@ function readerOf(moment: KinesisMoment, { id }: Shard): LogLabel {
   return logLabel(moment.nameOf(reader.id), tone, text);
 }
 
-function resultsRow(moment: KinesisMoment, history: readonly Processed[]): LogRow {
+/** @param hasGap whether the key is read from a child while its parent has unread records */
+function resultsRow(moment: KinesisMoment, history: readonly Processed[], hasGap: boolean): LogRow {
   const firstLate = history.findIndex(({ isLate }) => isLate);
   const lastLate = history.findLastIndex(({ isLate }) => isLate);
   // The results also count parts of a batch, which are too small to draw.
   const { life } = nodeNamed(moment, 'results');
   const isOrdered = firstLate < 0 && !(life instanceof Results && life.stored.outOfOrder >= 1);
+  const untilNow = hasGap ? logLabel('skipped ahead', 'warning') : logLabel('✓ in order', 'good', 'so far');
   const places = new Timeline(history.length, firstLate < 0 ? undefined : firstLate + 1);
   const boxes = history.map((each, place): [number, Box] => [
     place + 1,
@@ -109,6 +119,6 @@ function resultsRow(moment: KinesisMoment, history: readonly Processed[]): LogRo
     status: logLabel('one key’s records'),
     records: places.place(boxes),
     markers: bracket(places.after(firstLate), places.after(lastLate + 1), '✗ older records after newer ones', 'bad'),
-    result: isOrdered ? logLabel('✓ in order', 'good', 'so far') : logLabel('✗ out of order', 'bad'),
+    result: isOrdered ? untilNow : logLabel('✗ out of order', 'bad'),
   });
 }

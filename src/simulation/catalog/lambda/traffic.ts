@@ -123,7 +123,7 @@ function databaseOf(moment: Moment, { id, life }: Node<LambdaMessage>, functions
     status: life.isBehind ? backlog : status('plain', `up to ${formatRate(capacity)}`),
     wire: wire(
       ['active', queries, 'queries'],
-      isWasted ? ['failure', answers, 'timed out'] : ['success', answers, 'answered'],
+      isWasted ? ['failure', answers, 'too late'] : ['success', answers, 'answered'],
     ),
     parts: [pool('queue', 'Queue', [isWasted ? 'failure' : 'active', life.waiting, 'queries'])],
   });
