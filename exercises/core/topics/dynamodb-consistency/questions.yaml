@@ -3,7 +3,7 @@ questions:
     kind: choice
     difficulty: intermediate
     prompt: |
-      After a sale, the shop sends the customer to a page that finds the order by its number. About one customer in 200 sees "order not found", and everything is fine after a reload. The log for one of them:
+      After a sale, the shop sends the customer to a page that finds the order by its number, through a global secondary index. About one customer in 200 sees "order not found", and everything is fine after a reload. The log for one of them:
 
       ```
       12:00:03.118 PutItem  table=orders key=customer#81/2026-12-20T12:00:03   200
@@ -31,7 +31,7 @@ questions:
     kind: number
     difficulty: intermediate
     prompt: |
-      A shop has a global table in the default mode and takes all orders in Virginia. These are its metrics just before the region goes down for the night:
+      A shop has a global table in the default mode and takes all orders in Virginia. These are its metrics just before that region fails:
 
       | metric | value |
       | --- | --- |
@@ -140,7 +140,7 @@ questions:
     difficulty: intermediate
     title: The last console in stock
     prompt: |
-      One game console is left. A purchase has to decrement the stock and store an order, which are two items in DynamoDB. Buyers race, and the service can crash whether or not the app retries. Build the flow.
+      The stock and an order are two separate items in DynamoDB. The shop service can crash at any step, and the buyer may or may not retry. Build the flow.
     drawing: |
       flowchart LR
         users[Users] --> api[Shop service] --> table[(DynamoDB)]
@@ -149,6 +149,12 @@ questions:
         - { name: stock, rule: limited stock, example: the last console }
         - { name: order, rule: one per request }
       faults: [race, crash with retry, crash without retry]
+      plain:
+        operations:
+          buy: Two buyers want the last console. Decrement the stock and store an order, or refuse.
+        must:
+          - The console is either still in stock or in exactly one order.
+          - There's an order for each accepted buyer, and none if both were refused.
       given: |
         table stock (id primary key, units)
         insert into stock values (1, 1)

@@ -23,7 +23,7 @@ questions:
     kind: choice
     difficulty: beginner
     prompt: |
-      A shop writes 300 orders a second, 2.3 KB each. A global secondary index holds the customer's ID and the order's status, 150 bytes, and finds orders by customer. Another one has the status as its key, and its entries are as small. Each order is written once and then updated once, from "new" to "paid". How many write capacity units (WCU) do the table and its two indexes need for the *updates* alone?
+      A shop writes 300 orders a second, 2.3 KB each. A global secondary index has the customer as its key, and copies the order's status, 150 bytes in all. Another one has the status as its key, and its entries are as small. Each order is written once and then updated once, from "new" to "paid". How many write capacity units (WCU) do the table and its two indexes need for the *updates* alone?
     options:
       - text: '900'
         note: That is the table. Each update also changes both indexes.

@@ -33,7 +33,7 @@ export function messagesOfQueue(moment: PicturedMoment<LambdaMessage>): LogView 
       {
         ...queued,
         isSource: true,
-        markers: bracket(0, queued.records.length, `received ${counted(receives, 'time')}`, 'plain'),
+        markers: bracket(0, queued.records.length, `delivered ${counted(receives, 'time')}`, 'plain'),
       },
       rowOf('Done', handled, 0, logLabel('✓', 'good')),
       {
