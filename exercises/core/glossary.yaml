@@ -369,7 +369,7 @@ terms:
   # Partitioning
   - term: shard
     also: [sharding, sharded]
-    meaning: A part of the data that lives on its own server or group of servers. Many systems call it a partition.
+    meaning: Sharding splits the data into parts that live on different servers. Each part is a shard, also called a partition.
     topic: partitioning
   - term: consistent hashing
     meaning: Servers and keys are hashed onto a ring, and a key belongs to the next server on it. Adding a server moves only the keys that it takes over.
@@ -952,7 +952,7 @@ terms:
     topic: load-balancing
   - term: fail open
     also: [fails open, failing open]
-    meaning: If a safeguard finds nothing that it can trust, it lets everything through. A load balancer that fails open sends requests to all servers if all of them look unhealthy.
+    meaning: If a safeguard can't decide, it lets the request through. For example, a load balancer uses all servers if all of them look unhealthy.
     topic: load-balancing
   - term: round robin
     meaning: A load balancer sends requests to its servers in turn, regardless of how busy they are.
@@ -1448,7 +1448,7 @@ terms:
     topic: dynamodb-consistency
   - term: local secondary index
     also: [LSI]
-    meaning: An index with the table's partition key and another sort key. It keeps all items of a partition key in one partition.
+    meaning: An index that each partition keeps of its own items. In DynamoDB, it has the table's partition key and another sort key.
     topic: dynamodb-consistency
   - term: multi-region eventual consistency
     also: [MREC]

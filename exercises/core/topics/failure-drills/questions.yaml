@@ -146,7 +146,7 @@ questions:
       ```
       1.501 Ana is told that x = 2 is written
       2.441 Oregon loses contact with the leader
-      2.503 Ben gets an error: write x 3
+      2.503 Ben's write of x = 3 fails
       3.868 Ireland takes over as leader
       4.567 Virginia restarts
       4.622 Virginia learns that it was replaced
@@ -158,7 +158,7 @@ questions:
       - text: "1.501 Ana is told that x = 2 is written"
         right: true
         note: The write was confirmed. Without this line, nobody was promised anything.
-      - text: "2.503 Ben gets an error: write x 3"
+      - text: "2.503 Ben's write of x = 3 fails"
         note: That's another write, and its client got an error. Nobody promised that client anything.
       - text: "3.868 Ireland takes over as leader"
         note: A takeover is harmless if the new leader has everything that was confirmed.

@@ -7,7 +7,7 @@ import type { DesignMessage, DesignNote, Request } from '../../../design/run/mes
 import type { Part } from '../../../design/run/part.ts';
 import type { Plan } from '../../../design/run/plan.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
-import { SECOND } from '../../../engine/sim/time.ts';
+import { MILLISECOND, SECOND } from '../../../engine/sim/time.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { whole } from '../kit/format.ts';
 import { notesUntil } from '../kit/notes.ts';
@@ -19,6 +19,8 @@ type Moment = PicturedMoment<DesignMessage>;
 type Writes = Map<number, Request>;
 
 const COLUMNS = 12;
+/** A second is left out until its writes have had this long to be confirmed. */
+const SETTLING = 200 * MILLISECOND;
 
 export function writesOfDesign(plan: Plan, scale: number, moment: Moment): LogView {
   const { nodes, now } = moment.simulator;
@@ -29,17 +31,21 @@ export function writesOfDesign(plan: Plan, scale: number, moment: Moment): LogVi
   const countsOf = (some: readonly Part[]): number[] => {
     const distinct = new Map(some.flatMap(({ node }) => [...(writes.get(node) ?? [])]));
     const bySecond = groupBy([...distinct.values()], ({ at }) => Math.floor(at / SECOND));
-    // The latest second is left out until its writes have had time to arrive.
-    return Array.from({ length: Math.floor(now / SECOND - 0.5) }, (_, at) => scale * (bySecond.get(at)?.length ?? 0));
+    return Array.from(
+      { length: Math.floor((now - SETTLING) / SECOND) },
+      (_, at) => scale * (bySecond.get(at)?.length ?? 0),
+    );
   };
   // What only a box that is down has, and no user was told of, counts as never written.
   const all = countsOf(parts.filter(({ node }) => nodes[node]!.status === 'up'));
+  const promoted = promotedIn(plan, moment);
   const rows = parts.map((part) => {
     const own = countsOf([part]);
     const drawn =
       part.behavior === 'users' ? confirmed(own, moment) : held(own, all, nodes[part.node]!.status === 'up');
     const markers = [...outagesOf(part.node, moment), ...(drawn.markers ?? [])];
-    return nodeRow(moment, nodes[part.node]!, { name: part.box.label, ...drawn, markers });
+    const role = promoted.includes(part.node) && { status: logLabel('now the primary') };
+    return nodeRow(moment, nodes[part.node]!, { name: part.box.label, ...drawn, ...role, markers });
   });
   return logView({
     rows,
@@ -61,6 +67,16 @@ function writesByNode(moment: Moment): ReadonlyMap<NodeId, Writes> {
   return byNode;
 }
 
+/** The replicas that have taken over, because callers have given up on their primary. */
+function promotedIn({ parts }: Plan, moment: Moment): NodeId[] {
+  const avoided = new Set<NodeId>();
+  for (const { note } of notesUntil<DesignNote>(moment)) {
+    if (note.note === 'avoiding') avoided.add(note.callee);
+    if (note.note === 'answers-again') avoided.delete(note.callee);
+  }
+  return [...avoided].flatMap((primary) => parts[primary]!.replicas.slice(0, 1));
+}
+
 /** Those that are over. The row's status tells of one that lasts. */
 function outagesOf(node: NodeId, moment: Moment): LogMarker[] {
   const faults = inputsUntil(moment).filter((event) => event.node === node && event.kind !== 'command');
@@ -75,7 +91,9 @@ function confirmed(counts: readonly number[], { simulator }: Moment): Partial<Lo
   const records = counts.map((count, column): LogRecord => {
     const { errors, percentile } = experienceOf(usersSeconds(simulator, column * SECOND, (column + 1) * SECOND));
     if (count > 0) return { ...logLabel(whole(count), 'good', errors > 0 ? '' : duration(percentile(50))), column };
-    return { ...(errors > 0 ? logLabel('✗', 'warning', 'failed') : logLabel('0', 'warning')), column };
+    // A write that times out counts as an error only in the next second.
+    const hasFailed = experienceOf(usersSeconds(simulator, column * SECOND, (column + 2) * SECOND)).errors > 0;
+    return { ...(hasFailed ? logLabel('✗', 'warning', 'failed') : logLabel('0', 'warning')), column };
   });
   return { status: logLabel('confirmed'), records };
 }

@@ -75,8 +75,8 @@ function serversOf({ simulator: { nodes }, nameOf }: Moment): LogClient[] {
     const { life } = nodes[id]!;
     const server = { name: nameOf(id), node: id };
     if (!(life instanceof Application)) return { ...server, requests: [logLabel('✗ crashed', 'bad')] };
-    const { reads, writes } = life.state.release;
-    const detail = `reads ${reads}, writes ${writes.length > 1 ? 'both' : writes[0]}`;
+    const { reads, compares, writes } = life.state.release;
+    const detail = `reads ${compares ? 'both' : reads}, writes ${writes.length > 1 ? 'both' : writes[0]}`;
     return { ...server, requests: [{ ...judgePages(lastSecond?.pages[position]), detail }] };
   });
 }
