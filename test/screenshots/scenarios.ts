@@ -156,7 +156,8 @@ async function showFailingExercise(workbench: Workbench): Promise<void> {
   await workbench.command('View: Close Editors in Other Groups');
   await workbench.command(title("Run the Exercise's Tests"));
   const results = page.locator('.part.panel');
-  await results.getByRole('treeitem').first().waitFor();
+  // While the tests still run, a row has no message to open.
+  await page.getByRole('status', { name: /tests pass\. Failed:/ }).waitFor({ timeout: 180_000 });
   await workbench.command('View: Toggle Maximized Panel');
   await results
     .getByRole('treeitem')

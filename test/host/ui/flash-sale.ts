@@ -1,6 +1,6 @@
 /** A whole mock about the flash sale, by a candidate whose first design and first flow both break. */
 import type { Frame } from 'playwright-core';
-import { LEVELS } from '../../../src/course/pack/deep-dives/dive.ts';
+import { freshProbes } from '../../../src/course/interview/deep-dives/history.ts';
 import { coreDives } from '../../course/interview/interviewee.ts';
 import type { Workbench } from '../../harness/workbench.ts';
 import { choose, drawn } from './learner.ts';
@@ -69,26 +69,30 @@ export async function playFlashSale(workbench: Workbench, look?: (moment: string
   await run('Run it again', 'held', 'split-row');
 
   const statements = frame.getByRole('textbox', { name: 'Statements' });
+  await frame.getByText('Only one of Ana and Ben gets the last console.').waitFor();
+  await frame.getByRole('tab', { name: 'Formal rules' }).click();
+  await frame.getByText('table stock (id primary key, available)').waitFor();
   await statements.fill(flowWith(''));
   await run('It holds', 'broke', 'race');
   await statements.fill(flowWith("update reservation set state = 'paying' where id = 'r1' and state = 'held'"));
   await run('Run it again', 'held', 'safe-flow');
 
-  await press(frame, 'I said it aloud');
+  await frame.getByText("Let's go deeper into “The last console”").waitFor();
   await look?.('deep-dive');
-  await answerDive(frame, 'reservations');
-  for (const name of ['Next challenge', 'I said it aloud']) await press(frame, name);
-  await answerDive(frame, 'flash-stock');
+  await answerDive(frame, 'reservations', 'late-confirm');
+  await press(frame, 'Next challenge');
+  await answerDive(frame, 'flash-stock', 'rows');
   for (const name of ['Continue', 'Finish and get the review']) await press(frame, name);
   await frame.getByText('4 challenges:').waitFor();
   return frame;
 }
 
-async function answerDive(frame: Frame, name: string): Promise<void> {
+/** @param settled the follow-up that an earlier challenge has answered */
+async function answerDive(frame: Frame, name: string, settled: string): Promise<void> {
   const dive = (await coreDives('flash-sale')).find(({ id }) => id === name)!;
   const { says, probes } = dive.approaches.find(({ unfit }) => !unfit)!;
   await press(frame, says);
-  for (const probe of probes.filter(({ kind }) => kind === 'number' || kind === 'choice').slice(0, LEVELS)) {
+  for (const probe of freshProbes(probes, [settled]).filter(({ kind }) => kind === 'number' || kind === 'choice')) {
     await frame.getByText(probe.ask).waitFor();
     if (probe.kind === 'choice') await press(frame, probe.options.find(({ pushback }) => !pushback)!.text);
     if (probe.kind !== 'number') continue;

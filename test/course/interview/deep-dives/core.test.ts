@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { NO_CLAIMS } from '../../../../src/course/interview/deep-dives/claims.ts';
 import { answerDive, startDive } from '../../../../src/course/interview/deep-dives/conversation.ts';
+import { freshProbes } from '../../../../src/course/interview/deep-dives/history.ts';
 import { outcomeOf } from '../../../../src/course/interview/deep-dives/outcome.ts';
 import { NONE_OF_THESE, probeOf, stepOf } from '../../../../src/course/interview/deep-dives/state.ts';
 import { divesOf, type Dive, type Probe } from '../../../../src/course/pack/deep-dives/dive.ts';
@@ -63,6 +64,17 @@ describe("the built-in course's deep dives", () => {
         challenges: question.challenges,
       }));
     assert.ok(scenarios.length > 0);
+  });
+
+  it('have enough other follow-ups than those that a challenge settles', () => {
+    for (const { id, dives, challenges } of scenarios)
+      for (const [name, settled] of challenges.flatMap(({ settles = {} }) => Object.entries(settles))) {
+        const { approaches } = dives.find((dive) => dive.id === name);
+        const all = approaches.flatMap(({ probes }) => probes.map((probe) => probe.id));
+        const asked = approaches.flatMap(({ probes }) => freshProbes(probes, settled).map((probe) => probe.id));
+        for (const probe of settled)
+          assert.deepEqual([all.includes(probe), asked.includes(probe)], [true, false], `${id}: ${name}/${probe}`);
+      }
   });
 
   it('fill a mock of each scenario, which has time for its defining ones', () => {
