@@ -45,6 +45,14 @@ export function factsFor(question: string, facts: readonly Fact[]): Fact[] {
     ? SCALE.flatMap((subject) => facts.find(({ about }) => about.includes(subject)) ?? [])
     : [];
   if (scale.length > 0) return [...new Set(scale)];
+  const found = bestFor(question, facts);
+  // The longer half of "How many jobs are there, and what is the peak?" can drown out the other.
+  const halves = question.split(/,? and (?=(?:how|what|which|when|where|who|is|are|do|does|can)\b)/iu);
+  const ofHalves = halves.length > 1 ? halves.flatMap((half) => bestFor(half, facts).slice(0, 1)) : [];
+  return [...new Set([...found, ...ofHalves])].slice(0, 2);
+}
+
+function bestFor(question: string, facts: readonly Fact[]): Fact[] {
   const [best, next, third] = ranked(question, facts);
   if (!best || best.score < MIN_SCORE) return [];
   if (!next) return [best.fact];

@@ -19,6 +19,7 @@ describe('a clarifying question', () => {
     ['What is in scope?', 'scope'],
     ['Throughput and latency?', 'traffic and latency'],
     ['Do we handle refunds?', 'returns'],
+    ['How many requests per second, and do we handle refunds?', 'traffic and returns'],
     ['Can I assume that nobody will send back an item?', 'returns'],
     ['Which programming language do we use?', undefined],
     ['What about orders?', undefined],
