@@ -34,6 +34,8 @@ export const AppliedMechanism = v.object({
   box: v.string(),
   /** As typed, such as "20", "1.5k" or "300 ms". */
   value: v.optional(v.string()),
+  /** The one that a limit was set for. A challenge that limits another operation leaves it out. */
+  operation: v.optional(v.string()),
 });
 export type AppliedMechanism = v.InferOutput<typeof AppliedMechanism>;
 
@@ -87,6 +89,13 @@ export interface MechanismOffer {
   readonly boxes: readonly ChallengeOption[];
   /** Of its number. Missing if it has none. */
   readonly unit?: string;
+  /** The operation that it would limit, unless it's for all. */
+  readonly operation?: string;
+}
+
+/** Whether a mechanism is about the operation that a challenge would limit with it. */
+export function isAbout({ operation }: AppliedMechanism, limited: string | undefined): boolean {
+  return operation === undefined || operation === limited;
 }
 
 /** Everything that a run will rest on. Starting the run confirms it. */

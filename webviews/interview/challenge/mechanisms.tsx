@@ -2,7 +2,7 @@
 import { useSignal, type Signal } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { TrialView } from '../../../src/shared/contract/challenge-step.ts';
-import type { AppliedMechanism, MechanismOffer } from '../../../src/shared/contract/challenge.ts';
+import { isAbout, type AppliedMechanism, type MechanismOffer } from '../../../src/shared/contract/challenge.ts';
 import { CloseIcon } from '../../kit/icons.tsx';
 import type { ChallengeProps } from './props.ts';
 
@@ -30,9 +30,12 @@ export function Mechanisms({ trial, move, isOther }: MechanismsProps) {
     applied.value = mechanisms;
     move({ kind: 'apply', mechanisms });
   };
-  const add = ({ id, boxes }: MechanismOffer): void => {
+  const add = ({ id, boxes, operation }: MechanismOffer): void => {
     const named = boxes.find((box) => questions.some(({ answer }) => answer?.value === box.id));
-    apply([...applied.value, { mechanism: id, box: (named ?? boxes[0])?.id ?? '' }]);
+    apply([
+      ...applied.value,
+      { mechanism: id, box: (named ?? boxes[0])?.id ?? '', ...(operation !== undefined && { operation }) },
+    ]);
     [hasAdded.current, isChoosing.value, isOther.value] = [true, false, false];
   };
   const remove = (place: number): void => {
@@ -44,8 +47,8 @@ export function Mechanisms({ trial, move, isOther }: MechanismsProps) {
     <div ref={group} class="mechanisms" role="group" aria-label="Mechanisms">
       {applied.value.map((each, place) => {
         const offer = offers.find(({ id, boxes }) => id === each.mechanism && boxes.some((box) => box.id === each.box));
-        // It stays in the design, for a challenge that has its box.
-        if (!offer) return null;
+        // It stays in the design, for a challenge that has its box and its operation.
+        if (!offer || !isAbout(each, offer.operation)) return null;
         const change = (changed: AppliedMechanism): void => apply(applied.value.with(place, changed));
         return <Mechanism key={place} offer={offer} applied={each} change={change} remove={() => remove(place)} />;
       })}

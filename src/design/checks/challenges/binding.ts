@@ -1,5 +1,5 @@
 /** Adds the mechanisms to a challenge's layout: those that are drawn or added, and the numbers that we ask for. */
-import type { Approach, MechanismId } from '../../../shared/contract/challenge.ts';
+import { isAbout, type Approach, type MechanismId } from '../../../shared/contract/challenge.ts';
 import { formatNumber } from '../../../shared/util/numbers.ts';
 import type { Component } from '../../drawing/model/model.ts';
 import type { ChallengeInput, Need, Traffic } from './challenge.ts';
@@ -65,7 +65,8 @@ export class Binding extends Layout {
     const fitting = drawn.filter((use) => this.isMeantForThis(use));
     this.drawn = fitting.filter(({ value }) => !Number.isNaN(value));
     for (const use of this.drawn) this.use(use);
-    for (const { mechanism, box: id, value: typed = '' } of mechanisms) {
+    const stated = mechanisms.filter((each) => isAbout(each, this.limitedBy(each.mechanism)));
+    for (const { mechanism, box: id, value: typed = '' } of stated) {
       const [box, value] = [this.model.components.get(id), parseAmount(mechanism, typed)];
       // One on another box is for another challenge.
       if (!box || value === undefined || !this.placesFor(mechanism).includes(box)) continue;

@@ -83,6 +83,12 @@ export class Layout {
     return !mayWait && this.challenge.traffic.some((other) => other.mayWait);
   }
 
+  /** The name of the only operation that a mechanism applies to. Undefined if it applies to all. */
+  limitedBy(mechanism: MechanismId): string | undefined {
+    const deferrable = this.challenge.traffic.find(({ mayWait }) => mayWait);
+    return MECHANISMS[mechanism].sparesUrgentWork ? deferrable?.name : undefined;
+  }
+
   /** What the interviewer states about a box. If it is the target twice, the first target decides. */
   capacityOf(box: Component): Capacity<number> {
     const stated = this.targetsAt(box).map(

@@ -70,12 +70,12 @@ function run(binding: Binding): ChallengeResult {
     const missRate = Math.min(...way.map(({ share = 1 }) => share));
     return missRate < 1 ? `In this run, ${percent(missRate)} of “${name}” missed the cache.` : [];
   });
+  const result = { outcome: held ? 'held' : 'broke', fact } as const;
   return {
-    outcome: held ? 'held' : 'broke',
-    fact,
+    ...result,
     notes: [...notes, ...cached, ...(held ? [tellBasis(binding)] : [])],
     costs: [...new Set(uses.map(({ mechanism }) => MECHANISMS[mechanism].cost))],
-    ...(!challenge.isRough && { playback: playbackOf(binding, testbed, trial, fact) }),
+    ...(!challenge.isRough && { playback: playbackOf(binding, testbed, trial, result) }),
   };
 }
 
@@ -111,7 +111,7 @@ function measureUtilization(binding: Binding, testbed: Testbed, trial: Trial): r
   return challenge.boxes.flatMap(({ id, utilization }) => {
     if (!utilization) return [];
     const box = targets.get(id)!;
-    const told = (share: number): string => `The utilization of ${box.name} was ${percent(share)}`;
+    const told = (share: number): string => `The utilization of ${box.name} averaged ${percent(share)}`;
     if (utilization.below === undefined)
       return { isMet: true, sentence: `${told(Math.min(1, utilizationOf(binding, box)))}.` };
     const busy = trial.mean(trial.plan.parts[testbed.nodeOf(box.id)]!, 'busy', [0, trial.now]);

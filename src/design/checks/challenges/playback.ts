@@ -1,7 +1,9 @@
 /** The run of a challenge as the whiteboard plays it, on the boxes that the candidate drew. */
+import type { ChallengeResult } from '../../../shared/contract/challenge.ts';
 import type { Playback, Snapshot } from '../../../shared/contract/live.ts';
 import { greatest } from '../../../shared/util/greatest.ts';
 import { groupBy } from '../../../shared/util/group-by.ts';
+import { formatNumber } from '../../../shared/util/numbers.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
 import type { Trial } from '../../report/trial.ts';
 import { measuredSnapshot } from '../../report/live/measured.ts';
@@ -12,8 +14,14 @@ import type { Binding } from './binding.ts';
 import { usersId, type Testbed } from './testbed.ts';
 import { ONSET, spanOf, windowOf } from './timeline.ts';
 
-export function playbackOf(binding: Binding, testbed: Testbed, trial: Trial, fact: string): Playback {
+export function playbackOf(
+  binding: Binding,
+  testbed: Testbed,
+  trial: Trial,
+  result: Pick<ChallengeResult, 'outcome' | 'fact'>,
+): Playback {
   const { challenge, struck, targets } = binding;
+  const { outcome, fact } = result;
   const seconds = Array.from({ length: trial.now }, (_, second) => snapshotAt(second, binding, testbed, trial));
   const troubleAt = (second: number): number => seconds[second]!.boxes.filter(({ trouble }) => trouble).length;
   const cause = struck
@@ -22,7 +30,18 @@ export function playbackOf(binding: Binding, testbed: Testbed, trial: Trial, fac
   const worst = greatest([...seconds.keys()].toReversed(), troubleAt)!;
   const counted = windowOf(binding);
   const chain = [cause, { text: fact, boxes: [], second: worst }];
-  return { chain, note: '', seconds, ...(counted && { counted: [...counted] }) };
+  const shown = outcome === 'held' ? seconds.map((second) => withoutAlarm(second, binding)) : seconds;
+  return { chain, note: '', seconds: shown, ...(counted && { counted: [...counted] }) };
+}
+
+/** A backlog or a rejection that the goals allow is no trouble, and would make a run that held look broken. */
+function withoutAlarm(snapshot: Snapshot, { struck }: Binding): Snapshot {
+  const boxes = snapshot.boxes.map((box) => {
+    const { trouble, ...calm } = box;
+    if (trouble === undefined || box.id === struck?.id) return box;
+    return { ...calm, change: [calm.change ?? [], trouble].flat().join(', ') };
+  });
+  return { ...snapshot, boxes };
 }
 
 /** What the incident did, as a sentence. Empty for a load. */
@@ -62,7 +81,8 @@ function snapshotAt(at: number, binding: Binding, { hosts }: Testbed, trial: Tri
   const drawnId = (id: string): string => hosts.get(id) ?? id;
   const drawn = boxes.flatMap((box, node) => {
     if (hosts.has(box.id)) return [];
-    const trouble = boxes.findLast(
+    // A queue holds its whole backlog, and the pacer behind it only a few messages.
+    const trouble = boxes.find(
       (each) => drawnId(each.id) === box.id && each.trouble && !excused.includes(each.id),
     )?.trouble;
     // A box without a limit would look idle.
@@ -71,7 +91,7 @@ function snapshotAt(at: number, binding: Binding, { hosts }: Testbed, trial: Tri
       text: loadText(states[node]!.second!.arrivals, null),
       details: '',
     };
-    return { ...box, ...unlimited, ...(trouble !== undefined && { trouble }) };
+    return { ...box, ...unlimited, ...(trouble !== undefined && { trouble }), ...resizing(box.id, binding) };
   });
   const between = flows
     .map(({ from, to, rate }) => ({ from: drawnId(from), to: drawnId(to), rate }))
@@ -81,6 +101,12 @@ function snapshotAt(at: number, binding: Binding, { hosts }: Testbed, trial: Tri
     rate: same.reduce((sum, { rate }) => sum + rate, 0),
   }));
   return { boxes: drawn, flows: merged, caption: parts.join(' · ') };
+}
+
+/** The board keeps the candidate's label, such as "Worker x200", whatever count they have answered since. */
+function resizing(id: string, { uses }: Binding): { readonly change?: string } {
+  const use = uses.find(({ mechanism, box }) => mechanism === 'servers' && box.id === id);
+  return use && use.value !== use.box.drawnSettings.servers ? { change: `scaled to ${formatNumber(use.value)}` } : {};
 }
 
 function faultAt(second: number, { challenge, incidentTime, replication }: Binding): string {

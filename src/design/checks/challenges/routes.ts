@@ -15,6 +15,8 @@ export interface Route<Of extends Operation = Traffic> {
   readonly walked: readonly Stop[];
   /** Those that can decide a run: the target boxes, the way to them, and the caches beside it. */
   readonly stops: readonly Stop[];
+  /** The arrows that it takes, including one that leads to a box again. */
+  readonly hops: readonly Link[];
   /** A target box that it doesn't reach. */
   readonly missed: Component | undefined;
 }
@@ -48,19 +50,17 @@ export function routeOf<Of extends Operation>(
   const isLookup = ({ box, caller }: Stop): boolean => isSideCache(traffic, box) && needed.has(caller!);
   const missed = goals.find((goal) => !walked.some(({ box }) => box === goal));
   const stops = missed ? walked : walked.filter((stop) => needed.has(stop) || isLookup(stop));
-  return { traffic, visits, walked, stops, missed };
+  return { traffic, visits, walked, stops, hops: hopsAlong(visits, walked, model), missed };
 }
 
 /** A route as the candidate sees it. */
-export function pathOf({ traffic, visits, walked }: Route<Operation>, rate?: number): ChallengePath {
+export function pathOf({ traffic, visits, walked, hops }: Route<Operation>, rate?: number): ChallengePath {
   const undrawn = walked.find(({ isUndrawn }) => isUndrawn);
   return {
     operation: traffic.name,
     ...(rate !== undefined && { rate }),
     path: visits,
-    hops: walked.flatMap(({ box, caller, buffer }) =>
-      caller ? { from: caller.box.id, to: box.id, waits: buffer !== caller.box } : [],
-    ),
+    hops,
     ...(undrawn && { undrawn: { from: undrawn.caller!.box.id, to: undrawn.box.id } }),
   };
 }
@@ -169,6 +169,19 @@ function stopsAlong(visits: readonly string[], { does }: Operation, model: Desig
     stops.set(id, { box, caller, buffer, ...(!drawn && { isUndrawn: true }) });
   }
   return [...stops.values()];
+}
+
+/** Going back to a caller is no hop, but going on to an earlier box along another arrow is. */
+function hopsAlong(visits: readonly string[], walked: readonly Stop[], { connections }: DesignModel): readonly Link[] {
+  const stopAt = (id: string | undefined): Stop | undefined => walked.find(({ box }) => box.id === id);
+  return visits.flatMap((to, place) => {
+    const { caller, buffer } = stopAt(to)!;
+    if (visits.indexOf(to) === place) return caller ? { from: caller.box.id, to, waits: buffer !== caller.box } : [];
+    const last = stopAt(visits[place - 1])!;
+    const isDrawn = connections.some((arrow) => arrow.from === last.box.id && arrow.to === to);
+    const isNew = last !== caller && last.caller?.box.id !== to;
+    return isDrawn && isNew ? { from: last.box.id, to, waits: !buffers(last.box) } : [];
+  });
 }
 
 function passesOn({ role }: Component): boolean {

@@ -82,7 +82,9 @@ function offersIn(binding: Binding): readonly MechanismOffer[] {
   return MECHANISM_IDS.flatMap((id) => {
     const { label, where, unit } = MECHANISMS[id];
     const boxes = binding.placesFor(id).map((box) => optionFor(box, binding.model));
-    return boxes.length === 0 ? [] : { id, label, where, boxes, ...(unit !== undefined && { unit }) };
+    const operation = binding.limitedBy(id);
+    const details = { ...(unit !== undefined && { unit }), ...(operation !== undefined && { operation }) };
+    return boxes.length === 0 ? [] : { id, label, where, boxes, ...details };
   });
 }
 

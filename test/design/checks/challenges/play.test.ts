@@ -464,6 +464,44 @@ describe('a fallback', () => {
   });
 });
 
+describe('what the candidate has said', () => {
+  const database = target('db', ['database'], { rate: 10 });
+  const operations = [traffic('order', 5, ['db']), traffic('import', 30, ['db'], { mayWait: true, goals: {} })];
+  const challenge = challengeOf([database], operations);
+  const limitFor = (operation) => ({
+    answers: { 'servers db': '2' },
+    mechanisms: [{ mechanism: 'rate-limit', box: 'api', value: '5', operation }],
+  });
+
+  it('limits only the operation that the limit was set for', () => {
+    const isLimited = (operation) => setUp(challenge, PLAIN, limitFor(operation)).givens.join().includes('Rate limit');
+    assert.deepEqual(['import', 'hold'].map(isLimited), [true, false]);
+  });
+
+  it('shows in the playback, where rejections that a goal allows are no trouble', () => {
+    const { outcome, playback } = play(challenge, PLAIN, limitFor('import'));
+    const { boxes } = playback.seconds.at(-1);
+    assert.deepEqual([outcome, boxes.filter(({ trouble }) => trouble)], ['held', []]);
+    assert.equal(boxes.find(({ id }) => id === 'db').change, 'scaled to 2');
+  });
+
+  it('shows the whole backlog of a queue that is drained slowly', () => {
+    const drawing = `${PLAIN}\napi --> q[[Kafka]] --> w[Worker] --> db`;
+    const paths = { order: ['u', 'api', 'db'], import: ['u', 'api', 'q', 'w', 'db'] };
+    const { playback } = play(challenge, drawing, { answers: { 'servers db': '2', 'rate-limit q': '5' }, paths });
+    assert.match(playback.seconds.at(-1).boxes.find(({ id }) => id === 'q').change, /^[67]\d\d queued/);
+  });
+
+  it('keeps a hop that leads to an earlier box, and has none for the way back', () => {
+    const paths = { order: ['u', 'api', 'db', 'api', 'q', 'w', 'api'] };
+    const [{ hops }] = setUp(challenge, `${PLAIN}\napi --> q[[Kafka]] --> w[Worker] --> api`, { paths }).paths;
+    assert.deepEqual(
+      hops.map(({ from, to }) => `${from} ${to}`),
+      ['u api', 'api db', 'api q', 'q w', 'w api'],
+    );
+  });
+});
+
 describe('a store that is read', () => {
   const challenge = challengeOf(
     [target('store', ['database'], { seconds: 0.1 }), target('recent', ['cache'])],

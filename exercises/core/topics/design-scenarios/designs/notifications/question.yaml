@@ -75,7 +75,7 @@ conditions:
         notify: The same notification, `:id`, arrives twice. Send it with a call named `email`. The provider has no idempotency keys.
       must:
         - The code is always sent.
-        - A rare duplicate is fine, but a notification that arrives twice isn't always sent twice.
+        - The customer may get it twice in rare cases, but not every time.
     given: |
       table notification (id primary key, state)
       # The same notification arrives twice. Send it with a call named 'email'.
