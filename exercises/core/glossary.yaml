@@ -876,8 +876,11 @@ terms:
     meaning: The application checks the cache first, queries the database after a miss, and puts the result into the cache. The cache knows nothing of the database.
     topic: caching
   - term: cache stampede
-    also: [stampede, thundering herd]
+    also: [stampede]
     meaning: A popular value is missing from the cache, so all its readers ask the database for it at the same time.
+    topic: caching
+  - term: thundering herd
+    meaning: Many clients hit a service at the same moment, because they all retry, reconnect or miss a cache together.
     topic: caching
   - term: write-behind
     also: [write-back]

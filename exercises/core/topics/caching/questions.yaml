@@ -148,7 +148,7 @@ questions:
     difficulty: beginner
     title: Two writers, one cache
     prompt: |
-      After each price change, the service writes the new price to the cache. Two editors change the same price at once. Make sure that the cache doesn't keep the older price.
+      After each price change, the service writes the new price to the cache.
     drawing: |
       flowchart LR
         users[Users] --> api[Catalog service] --> db[(Postgres)]
@@ -158,6 +158,12 @@ questions:
         - { name: price, rule: last write wins, copied: true }
       faults: [race]
       eventually: false
+      plain:
+        operations:
+          edit: Two editors change the price from 5 at once, one to 10 and one to 20.
+        must:
+          - The database stores a new price.
+          - In the end, the Redis key `price` is missing or has the database's price.
       given: |
         table product (id primary key, price, version)
         insert into product values (1, 5, 0)
@@ -188,7 +194,7 @@ questions:
     difficulty: intermediate
     title: A price change with cache-aside
     prompt: |
-      The service uses cache-aside: a writer invalidates the entry, and a reader that misses loads the price and caches it. So far, entries have no TTL. Make sure that no stale price stays forever, while readers still fill the cache.
+      The service uses cache-aside: a writer invalidates the entry, and a reader that misses loads the price and caches it. So far, entries have no TTL.
     drawing: |
       flowchart LR
         users[Users] --> api[Catalog service] --> db[(Postgres)]
@@ -198,6 +204,14 @@ questions:
         - { name: price, rule: last write wins, copied: true }
       faults: [race]
       requests: 1
+      plain:
+        operations:
+          edit: Change the price from 5 to 10.
+          view: Meanwhile, load the price and cache it.
+        must:
+          - The database stores a new price.
+          - In the end, the Redis key `price` is missing or has the database's price.
+          - In some run, the cache gets the price 10.
       given: |
         table product (id primary key, price, version)
         insert into product values (1, 5, 0)
@@ -230,13 +244,21 @@ questions:
     difficulty: intermediate
     title: Dust clears its cache too early
     prompt: |
-      Dust invalidated cached memberships inside the transaction that changed them. In this simplified version, a user loses a role while another request loads it.
+      Dust invalidated cached memberships inside the transaction that changed them. This is a simplified version.
     drawing: |
       flowchart LR
         users[Users] --> api[API service] --> db[(Postgres)]
         api --> cache[(Redis cache)]
     effect:
       faults: [race]
+      plain:
+        operations:
+          revoke: Change a user's role from `'admin'` to `'none'`.
+          load: Meanwhile, load the role and cache it.
+        must:
+          - The database ends with `'none'`.
+          - The Redis key `role` doesn't stay `'admin'`.
+          - In some run, it gets `'none'`.
       given: |
         table membership (id primary key, role)
         insert into membership values (1, 'admin')

@@ -110,7 +110,7 @@ questions:
     difficulty: beginner
     title: A shared rate limit
     prompt: |
-      Fifty API servers count a customer's requests in Redis, and 99 of the 100 slots in this window are used. Servers can crash. Wasting a slot is acceptable, but admitting too many requests isn't. Build the flow.
+      Fifty API servers count a customer's requests in Redis, and 99 of the 100 allowed in this window are used. Servers can crash. Counting a request that isn't admitted is acceptable.
     drawing: |
       flowchart LR
         users[Users] --> api[API service] --> redis[(Redis)]
@@ -118,6 +118,12 @@ questions:
       records:
         - { name: quota, rule: limited stock, example: the last slot, mayOvercount: true }
       faults: [race, crash with retry, crash without retry, lock expiry]
+      plain:
+        operations:
+          admit: Ana and Ben each send a request. Admit it, or refuse.
+        must:
+          - At most one of them is admitted.
+          - The Redis key `used`, which starts at 99, counts every admitted request.
       given: |
         # The limit is 100.
         redis set used 99

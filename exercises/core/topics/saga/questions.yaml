@@ -119,7 +119,7 @@ questions:
     difficulty: intermediate
     title: Booking a seat and charging a card
     prompt: |
-      A booking service takes a seat in its database, and charges a card at Stripe, which accepts idempotency keys. Stripe can decline the card. The service can crash, and then the buyer's app retries with the same request ID. Build a flow in which a declined buyer keeps no seat, and no buyer pays without getting one.
+      A booking service takes a seat in its database, and charges a card at Stripe, which accepts idempotency keys. Stripe can decline the card. The service can crash, and then the buyer's app retries with the same request ID.
     drawing: |
       flowchart LR
         users[Users] --> api[Booking service] --> db[(Postgres)]
@@ -131,6 +131,13 @@ questions:
         - { name: charge }
       faults: [race, crash with retry, decline]
       eventually: false
+      plain:
+        operations:
+          book: Ana and Ben both want seat 14C. Store its holder and make a call named `charge`, or refuse.
+        must:
+          - At most one booking succeeds.
+          - The seat has a holder exactly if a booking succeeded.
+          - Charges and successful bookings are equal in number.
       given: |
         table seat (id primary key, holder)
         insert into seat values (1, null)
@@ -157,7 +164,7 @@ questions:
     difficulty: advanced
     title: A transfer between two shards
     prompt: |
-      A durable workflow moves money between two shards. Each of its two activities is a task in a queue, which another worker takes over after a crash. The sender's balance covers exactly one transfer.
+      A durable workflow moves money between two shards. Each of its two activities is a task in a queue, which another worker takes over after a crash.
     drawing: |
       flowchart LR
         users[Users] --> api[Transfer service] --> tasks[[Task queue]] --> worker[Workflow worker]
@@ -168,6 +175,13 @@ questions:
         - { name: credit, rule: counter }
       faults: [crash with retry]
       requests: 1
+      plain:
+        operations:
+          transfer: Queues a `debit` task, and replies 202.
+          consumer of debit: Take the payer's last $80, and queue a `credit` task.
+          consumer of credit: Give the payee $80.
+        must:
+          - The payer ends with $0, and the payee with $80.
       given: |
         table payer (id primary key, balance) in sender
         table payee (id primary key, balance) in receiver
@@ -212,7 +226,7 @@ questions:
     difficulty: advanced
     title: An abandoned payment
     prompt: |
-      The service can crash after it has charged the card, and the customer may close the tab and never retry. There is no queue, but a job can scan the database. Build a flow that never leaves a charge without an order, or an order without a charge.
+      The service can crash after it has charged the card, and the customer may close the tab and never retry. There is no queue, but a job can scan the database.
     drawing: |
       flowchart LR
         users[Users] --> api[Checkout service] --> db[(Postgres)]
@@ -225,6 +239,13 @@ questions:
         - { name: charge }
       faults: [crash without retry]
       requests: 1
+      plain:
+        operations:
+          pay: Make a call named `charge`, and store an order.
+          reconcile: The job runs afterward.
+        must:
+          - In the end, there is one charge and one order, or neither.
+          - An accepted payment is charged.
       given: |
         table orders (id primary key)
         pay x1:
@@ -254,12 +275,20 @@ questions:
     difficulty: advanced
     title: WooCommerce cancels a paid order
     prompt: |
-      Shops that use WooCommerce's Stripe gateway saw paid orders canceled as unpaid. In this simplified version, the checkout races with Stripe's webhook, and a sweep runs later. You can change only the sweep.
+      Shops that use WooCommerce's Stripe gateway saw paid orders canceled as unpaid. In this simplified version, you can change only the sweep.
     drawing: |
       flowchart LR
         users[Users] --> api[Shop service] --> db[(MySQL)]
     effect:
       faults: [race]
+      plain:
+        operations:
+          checkout: Reads order 1's status, and writes it back.
+          webhook: Meanwhile, marks order 1 as paid and `'processing'`.
+          sweep: Afterward, cancel unpaid orders.
+        must:
+          - Order 1 isn't canceled.
+          - Order 2, which is unpaid, is canceled.
       given: |
         table orders (id primary key, status, paid)
         insert into orders values (1, 'pending', false), (2, 'pending', false)

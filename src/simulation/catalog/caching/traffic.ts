@@ -70,7 +70,7 @@ function cacheOf(moment: Moment): Station {
   if (!(life instanceof Cache)) return stationOf(moment, CACHE, { icon: 'cache' });
   const cached = cachedKeys(life);
   if (life.keys.length === 1) {
-    const content = cached === 1 ? status('good', 'has the key') : status('warning', 'all reads miss');
+    const content = cached === 1 ? status('good', 'has the key') : status('warning', 'lacks the key');
     return stationOf(moment, CACHE, { icon: 'cache', status: content });
   }
   const missing = life.keys.length - cached;

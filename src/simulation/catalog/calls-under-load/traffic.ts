@@ -114,7 +114,7 @@ function dependencyOf(moment: Moment, { lookups, results, answered, paid }: Rate
     ['active', lookups, 'calls'],
     isInTime ? ['success', results, 'answered'] : ['failure', lookups, 'timed out'],
   );
-  const traffic = breaker?.state === 'open' ? skipped : attempted;
+  const traffic = breaker && breaker.state !== 'closed' ? skipped : attempted;
   return stationOf(moment, DEPENDENCY, {
     icon: 'service',
     ...(latency !== undefined && {
@@ -142,6 +142,7 @@ function chartOfCalls(moment: Moment, clients: CallingClients | undefined): Char
         latency: (latency, name) => `${name} takes ${formatDuration(Number(latency) * MILLISECOND)}`,
         'queue-limit': (limit) => (limit === '0' ? 'no queue limit' : `queue limit ${limit}`),
         'retry-budget': (state) => `retry budget ${state}`,
+        breaker: (state) => (state === 'off' ? 'breaker removed' : 'breaker added'),
         retries: (count) => counted(Number(count), 'retry', 'retries'),
         backoff: (kind) => (kind === 'none' ? 'no backoff' : 'backoff'),
         order: (order) => (order === 'newest-first' ? 'LIFO' : 'FIFO'),

@@ -26,7 +26,7 @@ const EFFECTS: Readonly<Record<Action, Caption>> = {
   charge: { text: 'charged', tone: 'good' },
   reserve: { text: 'reserved', tone: 'good' },
   ship: { text: 'shipped', tone: 'good' },
-  deduct: { text: 'sold', tone: 'good' },
+  deduct: { text: 'deducted', tone: 'good' },
   release: { text: '↩ released', tone: 'warning' },
   refund: { text: '↩ refunded', tone: 'warning' },
 };
