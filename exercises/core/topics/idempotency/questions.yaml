@@ -160,6 +160,11 @@ questions:
         - { name: charge }
       faults: [timeout, crash with retry]
       requests: 1
+      plain:
+        operations:
+          pay: Ana pays once. Make a call named `charge`.
+        must:
+          - She is charged exactly once, and her request succeeds.
       given: |
         table seen (id primary key)
         pay x1:
@@ -186,7 +191,7 @@ questions:
     difficulty: intermediate
     title: Topping up a wallet
     prompt: |
-      A request adds $10 to a wallet. The service can crash at any step, and the app retries with the same request ID, sometimes while the first attempt is still running. Build a flow that credits each top-up exactly once.
+      The service can crash at any step, and the app retries with the same request ID, sometimes while the first attempt is still running.
     drawing: |
       flowchart LR
         users[Users] --> api[Wallet service] --> db[(Postgres)]
@@ -194,6 +199,12 @@ questions:
       records:
         - { name: balance, rule: counter }
       faults: [race, crash with retry, timeout]
+      plain:
+        operations:
+          top_up: Two requests each add $10 to an empty wallet.
+        must:
+          - The wallet ends with $10 for each successful request.
+          - In some run, both succeed.
       given: |
         table wallet (id primary key, balance)
         insert into wallet values (1, 0)
@@ -219,7 +230,7 @@ questions:
     difficulty: intermediate
     title: Retrying a booking
     prompt: |
-      A conditional update gives the seat to only one buyer. The service can crash before it replies, and then the app retries with the same request ID. Make sure that the buyer who got the seat is told so.
+      A conditional update gives the seat to only one buyer. The service can crash before it replies, and then the app retries with the same request ID.
     drawing: |
       flowchart LR
         users[Users] --> api[Booking service] --> db[(Postgres)]
@@ -227,6 +238,12 @@ questions:
       records:
         - { name: seat, rule: one holder, example: seat 14C }
       faults: [race, crash with retry]
+      plain:
+        operations:
+          book: Ana and Ben both want seat 14C. Store its holder, or refuse.
+        must:
+          - At most one booking succeeds.
+          - The seat has a holder exactly if a buyer is told of a success.
       given: |
         table seat (id primary key, holder)
         insert into seat values (1, null)
@@ -260,6 +277,11 @@ questions:
         api --> provider[Stripe]
     effect:
       faults: [timeout]
+      plain:
+        operations:
+          top_up: Store a payment, and make a call named `charge`.
+        must:
+          - The purchase ends with one charge, one payment and a success.
       given: |
         table payment (id primary key)
         top_up x1:

@@ -312,7 +312,7 @@ questions:
     difficulty: intermediate
     title: A Redis lock with a TTL
     prompt: |
-      A server takes a Redis lock with a TTL, reads a total, and writes it back plus one. It can pause for longer than the TTL. Make sure that no update is lost.
+      A server takes a Redis lock with a TTL, reads a total, and writes it back plus one. It can pause for longer than the TTL.
     drawing: |
       flowchart LR
         users[Users] --> api[Usage service] --> db[(Postgres)]
@@ -321,6 +321,12 @@ questions:
       records:
         - { name: total, rule: counter }
       faults: [race, lock expiry]
+      plain:
+        operations:
+          add: Two requests each add 1 to the total, or refuse.
+        must:
+          - The total equals the number of accepted requests.
+          - In some run, it reaches 2.
       given: |
         table meter (id primary key, total)
         insert into meter values (1, 0)
@@ -355,7 +361,7 @@ questions:
     difficulty: beginner
     title: An auction on S3
     prompt: |
-      An auction's top bid is a file in Amazon's file store, S3. Your steps treat the file as a row with a version. S3 can reject a write if the version has changed, but it can't compare bids for you. Locks can expire while their holders are paused. Build a flow in which the highest bid wins.
+      An auction's top bid is a file in Amazon's file store, S3. Your steps treat the file as a row with a version. S3 can reject a write if the version has changed, but it can't compare bids for you. Locks can expire while their holders are paused.
     drawing: |
       flowchart LR
         users[Users] --> api[Bidding service] --> store[(S3)]
@@ -364,6 +370,11 @@ questions:
       records:
         - { name: bid, rule: highest wins, example: the top bid }
       faults: [race, lock expiry, failover]
+      plain:
+        operations:
+          bid: Two users bid 10 and 20 at the same time.
+        must:
+          - In the end, the top bid is 20.
       given: |
         table auction (id primary key, top, version) in store
         insert into auction values (1, 0, 0)
@@ -392,6 +403,12 @@ questions:
         users[Planner clients] --> api[Enactor service] --> db[(Records database)]
     effect:
       faults: [race]
+      plain:
+        operations:
+          enact: Plan 1 is active. Two Enactors apply plans 2 and 3 at the same time.
+        must:
+          - The active plan exists at every moment.
+          - In the end, plan 3 is active, and is the only plan.
       given: |
         table plan (id primary key)
         insert into plan values (1), (2), (3)
@@ -422,13 +439,20 @@ questions:
     difficulty: intermediate
     title: Medusa locks only one side
     prompt: |
-      In Medusa, reserving an item took a lock, but canceling a reservation didn't. Both change the item's reserved total, as in this simplified version.
+      In Medusa, reserving an item took a lock, but canceling a reservation didn't. This is a simplified version.
     drawing: |
       flowchart LR
         users[Users] --> api[Inventory service] --> db[(Postgres)]
         api --> redis[(Redis)]
     effect:
       faults: [race]
+      plain:
+        operations:
+          reserve: Adds the reservation `'new'` under the lock, and raises the reserved total.
+          cancel: Meanwhile, delete the reservation `'old'`, and lower the total.
+        must:
+          - The total equals the number of reservations.
+          - Only `'new'` is left.
       given: |
         table item (id primary key, reserved)
         insert into item values (1, 1)

@@ -123,7 +123,7 @@ questions:
           admit: Ana and Ben each send a request. Admit it, or refuse.
         must:
           - At most one of them is admitted.
-          - The Redis key `used`, which starts at 99, counts every admitted request.
+          - The Redis key `used` counts every admitted request.
       given: |
         # The limit is 100.
         redis set used 99

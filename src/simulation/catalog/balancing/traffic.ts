@@ -100,7 +100,9 @@ function serverOf(
   const isSlow = life.state.options.serviceTime > balancingParameters(values).serviceTime;
   const words = isSlow ? ['slow', gets] : [gets];
   if (waiting.length > 0) words.push(`${whole(waiting.length)} queued`);
-  if (errors > 0) words.push(errors >= requests ? 'all fail' : `${whole(errors)} fail`);
+  // An error is counted when it arrives, which may be in the second after its request.
+  const allFail = errors >= requests || (isFailing && life.state.options.isBroken);
+  if (errors > 0) words.push(allFail ? 'all fail' : `${whole(errors)} fail`);
   const tone = isSlow ? 'warning' : 'plain';
   return { ...server, load, isFailing, status: status(errors > 0 ? 'bad' : tone, words.join(', ')) };
 }
