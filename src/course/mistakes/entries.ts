@@ -76,8 +76,9 @@ function entryOf(mistake: Mistake, explanations: Material['explanations']): Entr
     case 'estimate':
       return { title: mistake.ask, source: mistake.mock, text: `You said ${mistake.given}.`, fix: mistake.because };
     case 'unasked': {
-      const { question, subject = 'it', times, mock } = mistake;
-      return { title: question, source: times > 1 ? `${subject} didn't come up in ${times} mocks` : mock };
+      const { question, subject, times, mock } = mistake;
+      const what = subject === undefined ? 'this' : `about “${subject}”`;
+      return { title: question, source: times > 1 ? `You didn't ask ${what} in ${times} mocks` : mock };
     }
     case 'question': {
       const { topic, question } = mistake.practice;

@@ -5,6 +5,7 @@ import type { CheckedEstimate } from '../../shared/contract/questions.ts';
 import { listed } from '../../shared/util/text.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import { asPrefix, hasTerm } from '../../shared/util/words.ts';
+import { isRunChallenge } from '../../design/checks/challenges/challenge.ts';
 import { challengeOfDive, ChallengeRecord, recordOfDive } from '../interview/challenges/record.ts';
 import type { WrittenQuestion } from '../interview/material.ts';
 import { scenarioOf, type PastInterview } from '../interview/past.ts';
@@ -93,6 +94,10 @@ function ofChallenge({ interview, scenario }: Mock, record: ChallengeRecord, pac
   const fix = dive ? fixOfDive(dive) : (coaching?.fix ?? record.fix ?? coaching?.hint ?? '');
   const task = kind === 'race' ? scenario?.conditions?.flow : undefined;
   const drill = task && closestDrill(questions, record.unsafe, task, planned?.kind === 'race' ? planned.drills : {});
+  const named = planned && isRunChallenge(planned) ? planned.practice : undefined;
+  const asked = questions.find(
+    ({ topic, question }) => topic.topicId === named?.topic && question.questionId === named.question,
+  );
   const topicId = dive?.topic ?? interview.challenges?.find((each) => each.id === id)?.topic;
   const cued = recommended(packs).find(({ cues = [] }) => cues.some((cue) => hasTerm(subject, asPrefix(cue))));
   const inTopic = questions.filter(({ topic }) => topic.topicId === (topicId ?? cued?.id));
@@ -104,7 +109,7 @@ function ofChallenge({ interview, scenario }: Mock, record: ChallengeRecord, pac
     title,
     wrong: [mistake, ...laterMistakes],
     fix,
-    practice: drill ?? closestQuestion(inTopic, text) ?? closestQuestion(questions, text),
+    practice: drill ?? asked ?? closestQuestion(inTopic, text) ?? closestQuestion(questions, text),
   };
 }
 

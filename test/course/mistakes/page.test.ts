@@ -50,7 +50,7 @@ describe('the page "Before the Interview"', () => {
       'Quorums | How many? | → 3,000 nodes. A majority.',
       'Bookings · Hotel | You said 9 /s. | → 90 /s.',
       'Questions that you forget to ask',
-      'How big? · size didn&#39;t come up in 3 mocks',
+      'How big? · You didn&#39;t ask about “size” in 3 mocks',
       'How fresh? · Hotel',
       'Mistakes in the course',
       'Quorums | Which overlap? | → 2, 2',

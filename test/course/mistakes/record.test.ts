@@ -73,6 +73,18 @@ describe('the record of mistakes', () => {
     assert.deepEqual([topicAfter([{ id: 'dies', topic: 'raft' }]), topicAfter([])], ['raft', 'replication']);
   });
 
+  it('brings each built-in load and incident back as the question that it names', () => {
+    const named = questionsOf(topics).flatMap(({ question: { questionId, challenges = [] } }) =>
+      challenges.filter(({ practice }) => practice).map((challenge) => ({ questionId, challenge })),
+    );
+    assert.ok(named.length > 0);
+    for (const { questionId, challenge } of named) {
+      const panel = race('unsolved', { ...BROKEN, id: challenge.id, kind: challenge.kind });
+      const [{ practice }] = open([mock(0, panel, { id: questionId })]);
+      assert.deepEqual({ topic: practice.topic.topicId, question: practice.question.questionId }, challenge.practice);
+    }
+  });
+
   it('keeps a challenge until it is right the first time, two days later and unguided', () => {
     const after = (...later) => open([mock(0, race('fixed when asked', BROKEN)), ...later]).length;
     const held = race('held');

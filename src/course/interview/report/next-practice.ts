@@ -40,8 +40,9 @@ function exerciseFor(record: ChallengeRecord, interview: Interview): Exercise | 
   return topicId === undefined ? undefined : { kind: 'lesson', topicId };
 }
 
-/** The id of the topic that teaches a challenge: that of its deep dive, or of the one that "Something else" leads to. */
+/** The id of the topic that teaches a challenge: the one that it names, or else that of its deep dive. */
 export function topicOf({ id, dive }: ChallengeRecord, interview: Interview): string | undefined {
   const planned = agendaOf(interview).challenges.find((each) => each.id === id);
-  return (dive ?? interview.set.dives.find((each) => each.id === planned?.dive))?.topic;
+  const named = planned?.kind === 'dive' ? undefined : planned?.run?.practice?.topic;
+  return named ?? (dive ?? interview.set.dives.find((each) => each.id === planned?.dive))?.topic;
 }

@@ -188,6 +188,10 @@ const Run = v.strictObject({
   replaces,
   situation: text('What the interviewer says. {name} stands for a number.', 600),
   dive: v.exactOptional(text('The deep dive that "Something else" leads to.', 80)),
+  practice: optional(
+    v.strictObject({ topic: slug('The topic that teaches it.'), question: slug('One of its questions.') }),
+    'What Practice asks after a failure. By default, a question from the topic of its "dive".',
+  ),
   numbers: v.optional(
     described(v.record(v.string(), v.union([v.number(), list(v.number(), 'One for each attempt.', 2, 5)])), 'By name.'),
     {},

@@ -53,6 +53,8 @@ export interface RunChallenge extends Heading, Coaching, Replacing {
   readonly situation: string;
   /** Where "Something else" leads. */
   readonly dive?: string;
+  /** The question of the same pack that Practice asks after a failure. */
+  readonly practice?: { readonly topic: string; readonly question: string };
   /** A list has one value for each variant. */
   readonly numbers: Readonly<Record<string, number | readonly number[]>>;
   readonly seconds: number;

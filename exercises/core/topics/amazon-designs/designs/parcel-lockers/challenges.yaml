@@ -29,6 +29,7 @@ challenges:
     incident: { box: provider, fault: down, seconds: outage }
     hint: After you've answered the site, what remembers that this customer hasn't been told yet?
     fix: Record the notification in the drop-off's transaction, and let a worker send it from a durable queue until the provider accepts it. For a long outage, switch to a second provider.
+    practice: { topic: messaging, question: publish-inside-the-transaction }
     cost: A retry can send the same code twice. An outage no longer shows up as errors, so you have to alert on the age of the oldest unsent message.
     proofs:
       tempting:

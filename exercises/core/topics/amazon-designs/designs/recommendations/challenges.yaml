@@ -26,6 +26,7 @@ challenges:
       local-copy: Each shopper's list is different. Showing a shared or older list instead is a fallback.
     hint: How long can you wait before you give up, and what does the page show then?
     fix: Give the call a timeout that fits into what is left of the page's budget, and fall back to a list of popular products.
+    practice: { topic: retries, question: timeout-from-latency }
     cost: A generic list sells less than a personalized one, and a tight timeout also drops some healthy answers. Pages show no errors, so you have to alert on the fallback rate.
     proofs:
       tempting:

@@ -33,6 +33,7 @@ challenges:
     incident: { box: carts, fault: failover, seconds: 60, meanwhile: true }
     hint: How many zones have the item when the shopper sees "added"? And where do new items go while no node takes writes?
     fix: Confirm an item once a second zone has it, in a store that has no leader or elects one in seconds. With a slow failover, accept changes in a replicated queue.
+    practice: { topic: replication, question: writes-at-risk }
     cost: Every change waits for a second zone, and you pay for three copies. With a leader, writes pause during its election. Without one, you have to merge conflicting carts.
     proofs:
       tempting:

@@ -18,6 +18,7 @@ challenges:
       batch: Each submission needs its own CPU time.
     hint: A queue adds no cores. By Little's law, how many submissions are running at any moment?
     fix: Multiply the submissions a second by their CPU time, divide by the cores of a machine, add headroom, and start that many before the contest.
+    practice: { topic: estimation, question: in-flight }
     cost: You start the fleet before the contest from a forecast, and pay for idle machines if fewer people come.
     proofs:
       tempting:

@@ -25,6 +25,7 @@ challenges:
       servers: All of your servers would wait for the same provider.
     hint: A queue keeps the page, but doesn't wake anyone. When do you stop waiting, and what do you try then?
     fix: Give the call a timeout of a few seconds, and then page through a second, independent provider.
+    practice: { topic: retries, question: timeout-from-latency }
     cost: The fallback has to be an independent provider, which you pay for and test regularly. The first call may still go through, so a phone can ring twice.
     proofs:
       tempting:

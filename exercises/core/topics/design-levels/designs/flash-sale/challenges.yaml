@@ -35,6 +35,7 @@ challenges:
       fallback: Confirming an order without checking the stock oversells.
     hint: How many rows does the count need, or how many buyers may reach one? Then add up what the database has to do, including the reads of every row.
     fix: Split the stock over enough rows, keep the count in memory, or admit only as many buyers as one row can take. Then size the database for what still reaches it.
+    practice: { topic: counting-at-scale, question: counter-shards }
     cost: With split stock, a buyer can hit an empty row while others still have consoles. A waiting room keeps one exact count, but the sale takes minutes. A count in memory is fast, but a failover can forget reservations.
     proofs:
       tempting:
@@ -58,7 +59,7 @@ challenges:
     words: { expire: [sweep*] }
     sameAs: { tables: orders, reserve: console order }
     hint: Which single statement decides who has the console, and what does the loser do next?
-    fix: Store the reservation under its request ID and decrement the stock conditionally, in one transaction. Before you charge, move the reservation to a state that can't expire, and use an idempotency key.
+    fix: Store the reservation under its request ID and decrement the stock conditionally, in one transaction. Before you charge, move the reservation to a state that can't expire, and use an idempotency key. A retry that finds that state has to finish the payment.
     drills:
       reserve: [isolation/saleor-oversells, idempotency/retry-finds-its-own-seat]
       pay: [saga/woocommerce-cancels-paid-order, idempotency/key-saved-after-the-charge]

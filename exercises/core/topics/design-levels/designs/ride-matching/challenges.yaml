@@ -55,6 +55,7 @@ challenges:
       batch: A batch saves round trips, but each driver's entry still has to change.
     hint: Does a location that is obsolete in four seconds need a transaction? And how many of the updates go to your busiest key?
     fix: Keep the latest locations in memory, partitioned by city or by grid cell, on as many servers as the updates need.
+    practice: { topic: data-modeling, question: keys-for-sensors }
     cost: An index in memory is empty after a crash, until the drivers report again. A search near a partition's border has to ask its neighbors too, and the assignment needs a separate, durable store.
     proofs:
       tempting:

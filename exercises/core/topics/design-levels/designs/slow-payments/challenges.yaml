@@ -22,6 +22,7 @@ challenges:
       fallback: No default can stand in for a charge.
     hint: Multiply the payments a second by the time that each one holds a thread.
     fix: "Keep slow charges away from the threads that serve pages: send them from workers behind a queue, or cap them with a bulkhead that is large enough for payments to go on."
+    practice: { topic: circuit-breaker, question: slow-or-dead }
     cost: With a queue, the customer sees "pending", and may hear about a declined card later. With a timeout or a bulkhead, you lose sales, and a charge that timed out may still go through.
     proofs:
       tempting:

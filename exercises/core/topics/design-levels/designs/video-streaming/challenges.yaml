@@ -24,6 +24,7 @@ challenges:
       batch: Fewer, larger responses carry the same bytes.
     hint: Most viewers fetch bytes that a neighbor has just fetched. Do those have to leave your region again?
     fix: Serve the segments through a CDN, so that only its misses reach your region.
+    practice: { topic: files-and-edge, question: origin-after-a-change }
     cost: You pay the CDN for every byte, which is likely your largest bill. Rarely watched videos start more slowly, and access checks and takedowns have to reach the edge.
     proofs:
       tempting:

@@ -56,6 +56,7 @@ challenges:
       batch: The store's rate already assumes batched claims, and each run needs its own HTTP call.
     hint: Divide the runs by ten seconds. How many partitions hand out that many a second, and how many workers start them?
     fix: Spread the due runs over partitions by job ID, or load them ahead of time, and keep enough workers running to start them all within ten seconds.
+    practice: { topic: estimation, question: in-flight }
     cost: You size the shards and workers for ten seconds of each hour, at about 70 times the average load. Jitter would be far cheaper, but it changes your promise to customers.
     proofs:
       tempting:

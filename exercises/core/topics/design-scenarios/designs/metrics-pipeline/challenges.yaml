@@ -28,6 +28,7 @@ challenges:
       local-copy: A cached result doesn't have the samples that show the outage.
     hint: An urgent rule only needs the last few minutes. Where else are those samples, or where could they be?
     fix: Put a log behind ingestion, and give the alert rules a consumer of their own, so that their samples never wait for the dashboards' store.
+    practice: { topic: circuit-breaker, question: slow-or-dead }
     cost: You run a second query engine or a second store, and an alert can disagree with its chart. Rules that look back for days still depend on the main store.
     proofs:
       tempting:

@@ -25,6 +25,7 @@ challenges:
       fallback: A code that isn't sent locks the customer out.
     hint: Codes compete with the campaign in two places, in your own backlog and for the provider's quota.
     fix: Keep codes and campaigns in separate queues, and drain the campaign's at a rate that leaves part of the provider's quota for the codes.
+    practice: { topic: overload, question: queue-limit }
     cost: The campaign takes longer, and quota that you reserve for codes is wasted while nobody signs in. Every team will also claim that its messages are urgent.
     proofs:
       tempting:

@@ -28,6 +28,7 @@ challenges:
       fallback: Skipping the check lets the botnet in.
     hint: How many cores do the hashes need, and what else is waiting for those cores?
     fix: Shed sign-in attempts before they are hashed, at a rate just below what the cores can do, and check sessions on other servers.
+    practice: { topic: overload, question: queue-limit }
     cost: A separate fleet sits idle most of the day, and an overall rate limit also rejects real users. To let them sign in during an attack, you still have to tell them from the bots.
     proofs:
       tempting:

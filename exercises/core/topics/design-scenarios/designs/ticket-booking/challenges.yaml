@@ -43,6 +43,7 @@ challenges:
       fallback: A hold that isn't recorded gives one seat to two fans.
     hint: Nineteen of twenty fans won't get a seat. Do they all have to reach the database in the first half minute?
     fix: Put a waiting room in front of the sale, and admit fans at a rate that leaves the database room for checkouts.
+    practice: { topic: overload, question: queue-limit }
     cost: A waiting room is one more service, and it has to keep places fairly, because plain rejections reward bots that retry.
     proofs:
       tempting:
@@ -75,6 +76,7 @@ challenges:
       fallback: No default can stand in for a charge.
     hint: How many payments are in flight at once, and what does each of them occupy that a hold needs too?
     fix: "Take payments off the threads that serve holds: charge from workers behind a queue, use non-blocking calls, or cap them with a bulkhead."
+    practice: { topic: circuit-breaker, question: slow-or-dead }
     cost: A payment in the background leaves the order pending, and the hold has to outlast it. A bulkhead turns away fans whose holds are running out, and a charge that timed out may still go through.
     proofs:
       tempting:

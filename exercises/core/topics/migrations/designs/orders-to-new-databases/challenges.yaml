@@ -20,6 +20,7 @@ challenges:
       fallback: Skipping the second write leaves the shards without that change. If a job repairs them, draw it on the path.
     hint: Where does a change wait while the shards can't take it?
     fix: Write only to the old database, and apply its change stream to the shards, so that changes wait in the log during an outage.
+    practice: { topic: messaging, question: publish-inside-the-transaction }
     cost: The shards lag behind, so the cutover has to wait until they've caught up. Changes can arrive twice, and a log that isn't read fills a disk.
     proofs:
       tempting:
