@@ -68,7 +68,14 @@ const RequestRow = v.object({
 export type RequestRow = v.InferOutput<typeof RequestRow>;
 
 /** A fault or a recovery. Those of the network have no column. */
-const EventRow = v.object({ kind: v.literal('event'), column: v.nullable(column), dividers, ...Remark.entries });
+const EventRow = v.object({
+  kind: v.literal('event'),
+  column: v.nullable(column),
+  /** Other servers that the same thing happened to at about the same time. */
+  alsoIn: v.exactOptional(v.array(column)),
+  dividers,
+  ...Remark.entries,
+});
 
 const HistoryRow = v.variant('kind', [RequestRow, EventRow]);
 export type HistoryRow = v.InferOutput<typeof HistoryRow>;

@@ -2,6 +2,7 @@
 import type { OperationView } from '../../../shared/contract/elements.ts';
 import type { ClusterView, Holding, Remark } from '../../../shared/contract/views/cluster.ts';
 import type { Value } from '../../../engine/protocols/replicated-store/commands.ts';
+import { EventuallyConsistentReads } from '../../../engine/protocols/replicated-store/dynamodb.ts';
 import type { StoreMessage, StoreNote } from '../../../engine/protocols/replicated-store/messages.ts';
 import {
   LastWriterWinsReplica,
@@ -15,6 +16,7 @@ import { MILLISECOND } from '../../../engine/sim/time.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { notesUntil, type Noted } from '../kit/notes.ts';
 import { clusterView, type Answer, type ClusterEvent, type ServerLook } from '../kit/views/cluster.ts';
+import { keyOf } from './operations.ts';
 import { describePeerMessage, ERRORS, sayCommand, sayEntry, sayValue } from './phrases.ts';
 import { roundsUntil, type Round } from './rounds.ts';
 import { stampedValuesOf } from './view.ts';
@@ -34,10 +36,13 @@ export function storeCluster(moment: Moment, detailOf?: (round: Round) => string
   const rounds = roundsUntil(moment);
   const problems = moment.elements.operations.map(({ problem }) => problem?.kind);
   const surviving = rounds.filter((_, position) => problems[position] !== 'lost');
+  const showsTimestamps = timestampsMatter(rounds, moment);
+  const isDynamoDb = moment.simulator.nodes.some(({ life }) => life instanceof EventuallyConsistentReads);
   return clusterView(moment, {
-    describeServer: (node) => describeReplica(node, surviving, moment),
+    describeServer: (node) => describeReplica(node, surviving, showsTimestamps, moment),
     serverOf: ({ id }) => id - replicas,
-    describeMessage: (message) => describePeerMessage(message, nameOf.word),
+    describeMessage: (message) =>
+      isDynamoDb && isOnlyInTheModel(message, rounds) ? undefined : describePeerMessage(message, nameOf.word),
     linger: 400 * MILLISECOND,
     requests: rounds.map((round, position) => {
       const problem = problems[position];
@@ -54,7 +59,28 @@ export function storeCluster(moment: Moment, detailOf?: (round: Round) => string
   });
 }
 
-function describeReplica({ id, life }: Node<StoreMessage>, rounds: readonly Round[], moment: Moment): ServerLook {
+/** They decide nothing while all clocks are right and each key has only one writer. */
+function timestampsMatter(rounds: readonly Round[], { simulator }: Moment): boolean {
+  if (simulator.nodes.some(({ clock }) => clock.setting.offset !== 0)) return true;
+  const writes = rounds.filter(({ command }) => command.op !== 'read');
+  return writes.some((one) =>
+    writes.some((other) => other.command.key === one.command.key && other.client !== one.client),
+  );
+}
+
+/** Our model of DynamoDB's leader asks for versions and writes back what it reads. The real one does neither. */
+function isOnlyInTheModel(message: StoreMessage, rounds: readonly Round[]): boolean {
+  if (message.type === 'query' || message.type === 'found') return true;
+  if (message.type !== 'store' && message.type !== 'stored') return false;
+  return rounds.some((round) => round.command.op === 'read' && keyOf(round) === keyOf(message));
+}
+
+function describeReplica(
+  { id, life }: Node<StoreMessage>,
+  rounds: readonly Round[],
+  showsTimestamps: boolean,
+  moment: Moment,
+): ServerLook {
   if (!(life instanceof Replica)) return { role: 'replica', isLeader: false, holds: [], remarks: [], countdown: null };
   const hasCopy = !(life instanceof QuorumReplica) || life.isHome;
   const wasLeader = notesUntil<StoreNote>(moment).some(({ node, note }) => node === id && note.note === 'steps-down');
@@ -63,21 +89,26 @@ function describeReplica({ id, life }: Node<StoreMessage>, rounds: readonly Roun
   return {
     role: life.isLeader ? 'leader' : role,
     isLeader: life.isLeader,
-    holds: holdingsOf(life, rounds, moment),
+    holds: holdingsOf(life, rounds, showsTimestamps, moment),
     remarks: [...conflictsOf(life), ...staleCacheOf(life, moment)],
     countdown: null,
   };
 }
 
-function holdingsOf(replica: Replica, rounds: readonly Round[], { nameOf }: Moment): Holding[] {
+function holdingsOf(
+  replica: Replica,
+  rounds: readonly Round[],
+  showsTimestamps: boolean,
+  { nameOf }: Moment,
+): Holding[] {
   if (replica instanceof QuorumReplica && !replica.isHome) {
     const hints = new Set(replica.hints.all.map(({ key, value }) => sayEntry(key, value, nameOf.word)));
     return [...hints].map((text) => ({ text, remark: { text: 'hint', tone: 'active' } }));
   }
   const stale: Remark = { text: 'stale', tone: 'warning' };
-  if (replica instanceof SiblingsReplica)
+  const isTimed = replica instanceof LastWriterWinsReplica;
+  if (replica instanceof SiblingsReplica && (showsTimestamps || !isTimed))
     return stampedValuesOf(replica).map(({ key, value, stamp }) => {
-      const isTimed = replica instanceof LastWriterWinsReplica;
       const stamped: Remark = { text: isTimed ? `timestamp ${stamp}` : stamp, tone: 'plain' };
       return {
         text: sayEntry(key, value, nameOf.word),

@@ -51,9 +51,13 @@ function fitRows(box: HTMLElement, history: readonly HistoryRow[]): void {
 function Event({ row }: { readonly row: Extract<HistoryRow, { kind: 'event' }> }) {
   if (row.column !== null)
     return (
-      <div class="cluster-event" style={{ gridColumn: `${row.column + 1}` }}>
-        <Toned remark={row} />
-      </div>
+      <>
+        {[row.column, ...(row.alsoIn ?? [])].map((column) => (
+          <div key={column} class="cluster-event" style={{ gridColumn: `${column + 1}` }}>
+            <Toned remark={row} />
+          </div>
+        ))}
+      </>
     );
   const [divider] = row.dividers;
   return divider === undefined ? (

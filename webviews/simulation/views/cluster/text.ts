@@ -2,7 +2,7 @@
 import type { ClusterServer, ClusterView, HistoryRow } from '../../../../src/shared/contract/views/cluster.ts';
 import { overlapOf } from './layout.ts';
 
-/** A line for each server, for the partition, for each lost message and for each row of the history. */
+/** A line for each server, for the partition, for each lost message and for each entry of the history. */
 export function describeCluster({ servers, dividers, wires, quorums = [], history }: ClusterView): readonly string[] {
   const names = servers.map(({ name }) => name);
   const sides = [0, ...dividers].map((first, side) => names.slice(first, dividers[side]).join(', '));
@@ -19,7 +19,7 @@ export function describeCluster({ servers, dividers, wires, quorums = [], histor
     ...losses,
     ...quorums.map(({ name, columns }) => `In the ${name}: ${namesIn(columns)}`),
     ...(overlap ? [`In both quorums: ${namesIn(overlap) || 'no replica'}`] : []),
-    ...history.map((row) => describeRow(row, names)),
+    ...history.flatMap((row) => describeRow(row, names)),
   ];
 }
 
@@ -34,8 +34,11 @@ function describeServer({ name, status, role, holds, remarks, log = [] }: Cluste
   return `${name}: ${facts.join(', ')}`;
 }
 
-function describeRow(row: HistoryRow, names: readonly string[]): string {
-  if (row.kind === 'event') return row.column === null ? row.text : `${names[row.column]} ${row.text}`;
+function describeRow(row: HistoryRow, names: readonly string[]): string[] {
+  if (row.kind === 'event')
+    return [row.column, ...(row.alsoIn ?? [])].map((column) =>
+      column === null ? row.text : `${names[column]} ${row.text}`,
+    );
   const answers = row.answers.map(({ column, text }) => `${names[column]}: ${text}`).join(', ');
-  return `${row.text}: ${row.result.text}${answers && ` (${answers})`}${row.damage ? `, ${row.damage.text}` : ''}`;
+  return [`${row.text}: ${row.result.text}${answers && ` (${answers})`}${row.damage ? `, ${row.damage.text}` : ''}`];
 }

@@ -8,6 +8,7 @@ import type {
 } from '../../../../shared/contract/views/cluster.ts';
 import type { Node } from '../../../../engine/sim/node.ts';
 import type { NodeId } from '../../../../engine/sim/process.ts';
+import { MILLISECOND } from '../../../../engine/sim/time.ts';
 import type { EventId } from '../../../../engine/sim/trace.ts';
 import type { PicturedMoment } from '../definition.ts';
 import { inWords } from '../format.ts';
@@ -16,6 +17,9 @@ import { wiresOf, type WireLook } from './cluster-wires.ts';
 
 /** More than the tallest picture has room for. */
 const MAX_ROWS = 16;
+
+/** One broadcast reaches its receivers within about this time. */
+const SIMULTANEOUS = 50 * MILLISECOND;
 
 /** A server's reply to a request. */
 export interface Answer {
@@ -63,6 +67,24 @@ export function clusterView<Message>(moment: PicturedMoment<Message>, look: Clus
   const columns = lastSplit?.flat() ?? servers;
   const dividersAt = (event: EventId): number[] =>
     dividersOf(columns, faults.findLast((fault) => fault.event <= event)?.sides ?? []);
+  const entries = [...faults, ...look.events, ...look.requests]
+    .filter(({ node }) => node === null || columns.includes(node))
+    .sort((one, other) => one.event - other.event)
+    .slice(-MAX_ROWS);
+
+  const history: HistoryRow[] = [];
+  let lastRowAt = 0;
+  for (const entry of entries) {
+    const { time } = moment.trace.at(entry.event);
+    const dividers = dividersAt(entry.event);
+    const row = 'result' in entry ? requestRow(entry, columns, dividers) : eventRow(entry, columns, dividers);
+    const shared = time - lastRowAt <= SIMULTANEOUS ? sharedRow(history.at(-1), row) : undefined;
+    if (shared) history[history.length - 1] = shared;
+    else {
+      history.push(row);
+      lastRowAt = time;
+    }
+  }
 
   return {
     kind: 'cluster',
@@ -83,16 +105,7 @@ export function clusterView<Message>(moment: PicturedMoment<Message>, look: Clus
     dividers: dividersOf(columns, sides),
     sides: sides.length > 1 ? sides.map((side) => headingOf(side[0]!, moment)) : [],
     wires: wiresOf(moment, look, columns),
-    history: [...faults, ...look.events, ...look.requests]
-      .filter(({ node }) => node === null || columns.includes(node))
-      .sort((one, other) => one.event - other.event)
-      .slice(-MAX_ROWS)
-      .map((entry): HistoryRow => {
-        const dividers = dividersAt(entry.event);
-        if ('result' in entry) return requestRow(entry, columns, dividers);
-        const column = entry.node === null ? null : columns.indexOf(entry.node);
-        return { kind: 'event', column, dividers, text: entry.text, tone: entry.tone };
-      }),
+    history,
   };
 }
 
@@ -117,6 +130,22 @@ function troublesOf({ id, clock }: Node<unknown>, sides: Sides, moment: Pictured
   if (unreachable.length > 0) troubles.push({ text: `can’t reach ${inWords(unreachable, 'or')}`, tone: 'bad' });
   if (clock.setting.offset !== 0) troubles.push({ text: sayOffset(clock.setting.offset), tone: 'warning' });
   return troubles;
+}
+
+function eventRow(
+  { node, text, tone }: Remark & { readonly node: NodeId | null },
+  columns: readonly NodeId[],
+  dividers: number[],
+): HistoryRow {
+  return { kind: 'event', column: node === null ? null : columns.indexOf(node), dividers, text, tone };
+}
+
+/** The same event on several servers takes one row, so that a short picture can't show one and hide the other. */
+function sharedRow(above: HistoryRow | undefined, row: HistoryRow): HistoryRow | undefined {
+  if (above?.kind !== 'event' || row.kind !== 'event' || above.text !== row.text || row.column === null)
+    return undefined;
+  const { column, alsoIn = [] } = above;
+  return [column, ...alsoIn].includes(row.column) ? undefined : { ...above, alsoIn: [...alsoIn, row.column] };
 }
 
 function requestRow(request: ClusterRequest, columns: readonly NodeId[], dividers: number[]): RequestRow {

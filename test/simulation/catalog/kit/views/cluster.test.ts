@@ -51,6 +51,41 @@ describe('arrows between servers', () => {
       ['heartbeat'],
     );
   });
+
+  it('leave out the rounds that a real DynamoDB leader does without', async () => {
+    const labelsAfter = async (command: string, until: string) => {
+      const { view } = await playToEnd(`system replicated-store { store dynamodb-strongly-consistent-reads }
+        until ${until} view cluster
+        at 1ms { c1 does "${command}" }`);
+      return view.wires.map(({ label }) => label).filter((label) => label !== 'heartbeat');
+    };
+    assert.deepEqual(await labelsAfter('read x', '300ms'), []);
+    assert.deepEqual(await labelsAfter('write x 1', '300ms'), ['store x = 1', 'stored']);
+  });
+});
+
+describe('the values of a last-write-wins store', () => {
+  it('show their timestamps only once two clients have written the same key', async () => {
+    const remarkAfter = async (second: string) => {
+      const { view } = await playToEnd(`system replicated-store { store last-writer-wins } until 2s view cluster
+        at 1ms { c1 does "write x 1"  wait 999ms  c2 does "${second}" }`);
+      return view.servers[0].holds[0].remark?.text;
+    };
+    assert.equal(await remarkAfter('write y 2'), undefined);
+    assert.equal(await remarkAfter('write x 2'), 'timestamp 1.0 s');
+  });
+});
+
+describe('the history of a cluster', () => {
+  it('puts the same event on two servers in one row only if it is simultaneous', async () => {
+    const columnsAfter = async (wait: string) => {
+      const { view } = await playToEnd(`system replicated-store until 1s view cluster
+        at 1ms { crash s2  wait ${wait}  crash s3 }`);
+      return view.history.map(({ column, alsoIn = [] }) => [column, ...alsoIn]);
+    };
+    assert.deepEqual(await columnsAfter('5ms'), [[1, 2]]);
+    assert.deepEqual(await columnsAfter('500ms'), [[1], [2]]);
+  });
 });
 
 describe('the dividing line of a cluster', () => {
