@@ -1141,7 +1141,7 @@ terms:
     topic: messaging
   - term: exactly-once delivery
     also: [exactly-once processing, exactly-once semantics, effectively-once]
-    meaning: Each message takes effect once. Over a network that loses messages, that means delivering it at least once and recognizing duplicates.
+    meaning: Each message takes effect once, even if it's delivered or processed again after a failure.
     topic: messaging
   - term: visibility timeout
     meaning: How long a queue hides a message that a consumer has taken. If the consumer hasn't deleted it by then, another one gets it too.

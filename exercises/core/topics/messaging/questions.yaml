@@ -152,7 +152,7 @@ questions:
     difficulty: beginner
     title: Announcing every order
     prompt: |
-      The warehouse ships an order when it sees the event "order placed". Build the order service.
+      The warehouse ships an order when it sees the event "order placed". Build the order service, which can publish directly or through an outbox.
     drawing: |
       flowchart LR
         users[Users] --> api[Order service] --> db[(Postgres)]
