@@ -93,7 +93,7 @@ function electionsOf(notes: readonly Noted<RaftNote>[], { simulator, nameOf }: M
     const answers = votesFor(candidate, ofTerm, isRunning ? life.elections.state.votes : win?.votes);
     const tally = counted(1 + answers.filter(({ counts }) => counts).length, 'vote');
     const withoutWin: Remark = isRunning
-      ? { text: `${tally} so far`, tone: 'active' }
+      ? { text: `has ${tally} so far`, tone: 'active' }
       : { text: `not elected: ${tally}`, tone: 'warning' };
     return {
       event,
