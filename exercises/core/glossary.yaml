@@ -1354,7 +1354,7 @@ terms:
     topic: event-sourcing
   - term: optimistic concurrency
     also: [optimistic concurrency control, optimistic locking]
-    meaning: Writers take no locks. A write names the version that it's based on, and fails if there's a newer one by then.
+    meaning: Writers don't lock what they read. A later check, often of a version number, finds conflicts, and the loser retries.
     topic: event-sourcing
   - term: event store
     meaning: An append-only database of events, grouped into streams.
@@ -1407,7 +1407,7 @@ terms:
   # Amazon's systems
   - term: conditional write
     also: [conditional update, compare-and-set, compare-and-swap, CAS]
-    meaning: A write that only takes effect if the data is still what the writer expects. If two clients try at once, one of them gets an error.
+    meaning: A write that only takes effect if the data is still what the writer expects. If two clients try at once, only one succeeds.
     topic: dynamodb-consistency
   - term: partition key
     meaning: The value that decides which partition or shard stores an item or a record. Those with the same value are kept together.

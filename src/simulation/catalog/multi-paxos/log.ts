@@ -26,7 +26,7 @@ export function logOfMultiPaxos(moment: Moment): LogView {
     width: MAX_SLOTS,
     axis: 'Slot',
     headingOf: (column) => String(column + 1),
-    legend: 'Dashed: accepted, but this server doesn’t know it to be chosen.',
+    legend: 'A dashed command is accepted, but this server doesn’t know it to be chosen.',
   });
 }
 

@@ -27,7 +27,7 @@ export function raftLogs(moment: Moment): LogView {
   const leadersTerms = new Map((leader ? logOf(leader.id) : []).map(({ index, mark }) => [index, mark]));
   const conflicts = ({ index, mark }: LogEntryView): boolean => (leadersTerms.get(index) ?? mark) !== mark;
   return replicatedLogs(moment, {
-    legend: 'Filled: known to be committed. Dashed: not yet.',
+    legend: 'Filled: this server knows that the entry is committed. Dashed: it doesn’t.',
     clients: simulator.nodes
       .filter(({ kind }) => kind === 'client')
       .map((client) => describeClient(client, notes, moment))

@@ -38,5 +38,7 @@ export const HEALED: Phrase = { text: 'The network heals', tone: 'active' };
 export function describePartition({ payload }: TraceEvent, nameOf: NameOf): Phrase {
   const sides = (payload as readonly (readonly NodeId[])[]).toSorted((one, other) => one.length - other.length);
   const cutOff = sides.slice(0, -1).flat();
-  return { text: `A partition cuts off ${inWords(cutOff.map(nameOf), 'and')}`, tone: 'warning' };
+  // Two names alone would read as if those two were cut off from each other.
+  const from = cutOff.length > 1 ? ' from the rest' : '';
+  return { text: `A partition cuts off ${inWords(cutOff.map(nameOf), 'and')}${from}`, tone: 'warning' };
 }
