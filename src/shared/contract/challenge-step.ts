@@ -34,7 +34,14 @@ const Setup = v.object({
   ),
   givens: list(text),
   mechanisms: list(
-    v.object({ id: v.picklist(MECHANISM_IDS), label: text, where: text, boxes: options, unit: v.exactOptional(text) }),
+    v.object({
+      id: v.picklist(MECHANISM_IDS),
+      label: text,
+      where: text,
+      boxes: options,
+      unit: v.exactOptional(text),
+      operation: v.exactOptional(text),
+    }),
   ),
   obstacle: v.exactOptional(text),
 });
