@@ -5,7 +5,7 @@ questions:
     prompt: |
       **The end of the outage.** A retry storm has kept a service down. An engineer has switched off the retries, and this is the dashboard ten seconds later:
 
-      | new calls/s | retries/s | finished/s | answered in time/s | waiting in the queue |
+      | new calls/s | retries/s | finished/s | answered in time/s | calls in the queue |
       | --- | --- | --- | --- | --- |
       | 60 | 0 | 100 | 0 | 1,522 |
 

@@ -36,6 +36,8 @@ export function contentsOf(
   if (hits + misses > 0) return [gauge('Hit rate', hits / (hits + misses), 'plain'), ...waiting];
   // A read that fans out is simulated only on the shard that is down, so the load of the others is unknown.
   if (life instanceof Store && lostBy(life) > 0 && busy === 0) return [...fleetOf(part, life), ...waiting];
+  // Unless the design gives it a capacity, an outside service is never busy, however many calls it gets.
+  if (part.box.kind === 'outside-service' && busy === 0) return waiting;
   const hotSpots = life instanceof Store ? hotSpotsOf(plan, part, life, second, scale, moment) : [];
   return [...(hotSpots.length > 0 ? hotSpots : [gauge('Utilization', busy)]), ...fleetOf(part, life), ...waiting];
 }
