@@ -257,7 +257,7 @@ terms:
     meaning: How far a replica is behind its leader, in time or in log entries. Reads from that replica are stale by as much.
     topic: replication
   - term: failover
-    meaning: Another node takes over from one that has failed. What the old leader had confirmed but not yet copied may be lost.
+    meaning: Another node takes over from one that has failed. If the old leader confirmed writes before copying them, those may be lost.
     topic: replication
   - term: synchronous replication
     also: [replicates synchronously]
@@ -1410,7 +1410,7 @@ terms:
     meaning: A write that only takes effect if the data is still what the writer expects. If two clients try at once, only one succeeds.
     topic: dynamodb-consistency
   - term: partition key
-    meaning: The value that decides which partition or shard stores an item or a record. Those with the same value are kept together.
+    meaning: The value that decides which partition or shard stores an item or a record. Those with the same value normally stay together.
     topic: dynamodb-partitions
   - term: adaptive capacity
     meaning: DynamoDB lets a busy partition use throughput that the others don't need, and splits it if it stays busy. A single item can't be split.

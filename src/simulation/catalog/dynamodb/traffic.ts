@@ -106,7 +106,7 @@ function indexOf(moment: Moment, writes: number): Station[] {
       icon: 'database',
       status: status(
         life.lag < SECOND ? 'plain' : 'warning',
-        life.lag > 0 ? `${formatDuration(life.lag)} behind` : 'up to date',
+        life.lag > 0 ? `${formatDuration(life.lag)} delay` : 'up to date',
       ),
       wire: wire(['active', writes, 'updates']),
     });

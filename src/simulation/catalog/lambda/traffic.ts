@@ -73,7 +73,8 @@ function environmentsOf({ values, nameOf }: Moment, functions: readonly LambdaFu
   const { quota } = lambdaParameters(values);
   const [first, ...others] = functions;
   const { reserved, past } = first!.state;
-  const running = concurrencyOf(first!);
+  // Rounded here, so that the counts still add up to the limit.
+  const running = Math.round(concurrencyOf(first!));
   const busy: Counted = isBlocked
     ? ['waiting', running, 'blocked on the database']
     : ['active', running, others.length > 0 ? `for ${nameOf(APPLICATION)}` : 'busy'];

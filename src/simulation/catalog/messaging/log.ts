@@ -127,5 +127,6 @@ function deadLetterRow(moment: Moment, broker: Part): LogRow[] {
   const boxes = deadLettersIn(broker.disk).map(({ order }) =>
     logLabel(`✗ ${order.id}`, 'bad', order.isMalformed ? 'unreadable' : 'never acknowledged'),
   );
-  return boxes.length === 0 ? [] : [nodeRow(moment, broker, { name: 'Dead letters', records: inOrder(boxes) })];
+  const name = moment.nameOf.word('Dead letters');
+  return boxes.length === 0 ? [] : [nodeRow(moment, broker, { name, records: inOrder(boxes) })];
 }
