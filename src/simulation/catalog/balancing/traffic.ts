@@ -6,7 +6,7 @@ import type { BalancingMessage } from '../../../engine/models/balancing/messages
 import { BalancedServer } from '../../../engine/models/balancing/server.ts';
 import { isServerName } from '../../../engine/models/balancing/system.ts';
 import type { Second } from '../../../engine/models/calls-under-load/tally.ts';
-import { ascending, mean } from '../../../engine/models/numbers.ts';
+import { ascending } from '../../../engine/models/numbers.ts';
 import type { Node } from '../../../engine/sim/node.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
@@ -75,11 +75,12 @@ function countAt(server: NodeId, balancers: readonly Balancer[], what: 'requests
   return balancers.reduce((sum, { state }) => sum + (state.traffic?.latest.servers.get(server)?.[what] ?? 0), 0);
 }
 
+/** The line is in the middle of a track, so a full track stands for all requests, and no bar is cut off. */
 function sharesOf(servers: readonly Branch[], balancers: readonly Balancer[]): Branches {
   const requests = servers.map(({ node }) => countAt(node!, balancers, 'requests'));
-  const fair = mean(requests) || 1;
-  const shares = servers.map((server, place) => ({ ...server, load: requests[place]! / fair }));
-  return branches('equal share', shares, 'active');
+  const half = requests.reduce((sum, count) => sum + count, 0) / 2 || 1;
+  const shares = servers.map((server, place) => ({ ...server, load: requests[place]! / half }));
+  return branches('half of all requests', shares, 'active');
 }
 
 function serverOf(

@@ -90,7 +90,7 @@ function answersOf(moment: Moment, { state: { past } }: Database): Counted[] {
   const late = ages.filter((age) => age > TIMEOUT).length;
   return [
     ['success', ages.length - late, 'answered'],
-    ['failure', late, 'timed out'],
+    ['failure', late, 'too late'],
   ];
 }
 

@@ -76,7 +76,10 @@ function BranchRows({ part: { limit, excess, branches } }: { readonly part: Bran
                 class={`traffic-fill traffic-${isFailing ? 'failure' : 'active'}`}
                 style={widthOf(within / MAX_LOAD)}
               />
-              <div class={`traffic-fill traffic-${isFailing ? 'failure' : excess}`} style={widthOf(above / MAX_LOAD)} />
+              <div
+                class={`traffic-fill traffic-${isFailing ? 'failure' : excess} ${load > MAX_LOAD ? 'traffic-off-scale' : ''}`}
+                style={widthOf(above / MAX_LOAD)}
+              />
             </div>
             <StatusText status={status} />
           </div>
