@@ -85,7 +85,7 @@ probes:
     because: Embeddings are comparable only if they come from the same training run. So switch the shopper model and the product index together.
 
   - id: skew
-    ask: A model does well offline and badly in production. It was trained on last month's clicks, joined with today's features. What's the fix?
+    ask: A model does well offline and badly in production. It was trained on last month's clicks, joined with today's features, such as each product's click count. What's the fix?
     right: Train on the features as they were served.
     wrong:
       - text: Train on a full year of clicks, so that it learns more.

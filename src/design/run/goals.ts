@@ -29,7 +29,7 @@ export function propertyOf(goal: Goal): Property {
       return {
         id: idOf(`p${goal.percentile}`, goal),
         title: `p${goal.percentile} below ${duration(goal.below)}${suffixOf(goal)}`,
-        headline: `p${goal.percentile} latency went over the ${duration(goal.below)} limit${suffixOf(goal)}`,
+        headline: `p${goal.percentile} latency went over ${duration(goal.below)}${suffixOf(goal)}`,
         meaning: `In any ${duration(WINDOW)}, ${goal.percentile}% of requests take less than ${duration(goal.below)}.`,
         ...OBJECTIVES,
       };
@@ -37,7 +37,7 @@ export function propertyOf(goal: Goal): Property {
       return {
         id: idOf('errors', goal),
         title: `Errors below ${percent(goal.below)}${suffixOf(goal)}`,
-        headline: `The error rate went over the ${percent(goal.below)} limit${suffixOf(goal)}`,
+        headline: `More than ${percent(goal.below)} of requests failed${suffixOf(goal)}`,
         meaning: `In any ${duration(WINDOW)}, less than ${percent(goal.below)} of requests fail or get no answer.`,
         ...OBJECTIVES,
       };
