@@ -201,7 +201,7 @@ questions:
       faults: [race, crash with retry, timeout]
       plain:
         operations:
-          top_up: Two requests each add $10 to an empty wallet.
+          top_up: Two different requests each add $10 to an empty wallet.
         must:
           - The wallet ends with $10 for each successful request.
           - In some run, both succeed.
