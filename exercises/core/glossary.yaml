@@ -269,7 +269,7 @@ terms:
     topic: replication
   - term: write-ahead log
     also: [WAL]
-    meaning: A file to which a store appends each change before it applies it. After a crash, the store reads the log and gets back to where it was.
+    meaning: A file to which a store appends each change before it writes the change to its data files. After a crash, the store reads the log and gets back to where it was.
     topic: replication
   - term: single-leader replication
     also: [leader-follower replication, primary-replica replication]
@@ -458,7 +458,7 @@ terms:
 
   # Failure detection
   - term: heartbeat
-    meaning: A message that says no more than "I'm alive", sent at regular intervals. When several are missing, the sender is suspected.
+    meaning: A message that says "I'm alive", sent at regular intervals. When several are missing, the sender is suspected.
     topic: failure-detection
   - term: failure detector
     meaning: The part of a node that decides whether another one is down. It can be quick or sure, but not both, since a slow node looks just like a dead one.
@@ -991,7 +991,7 @@ terms:
     meaning: A health check that also tests dependencies. A shared dependency can make it fail on all servers at once.
     topic: load-balancing
   - term: readiness probe
-    meaning: A Kubernetes health check that decides whether a pod gets traffic.
+    meaning: A Kubernetes health check that decides whether a server gets traffic.
     topic: load-balancing
   - term: liveness probe
     meaning: A Kubernetes health check that decides whether a container is restarted.

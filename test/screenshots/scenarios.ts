@@ -157,7 +157,7 @@ async function showFailingExercise(workbench: Workbench): Promise<void> {
   await workbench.command(title("Run the Exercise's Tests"));
   const results = page.locator('.part.panel');
   // While the tests still run, a row has no message to open.
-  await page.getByRole('status', { name: /tests pass\. Failed:/ }).waitFor({ timeout: 180_000 });
+  await page.locator('.statusbar-item[aria-label*="tests pass. Failed:"]').waitFor({ state: 'attached' });
   await workbench.command('View: Toggle Maximized Panel');
   await results
     .getByRole('treeitem')
