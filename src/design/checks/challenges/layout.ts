@@ -80,13 +80,12 @@ export class Layout {
 
   /** Whether the challenge has another operation that may wait instead of this one. */
   isUrgent({ mayWait }: Traffic): boolean {
-    return !mayWait && this.challenge.traffic.some((other) => other.mayWait);
+    return !mayWait && this.deferrable !== undefined;
   }
 
   /** The name of the only operation that a mechanism applies to. Undefined if it applies to all. */
   limitedBy(mechanism: MechanismId): string | undefined {
-    const deferrable = this.challenge.traffic.find(({ mayWait }) => mayWait);
-    return MECHANISMS[mechanism].sparesUrgentWork ? deferrable?.name : undefined;
+    return MECHANISMS[mechanism].sparesUrgentWork ? this.deferrable?.name : undefined;
   }
 
   /** What the interviewer states about a box. If it is the target twice, the first target decides. */
@@ -115,6 +114,10 @@ export class Layout {
     if (place === 'path') return this.boxes.filter(({ role }) => role !== 'client');
     const targets = this.boxes.filter((box) => this.targetsAt(box).length > 0);
     return [...targets.filter((box) => box === this.struck), ...targets.filter((box) => box !== this.struck)];
+  }
+
+  private get deferrable(): Traffic | undefined {
+    return this.challenge.traffic.find(({ mayWait }) => mayWait);
   }
 
   protected placementOf(box: Component): Placement {
