@@ -83,7 +83,7 @@ conditions:
       does: gets a change to 5,000 servers within ten seconds
       otherwise: A flag can't be switched off in an emergency.
       remedy: Publish a versioned snapshot that servers poll every few seconds, or stream the changes.
-      words: [poll, push, stream, sse, watch, subscribe, pub sub, relay, every 5 s, every 6 s]
+      words: [poll, push, stream, sse, watch, subscribe, pub sub, relay, every 5 s]
       unless: [at startup + only]
       doubts: [on deploy, redeploy]
       within: 10
@@ -92,7 +92,7 @@ mistakes:
     why: Even at 1 ms each, 40 flags add 40 ms to a request. And when that service is down, so is every product.
     design:
       changes: |
-        - product -. every 6 s .-> cdn[CDN] --> rules[(Rule file in S3)]
+        - product -. polls every 6 s .-> cdn[CDN] --> rules[(Rule file in S3)]
         - teams[Engineers] --> admin[Flag service x2] --> rules
         + product --> flags[Lookup service x500]
         + teams[Engineers] --> admin[Flag service x2] --> rules[(Rule file in S3)]
