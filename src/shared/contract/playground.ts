@@ -63,7 +63,15 @@ export const PuzzleView = v.object({
   /** Only for a puzzle in turns: the faults that it allows, and what it says about this position. */
   level: v.exactOptional(
     v.object({
-      allowed: v.array(v.object({ click: v.string(), effect: v.string(), left: index })),
+      allowed: v.array(
+        v.object({
+          click: v.string(),
+          effect: v.string(),
+          left: index,
+          /** Set for a fault of messages while none of those in the picture can be clicked. */
+          awaitsArrow: v.exactOptional(v.boolean()),
+        }),
+      ),
       nearMiss: v.nullable(v.string()),
     }),
   ),

@@ -128,11 +128,54 @@ describe('the traffic of a design', () => {
     assert.ok(Math.abs(calls - requests) < requests / 4, words);
   });
 
+  it('shows the answers of a box behind the first', async () =>
+    assert.match(
+      await wordsAfter(`system design ${textOf('what-users-suffer/scenarios/shop.mmd')} until 4s view traffic`),
+      /requests\/s. Back: all succeed[^]*calls\/s. Back: all answered/,
+    ));
+
   it('draws a latency goal only if it applies to all requests', async () => {
     const limitOf = async (design: string) =>
       (await viewAfter(`system design ${textOf(`api-design/scenarios/${design}`)} until 3s view latency`)).chart.limit;
     assert.ok(await limitOf('export-jobs.mmd'));
     assert.ok(!(await limitOf('exports.mmd')));
+  });
+});
+
+describe('the traffic of a cache', () => {
+  it('starts at the web servers, which query the database for each miss', async () => {
+    const words = await wordsAfter('system caching { keys 1, lifetime 2s } until 3s view traffic');
+    assert.match(
+      words,
+      /^To cache: 400 reads\/s. Back: \d+\/s hit, (\d+)\/s miss\nWeb servers: .*\nTo database: \1 queries/m,
+    );
+  });
+});
+
+describe('the environments of Lambda', () => {
+  it('tell a reservation from environments that have started', async () => {
+    const cellsAfter = async (steps: string) => {
+      const { stations } = await viewAfter(`system lambda { functions 2, rate 120, duration 500ms, initialization 0ms }
+        until 8s view traffic at 1s { lambda does "reserve 100" wait 3s ${steps} }`);
+      return stations[1].parts[0].cells.slice(0, 5).join();
+    };
+    assert.equal(await cellsAfter(''), 'active,active,active,reserved,reserved');
+    assert.equal(await cellsAfter('app1 does "load 40"'), 'active,idle,idle,reserved,reserved');
+  });
+});
+
+describe('the servers behind a balancer', () => {
+  it('say how many requests their concurrency limit allows', async () =>
+    assert.match(await wordsAfter('system balancing { workers 3 } until 2s view traffic'), /limit: 3 requests/));
+});
+
+describe('a consumer with its own list', () => {
+  it('shows an order that it has handled but not listed, and then the list', async () => {
+    const after = (steps: string) =>
+      wordsAfter(`system messaging { orders 0, duplicates stopped-by-each-consumer } until 2s view sequence
+        at 100ms { producer does "order A" } when handled happens { ${steps} }`);
+    assert.match(await after('crash servers that are working'), /A1 handled, not in own list/);
+    assert.match(await after('wait 1ms'), /own list: A1/);
   });
 });
 

@@ -108,10 +108,11 @@ function Moves({ model, puzzle: { moves, level } }: Pick<PuzzleProps, 'model' | 
         )}
       </div>
       {level?.allowed.map(
-        ({ click, effect, left }, place) =>
+        ({ click, effect, left, awaitsArrow }, place) =>
           left > 0 && (
             <p key={place}>
-              Click {click} in the picture to <strong>{effect}</strong> ({left} left).
+              {awaitsArrow ? `Nothing to click yet: step until ${click} lets you` : `Click ${click} in the picture to`}{' '}
+              <strong>{effect}</strong> ({left} left).
             </p>
           ),
       )}

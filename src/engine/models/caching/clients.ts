@@ -10,7 +10,7 @@ import { clientCommandReader } from '../client-commands.ts';
 import type { CachingMessage, CachingNote, Key, Request, Version } from './messages.ts';
 import { TIMEOUT } from './settings.ts';
 
-const TICK = 50 * MILLISECOND;
+export const TICK = 50 * MILLISECOND;
 
 export interface ClientOptions {
   readonly keys: readonly Key[];

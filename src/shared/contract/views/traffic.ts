@@ -6,7 +6,18 @@ import { NodeIcon } from '../node-icon.ts';
 const amount = v.pipe(v.number(), v.minValue(0));
 
 /** The state of a request, or of a place for one. Each has its own color and its own shape. */
-const Mark = v.picklist(['active', 'retry', 'waiting', 'success', 'failure', 'rejected', 'taken', 'idle', 'absent']);
+const Mark = v.picklist([
+  'active',
+  'retry',
+  'waiting',
+  'success',
+  'failure',
+  'rejected',
+  'taken',
+  'idle',
+  'reserved',
+  'absent',
+]);
 export type Mark = v.InferOutput<typeof Mark>;
 
 /** How something is doing, in a few words. */
@@ -27,7 +38,13 @@ const Breaker = v.object({
 export type Breaker = v.InferOutput<typeof Breaker>;
 
 /** Rejected requests bounce off a breaker that isn't closed, or else off the station. */
-const Wire = v.object({ sent: v.array(Group), returned: v.array(Group), breaker: v.exactOptional(Breaker) });
+const Wire = v.object({
+  sent: v.array(Group),
+  returned: v.array(Group),
+  breaker: v.exactOptional(Breaker),
+  /** Whether its station calls the one before it. */
+  isReversed: v.exactOptional(v.boolean()),
+});
 export type Wire = v.InferOutput<typeof Wire>;
 
 /** A queue of requests, or the slots that serve them. In a large pool, a cell stands for many. */
@@ -36,6 +53,8 @@ const Pool = v.object({
   title: v.string(),
   cells: v.array(Mark),
   groups: v.array(Group),
+  /** How many a cell stands for, in words. */
+  scale: v.exactOptional(v.string()),
 });
 export type Pool = v.InferOutput<typeof Pool>;
 

@@ -11,10 +11,10 @@ import type { Node } from '../../../engine/sim/node.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
-import { whole } from '../kit/format.ts';
+import { counted, whole } from '../kit/format.ts';
 import { failedIn, together } from '../kit/tallies.ts';
 import { chartOf, eventsOf } from '../kit/views/traffic-chart.ts';
-import { branches, formatRate, outcome, stationOf, status, wire } from '../kit/views/traffic.ts';
+import { branches, formatRate, outcome, requestWire, stationOf, status } from '../kit/views/traffic.ts';
 import { balancingParameters } from './parameters.ts';
 
 type Moment = PicturedMoment<BalancingMessage>;
@@ -39,6 +39,10 @@ function fleetOf(moment: Moment, { bars, chartFor }: Focus): TrafficView {
   const { begun = 0, answered = 0 } = latest ?? {};
   const failed = latest ? failedIn(latest) : 0;
   const servers = nodes.filter(({ name }) => isServerName(name)).map((node) => serverOf(moment, node, balancers));
+  const queued = nodes.reduce(
+    (sum, { life }) => sum + (life instanceof BalancedServer ? life.queue.state.waiting.length : 0),
+    0,
+  );
   const events = eventsOf(moment, {
     commands: {
       policy: (policy) => policy.replaceAll('-', ' '),
@@ -61,14 +65,25 @@ function fleetOf(moment: Moment, { bars, chartFor }: Focus): TrafficView {
         name: `Servers: ${bars}`,
         icon: 'service',
         status: status('plain', balancers[0]?.state.options.policy ?? ''),
-        wire: wire(['active', begun, 'requests'], ['success', answered, 'answered'], ['failure', failed, 'fail']),
-        parts: [
-          bars === 'open requests' ? branches('concurrency limit', servers, 'waiting') : sharesOf(servers, balancers),
-        ],
+        wire: requestWire(
+          queued,
+          ['active', begun, 'requests'],
+          ['success', answered, 'answered'],
+          ['failure', failed, 'fail'],
+        ),
+        parts: [bars === 'open requests' ? branches(limitOf(nodes), servers, 'waiting') : sharesOf(servers, balancers)],
       },
     ],
     chart: { ...chartFor(seconds), events },
   };
+}
+
+/** An operator can give a single server more workers, and then the limit is no one number. */
+function limitOf(nodes: readonly Node<BalancingMessage>[]): string {
+  const limits = new Set(
+    nodes.flatMap(({ life }) => (life instanceof BalancedServer ? life.state.options.workers : [])),
+  );
+  return limits.size === 1 ? `concurrency limit: ${counted([...limits][0]!, 'request')}` : 'concurrency limit';
 }
 
 function countAt(server: NodeId, balancers: readonly Balancer[], what: 'requests' | 'errors'): number {

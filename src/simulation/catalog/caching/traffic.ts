@@ -1,4 +1,4 @@
-/** The traffic view of a cached service: the keys in the cache, and the misses that queue at the database. */
+/** The traffic view of cache-aside: web servers between the cache's keys and the misses that queue at the database. */
 import type { Chart, Station, TrafficView } from '../../../shared/contract/views/traffic.ts';
 import { Cache } from '../../../engine/models/caching/cache.ts';
 import { CachingClients } from '../../../engine/models/caching/clients.ts';
@@ -11,8 +11,8 @@ import { SECOND, type Micros } from '../../../engine/sim/time.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { failedIn, together } from '../kit/tallies.ts';
 import { chartOf, eventsOf } from '../kit/views/traffic-chart.ts';
-import { messagesOfSecond } from '../kit/views/traffic-messages.ts';
-import { formatRate, outcome, pool, stationOf, status, wire, type Counted } from '../kit/views/traffic.ts';
+import { formatRate, outcome, pool, requestWire, stationOf, status, wire } from '../kit/views/traffic.ts';
+import { ratesAt, type Rates } from './rates.ts';
 import { cachedKeys } from './view.ts';
 
 type Moment = PicturedMoment<CachingMessage>;
@@ -22,17 +22,29 @@ export function trafficOfCaching(moment: Moment): TrafficView {
   const clients = moment.simulator.nodes.map(({ life }) => life).filter((life) => life instanceof CachingClients);
   const seconds = together(clients.map(({ tally }) => tally));
   const latest = seconds.at(-1);
-  const { begun = 0, answered = 0 } = latest ?? {};
+  const { answered = 0 } = latest ?? {};
   const failed = latest ? failedIn(latest) : 0;
-  const pages = wire(['active', begun, 'reads'], ['success', answered, 'answered'], ['failure', failed, 'timed out']);
+  const rates = ratesAt(moment);
+  const reads = wire(
+    ['active', rates.reads, 'reads'],
+    ['retry', rates.polls, 'retries'],
+    ['success', rates.hits, 'hit'],
+    ['waiting', rates.misses, 'miss'],
+  );
   return {
     kind: 'traffic',
     crossing: 3 * SECOND,
     fullRate: 400,
     stations: [
-      { name: 'Users', icon: 'client', status: outcome(answered, failed), parts: [] },
-      { ...cacheOf(moment), wire: pages },
-      databaseOf(moment),
+      cacheOf(moment),
+      {
+        name: 'Web servers',
+        icon: 'service',
+        status: outcome(answered, failed, 0, 'pages'),
+        wire: { ...reads, isReversed: true },
+        parts: [],
+      },
+      databaseOf(moment, rates),
     ],
     chart: chartOf(seconds, {
       title: 'Pages per second',
@@ -81,32 +93,23 @@ function cacheOf(moment: Moment): Station {
   });
 }
 
-/** The rows that the database returned in its last full second. */
-function answersOf(moment: Moment, { state: { past } }: Database): Counted[] {
-  if (!past) return [];
-  const ages = messagesOfSecond(moment, past.latest.at).flatMap(({ at, message }) =>
-    message.type === 'rows' ? message.reads.map(({ since }) => at - since) : [],
-  );
-  const late = ages.filter((age) => age > TIMEOUT).length;
-  return [
-    ['success', ages.length - late, 'answered'],
-    ['failure', late, 'too late'],
-  ];
-}
-
-function databaseOf(moment: Moment): Station {
+function databaseOf(moment: Moment, { queries, answers, late }: Rates): Station {
   const { life } = moment.simulator.nodes[DATABASE]!;
   if (!(life instanceof Database)) return stationOf(moment, DATABASE, { icon: 'database', wire: wire() });
   const { waiting, working } = life.queue.state;
   const { workers } = life.state.options;
   const capacity = servedWithin(life, SECOND);
-  const queries = Math.max(life.state.past?.latest.queries ?? 0, life.state.queries);
   const isLate = waiting.length > servedWithin(life, TIMEOUT);
   const backlog = status(isLate ? 'bad' : 'warning', `${(waiting.length / capacity).toFixed(1)} s behind`);
   return stationOf(moment, DATABASE, {
     icon: 'database',
     status: waiting.length > workers ? backlog : status('plain', `up to ${formatRate(capacity)}`),
-    wire: wire(['active', queries, 'queries'], ...answersOf(moment, life)),
+    wire: requestWire(
+      waiting.length,
+      ['active', queries, 'queries'],
+      ['success', answers, 'answered'],
+      ['failure', late, 'too late'],
+    ),
     parts: [
       pool('queue', 'Queue', ['waiting', waiting.length, 'queries']),
       pool('slots', 'Workers', ['active', working.length, 'busy'], ['idle', workers - working.length, 'idle']),

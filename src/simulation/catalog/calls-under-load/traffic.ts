@@ -13,7 +13,7 @@ import type { PicturedMoment } from '../kit/definition.ts';
 import { counted, formatDuration } from '../kit/format.ts';
 import { failedIn } from '../kit/tallies.ts';
 import { chartOf, eventsOf, withTotal } from '../kit/views/traffic-chart.ts';
-import { meter, outcome, pool, stationOf, status, wire } from '../kit/views/traffic.ts';
+import { meter, outcome, pool, requestWire, stationOf, status, wire, type Counted } from '../kit/views/traffic.ts';
 import { breakerAt } from './breaker.ts';
 import { WORKERS } from './parameters.ts';
 import { blockedIn, ratesIn, type Rates } from './rates.ts';
@@ -54,14 +54,18 @@ function experienceOf({ begun, answered, failed, retries }: Rates): Status {
 
 function wireToService(moment: Moment, rates: Rates): Wire {
   const breaker = breakerAt(moment, CLIENTS);
-  const traffic = wire(
-    ['active', rates.begun, 'new calls'],
+  const { life } = moment.simulator.nodes[SERVICE]!;
+  const queued = life instanceof QueueingService ? life.state.waiting.length : 0;
+  const calls: Counted = ['active', rates.begun, 'new calls'];
+  const answers: Counted = ['success', rates.answered, 'answered'];
+  const trouble: Counted[] = [
     ['retry', rates.retries, 'retries'],
-    ['success', rates.answered, 'answered'],
     ['failure', rates.late, 'too late'],
     ['rejected', rates.blocked, 'fail fast'],
     ['rejected', rates.rejected, 'rejected'],
-  );
+  ];
+  const hasTrouble = trouble.some(([, rate]) => rate > 0);
+  const traffic = hasTrouble ? wire(calls, answers, ...trouble) : requestWire(queued, calls, answers);
   return { ...traffic, ...(breaker && { breaker }) };
 }
 
@@ -110,10 +114,10 @@ function dependencyOf(moment: Moment, { lookups, results, answered, paid }: Rate
   const pages = answered - paid;
   const isInTime = latency !== undefined && latency < moment.values['timeout']!;
   const skipped = wire(['active', pages, 'calls'], ['rejected', pages, 'skipped']);
-  const attempted = wire(
-    ['active', lookups, 'calls'],
-    isInTime ? ['success', results, 'answered'] : ['failure', lookups, 'timed out'],
-  );
+  const calls: Counted = ['active', lookups, 'calls'];
+  const attempted = isInTime
+    ? requestWire(0, calls, ['success', results, 'answered'])
+    : wire(calls, ['failure', lookups, 'timed out']);
   const traffic = breaker && breaker.state !== 'closed' ? skipped : attempted;
   return stationOf(moment, DEPENDENCY, {
     icon: 'service',

@@ -10,11 +10,13 @@ import { experienceOf, usersSeconds, type Experience } from '../../../design/run
 import type { DesignMessage } from '../../../design/run/messages.ts';
 import type { Part } from '../../../design/run/part.ts';
 import type { Plan } from '../../../design/run/plan.ts';
+import type { NodeId } from '../../../engine/sim/process.ts';
 import { SECOND, type Micros } from '../../../engine/sim/time.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { counted } from '../kit/format.ts';
 import { chartOf, eventsOf } from '../kit/views/traffic-chart.ts';
-import { branches, outcome, status, wire } from '../kit/views/traffic.ts';
+import { messagesOfSecond } from '../kit/views/traffic-messages.ts';
+import { branches, outcome, requestWire, status, wire, type Counted } from '../kit/views/traffic.ts';
 import { contentsOf, SATURATED } from './contents.ts';
 import { stateOf } from './picture.ts';
 
@@ -57,9 +59,14 @@ export function trafficOfDesign(plan: Plan, scale: number, focus: Focus, moment:
     status: hasLatency ? status('plain', sayLatency(latest)) : outcome(served, failed, sent),
     parts: [],
   };
-  const fromUsers = wire(['active', sent, 'requests'], ['success', served, 'succeed'], ['failure', failed, 'fail']);
+  const fromUsers = requestWire(
+    queuedAt(plan.parts, measured),
+    ['active', sent, 'requests'],
+    ['success', served, 'succeed'],
+    ['failure', failed, 'fail'],
+  );
   const behind = groupsOf(plan, moment).map((group, place): Station => {
-    const into = place === 0 ? fromUsers : wireInto(group, measured);
+    const into = place === 0 ? fromUsers : wireInto(group, measured, scale, moment);
     if (group.length > 1) return { ...stationOfGroup(group, measured), wire: into };
     const part = group[0]!;
     const { node, box, behavior } = part;
@@ -97,19 +104,31 @@ function statusOf({ node, behavior }: Part, { states, loads }: Measured): Status
   return second!.busy >= SATURATED ? status('bad', 'overloaded') : status('warning', trouble);
 }
 
+/** The calls that wait for a worker. No caller waits for the messages of a queue. */
+function queuedAt(parts: readonly Part[], { states }: Measured): number {
+  return sum(parts.map(({ node, behavior }) => (behavior === 'queue' ? 0 : (states[node]!.second?.queue ?? 0))));
+}
+
 /** Calls from one box of the group to another don't cross the wire. */
-function wireInto(group: readonly Part[], { states }: Measured): Wire {
+function wireInto(group: readonly Part[], measured: Measured, scale: number, moment: Moment): Wire {
+  const { states } = measured;
   const entries = group.filter(({ node }) => !group.some(({ callees }) => callees.has(node)));
+  const isEntry = (node: NodeId): boolean => entries.some((entry) => entry.node === node);
   const seconds = entries.flatMap(({ node }) => states[node]!.second ?? []);
-  const arrows = states.flatMap(({ second }) => second?.arrows ?? []);
-  const retries = sum(
-    arrows.flatMap(({ to, retries: count }) => (entries.some(({ node }) => node === to) ? count : [])),
+  const arrows = states.flatMap(({ second }) => second?.arrows ?? []).filter(({ to }) => isEntry(to));
+  const retries = sum(arrows.map((arrow) => arrow.retries));
+  const timeouts = sum(arrows.map((arrow) => arrow.timeouts));
+  // A box doesn't know which of its replies come too late, so none count while calls time out.
+  const messages = seconds[0] && timeouts === 0 ? messagesOfSecond(moment, seconds[0].at) : [];
+  const replies = messages.map(({ from, message }) =>
+    isEntry(from) && message.type === 'reply' && message.outcome === 'yes' ? (message.request.herd ?? 1) : 0,
   );
-  return wire(
-    ['active', sum(seconds.map(({ arrivals }) => arrivals)) - retries, 'calls'],
-    ['retry', retries, 'retries'],
-    ['rejected', sum(seconds.map(({ refused }) => refused)), 'rejected'],
-  );
+  const calls: Counted = ['active', sum(seconds.map(({ arrivals }) => arrivals)) - retries, 'calls'];
+  const answers: Counted = ['success', scale * sum(replies), 'answered'];
+  const rejections: Counted = ['rejected', sum(seconds.map(({ refused }) => refused)), 'rejected'];
+  return retries + timeouts === 0
+    ? requestWire(queuedAt(group, measured), calls, answers, rejections)
+    : wire(calls, ['retry', retries, 'retries'], answers, rejections);
 }
 
 const sum = (amounts: readonly number[]): number => amounts.reduce((total, amount) => total + amount, 0);

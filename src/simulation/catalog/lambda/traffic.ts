@@ -92,6 +92,7 @@ function environmentsOf({ values, nameOf }: Moment, functions: readonly LambdaFu
     );
   }
   const own = Math.max(running, reserved ?? 0);
+  const started = Math.max(running, Math.min(own, Math.round(past?.latest.environments ?? first!.provisioned)));
   // The functions peak at different instants of a second, so their peaks can add up to more than the quota.
   const peaks = others.reduce((sum, other) => sum + concurrencyOf(other), 0);
   const taken = Math.min(quota - own, peaks);
@@ -100,7 +101,8 @@ function environmentsOf({ values, nameOf }: Moment, functions: readonly LambdaFu
     'slots',
     title,
     busy,
-    ['idle', own - running, 'more reserved for it'],
+    ['idle', started - running, 'reserved for it, idle'],
+    ['reserved', own - started, 'reserved for it, not started'],
     ['taken', taken, `taken by ${names}`],
     ['absent', quota - own - taken, 'free'],
   );

@@ -15,7 +15,8 @@ export function sequenceOfMessaging(moment: PicturedMoment<MessagingMessage>): S
   const { brokers, consumers, database } = placesOf(parameters);
   const handled = moment.nameOf.word('handled');
   const { lost } = unpublishedOrders(moment);
-  const receivers = deliveriesUntil(moment).flatMap(({ to, message }) => (message.type === 'delivery' ? to : []));
+  const deliveries = deliveriesUntil(moment);
+  const receivers = deliveries.flatMap(({ to, message }) => (message.type === 'delivery' ? to : []));
   return sequenceOf<MessagingMessage, MessagingNote>(moment, {
     lanes: [PRODUCER, ...[...brokers, ...consumers].map(({ node }) => node), database],
     messages: {
@@ -41,8 +42,15 @@ export function sequenceOfMessaging(moment: PicturedMoment<MessagingMessage>): S
     status({ id, disk }) {
       if (id === PRODUCER && lost.length > 0) return { text: `✗ ${inWords(lost, 'and')} never published`, tone: 'bad' };
       if (id === database) return `${handled}: ${lastOf(resultsIn(disk).map(({ order }) => order))}`;
-      const keepsList = parameters.recognizedBy === 'consumer' && receivers.includes(id);
-      return keepsList ? `own list: ${lastOf((disk.get('handled') as string[] | undefined) ?? [])}` : undefined;
+      if (parameters.recognizedBy !== 'consumer' || !receivers.includes(id)) return undefined;
+      const list = (disk.get('handled') as string[] | undefined) ?? [];
+      // A consumer lists an order only when the database has confirmed it.
+      const unlisted = deliveries.flatMap(({ from, message }) =>
+        from === id && message.type === 'result' && !list.includes(message.order) ? message.order : [],
+      );
+      return unlisted.length > 0
+        ? { text: `${unlisted.at(-1)} ${handled}, not in own list`, tone: 'warning' }
+        : `own list: ${lastOf(list)}`;
     },
   });
 }

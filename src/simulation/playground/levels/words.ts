@@ -28,6 +28,7 @@ export function describeGame(game: Game, fixed: Game | undefined): PuzzleView {
     game.made.filter(({ intervention }) => intervention.kind === kind).length;
   const isHolding = !game.isWon && count('hold') > count('release');
   const made = game.made.map(({ intervention }) => intervention).filter((each) => sourceOf(each) !== undefined);
+  const hasArrow = game.offered.some((each) => 'envelope' in each && each.kind !== 'release');
   return {
     moves: [...passing, ...game.offered.map(view)],
     made: made.map((each) => view(each).label),
@@ -44,6 +45,7 @@ export function describeGame(game: Game, fixed: Game | undefined): PuzzleView {
       allowed: allowances.map((each) => ({
         ...describeAllowance(each, game.nameOf),
         left: each.times - game.timesUsed(each),
+        ...(isForMessages(each) && !hasArrow && !game.isOver && { awaitsArrow: true }),
       })),
       nearMiss: nearMiss?.text ?? (isHolding ? 'A held message only arrives when you release it.' : null),
     },
@@ -80,11 +82,14 @@ function moveOf(intervention: Intervention, { setup: { definition }, nameOf }: G
   return { label, nodes: [intervention.node], isOffered: true, isOnPicture: true };
 }
 
+const isForMessages = ({ kinds }: Allowance): boolean => kinds.every((kind) => kind in VERBS);
+
 /** What to click, such as "an arrow" or "“Ana” or “Ben”", and what that can do. */
-function describeAllowance({ kinds, nodes }: Allowance, nameOf: NameOf): { click: string; effect: string } {
+function describeAllowance(allowance: Allowance, nameOf: NameOf): { click: string; effect: string } {
+  const { kinds, nodes } = allowance;
   const anyOf = (words: readonly string[]): string => listed(words, 'or');
   const names = nodes.map(nameOf);
-  const click = kinds.every((kind) => kind in VERBS)
+  const click = isForMessages(allowance)
     ? `an arrow${names.length > 0 ? ` to or from ${anyOf(names)}` : ''}`
     : anyOf(names.map((name) => `“${name}”`)) || 'a name';
   return { click, effect: anyOf(kinds.map((kind) => EFFECTS[kind])) };

@@ -71,6 +71,21 @@ describe('a level', () => {
     ]);
   });
 
+  it('asks for a step, not a click, while no arrow can be clicked', () => {
+    const awaits = (...moves) =>
+      describeGame(
+        gameOf(level('allow drop of vote allow crash at c par 1'), ...moves).game,
+        undefined,
+      ).level.allowed.map(({ awaitsArrow }) => awaitsArrow);
+    assert.deepEqual(
+      [awaits(), awaits('Step')],
+      [
+        [true, undefined],
+        [undefined, undefined],
+      ],
+    );
+  });
+
   it('plays to its end once nothing is left to decide, and repeats the same faults on the fixed system', () => {
     const { game, scene, setup } = gameOf(level(), 'Step', 'Step', DROP, 'Crash Coordinator');
     const fixed = new Game(scene, setup, scene.puzzle.fix);

@@ -7,6 +7,7 @@ const SIGNS: Readonly<Partial<Record<Mark, string>>> = {
   rejected: 'M-3.2 3.2l6.4-6.4',
   retry: 'M2.5 1A2.6 2.6 0 1 1 1.6-2M2.4-3v1.8h-1.8',
   taken: 'M0-2l2 2-2 2-2-2z',
+  reserved: 'M-0.3 0h0.6',
   waiting: 'M-1.4-2.2v4.4m2.8 0v-4.4',
 };
 

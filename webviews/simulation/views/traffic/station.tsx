@@ -32,7 +32,7 @@ function StationPart({ part }: { readonly part: Part }) {
   return part.kind === 'meter' ? <MeterBar meter={part} /> : <PoolCells pool={part} />;
 }
 
-function PoolCells({ pool: { kind, title, cells, groups } }: { readonly pool: Pool }) {
+function PoolCells({ pool: { kind, title, cells, groups, scale } }: { readonly pool: Pool }) {
   const isSlot = kind === 'slots';
   return (
     <div class={`traffic-pool traffic-${kind} ${isSlot && cells.length <= MAX_LARGE_SLOTS ? 'traffic-large' : ''}`}>
@@ -45,6 +45,7 @@ function PoolCells({ pool: { kind, title, cells, groups } }: { readonly pool: Po
           <Cell key={place} mark={mark} isSlot={isSlot} />
         ))}
       </div>
+      {scale && <div class="traffic-scale muted">{scale}</div>}
     </div>
   );
 }

@@ -4,14 +4,17 @@ import { formatValue } from '../../elements/values.ts';
 import { formatSpan } from '../../time.ts';
 
 export function describeTraffic({ stations, chart }: TrafficView): readonly string[] {
-  return [...stations.flatMap(describeStation), ...describeChart(chart)];
+  return [
+    ...stations.flatMap((station, place) => describeStation(station, stations[place - 1])),
+    ...describeChart(chart),
+  ];
 }
 
 const listGroups = (groups: readonly Group[]): string => groups.map(({ label }) => label).join(', ');
 
-function describeStation({ name, status, wire, parts }: Station): string[] {
+function describeStation({ name, status, wire, parts }: Station, before: Station | undefined): string[] {
   return [
-    ...(wire ? describeWire(wire, name) : []),
+    ...(wire ? describeWire(wire, wire.isReversed ? before!.name : name) : []),
     ...(status.text ? [`${name}: ${status.text}`] : []),
     ...parts.map(describePart),
   ];

@@ -16,6 +16,7 @@ const isStill = reducedMotion();
 
 /** Swaps x and y. */
 const TRANSPOSE = 'matrix(0 1 1 0 0 0)';
+const mirror = (length: number): string => `matrix(-1 0 0 1 ${length} 0)`;
 const LEVER_ANGLES = { closed: 0, 'half-open': -18, open: -42 } as const;
 
 export function WireLanes(props: Props) {
@@ -30,7 +31,7 @@ export function WireLanes(props: Props) {
         {wire.breaker && <BreakerCard breaker={wire.breaker} />}
       </div>
       <svg width={width} height={height}>
-        <g transform={isStacked ? TRANSPOSE : undefined}>
+        <g transform={`${isStacked ? TRANSPOSE : ''} ${wire.isReversed ? mirror(wireLength) : ''}`}>
           {lanes.map((lane) => (
             <path key={lane.kind} class={`traffic-lane traffic-lane-${lane.kind}`} d={pathOf(lane, wireLength)} />
           ))}
@@ -54,14 +55,15 @@ function pathOf({ kind, from, to }: Lane, length: number): string {
 }
 
 /** Only this reads the time, so nothing else is drawn again between two steps. */
-function Dots({ lanes, view, layout, time }: Props & { readonly lanes: readonly Lane[] }) {
+function Dots({ wire, lanes, view, layout, time }: Props & { readonly lanes: readonly Lane[] }) {
   const crossings = isStill.value ? 0 : time.value / view.crossing;
   return (
     <g>
       {lanes.flatMap((lane) =>
         lane.dots.map(({ mark, offset }) => {
           const { kind } = lane;
-          const along = positionOn(lane, (offset + crossings) % 1);
+          const position = positionOn(lane, (offset + crossings) % 1);
+          const along = wire.isReversed ? layout.wireLength - position : position;
           const [x, y] = layout.isStacked ? [ACROSS[kind], along] : [along, ACROSS[kind]];
           return (
             <g key={`${kind} ${offset}`} class="traffic-dot" transform={`translate(${x} ${y})`}>

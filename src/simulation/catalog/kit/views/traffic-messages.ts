@@ -1,10 +1,12 @@
 /** Reads from the trace the traffic that no process counts. */
+import type { NodeId } from '../../../../engine/sim/process.ts';
 import { SECOND, type Micros } from '../../../../engine/sim/time.ts';
 import { emptyRow, EVENT_CODES } from '../../../../engine/sim/trace.ts';
 import type { TracedMoment } from '../definition.ts';
 
 interface Sent<Message> {
   readonly at: Micros;
+  readonly from: NodeId;
   readonly message: Message;
 }
 
@@ -16,7 +18,7 @@ export function messagesOfSecond<Message>({ trace, step }: TracedMoment<Message>
     trace.read(event, row);
     if (row.time < start) break;
     if (row.code === EVENT_CODES.send && row.time < start + SECOND)
-      messages.push({ at: row.time, message: row.detail as Message });
+      messages.push({ at: row.time, from: row.node, message: row.detail as Message });
   }
   return messages;
 }

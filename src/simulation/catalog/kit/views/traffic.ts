@@ -24,6 +24,10 @@ const MAX_BRANCHES = 10;
 const OUTAGE = 0.2;
 /** Below this share of answers to new requests, callers are falling behind. */
 const KEEPING_UP = 0.75;
+/** From this share of a second's requests on, a queue is more than the usual coming and going. */
+const BACKLOG = 0.1;
+/** A backlog grows or drains if results differ from requests by more than this share. */
+const DRIFT = 0.05;
 /** A load below this is at its limit, apart from rounding. */
 const OVERLOAD = 1.01;
 
@@ -44,20 +48,47 @@ export function stationOf<Message>(
   return condition === 'crashed' && lives > 0 ? { ...station, status: status('bad', 'down') } : station;
 }
 
-/** The status of callers, from the results of their latest requests. */
-export function outcome(succeeded: number, failed: number, sent = 0): Status {
+/**
+ * The status of callers, from the results of their latest requests.
+ * @param what the requests, where the station's name could be taken for them
+ */
+export function outcome(succeeded: number, failed: number, sent = 0, what?: string): Status {
   if (failed === 0 && succeeded < KEEPING_UP * sent) return status('warning', 'waiting');
   if (succeeded + failed === 0) return status('plain', '');
   const share = failed / (succeeded + failed);
-  if (Math.round(failed) === 0) return status('good', 'all served');
-  if (share < 0.01) return status('warning', '<1% fail');
-  return status(share < OUTAGE ? 'warning' : 'bad', `${percent(share)} fail`);
+  if (Math.round(failed) === 0) return status('good', what ? `all ${what} served` : 'all served');
+  const part = share < 0.01 ? '<1%' : percent(share);
+  return status(share < OUTAGE ? 'warning' : 'bad', what ? `${part} of ${what} fail` : `${part} fail`);
 }
 
 /** A wire with these rates per second. Active requests and retries travel to the station, and the others back. */
 export const wire = (...rates: readonly Counted[]): Wire => wireOf(rates, 's');
 
 export const wirePerMinute = (...rates: readonly Counted[]): Wire => wireOf(rates, 'min');
+
+/**
+ * A wire whose requests each get one result. A request counts in the second in which it begins, and its result in the
+ * second in which it ends, so the two rates differ by chance. While results keep up, their total would only repeat the
+ * rate of requests with that noise, so they read "all succeed", or "5/s fail" and "the rest succeed".
+ * @param queued the requests that wait behind the wire
+ */
+export function requestWire(queued: number, requests: Counted, successes: Counted, failures?: Counted): Wire {
+  const rates = wire(requests, successes, ...(failures ? [failures] : []));
+  const [sent, succeeded, failed] = [requests[1], successes[1], failures?.[1] ?? 0];
+  const ended = succeeded + failed;
+  // Failures are how a full queue stops growing.
+  const isDrifting = failed === 0 && queued > BACKLOG * sent && Math.abs(ended - sent) > DRIFT * sent;
+  if (sent === 0 || isDrifting || ended < KEEPING_UP * sent) return rates;
+  const [first, second] = rates.returned;
+  const worded = (group: Group, share: string): Group => ({
+    ...group,
+    label: `${share} ${(group.mark === successes[0] ? successes : failures!)[2]}`,
+  });
+  if (!first || !second) return { ...rates, returned: rates.returned.map((group) => worded(group, 'all')) };
+  // The rate that matters is the goodput in an outage, and otherwise that of the failures.
+  const [stated, rest] = failed >= OUTAGE * ended ? [first, second] : [second, first];
+  return stated.amount < sent ? { ...rates, returned: [stated, worded(rest, 'the rest')] } : rates;
+}
 
 function wireOf(rates: readonly Counted[], unit: string): Wire {
   const sent = rates.filter(([mark]) => mark === 'active' || mark === 'retry');
@@ -72,7 +103,9 @@ function wireOf(rates: readonly Counted[], unit: string): Wire {
 export function pool(kind: Pool['kind'], title: string, ...counts: readonly Counted[]): Pool {
   const groups = groupsOf(counts, (count, words) => `${count} ${words}`);
   const total = Math.round(groups.reduce((sum, { amount }) => sum + amount, 0));
-  const perCell = Math.max(1, total / MAX_CELLS);
+  const isScaled = kind === 'slots' && total > MAX_CELLS;
+  // A queue's length changes all the time, so it has no scale that would stay long enough to be read.
+  const perCell = isScaled ? Math.ceil(total / MAX_CELLS) : Math.max(1, total / MAX_CELLS);
   const cells: Mark[] = [];
   let counted = 0;
   for (const [place, { mark, amount }] of groups.entries()) {
@@ -82,7 +115,7 @@ export function pool(kind: Pool['kind'], title: string, ...counts: readonly Coun
     const count = Math.max(1, end - cells.length);
     cells.push(...Array.from({ length: count }, () => mark));
   }
-  return { kind, title, cells, groups };
+  return { kind, title, cells, groups, ...(isScaled && { scale: `1 square = ${whole(perCell)}` }) };
 }
 
 function groupsOf(counts: readonly Counted[], format: (amount: string, words: string) => string): Group[] {

@@ -1,6 +1,13 @@
 import assert from 'node:assert/strict';
 import { chartOf, withTotal } from '../../../../../src/simulation/catalog/kit/views/traffic-chart.ts';
-import { branches, outcome, partition, pool, wire } from '../../../../../src/simulation/catalog/kit/views/traffic.ts';
+import {
+  branches,
+  outcome,
+  partition,
+  pool,
+  requestWire,
+  wire,
+} from '../../../../../src/simulation/catalog/kit/views/traffic.ts';
 
 const labelsOf = (groups) => groups.map(({ label }) => label);
 const secondsOf = (counts) => counts.map((count, second) => ({ at: second * 1e6, count }));
@@ -32,6 +39,37 @@ describe('the parts of a traffic view', () => {
     );
     assert.deepEqual(labelsOf(sent), ['2,000 calls/s', '1 retry/s']);
     assert.deepEqual(labelsOf(returned), ['5/s throttled']);
+  });
+
+  describe('the results of 100 requests a second', () => {
+    const back = (succeeded, failed, queued = 0) =>
+      labelsOf(
+        requestWire(queued, ['active', 100, 'requests'], ['success', succeeded, 'succeed'], ['failure', failed, 'fail'])
+          .returned,
+      ).join(', ');
+
+    it('have no rate of their own while they keep up', () =>
+      assert.deepEqual(
+        [back(108, 0), back(93, 0), back(0, 104), back(98, 0, 50)],
+        ['all succeed', 'all succeed', 'all fail', 'all succeed'],
+      ));
+
+    it('state a few failures, and the goodput in an outage', () =>
+      assert.deepEqual(
+        [back(101, 5), back(60, 47, 50)],
+        ['5/s fail, the rest succeed', '60/s succeed, the rest fail'],
+      ));
+
+    it('are rates while they fall behind, or a backlog grows or drains', () =>
+      assert.deepEqual(
+        [back(50, 20), back(90, 0, 50), back(130, 0, 50), back(110, 70)],
+        ['50/s succeed, 20/s fail', '90/s succeed', '130/s succeed', '110/s succeed, 70/s fail'],
+      ));
+  });
+
+  it('say how many slots a cell stands for, unless that is one', () => {
+    const scaleOf = (count) => pool('slots', '', ['idle', count, '']).scale;
+    assert.deepEqual([50, 51, 1000].map(scaleOf), [undefined, '1 square = 2', '1 square = 20']);
   });
 
   it('give each slot of a small pool a cell', () => {
