@@ -13,6 +13,11 @@ export async function frames(page: Page, count: number): Promise<void> {
   }, count);
 }
 
+/** Keeps a page's scripts from getting another frame, as if the machine were busy. */
+export async function holdFrames(page: Page): Promise<void> {
+  await page.evaluate('void (window.requestAnimationFrame = () => 0)');
+}
+
 /** Call it in a `describe`. It closes panels after each test, and fails if anything went wrong in them. */
 export function panelOpener(): <C extends PanelContract>(options: PanelOptions<C>) => Promise<PanelPage> {
   let browser: Browser;

@@ -6,6 +6,7 @@ import { Notice } from '../drawing/notice.tsx';
 import { Whiteboard } from '../drawing/whiteboard.tsx';
 import { Answer, Entry } from '../experience/answer.tsx';
 import { Privacy } from '../experience/feedback.tsx';
+import { afterRender } from '../kit/after-render.ts';
 import { Button } from '../kit/button.tsx';
 import { Tabs } from '../kit/tabs.tsx';
 import { Brief } from './brief.tsx';
@@ -31,7 +32,7 @@ export function Project({ panel }: Pick<StepProps, 'panel'>) {
   const next = STEPS[STEPS.findIndex(({ id }) => id === selected.value) + 1];
   const goOn = (id: string): void => {
     select(id);
-    requestAnimationFrame(() => document.querySelector<HTMLElement>('[role=tab][aria-selected=true]')?.focus());
+    afterRender(() => document.querySelector<HTMLElement>('[role=tab][aria-selected=true]')?.focus());
   };
   return (
     <main class={selected.value === 'drawing' ? 'wide' : undefined}>

@@ -1,5 +1,5 @@
 /** Searches other runs of the simulation for a violation: the settings, the progress and the result. */
-import { useEffect, useRef } from 'preact/hooks';
+import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { SearchJob, SearchOrder, SearchProgress } from '../../src/shared/contract/search.ts';
 import type { ParameterView } from '../../src/shared/contract/simulation.ts';
 import { Button } from '../kit/button.tsx';
@@ -77,7 +77,7 @@ export function Search({ model }: { readonly model: SimulationModel }) {
   const { search, bounds } = model.view.value;
   const running = search?.status === 'running';
   const report = useRef<HTMLDivElement>(null);
-  useEffect(() => {
+  useLayoutEffect(() => {
     // The element with the focus has disappeared: the form, or the button that stops the search.
     if (search !== null && document.activeElement === document.body) report.current?.focus();
   }, [search?.status]);

@@ -1,4 +1,5 @@
 /** Keyboard shortcuts that work anywhere in the panel, unless the focused element needs the key itself. */
+import { afterRender } from '../kit/after-render.ts';
 import { addBookmark } from './bookmarks.ts';
 import type { SimulationModel } from './model.ts';
 
@@ -59,14 +60,12 @@ function releaseClicked({ signal }: AbortController): void {
 }
 
 function writeCommand({ look }: SimulationModel): void {
-  const select = (): void => {
+  look.tools.value = true;
+  afterRender(() => {
     const field = document.querySelector<HTMLInputElement>('.command input');
     field?.focus();
     field?.select();
-  };
-  if (look.tools.value) return select();
-  look.tools.value = true;
-  requestAnimationFrame(select);
+  });
 }
 
 function commandOf(key: string, model: SimulationModel, openHelp: () => void): (() => void) | null {

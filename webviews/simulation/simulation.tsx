@@ -1,6 +1,6 @@
 /** The simulation panel: the player, with a header and the tools around it. */
 import { useComputed } from '@preact/signals';
-import { useEffect, useState } from 'preact/hooks';
+import { useLayoutEffect, useState } from 'preact/hooks';
 import { Button } from '../kit/button.tsx';
 import { CloseIcon } from '../kit/icons.tsx';
 import { Tabs, type Tab } from '../kit/tabs.tsx';
@@ -45,7 +45,7 @@ import { Violation } from './violation.tsx';
 
 export function Simulation({ model }: { readonly model: SimulationModel }) {
   const [help, setHelp] = useState(false);
-  useEffect(() => listenForShortcuts(model, () => setHelp(true)), [model]);
+  useLayoutEffect(() => listenForShortcuts(model, () => setHelp(true)), [model]);
   usePointing(model);
   const { look, cutting } = model;
   const { scene, play, inCourse } = model.view.value;

@@ -1,6 +1,7 @@
 /** A learner's way through the panel without a mouse, key by key. */
 import assert from 'node:assert/strict';
 import { isFocused, tabTo } from '../keyboard.ts';
+import { holdFrames } from '../panels.ts';
 import { sessionAt, simulationPanels } from './panel.ts';
 
 describe('the simulation panel: by keyboard alone', () => {
@@ -15,6 +16,13 @@ describe('the simulation panel: by keyboard alone', () => {
     await untilNow(/^c1 is told: /);
     await press('h');
     await untilNow(/heal/i);
+  });
+
+  it('puts the keys after “s” into the command, also before the next frame', async () => {
+    const { page, press } = await showLeader({ kept: { look: { tools: false } } });
+    await holdFrames(page);
+    await press('s s e t');
+    assert.equal(await page.locator('.command input').inputValue(), 'set');
   });
 
   it("moves to a node's state, and reads it out", async () => {

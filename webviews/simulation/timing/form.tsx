@@ -1,7 +1,8 @@
 /** Chooses what to measure: a setting with published figures, or custom values. */
-import { useEffect, useId, useRef, useState } from 'preact/hooks';
+import { useEffect, useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { ExplorationView } from '../../../src/shared/contract/exploration.ts';
 import { ParameterField } from '../parameter-field.tsx';
+import { afterRender } from '../../kit/after-render.ts';
 import { Button } from '../../kit/button.tsx';
 import type { TimingModel } from './model.ts';
 
@@ -19,7 +20,7 @@ export function SettingForm({ timing, view }: SettingProps) {
   useEffect(() => {
     if (Object.keys(timing.refused.value).length > 0) showWrong();
   }, [timing.refused.value]);
-  useEffect(() => {
+  useLayoutEffect(() => {
     // The Cancel button had the focus and has disappeared.
     if (!isRunning && form.current !== null && document.activeElement === document.body)
       form.current.querySelector<HTMLElement>('.timing-measure')?.focus();
@@ -28,7 +29,7 @@ export function SettingForm({ timing, view }: SettingProps) {
   const showWrong = (): void => {
     setOpen(true);
     // The field can only receive the focus once it is visible.
-    requestAnimationFrame(() => form.current?.querySelector<HTMLElement>('[aria-invalid="true"]')?.focus());
+    afterRender(() => form.current?.querySelector<HTMLElement>('[aria-invalid="true"]')?.focus());
   };
   return (
     <form
