@@ -44,6 +44,7 @@ export interface Connector extends Hop {
   readonly label: Paragraph;
   readonly waits: boolean;
   readonly isLeftOut: boolean;
+  readonly pointsBack?: boolean;
 }
 
 export interface Figures {
@@ -118,9 +119,9 @@ export function figuresOf(drawing: DrawingView, showsLoads: boolean, ruler: Rule
         return { type: 'frame', id, text: title, home: homeOf(id), role, width, height: 2 * TITLE_HEIGHT };
       }),
     ],
-    connectors: drawing.arrows.map(({ from, to, label: text, waits, isLeftOut }) => {
+    connectors: drawing.arrows.map(({ from, to, label: text, waits, isLeftOut, pointsBack }) => {
       const label = wrapped(text, 'small', LINE_ROOM.label, ruler);
-      return { id: arrowId({ from, to }), from, to, text, label, waits, isLeftOut };
+      return { id: arrowId({ from, to }), from, to, text, label, waits, isLeftOut, ...(pointsBack && { pointsBack }) };
     }),
   };
 }

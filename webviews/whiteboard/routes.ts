@@ -65,7 +65,7 @@ export function routesOf(
   { isDraft = false } = {},
 ): ReadonlyMap<string, Route> {
   const plans: Plan[] = [];
-  for (const connector of connectors) plans.push(planOf(connector, boxes, flow, plans));
+  for (const connector of connectors) plans.push(planOf(asDrawn(connector), boxes, flow, plans));
   const offsets = portsOf(plans);
   let detours = 0;
   const lines = plans.map((plan) => {
@@ -88,6 +88,10 @@ export function routesOf(
       return [connector.id, { line, head: headAt(curves.at(-1)![3], along), label, points }];
     }),
   );
+}
+
+function asDrawn(connector: Connector): Connector {
+  return connector.pointsBack ? { ...connector, from: connector.to, to: connector.from } : connector;
 }
 
 function planOf(connector: Connector, boxes: Rects, flow: Axis, earlier: readonly Plan[]): Plan {

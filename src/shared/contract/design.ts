@@ -36,6 +36,8 @@ const ArrowView = v.object({
   label: text,
   waits: flag,
   isLeftOut: flag,
+  /** Its label only makes sense from `to` to `from`, the way it was drawn: a worker polls a queue. */
+  pointsBack: v.optional(flag),
   why: text,
   numbers: v.array(NumberView),
 });

@@ -23,6 +23,12 @@ describe('the route of an arrow', () => {
       assert.deepEqual([points[0], head.split(' ').slice(2, 4).join(' ')], [start, tip]);
     });
 
+  it('runs from its end to its start if it points back', () => {
+    const boxes = { a: box(0, 0), b: box(300, 0) };
+    const back = { ...connectorsOf('ab')[0], pointsBack: true };
+    assert.deepEqual(routesOf([back], new Map(Object.entries(boxes)), 'x').get('ab'), routed(boxes, 'ba').ba);
+  });
+
   it('leaves a side above an arrow that goes further down', () => {
     const { ab, ac } = routed({ a: box(0, 0), b: box(400, 100), c: box(400, -100) }, 'ab', 'ac');
     assert.deepEqual([ac.points[0].y, ab.points[0].y], [23.5, 36.5]);

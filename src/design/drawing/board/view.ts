@@ -63,6 +63,7 @@ function viewOfArrows(readings: readonly ArrowReading[], boxes: ReadonlySet<stri
         label,
         waits: arrow?.waits ?? true,
         isLeftOut: !arrow && !passed.has(from),
+        ...(label !== '' && from === drawn.to && { pointsBack: true }),
         why,
         numbers: numbers.map(viewOfNumber),
       };

@@ -14,6 +14,13 @@ describe('the view of a reading', () => {
     assert.match(viewOfDrawing(chart(SHOP, '%% api: 3 zorks')).problems[0], /^Line 3: /);
   });
 
+  it('keeps the head of a labeled arrow where it was drawn, although the arrow is read the other way', () => {
+    const polling = (label) => viewOf(SHOP, 'api --> q[[SQS]]', `w[Worker] -->${label} q`).arrows.at(-1);
+    const { from, to, pointsBack } = polling('|polls|');
+    assert.deepEqual([from, to, pointsBack], ['q', 'w', true]);
+    assert.deepEqual([polling('').from, polling('').pointsBack], ['q', undefined]);
+  });
+
   it('says only why a drawing is no design', () => {
     const reading = readDesign(chart('a', '%% a: 3 zorks'));
     const { obstacle, problems, doubts, assumptions } = viewOfReading(reading, 0);
