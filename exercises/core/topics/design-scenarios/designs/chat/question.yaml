@@ -177,10 +177,14 @@ mistakes:
       when: a store crashes
   - answer: Generate message IDs on the server, and let the phone retry until it gets a response.
     why: If only the response was lost, the retry looks like a new message, and it appears twice.
-    design:
-      changes: "- %% phones: idempotency key"
-      misses: no message stored twice
-      when: a zone is gone
+    flow:
+      steps: |
+        post on chat:
+          begin
+          update conversation set last_seq = last_seq + 1 where id = 1 returning last_seq
+          insert into message values (uuid(), :last_seq)
+          commit
+          return 200
   - answer: Take the next sequence number, then insert the message in a separate step.
     why: Message 8 can become visible before message 7. A device that has fetched 8 never asks for 7.
     flow:
