@@ -55,7 +55,7 @@ describe('a mock interview with challenges, in the window', () => {
     await press(interview, 'Try again');
     await handInDesign(interview);
     await interview.getByRole('button', { name: 'Change path' }).nth(1).click();
-    for (const box of ['users', 'lb', 'api', 'kafka', 'worker', 'db'])
+    for (const box of ['api', 'kafka', 'worker', 'db'])
       await interview.locator(`.figure-box[data-box=${box}]`).click();
     await press(interview, 'Done');
     await press(interview, 'Yes, go on');

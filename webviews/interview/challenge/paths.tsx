@@ -17,14 +17,14 @@ export function usePaths(props: ChallengeProps & { readonly trial: TrialView }, 
   const lit = paths.find(({ operation }) => operation === chosen.value) ?? greatest(paths, ({ rate = 0 }) => rate);
   const picked = lit ? clicked.value : null;
   const pick = (id: string): void => {
-    const before = clicked.value ?? [];
-    clicked.value = before.at(-1) === id ? before.slice(0, -1) : [...before, id];
+    clicked.value = pathAfter(id, clicked.value ?? [], lit?.path ?? []);
   };
   return {
     lit,
     picked,
     highlight: lit && { boxes: [...new Set(picked ?? lit.path)], hops: picked ? [] : lit.hops },
     onPick: picked ? pick : undefined,
+    startAt: (id: string): void => void (clicked.value = [id]),
     light(operation: string): void {
       [chosen.value, clicked.value] = [operation, null];
       onLight();
@@ -43,6 +43,12 @@ export function usePaths(props: ChallengeProps & { readonly trial: TrialView }, 
       clicked.value = null;
     },
   };
+}
+
+/** The first click keeps the old path as far as that box, and a second click on the same box takes it back. */
+function pathAfter(click: string, before: readonly string[], old: readonly string[]): readonly string[] {
+  if (before.length === 0 && old.includes(click)) return old.slice(0, old.indexOf(click) + 1);
+  return before.at(-1) === click ? before.slice(0, -1) : [...before, click];
 }
 
 export function Paths({ trial, paths }: { readonly trial: TrialView; readonly paths: ReturnType<typeof usePaths> }) {
@@ -68,9 +74,15 @@ export function Paths({ trial, paths }: { readonly trial: TrialView; readonly pa
             </div>
             <p aria-live="polite">
               {picked
-                ? picked.map(nameOf).join(', ') || 'Click its boxes on the board, in order.'
+                ? picked.map(nameOf).join(', ') ||
+                  'On the board, click the last box that is right, and then the rest in order.'
                 : describeHops(hops, nameOf) || path.map(nameOf).join(', ') || 'We see no path for it.'}
             </p>
+            {picked && picked.length > 1 && (
+              <button type="button" class="link" onClick={() => paths.startAt(picked.at(-1)!)}>
+                Start at {nameOf(picked.at(-1)!)}
+              </button>
+            )}
             {!picked && suggestion && (
               <p class="path-offer">
                 Your drawing now suggests: {suggestion.map(nameOf).join(', ')}.{' '}
