@@ -92,6 +92,8 @@ interface Mechanism {
   readonly isGlobal?: boolean;
   /** Whether a challenge with an operation that may wait applies it only to that one. */
   readonly sparesUrgentWork?: boolean;
+  /** Whether it gives up calls, at a rate that only a run can tell. */
+  readonly sheds?: boolean;
   /** Whether it answers instead of the box, which is wrong unless the challenge allows it. */
   readonly standsInForBox?: boolean;
   /** The mechanism that needs no number of its own beside this one. */
@@ -201,6 +203,7 @@ export const MECHANISMS: Readonly<Record<MechanismId, Mechanism>> = {
     unit: 'ms',
     cost: 'A call that times out may still take effect.',
     setting: 'timeout',
+    sheds: true,
     isMeant: ({ isStruck }) => isStruck,
     objectionTo: (timeout, { time }) =>
       timeout <= time && `Your timeout also cuts off healthy calls, which take ${duration(time)}.`,
@@ -210,6 +213,7 @@ export const MECHANISMS: Readonly<Record<MechanismId, Mechanism>> = {
     label: 'Circuit breaker',
     cost: 'An open breaker also rejects calls that would succeed.',
     setting: 'breaker',
+    sheds: true,
   },
   bulkhead: {
     ...ON_CALLS,
@@ -218,6 +222,7 @@ export const MECHANISMS: Readonly<Record<MechanismId, Mechanism>> = {
     cost: 'Calls beyond the bulkhead fail, even while threads are idle.',
     words: ['bulkhead'],
     setting: 'bulkhead',
+    sheds: true,
     sparesUrgentWork: true,
     objectionTo: (size, { inFlight }) =>
       size < inFlight && `Your bulkhead also rejects healthy calls: a normal day has ${about(inFlight)} in flight.`,

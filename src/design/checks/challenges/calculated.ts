@@ -4,6 +4,7 @@ import type { Component } from '../../drawing/model/model.ts';
 import { about, duration, percent } from '../../report/words.ts';
 import { MECHANISMS } from '../mechanisms.ts';
 import type { Binding } from './binding.ts';
+import type { Traffic } from './challenge.ts';
 import { cachesOn, demandAt } from './demand.ts';
 import { chainTo, type Stop } from './routes.ts';
 
@@ -14,16 +15,22 @@ export function flawsOf(binding: Binding): readonly string[] {
 
 /** A run shows a few thousand requests, so a small overload or one behind a cache could escape it. */
 export function overloadsOf(binding: Binding): readonly string[] {
-  const firm = binding.routes.filter(({ traffic }) => traffic.goals.errors !== undefined && !traffic.mayWait);
-  const steady = firm.filter(({ traffic }) => traffic.seconds === undefined);
+  const steady = binding.routes.filter(({ traffic }) => traffic.seconds === undefined);
   return binding.boxes.flatMap((box) => {
     const { unit, keyRate = Infinity } = binding.capacityOf(box);
-    const { load, hotLoad } = demandAt(binding, box, steady);
+    const firm = steady.filter(({ traffic }) => mustKeepUp(binding, box, traffic));
+    const { load, hotLoad } = demandAt(binding, box, firm);
     const [most, mostHot] = [throughputOf(binding, box), keyRate * (binding.effectAt(box).keys ?? 1)];
     // By how much is the candidate's to work out.
     const what = hotLoad > mostHot && hotLoad / mostHot >= load / most ? `The hot key in ${box.name}` : box.name;
     return hotLoad > mostHot || load > most ? `${what} got more ${unit} than it can take.` : [];
   });
+}
+
+/** Whether all that an operation brings to a box has to be served. With a deadline, what isn't shed can't pile up. */
+function mustKeepUp({ uses }: Binding, box: Component, { goals, mayWait }: Traffic): boolean {
+  if (goals.errors !== undefined && !mayWait) return true;
+  return goals.done !== undefined && !uses.some((use) => use.box === box && MECHANISMS[use.mechanism].sheds);
 }
 
 /** What a design pays for its mechanisms. */

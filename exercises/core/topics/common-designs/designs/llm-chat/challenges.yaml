@@ -9,7 +9,7 @@ challenges:
     dive: gpu-scheduling
     situation: A viral post brings {free} messages a second from free users, on top of {paid} from paying users. Each of your 80 GPU servers has 64 slots, and an answer holds one for 8 s. Here, a message is done once its answer starts. Paying users must not notice. The free tier has to stay open, and whoever gets in must not wait long.
     numbers: { free: [800, 900, 750], paid: [260, 240, 270] }
-    seconds: 150
+    seconds: 30
     boxes:
       - id: gpus
         ask: Which box runs the model?
