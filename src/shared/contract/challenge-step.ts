@@ -20,7 +20,7 @@ const Setup = v.object({
       text,
       options,
       unit: v.exactOptional(text),
-      answer: v.exactOptional(v.object({ value: text, source: v.picklist(['drawing', 'candidate']) })),
+      answer: v.exactOptional(v.object({ value: text, source: v.picklist(['drawing', 'estimate', 'candidate']) })),
     }),
   ),
   paths: list(
@@ -41,6 +41,7 @@ const Setup = v.object({
       boxes: options,
       unit: v.exactOptional(text),
       operation: v.exactOptional(text),
+      value: v.exactOptional(text),
     }),
   ),
   obstacle: v.exactOptional(text),

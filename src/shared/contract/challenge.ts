@@ -68,7 +68,7 @@ export interface ChallengeQuestion {
   /** Stands beside the field of a number. */
   readonly unit?: string;
   /** Missing while the question is open. What we read in the drawing is a proposal. */
-  readonly answer?: { readonly value: string; readonly source: 'drawing' | 'candidate' };
+  readonly answer?: { readonly value: string; readonly source: 'drawing' | 'estimate' | 'candidate' };
 }
 
 export interface ChallengePath {
@@ -91,6 +91,8 @@ export interface MechanismOffer {
   readonly unit?: string;
   /** The operation that it would limit, unless it's for all. */
   readonly operation?: string;
+  /** The number that the candidate has already given for it. */
+  readonly value?: string;
 }
 
 /** Whether a mechanism is about the operation that a challenge would limit with it. */

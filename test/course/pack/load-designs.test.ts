@@ -22,11 +22,11 @@ function withDesk(files: Readonly<Record<string, string>> = {}, designs = ['desk
   };
 }
 
-function challenged(changes) {
+function challenged(changes, more = {}) {
   const texts = { title: 'Rush', subject: 'Load', situation: 'Busy.', hint: 'Think.', cost: 'Money.' };
   const boxes = [{ id: 'store', ask: 'Which?', by: ['database'] }];
   const traffic = [{ name: 'order', does: 'writes', rate: 5, reaches: ['store'], goals: { done: 3 }, ...changes }];
-  const challenges = [{ id: 'rush', kind: 'load', ...texts, boxes, traffic }];
+  const challenges = [{ id: 'rush', kind: 'load', ...texts, boxes, traffic, ...more }];
   return { 'question.yaml': QUESTION + CONDITIONS, 'challenges.yaml': JSON.stringify({ challenges }) };
 }
 
@@ -98,6 +98,7 @@ describe('a design question in a folder of its own', () => {
       'challenges.yaml:1:16 There is no number "peak".',
     ],
     ['a challenge with an unknown box', challenged({ reaches: ['x'] }), 'challenges.yaml:1:16 There is no box "x".'],
+    ['an unknown estimate', challenged({}, { estimate: 'x' }), 'challenges.yaml:1:16 The scenario has no estimate'],
     ['a challenge without goals', challenged({ goals: {} }), 'challenges.yaml:1:16 Nothing can fail.'],
     ['a deadline after the run', challenged({ goals: { done: 90 } }), 'challenges.yaml:1:16 The run ends before'],
     ['a stray file', { 'design.mmd': DIAGRAM }, `question.yaml:1:1 "${DESK}/design.mmd" is not part of a design.`],

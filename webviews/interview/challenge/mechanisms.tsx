@@ -30,11 +30,16 @@ export function Mechanisms({ trial, move, isOther }: MechanismsProps) {
     applied.value = mechanisms;
     move({ kind: 'apply', mechanisms });
   };
-  const add = ({ id, boxes, operation }: MechanismOffer): void => {
+  const add = ({ id, boxes, operation, value }: MechanismOffer): void => {
     const named = boxes.find((box) => questions.some(({ answer }) => answer?.value === box.id));
     apply([
       ...applied.value,
-      { mechanism: id, box: (named ?? boxes[0])?.id ?? '', ...(operation !== undefined && { operation }) },
+      {
+        mechanism: id,
+        box: (named ?? boxes[0])?.id ?? '',
+        ...(operation !== undefined && { operation }),
+        ...(value !== undefined && { value }),
+      },
     ]);
     [hasAdded.current, isChoosing.value, isOther.value] = [true, false, false];
   };

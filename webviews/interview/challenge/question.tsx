@@ -11,7 +11,7 @@ export function Question({ question, move }: Pick<ChallengeProps, 'move'> & { re
   return (
     <label class="challenge-question">
       <span>
-        {text} {answer?.source === 'drawing' && <span class="muted small">(from your drawing)</span>}
+        {text} {answer && answer.source !== 'candidate' && <span class="muted small">(from your {answer.source})</span>}
       </span>
       {kind === 'number' ? (
         <span class="challenge-row">

@@ -49,13 +49,14 @@ function walkthroughFor(planned: readonly Planned[]): Agenda['walkthrough'] {
   return walkthrough && { setUp: ({ text, approach }) => setUpWalkthrough(walkthrough, text, approach) };
 }
 
-function plannedChallenges({ scenario: { question }, entries, set }: Interview): Planned[] {
+function plannedChallenges({ scenario: { question }, entries, set, stages }: Interview): Planned[] {
   if (question.kind !== 'design' || !(question.challenges ?? entries[0]?.design)) return [];
   const flow = question.conditions?.flow;
   const challenges = challengesOf(question).flatMap((challenge): Planned | [] => {
     if (challenge.kind === 'dive') return set.dives.some(({ id }) => id === challenge.dive) ? challenge : [];
     if (challenge.kind === 'race') return flow ? trialOfRace(challenge, flow) : [];
-    return trialOfRun(challenge);
+    const estimatedRate = challenge.estimate && stages && estimatedIn(stages).get(challenge.estimate);
+    return trialOfRun(estimatedRate ? { ...challenge, estimatedRate } : challenge);
   });
   return question.challenges ? challenges : [trialOfBoxes(boxesCheckOf(question)), ...challenges];
 }

@@ -14,6 +14,7 @@ import { ChallengesFile } from './schema.ts';
 
 interface Scenario {
   readonly deepDives?: readonly { readonly dive: string }[] | undefined;
+  readonly estimates?: readonly { readonly id: string }[];
   readonly conditions?: { readonly flow?: unknown };
 }
 
@@ -47,7 +48,10 @@ export async function loadChallenges(
   return usable.length > 0 ? usable : undefined;
 }
 
-function problemOf(challenge: Challenge, { conditions, deepDives = [] }: Scenario): Problem | undefined {
+function problemOf(
+  challenge: Challenge,
+  { conditions, deepDives = [], estimates = [] }: Scenario,
+): Problem | undefined {
   const unknown = divesNamedBy(challenge).find((id) => !deepDives.some(({ dive }) => dive === id));
   if (unknown !== undefined)
     return [`The scenario has no deep dive "${unknown}".`, 'Add it to deep-dives.yaml, or correct the id.'];
@@ -55,6 +59,8 @@ function problemOf(challenge: Challenge, { conditions, deepDives = [] }: Scenari
     return conditions?.flow ? undefined : ['A race needs a flow.', 'Add "flow" to the conditions in question.yaml.'];
   if (!isRunChallenge(challenge)) return undefined;
   if (!conditions) return ['The question has no "conditions".', 'Add them to question.yaml.'];
+  if (challenge.estimate !== undefined && !estimates.some(({ id }) => id === challenge.estimate))
+    return [`The scenario has no estimate "${challenge.estimate}".`, 'Add it to question.yaml, or correct the id.'];
   return problemOfRun(challenge);
 }
 

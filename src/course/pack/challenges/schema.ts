@@ -188,6 +188,7 @@ const Run = v.strictObject({
   replaces,
   situation: text('What the interviewer says. {name} stands for a number.', 600),
   dive: v.exactOptional(text('The deep dive that "Something else" leads to.', 80)),
+  estimate: optional(slug('An estimate of the scenario.'), 'The estimate that already asks for its rate limit.'),
   practice: optional(
     v.strictObject({ topic: slug('The topic that teaches it.'), question: slug('One of its questions.') }),
     'What Practice asks after a failure. By default, a question from the topic of its "dive".',
@@ -243,7 +244,7 @@ const Race = v.strictObject({
   ),
   sameAs: optional(
     v.record(v.string(), text('The name of an operation, or the id of a box.', 40)),
-    'By operation, and under "tables": what a load or an incident calls it, so that it is asked only once.',
+    'By operation, and under "tables": what the walk-through calls it. With the name from a load or an incident, it is asked only once.',
   ),
 });
 const Dive = v.strictObject({

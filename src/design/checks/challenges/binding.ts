@@ -56,6 +56,16 @@ export class Binding extends Layout {
     return MECHANISMS[mechanism].most?.(this.placementOf(box)) !== 0;
   }
 
+  /** The number that the candidate has given for a mechanism in the estimates. */
+  estimateFor(mechanism: MechanismId): string | undefined {
+    return mechanism === 'rate-limit' ? this.challenge.estimatedRate?.toString() : undefined;
+  }
+
+  private askAmount(mechanism: MechanismId, box: Component, text: string): readonly Use[] {
+    const value = this.estimateFor(mechanism);
+    return this.asking.askAmount(mechanism, box, text, value === undefined ? undefined : { value, source: 'estimate' });
+  }
+
   private useMechanisms({ mechanisms }: Approach): void {
     const drawn = this.boxes.flatMap((box) => {
       const callers = this.stops.flatMap((stop) => (stop.box === box && stop.caller?.box) || []);
@@ -78,7 +88,7 @@ export class Binding extends Layout {
       const standsIn = (use: Use): boolean => use.box === box && MECHANISMS[use.mechanism].standsInFor === mechanism;
       if (this.uses.some((use) => use.mechanism === mechanism || standsIn(use))) continue;
       const text = `Your drawing suggests “${MECHANISMS[mechanism].label}” for ${box.name}. With what number? Type "none" if it doesn’t apply.`;
-      for (const use of this.asking.askAmount(mechanism, box, text)) this.use(use);
+      for (const use of this.askAmount(mechanism, box, text)) this.use(use);
     }
   }
 
@@ -149,7 +159,7 @@ export class Binding extends Layout {
           'servers',
           box,
           `How many servers or shards of ${box.name} share this load?`,
-          use?.value,
+          use && { value: String(use.value), source: 'drawing' },
         );
       });
   }
@@ -175,7 +185,7 @@ export class Binding extends Layout {
     const has = (mechanism: MechanismId) => route.stops.find(({ box }) => this.amountOf(mechanism, box) !== undefined);
     const box = has('fallback')?.box;
     if (!box || route.stops.some(({ buffer }) => buffer) || has('rate-limit') || has('bulkhead')) return [];
-    return this.asking.askAmount('rate-limit', box, `Beyond what rate does “${route.traffic.name}” get the fallback?`);
+    return this.askAmount('rate-limit', box, `Beyond what rate does “${route.traffic.name}” get the fallback?`);
   }
 
   private askTtls(): void {
@@ -201,7 +211,7 @@ export class Binding extends Layout {
     return this.routes.flatMap(({ traffic, stops }) => {
       const stop = traffic.mayWait ? stops.find((each) => each.buffer && isLimited(each)) : undefined;
       if (!stop?.buffer || stop.caller?.box === stop.buffer || chainTo(stop).some(isPaced)) return [];
-      return this.asking.askAmount(
+      return this.askAmount(
         'rate-limit',
         stop.buffer,
         `At what rate is ${stop.buffer.name} drained? Type "none" for no limit.`,

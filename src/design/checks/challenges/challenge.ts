@@ -32,7 +32,7 @@ export interface RaceChallenge extends Heading, Partial<Coaching>, Replacing {
   readonly kind: 'race';
   /** By operation, and under "tables": the terms on the box that we propose for it. */
   readonly words?: Readonly<Record<string, readonly string[]>>;
-  /** By operation, and under "tables": what a load or an incident calls it, so that it's asked only once. */
+  /** By operation, and under "tables": its name in the walk-through. One that a run has too is asked only once. */
   readonly sameAs?: Readonly<Record<string, string>>;
   /** By operation: the drills on the same idea, each as "topic/question". */
   readonly drills?: Readonly<Record<string, readonly string[]>>;
@@ -55,6 +55,10 @@ export interface RunChallenge extends Heading, Coaching, Replacing {
   readonly dive?: string;
   /** The question of the same pack that Practice asks after a failure. */
   readonly practice?: { readonly topic: string; readonly question: string };
+  /** The id of the estimate that has already asked for the rate limit of the operation that may wait. */
+  readonly estimate?: string;
+  /** What the candidate has answered there. */
+  readonly estimatedRate?: number;
   /** A list has one value for each variant. */
   readonly numbers: Readonly<Record<string, number | readonly number[]>>;
   readonly seconds: number;

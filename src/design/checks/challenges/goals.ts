@@ -69,10 +69,10 @@ function wordsFor(goal: ServiceLevel | Throughput, value = 0): Record<'asked' | 
     case 'throughput':
       return {
         asked: goal.total
-          ? `fast enough to finish ${formatNumber(goal.total.of)} of these in ${tellDeadline(goal.total.within)}`
+          ? `fast enough to complete ${formatNumber(goal.total.of)} in ${tellDeadline(goal.total.within)}`
           : `at least ${about(goal.atLeast, 3)} completed a second`,
-        met: `${about(value)} were completed a second`,
-        missed: `only ${about(value)} were completed a second`,
+        met: `${about(value, 3)} were completed a second`,
+        missed: `only ${about(value, 3)} were completed a second`,
       };
     case 'done':
       return {

@@ -20,6 +20,8 @@ import { roleIn } from './roles.ts';
 
 export type Replication = 'none' | 'asynchronous' | 'synchronous';
 
+type Answer = NonNullable<ChallengeQuestion['answer']>;
+
 const REPLICATION: readonly { readonly id: Replication; readonly label: string }[] = [
   { id: 'none', label: 'Once it is on its own disk; backups run every night' },
   { id: 'asynchronous', label: 'Once one node has it; a replica follows within a second' },
@@ -116,22 +118,24 @@ export class Questions {
     return seconds > 0 ? seconds : undefined;
   }
 
-  /**
-   * Asks for the number of a mechanism. Empty while it is open, and for "none".
-   * @param drawn what we propose
-   */
-  askAmount(mechanism: MechanismId, box: Component, text: string, drawn?: number): readonly Use[] {
+  /** Asks for the number of a mechanism. Empty while it is open, and for "none". */
+  askAmount(mechanism: MechanismId, box: Component, text: string, proposal?: Answer): readonly Use[] {
     const id = `${mechanism} ${box.id}`;
-    const typed = this.answers.get(id) ?? String(drawn ?? '');
+    const typed = this.answers.get(id) ?? proposal?.value ?? '';
     const value = parseAmount(mechanism, typed);
     const isNone = mechanism !== 'servers' && typed.trim().toLowerCase() === NO_LIMIT;
-    this.askNumber({ id, text, unit: MECHANISMS[mechanism].unit! }, value !== undefined || isNone ? typed : undefined);
+    const question = { id, text, unit: MECHANISMS[mechanism].unit! };
+    this.askNumber(question, value !== undefined || isNone ? typed : undefined, proposal?.source);
     return value === undefined ? [] : [{ mechanism, box, value }];
   }
 
-  private askNumber(question: { id: string; text: string; unit: string }, value: string | undefined): void {
+  private askNumber(
+    question: { id: string; text: string; unit: string },
+    value: string | undefined,
+    proposedBy: Answer['source'] = 'drawing',
+  ): void {
     if (this.asked.some(({ id }) => id === question.id)) return;
-    const source = this.answers.has(question.id) ? 'candidate' : 'drawing';
+    const source = this.answers.has(question.id) ? 'candidate' : proposedBy;
     this.asked.push({
       ...question,
       kind: 'number',

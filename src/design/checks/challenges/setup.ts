@@ -83,7 +83,12 @@ function offersIn(binding: Binding): readonly MechanismOffer[] {
     const { label, where, unit } = MECHANISMS[id];
     const boxes = binding.placesFor(id).map((box) => optionFor(box, binding.model));
     const operation = binding.limitedBy(id);
-    const details = { ...(unit !== undefined && { unit }), ...(operation !== undefined && { operation }) };
+    const value = binding.estimateFor(id);
+    const details = {
+      ...(unit !== undefined && { unit }),
+      ...(operation !== undefined && { operation }),
+      ...(value !== undefined && { value }),
+    };
     return boxes.length === 0 ? [] : { id, label, where, boxes, ...details };
   });
 }

@@ -79,7 +79,7 @@ describe('a load on a hot key', () => {
   it('blames the last saturated box, and not the service whose threads wait for it', () =>
     assert.match(
       play(
-        { ...hotRow({}), threads: 20, traffic: [traffic('order', 40, ['row'], { hot: 1, goals: { done: 3 } })] },
+        { ...hotRow({}), threads: 20, traffic: [traffic('order', 40, ['row'], { hot: 1, goals: { p99: 3 } })] },
         PLAIN,
       ).fact,
       /^The hot key in PostgreSQL was at its limit\./,
@@ -244,6 +244,15 @@ describe('urgent work beside a backlog', () => {
     assertOutcome('held', challenge, separate, paced('20'));
   });
 
+  it('proposes the pace that the candidate has estimated, until they give another', () => {
+    const estimated = { ...challenge, estimatedRate: 20 };
+    const { questions, mechanisms } = setUp(estimated, separate);
+    assert.deepEqual(questions.at(-1).answer, { value: '20', source: 'estimate' });
+    assert.equal(mechanisms.find(({ id }) => id === 'rate-limit').value, '20');
+    assertOutcome('held', estimated, separate);
+    assertOutcome('broke', estimated, separate, paced('5'));
+  });
+
   it('counts what is completed, and not what a queue accepts', () => {
     assert.match(play(challenge, separate, paced('5')).fact, /only 5(\.\d)? were completed a second/);
   });
@@ -275,6 +284,14 @@ describe('a rate limit beside urgent work', () => {
     assertOutcome('broke', challenge, PLAIN);
     assertOutcome('held', challenge, PLAIN, using(['rate-limit', 'api', '10']));
     assert.match(setUp(challenge, PLAIN, using(['rate-limit', 'api', '10'])).givens.join(' '), /only for “campaign”/);
+  });
+
+  it('has to leave no overload, however small, unless a guard sheds it', () => {
+    const waiting = traffic('import', 300, ['row'], { mayWait: true, goals: { done: 25 } });
+    const challenge = challengeOf([target('row', ['database'], { rate: 100, servers: 1 })], [waiting]);
+    assert.match(play(challenge, PLAIN, using(['rate-limit', 'api', '102'])).fact, /more \w+ than it can take/);
+    assertOutcome('held', challenge, PLAIN, using(['rate-limit', 'api', '98']));
+    assertOutcome('held', challenge, PLAIN, using(['bulkhead', 'db', '20']));
   });
 
   it('also keeps the rejected requests from the boxes that are called later', () => {

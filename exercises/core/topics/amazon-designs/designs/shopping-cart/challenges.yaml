@@ -6,7 +6,7 @@ challenges:
     subject: Races
     settles: { concurrent-edits: [], duplicates: [] }
     replaces: [concurrent-changes, add-once]
-    sameAs: { tables: carts, add: add an item }
+    sameAs: { tables: carts, add: add an item, remove: remove an item }
     hint: Writing back what you read can undo another device's change, and a plain increment runs again on a retry. Can one atomic write guard against both?
     fix: Write the item only if its version is unchanged, and record the request ID in the same write, so that a retry changes nothing.
     drills:

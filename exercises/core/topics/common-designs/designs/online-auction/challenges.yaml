@@ -6,6 +6,7 @@ challenges:
     subject: Races
     settles: { contention: [unknown-outcome] }
     replaces: [decide-bids, failover]
+    sameAs: { close: close an auction }
     hint: Both the price and the auction's state can change after you read them. Where do you check them, and what does the retry of an accepted bid get?
     fix: Check the price and the deadline in the update itself, and store the bid under its request ID in the same transaction.
     drills:

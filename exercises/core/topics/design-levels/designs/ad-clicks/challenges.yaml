@@ -6,6 +6,7 @@ challenges:
     subject: Idempotency
     replaces: [count-once]
     words: { click: [aggregation, aggregator, count*, flink], tables: [state, count*] }
+    sameAs: { click: count a click }
     hint: Both the phone and the queue can repeat a click. What recognizes the repeat, and can a crash separate that record from the count?
     fix: Record the click's ID and raise the count in one transaction, and acknowledge the message only after the commit.
     drills:

@@ -9,6 +9,7 @@ challenges:
     settles: { concurrent-edits: [] }
     replaces: [saved-version]
     words: { tables: [metadata] }
+    sameAs: { save: commit an edited file }
     hint: Can the version change between your check and your write? And what does the winner hear when it retries?
     fix: Write only if the version is still the one that was edited, and record the request ID in the same transaction, so that the winner's retry succeeds.
     drills:

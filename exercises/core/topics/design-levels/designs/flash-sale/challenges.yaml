@@ -57,7 +57,7 @@ challenges:
     settles: { reservations: [late-confirm] }
     replaces: [never-oversell, failover]
     words: { expire: [sweep*] }
-    sameAs: { tables: orders, reserve: console order }
+    sameAs: { tables: orders, reserve: console order, expire: release an unpaid reservation }
     hint: Which single statement decides who has the console, and what does the loser do next?
     fix: Store the reservation under its request ID and decrement the stock conditionally, in one transaction. Before you charge, move the reservation to a state that can't expire, and use an idempotency key. A retry that finds that state has to finish the payment.
     drills:

@@ -8,6 +8,7 @@ challenges:
     subject: Races
     replaces: [count-once, failover]
     words: { login: [auth*], tables: [account, otp] }
+    sameAs: { login: accept a one-time code }
     hint: Which single statement decides who used the code? And how do you tell the winner's retry from the thief?
     fix: Use up the code with one conditional write that records the device, and accept that device's own retry.
     drills:

@@ -78,6 +78,7 @@ challenges:
     settles: { reservations: [] }
     replaces: [one-rider, failover]
     words: { reserve: [match*, dispatch*], tables: [ride, trip, assignment] }
+    sameAs: { reserve: reserve a driver }
     hint: Both requests can see a free driver. Which single write picks the rider, and what does the winner's own retry find?
     fix: Claim the driver with one conditional write that records the rider, and accept that rider's own retry.
     drills:

@@ -8,6 +8,7 @@ challenges:
     replaces: [urgent-first]
     dive: urgent-notifications
     situation: Marketing starts a campaign of 5 million emails, and hands you {campaign} a second. Meanwhile, {codes} customers a second are waiting for a sign-in code by email. Both use one account at the provider.
+    estimate: share
     numbers: { campaign: [4000, 5000, 6000], codes: [200, 300, 400], quota: [2000, 2200, 2500] }
     seconds: 40
     boxes:
@@ -46,6 +47,7 @@ challenges:
     settles: { side-effects: [] }
     replaces: [send-once]
     words: { notify: [worker, sender] }
+    sameAs: { notify: accept a notification and record it }
     hint: What happens to the message if the worker dies just before the call, and what if it dies just after?
     fix: Store the notification under its ID, and skip it once it's marked as sent. Mark it and acknowledge the message only after the provider's call.
     drills:

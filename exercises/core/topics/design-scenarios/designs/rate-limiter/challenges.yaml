@@ -7,6 +7,7 @@ challenges:
     subject: Races
     replaces: [atomic-update]
     words: { tables: [counter, redis, bucket, memcached] }
+    sameAs: { admit: check a request against its limit }
     hint: What can the other server do between your read of the bucket and your write?
     fix: Check and take the token in one atomic step, such as a conditional update, a Redis script or INCR.
     drills:

@@ -6,7 +6,7 @@ challenges:
     subject: Races
     settles: { reservations: [late-confirm], side-effects: [which-key] }
     replaces: [one-buyer, charge-once]
-    sameAs: { tables: orders }
+    sameAs: { tables: orders, takeover: take over an expired hold }
     hint: A hold can expire between your check and the provider's answer. What keeps the seat during the charge, or returns the money if the seat is gone?
     fix: Hold the seat with one conditional write that accepts the holder's own retry. Charge with an idempotency key, sell only if the holder is unchanged, and refund otherwise.
     drills:
@@ -22,6 +22,7 @@ challenges:
     replaces: [absorb-crowd, seats]
     dive: backpressure
     situation: The sale opens, and 200,000 fans arrive at {attempts} a second. Wherever you keep the holds, each fan who gets in costs your database five queries. Fans may wait for their turn, but those who already have a hold must be able to check out, so the database needs some headroom.
+    estimate: holds
     numbers: { attempts: [7000, 9000, 6000], capacity: [5700, 5650, 5600] }
     seconds: 30
     boxes:

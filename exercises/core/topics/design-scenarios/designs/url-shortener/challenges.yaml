@@ -7,6 +7,7 @@ challenges:
     settles: { short-codes: [] }
     replaces: [unique-codes, failover]
     words: { shorten: [write, create, creation], tables: [url] }
+    sameAs: { shorten: shorten a URL }
     hint: What can happen between seeing that a code is free and storing it? And what does the loser do next?
     fix: "Let a unique key decide: insert the code without checking first, and take another one after a conflict."
     drills:

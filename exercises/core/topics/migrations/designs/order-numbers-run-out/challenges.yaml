@@ -7,6 +7,7 @@ challenges:
     subject: Migrations
     dive: live-migration
     situation: You start converting the existing orders, with a job that can send {rows} rows a second. Customers read and write {live} rows a second in the same database, and must not notice. Its replicas fall behind if it has no headroom.
+    estimate: pace
     numbers: { rows: [20000, 15000, 12000], live: [500, 800, 1000], capacity: [8200, 8400, 8600] }
     seconds: 20
     boxes:
