@@ -83,10 +83,12 @@ interface MechanismProps {
   readonly remove: () => void;
 }
 
-function Mechanism({ offer: { label, where, boxes, unit }, applied, change, remove }: MechanismProps) {
+function Mechanism({ offer: { label, where, boxes, unit, operation }, applied, change, remove }: MechanismProps) {
   return (
     <div class="mechanism" role="group" aria-label={label}>
-      <strong>{label}</strong>
+      <span>
+        <strong>{label}</strong> {operation !== undefined && <span class="muted">for “{operation}”</span>}
+      </span>
       <div class="mechanism-fields">
         <label class="challenge-row">
           {where}

@@ -95,7 +95,7 @@ export class Binding extends Layout {
   private use(use: Use): void {
     const max = this.maxOf(use);
     if (max > 0) this.used.set(`${use.mechanism} ${use.box.id}`, { ...use, value: Math.min(use.value, max) });
-    if (max > 0) this.objections.push(...this.missingStandIn(use));
+    if (max > 0) this.findStandIn(use);
     if (use.value <= max) return;
     const reason =
       MECHANISMS[use.mechanism].excuse?.(this.placementOf(use.box)) ||
@@ -120,14 +120,16 @@ export class Binding extends Layout {
   }
 
   /** A fallback to another box needs that box, and an arrow to it from the path. */
-  private missingStandIn(use: Use): readonly string[] {
+  private findStandIn(use: Use): void {
     const [{ box }, need] = [use, this.standInFor(use)];
-    if (!need) return [];
+    if (!need) return;
     const { connections, components } = this.model;
     const onPath = new Set(this.boxes.map(({ id }) => id));
     const callees = connections.filter(({ from, to }) => onPath.has(from) && !onPath.has(to));
-    const isDrawn = callees.some(({ to }) => isShownAs(components.get(to)!, need));
-    return isDrawn ? [] : [`A fallback for ${box.name} needs ${need.what}, and no arrow leads from the path to one.`];
+    const standIn = callees.map(({ to }) => components.get(to)!).find((callee) => isShownAs(callee, need));
+    if (standIn) this.notes.push(`We assumed that ${standIn.name} answers what ${box.name} doesn’t.`);
+    else
+      this.objections.push(`A fallback for ${box.name} needs ${need.what}, and no arrow leads from the path to one.`);
   }
 
   private standInFor({ mechanism, box }: Use): Need | undefined {
@@ -158,7 +160,7 @@ export class Binding extends Layout {
         return this.asking.askAmount(
           'servers',
           box,
-          `How many servers or shards of ${box.name} share this load?`,
+          `How many ${box.role === 'server' ? 'servers' : 'servers or shards'} of ${box.name} share this load?`,
           use && { value: String(use.value), source: 'drawing' },
         );
       });

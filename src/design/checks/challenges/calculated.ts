@@ -1,4 +1,4 @@
-/** The goals that follow from a challenge's numbers and paths, without a run. Each function gives its misses in words. */
+/** The goals that follow from a challenge's numbers and paths, without a run. */
 import { SECOND } from '../../../engine/sim/time.ts';
 import type { Component } from '../../drawing/model/model.ts';
 import { about, duration, percent } from '../../report/words.ts';
@@ -6,6 +6,7 @@ import { MECHANISMS } from '../mechanisms.ts';
 import type { Binding } from './binding.ts';
 import type { Traffic } from './challenge.ts';
 import { cachesOn, demandAt } from './demand.ts';
+import { missesIn, type Measurement } from './goals.ts';
 import { chainTo, type Stop } from './routes.ts';
 
 /** Misses that make a run pointless, because the design doesn't do its job even when it's fast. */
@@ -35,7 +36,7 @@ function mustKeepUp({ uses }: Binding, box: Component, { goals, mayWait }: Traff
 
 /** What a design pays for its mechanisms. */
 export function excessesOf(binding: Binding): readonly string[] {
-  return [...guardsTooTight(binding), ...staleCopies(binding), ...idleServers(binding)];
+  return [...guardsTooTight(binding), ...missesIn(measureFreshness(binding)), ...idleServers(binding)];
 }
 
 /** The share of a box's capacity that its load needs. */
@@ -103,7 +104,7 @@ function guardsTooTight(binding: Binding): readonly string[] {
 }
 
 /** A cache can fetch a copy just before it expires in the next one, so their TTLs add up. */
-function staleCopies(binding: Binding): readonly string[] {
+export function measureFreshness(binding: Binding): readonly Measurement[] {
   return binding.routes.flatMap((route) => {
     const { name, goals, lag = 0 } = route.traffic;
     if (goals.fresh === undefined) return [];
@@ -112,9 +113,8 @@ function staleCopies(binding: Binding): readonly string[] {
       binding.numbers.of(lag),
     );
     const allowed = binding.numbers.of(goals.fresh);
-    return age > allowed
-      ? `For “${name}”, a change could take ${duration(age * SECOND)} to show (goal: within ${duration(allowed * SECOND)}).`
-      : [];
+    const sentence = `For “${name}”, a change could take ${duration(age * SECOND)} to show (goal: within ${duration(allowed * SECOND)}).`;
+    return { isMet: age <= allowed, sentence };
   });
 }
 

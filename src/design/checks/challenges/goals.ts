@@ -21,6 +21,10 @@ export interface Measurement {
 const MIN_PATIENCE = 10;
 const DEADLINE_UNITS = Object.entries({ days: 86_400, hours: 3_600, minutes: 60 });
 
+export function missesIn(measurements: readonly Measurement[]): readonly string[] {
+  return measurements.filter(({ isMet }) => !isMet).map(({ sentence }) => sentence);
+}
+
 /** The seconds after which a request without an answer counts as failed. */
 export function patienceOf({ goals, patience }: Traffic, numbers: Numbers): number {
   return patience !== undefined ? numbers.of(patience) : Math.max(MIN_PATIENCE, 2 * numbers.of(goals.p99 ?? 0));

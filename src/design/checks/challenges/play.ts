@@ -5,10 +5,10 @@ import type { Component } from '../../drawing/model/model.ts';
 import { SATURATED, Trial } from '../../report/trial.ts';
 import { percent } from '../../report/words.ts';
 import { Binding } from './binding.ts';
-import { excessesOf, flawsOf, overloadsOf, utilizationOf } from './calculated.ts';
+import { excessesOf, flawsOf, measureFreshness, overloadsOf, utilizationOf } from './calculated.ts';
 import type { ChallengeInput } from './challenge.ts';
 import { demandAt } from './demand.ts';
-import { measure, measureGrowth, type Measurement } from './goals.ts';
+import { measure, measureGrowth, missesIn, type Measurement } from './goals.ts';
 import { MECHANISMS } from '../mechanisms.ts';
 import { playbackOf, tellIncident } from './playback.ts';
 import { Testbed, usersId } from './testbed.ts';
@@ -64,7 +64,9 @@ function run(binding: Binding): ChallengeResult {
   const utilizations = measureUtilization(binding, testbed, trial);
   const misses = [...(strained.length > 0 ? strained : missesIn(utilizations)), ...excessesOf(binding)];
   const held = misses.length === 0;
-  const said = held ? [...measurements, ...utilizations].map(({ sentence }) => sentence) : misses;
+  const said = held
+    ? [...measurements, ...measureFreshness(binding), ...utilizations].map(({ sentence }) => sentence)
+    : misses;
   const fact = [tellIncident(binding), ...said].join(' ').trim();
   const cached = testbed.design.requests.flatMap(({ name, way }) => {
     const missRate = Math.min(...way.map(({ share = 1 }) => share));
@@ -73,14 +75,10 @@ function run(binding: Binding): ChallengeResult {
   const result = { outcome: held ? 'held' : 'broke', fact } as const;
   return {
     ...result,
-    notes: [...notes, ...cached, ...(held ? [tellBasis(binding)] : [])],
+    notes: [...new Set(notes), ...cached, ...(held ? [tellBasis(binding)] : [])],
     costs: [...new Set(uses.map(({ mechanism }) => MECHANISMS[mechanism].cost))],
     ...(!challenge.isRough && { playback: playbackOf(binding, testbed, trial, result) }),
   };
-}
-
-function missesIn(measurements: readonly Measurement[]): readonly string[] {
-  return measurements.filter(({ isMet }) => !isMet).map(({ sentence }) => sentence);
 }
 
 /** A run that holds says nothing beyond what it ran. */

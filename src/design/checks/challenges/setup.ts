@@ -15,6 +15,7 @@ import type { Component } from '../../drawing/model/model.ts';
 import { duration, percent } from '../../report/words.ts';
 import { Binding } from './binding.ts';
 import type { ChallengeInput, Operation, Target } from './challenge.ts';
+import { cachesOn } from './demand.ts';
 import { tellGoals } from './goals.ts';
 import { MECHANISMS, parseAmount, tellUse, type Use } from '../mechanisms.ts';
 import { optionFor } from './questions.ts';
@@ -36,6 +37,7 @@ export function setUpChallenge(input: ChallengeInput): ChallengeSetup {
     paths: paths.map((route) => pathOf(route, routes.length > 0 ? numbers.of(route.traffic.rate) : undefined)),
     givens: [
       ...boxes.flatMap((box) => tellCapacity(box, binding)),
+      ...routes.flatMap((route) => tellHitRate(route, binding)),
       ...(challenge.threads === undefined
         ? []
         : [`Each service that users wait for has ${formatNumber(numbers.of(challenge.threads))} threads in total.`]),
@@ -114,13 +116,22 @@ function tellUtilization({ id, utilization = {} }: Target, binding: Binding): re
   return bounds.length === 0 ? [] : [`${targets.get(id)?.name ?? 'Servers'}: utilization ${listed(bounds)}${window}`];
 }
 
+/** It decides how much gets past a cache, unless the TTL does. */
+function tellHitRate(route: Route, binding: Binding): readonly string[] {
+  const [cache] = cachesOn(binding, route);
+  const share = binding.numbers.of(route.traffic.hitRate ?? 1);
+  return cache && share < 1
+    ? [`Assume that ${cache.name} can answer ${percent(share)} of “${route.traffic.name}”.`]
+    : [];
+}
+
 function tellCapacity(box: Component, binding: Binding): readonly string[] {
   const { unit, servers, rate, concurrency, seconds, keyRate, quota } = binding.capacityOf(box);
-  const each = servers === 1 ? '' : ' per server or shard';
+  const each = servers === 1 ? '' : ` per ${box.role === 'server' ? 'server' : 'server or shard'}`;
   const facts = [
     servers !== undefined && servers > 1 && `has ${formatNumber(servers)} servers`,
     rate !== undefined && `handles ${formatNumber(rate)} ${unit} a second${each}`,
-    keyRate !== undefined && `takes ${formatNumber(keyRate)} ${unit} a second on one key`,
+    keyRate !== undefined && `can do ${formatNumber(keyRate)} ${unit} a second on one key`,
     concurrency !== undefined && `works on ${formatNumber(concurrency)} at a time${each}`,
     quota !== undefined && `rejects more than ${formatNumber(quota)} ${unit} a second`,
     seconds !== undefined && `normally takes ${duration(seconds * SECOND)}`,

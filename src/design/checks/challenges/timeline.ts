@@ -68,6 +68,6 @@ export function windowOf(binding: Binding): Span | undefined {
 export function tellWindow(binding: Binding): readonly string[] {
   const [since, until] = windowOf(binding) ?? [];
   if (since === undefined) return [];
-  const when = since === ONSET ? 'from the fault on' : 'only once a replica has taken over';
-  return [`Requests count ${when}: from ${since} s to ${until} s`];
+  const event = since === ONSET ? 'the fault begins' : 'a replica has taken over';
+  return [`Measured from ${since} s, when ${event}, until ${until} s`];
 }

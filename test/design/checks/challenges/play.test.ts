@@ -216,6 +216,7 @@ describe('the numbers of a challenge', () => {
     const reads = (more) => challengeOf([store], [traffic('view', 50, ['store'], { does: 'reads', ...more })]);
     const cached = 'u[Users] --> cdn[CDN] --> api[API] --> db[(PostgreSQL)] & r[(Redis)]';
     assertOutcome('broke', reads({}), cached, shards('1'));
+    assert.match(setUp(reads({ hitRate: 0.9 }), cached).givens.join(' '), /CDN can answer 90% of “view”/);
     assertOutcome('broke', reads({ hitRate: 0.9 }), `${PLAIN}\nu --> cdn[CDN] --> s[(S3)]`, shards('1'));
     assertOutcome('broke', reads({ hitRate: 0.7 }), cached, shards('1'));
     assertOutcome('held', reads({ hitRate: 0.9, cachedBy: ['cache'] }), cached, shards('1'));
@@ -419,6 +420,7 @@ describe('what a mechanism costs', () => {
     it('is stale for its TTL, and each copy is fetched again after it', () => {
       assert.match(setUp(challenge, PLAIN, using(['local-copy', 'api'])).obstacle, /For how long does API keep/);
       assertOutcome('held', challenge, PLAIN, kept('4 s'));
+      assert.match(play(challenge, PLAIN, kept('4 s')).fact, /could take 4 s to show/);
       assert.match(play(challenge, PLAIN, kept('6')).fact, /could take 6 s to show/);
       assert.match(play(challenge, PLAIN, kept('1')).fact, /got more requests/);
     });
@@ -477,7 +479,9 @@ describe('a fallback', () => {
   it('needs the box that stands in', () => {
     const challenge = slow({ fallback: { what: 'a second provider', by: ['outside service'], words: [], unless: [] } });
     assert.match(play(challenge, drawing, guarded).fact, /needs a second provider/);
-    assertOutcome('held', challenge, `${drawing}\napi --> q[SendGrid]`, guarded);
+    const { outcome, notes } = play(challenge, `${drawing}\napi --> q[SendGrid]`, guarded);
+    assert.equal(outcome, 'held');
+    assert.match(notes.join(' '), /SendGrid answers what Twilio doesn’t/);
   });
 });
 
@@ -563,7 +567,7 @@ describe('a failover', () => {
   it('states the seconds that count, and shows only the fault outside them', () => {
     assert.equal(
       setUp(...on('PostgreSQL')).goals.at(-1),
-      'Requests count only once a replica has taken over: from 76 s to 90 s',
+      'Measured from 76 s, when a replica has taken over, until 90 s',
     );
     const { outcome, playback } = play(...on('PostgreSQL'));
     assert.deepEqual([outcome, playback.counted], ['held', [76, 90]]);

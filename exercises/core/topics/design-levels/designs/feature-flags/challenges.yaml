@@ -13,7 +13,7 @@ challenges:
     boxes:
       - { id: product, ask: Which box runs the products' code?, by: [server, client], needs: { what: a product server, by: [server], words: [sdk, product, app, application, server, service] }, words: [product, sdk, app, application] }
       - id: source
-        ask: Which box does it get flags from, over the network?
+        ask: Which box do the products get flags from, over the network?
         by: [server, gateway, cdn, cache, database, object store, queue, pub/sub]
         needs: { what: a store or a service for flags, by: [cdn, cache, database, object store, queue, pub/sub], words: [flag, config*, rule, relay, stream*, sse, distribut*, delivery, eval*, sidecar, agent, proxy, edge, control plane] }
         words: [cdn, cloudfront, fastly, akamai, relay, stream, flag service, redis]

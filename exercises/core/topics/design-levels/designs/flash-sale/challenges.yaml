@@ -7,7 +7,7 @@ challenges:
     settles: { flash-stock: [rows], backpressure: [] }
     replaces: [spread-stock]
     dive: flash-stock
-    situation: It's noon, and {orders} buyers a second try to reserve the console. They may wait their turn, but the sale has to move. The product page reads the whole count 40 times a second, and the 3,000 customers a second who order anything else must not notice the sale. Shards cost money.
+    situation: It's noon, and {orders} buyers a second try to reserve the console. They may wait their turn, but the sale has to move. The product page reads the whole count, wherever its parts are, 40 times a second, and the 3,000 customers a second who order anything else must not notice the sale. Shards cost money.
     numbers: { orders: [8300, 8000, 8600], row: [500, 480, 520] }
     seconds: 40
     boxes:

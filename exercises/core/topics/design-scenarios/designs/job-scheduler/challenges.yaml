@@ -43,7 +43,7 @@ challenges:
             label: Its job ID
             words: [by job]
             numbers: { hottest: 0 }
-            means: The runs are spread evenly, so no key is hot.
+            means: The runs are spread evenly, so no key is hot, but every partition has to be searched for due runs.
           - id: ahead
             label: Its due minute, which is read five minutes early
             words: [prefetch]

@@ -16,7 +16,7 @@ challenges:
         words: [series, tsdb, mimir, prometheus, influxdb, metrics]
         takes: { seconds: 0.1 }
       - { id: rules, ask: Which box evaluates the alert rules?, by: [server], words: [rule, evaluator, flink, alert] }
-      - { id: samples, ask: Which box does it get its samples from?, by: [database, cache, queue, pub/sub], words: [alert, recent, stream] }
+      - { id: samples, ask: Which box do the rules get their samples from?, by: [database, cache, queue, pub/sub], words: [alert, recent, stream] }
     traffic:
       - { name: evaluate a rule, does: reads, rate: checks, from: rules, reaches: [samples], goals: { errors: 0.01, p99: 10 } }
       - { name: report, does: writes, rate: 1000, reaches: [store], fills: [samples], words: [agent, ingestion, collector], goals: { errors: 0.01, p99: 1 } }

@@ -21,7 +21,7 @@ challenges:
     settles: { backpressure: [admit-rate] }
     replaces: [absorb-crowd, seats]
     dive: backpressure
-    situation: The sale opens, and 200,000 fans arrive at {attempts} a second. Wherever you keep the holds, each fan who gets in costs your database five queries. Fans may wait for their turn, but those who already have a hold must be able to check out, so the database needs some headroom.
+    situation: The sale opens, and 200,000 fans arrive at {attempts} a second. Wherever you keep the holds, each fan who gets in costs five queries on the database server that has this concert, and so does a checkout. Fans may wait for their turn, but those who already have a hold must be able to check out, so the database needs some headroom.
     estimate: holds
     numbers: { attempts: [7000, 9000, 6000], capacity: [5700, 5650, 5600] }
     seconds: 30
@@ -30,7 +30,7 @@ challenges:
         ask: Which box keeps the seats that are sold?
         by: [database]
         words: [seat + table, order, ticket, booking]
-        takes: { unit: queries for this concert, rate: capacity, servers: 1, seconds: 0.04 }
+        takes: { unit: queries, rate: capacity, servers: 1, seconds: 0.04 }
         utilization: { below: 0.95 }
         allows: { priority: false }
     traffic:
