@@ -224,7 +224,7 @@ questions:
     difficulty: intermediate
     title: Keeping a search index current
     prompt: |
-      A search index, Elasticsearch, has to follow the prices in Postgres. CDC sends each changed row through a message log (Kafka) to an indexer, the projection. Changes can arrive twice or out of order.
+      An Elasticsearch index has to follow the prices in Postgres, where each row has a `version` column. CDC sends each changed row through Kafka, a message log, to an indexer. Changes can arrive twice or out of order.
     drawing: |
       flowchart LR
         users[Users] --> api[Catalog service] --> db[(Postgres)]

@@ -85,7 +85,7 @@ questions:
     kind: order
     difficulty: intermediate
     sequences: [[1, 2, 3], [2, 4, 5]]
-    prompt: "In Dynamo, a key belongs to servers in Virginia, Oregon and Ireland, and Tokyo is next on the ring. Ireland is down, and a client sends a write to Virginia. In which order do these things happen?"
+    prompt: "In Dynamo, a key belongs to servers in Virginia, Oregon and Ireland, and Tokyo is next on the ring. Ireland is down, W is 3, and a client writes through Virginia. In which order do these things happen?"
     items:
       - Virginia gives the new version a vector clock and stores it.
       - Virginia sends it to Oregon, and to Tokyo instead of Ireland, with a hint that it belongs to Ireland.

@@ -157,7 +157,7 @@ questions:
       - text: The string tells the store whether two requests belong to the same grant.
         right: true
         note: The string is practically unique, so equal strings mean the same grant.
-      - text: The store can refuse every string except the latest one that it has seen.
+      - text: Fencing works if the store accepts only the latest string that it has seen.
         note: Then it would also refuse each new holder, whose string is new as well. It can't tell a new holder from an old one that shows up late.
       - text: The string doesn't tell the store which of two grants is newer.
         right: true
@@ -326,7 +326,7 @@ questions:
           add: Two requests each add 1 to the total, or refuse.
         must:
           - The total equals the number of accepted requests.
-          - In some run, it reaches 2.
+          - It's possible that both are accepted.
       given: |
         table meter (id primary key, total)
         insert into meter values (1, 0)

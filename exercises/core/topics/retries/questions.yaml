@@ -22,16 +22,16 @@ questions:
     kind: number
     difficulty: beginner
     prompt: |
-      An app calls a gateway, the gateway calls a service, and the service calls a database. Each of the three callers retries twice when a call fails. The database rejects everything. How many queries does the database get for one tap in the app?
-    answer: 27
+      An app calls a gateway, the gateway calls a service, and the service calls a database. After a failure, the app retries once, and the gateway and the service each retry twice. The database rejects everything. How many queries does the database get for one tap in the app?
+    answer: 18
     unit: queries
     mistakes:
-      - answer: "9"
-        why: That adds up the attempts of the three layers, or multiplies two of them. Each attempt of a layer starts all attempts of the next one.
       - answer: "8"
+        why: That adds up the attempts of the three layers. Each attempt of a layer starts all attempts of the next one.
+      - answer: "4"
         why: That leaves out the first attempt. Two retries make three attempts.
     solution: |
-      Two retries make three attempts, and each attempt sets off three in the next layer: 3 × 3 × 3 = 27.
+      The app makes two attempts, and each attempt sets off three in the next layer: 2 × 3 × 3 = 18.
 
       This is retry amplification. So let one layer retry, and let the others pass the error on.
     followUps: [Which of the three would you let retry?]
