@@ -194,7 +194,7 @@ questions:
     difficulty: intermediate
     title: A price change with cache-aside
     prompt: |
-      The service uses cache-aside: a writer invalidates the entry, and a reader that misses refills it. So far, entries have no TTL. A run ends after any TTL is over.
+      The service uses cache-aside: a writer invalidates the entry, and a reader that misses refills it. So far, entries have no TTL. A stale price is acceptable if it expires.
     drawing: |
       flowchart LR
         users[Users] --> api[Catalog service] --> db[(Postgres)]
