@@ -162,7 +162,7 @@ questions:
       requests: 1
       plain:
         operations:
-          pay: Ana pays once. Make a call named `charge`.
+          pay: Ana pays once, with `call Stripe charge`.
         must:
           - She is charged exactly once, and her request succeeds.
       given: |
@@ -204,7 +204,7 @@ questions:
           top_up: Two different requests each add $10 to an empty wallet.
         must:
           - The wallet ends with $10 for each successful request.
-          - In some run, both succeed.
+          - Both requests can succeed.
       given: |
         table wallet (id primary key, balance)
         insert into wallet values (1, 0)

@@ -3,7 +3,7 @@ questions:
     kind: number
     difficulty: beginner
     prompt: |
-      A key has five replicas, and writes wait for two of them. How many replicas must a read wait for so that it sees every write that was acknowledged before it began?
+      A key has five replicas, and writes wait for two of them. How many replicas must a read wait for so that one of them is sure to have the latest acknowledged write?
     answer: 4
     unit: replicas
     mistakes:

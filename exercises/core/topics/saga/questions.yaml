@@ -133,7 +133,7 @@ questions:
       eventually: false
       plain:
         operations:
-          book: Ana and Ben both want seat 14C. Store its holder and make a call named `charge`, or refuse.
+          book: Ana and Ben both want seat 14C. Store its holder and run `call Stripe charge`, or refuse.
         must:
           - At most one booking succeeds.
           - The seat has a holder exactly if a booking succeeded.
