@@ -22,6 +22,20 @@ describe('a figure’s playground', () => {
     await sees('Before.');
   });
 
+  it('hides its controls while a question is open, and keeps the picture in place', async () => {
+    const question = 'ask "Which?" { right "This." wrong "That." because "It is." }';
+    const lesson = await lessonOf(WITH_CONTROLS.replace('say "Before."', `say "Before." ${question}`));
+    const { page, button } = await open({ ...lesson, reducedMotion: true });
+    const top = () => page.locator('.picture-area').evaluate((area) => (area as HTMLElement).offsetTop);
+    await button('Both').waitFor();
+    const before = await top();
+    await button('Next').click();
+    await button('Both').waitFor({ state: 'hidden' });
+    assert.equal(await top(), before);
+    await button('Skip the question').click();
+    await button('Both').waitFor();
+  });
+
   for (const reducedMotion of [false, true])
     it(`plays a puzzle by keyboard, with${reducedMotion ? '' : 'out'} reduced motion`, async () => {
       const { page, button, press, sees, expectAccessible } = await open({

@@ -50,6 +50,14 @@ describe('the quorums of a store', () => {
 
   it('overlap if R + W > N', async () => assert.match(await after(1, 3), /In both quorums: s3$/m));
   it('can miss each other if R + W = N', async () => assert.match(await after(1, 2), /In both quorums: no replica/));
+  it('name no majority if only some servers hold a key', async () => {
+    const sidesWith = async (copies: number) =>
+      (
+        await viewAfter(`system replicated-store { store quorum, regions 5, copies ${copies} } until 1s view quorums
+        at 100ms { partition s1, c1 from the rest }`)
+      ).sides;
+    assert.deepEqual([await sidesWith(5), await sidesWith(3)], [['Cut off: 1 of 5', 'Majority: 4 of 5'], []]);
+  });
   it('aren’t compared if the read came first', async () =>
     assert.doesNotMatch(await after(1, 1, 'c3 does "read x" wait 500ms c1 does "write x 1"'), /In both/));
 });
@@ -134,6 +142,20 @@ describe('the traffic of a design', () => {
       /requests\/s. Back: all succeed[^]*calls\/s. Back: all answered/,
     ));
 
+  it('puts a server between the cache and the database that it calls', async () => {
+    const { stations } = await viewAfter(
+      `system design ${textOf('running-designs/scenarios/shop.mmd')} until 3s view traffic of redis, db`,
+    );
+    assert.deepEqual(
+      stations.map(({ name, wire }) => [name, wire?.isReversed]),
+      [
+        ['Redis', undefined],
+        ['API', true],
+        ['PostgreSQL', undefined],
+      ],
+    );
+  });
+
   it('draws a latency goal only if it applies to all requests', async () => {
     const limitOf = async (design: string) =>
       (await viewAfter(`system design ${textOf(`api-design/scenarios/${design}`)} until 3s view latency`)).chart.limit;
@@ -143,6 +165,12 @@ describe('the traffic of a design', () => {
 });
 
 describe('the traffic of a cache', () => {
+  it('labels a change of load with the rate of all clients', async () =>
+    assert.match(
+      await wordsAfter('system caching { load 400 } until 2s view traffic at 1s { c1 does "load 10" }'),
+      /210 reads\/s at 1 s/,
+    ));
+
   it('starts at the web servers, which query the database for each miss', async () => {
     const words = await wordsAfter('system caching { keys 1, lifetime 2s } until 3s view traffic');
     assert.match(

@@ -8,8 +8,10 @@ export function Settings({ model }: { readonly model: SimulationModel }) {
   const { play } = model.view.value;
   if (!play || play.puzzle) return null;
   const { presets, sides, controls, input, tip } = play;
+  // Their labels name remedies, and would give away the answer to a question.
+  const isAsking = model.narrator.move.value === 'answer' && !model.narrator.place.value.hasLeft;
   return (
-    <div class="settings">
+    <div class={isAsking ? 'settings settings-withheld' : 'settings'}>
       {presets.length > 0 && <Presets model={model} play={play} />}
       {sides.length > 0 && (
         <Switch

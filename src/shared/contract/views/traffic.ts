@@ -55,6 +55,8 @@ const Pool = v.object({
   groups: v.array(Group),
   /** How many a cell stands for, in words. */
   scale: v.exactOptional(v.string()),
+  /** Whether its cells are all the places that a queue has. */
+  isShort: v.exactOptional(v.boolean()),
 });
 export type Pool = v.InferOutput<typeof Pool>;
 

@@ -7,8 +7,10 @@ import type { CachingMessage } from '../../../engine/models/caching/messages.ts'
 import { QUERY_TIME, TIMEOUT } from '../../../engine/models/caching/settings.ts';
 import { CACHE, DATABASE } from '../../../engine/models/caching/system.ts';
 import { itemsOf } from '../../../engine/protocols/past.ts';
+import type { NodeId } from '../../../engine/sim/process.ts';
 import { SECOND, type Micros } from '../../../engine/sim/time.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
+import { whole } from '../kit/format.ts';
 import { failedIn, together } from '../kit/tallies.ts';
 import { chartOf, eventsOf } from '../kit/views/traffic-chart.ts';
 import { formatRate, outcome, pool, requestWire, stationOf, status, wire } from '../kit/views/traffic.ts';
@@ -52,9 +54,18 @@ export function trafficOfCaching(moment: Moment): TrafficView {
         ['success', 'answered', (second) => second.answered],
         ['failure', 'timed out', failedIn],
       ],
-      events: eventsOf(moment, { commands: { load: () => 'load changes' } }),
+      events: eventsOfCaching(moment),
     }),
   };
+}
+
+/** A command sets the load of one group of clients, and its label has that of all. */
+function eventsOfCaching(moment: Moment): Chart['events'] {
+  const groups = moment.simulator.nodes.filter(({ kind }) => kind === 'client');
+  const loads = new Map(groups.map(({ id }) => [id, moment.values['load']! / groups.length]));
+  const load = (rate: string, _: string, node: NodeId): string =>
+    `${whole([...loads.set(node, Number(rate)).values()].reduce((sum, each) => sum + each))} reads/s`;
+  return eventsOf(moment, { commands: { load } });
 }
 
 /** The traffic view of the caching simulation, with a chart of what the database gets. */

@@ -13,7 +13,17 @@ import type { PicturedMoment } from '../kit/definition.ts';
 import { counted, formatDuration } from '../kit/format.ts';
 import { failedIn } from '../kit/tallies.ts';
 import { chartOf, eventsOf, withTotal } from '../kit/views/traffic-chart.ts';
-import { meter, outcome, pool, requestWire, stationOf, status, wire, type Counted } from '../kit/views/traffic.ts';
+import {
+  boundedQueue,
+  meter,
+  outcome,
+  pool,
+  requestWire,
+  stationOf,
+  status,
+  wire,
+  type Counted,
+} from '../kit/views/traffic.ts';
 import { breakerAt } from './breaker.ts';
 import { WORKERS } from './parameters.ts';
 import { blockedIn, ratesIn, type Rates } from './rates.ts';
@@ -78,9 +88,9 @@ function serviceOf(moment: Moment, clients: CallingClients | undefined): Station
   const abandoned = waiting.filter(({ id }) => isAbandoned(id)).length;
   const wasted = working.filter(({ attempt, asked }) => asked === null && isAbandoned(attempt)).length;
   const order = options.order === 'newest-first' ? 'LIFO queue' : 'Queue';
-  const queue = pool(
-    'queue',
-    options.queueLimit === Infinity ? order : `${order} (limit ${options.queueLimit})`,
+  const queue = boundedQueue(
+    order,
+    options.queueLimit,
     ['active', waiting.length - abandoned, 'waiting'],
     ['failure', abandoned, 'timed out'],
   );

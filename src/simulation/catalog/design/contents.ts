@@ -10,7 +10,7 @@ import type { Plan } from '../../../design/run/plan.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { notesUntil } from '../kit/notes.ts';
-import { branches, formatRate, pool, status } from '../kit/views/traffic.ts';
+import { boundedQueue, branches, formatRate, MAX_CELLS, pool, status } from '../kit/views/traffic.ts';
 import { lostBy } from './picture.ts';
 
 type Moment = PicturedMoment<DesignMessage>;
@@ -31,7 +31,10 @@ export function contentsOf(
   if (!second) return [];
   const { life } = moment.simulator.nodes[part.node]!;
   const { hits, misses, queue, busy } = second;
-  const waiting = queue > 0 || part.behavior === 'queue' ? [pool('queue', 'Queue', ['waiting', queue, 'waiting'])] : [];
+  const waiting =
+    queue > 0 || part.behavior === 'queue'
+      ? [boundedQueue('Queue', limitOf(part, life), ['waiting', queue, 'waiting'])]
+      : [];
   if (part.behavior === 'queue') return waiting;
   if (hits + misses > 0) return [gauge('Hit rate', hits / (hits + misses), 'plain'), ...waiting];
   // A read that fans out is simulated only on the shard that is down, so the load of the others is unknown.
@@ -40,6 +43,12 @@ export function contentsOf(
   if (part.box.kind === 'outside-service' && busy === 0) return waiting;
   const hotSpots = life instanceof Store ? hotSpotsOf(plan, part, life, second, scale, moment) : [];
   return [...(hotSpots.length > 0 ? hotSpots : [gauge('Utilization', busy)]), ...fleetOf(part, life), ...waiting];
+}
+
+/** The limit of the queue that all servers of a box share. One that is too high to be drawn is left out. */
+function limitOf({ settings }: Part, life: unknown): number {
+  const limit = life instanceof Server ? settings.queueLimit * (life.state.servers - lostBy(life)) : Infinity;
+  return limit <= MAX_CELLS ? limit : Infinity;
 }
 
 function gauge(title: string, share: number, tone: 'plain' | 'bad' = share >= SATURATED ? 'bad' : 'plain'): Meter {

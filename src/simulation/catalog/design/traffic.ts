@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import type { Snapshot } from '../../../shared/contract/live.ts';
 import { NodeIcon } from '../../../shared/contract/node-icon.ts';
-import type { Chart, Station, Status, TrafficView, Wire } from '../../../shared/contract/views/traffic.ts';
+import type { Chart, Station, Status, TrafficView } from '../../../shared/contract/views/traffic.ts';
 import { groupBy } from '../../../shared/util/group-by.ts';
 import { measuredSnapshot, type BoxState } from '../../../design/report/live/measured.ts';
 import { duration } from '../../../design/report/words.ts';
@@ -10,21 +10,23 @@ import { experienceOf, usersSeconds, type Experience } from '../../../design/run
 import type { DesignMessage } from '../../../design/run/messages.ts';
 import type { Part } from '../../../design/run/part.ts';
 import type { Plan } from '../../../design/run/plan.ts';
-import type { NodeId } from '../../../engine/sim/process.ts';
 import { SECOND, type Micros } from '../../../engine/sim/time.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { counted } from '../kit/format.ts';
 import { chartOf, eventsOf } from '../kit/views/traffic-chart.ts';
-import { messagesOfSecond } from '../kit/views/traffic-messages.ts';
-import { branches, outcome, requestWire, status, wire, type Counted } from '../kit/views/traffic.ts';
+import { branches, outcome, requestWire, status } from '../kit/views/traffic.ts';
 import { contentsOf, SATURATED } from './contents.ts';
 import { stateOf } from './picture.ts';
+import { lookupsIn, queuedAt, sum, wireInto } from './wires.ts';
 
 type Moment = PicturedMoment<DesignMessage>;
 type Sample = Experience & { readonly at: Micros; readonly sent: number };
 
 /** What the chart and the users' status are about. */
 export type Focus = { readonly kind: 'results' } | { readonly kind: 'latency'; readonly goal: Micros | undefined };
+
+/** The utilization that reads as 100%. */
+const FULL = 0.995;
 
 const NO_BREAK = '\u00A0';
 
@@ -60,13 +62,14 @@ export function trafficOfDesign(plan: Plan, scale: number, focus: Focus, moment:
     parts: [],
   };
   const fromUsers = requestWire(
-    queuedAt(plan.parts, measured),
+    queuedAt(plan.parts, states),
     ['active', sent, 'requests'],
     ['success', served, 'succeed'],
     ['failure', failed, 'fail'],
   );
-  const behind = groupsOf(plan, moment).map((group, place): Station => {
-    const into = place === 0 ? fromUsers : wireInto(group, measured, scale, moment);
+  const groups = groupsOf(plan, moment);
+  const behind = groups.map((group, place): Station => {
+    const into = place === 0 ? fromUsers : wireInto(group, states, scale, moment);
     if (group.length > 1) return { ...stationOfGroup(group, measured), wire: into };
     const part = group[0]!;
     const { node, box, behavior } = part;
@@ -79,13 +82,38 @@ export function trafficOfDesign(plan: Plan, scale: number, focus: Focus, moment:
       parts: contentsOf(plan, part, states[node]!.second, scale, moment),
     };
   });
+  const aside = cacheAsideOf(plan, groups);
+  const between = ({ cache, caller }: CacheAside): Station[] => {
+    const { wire: _, ...station } = behind[0]!;
+    const results = hasLatency ? first.status : outcome(served, failed, sent, 'requests');
+    const lookups = lookupsIn(states[cache.node]!.second);
+    return [
+      station,
+      { name: caller.box.label, node: caller.node, icon: 'service', status: results, wire: lookups, parts: [] },
+      behind[1]!,
+    ];
+  };
   return {
     kind: 'traffic',
     crossing: 3 * SECOND,
     fullRate: sent,
-    stations: [first, ...behind],
+    stations: aside ? between(aside) : [first, ...behind],
     chart: { ...chartFor(samples, focus), events: eventsIn(plan, moment) },
   };
+}
+
+interface CacheAside {
+  readonly cache: Part;
+  readonly caller: Part;
+}
+
+/** In a row behind the users, a cache would seem to call the next box. If a server calls both, it stands between them. */
+function cacheAsideOf({ parts }: Plan, groups: readonly (readonly Part[])[]): CacheAside | undefined {
+  const [cache, next, ...others] = groups.flat();
+  if (groups.length < 2 || others.length > 0 || cache!.behavior !== 'cache' || cache!.callees.size > 0)
+    return undefined;
+  const caller = parts.find(({ callees }) => callees.has(cache!.node) && callees.has(next!.node));
+  return caller && { cache: cache!, caller };
 }
 
 function samplesOf({ simulator }: Moment): Sample[] {
@@ -99,39 +127,10 @@ function statusOf({ node, behavior }: Part, { states, loads }: Measured): Status
   const { fault, second, change = '' } = states[node]!;
   const { trouble } = loads[node]!;
   if (fault !== '') return status('bad', fault);
-  if (!trouble) return status('plain', change);
+  if (!trouble) return (second?.busy ?? 0) >= FULL ? status('warning', 'at capacity') : status('plain', change);
   if (behavior === 'queue') return status('warning', 'has a backlog');
   return second!.busy >= SATURATED ? status('bad', 'overloaded') : status('warning', trouble);
 }
-
-/** The calls that wait for a worker. No caller waits for the messages of a queue. */
-function queuedAt(parts: readonly Part[], { states }: Measured): number {
-  return sum(parts.map(({ node, behavior }) => (behavior === 'queue' ? 0 : (states[node]!.second?.queue ?? 0))));
-}
-
-/** Calls from one box of the group to another don't cross the wire. */
-function wireInto(group: readonly Part[], measured: Measured, scale: number, moment: Moment): Wire {
-  const { states } = measured;
-  const entries = group.filter(({ node }) => !group.some(({ callees }) => callees.has(node)));
-  const isEntry = (node: NodeId): boolean => entries.some((entry) => entry.node === node);
-  const seconds = entries.flatMap(({ node }) => states[node]!.second ?? []);
-  const arrows = states.flatMap(({ second }) => second?.arrows ?? []).filter(({ to }) => isEntry(to));
-  const retries = sum(arrows.map((arrow) => arrow.retries));
-  const timeouts = sum(arrows.map((arrow) => arrow.timeouts));
-  // A box doesn't know which of its replies come too late, so none count while calls time out.
-  const messages = seconds[0] && timeouts === 0 ? messagesOfSecond(moment, seconds[0].at) : [];
-  const replies = messages.map(({ from, message }) =>
-    isEntry(from) && message.type === 'reply' && message.outcome === 'yes' ? (message.request.herd ?? 1) : 0,
-  );
-  const calls: Counted = ['active', sum(seconds.map(({ arrivals }) => arrivals)) - retries, 'calls'];
-  const answers: Counted = ['success', scale * sum(replies), 'answered'];
-  const rejections: Counted = ['rejected', sum(seconds.map(({ refused }) => refused)), 'rejected'];
-  return retries + timeouts === 0
-    ? requestWire(queuedAt(group, measured), calls, answers, rejections)
-    : wire(calls, ['retry', retries, 'retries'], answers, rejections);
-}
-
-const sum = (amounts: readonly number[]): number => amounts.reduce((total, amount) => total + amount, 0);
 
 function stationOfGroup(group: readonly Part[], measured: Measured): Station {
   const rows = group.map((part) => {
@@ -142,7 +141,8 @@ function stationOfGroup(group: readonly Part[], measured: Measured): Station {
     const words = [!isOutOfService && text, own.text].filter(Boolean).join(', ');
     return { name: part.box.label, node: part.node, load: utilization ?? 0, status: status(own.tone, words) };
   });
-  return { name: 'Utilization', icon: 'service', status: status('plain', ''), parts: [branches('100%', rows)] };
+  const name = group.length > 2 ? `${group.length} components` : rows.map((row) => row.name).join(' and ');
+  return { name, icon: 'service', status: status('plain', 'utilization'), parts: [branches('100%', rows)] };
 }
 
 const usersOf = ({ parts }: Plan): Part[] => parts.filter(({ behavior }) => behavior === 'users');

@@ -9,7 +9,7 @@ import type { DynamoMessage, DynamoNote, Reason } from '../../../engine/protocol
 import type { Partition } from '../../../engine/protocols/dynamodb/partition.ts';
 import { StorageNode } from '../../../engine/protocols/dynamodb/storage-node.ts';
 import type { Pattern } from '../../../engine/protocols/dynamodb/workload.ts';
-import { SECOND } from '../../../engine/sim/time.ts';
+import { SECOND, type Micros } from '../../../engine/sim/time.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { formatDuration } from '../kit/format.ts';
 import { chartOf, eventsOf } from '../kit/views/traffic-chart.ts';
@@ -76,7 +76,7 @@ export function trafficOfDynamo(moment: Moment): TrafficView {
           branches(`partition limit${sent > 0 ? ` ${formatRate(limit)}` : ''}`, partitions.map(branchOf)),
         ],
       },
-      ...indexOf(moment, budget === 'write' ? served : 0),
+      ...indexOf(moment, budget === 'write' ? served : 0, (throughput.index ?? 0) / units),
     ],
     chart: chartOf(seconds, {
       title: `${capitalized(budget)}s per second`,
@@ -98,20 +98,23 @@ export function trafficOfDynamo(moment: Moment): TrafficView {
 }
 
 /** The table's GSI, if it has one. It gets each write that the table has served. */
-function indexOf(moment: Moment, writes: number): Station[] {
+function indexOf(moment: Moment, writes: number, provisioned: number): Station[] {
   return moment.simulator.nodes.flatMap(({ id, life }) => {
     if (!(life instanceof GlobalIndex)) return [];
     return stationOf(moment, id, {
-      name: 'GSI',
+      name: `GSI, provisioned for ${formatRate(provisioned)}`,
       icon: 'database',
       status: status(
         life.lag < SECOND ? 'plain' : 'warning',
-        life.lag > 0 ? `${formatDuration(life.lag)} delay` : 'up to date',
+        life.lag > 0 ? `${formatLag(life.lag)} delay` : 'up to date',
       ),
       wire: wire(['active', writes, 'updates']),
     });
   });
 }
+
+const formatLag = (lag: Micros): string =>
+  (lag < SECOND ? formatDuration(lag) : `${(lag / SECOND).toFixed(1)} s`).replace(' ', '\u00A0');
 
 /** The units of the current second aren't savings. */
 function burstOf({ simulator }: Moment, budget: Budget, perSecond: number): Meter[] {

@@ -128,7 +128,8 @@ function databaseOf(moment: Moment, { id, life }: Node<LambdaMessage>, functions
       ['active', queries, 'queries'],
       isWasted ? ['failure', answers, 'too late'] : ['success', answers, 'answered'],
     ),
-    parts: [pool('queue', 'Queue', [isWasted ? 'failure' : 'active', life.waiting, 'queries'])],
+    // Queries arrive in batches, which aren't a queue while the database keeps up.
+    parts: [pool('queue', 'Queue', [isWasted ? 'failure' : 'active', life.isBehind ? life.waiting : 0, 'queries'])],
   });
 }
 

@@ -8,7 +8,7 @@ import type { Node } from '../../../engine/sim/node.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { notesUntil } from '../kit/notes.ts';
 import { sequenceOf, type Wording } from '../kit/views/sequence.ts';
-import { lastWrite } from './view.ts';
+import { lastWrite, tokenOn } from './view.ts';
 
 type Moment = PicturedMoment<LeaseMessage>;
 
@@ -28,7 +28,7 @@ export function sequenceOfLease(moment: Moment): SequenceView {
     },
     notes: {
       expired: ({ token }) => ({ text: `lease ${token} expires`, tone: 'warning' }),
-      'gave-up': ({ why }) => (why === 'lease-over' ? 'lease is over' : undefined),
+      'gave-up': ({ why }) => (why === 'lease-over' ? 'notices the expiry' : undefined),
       wrote({ value, token }, { event }) {
         const previous = writes.findLast((write) => write.event < event);
         if (!previous || value > previous.value) return `count = ${value}`;
@@ -45,7 +45,10 @@ export function sequenceOfLease(moment: Moment): SequenceView {
 }
 
 function statusOf({ id, life, disk }: Node<LeaseMessage>, { nameOf }: Moment): Wording {
-  if (id === STORE) return `count = ${lastWrite(disk)?.value ?? 0}`;
+  if (id === STORE) {
+    const fence = tokenOn(disk, 'fence');
+    return `count = ${lastWrite(disk)?.value ?? 0}${fence === undefined ? '' : `, highest token ${fence}`}`;
+  }
   if (life instanceof LockService) {
     const { holder } = life.state;
     if (!holder) return 'free';

@@ -11,12 +11,14 @@ import {
 import { CachedReads } from '../../../engine/protocols/replicated-store/object-store.ts';
 import { QuorumReplica } from '../../../engine/protocols/replicated-store/quorum.ts';
 import { Replica } from '../../../engine/protocols/replicated-store/replica.ts';
+import { GLOBAL_TABLE_EVENTUAL, LAST_WRITER_WINS, QUORUM } from '../../../engine/protocols/replicated-store/stores.ts';
 import type { Node } from '../../../engine/sim/node.ts';
 import { MILLISECOND } from '../../../engine/sim/time.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { notesUntil, type Noted } from '../kit/notes.ts';
 import { clusterView, type Answer, type ClusterEvent, type ServerLook } from '../kit/views/cluster.ts';
 import { keyOf } from './operations.ts';
+import { storeOf } from './parameters.ts';
 import { describePeerMessage, ERRORS, sayCommand, sayEntry, sayValue } from './phrases.ts';
 import { roundsUntil, type Round } from './rounds.ts';
 import { stampedValuesOf } from './view.ts';
@@ -38,7 +40,7 @@ export function storeCluster(moment: Moment, detailOf?: (round: Round) => string
   const surviving = rounds.filter((_, position) => problems[position] !== 'lost');
   const showsTimestamps = timestampsMatter(rounds, moment);
   const isDynamoDb = moment.simulator.nodes.some(({ life }) => life instanceof EventuallyConsistentReads);
-  return clusterView(moment, {
+  const view = clusterView(moment, {
     describeServer: (node) => describeReplica(node, surviving, showsTimestamps, moment),
     serverOf: ({ id }) => id - replicas,
     describeMessage: (message) =>
@@ -57,6 +59,14 @@ export function storeCluster(moment: Moment, detailOf?: (round: Round) => string
     }),
     events: notesUntil<StoreNote>(moment).flatMap((noted) => eventsOf(noted, moment)),
   });
+  return majorityMatters(moment, replicas) ? view : { ...view, sides: [] };
+}
+
+/** It doesn't where each replica accepts writes on its own, or where only some servers hold a key. */
+function majorityMatters({ values }: Moment, replicas: number): boolean {
+  const store = storeOf(values);
+  if (store === QUORUM) return values['copies']! >= replicas;
+  return !store.merges && store !== LAST_WRITER_WINS && store !== GLOBAL_TABLE_EVENTUAL;
 }
 
 /** They decide nothing while all clocks are right and each key has only one writer. */

@@ -8,6 +8,7 @@ import { lostOrders } from '../../../engine/protocols/sharded-sql/properties.ts'
 import type { Node } from '../../../engine/sim/node.ts';
 import { flawIn } from '../kit/common-parameters.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
+import { deliveriesUntil } from '../kit/deliveries.ts';
 import { sequenceOf, type Wording } from '../kit/views/sequence.ts';
 import { sqlParameters } from './parameters.ts';
 import { mapOf, queryLabel, rowCount } from './view.ts';
@@ -16,6 +17,12 @@ export function sequenceOfSql(moment: PicturedMoment<SqlMessage>): SequenceView 
   const { nodes } = moment.simulator;
   const { layout } = sqlParameters(moment.values);
   const lost = new Set(lostOrders(nodes, layout).map(({ order }) => order));
+  // By move, how many rows the shard had when its copy began.
+  const snapshots = new Map(
+    deliveriesUntil(moment).flatMap(({ message }) =>
+      message.type === 'batch' && message.position === 0 ? [[message.version, message.total] as const] : [],
+    ),
+  );
   return sequenceOf<SqlMessage, SqlNote>(moment, {
     messages: {
       query: ({ query }) => ({ text: shortLabel(query), isMinor: true }),
@@ -25,7 +32,10 @@ export function sequenceOfSql(moment: PicturedMoment<SqlMessage>): SequenceView 
       'not-here': () => ({ text: 'refused', tone: 'warning' }),
       'index-query': ({ order }) => `index: order ${order}`,
       'index-result': () => ({ text: 'index entry', isMinor: true }),
-      batch: ({ rows }) => (rows.length > 0 ? 'copy rows' : undefined),
+      batch({ rows, position, version }) {
+        if (rows.length === 0) return undefined;
+        return position < (snapshots.get(version) ?? Infinity) ? 'copy rows' : 'replay changes';
+      },
       // The flaw stands for a move without this step.
       'stop-serving': () => (flawIn(SQL_FLAWS, moment.values) ? undefined : 'stop serving'),
       'get-map': () => ({ text: 'newer map?', isMinor: true }),

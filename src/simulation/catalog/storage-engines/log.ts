@@ -113,7 +113,7 @@ export function writeAheadLogOf(moment: Moment): LogView {
   const writes = answers.flatMap((answer) => (answer.type === 'written' ? answer.writes : [])).slice(-COLUMNS.writes);
   const nameOf = ({ key, version }: Write): string => `k${key}: ${versionText(version)}`;
   const cached = writes.map((write): Box => {
-    if (write.version > log.length) return { ...logLabel(nameOf(write), 'bad', 'lost in the crash'), state: 'void' };
+    if (write.version > log.length) return { ...logLabel(nameOf(write), 'bad', 'lost: never synced'), state: 'void' };
     return write.version > syncedLength ? logLabel(nameOf(write), 'warning', 'not synced') : logLabel(nameOf(write));
   });
   const synced = writes

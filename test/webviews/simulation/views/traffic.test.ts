@@ -72,6 +72,17 @@ describe('the traffic view', () => {
     assert.deepEqual(place(10, 20, 30), ['20 right 1', '30 right 0']);
   });
 
+  it('lists the events of one moment on one flag', () => {
+    const events = [
+      { x: 100, label: 'throttle on' },
+      { x: 100.2, label: 'restart' },
+    ];
+    assert.deepEqual(
+      placeFlags(events, 400).map(({ label }) => label),
+      ['throttle on, restart'],
+    );
+  });
+
   it('has an equivalent in words', () => {
     const partitions = [0, 30, 0].map((rate, place) => partition(`p${place}`, rate, 10));
     const table = {

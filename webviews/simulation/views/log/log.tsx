@@ -147,7 +147,7 @@ function Arrow({ arrow, time }: { readonly arrow: LogArrow; readonly time: ViewP
   const progress = flight ? (time.value - flight.sentAt) / Math.max(1, flight.arrivesAt - flight.sentAt) : 0;
   return (
     <div
-      class={`log-${kind} log-${tone} ${to < from ? 'log-upward' : ''}`}
+      class={`log-${kind} log-${tone} ${to < from ? 'log-upward' : ''} ${Math.abs(to - from) > 1 ? 'log-passing' : ''}`}
       data-message={flight?.message}
       data-delayed={flight?.isDelayed}
       style={{ gridRow: `${start} / ${end}`, '--at': String(column) }}

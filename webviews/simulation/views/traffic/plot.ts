@@ -49,7 +49,7 @@ const POSITIONS = [
 /** Places the latest events first, and leaves out those for which there is no room. */
 export function placeFlags(events: readonly Pick<Flag, 'label' | 'x'>[], width: number): Flag[] {
   const placed: Flag[] = [];
-  for (const event of events.toReversed()) {
+  for (const event of joined(events).toReversed()) {
     const free = POSITIONS.map((position) => ({ ...event, ...position })).filter((flag) => {
       const [from, to] = spanOf(flag);
       return from >= 0 && to <= width && !placed.some((other) => collide(flag, other));
@@ -59,6 +59,16 @@ export function placeFlags(events: readonly Pick<Flag, 'label' | 'x'>[], width: 
     if (flag) placed.unshift(flag);
   }
   return placed;
+}
+
+/** Labels on one pole would read as a single phrase, so they become a list. */
+function joined(events: readonly Pick<Flag, 'label' | 'x'>[]): Pick<Flag, 'label' | 'x'>[] {
+  const poles: Pick<Flag, 'label' | 'x'>[] = [];
+  for (const { label, x } of events) {
+    const same = poles.length > 0 && x - poles.at(-1)!.x < 1 ? poles.pop() : undefined;
+    poles.push({ x, label: same ? `${same.label}, ${label}` : label });
+  }
+  return poles;
 }
 
 function spanOf({ label, x, side }: Flag): readonly [from: number, to: number] {

@@ -32,7 +32,7 @@ function StationPart({ part }: { readonly part: Part }) {
   return part.kind === 'meter' ? <MeterBar meter={part} /> : <PoolCells pool={part} />;
 }
 
-function PoolCells({ pool: { kind, title, cells, groups, scale } }: { readonly pool: Pool }) {
+function PoolCells({ pool: { kind, title, cells, groups, scale, isShort } }: { readonly pool: Pool }) {
   const isSlot = kind === 'slots';
   return (
     <div class={`traffic-pool traffic-${kind} ${isSlot && cells.length <= MAX_LARGE_SLOTS ? 'traffic-large' : ''}`}>
@@ -40,7 +40,7 @@ function PoolCells({ pool: { kind, title, cells, groups, scale } }: { readonly p
         <span class="muted">{title}</span>
         <Amounts groups={groups} isSlot={isSlot} />
       </div>
-      <div class="traffic-cells">
+      <div class={`traffic-cells ${isShort ? 'traffic-short' : ''}`}>
         {cells.map((mark, place) => (
           <Cell key={place} mark={mark} isSlot={isSlot} />
         ))}

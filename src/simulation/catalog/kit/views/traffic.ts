@@ -18,7 +18,7 @@ import { percent, whole } from '../format.ts';
 /** An amount of things, with the words that follow the number. */
 export type Counted = readonly [mark: Mark, amount: number, words: string];
 
-const MAX_CELLS = 50;
+export const MAX_CELLS = 50;
 const MAX_BRANCHES = 10;
 /** From this share of failed requests on, it's an outage. */
 const OUTAGE = 0.2;
@@ -116,6 +116,14 @@ export function pool(kind: Pool['kind'], title: string, ...counts: readonly Coun
     cells.push(...Array.from({ length: count }, () => mark));
   }
   return { kind, title, cells, groups, ...(isScaled && { scale: `1 square = ${whole(perCell)}` }) };
+}
+
+/** A queue whose title names its limit. A short one shows its free places, so that it looks full when it is. */
+export function boundedQueue(title: string, limit: number, ...counts: readonly Counted[]): Pool {
+  const queue = pool('queue', limit === Infinity ? title : `${title} (limit ${limit})`, ...counts);
+  if (limit >= MAX_CELLS) return queue;
+  const free = Array.from({ length: Math.max(0, limit - queue.cells.length) }, (): Mark => 'absent');
+  return { ...queue, cells: [...queue.cells, ...free], isShort: true };
 }
 
 function groupsOf(counts: readonly Counted[], format: (amount: string, words: string) => string): Group[] {

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { chartOf, withTotal } from '../../../../../src/simulation/catalog/kit/views/traffic-chart.ts';
 import {
+  boundedQueue,
   branches,
   outcome,
   partition,
@@ -70,6 +71,11 @@ describe('the parts of a traffic view', () => {
   it('say how many slots a cell stands for, unless that is one', () => {
     const scaleOf = (count) => pool('slots', '', ['idle', count, '']).scale;
     assert.deepEqual([50, 51, 1000].map(scaleOf), [undefined, '1 square = 2', '1 square = 20']);
+  });
+
+  it('show the free places of a short queue', () => {
+    const { title, cells } = boundedQueue('Queue', 3, ['waiting', 2, '']);
+    assert.deepEqual([title, cells], ['Queue (limit 3)', ['waiting', 'waiting', 'absent']]);
   });
 
   it('give each slot of a small pool a cell', () => {
