@@ -342,7 +342,7 @@ terms:
     topic: quorums
   - term: last write wins
     also: [last writer wins, LWW]
-    meaning: Of two conflicting versions, the one with the later timestamp stays and the other is dropped. So whichever clock runs ahead decides which write is lost.
+    meaning: Of two conflicting versions, the later one stays and the other is dropped. If timestamps from different clocks decide that, the clock that runs ahead wins.
     topic: quorums
   - term: leaderless replication
     meaning: Any replica accepts writes. Reads and writes go to several replicas and wait for a quorum.
@@ -369,7 +369,7 @@ terms:
   # Partitioning
   - term: shard
     also: [sharding, sharded]
-    meaning: Sharding splits the data into parts that live on different servers. Each part is a shard, also called a partition.
+    meaning: Sharding splits the data into parts that live on different servers. Each part is a shard, also called a partition. In erasure coding, a shard is one piece of an object.
     topic: partitioning
   - term: consistent hashing
     meaning: Servers and keys are hashed onto a ring, and a key belongs to the next server on it. Adding a server moves only the keys that it takes over.
@@ -951,7 +951,7 @@ terms:
     topic: load-balancing
   - term: power of two choices
     also: [two random choices]
-    meaning: Of two servers picked at random, the one with fewer open requests gets the next one. That's nearly as good as comparing all servers.
+    meaning: Of two servers picked at random, the one with fewer open requests gets the next one. That gets much of the benefit of comparing all servers.
     topic: load-balancing
   - term: fail open
     also: [fails open, failing open]
@@ -1048,7 +1048,7 @@ terms:
 
   # Locks and repeated work
   - term: lease
-    meaning: A lock that expires after a given time. To keep it longer, the holder has to renew it in time. A holder that was paused may not notice that it has lost the lock.
+    meaning: A lock that expires after a given time. To keep it longer, the holder has to renew it in time. A holder that was paused may not notice that it has lost the lock. A cache's lease lets one reader refill one key.
     topic: leases-and-fencing
   - term: fencing token
     meaning: A number that grows with each grant of a lock. The resource rejects requests with a lower number than the highest it has seen, and so keeps out a holder whose lease has expired.
@@ -1114,7 +1114,7 @@ terms:
     meaning: The service that runs a saga. It tells the other services what to do next, and records the saga's progress.
     topic: saga
   - term: pivot transaction
-    meaning: The step of a saga after which it can't be compensated, and has to run to completion.
+    meaning: The step after which a saga can't be compensated, and has to run to completion.
     topic: saga
   - term: backward recovery
     meaning: A saga compensates its completed steps after a failure.
@@ -1127,14 +1127,14 @@ terms:
     meaning: A runtime records each step's result, so that a workflow resumes where it was after a crash.
     topic: saga
   - term: semantic lock
-    meaning: A state such as "on hold" tells other sagas that a record may still change.
+    meaning: A state such as "on hold" that makes other sagas wait while a record may still change.
     topic: saga
   - term: try-confirm-cancel
     also: [TCC]
     meaning: Each service first reserves what a transaction needs. Then all reservations are confirmed, or all are canceled.
     topic: saga
   - term: at-least-once delivery
-    meaning: A message is repeated until its consumer acknowledges it, so none is lost and some come twice.
+    meaning: A message is repeated until the receiver acknowledges it, so none is lost and some come twice.
     topic: messaging
   - term: at-most-once delivery
     meaning: No message is handled twice, but a failure can lose one.
@@ -1197,7 +1197,7 @@ terms:
     within: [idempotency, messaging]
   - term: in-sync replica
     also: [ISR]
-    meaning: A replica of a Kafka partition that keeps up with the leader. A record is committed when all in-sync replicas have it, so any of them can take over.
+    meaning: A replica of a Kafka partition that keeps up with the leader. A record is committed when all in-sync replicas have it, and there are enough of them. So any of them can take over.
     topic: kafka
   - term: high watermark
     meaning: The end of the committed records in a Kafka partition. Consumers can't read past it. It has nothing to do with the watermarks of stream processing.
@@ -1896,6 +1896,9 @@ terms:
   - term: quadtree
     meaning: A tree that splits a cell of the map into four whenever the cell holds too many points.
     topic: search-and-location
+  - term: sharded counter
+    meaning: A count that is split over several rows, so that writes don't all wait for one lock.
+    topic: counting-at-scale
   - term: HyperLogLog
     also: [HLL]
     meaning: Estimates the number of distinct items in a few kilobytes, and merges with others without double counting.
