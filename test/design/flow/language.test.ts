@@ -295,3 +295,14 @@ describe('a flow of statements', () => {
     );
   });
 });
+
+describe('statements on a service without an arrow to their table', () => {
+  it('get the heading of a service that has one', () => {
+    const drawing = 'flowchart LR\nu[Users] --> web[Web server] & orders[Order service]\norders --> db[(Postgres)]\n';
+    const { summary } = check([], 'race', flowOf(TAKE).replace('buy x2:', 'buy on web:'), drawing);
+    assert.match(
+      summary,
+      /No arrow leads from Web server to Postgres\. .* Order service with the heading "buy on orders:"/,
+    );
+  });
+});

@@ -308,15 +308,17 @@ function serviceOf({ assembly: { boxes }, service }: Emitter, draft: Draft, sour
 function reachingService({ assembly: { boxes }, service, steps }: Emitter, draft: Draft, guard: Guard): string {
   const unreached = (from: string) => steps.filter(({ box }) => box && !boxes.reaches(from, box));
   // A gateway reaches all that the services behind it do, but runs no statements.
-  const others = draft.service
-    ? (draft.onPath ?? [])
-    : boxes.all.filter(({ kind }) => can(kind, 'run') && kind !== 'gateway').map(({ id }) => id);
-  const chosen = [service, ...others].find((id) => unreached(id).length === 0) ?? service;
+  const all = boxes.all.filter(({ kind }) => can(kind, 'run') && kind !== 'gateway').map(({ id }) => id);
+  const reachesAll = (id: string): boolean => unreached(id).length === 0;
+  const chosen = [service, ...(draft.service ? (draft.onPath ?? []) : all)].find(reachesAll) ?? service;
+  const able = all.find(reachesAll);
   for (const { box, line } of draft.line === undefined ? [] : unreached(chosen))
     guard(line, () => {
       throw new UserError(
         `No arrow leads from ${boxes.label(chosen)} to ${boxes.label(box)}.`,
-        'Draw one, name another service, as in "pay on api:", or move the tables, as in "tables in db".',
+        able === undefined
+          ? 'Draw one, or move the tables, as in "tables in db".'
+          : `Draw one, or run the statements on ${boxes.label(able)} with the heading "${draft.name} on ${able}:".`,
       );
     });
   return chosen;

@@ -47,7 +47,7 @@ challenges:
     settles: { side-effects: [] }
     replaces: [send-once]
     words: { notify: [worker, sender] }
-    sameAs: { notify: accept a notification and record it }
+    sameAs: { notify: send a notification and record it }
     hint: What happens to the message if the worker dies just before the call, and what if it dies just after?
     fix: Store the notification under its ID, and skip it once it's marked as sent. Mark it and acknowledge the message only after the provider's call.
     drills:

@@ -76,7 +76,7 @@ conditions:
       # Two fans want seat 1.
       hold x2, separately:
       # Charge Kim for seat 2, and mark it 'sold'.
-      pay:
+      pay(user = 'Kim'):
       # Kim's hold expires, and Lee takes the seat.
       takeover:
         update seat set holder = 'Lee' where id = 2 and state = 'held'
@@ -120,7 +120,7 @@ conditions:
             if rows = 0 return 409
             return 201
           pay:
-            update seat set state = 'paying' where id = 2 and holder = 'Kim'
+            update seat set state = 'paying' where id = 2 and holder = :user
             if rows = 0 return 409
             call provider charge, idempotency key 'order-1'
             update seat set state = 'sold' where id = 2
