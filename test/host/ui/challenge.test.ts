@@ -24,7 +24,6 @@ describe("a challenge on a candidate's drawing, in the window", () => {
     await button('Hand in the design').click();
 
     await button('Change path').nth(1).click();
-    await interview.getByRole('application', { name: 'Whiteboard' }).focus();
     for (const key of ['ArrowRight', 'Enter', 'ArrowRight', 'Enter', 'ArrowRight', 'Enter', 'ArrowRight', 'Enter'])
       await workbench.page.keyboard.press(key);
     await button('Done').press('Enter');

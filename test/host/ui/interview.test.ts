@@ -55,11 +55,10 @@ describe('a mock interview with challenges, in the window', () => {
     await press(interview, 'Try again');
     await handInDesign(interview);
     await interview.getByRole('button', { name: 'Change path' }).nth(1).click();
-    for (const box of ['api', 'kafka', 'worker', 'db'])
-      await interview.locator(`.figure-box[data-box=${box}]`).click();
+    for (const box of ['api', 'kafka', 'worker', 'db']) await interview.locator(`.figure-box[data-box=${box}]`).click();
     await press(interview, 'Done');
     await press(interview, 'Yes, go on');
     await interview.getByText('8,000 buyers a second').waitFor();
-    await interview.getByText('Kafka ⇢ Worker → PostgreSQL').waitFor();
+    await interview.getByText(/^Users → .*Kafka ⇢ Worker → PostgreSQL/).waitFor();
   });
 });

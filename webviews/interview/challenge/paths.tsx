@@ -1,5 +1,6 @@
 /** The paths that a challenge runs. One is lit on the board, and clicking its boxes corrects it. */
 import { useSignal } from '@preact/signals';
+import { useLayoutEffect } from 'preact/hooks';
 import type { TrialView } from '../../../src/shared/contract/challenge-step.ts';
 import { greatest } from '../../../src/shared/util/greatest.ts';
 import type { Link } from '../../../src/shared/util/legs.ts';
@@ -16,20 +17,30 @@ export function usePaths(props: ChallengeProps & { readonly trial: TrialView }, 
   const clicked = useSignal<readonly string[] | null>(null);
   const lit = paths.find(({ operation }) => operation === chosen.value) ?? greatest(paths, ({ rate = 0 }) => rate);
   const picked = lit ? clicked.value : null;
+  // The correction stays on the screen until the extension has it, so the old path doesn't flash up.
+  const sent = useSignal<string | null>(null);
+  useLayoutEffect(() => {
+    if (sent.value === lit?.path.join()) [clicked.value, sent.value] = [null, null];
+  });
   const pick = (id: string): void => {
     clicked.value = pathAfter(id, clicked.value ?? [], lit?.path ?? []);
   };
   return {
     lit,
     picked,
-    highlight: lit && { boxes: [...new Set(picked ?? lit.path)], hops: picked ? [] : lit.hops },
+    highlight:
+      lit &&
+      (picked?.length ? { boxes: [...new Set(picked)], hops: [] } : { boxes: [...new Set(lit.path)], hops: lit.hops }),
     onPick: picked ? pick : undefined,
     startAt: (id: string): void => void (clicked.value = [id]),
     light(operation: string): void {
       [chosen.value, clicked.value] = [operation, null];
       onLight();
     },
-    correct: (operation: string): void => void ([chosen.value, clicked.value] = [operation, []]),
+    correct(operation: string): void {
+      [chosen.value, clicked.value, sent.value] = [operation, [], null];
+      document.querySelector<HTMLElement>('[role=application]')?.focus({ preventScroll: true });
+    },
     take: (operation: string, path: readonly string[]): void => move({ kind: 'route', operation, path: [...path] }),
     async draw(ends: Pick<Link, 'from' | 'to'>): Promise<void> {
       const drawn = await panel.attempt('draw', {
@@ -39,8 +50,9 @@ export function usePaths(props: ChallengeProps & { readonly trial: TrialView }, 
       if (drawn) design.value = drawn.text;
     },
     finish(): void {
-      if (lit && picked?.length) move({ kind: 'route', operation: lit.operation, path: [...picked] });
-      clicked.value = null;
+      if (!lit || !picked?.length) return void (clicked.value = null);
+      move({ kind: 'route', operation: lit.operation, path: [...picked] });
+      sent.value = picked.join();
     },
   };
 }
@@ -73,11 +85,17 @@ export function Paths({ trial, paths }: { readonly trial: TrialView; readonly pa
               </button>
             </div>
             <p aria-live="polite">
-              {picked
-                ? picked.map(nameOf).join(', ') ||
-                  'On the board, click the last box that is right, and then the rest in order.'
-                : describeHops(hops, nameOf) || path.map(nameOf).join(', ') || 'We see no path for it.'}
+              {picked?.map(nameOf).join(', ') ||
+                describeHops(hops, nameOf) ||
+                path.map(nameOf).join(', ') ||
+                'We see no path for it.'}
             </p>
+            {picked?.length === 0 && (
+              <p class="path-offer" role="status">
+                On the board, pick the last box that is right, and then the rest in order. Click them, or use the arrow
+                keys and Enter.
+              </p>
+            )}
             {picked && picked.length > 1 && (
               <button type="button" class="link" onClick={() => paths.startAt(picked.at(-1)!)}>
                 Start at {nameOf(picked.at(-1)!)}
