@@ -8,6 +8,7 @@ import type { Traffic } from './challenge.ts';
 import { cachesOn, demandAt } from './demand.ts';
 import { missesIn, type Measurement } from './goals.ts';
 import { chainTo, type Stop } from './routes.ts';
+import { tellBurstWindow } from './timeline.ts';
 
 /** Misses that make a run pointless, because the design doesn't do its job even when it's fast. */
 export function flawsOf(binding: Binding): readonly string[] {
@@ -129,7 +130,7 @@ function idleServers(binding: Binding): readonly string[] {
     const isSmallest = share * servers >= numbers.of(below) * (servers - 1);
     const [least, seen] = [numbers.of(atLeast), percent(Math.floor(share * 100) / 100)];
     return share < least && !isSmallest
-      ? `You pay for ${about(servers, 4)} servers of ${box.name}, and their utilization was ${seen} (goal: at least ${percent(least)}).`
+      ? `You pay for ${about(servers, 4)} servers of ${box.name}, and their utilization averaged ${seen}${tellBurstWindow(binding)} (goal: at least ${percent(least)}).`
       : [];
   });
 }

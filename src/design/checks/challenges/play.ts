@@ -13,7 +13,7 @@ import { MECHANISMS } from '../mechanisms.ts';
 import { playbackOf, tellIncident } from './playback.ts';
 import { Testbed, usersId } from './testbed.ts';
 import { obstacleIn } from './setup.ts';
-import { scheduleOf, spanOf } from './timeline.ts';
+import { scheduleOf, spanOf, tellBurstWindow } from './timeline.ts';
 
 /** Simulated requests in a run. Each stands for as many real ones as that takes. */
 const REQUESTS = 12_000;
@@ -72,12 +72,12 @@ function run(binding: Binding): ChallengeResult {
     const missRate = Math.min(...way.map(({ share = 1 }) => share));
     return missRate < 1 ? `In this run, ${percent(missRate)} of “${name}” missed the cache.` : [];
   });
-  const result = { outcome: held ? 'held' : 'broke', fact } as const;
   return {
-    ...result,
+    outcome: held ? 'held' : 'broke',
+    fact,
     notes: [...new Set(notes), ...cached, ...(held ? [tellBasis(binding)] : [])],
     costs: [...new Set(uses.map(({ mechanism }) => MECHANISMS[mechanism].cost))],
-    ...(!challenge.isRough && { playback: playbackOf(binding, testbed, trial, result) }),
+    ...(!challenge.isRough && { playback: playbackOf(binding, testbed, trial, fact, strained.length > 0) }),
   };
 }
 
@@ -111,8 +111,10 @@ function measureUtilization(binding: Binding, testbed: Testbed, trial: Trial): r
     const box = targets.get(id)!;
     const told = (share: number): string => `The utilization of ${box.name} averaged ${percent(share)}`;
     if (utilization.below === undefined)
-      return { isMet: true, sentence: `${told(Math.min(1, utilizationOf(binding, box)))}.` };
-    const busy = trial.mean(trial.plan.parts[testbed.nodeOf(box.id)]!, 'busy', [0, trial.now]);
+      return { isMet: true, sentence: `${told(Math.min(1, utilizationOf(binding, box)))}${tellBurstWindow(binding)}.` };
+    // A sample of the requests, or a limiter's first burst, can seem to exceed what the numbers allow.
+    const sampled = trial.mean(trial.plan.parts[testbed.nodeOf(box.id)]!, 'busy', [0, trial.now]);
+    const busy = Math.min(sampled, utilizationOf(binding, box));
     const most = numbers.of(utilization.below);
     // Rounding must not make the share look as if it were on the other side of the goal.
     return busy < most

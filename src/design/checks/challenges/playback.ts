@@ -1,40 +1,44 @@
 /** The run of a challenge as the whiteboard plays it, on the boxes that the candidate drew. */
-import type { ChallengeResult } from '../../../shared/contract/challenge.ts';
 import type { Playback, Snapshot } from '../../../shared/contract/live.ts';
 import { greatest } from '../../../shared/util/greatest.ts';
 import { groupBy } from '../../../shared/util/group-by.ts';
 import { formatNumber } from '../../../shared/util/numbers.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
-import type { Trial } from '../../report/trial.ts';
+import type { Span, Trial } from '../../report/trial.ts';
 import { measuredSnapshot } from '../../report/live/measured.ts';
 import { loadText } from '../../report/live/words.ts';
-import { experienceOf } from '../../run/measurements.ts';
+import { experienceOf, type Second } from '../../run/measurements.ts';
+import type { Part } from '../../run/part.ts';
 import { duration, percent } from '../../report/words.ts';
 import type { Binding } from './binding.ts';
 import { usersId, type Testbed } from './testbed.ts';
 import { ONSET, spanOf, windowOf } from './timeline.ts';
 
+const AVERAGED_SECONDS = 10;
+const CHANCE_DEVIATIONS = 3;
+
+/** @param isStrained whether requests missed a goal, or a box was overloaded */
 export function playbackOf(
   binding: Binding,
   testbed: Testbed,
   trial: Trial,
-  result: Pick<ChallengeResult, 'outcome' | 'fact'>,
+  fact: string,
+  isStrained: boolean,
 ): Playback {
   const { challenge, struck, targets } = binding;
-  const { outcome, fact } = result;
   const seconds = Array.from({ length: trial.now }, (_, second) => snapshotAt(second, binding, testbed, trial));
-  const troubleAt = (second: number): number => seconds[second]!.boxes.filter(({ trouble }) => trouble).length;
+  const shown = isStrained ? seconds : seconds.map((second) => withoutAlarm(second, binding));
+  const troubleAt = (second: number): number => shown[second]!.boxes.filter(({ trouble }) => trouble).length;
   const cause = struck
     ? { text: tellIncident(binding), boxes: [struck.id], second: ONSET }
     : { text: challenge.title, boxes: [...targets.values()].map(({ id }) => id), second: 0 };
   const worst = greatest([...seconds.keys()].toReversed(), troubleAt)!;
   const counted = windowOf(binding);
   const chain = [cause, { text: fact, boxes: [], second: worst }];
-  const shown = outcome === 'held' ? seconds.map((second) => withoutAlarm(second, binding)) : seconds;
   return { chain, note: '', seconds: shown, ...(counted && { counted: [...counted] }) };
 }
 
-/** A backlog or a rejection that the goals allow is no trouble, and would make a run that held look broken. */
+/** A backlog or a rejection that the goals allow is no trouble, and would get the blame. */
 function withoutAlarm(snapshot: Snapshot, { struck }: Binding): Snapshot {
   const boxes = snapshot.boxes.map((box) => {
     const { trouble, ...calm } = box;
@@ -69,7 +73,7 @@ function snapshotAt(at: number, binding: Binding, { hosts }: Testbed, trial: Tri
     const [second] = trial.seconds(part, [at, at + 1]);
     const arrows = second?.arrows.map((arrow) => (isFailing ? arrow : { ...arrow, failures: 0 })) ?? [];
     return {
-      second: second && { ...second, arrows },
+      second: second && { ...second, ...steadied(second, part, at, trial), arrows },
       fault: part.box.id === binding.struck?.id ? faultAt(at, binding) : '',
     };
   });
@@ -100,7 +104,24 @@ function snapshotAt(at: number, binding: Binding, { hosts }: Testbed, trial: Tri
     ...same[0]!,
     rate: same.reduce((sum, { rate }) => sum + rate, 0),
   }));
-  return { boxes: drawn, flows: merged, caption: parts.join(' · ') };
+  return { boxes: [...drawn, ...unmeasured(binding)], flows: merged, caption: parts.join(' · ') };
+}
+
+/** One second has few samples, so a rate that differs from the recent average only by chance is shown as that. */
+function steadied({ arrivals }: Second, part: Part, at: number, trial: Trial): Partial<Second> {
+  const recent: Span = [Math.max(0, at + 1 - AVERAGED_SECONDS), at + 1];
+  const mean = trial.mean(part, 'arrivals', recent);
+  const isChance = Math.abs(arrivals - mean) <= CHANCE_DEVIATIONS * Math.sqrt(mean * trial.scale);
+  return isChance && arrivals > 0 ? { arrivals: mean, busy: trial.mean(part, 'busy', recent) } : {};
+}
+
+/** The boxes on a path that can't decide the run. Without a word, they would look as if they had been dropped. */
+function unmeasured({ routes, boxes }: Binding): Snapshot['boxes'] {
+  const walked = new Set(routes.flatMap((route) => route.walked.map(({ box }) => box)));
+  const details = 'It is on a path, but has no limit in this challenge, so the run skips it.';
+  return [...walked].flatMap((box) =>
+    boxes.includes(box) ? [] : { id: box.id, text: 'not measured', details, utilization: null },
+  );
 }
 
 /** The board keeps the candidate's label, such as "Worker x200", whatever count they have answered since. */

@@ -20,7 +20,7 @@ import { tellGoals } from './goals.ts';
 import { MECHANISMS, parseAmount, tellUse, type Use } from '../mechanisms.ts';
 import { optionFor } from './questions.ts';
 import { pathOf, type Route } from './routes.ts';
-import { tellWindow } from './timeline.ts';
+import { tellBurstWindow, tellWindow } from './timeline.ts';
 
 export function setUpChallenge(input: ChallengeInput): ChallengeSetup {
   const binding = new Binding(input);
@@ -105,15 +105,15 @@ function tellScope({ mechanism, box }: Use, binding: Binding): string {
 }
 
 function tellUtilization({ id, utilization = {} }: Target, binding: Binding): readonly string[] {
-  const { challenge, targets, numbers } = binding;
-  const deadline = challenge.traffic.find(({ seconds }) => seconds !== undefined)?.goals.done;
-  const window = deadline === undefined ? '' : `, over the first ${duration(numbers.of(deadline) * SECOND)}`;
+  const { targets, numbers } = binding;
   const { atLeast, below } = utilization;
   const bounds = [
     ...(atLeast === undefined ? [] : [`at least ${percent(numbers.of(atLeast))}`]),
     ...(below === undefined ? [] : [`below ${percent(numbers.of(below))}`]),
   ];
-  return bounds.length === 0 ? [] : [`${targets.get(id)?.name ?? 'Servers'}: utilization ${listed(bounds)}${window}`];
+  return bounds.length === 0
+    ? []
+    : [`${targets.get(id)?.name ?? 'Servers'}: utilization ${listed(bounds)}${tellBurstWindow(binding)}`];
 }
 
 /** It decides how much gets past a cache, unless the TTL does. */

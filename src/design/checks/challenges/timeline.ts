@@ -2,6 +2,7 @@
 import type { Schedule } from '../../../engine/sim/schedule.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
 import type { Span } from '../../report/trial.ts';
+import { duration } from '../../report/words.ts';
 import type { Binding } from './binding.ts';
 import type { Traffic } from './challenge.ts';
 import { arrivalsOf } from './demand.ts';
@@ -62,6 +63,12 @@ export function windowOf(binding: Binding): Span | undefined {
   if (!incident || !numbers.has(incident.seconds)) return undefined;
   const spans = traffic.map((each) => spanOf(each, binding));
   return [Math.min(...spans.map(([since]) => since)), Math.max(...spans.map(([, until]) => until))];
+}
+
+/** The seconds over which a burst's utilization is averaged, as the end of a sentence. Empty without a burst. */
+export function tellBurstWindow({ challenge, numbers }: Binding): string {
+  const deadline = challenge.traffic.find(({ seconds }) => seconds !== undefined)?.goals.done;
+  return deadline === undefined ? '' : ` over the first ${duration(numbers.of(deadline) * SECOND)}`;
 }
 
 /** The window, as a goal states it. */

@@ -300,7 +300,34 @@ describe('a rate limit beside urgent work', () => {
     const orders = traffic('order', 80, ['count', 'row'], { mayWait: true, goals: { rate: 5 } });
     const challenge = challengeOf([target('count', ['cache']), store], [orders]);
     const approach = { ...using(['rate-limit', 'r', '8']), answers: { 'servers db': '10' } };
-    assert.match(play(challenge, `${PLAIN} & r[(Redis)]`, approach).fact, /utilization was 8%/);
+    assert.match(play(challenge, `${PLAIN} & r[(Redis)]`, approach).fact, /utilization averaged 8%/);
+  });
+});
+
+describe('the noise of a sampled run', () => {
+  it('doesn’t push a utilization over its goal', () => {
+    const row = { ...target('row', ['database'], { rate: 1000, servers: 1 }), utilization: { below: 0.92 } };
+    const challenge = challengeOf([row], [traffic('import', 3000, ['row'], { mayWait: true, goals: { rate: 800 } })]);
+    assert.match(play(challenge, PLAIN, using(['rate-limit', 'api', '900'])).fact, /averaged 90%\.$/);
+    const { fact, playback } = play(challenge, PLAIN, using(['rate-limit', 'api', '950']));
+    assert.match(fact, /averaged 95% \(goal/);
+    assert.deepEqual(
+      playback.seconds.at(-1).boxes.filter(({ trouble }) => trouble),
+      [],
+      'the limiter is not to blame',
+    );
+  });
+
+  it('is averaged out of the playback, but the end of a burst shows at once', () => {
+    const ratesAt = (more) =>
+      play(challengeOf([target('row', ['database'])], [traffic('order', 20, ['row'], more)]), PLAIN)
+        .playback.seconds.slice(10)
+        .map(({ boxes }) => Number.parseFloat(boxes.find(({ id }) => id === 'db').text) || 0);
+    assert.deepEqual(
+      ratesAt({}).filter((rate) => Math.abs(rate - 20) > 4),
+      [],
+    );
+    assert.equal(ratesAt({ seconds: 15 })[6], 0);
   });
 });
 
@@ -396,7 +423,7 @@ describe('what a mechanism costs', () => {
     );
     const drawn = PLAIN.replace('PostgreSQL', 'PostgreSQL, 11 shards');
     assert.deepEqual(setUp(challenge, drawn).questions.at(-1).answer, { value: '11', source: 'drawing' });
-    assert.match(play(challenge, drawn).fact, /utilization was 36% \(goal: at least 40%\)/);
+    assert.match(play(challenge, drawn).fact, /utilization averaged 36% \(goal: at least 40%\)/);
     assertOutcome('held', challenge, drawn, { answers: { 'servers db': '10' } });
     assert.match(play(challenge, drawn, { answers: { 'servers db': '5' } }).fact, /\(goal: below 70%\)/);
   });
@@ -504,6 +531,16 @@ describe('what the candidate has said', () => {
     const { boxes } = playback.seconds.at(-1);
     assert.deepEqual([outcome, boxes.filter(({ trouble }) => trouble)], ['held', []]);
     assert.equal(boxes.find(({ id }) => id === 'db').change, 'scaled to 2');
+  });
+
+  it('says so of a box on a path that the run skips', () => {
+    const paths = { order: ['u', 'api', 'db', 'log'] };
+    const { playback } = play(challenge, `${PLAIN}\napi --> log[(S3)] & spare[(Redis)]`, {
+      ...limitFor('import'),
+      paths,
+    });
+    const texts = Object.fromEntries(playback.seconds.at(-1).boxes.map(({ id, text }) => [id, text]));
+    assert.deepEqual([texts.log, texts.spare], ['not measured', undefined]);
   });
 
   it('shows the whole backlog of a queue that is drained slowly', () => {
