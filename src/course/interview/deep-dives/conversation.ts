@@ -16,6 +16,9 @@ export interface DiveContext {
   readonly earlier: readonly DiveState[];
 }
 
+/** The follow-ups depend on the approach, and a run or a search doesn't name it. */
+const WHICH_SOLUTION = 'Which of these is closest to your solution?';
+
 const ANSWERED_BY: Readonly<Record<DiveStep['kind'], DiveMove['kind']>> = {
   open: 'say',
   approach: 'pick',
@@ -47,7 +50,7 @@ export function startDive(dive: Dive, seed: string): DiveState {
 
 /** A dive that has just begun, without its open question, which the challenge with this title has asked. */
 export function followUpOn(title: string, state: DiveState): DiveState {
-  const text = `Let's go deeper into “${title}”. ${WHICH_APPROACH}`;
+  const text = `Let's go deeper into “${title}”. ${WHICH_SOLUTION}`;
   return { ...state, phase: 'approach', lines: [{ by: 'interviewer', text }] };
 }
 
