@@ -90,7 +90,7 @@ export function readinessLines(
     designs && {
       label: l10n.t('Design round'),
       detail: [
-        l10n.t('{0} of {1} challenges solved', designs.done, designs.of),
+        l10n.t('{0} challenges solved (goal: {1})', designs.done, designs.of),
         ...(designs.secondGuesses === 0 ? [] : [l10n.t('{0} only on a second guess', designs.secondGuesses)]),
       ].join(', '),
       command: commandOf('mockInterview', ''),
