@@ -108,7 +108,7 @@ function ofChallenge({ interview, scenario }: Mock, record: ChallengeRecord, pac
     mock: interview.title,
     title,
     wrong: [mistake, ...laterMistakes],
-    fix,
+    fix: record.arithmetic === undefined ? fix : `${record.arithmetic} ${fix}`,
     practice: drill ?? asked ?? closestQuestion(inTopic, text) ?? closestQuestion(questions, text),
   };
 }

@@ -67,6 +67,23 @@ describe('the record of mistakes', () => {
       assert.match(fix, /^Store the booking/);
     });
 
+  it('brings a message that a crash lost back as the drill on acknowledging too early', () => {
+    const { question } = scenario('notifications');
+    const steps =
+      "notify:\n  insert into notification values (:id, 'sent') on conflict do nothing\n  if rows = 1: call mail email";
+    const design = withSteps('flowchart LR\nu[Users] --> api[API] --> db[(Postgres)] & mail[SendGrid]\n', steps);
+    const unsafe = unsafeOf(design, examineTask(design, question.conditions.flow));
+    const [{ practice }] = open([
+      mock(0, race('unsolved', { ...BROKEN, id: 'crash', unsafe }), { id: 'notifications' }),
+    ]);
+    assert.equal(practice.question.questionId, 'ack-before-the-work');
+  });
+
+  it('begins the fix with the calculation that went wrong', () => {
+    const [{ fix }] = open([mock(0, race('unsolved', { ...BROKEN, arithmetic: 'It had to do 9.' }))]);
+    assert.match(fix, /^It had to do 9\. Store the booking/);
+  });
+
   it('brings an incident back as a question of its topic, or else of the one that its subject names', () => {
     const panel = race('unsolved', { ...BROKEN, id: 'dies', kind: 'incident', subject: 'Failover' });
     const topicAfter = (challenges) => open([mock(0, panel, { challenges })])[0].practice.topic.topicId;

@@ -76,7 +76,10 @@ export function finishRun({ running, ...state }: TrialState, result: TrialResult
   return { ...state, attempts: [...state.attempts, { ...running, result }] };
 }
 
-export function recordOfTrial(trial: Heading & Pick<Trial, 'fix' | 'hint'>, state: TrialState): ChallengeRecord {
+export function recordOfTrial(
+  trial: Heading & Pick<Trial, 'fix' | 'hint' | 'arithmeticOf'>,
+  state: TrialState,
+): ChallengeRecord {
   const attempts = countedAttempts(state);
   const [first, last, broken] = [attempts[0], attempts.at(-1), attempts.find(isBroken)];
   const common = { ...headingOf(trial), variant: state.variant };
@@ -87,11 +90,13 @@ export function recordOfTrial(trial: Heading & Pick<Trial, 'fix' | 'hint'>, stat
   const breaks = attempts.filter(isBroken).map((each) => each.result.fact);
   const [mistake, ...laterMistakes] = new Set(breaks);
   const isUnchecked = result.outcome === 'unchecked';
+  const arithmetic = broken && trial.arithmeticOf?.({ ...broken, variant: state.variant });
   return {
     ...common,
     standing: standingOf(state, result),
     fact: isUnchecked && broken ? `${breaks.at(-1)} We couldn't check your fix.` : result.fact,
     ...(mistake !== undefined && { mistake, fix: trial.fix ?? trial.hint, breaks: breaks.length }),
+    ...(arithmetic && { arithmetic }),
     ...(laterMistakes.length > 0 && { laterMistakes }),
     // A run only holds on what was stated and assumed.
     ...(hasRun && result.outcome === 'held' && { basis: [...result.notes] }),

@@ -46,6 +46,8 @@ export const ChallengeRecord = v.object({
   laterMistakes: v.optional(v.array(v.string())),
   /** The pack's fix, or else its hint, if something went wrong. */
   fix: v.optional(v.string()),
+  /** The calculation behind the first mistake, if a box was too busy or too idle. */
+  arithmetic: v.optional(v.string()),
   /** How many runs broke. */
   breaks: v.optional(v.number()),
   /** What the last run was stated or assumed to be, if it held. */

@@ -5,6 +5,8 @@ import type { FlowTask } from '../../../shared/contract/flow.ts';
 import { counts, type DesignQuestion } from '../../../shared/contract/judgment.ts';
 import type { Playback } from '../../../shared/contract/live.ts';
 import { variantsOf, type RaceChallenge, type RunChallenge } from '../../../design/checks/challenges/challenge.ts';
+import { Binding } from '../../../design/checks/challenges/binding.ts';
+import { tellArithmetic } from '../../../design/checks/challenges/calculated.ts';
 import { setUpChallenge } from '../../../design/checks/challenges/setup.ts';
 import type { Race } from '../../../design/checks/challenges/race-paths.ts';
 import type { WorkerPool } from '../../../simulation/workers/worker-pool.ts';
@@ -35,6 +37,8 @@ export interface Trial extends Heading {
   readonly run?: RunChallenge;
   readonly race?: Race & { readonly task: FlowTask };
   setUp(input: TrialInput): ChallengeSetup;
+  /** The calculation that shows why a box had the wrong size. Empty if none had. */
+  arithmeticOf?(input: TrialInput): string;
   /** Gives undefined if the pool was stopped. */
   play(input: TrialInput, pool: TrialPool): Promise<PlayedTrial | undefined>;
 }
@@ -47,6 +51,7 @@ export function trialOfRun(challenge: RunChallenge): Trial {
     run: challenge,
     variants: variantsOf(challenge),
     setUp: (input) => setUpChallenge({ ...input, challenge }),
+    arithmeticOf: (input) => tellArithmetic(new Binding({ ...input, challenge })).join(' '),
     play: (input, pool) => play(challenge, input, pool),
   };
 }

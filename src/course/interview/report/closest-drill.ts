@@ -1,5 +1,5 @@
 /** Finds the drill that is most like a flow that went wrong. */
-import type { IntendedEffect } from '../../../shared/contract/flow.ts';
+import type { FlowFault, IntendedEffect } from '../../../shared/contract/flow.ts';
 import { greatest } from '../../../shared/util/greatest.ts';
 import type { RaceChallenge } from '../../../design/checks/challenges/challenge.ts';
 import { flowBlocksIn, withSteps } from '../../../design/drawing/reading/flow-blocks.ts';
@@ -22,10 +22,12 @@ export function closestDrill(
   named: RaceChallenge['drills'] = {},
 ): TopicQuestion | undefined {
   const drills = questions.flatMap(({ topic, question }) => (question.kind === 'flow' ? { topic, question } : []));
-  const faults = unsafe?.needsFault ? (unsafe.faults ?? []).filter((fault) => fault !== 'race') : [];
+  const faults = unsafe?.needsFault ? (unsafe.faults ?? []).filter((fault) => fault !== 'race').map(kindOf) : [];
   const broken = operationsBrokenIn(unsafe);
   const ids = Object.entries(named).flatMap(([name, ids]) => (broken.length === 0 || broken.includes(name) ? ids : []));
-  const sameFault = preferring(drills, ({ question }) => faults.some((each) => question.effect.faults.includes(each)));
+  const sameFault = preferring(drills, ({ question }) =>
+    question.effect.faults.some((each) => faults.includes(kindOf(each))),
+  );
   const sameIdea = preferring(sameFault, ({ topic, question }) =>
     ids.includes(`${topic.topicId}/${question.questionId}`),
   );
@@ -35,6 +37,11 @@ export function closestDrill(
     const breaksAlike = unsafe?.needsFault === question.effect.faults.some((fault) => fault !== 'race');
     return overlap(traitsOf(effect), traitsOf(question.effect)) + 2 * overlap(steps, given) + 2 * Number(breaksAlike);
   });
+}
+
+/** For a consumer, a redelivery is what a retry after a crash is for a service. */
+function kindOf(fault: FlowFault): FlowFault {
+  return fault === 'redelivery' ? 'crash with retry' : fault;
 }
 
 /** Those that fit, or all if none does. */

@@ -45,6 +45,22 @@ export function utilizationOf(binding: Binding, box: Component): number {
   return demandAt(binding, box).load / throughputOf(binding, box);
 }
 
+/** The calculation behind each box that was too busy or too idle. It gives the answer away, so it's for afterward. */
+export function tellArithmetic(binding: Binding): readonly string[] {
+  const { challenge, targets, numbers } = binding;
+  const sentences = challenge.boxes.flatMap(({ id, utilization: { atLeast = 0, below = 1 } = {} }) => {
+    const box = targets.get(id);
+    if (!box || !binding.boxes.includes(box) || throughputOf(binding, box) === Infinity) return [];
+    const [share, servers] = [utilizationOf(binding, box), binding.serversOf(box)];
+    if (numbers.of(atLeast) <= share && share < numbers.of(below)) return [];
+    const load = `${about(demandAt(binding, box).load, 3)} ${binding.capacityOf(box).unit} a second`;
+    const each = about(throughputOf(binding, box) / servers, 3);
+    const capacity = servers === 1 ? each : `${about(servers, 4)} × ${each}`;
+    return `${box.name} had to do ${load}, which is ${percent(share)} of its capacity of ${capacity}.`;
+  });
+  return [...new Set(sentences)];
+}
+
 /** The units of work a second that all servers of a box can do. */
 function throughputOf(binding: Binding, box: Component): number {
   const { rate, concurrency, seconds } = binding.capacityOf(box);

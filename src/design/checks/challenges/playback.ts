@@ -73,7 +73,7 @@ function snapshotAt(at: number, binding: Binding, { hosts }: Testbed, trial: Tri
     const [second] = trial.seconds(part, [at, at + 1]);
     const arrows = second?.arrows.map((arrow) => (isFailing ? arrow : { ...arrow, failures: 0 })) ?? [];
     return {
-      second: second && { ...second, ...steadied(second, part, at, trial), arrows },
+      second: second && { ...second, ...steadied(second, part, at, trial), queue: lineOf(part, second), arrows },
       fault: part.box.id === binding.struck?.id ? faultAt(at, binding) : '',
     };
   });
@@ -113,6 +113,11 @@ function steadied({ arrivals }: Second, part: Part, at: number, trial: Trial): P
   const mean = trial.mean(part, 'arrivals', recent);
   const isChance = Math.abs(arrivals - mean) <= CHANCE_DEVIATIONS * Math.sqrt(mean * trial.scale);
   return isChance && arrivals > 0 ? { arrivals: mean, busy: trial.mean(part, 'busy', recent) } : {};
+}
+
+/** A queue also counts the messages that its consumers have taken, but those show in the line where they wait. */
+function lineOf({ behavior }: Part, { queue, arrows }: Second): number {
+  return behavior === 'queue' ? Math.max(0, queue - arrows.reduce((sum, { waiting }) => sum + waiting, 0)) : queue;
 }
 
 /** The boxes on a path that can't decide the run. Without a word, they would look as if they had been dropped. */

@@ -7,7 +7,16 @@ import { agendaWith, NO_ROUND } from '../deep-dives/mocks.ts';
 
 /** The first letter of the drawing is the path that it proposes. */
 const setUp = ({ text }) => ({ paths: [{ operation: 'buy', path: [text[0]] }], ...(!text && { obstacle: 'Draw.' }) });
-const HOT = { id: 'hot', kind: 'load', variants: 3, hint: 'Split.', cost: 'Reads.', dive: 'b', setUp };
+const HOT = {
+  id: 'hot',
+  kind: 'load',
+  variants: 3,
+  hint: 'Split.',
+  cost: 'Reads.',
+  dive: 'b',
+  setUp,
+  arithmeticOf: ({ text }) => text,
+};
 const dives = ['a', 'b'].map((dive) => sampleDive({ dive }));
 const agenda = agendaWith(dives, { challenges: [HOT] });
 const RUN = { kind: 'run', predicted: 'held' };
@@ -33,6 +42,14 @@ function play(script: string) {
 }
 
 describe('a challenge that code decides', () => {
+  it('keeps the calculation of the first run that broke, and of none that held', () => {
+    const recordOf = (script) => play(script).challenges[0];
+    assert.deepEqual(
+      [recordOf('broke worse held next').arithmetic, recordOf('held next').arithmetic],
+      ['drawing 0', undefined],
+    );
+  });
+
   for (const [script, standing] of [
     ['held next', 'held'],
     ['held hint next', 'held'],

@@ -1,5 +1,7 @@
 import assert from 'node:assert/strict';
 import { AS_DRAWN } from '../../../../src/shared/contract/challenge.ts';
+import { Binding } from '../../../../src/design/checks/challenges/binding.ts';
+import { tellArithmetic } from '../../../../src/design/checks/challenges/calculated.ts';
 import { incidentsIn } from '../../../../src/design/checks/challenges/incidents.ts';
 import { playChallenge } from '../../../../src/design/checks/challenges/play.ts';
 import { setUpChallenge } from '../../../../src/design/checks/challenges/setup.ts';
@@ -304,6 +306,20 @@ describe('a rate limit beside urgent work', () => {
   });
 });
 
+describe('the calculation behind a mistake', () => {
+  const row = { ...target('row', ['database'], { unit: 'writes', rate: 10 }), utilization: { atLeast: 0.5 } };
+  const challenge = challengeOf([row], [traffic('order', 40, ['row'])]);
+  const toldAt = (servers) =>
+    tellArithmetic(new Binding(inputOf(challenge, PLAIN, { answers: { 'servers db': servers } })));
+
+  it('is told for too few servers and for too many, but not for the right count', () =>
+    assert.deepEqual(['2', '10', '5'].map(toldAt), [
+      ['PostgreSQL had to do 40 writes a second, which is 200% of its capacity of 2 × 10.'],
+      ['PostgreSQL had to do 40 writes a second, which is 40% of its capacity of 10 × 10.'],
+      [],
+    ]));
+});
+
 describe('the noise of a sampled run', () => {
   it('doesn’t push a utilization over its goal', () => {
     const row = { ...target('row', ['database'], { rate: 1000, servers: 1 }), utilization: { below: 0.92 } };
@@ -541,6 +557,20 @@ describe('what the candidate has said', () => {
     });
     const texts = Object.fromEntries(playback.seconds.at(-1).boxes.map(({ id, text }) => [id, text]));
     assert.deepEqual([texts.log, texts.spare], ['not measured', undefined]);
+  });
+
+  it('shows a backlog only in the box where it waits', () => {
+    const paths = { order: ['u', 'q', 'w', 'db'], import: ['u', 'q', 'w', 'db'] };
+    const answers = { 'servers db': '1', 'rate-limit q': 'none' };
+    const { playback } = play(challenge, 'u[Users] --> q[[Kafka]] --> w[Worker] --> db[(PostgreSQL)]', {
+      answers,
+      paths,
+    });
+    const queued = playback.seconds.at(-1).boxes.filter(({ trouble }) => /queued/.test(trouble));
+    assert.deepEqual(
+      queued.map(({ id }) => id),
+      ['db'],
+    );
   });
 
   it('shows the whole backlog of a queue that is drained slowly', () => {
