@@ -369,7 +369,7 @@ terms:
   # Partitioning
   - term: shard
     also: [sharding, sharded]
-    meaning: Sharding splits the data into parts that live on different servers. Each part is a shard, also called a partition. In erasure coding, a shard is one piece of an object.
+    meaning: Sharding splits the data into parts that live on different servers. Each part is a shard, also called a partition. S3 also uses the word for one piece of a stored file.
     topic: partitioning
   - term: consistent hashing
     meaning: Servers and keys are hashed onto a ring, and a key belongs to the next server on it. Adding a server moves only the keys that it takes over.
@@ -446,7 +446,7 @@ terms:
     within: [partitioning]
   - term: rebalancing
     also: [rebalance]
-    meaning: Moving partitions between servers or consumers after one joins or leaves, so that each has a fair share.
+    meaning: Moving partitions between the members of a group after one joins or leaves, so that each has a fair share.
     topic: partitioning
   - term: partition map
     meaning: The table that says which server holds which partition.

@@ -90,7 +90,7 @@ probes:
       - text: It sends the new value anyway, and relies on the client to be a tolerant reader of it.
         note: A tolerant reader skips unknown fields. This is a known field with a value that doesn't fit.
     hint: The client will send that value back to you.
-    because: The client will send that value back later, and a stored alias lets you find the real record. An error at least can't open the wrong one.
+    because: The client will send that value back later, and a stored alias lets you find the real record. An error is safe too, while a shortened value could lead to another record.
 
 references:
   - title: "Google API Improvement Proposal 180: Backwards compatibility"
