@@ -30,9 +30,9 @@ export function overloadsOf(binding: Binding): readonly string[] {
 }
 
 /** Whether all that an operation brings to a box has to be served. With a deadline, what isn't shed can't pile up. */
-function mustKeepUp({ uses }: Binding, box: Component, { goals, mayWait }: Traffic): boolean {
+function mustKeepUp(binding: Binding, box: Component, { goals, mayWait }: Traffic): boolean {
   if (goals.errors !== undefined && !mayWait) return true;
-  return goals.done !== undefined && !uses.some((use) => use.box === box && MECHANISMS[use.mechanism].sheds);
+  return goals.done !== undefined && !isGuarded(binding, box);
 }
 
 /** What a design pays for its mechanisms. */
@@ -51,6 +51,7 @@ export function tellArithmetic(binding: Binding): readonly string[] {
   const sentences = challenge.boxes.flatMap(({ id, utilization: { atLeast = 0, below = 1 } = {} }) => {
     const box = targets.get(id);
     if (!box || !binding.boxes.includes(box) || throughputOf(binding, box) === Infinity) return [];
+    if (isHeldBack(binding, box)) return [];
     const [share, servers] = [utilizationOf(binding, box), binding.serversOf(box)];
     if (numbers.of(atLeast) <= share && share < numbers.of(below)) return [];
     const load = `${about(demandAt(binding, box).load, 3)} ${binding.capacityOf(box).unit} a second`;
@@ -59,6 +60,18 @@ export function tellArithmetic(binding: Binding): readonly string[] {
     return `${box.name} had to do ${load}, which is ${percent(share)} of its capacity of ${capacity}.`;
   });
   return [...new Set(sentences)];
+}
+
+/** Whether a paced queue or a guard keeps work from a box, so that it does less than the demand. */
+function isHeldBack(binding: Binding, box: Component): boolean {
+  const isPaced = (stop: Stop): boolean => binding.effectAt(stop.box).pace !== undefined;
+  const isQueued = (stop: Stop): boolean =>
+    chainTo(stop).some((each) => isPaced(each) && (each.buffer ?? each.box) === stop.buffer);
+  return isGuarded(binding, box) || binding.stops.some((stop) => stop.box === box && isQueued(stop));
+}
+
+function isGuarded({ uses }: Binding, box: Component): boolean {
+  return uses.some((use) => use.box === box && MECHANISMS[use.mechanism].sheds);
 }
 
 /** The units of work a second that all servers of a box can do. */

@@ -318,6 +318,14 @@ describe('the calculation behind a mistake', () => {
       ['PostgreSQL had to do 40 writes a second, which is 40% of its capacity of 10 × 10.'],
       [],
     ]));
+
+  it('is left out if a paced queue keeps the load from the box', () => {
+    const both = challengeOf([row], [traffic('order', 40, ['row']), traffic('import', 5, ['row'], { mayWait: true })]);
+    const drawing = 'u[Users] --> api[API] --> q[[Kafka]] --> w[Worker] --> db[(PostgreSQL)]';
+    const toldAtPace = (pace) =>
+      tellArithmetic(new Binding(inputOf(both, drawing, { answers: { 'servers db': '2', 'rate-limit q': pace } })));
+    assert.deepEqual([toldAtPace('15').length, toldAtPace('none').length], [0, 1]);
+  });
 });
 
 describe('the noise of a sampled run', () => {
