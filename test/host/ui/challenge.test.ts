@@ -23,6 +23,7 @@ describe("a challenge on a candidate's drawing, in the window", () => {
     await interview.getByRole('textbox', { name: 'Your design as a Mermaid flowchart' }).fill(DESIGN);
     await button('Hand in the design').click();
 
+    await interview.locator('.challenge-board .figure-box[data-box=db]').waitFor();
     await button('Change path').nth(1).click();
     for (const key of ['ArrowRight', 'Enter', 'ArrowRight', 'Enter', 'ArrowRight', 'Enter', 'ArrowRight', 'Enter'])
       await workbench.page.keyboard.press(key);
