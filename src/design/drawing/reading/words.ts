@@ -137,11 +137,7 @@ export const WORDS: readonly Entry[] = [
   ['qualifier', { 'outside-service': -7 }, 'local, internal, autoscaled, self-hosted, on-prem, in-house, 本地'],
 
   // What holds data.
-  [
-    'telling',
-    { cache: 9 },
-    'cache, cache {primary|replica|standby|shard}, cached, caching, lru, кэш, кеш, 缓存, キャッシュ, 캐시',
-  ],
+  ['telling', { cache: 9 }, 'cache, cached, caching, lru, кэш, кеш, 缓存, キャッシュ, 캐시'],
   ['qualifier', { cache: 5 }, 'in-memory'],
   [
     'telling',

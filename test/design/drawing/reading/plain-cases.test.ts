@@ -51,11 +51,6 @@ describe('a label', () => {
     assert.equal(designOf(shop({ api: 'Basket<br>Service' }, '%% Basket: 7 servers')).boxes[1].settings.servers, 7);
   });
 
-  it('takes the replicas and shards of a cache for a cache', () => {
-    const kindOf = (db) => designOf(shop({ db })).boxes[2].kind;
-    assert.deepEqual(['Cache replicas', 'Cache shards', 'Order replicas'].map(kindOf), ['cache', 'cache', 'database']);
-  });
-
   it('sends reads to replicas, but not to a standby', () => {
     const reads = (words) => settingsOf(designOf(shop({ db: `MySQL, ${words}` })).boxes[2]).replicaReads;
     assert.deepEqual(['Multi-AZ', 'primary + standby'].map(reads), [false, false]);

@@ -176,7 +176,7 @@ interview:
   facts:
     - { id: scope, about: [scope], question: What does it have to do?, answer: "Drivers report their positions, riders request a ride, and we offer it to a driver nearby." }
     - { id: users, about: [users], essential: true, question: How many drivers are there?, words: [how many drivers, active drivers, drivers online, number of drivers], answer: "1 million drivers are on the road at the peak." }
-    - { id: positions, essential: true, question: How often does a driver's phone report its location?, words: [location update, gps, ping, frequency, interval, update location, send location], answer: "Each driver's phone reports its position every four seconds." }
+    - { id: positions, essential: true, question: How often does a phone report its position?, words: [location update, gps, ping, frequency, interval, update location, send location], answer: "Each driver's phone reports its position every four seconds." }
     - { id: traffic, about: [traffic, peak], essential: true, question: How many rides are requested?, words: [how many rides, how many riders, how many trips], answer: "At the peak, riders request 800 rides a second." }
     - { id: offer, essential: true, question: How long does a driver have to accept?, words: [acceptance, respond, timeout, offer expire], answer: "A driver has 15 s to accept, and takes 10 s on average." }
     - { id: decline, question: Can a driver decline?, words: [reject, refuse, ignore, says no, decline], answer: "A driver may decline or ignore an offer, and the ride then goes to another driver." }
