@@ -3,7 +3,7 @@ import { useSignal } from '@preact/signals';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
 import type { Snapshot } from '../../src/shared/contract/live.ts';
 import { toggled } from '../drawing/names.ts';
-import type { Highlight } from '../drawing/whiteboard.tsx';
+import { focusWhiteboard, type Highlight } from '../drawing/whiteboard.tsx';
 import type { Model } from './model.ts';
 
 const FACTORS = [0.1, 0.2, 0.3, 0.5, 0.7, 1, 1.5, 2, 3, 4, 5, 7, 10, 15, 20, 30, 50, 70, 100];
@@ -55,7 +55,7 @@ export function LoadBar({ model, load, operation }: LoadBarProps) {
   };
   const correct = (): void => {
     picked.value = [];
-    document.querySelector<HTMLElement>('[role=application]')?.focus();
+    focusWhiteboard();
   };
   return (
     <div class="run-bar" role="group" aria-label="Load and operations">

@@ -4,6 +4,7 @@ import { useEffect, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import type { Playback } from '../../src/shared/contract/live.ts';
 import { CloseIcon, PauseIcon, PlayIcon } from '../kit/icons.tsx';
 import { reducedMotion } from '../kit/motion.ts';
+import { focusWhiteboard } from './whiteboard.tsx';
 
 /** A run takes about this long on the screen, but a second never more than the second number. */
 const PLAYING_MS = 14_000;
@@ -69,7 +70,7 @@ export function PlaybackBar({ player, takesFocus, onClose, onOpen }: PlaybackBar
   useLayoutEffect(() => void (takesFocus && first.current?.focus({ preventScroll: true })), [playback]);
   const close = (): void => {
     onClose();
-    document.querySelector<HTMLElement>('[role=application]')?.focus();
+    focusWhiteboard();
   };
   return (
     <div class="run-bar" role="group" aria-label="Playback" onKeyDown={({ key }) => key === 'Escape' && close()}>

@@ -11,6 +11,11 @@ let loading: Promise<unknown> | undefined;
 /** What all whiteboards inside have in common, so that a drawing looks the same on each. */
 export const BoardDefaults = createContext<Pick<WhiteboardProps, 'layoutRoom' | 'loads' | 'isCompact'>>({});
 
+/** Does nothing until the whiteboard has loaded. */
+export function focusWhiteboard(options?: FocusOptions): void {
+  document.querySelector<HTMLElement>('[role=application]')?.focus(options);
+}
+
 export function Whiteboard(own: WhiteboardProps) {
   const props = { ...useContext(BoardDefaults), ...own };
   const holder = useRef<HTMLDivElement>(null);

@@ -6,6 +6,7 @@ import { greatest } from '../../../src/shared/util/greatest.ts';
 import type { Link } from '../../../src/shared/util/legs.ts';
 import { formatNumber } from '../../../src/shared/util/numbers.ts';
 import { capitalized } from '../../../src/shared/util/text.ts';
+import { focusWhiteboard } from '../../drawing/whiteboard.tsx';
 import type { ChallengeProps } from './props.ts';
 
 /** @param onLight called when the candidate wants to see a path */
@@ -39,7 +40,7 @@ export function usePaths(props: ChallengeProps & { readonly trial: TrialView }, 
     },
     correct(operation: string): void {
       [chosen.value, clicked.value, sent.value] = [operation, [], null];
-      document.querySelector<HTMLElement>('[role=application]')?.focus({ preventScroll: true });
+      focusWhiteboard({ preventScroll: true });
     },
     take: (operation: string, path: readonly string[]): void => move({ kind: 'route', operation, path: [...path] }),
     async draw(ends: Pick<Link, 'from' | 'to'>): Promise<void> {
