@@ -50,14 +50,14 @@ export function tellArithmetic(binding: Binding): readonly string[] {
   const { challenge, targets, numbers } = binding;
   const sentences = challenge.boxes.flatMap(({ id, utilization: { atLeast = 0, below = 1 } = {} }) => {
     const box = targets.get(id);
-    if (!box || !binding.boxes.includes(box) || throughputOf(binding, box) === Infinity) return [];
-    if (isHeldBack(binding, box)) return [];
-    const [share, servers] = [utilizationOf(binding, box), binding.serversOf(box)];
-    if (numbers.of(atLeast) <= share && share < numbers.of(below)) return [];
-    const load = `${about(demandAt(binding, box).load, 3)} ${binding.capacityOf(box).unit} a second`;
-    const each = about(throughputOf(binding, box) / servers, 3);
+    if (!box || !binding.boxes.includes(box) || isHeldBack(binding, box)) return [];
+    const [{ load }, most, servers] = [demandAt(binding, box), throughputOf(binding, box), binding.serversOf(box)];
+    const share = load / most;
+    if (most === Infinity || (numbers.of(atLeast) <= share && share < numbers.of(below))) return [];
+    const work = `${about(load, 3)} ${binding.capacityOf(box).unit} a second`;
+    const each = about(most / servers, 3);
     const capacity = servers === 1 ? each : `${about(servers, 4)} × ${each}`;
-    return `${box.name} had to do ${load}, which is ${percent(share)} of its capacity of ${capacity}.`;
+    return `${box.name} had to do ${work}, which is ${percent(share)} of its capacity of ${capacity}.`;
   });
   return [...new Set(sentences)];
 }
