@@ -3,7 +3,8 @@ import type { Component } from '../../drawing/model/model.ts';
 import type { Effect } from '../mechanisms.ts';
 import type { Traffic } from './challenge.ts';
 import type { Layout } from './layout.ts';
-import { chainTo, isCacheFor, isSideCache, mayCopyLocally, type Route, type Stop } from './routes.ts';
+import { isCacheFor, isSideCache } from './caches.ts';
+import { chainTo, mayCopyLocally, type Route, type Stop } from './routes.ts';
 
 /** A layout with its mechanisms. */
 interface Binding extends Pick<Layout, 'numbers' | 'routes' | 'targetsAt'> {

@@ -8,6 +8,7 @@ import type { Amount, Capacity, ChallengeInput, RunChallenge, Target, Traffic } 
 import { failoverTimeOf } from './failover.ts';
 import { isShownAs, mismatchOf } from './needs.ts';
 import { Numbers } from './numbers.ts';
+import { mergeTiers, type Tier } from './peers.ts';
 import { Questions, tellReplication, type Replication } from './questions.ts';
 import { roleIn } from './roles.ts';
 import { mayCopyLocally, routeOf, type Route, type Stop } from './routes.ts';
@@ -19,9 +20,11 @@ export class Layout {
   readonly numbers: Numbers;
   /** The target boxes, by the id of a target. */
   readonly targets: ReadonlyMap<string, Component>;
-  /** The route of each operation. Empty while a box is open. */
+  /** The targets that are drawn as several boxes. `model` and `routes` have one box for each. */
+  readonly tiers: readonly Tier[] = [];
+  /** The route of each operation, as it is drawn. Empty while a box is open. */
   readonly paths: readonly Route[] = [];
-  /** The same, once the choices have settled their numbers. */
+  /** The same as it runs, once the choices have settled their numbers. */
   readonly routes: readonly Route[] = [];
   /** How the box that fails over replicates. */
   readonly replication: Replication | undefined;
@@ -48,7 +51,11 @@ export class Layout {
       this.numbers.define(numbers);
       this.notes.push(`You chose “${label}”. ${this.numbers.fill(means)}`);
     }
-    this.routes = this.paths;
+    const merged = mergeTiers(this.model, this.targets, this.paths);
+    [this.model, this.targets, this.tiers] = [merged.model, merged.targets, merged.tiers];
+    this.routes = traffic.map((each) =>
+      routeOf(each, traffic, this.targets, this.model, { ...approach, paths: merged.paths }),
+    );
     if (incident?.fault === 'failover') this.replication = this.asking.askReplication(this.struck!);
     if (this.replication) this.notes.push(tellReplication(this.replication));
   }

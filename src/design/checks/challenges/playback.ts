@@ -104,7 +104,7 @@ function snapshotAt(at: number, binding: Binding, { hosts }: Testbed, trial: Tri
     ...same[0]!,
     rate: same.reduce((sum, { rate }) => sum + rate, 0),
   }));
-  return { boxes: [...drawn, ...unmeasured(binding)], flows: merged, caption: parts.join(' · ') };
+  return { boxes: drawn, flows: merged, caption: parts.join(' · ') };
 }
 
 /** One second has few samples, so a rate that differs from the recent average only by chance is shown as that. */
@@ -118,15 +118,6 @@ function steadied({ arrivals }: Second, part: Part, at: number, trial: Trial): P
 /** A queue also counts the messages that its consumers have taken, but those show in the line where they wait. */
 function lineOf({ behavior }: Part, { queue, arrows }: Second): number {
   return behavior === 'queue' ? Math.max(0, queue - arrows.reduce((sum, { waiting }) => sum + waiting, 0)) : queue;
-}
-
-/** The boxes on a path that can't decide the run. Without a word, they would look as if they had been dropped. */
-function unmeasured({ routes, boxes }: Binding): Snapshot['boxes'] {
-  const walked = new Set(routes.flatMap((route) => route.walked.map(({ box }) => box)));
-  const details = 'It is on a path, but has no limit in this challenge, so the run skips it.';
-  return [...walked].flatMap((box) =>
-    boxes.includes(box) ? [] : { id: box.id, text: 'not measured', details, utilization: null },
-  );
 }
 
 /** The board keeps the candidate's label, such as "Worker x200", whatever count they have answered since. */

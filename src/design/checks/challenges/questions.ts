@@ -16,6 +16,7 @@ import { titleOf, type Component, type DesignModel } from '../../drawing/model/m
 import type { Choice, Option, Target } from './challenge.ts';
 import { MECHANISMS, parseAmount, secondsIn, type Use } from '../mechanisms.ts';
 import { meets } from './needs.ts';
+import { peersOf } from './peers.ts';
 import { roleIn } from './roles.ts';
 
 export type Replication = 'none' | 'asynchronous' | 'synchronous';
@@ -78,7 +79,7 @@ export class Questions {
       : fitting;
     const named = words.map((word) => likely.find((each) => affirms(each.words, [word]))).find(Boolean);
     const first = fitting.find((each) => roleIn(each) === by[0] && each.kind !== 'search-index');
-    const proposed = named ?? (fitting.length === 1 ? fitting[0] : prefersFirstRole ? first : undefined);
+    const proposed = named ?? (isOneTier(fitting, model) ? fitting[0] : prefersFirstRole ? first : undefined);
     const options = [...able.map((each) => optionFor(each, model)), { id: NO_BOX, label: 'None of my boxes' }, OTHER];
     return model.components.get(this.ask({ id, kind: 'box', text: ask, options }, proposed?.id) ?? NO_BOX);
   }
@@ -152,6 +153,10 @@ export class Questions {
     this.asked.push(value === undefined ? question : { ...question, answer: { value, source } });
     return value;
   }
+}
+
+function isOneTier([first, ...others]: readonly Component[], model: DesignModel): boolean {
+  return first !== undefined && others.every((other) => peersOf(first, model).includes(other));
 }
 
 /** The time that a label gives for a cache, such as "local cache for 5 s", as it would be typed. */

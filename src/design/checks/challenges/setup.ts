@@ -18,6 +18,7 @@ import type { ChallengeInput, Operation, Target } from './challenge.ts';
 import { cachesOn } from './demand.ts';
 import { tellGoals } from './goals.ts';
 import { MECHANISMS, parseAmount, tellUse, type Use } from '../mechanisms.ts';
+import { tellTier } from './peers.ts';
 import { optionFor } from './questions.ts';
 import { pathOf, type Route } from './routes.ts';
 import { tellBurstWindow, tellWindow } from './timeline.ts';
@@ -36,6 +37,7 @@ export function setUpChallenge(input: ChallengeInput): ChallengeSetup {
     questions,
     paths: paths.map((route) => pathOf(route, routes.length > 0 ? numbers.of(route.traffic.rate) : undefined)),
     givens: [
+      ...binding.tiers.map(tellTier),
       ...boxes.flatMap((box) => tellCapacity(box, binding)),
       ...routes.flatMap((route) => tellHitRate(route, binding)),
       ...(challenge.threads === undefined

@@ -9,6 +9,7 @@ import { MILLISECOND, SECOND, type Micros } from '../../../engine/sim/time.ts';
 import type { Component } from '../../drawing/model/model.ts';
 import { MECHANISMS, settingsFor } from '../mechanisms.ts';
 import { drawnConcurrency, type Binding } from './binding.ts';
+import { isCacheFor } from './caches.ts';
 import type { Traffic } from './challenge.ts';
 import { arrivalsOf, missRateBefore, workAt } from './demand.ts';
 import { counterId, patienceOf } from './goals.ts';
@@ -183,7 +184,7 @@ export class Testbed {
       hotKey: numbers.of(traffic.hot ?? 0),
       timeout: patienceOf(traffic, numbers) * SECOND,
     });
-    const way = stops.flatMap((stop) => {
+    const way: RequestKind['way'][number][] = stops.flatMap((stop) => {
       const ids = [stop.caller?.box.id ?? users, ...this.addBefore(stop, route), stop.box.id];
       return ids.slice(1).map((to, place) => {
         const from = ids[place]!;
@@ -202,10 +203,33 @@ export class Testbed {
       const last = targets.get(traffic.reaches.at(-1)!)!;
       way.push({ from: last.id, to: this.addHidden(counterId(traffic), last, 'service', {}) });
     }
+    if (!this.tracksLoss && !this.binding.challenge.isRough) way.push(...this.addOtherCalls(route));
     const work = new Map(stops.map(({ box }) => [box.id, workAt(this.binding, box, traffic)]));
     const writes = traffic.does === 'writes';
     // As a charge, a write is followed all the way to an outside service.
     return { name: traffic.name, share: 1, writes, charges: writes && this.tracksLoss, way, work };
+  }
+
+  /** The calls that can't decide the run, so that the playback shows the whole path. Nothing waits for them. */
+  private addOtherCalls(route: Route): RequestKind['way'] {
+    const { binding } = this;
+    const { traffic, stops, walked, hops } = route;
+    const nodes = new Map(stops.map(({ box }) => [box.id, box.id]));
+    const others = hops.filter(
+      ({ from, to }) => !stops.some(({ box, caller }) => box.id === to && caller?.box.id === from),
+    );
+    return others.map((hop) => {
+      const stop = walked.find(({ box }) => box.id === hop.to)!;
+      // A box that the run has anyway does only the work that the challenge states.
+      const isNew = !nodes.has(hop.to) && !binding.boxes.includes(stop.box);
+      const [from, to] = [nodes.get(hop.from)!, isNew ? hop.to : `call ${hop.from} ${hop.to}`];
+      this.addHidden(to, stop.box, 'service', {});
+      if (isNew) this.hosts.delete(to);
+      if (!nodes.has(hop.to)) nodes.set(hop.to, to);
+      this.arrows.set(`${from} ${to}`, { from, to, waits: false, settings: {} });
+      const isBehindCache = stop.caller?.box.id === hop.from && isCacheFor(traffic, stop.caller.box);
+      return { from, to, share: isBehindCache ? missRateBefore(binding, stop, route) : 1 };
+    });
   }
 
   /** Adds what stands between a stop and its caller: the backlog of a polled table, limiters, and a wait. */

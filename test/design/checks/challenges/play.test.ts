@@ -557,14 +557,15 @@ describe('what the candidate has said', () => {
     assert.equal(boxes.find(({ id }) => id === 'db').change, 'scaled to 2');
   });
 
-  it('says so of a box on a path that the run skips', () => {
+  it('shows traffic on every box of a path, and on no other', () => {
     const paths = { order: ['u', 'api', 'db', 'log'] };
     const { playback } = play(challenge, `${PLAIN}\napi --> log[(S3)] & spare[(Redis)]`, {
       ...limitFor('import'),
       paths,
     });
     const texts = Object.fromEntries(playback.seconds.at(-1).boxes.map(({ id, text }) => [id, text]));
-    assert.deepEqual([texts.log, texts.spare], ['not measured', undefined]);
+    assert.match(texts.log, /^[\d.]+\/s$/);
+    assert.equal(texts.spare, undefined);
   });
 
   it('shows a backlog only in the box where it waits', () => {
@@ -595,6 +596,52 @@ describe('what the candidate has said', () => {
       hops.map(({ from, to }) => `${from} ${to}`),
       ['u api', 'api db', 'api q', 'q w', 'w api'],
     );
+  });
+
+  describe('a return to a store, after another box', () => {
+    const drawing = `${PLAIN}\napi --> q[[Kafka]] --> w[Worker] --> psp[Stripe]`;
+    const approach = { ...limitFor('import'), paths: { order: ['u', 'api', 'db', 'q', 'w', 'psp', 'db'] } };
+
+    it('is kept, and has traffic', () => {
+      const [{ hops, undrawn }] = setUp(challenge, `${drawing} & db`, approach).paths;
+      assert.deepEqual([hops.at(-1), undrawn], [{ from: 'w', to: 'db', waits: true }, undefined]);
+      const { flows } = play(challenge, `${drawing} & db`, approach).playback.seconds.at(-1);
+      assert.ok(flows.some(({ from, to, rate }) => from === 'w' && to === 'db' && rate > 0));
+    });
+
+    it('is offered as an arrow if it has none', () => {
+      const paths = { order: ['q', 'w', 'psp', 'q'] };
+      assert.deepEqual(setUp(challenge, drawing, { paths }).paths[0].undrawn, { from: 'w', to: 'q' });
+    });
+  });
+});
+
+describe('a target that is drawn as several boxes', () => {
+  const store = target('store', ['database'], { rate: 10 });
+  const challenge = challengeOf(
+    [store],
+    [traffic('put', 25, ['store']), traffic('get', 25, ['store'], { does: 'reads' })],
+  );
+  const shards = (count) =>
+    `u[Users] --> api[API] --> a[(Store A${count})] & b[(Store B${count})] & c[(Store C${count})]`;
+  const REPLICA = 'u[Users] --> api[API] --> p[(Postgres primary)] & r[(Postgres replica)]\np -. replication .-> r';
+  const pathsIn = (drawing) => setUp(challenge, drawing).paths.map(({ path }) => path.join(' '));
+
+  it('is proposed as a whole', () => assert.deepEqual(pathsIn(shards('')), ['u api a b c', 'u api a b c']));
+
+  it('is written at its primary, and read at its replica', () =>
+    assert.deepEqual(pathsIn(REPLICA), ['u api p', 'u api r']));
+
+  it('has the servers of all that a path passes', () => {
+    assertOutcome('held', challenge, shards(', 2 shards'));
+    const two = ['u', 'api', 'a', 'b'];
+    assertOutcome('broke', challenge, shards(', 2 shards'), { paths: { put: two, get: two } });
+  });
+
+  it('is asked for one count, and says so', () => {
+    const { questions, givens } = setUp(challenge, REPLICA);
+    assert.match(questions.at(-1).text, /of Postgres primary \(with Postgres replica\) share/);
+    assert.match(givens[0], /^Postgres primary and Postgres replica share the load evenly/);
   });
 });
 
