@@ -62,6 +62,10 @@ function wayThrough(
       onward.slice(0, -1).some((id) => !passesOn(model.components.get(id)!)) || onward.some((id) => there.includes(id));
     return there.length === 0 || onward.length === 0 || isDetour ? [] : [...there, ...onward];
   };
+  // That two services use one cache doesn't make it their queue.
+  const isCache = (id: string): boolean =>
+    model.components.get(id)!.role === 'cache' && !goals.some((goal) => goal.id === id);
+  const uncached = { ...model, connections: model.connections.filter(({ to }) => !isCache(to)) };
   const visits = goals.flatMap((goal, place) => {
     const before = goals[place - 1];
     const shortest = fromStart.chainTo(goal.id);
@@ -73,6 +77,9 @@ function wayThrough(
       before && passesOn(before) ? finderIn(model, before).chainTo(goal.id) : [],
       ...(named.some(({ id }) => shortest.includes(id)) ? [] : named.map((via) => through(via, goal))),
       ...queues.map((queue) => through(queue, goal, finderIn(model, start))),
+      traffic.does === 'writes' && shortest.slice(0, -1).some(isCache)
+        ? finderIn(uncached, start).chainTo(goal.id)
+        : [],
       shortest,
       traffic.does === 'reads' ? finderIn(bothWays(model), start).chainTo(goal.id) : [],
     ];

@@ -64,6 +64,13 @@ describe('the walk-through', () => {
     assert.deepEqual(hopsOf(setUp(walkthroughOf([due]), SCHEDULER)), ['runs watcher, watcher q, q pool']);
   });
 
+  it('takes no write through a cache that two services share', () => {
+    const drawing =
+      'u[Users] --> s[Search service] --> c[(Redis cache)]\nt[Timer job] --> w[Worker] --> c & posts[(Posts table)]';
+    const writing = walkthroughOf([load([box('posts')], 'post', { does: 'writes' })]);
+    assert.deepEqual(hopsOf(setUp(writing, drawing)), ['t w, w posts']);
+  });
+
   it('proposes the boxes of a race by its words', () => {
     const setup = setUp(walkthroughOf([], { task, words: { work: ['executor'], tables: ['runs'] } }), SCHEDULER);
     assert.deepEqual([setup.questions[0].text, ...hopsOf(setup)], ['Which box keeps the table “run”?', 'pool runs']);
