@@ -1,7 +1,7 @@
 /** How each box was read, with the likeliest corrections one click away. */
 import { useRef } from 'preact/hooks';
 import type { BoxView } from '../../src/shared/contract/design.ts';
-import { kindTitle, nameOf } from '../drawing/names.ts';
+import { boxTitle, kindTitle, nameOf } from '../drawing/names.ts';
 import type { Model } from './model.ts';
 
 export function Readings({ model }: { readonly model: Model }) {
@@ -30,10 +30,10 @@ function Reading({ model, box }: { readonly model: Model; readonly box: BoxView 
   );
   return (
     <li>
-      <strong>{name}</strong>: {kindTitle(state, box.kind)}
+      <strong>{name}</strong>: {boxTitle(state, box.id)}
       {box.isGuess && ' (a guess)'}. <span class="muted">{box.why}</span>
       <p class="corrections small" role="group" aria-label={`Correct ${name}`}>
-        {box.isGuess && choice(box.kind, 'That’s right')}
+        {(box.isGuess || box.isAssumed) && choice(box.kind, 'That’s right')}
         <span class="muted">Change to:</span>
         {box.alternatives.map((kind) => choice(kind, kind ? kindTitle(state, kind) : 'Leave it out'))}
         <button ref={other} type="button" class="link" onClick={() => (model.revealed.value = { id: box.id })}>

@@ -88,7 +88,7 @@ function Box({ box, load, step, tag }: { readonly box: BoxFigure } & Omit<Figure
     [box, top],
   );
   return (
-    <g class={`art-box art-${family} art-${load?.level ?? 'easy'}`}>
+    <g class={`art-box art-${family} art-${load?.level ?? 'easy'}${box.isAssumed ? ' art-assumed' : ''}`}>
       {body}
       {load && <Load load={load} x={width / 2} y={top + heading + facts.height + 1} />}
       {step && <Badge class="art-step" text={String(step)} x={2} y={-8} />}

@@ -1,7 +1,7 @@
 /** Everything that changes the drawing. Each command waits for those before it. */
 import type { FrameRole, Home } from '../../src/shared/contract/board.ts';
 import type { SingleEdit } from '../../src/shared/contract/design.ts';
-import { kindTitle } from '../drawing/names.ts';
+import { boxTitle } from '../drawing/names.ts';
 import { arrowId } from './figures.ts';
 import { around, boundsOf, centerOf, grown, type Point, type Rect } from './geometry.ts';
 import { frameAround, NEW_FRAME } from './layout.ts';
@@ -54,7 +54,7 @@ async function reach(model: Model, addition: Addition, from: string | undefined,
   const [id] = await addedBy(model, [edit], at !== undefined);
   const box = drawing.value.boxes.find((each) => each.id === id)!;
   const connected = source === undefined ? '' : `, connected from ${source}`;
-  announcement.value = `Added ${box.label} (${kindTitle(drawing.value, box.kind)})${connected}.`;
+  announcement.value = `Added ${box.label} (${boxTitle(drawing.value, box.id)})${connected}.`;
   return box.id;
 }
 
@@ -111,7 +111,8 @@ export function paste(model: Model, text: string, only?: readonly string[], at?:
 
 /** @returns the ids of the new figures */
 async function addedBy(model: Model, edits: readonly SingleEdit[], pins: boolean): Promise<readonly string[]> {
-  const ids = (): string[] => model.scene.figures.value.map(({ id }) => id);
+  const ids = (): string[] =>
+    model.scene.figures.value.flatMap((figure) => (figure.type === 'box' && figure.isAssumed ? [] : figure.id));
   const before = new Set(ids());
   await model.change(edits, pins || model.scene.isPinned.value);
   return ids().filter((id) => !before.has(id));

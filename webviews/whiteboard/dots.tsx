@@ -21,7 +21,11 @@ export function Dots({ model: { scene, props } }: { readonly model: Model }) {
 
 /** Undefined if no arrow joins its ends. */
 function placeOf({ connectors, routes }: Scene, { from, to, share }: Dot): Point | undefined {
-  const along = (ids: readonly string[]): Point[] => ids.flatMap((id) => routes.value.get(id)!.points);
+  const along = (ids: readonly string[]): Point[] =>
+    ids.flatMap((id) => {
+      const { points } = routes.value.get(id)!;
+      return connectors.value.some((each) => each.id === id && each.pointsBack) ? points.toReversed() : points;
+    });
   const forward = along(arrowsFor({ from, to }, connectors.value));
   const points = forward.length > 0 ? forward : along(arrowsFor({ from: to, to: from }, connectors.value)).reverse();
   const position = share * (points.length - 1);

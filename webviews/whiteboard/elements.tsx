@@ -4,7 +4,7 @@ import { Handle, NodeResizer, Position, type Edge, type EdgeProps, type Node, ty
 import type { Hop } from './api.ts';
 import { ArrowLine, type ArrowArt } from './art.tsx';
 import { drop, resize } from './commands.ts';
-import { kindTitle } from '../drawing/names.ts';
+import { boxTitle } from '../drawing/names.ts';
 import { arrowId, arrowsFor, type Figure } from './figures.ts';
 import { subjectOf } from './import-review.tsx';
 import { homesOf } from './layout.ts';
@@ -38,13 +38,13 @@ export const nodeTypes = {
 };
 
 export const edgeTypes = {
-  arrow({ id, data }: EdgeProps<ArrowEdge>) {
+  arrow({ data }: EdgeProps<ArrowEdge>) {
     const { art, model } = data!;
     return (
       <>
         <path class="arrow-reach" d={art.route.line} />
         <ArrowLine {...art} />
-        <Traffic model={model} id={id} line={art.route.line} />
+        <Traffic model={model} {...art} />
       </>
     );
   },
@@ -105,12 +105,14 @@ export function elementsOf(model: Model, prefix: string) {
         measured: { width: rect.width, height: rect.height },
         zIndex: type === 'frame' ? homesOf(scene.figures.value, id).length - 200 : 2,
         selected,
+        // The text stores no place for it.
+        ...(figure.type === 'box' && figure.isAssumed && { draggable: false }),
         className,
         ariaRole: 'group',
         ariaLabel,
         domAttributes: {
           id: domId(id),
-          title: figure.type === 'box' ? kindTitle(drawing.value, figure.kind) : '',
+          title: figure.type === 'box' ? boxTitle(drawing.value, id) : '',
           'aria-roledescription': type,
           [`data-${type}`]: id,
         },
@@ -185,7 +187,7 @@ function describe(model: Model, figure: Figure): string {
     const members = scene.figures.value.filter(({ home }) => home === figure.id).map(({ text }) => text);
     return `${figure.text}, a ${figure.role}${within}. It holds ${members.join(', ') || 'nothing'}.`;
   }
-  const title = kindTitle(drawing.value, figure.kind);
+  const title = boxTitle(drawing.value, figure.id);
   const facts = figure.facts.lines
     .join(' ')
     .replace(title, '')

@@ -1,7 +1,7 @@
 /** What is drawn, with its words broken into lines and its size, but without its place. */
 import type { FrameRole } from '../../src/shared/contract/board.ts';
 import type { BoxView, DrawingView } from '../../src/shared/contract/design.ts';
-import { kindTitle } from '../drawing/names.ts';
+import { boxTitle } from '../drawing/names.ts';
 import type { Hop } from './api.ts';
 import type { Size } from './geometry.ts';
 import { appearanceOf } from './looks.ts';
@@ -23,6 +23,8 @@ export interface BoxFigure extends Common {
   readonly facts: Paragraph;
   /** Whether it stands for several machines. */
   readonly isStack: boolean;
+  /** Whether we assume it, although it isn't drawn. */
+  readonly isAssumed?: boolean;
 }
 
 export interface NoteFigure extends Common {
@@ -45,6 +47,7 @@ export interface Connector extends Hop {
   readonly waits: boolean;
   readonly isLeftOut: boolean;
   readonly pointsBack?: boolean;
+  readonly isTwoWay?: boolean;
 }
 
 export interface Figures {
@@ -101,6 +104,7 @@ export function figuresOf(drawing: DrawingView, showsLoads: boolean, ruler: Rule
       name,
       facts,
       isStack: Number(statedIn(box, 'servers')?.replaceAll(',', '')) > 1 || Number(statedIn(box, 'replicas')) > 0,
+      ...(box.isAssumed && { isAssumed: true }),
       width: even(Math.max(NARROWEST, inner + 2 * (PADDING + side))),
       height: even(
         2 * PADDING + top + Math.max(ICON, name.height) + facts.height + (showsLoads ? LOAD_HEIGHT : PADDING),
@@ -119,9 +123,19 @@ export function figuresOf(drawing: DrawingView, showsLoads: boolean, ruler: Rule
         return { type: 'frame', id, text: title, home: homeOf(id), role, width, height: 2 * TITLE_HEIGHT };
       }),
     ],
-    connectors: drawing.arrows.map(({ from, to, label: text, waits, isLeftOut, pointsBack }) => {
+    connectors: drawing.arrows.map(({ from, to, label: text, waits, isLeftOut, pointsBack, isTwoWay }) => {
       const label = wrapped(text, 'small', LINE_ROOM.label, ruler);
-      return { id: arrowId({ from, to }), from, to, text, label, waits, isLeftOut, ...(pointsBack && { pointsBack }) };
+      return {
+        id: arrowId({ from, to }),
+        from,
+        to,
+        text,
+        label,
+        waits,
+        isLeftOut: isLeftOut && !drawing.isWalked,
+        ...(pointsBack && { pointsBack }),
+        ...(isTwoWay && { isTwoWay }),
+      };
     }),
   };
 }
@@ -129,7 +143,7 @@ export function figuresOf(drawing: DrawingView, showsLoads: boolean, ruler: Rule
 /** What its name, icon and shape don't say already. */
 function factsOf(drawing: DrawingView, box: BoxView): readonly string[] {
   const label = box.label.toLowerCase();
-  const title = kindTitle(drawing, box.kind);
+  const title = boxTitle(drawing, box.id);
   const count = (name: string): string | undefined => {
     const value = statedIn(box, name);
     if (value === undefined || new RegExp(`(?<![\\d,])${value}(?![\\d,])`).test(label)) return undefined;
@@ -138,7 +152,8 @@ function factsOf(drawing: DrawingView, box: BoxView): readonly string[] {
     return `${value} ${value === '1' ? plural.replace(/(?<=x)es$|s$/, '') : plural}`;
   };
   return [
-    box.kind === null ? title : box.isGuess ? `${title}?` : undefined,
+    box.kind === null ? (drawing.isWalked ? undefined : title) : box.isGuess ? `${title}?` : undefined,
+    box.isAssumed ? 'Assumed' : undefined,
     count('servers'),
     count('replicas'),
     box.shardKey !== null && !label.includes(box.shardKey.toLowerCase()) ? `by ${box.shardKey}` : undefined,

@@ -143,10 +143,22 @@ function BoxSettings({ model, box }: { readonly model: Model; readonly box: BoxV
         value={box.kind ?? ''}
         options={[...drawing.kinds.map(({ kind }) => kind), null].map((kind) => ({
           value: kind ?? '',
-          title: kindTitle(drawing, kind),
+          title: (kind === box.kind && box.title) || kindTitle(drawing, kind),
         }))}
         choose={(kind) => edit(model, { action: 'correct', id, kind: kind || null })}
       />
+      {(box.isGuess || box.isAssumed) && (
+        <button
+          type="button"
+          class="board-button"
+          onClick={() => {
+            edit(model, { action: 'correct', id, kind: box.kind });
+            model.view.focus();
+          }}
+        >
+          {box.isAssumed ? 'Add to the drawing' : 'That’s right'}
+        </button>
+      )}
       {main.map((name) => {
         const number = numbers.find((each) => each.name === name);
         if (name !== 'shardKey') return number && <Setting key={name} model={model} target={id} number={number} />;
@@ -178,7 +190,7 @@ function ArrowSettings({ model, arrow }: { readonly model: Model; readonly arrow
     >
       <Words model={model} id={arrowId(arrow)} label="Label" value={arrow.label} />
       {arrow.isLeftOut ? (
-        <p class="board-hint">{arrow.why}</p>
+        !model.drawing.value.isWalked && <p class="board-hint">{arrow.why}</p>
       ) : (
         <Switch
           label="The caller waits"

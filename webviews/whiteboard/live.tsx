@@ -3,7 +3,7 @@ import { computed, useComputed } from '@preact/signals';
 import { useMemo } from 'preact/hooks';
 import { derived } from '../kit/parts.ts';
 import type { BoxLoad } from './api.ts';
-import { FigureShape, meterOf, type FigureArt, type Meter } from './art.tsx';
+import { FigureShape, meterOf, type ArrowArt, type FigureArt, type Meter } from './art.tsx';
 import type { Size } from './geometry.ts';
 import type { Model } from './model.ts';
 
@@ -40,10 +40,12 @@ function loadOf({ props, loads }: Model, id: string): BoxLoad | undefined {
 
 const plain = (name: string): string => name.toLowerCase().replace(/[\s_-]/g, '');
 
-export function Traffic({ model, id, line }: { readonly model: Model; readonly id: string; readonly line: string }) {
+export function Traffic({ model, connector: { id, pointsBack }, route }: ArrowArt & { readonly model: Model }) {
   const dashes = useComputed(() => {
     const rate = model.rates.value.get(id) ?? 0;
     return rate > 0 ? `0 ${GAPS[Math.round(Math.log10(1 + rate))] ?? GAPS.at(-1)}` : 'none';
   });
-  return <path class="arrow-traffic" d={line} stroke-dasharray={dashes} />;
+  return (
+    <path class={pointsBack ? 'arrow-traffic backward' : 'arrow-traffic'} d={route.line} stroke-dasharray={dashes} />
+  );
 }

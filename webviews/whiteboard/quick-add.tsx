@@ -70,7 +70,7 @@ export function QuickAdd({ model, words, field, prompt }: QuickAddProps) {
         aria-expanded={isOpen}
         aria-controls={isOpen ? id : undefined}
         aria-activedescendant={isOpen ? `${id}-${active.value}` : undefined}
-        placeholder={from === undefined ? 'Type to add: redis, kafka…' : `${from} →`}
+        placeholder={from === undefined ? 'Type to add: Redis, Kafka…' : `${from} →`}
         spellcheck={false}
         autocomplete="off"
         maxLength={1000}

@@ -85,7 +85,11 @@ export function routesOf(
       const label = labelOn(points, connector, taken, solid, others);
       if (connector.text !== '') taken.push(label);
       const line = `M${written(curves[0]![0])}${curves.map((curve) => `C${written(...curve.slice(1))}`).join('')}`;
-      return [connector.id, { line, head: headAt(curves.at(-1)![3], along), label, points }];
+      const [{ x, y }] = curves[0]!;
+      const tail = connector.isTwoWay
+        ? headAt({ x: x + HEAD * along.x, y: y + HEAD * along.y }, { x: -along.x, y: -along.y })
+        : '';
+      return [connector.id, { line, head: headAt(curves.at(-1)![3], along) + tail, label, points }];
     }),
   );
 }

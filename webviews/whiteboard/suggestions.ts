@@ -1,7 +1,6 @@
-/** What the words in the field for adding may mean, the likeliest first. */
+/** What the words in the field for adding may mean. */
 import type { FrameRole } from '../../src/shared/contract/board.ts';
 import type { DrawingView } from '../../src/shared/contract/design.ts';
-import { capitalized } from '../../src/shared/util/text.ts';
 
 export type Addition =
   /** Without a kind, its label decides. */
@@ -29,7 +28,7 @@ const PRODUCTS: Readonly<Record<string, string>> = {
   'object-store': 'S3',
   'search-index': 'Elasticsearch',
   queue: 'SQS, RabbitMQ',
-  log: 'Kafka, Kinesis',
+  log: 'Kafka, Kinesis, Pub/Sub',
   'language-model': 'LLM',
 };
 
@@ -39,12 +38,11 @@ const FRAMES: readonly Addition[] = [
   { type: 'frame', label: 'Group', role: 'group' },
 ];
 
-const ACRONYM = /\b(?:ai|api|cdn|db|dlq|dns|id|lb|llm|ml|s3|sms|sql|url|waf|ws)\b/gi;
-
-const MAX_SUGGESTIONS = 6;
+const MAX_COMPLETIONS = 6;
 
 /**
- * What the whiteboard offers to add for the words typed so far.
+ * What the whiteboard offers to add for the words typed so far. Enter takes the first, so that one is always what was
+ * typed, and completions follow it.
  * @param from the box that a new arrow would leave
  */
 export function suggestionsFor(typed: string, drawing: DrawingView, from: string | undefined): readonly Addition[] {
@@ -53,7 +51,7 @@ export function suggestionsFor(typed: string, drawing: DrawingView, from: string
   if (words === '') return [...kinds, ...FRAMES];
   const note: Addition = { type: 'note', label: words };
   const stops = words.split(/\s*(?:-*>|→)\s*/).filter(Boolean);
-  if (stops.length > 1) return [{ type: 'chain', label: stops.join(' → '), stops }, note];
+  if (stops.length > 1) return [...chainsFor(stops, drawing), note];
 
   const name = stops[0] ?? words;
   const present = drawing.boxes.flatMap(({ id, label }): Addition[] => {
@@ -64,21 +62,35 @@ export function suggestionsFor(typed: string, drawing: DrawingView, from: string
   const products = Object.entries(PRODUCTS).flatMap(([kind, names]) =>
     names.split(', ').map((label): Addition => ({ type: 'box', label, kind })),
   );
-  const known = [...present, ...kinds, ...products, ...FRAMES];
-  const exact = known.filter(({ label }) => label.toLowerCase() === name.toLowerCase());
-  const begun = known.filter(
-    (each) => !exact.includes(each) && each.label.toLowerCase().startsWith(name.toLowerCase()),
+  const isMeant = ({ label }: Addition): boolean => isCalled(label, name);
+  const meant = [...present, ...FRAMES].filter(isMeant);
+  // A kind's name says what the box is. Any other name is read as it would be in the text.
+  const kind = products.some(isMeant) ? undefined : kinds.find(isMeant);
+  const asTyped: Addition = { ...kind, type: 'box', label: name };
+  const completions = [...present, ...kinds, ...products, ...FRAMES].filter(
+    (each) => !meant.includes(each) && each.label !== name && beginsWith(each.label, name),
   );
-  const asTyped: Addition = {
-    type: 'box',
-    label: capitalized(name).replace(ACRONYM, (letters) => letters.toUpperCase()),
-  };
-  const isKnown = exact.some(({ type }) => type === 'box');
-  return [...[...exact, ...begun].slice(0, MAX_SUGGESTIONS), ...(isKnown ? [] : [asTyped]), note];
+  return [...meant, asTyped, ...completions.slice(0, MAX_COMPLETIONS), note];
 }
 
-/** A stop of a chain: a box whose name begins with these words, or else a new one. */
+/** A stop of a chain: the box with this name, or else a new one. */
 export function stopFor(words: string, drawing: DrawingView): Addition {
-  const boxes = suggestionsFor(words, drawing, undefined).filter(({ type }) => type === 'select' || type === 'box');
-  return boxes.find(({ type }) => type === 'select') ?? boxes[0]!;
+  return suggestionsFor(words, drawing, undefined).find(({ type }) => type === 'select' || type === 'box')!;
 }
+
+/** The chain as it is typed, and then the one through the boxes whose names only begin so. */
+function chainsFor(typed: readonly string[], { boxes }: DrawingView): readonly Addition[] {
+  const labels = boxes.map(({ label }) => label);
+  const completed = typed.map((stop) =>
+    labels.some((label) => isCalled(label, stop)) ? stop : (labels.find((label) => beginsWith(label, stop)) ?? stop),
+  );
+  const chains = completed.some((stop, place) => stop !== typed[place]) ? [typed, completed] : [typed];
+  return chains.map((stops) => ({ type: 'chain', label: stops.join(' → '), stops }));
+}
+
+/** "API x4" is called "api", too. */
+function isCalled(label: string, name: string): boolean {
+  return [label, label.replace(/ [x×] ?\d+$/, '')].some((each) => each.toLowerCase() === name.toLowerCase());
+}
+
+const beginsWith = (label: string, name: string): boolean => label.toLowerCase().startsWith(name.toLowerCase());

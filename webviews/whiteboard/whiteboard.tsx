@@ -79,7 +79,7 @@ function Welcome({ model }: { readonly model: Model }) {
   return (
     <div class="board-welcome">
       <p>
-        Type a name and press <kbd>Enter</kbd>: users, lb, api, redis, postgres.
+        Type a name and press <kbd>Enter</kbd>: Users, LB, API, Redis, Postgres.
       </p>
       <p class="muted">Each new box is connected from the selected one.</p>
       <button type="button" class="board-button" onClick={begin}>

@@ -21,8 +21,12 @@ const BoxView = v.object({
   label: text,
   /** Null if the box is left out. */
   kind: v.nullable(text),
+  /** What it is, if it only runs like its kind. */
+  title: v.optional(text),
   why: text,
   isGuess: flag,
+  /** Whether it stands for the users that the drawing lacks. Only an edit of this box writes it into the text. */
+  isAssumed: v.optional(flag),
   /** The kinds that it most likely is if we are wrong. */
   alternatives: v.array(v.nullable(text)),
   numbers: v.array(NumberView),
@@ -30,14 +34,16 @@ const BoxView = v.object({
 });
 export type BoxView = v.InferOutput<typeof BoxView>;
 
-/** It points the way that requests travel, or as it is drawn if it is left out. */
+/** It joins the boxes that it was drawn between, from the caller to the callee. */
 const ArrowView = v.object({
   ...ends,
   label: text,
   waits: flag,
   isLeftOut: flag,
-  /** Its label only makes sense from `to` to `from`, the way it was drawn: a worker polls a queue. */
+  /** Whether it was drawn from `to` to `from`: a worker polls a queue. */
   pointsBack: v.optional(flag),
+  /** Whether it was drawn with a head at each end. */
+  isTwoWay: v.optional(flag),
   why: text,
   numbers: v.array(NumberView),
 });
@@ -123,6 +129,8 @@ export const DrawingView = v.object({
   board: Board,
   /** What a box can be, each with the title of the topic that explains it. */
   kinds: v.array(v.object({ kind: text, title: text, topic: v.nullable(text) })),
+  /** Whether its author says which boxes a request passes, so that we leave none out. */
+  isWalked: v.optional(flag),
   /** Only where a flow can be built, and only once the drawing is a design. */
   flow: v.optional(FlowView),
 });

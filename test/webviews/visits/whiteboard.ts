@@ -12,10 +12,10 @@ export const whiteboard: typeof design = {
   state: { ...design.state, ...viewOfDrawing('') },
   results: { edit: (edit, state) => ({ ...state, ...viewOfDrawing(applyEdit(state.board.text, edit)) }) },
   steps: [
-    'type users\n; type api\n',
+    'type Users\n; type API\n',
     'type postg',
     'press ArrowUp',
-    'press ArrowDown Enter',
+    'press ArrowDown ArrowDown Enter',
     'click PostgreSQL,',
     'fill Replicas = many; press Enter',
     'fill Replicas = 2; press Enter; fill Shard key = user; press Enter',

@@ -54,12 +54,33 @@ describe('the commands of the whiteboard', () => {
       assert.deepEqual(arrows(), ['users → api', 'api → redis', 'api → cassandra', 'api → kafka', 'kafka → worker']);
     });
 
+    it('write only what was typed, and neither users nor a kind that is a guess', async () => {
+      const { text } = await after(
+        [],
+        ['Calling teams', 'Kong', 'mcrouter', 'Zork'].map((name) => typing(name)),
+        '',
+      );
+      assert.deepEqual(text().trim().split(/\n */), [
+        'flowchart LR',
+        'calling_teams[Calling teams]',
+        'calling_teams --> kong[Kong]',
+        'kong --> mcrouter[mcrouter]',
+        'mcrouter --> zork[Zork]',
+      ]);
+    });
+
+    it('draw users of their own in place of those that we assume', async () => {
+      const users = adding({ type: 'box', kind: 'users', label: 'Users' });
+      const { text, selected } = await after([], [users], chart('lb[NGINX] --> api[API]'));
+      assert.deepEqual([text().trim().split(/\n */).at(-1), selected()], ['users[Users]', ['users']]);
+    });
+
     it('connect nothing if several boxes are selected', async () => {
       assert.deepEqual((await after(['users', 'api'], [typing('redis')], UNPLACED)).arrows(), ['users → api']);
     });
 
     it('reuse the boxes of a chain that are there', async () => {
-      const { arrows, selected } = await after([], [typing('us > gateway -> api')], UNPLACED);
+      const { arrows, selected } = await after([], [typing('users > gateway -> api')], UNPLACED);
       assert.deepEqual([arrows(), selected()], [['users → api', 'users → gateway', 'gateway → api'], ['api']]);
     });
 
@@ -213,8 +234,8 @@ describe('the commands of the whiteboard', () => {
   });
 
   for (const [selection, command, said] of [
-    [['api'], typing('kafka'), 'Added Kafka (Log), connected from API.'],
-    [['zone'], typing('kafka'), 'Added Kafka (Log).'],
+    [['api'], typing('Kafka'), 'Added Kafka (Log), connected from API.'],
+    [['zone'], typing('Kafka'), 'Added Kafka (Log).'],
     [['users'], adding({ type: 'arrow', id: 'db', label: 'MySQL' }), 'Connected Users to MySQL.'],
     [[], adding({ type: 'note', label: 'Hello' }), 'Added Hello.'],
     [['users', 'cache'], removeSelection, 'Deleted Users, Redis.'],

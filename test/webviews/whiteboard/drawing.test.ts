@@ -33,8 +33,8 @@ describe('the whiteboard', () => {
   it('draws ten boxes by keyboard alone, typed faster than the text changes', async () => {
     const { page, desk, canvas, has } = await show('');
     await canvas.focus();
-    await page.keyboard.type('users\nlb\napi\nredis\npostgres\nid generator\n');
-    await page.keyboard.type('api > kafka > analytics worker > cassandra\nusers > cdn\n');
+    await page.keyboard.type('Users\nLB\nAPI\nRedis\nPostgreSQL\nID generator\n');
+    await page.keyboard.type('api > Kafka > Analytics worker > Cassandra\nusers > CDN\n');
     await has('cdn');
     assert.deepEqual(arrowsIn(desk.text), [
       'Users (users) → LB (balancer)',

@@ -8,30 +8,31 @@ describe('the suggestions for a typed name', () => {
   const suggested = (typed, from) => suggestionsFor(typed, drawing, from).map(({ type, label }) => `${type} ${label}`);
 
   for (const [title, typed, from, expected] of [
-    ['have an exact match first, and once', ' REDIS ', undefined, ['box Redis', 'select Redis cluster', 'note REDIS']],
-    ['complete a beginning', 'postg', undefined, ['box PostgreSQL', 'box Postg', 'note postg']],
-    ['write acronyms in capitals', 'video url api', undefined, ['box Video URL API', 'note video url api']],
-    ['offer a new arrow first', 'shop', 'cache', ['arrow Shop', 'select Shop', 'box Shop', 'note shop']],
-    ['offer no arrow that is there', 'shop', 'users', ['select Shop', 'box Shop', 'note shop']],
-    ['offer no arrow from a box to itself', 'shop', 'api', ['select Shop', 'box Shop', 'note shop']],
+    ['have an exact match once', ' Redis ', undefined, ['box Redis', 'select Redis cluster', 'note Redis']],
+    ['complete a beginning only on request', 'postg', undefined, ['box postg', 'box PostgreSQL', 'note postg']],
+    ['keep the letters as they are typed', 'mysql', undefined, ['box mysql', 'box MySQL', 'note mysql']],
+    ['take no name for the beginning of a box', 'Sho', 'cache', ['box Sho', 'arrow Shop', 'select Shop', 'note Sho']],
+    ['complete a chain only on request', 'sh > b', undefined, ['chain sh → b', 'chain Shop → b', 'note sh > b']],
+    ['offer a new arrow first', 'shop', 'cache', ['arrow Shop', 'select Shop', 'box shop', 'note shop']],
+    ['offer no arrow that is there', 'shop', 'users', ['select Shop', 'box shop', 'note shop']],
+    ['offer no arrow from a box to itself', 'shop', 'api', ['select Shop', 'box shop', 'note shop']],
     ['read any kind of arrow as a chain', 'a>b --> c → d', undefined, ['chain a → b → c → d', 'note a>b --> c → d']],
-    ['match no middle of a name', 'hop', undefined, ['box Hop', 'note hop']],
-    ['leave an acronym inside a word alone', 'rapid idea', undefined, ['box Rapid idea', 'note rapid idea']],
-    ['offer a box beside a frame of that name', 'zone', undefined, ['frame Zone', 'box Zone', 'note zone']],
-    ['ignore an arrow that leads nowhere yet', 'shop >', undefined, ['select Shop', 'box Shop', 'note shop >']],
-    ['take a hyphen for part of a name', 'geo-index', undefined, ['box Geo-index', 'note geo-index']],
+    ['match no middle of a name', 'hop', undefined, ['box hop', 'note hop']],
+    ['offer a box beside a frame of that name', 'zone', undefined, ['frame Zone', 'box zone', 'note zone']],
+    ['ignore an arrow that leads nowhere yet', 'shop >', undefined, ['select Shop', 'box shop', 'note shop >']],
+    ['take a hyphen for part of a name', 'geo-index', undefined, ['box geo-index', 'note geo-index']],
     ['take an arrow without any name as typed', '->', undefined, ['box ->', 'note ->']],
     ['take two names for a chain', 'a > b', undefined, ['chain a → b', 'note a > b']],
   ])
     it(title, () => assert.deepEqual(suggested(typed, from), expected));
 
-  it('keep the name as typed and the note after at most six others', () => {
-    assert.deepEqual(suggested('s', 'cache').slice(6), ['box S', 'note s']);
+  it('keep the note after at most six completions', () => {
+    assert.deepEqual(suggested('s', 'cache').slice(7), ['note s']);
   });
 
   it('offer an arrow back to a caller, and one to a box that others call', () => {
     assert.deepEqual(
-      [suggested('users', 'api')[0], suggested('redis c', 'users')[0]],
+      [suggested('users', 'api')[0], suggested('redis cluster', 'users')[0]],
       ['arrow Users', 'arrow Redis cluster'],
     );
   });
@@ -43,10 +44,10 @@ describe('the suggestions for a typed name', () => {
     );
   });
 
-  it('give a product its kind, and leave the kind of any other name open', () => {
+  it('leave the kind to the label, unless the name is that of a kind and of no product', () => {
     assert.deepEqual(
-      suggestionsFor('kine', drawing).map(({ kind }) => kind),
-      ['log', undefined, undefined],
+      ['Redis', 'log', 'Pub/Sub'].map((name) => suggestionsFor(name, drawing)[0].kind),
+      [undefined, 'log', undefined],
     );
   });
 
@@ -58,10 +59,12 @@ describe('the suggestions for a typed name', () => {
     );
   });
 
-  it('take a stop of a chain for a box that is there, even if a product matches it exactly', () => {
+  it('take a stop of a chain for a box that is there only if it has that name, with or without a count', () => {
     assert.deepEqual(
-      ['redis', 'kaf', 'zon'].map((words) => stopFor(words, drawing)).map(({ type, label }) => `${type} ${label}`),
-      ['select Redis cluster', 'box Kafka', 'box Zon'],
+      ['api', 'redis', 'zone']
+        .map((words) => stopFor(words, viewOfDrawing(chart('a[API x4] --> b[Redis cluster]'))))
+        .map(({ type, label }) => `${type} ${label}`),
+      ['select API x4', 'box redis', 'box zone'],
     );
   });
 });

@@ -5,7 +5,7 @@
 import { formatNumber } from '../../../shared/util/numbers.ts';
 import type { Role } from '../../../shared/contract/conditions.ts';
 import type { Component } from '../../drawing/model/model.ts';
-import { readModel } from '../../drawing/model/read-model.ts';
+import { readAsDrawn } from '../../drawing/model/read-model.ts';
 import type { RunChallenge, Target } from './challenge.ts';
 import { roleIn } from './roles.ts';
 
@@ -28,7 +28,7 @@ const COMMON = {
 
 /** A drawing's incidents: at most one each for a database, an outside service and the consumer of a queue. */
 export function incidentsIn(text: string, goals: StatedGoals): readonly RunChallenge[] {
-  const { components, connections } = readModel(text);
+  const { components, connections } = readAsDrawn(text);
   const calls = connections.map(({ from, to }) => ({ caller: components.get(from)!, box: components.get(to)! }));
   const called = (role: Role): Component | undefined => calls.find(({ box }) => roleIn(box) === role)?.box;
   const [database, provider] = [called('database'), called('outside service')];

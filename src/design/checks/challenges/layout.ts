@@ -1,7 +1,7 @@
 /** Puts a challenge on a drawing: names its boxes, finds its routes, and settles their capacities. */
 import type { ChallengeQuestion, MechanismId } from '../../../shared/contract/challenge.ts';
 import type { Component, DesignModel } from '../../drawing/model/model.ts';
-import { readModel } from '../../drawing/model/read-model.ts';
+import { readAsDrawn } from '../../drawing/model/read-model.ts';
 import { cacheRecent } from '../../drawing/reading/recent.ts';
 import { MECHANISMS, type Placement } from '../mechanisms.ts';
 import type { Amount, Capacity, ChallengeInput, RunChallenge, Target, Traffic } from './challenge.ts';
@@ -159,7 +159,7 @@ export class Layout {
   }
 }
 
-const modelOf = cacheRecent((text) => withoutCounts(readModel(text)));
+const modelOf = cacheRecent((text) => withoutCounts(readAsDrawn(text)));
 
 /** A run may have another count than "API x4" says. */
 function withoutCounts(model: DesignModel): DesignModel {

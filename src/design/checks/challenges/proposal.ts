@@ -1,7 +1,7 @@
 /** The path that we propose for an operation, from the arrows and labels of the drawing. */
 import { PathFinder } from '../paths/paths.ts';
 import { affirms } from '../../drawing/model/mentions.ts';
-import type { Component, DesignModel } from '../../drawing/model/model.ts';
+import { isOrigin, type Component, type DesignModel } from '../../drawing/model/model.ts';
 import { isCacheFor, isSideCache } from './caches.ts';
 import type { Operation } from './challenge.ts';
 import { areCopies, replicates, tierOf } from './peers.ts';
@@ -111,7 +111,7 @@ function passesOn({ role }: Component): boolean {
 function withoutJobs(model: DesignModel, { words }: Operation): DesignModel {
   const { components, connections } = model;
   const isClient = (id: string): boolean =>
-    components.get(id)!.role === 'client' || affirms(components.get(id)!.words.slice(0, 1), words);
+    isOrigin(components.get(id)!) || affirms(components.get(id)!.words.slice(0, 1), words);
   if (!connections.some(({ from }) => isClient(from))) return model;
   return {
     ...model,

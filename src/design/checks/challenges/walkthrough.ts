@@ -5,7 +5,7 @@
 import type { Approach, ChallengeSetup } from '../../../shared/contract/challenge.ts';
 import type { Placement } from '../../../shared/contract/flow.ts';
 import { groupBy } from '../../../shared/util/group-by.ts';
-import { readModel } from '../../drawing/model/read-model.ts';
+import { readAsDrawn } from '../../drawing/model/read-model.ts';
 import type { Operation, RunChallenge, Target } from './challenge.ts';
 import { Questions } from './questions.ts';
 import {
@@ -56,7 +56,7 @@ export function walkthroughOf(runs: readonly RunChallenge[], race?: Race): Walkt
 /** An operation has a path once all of its boxes are named. */
 export function setUpWalkthrough(walkthrough: Walkthrough, text: string, approach: Approach): ChallengeSetup {
   const { boxes, operations, racing, callsOut } = walkthrough;
-  const model = readModel(text);
+  const model = readAsDrawn(text);
   const questions = new Questions(model, approach.answers);
   const targets = questions.askBoxes(boxes);
   const routes = operations.flatMap((operation) => {
@@ -86,7 +86,7 @@ export function placementOf(
   text: string,
   { answers, paths }: Approach,
 ): { readonly placement?: Placement } {
-  const { components } = readModel(text);
+  const { components } = readAsDrawn(text);
   const tables = components.get(answers[askedAs(race, TABLES)] ?? '');
   if (!tables) return {};
   const services = namesOfOperations(race).map((name) => {

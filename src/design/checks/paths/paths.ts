@@ -3,7 +3,7 @@ import type { Link } from '../../../shared/util/legs.ts';
 import { wordsOf } from '../../../shared/util/words.ts';
 import type { Conditions } from '../../../shared/contract/conditions.ts';
 import { withoutNumber } from '../../drawing/reading/labels.ts';
-import { holdsData, type DesignModel, type Connection, type Component } from '../../drawing/model/model.ts';
+import { holdsData, isOrigin, type DesignModel, type Connection, type Component } from '../../drawing/model/model.ts';
 import { affirms, type Clauses } from '../../drawing/model/mentions.ts';
 
 type Operation = Conditions['requests'][number];
@@ -46,7 +46,7 @@ export class PathFinder {
   /** Whether arrows lead there from a client or from where the operation starts, and not only from a stray box. */
   reaches(box: Component): boolean {
     const { components } = this.model;
-    const origins = [...components.values()].filter((other) => other.role === 'client' || this.starts.includes(other));
+    const origins = [...components.values()].filter((other) => isOrigin(other) || this.starts.includes(other));
     const passed = new Set(origins.map(({ id }) => id));
     for (const id of passed) for (const { from, to } of this.steps) if (from === id) passed.add(to);
     return passed.has(box.id);
@@ -137,9 +137,9 @@ export class PathFinder {
   }
 
   private likeliest(sources: readonly Component[]): readonly Component[] {
-    const costOf = ({ id, words, role }: Component): number => {
-      const first = Math.min(...this.steps.filter(({ from }) => from === id).map(({ cost }) => cost));
-      return (this.costBy(words) ?? first) + (role === 'client' ? 0 : COSTS.neutral);
+    const costOf = (source: Component): number => {
+      const first = Math.min(...this.steps.filter(({ from }) => from === source.id).map(({ cost }) => cost));
+      return (this.costBy(source.words) ?? first) + (isOrigin(source) ? 0 : COSTS.neutral);
     };
     const least = Math.min(...sources.map(costOf));
     return sources.filter((source) => costOf(source) === least);
@@ -181,7 +181,7 @@ export function linksIn({ components, connections }: DesignModel): Link[] {
 /** The clients, and boxes that act by themselves, such as a scheduler. If all arrows form a ring, the first box. */
 function sourcesOf({ components, connections }: DesignModel): readonly Component[] {
   const callers = [...components.values()].filter(({ id }) => connections.some(({ from }) => from === id));
-  const sources = callers.filter(({ id, role }) => role === 'client' || !connections.some(({ to }) => to === id));
+  const sources = callers.filter((box) => isOrigin(box) || !connections.some(({ to }) => to === box.id));
   return sources.length > 0 ? sources : callers.slice(0, 1);
 }
 

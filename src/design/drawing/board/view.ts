@@ -4,6 +4,7 @@ import type { ArrowView, DesignState, DrawingView, NumberView } from '../../../s
 import { alternativesTo } from '../reading/doubts.ts';
 import { readDesign } from '../reading/read-design.ts';
 import type { ArrowReading, NumberReading, Problem, Reading } from '../reading/reading.ts';
+import { specialTitle } from '../reading/specialties.ts';
 import { formatValue } from '../reading/values.ts';
 import { groupBy } from '../../../shared/util/group-by.ts';
 import { requestsOf, type Design } from '../../run/design.ts';
@@ -19,22 +20,43 @@ export function viewOfDrawing(text: string): DrawingView {
   return { obstacle, isBlank: isBlank(text), problems, boxes, arrows, board: boardOf(text), kinds };
 }
 
+/** Without the users that we assume, for a drawing whose load somebody else sets. */
+export function viewAsDrawn(text: string): DrawingView {
+  const view = viewOfDrawing(text);
+  const users = view.boxes.find(({ isAssumed }) => isAssumed)?.id;
+  return {
+    ...view,
+    boxes: view.boxes.filter(({ id }) => id !== users),
+    arrows: view.arrows.filter(({ from, to }) => from !== users && to !== users),
+  };
+}
+
+/** For challenges, whose paths may take any box and any arrow. */
+export function viewForChallenges(text: string): DrawingView {
+  return { ...viewAsDrawn(text), isWalked: true };
+}
+
 /**
  * What the panel shows of how a drawing was read.
  * @param firstLine the line of the file on which the drawing begins
  */
 export function viewOfReading(reading: Reading, firstLine: number): ReadingView {
   const inFile = ({ line, message }: Problem): string => `Line ${firstLine + line + 1}: ${message}`;
-  const boxes = reading.boxes.map(({ id, label, kind = null, why, isGuess, numbers, shardKey = null }) => ({
-    id,
-    label,
-    kind,
-    why,
-    isGuess,
-    alternatives: [...alternativesTo(kind ?? undefined)],
-    numbers: numbers.map(viewOfNumber),
-    shardKey,
-  }));
+  const boxes = reading.boxes.map(({ id, label, kind = null, why, isGuess, isAssumed, numbers, shardKey = null }) => {
+    const title = specialTitle(kind ?? undefined, label);
+    return {
+      id,
+      label,
+      kind,
+      ...(title && { title }),
+      why,
+      isGuess,
+      ...(isAssumed && { isAssumed }),
+      alternatives: [...alternativesTo(kind ?? undefined)],
+      numbers: numbers.map(viewOfNumber),
+      shardKey,
+    };
+  });
   return {
     obstacle: reading.isDesign ? null : reading.syntaxError ? inFile(reading.syntaxError) : reading.why,
     problems: reading.isDesign ? reading.problems.map(inFile) : [],
@@ -55,24 +77,32 @@ function viewOfArrows(readings: readonly ArrowReading[], boxes: ReadonlySet<stri
   // A run skips a box such as DNS, but the picture keeps the arrows through it.
   const passed = new Set(readings.flatMap(({ via, arrow }) => (arrow && via) ?? []));
   const arrows = readings
-    .map(({ arrow, label, why, numbers, via, ...drawn }): ArrowView => {
-      const { from, to } = via === undefined ? (arrow ?? drawn) : { from: drawn.from, to: via };
+    .map(({ arrow, label, why, numbers, via, heads, ...drawn }): ArrowView => {
+      const isTurned = via === undefined && arrow?.from === drawn.to && arrow.to === drawn.from;
+      const [from, to] = isTurned ? [drawn.to, drawn.from] : [drawn.from, via ?? drawn.to];
       return {
         from,
         to,
         label,
         waits: arrow?.waits ?? true,
         isLeftOut: !arrow && !passed.has(from),
-        ...(label !== '' && from === drawn.to && { pointsBack: true }),
+        ...(isTurned && heads === undefined && { pointsBack: true }),
+        ...(heads === 'both' && { isTwoWay: true }),
         why,
         numbers: numbers.map(viewOfNumber),
       };
     })
     .filter(({ from, to }) => from !== to && boxes.has(from) && boxes.has(to));
-  return [...groupBy(arrows, ({ from, to }) => `${from}\n${to}`).values()].map((same) => ({
-    ...(same.find(({ isLeftOut }) => !isLeftOut) ?? same[0]!),
-    label: [...new Set(same.map(({ label }) => label))].filter(Boolean).join(', '),
-  }));
+  return [...groupBy(arrows, ({ from, to }) => `${from}\n${to}`).values()].map((same) => {
+    const { isTwoWay, ...shown } = same.find(({ isLeftOut }) => !isLeftOut) ?? same[0]!;
+    const hasOpposite = arrows.some(({ from, to }) => from === shown.to && to === shown.from);
+    const hasBothHeads = (isTwoWay && !hasOpposite) || same.some(({ pointsBack }) => pointsBack !== shown.pointsBack);
+    return {
+      ...shown,
+      ...(hasBothHeads && { isTwoWay: true }),
+      label: [...new Set(same.map(({ label }) => label))].filter(Boolean).join(', '),
+    };
+  });
 }
 
 function assumptionsOf(design: Design): DesignState['assumptions'] {

@@ -90,13 +90,14 @@ const RESERVED =
 
 /**
  * Adds a box, and returns the new text and the box's id.
+ * @param kind undefined if its author has only given the label, which then decides
  * @param from the box from which an arrow leads to it
  * @param frame the frame that it goes into
  */
 export function withBox(
   text: string,
   label: string,
-  kind: Kind,
+  kind: Kind | undefined,
   from?: string,
   frame?: string,
 ): { text: string; id: string } {
@@ -106,24 +107,35 @@ export function withBox(
   const words =
     wordsOf(label.replace(TIMES, '').normalize('NFD').replace(/\p{M}/gu, '')).match(/\b[a-z\d]{2,}\b/g) ?? [];
   const name = words.slice(0, 3).join('_');
-  const stem = RESERVED.test(name) ? kind.replaceAll('-', '_') : name;
+  const stem = RESERVED.test(name) ? (kind ?? 'box').replaceAll('-', '_') : name;
   const id = freeId(stem, [...chart.nodes.keys(), ...chart.subgraphs.keys()]);
-  const shape = SHAPES[kind] ?? 'other';
-  const [open, close] = BRACKETS[shape];
   const written = writtenLabel(checked(label));
   const arrow = from === undefined ? '' : `${nodeOf(chart, from).id} --> `;
+  const grownWith = (shape: keyof typeof BRACKETS): Source => {
+    const node = { id, shape, label: unwrapName(plainText(written)) };
+    const grown = chartWithBox(source, node, from === undefined ? [] : [{ from, to: id }]);
+    return { ...source, chart: grown, comments: commentsOf(drawing, grown) };
+  };
+  const readIn = (grown: Source): BoxReading | undefined => boxOf(interpret(grown).reading, id);
+  // A shape is a clue too, so a guess gets none.
+  const evident = kind ?? sureKindOf(readIn(grownWith('other')));
+  const shape = (evident && SHAPES[evident]) ?? 'other';
+  const [open, close] = BRACKETS[shape];
   const edits = [
     ...statementEdits(drawing, chart, [`${arrow}${id}${open}${written}${close}`]),
     ...(frame === undefined ? [] : [memberEdit(drawing, chart, frame, id)]),
   ];
+  if (!kind) return { text: applied(drawing, edits), id };
 
-  const node = { id, shape, label: unwrapName(plainText(written)) };
-  const grown = chartWithBox(source, node, from === undefined ? [] : [{ from, to: id }]);
-  const added = { ...source, chart: grown, comments: commentsOf(drawing, grown) };
-  const box = boxOf(interpret(added).reading, id);
-  const isEvident = box?.kind === kind && !box.isGuess;
-  return { text: withItems(added, [id], isEvident ? [] : [kindReplacement(kind, box?.kind)], edits), id };
+  const added = grownWith(shape);
+  const box = readIn(added);
+  return {
+    text: withItems(added, [id], sureKindOf(box) === kind ? [] : [kindReplacement(kind, box?.kind)], edits),
+    id,
+  };
 }
+
+const sureKindOf = (box: BoxReading | undefined): Kind | undefined => (box?.isGuess ? undefined : box?.kind);
 
 /** An arrow that is already there is replaced if it is drawn differently. */
 export function withArrow(text: string, from: string, to: string, waits = true): string {
@@ -175,8 +187,8 @@ export function withLabel(text: string, id: string, label: string): string {
     .filter((comment) => isAbout(comment, id))
     .map(({ start }) => ({ start, end: text.indexOf(':', start), text: `%% ${id}` }));
   const result = applied(text, [...edits, ...renamed]);
-  const [before, after] = [boxIn(text, id), boxIn(result, id)];
-  return before?.kind && after?.isGuess && after.kind !== before.kind ? withKind(result, id, before.kind) : result;
+  const [kind, after] = [sureKindOf(boxIn(text, id)), boxIn(result, id)];
+  return kind && after?.isGuess && after.kind !== kind ? withKind(result, id, kind) : result;
 }
 
 function checked(label: string): string {

@@ -51,6 +51,8 @@ export interface Component {
   readonly kind?: Kind | undefined;
   readonly kindOrigin: Extract<Origin, 'drawn' | 'assumed'>;
   readonly role: Role;
+  /** Whether requests enter here, in a drawing that has no clients. */
+  readonly isEntry?: true;
   /** The settings that the drawing states. We assume the others. */
   readonly drawnSettings: Partial<Settings>;
   /** Its label, and the comments about it. */
@@ -103,6 +105,11 @@ export function runnable(model: DesignModel): RunnableModel {
 /** Whether components of this role only answer, so that others have to come and fetch what they hold. */
 export function holdsData(role: Role): boolean {
   return ['cache', 'database', 'object store', 'queue', 'pub/sub'].includes(role);
+}
+
+/** Whether the requests of the outside world begin at this component. */
+export function isOrigin({ role, isEntry }: Component): boolean {
+  return role === 'client' || isEntry === true;
 }
 
 /** A component's name, and what tells it from a namesake. */

@@ -13,6 +13,19 @@ export function readModel(text: string): DesignModel {
   return modelOf(parseAndInterpret(text));
 }
 
+/** The model with only the components that its author drew. Requests enter where the users that we assume would call. */
+export function readAsDrawn(text: string): DesignModel {
+  const model = readModel(text);
+  const users = model.source?.addedUsers;
+  if (!users) return model;
+  const drawn = [...model.components.values()].filter(({ id }) => id !== users.id);
+  return {
+    ...model,
+    components: new Map(drawn.map((box) => [box.id, users.entries.includes(box.id) ? { ...box, isEntry: true } : box])),
+    connections: model.connections.filter(({ from, to }) => from !== users.id && to !== users.id),
+  };
+}
+
 /** The model in which these components send the requests, for a drawing that doesn't say where load comes from. */
 export function withLoadSources(model: DesignModel, ids: readonly string[]): DesignModel {
   const isUsers = (id: string): boolean => {

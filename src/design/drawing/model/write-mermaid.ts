@@ -12,8 +12,10 @@ import type { Operation, RunnableModel, Workload } from './model.ts';
 /** Reading the result gives the model's design. */
 export function writeMermaid(model: RunnableModel): string {
   const { source, workload, changes, components } = model;
-  if (!workload && changes.length === 0 && source.loadSources.length === 0) return source.text;
-  const text = textWithUsers(source);
+  const hasOtherLoad = workload !== undefined || source.loadSources.length > 0;
+  if (!hasOtherLoad && changes.length === 0) return source.text;
+  // Settings alone go back into the author's drawing, which gets no box from us.
+  const text = hasOtherLoad ? textWithUsers(source) : source.text;
   const editable = { ...source, text };
   const settings = groupBy(changes, ({ id }) => id);
   const editsOf = (id: string): CommentEdits => {

@@ -1,4 +1,4 @@
-/** Many drawings begin at the load balancer, the API or a scheduler. Load has to come from somewhere, so we add users. */
+/** Many drawings begin at the load balancer, the API or a scheduler. Load has to come from somewhere, so we assume users. */
 import { KINDS } from '../../run/kinds.ts';
 import type { DesignReading, Reading } from './reading.ts';
 import { holdsData } from './senses.ts';
@@ -37,7 +37,7 @@ export function withUsersAssumed(reading: DesignReading, { id, entries }: AddedU
   return {
     ...reading,
     doubts: [doubt, ...reading.doubts],
-    boxes: reading.boxes.map((box) => (box.id === id ? { ...box, why, line } : box)),
+    boxes: reading.boxes.map((box) => (box.id === id ? { ...box, why, line, isAssumed: true } : box)),
     arrows: reading.arrows.map((arrow) => (arrow.from === id ? { ...arrow, line } : arrow)),
   };
 }

@@ -1,5 +1,5 @@
 /** What the words of a label or an id say, weighed by where they stand. */
-import { holdsData, likeliest, ranked, scaled, type Meaning, type Senses } from './senses.ts';
+import { behaviorOf, holdsData, likeliest, ranked, scaled, type Meaning, type Senses } from './senses.ts';
 import { termsIn, type Term } from './vocabulary.ts';
 
 export interface Clue {
@@ -16,6 +16,8 @@ const STANDING_IN = 0.6;
 const NOT_LAST = 0.75;
 /** A name that weighs no more than this leaves the word to the first of the details. */
 export const VAGUE = 5;
+/** A word that weighs this much says more than "replica" or "shard" after it. */
+const CLEAR = 6;
 
 /** What a box is stands near the beginning of its label. */
 const MAX_PARTS = 8;
@@ -24,13 +26,32 @@ const BETWEEN_PARTS =
 /** A "replica" is a database unless it is the replica of a server, and one box for an API and its workers is an API. */
 const SERVER_WITH_MORE =
   /\b(api|app|application|service|server|web|worker|frontend|backend|proxy|gateway|pod|container)s? (?:replica|primary|master|standby|(?:and|&|\+) worker)s?\b/i;
+/** A word for a part or a copy of something, at the end of its name. */
+const MEMBER =
+  /(?:(?:^| )(?:(?:read )?replica(?: set)?|shard|partition|primary|standby|master|slave|leader|follower|node|instance)s?){1,2}(?: (?:x?\d+|[a-z]))? *$/i;
 
 const isDataProduct = ({ use, senses }: Term): boolean => use === 'product' && holdsData(likeliest(senses));
 const counting = (text: string): readonly Term[] => termsIn(text).filter(({ use, isLast }) => use !== 'last' || isLast);
 
 /** The terms of a label such as "Orders (PostgreSQL)": first those of its name, then those of each detail. */
 function partsOf(label: string): readonly (readonly Term[])[] {
-  return label.replace(SERVER_WITH_MORE, '$1').split(BETWEEN_PARTS, MAX_PARTS).map(counting);
+  const [name = '', ...more] = label.replace(SERVER_WITH_MORE, '$1').split(BETWEEN_PARTS, MAX_PARTS);
+  const details = more.map(counting);
+  // "Cache replicas" are a cache, and a "Primary (Redis)" is Redis.
+  const whole = name.replace(MEMBER, '');
+  const terms = counting(whole);
+  const isTold = whole === '' ? details[0]?.some(isDataProduct) : tellsKind(headOf(terms));
+  return [isTold ? terms : counting(name), ...details];
+}
+
+/** Whether a term says what a box is, and not what it holds, as in "User shards" or "Counter shards". */
+function tellsKind(term: Term | undefined): boolean {
+  const [meaning, weight = 0] = ranked(term?.senses ?? {})[0] ?? [];
+  if (weight < CLEAR) return false;
+  if (holdsData(meaning)) return true;
+  return (
+    behaviorOf(meaning) === 'server' && meaning !== 'outside-service' && (meaning !== 'service' || term!.use !== 'last')
+  );
 }
 
 export const headWordsOf = (label: string): string | undefined => headOf(partsOf(label)[0] ?? [])?.words;

@@ -15,7 +15,7 @@ export const PRODUCTS: readonly Entry[] = [
     { balancer: 10 },
     `ALB, NLB, ELB, Global Accelerator, Application Gateway, App Gateway, GCLB, HAProxy, Traefik, Envoy, Contour, MetalLB,
     Keepalived, F5, Istio Ingress, OpenShift Route, Route OpenShift, PgBouncer, Pgpool, ProxySQL, MaxScale, RDS Proxy,
-    Hyperdrive, mongos, mongos Router, Twemproxy`,
+    Hyperdrive, mongos, mongos Router, Twemproxy, mcrouter, PgCat, VTGate`,
   ],
   ['product', { balancer: 10, service: 5 }, 'nginx, Caddy, OpenResty'],
   [
@@ -100,8 +100,8 @@ export const PRODUCTS: readonly Entry[] = [
     `PostgreSQL, Postgres, Postgre, PG, psql, pgsql, pgvector, PostGIS, Citus, Patroni, Timescale, MySQL, MariaDB, Percona, Vitess,
     SQLite, libSQL, H2, SQL Server, MSSQL, Oracle, Db2, RDS, Aurora, Azure SQL, Cloud SQL, AlloyDB, Spanner, Cockroach, TiDB,
     Yugabyte, OceanBase, SingleStore, PlanetScale, Neon, Turso, Supabase, Cloudflare D1, Neo4j, Neptune, Memgraph, Dgraph,
-    JanusGraph, Kuzu, ArangoDB, InfluxDB, Influx, QuestDB, Timestream, ClickHouse, BigQuery, Redshift, Snowflake, Synapse,
-    Databricks, Athena, DuckDB, Pinot, Druid, Doris, StarRocks`,
+    JanusGraph, Kuzu, ArangoDB, InfluxDB, Influx, M3DB, QuestDB, Timestream, ClickHouse, BigQuery, Redshift, Snowflake, Synapse,
+    Databricks, Athena, DuckDB, Pinot, Druid, Doris, StarRocks, {Aurora|RDS} {reader|writer}, {PostgreSQL|Postgres|MySQL} reader`,
   ],
   [
     'product',
@@ -122,12 +122,12 @@ export const PRODUCTS: readonly Entry[] = [
     'product',
     { 'search-index': 10 },
     `Elasticsearch, Elastic, ES, OpenSearch, Kendra, {AI|Cognitive} Search, Solr, Lucene, Meilisearch, Typesense, Algolia, Vespa,
-    Manticore, Pinecone, Qdrant, Weaviate, Milvus, Zilliz, Chroma, ChromaDB, LanceDB, FAISS, Vectorize`,
+    Manticore, Quickwit, Pinecone, Qdrant, Weaviate, Milvus, Zilliz, Chroma, ChromaDB, LanceDB, FAISS, Vectorize`,
   ],
   [
     'product',
     { queue: 10 },
-    `SQS, Amazon MQ, Service Bus, Cloud Tasks, QStash, RabbitMQ, Rabbit, ActiveMQ, Artemis, RocketMQ, ZeroMQ, NATS, NSQ,
+    `SQS, Amazon MQ, Service Bus, Queue Storage, Cloud Tasks, QStash, RabbitMQ, Rabbit, ActiveMQ, Artemis, RocketMQ, ZeroMQ, NATS, NSQ,
     Beanstalkd, Bull, BullMQ, RQ, pg-boss, PGMQ, AMQP, JMS, MQTT, EMQX, Mosquitto, HiveMQ, IoT {Core|Hub}`,
   ],
   [
@@ -142,11 +142,11 @@ export const PRODUCTS: readonly Entry[] = [
   [
     'product',
     { 'outside-service': 10 },
-    `Stripe, PayPal, Adyen, Braintree, Mollie, Klarna, Paddle, Lemon Squeezy, Chargebee, RevenueCat, Plaid, Coinbase, Binance,
+    `Stripe, PayPal, Adyen, Worldpay, Braintree, Mollie, Klarna, Paddle, Lemon Squeezy, Chargebee, RevenueCat, Plaid, Coinbase, Binance,
     Razorpay, Paytm, PhonePe, Cashfree, PayU, Paystack, Flutterwave, M-Pesa, Pesapal, Mercado Pago, PagSeguro, Asaas, Alipay,
     {WeChat|Apple|Google|Kakao} Pay, VNPay, MoMo, ZaloPay, PayOS, Midtrans, Xendit, Toss Payments, YooKassa, bKash,
     Twilio, Vonage, Plivo, Telnyx, MessageBird, SendGrid, Mailgun, Mailchimp, Mailjet, Mailtrap, Resend, Postmark, Brevo,
-    Sendinblue, SES, Gmail, Outlook, MailHog, Mailpit, APNs, FCM, Cloud Messaging, Expo Push, OneSignal, Pusher, Ably, Agora,
+    Sendinblue, SES, Azure Communication Services, Gmail, Outlook, MailHog, Mailpit, APNs, FCM, Cloud Messaging, Expo Push, OneSignal, Pusher, Ably, Agora,
     Auth0, Okta, Cognito, Cognito User Pool, Clerk, WorkOS, Stytch, Entra, Azure AD, Active Directory, reCAPTCHA, Turnstile,
     {Firebase|Supabase} {Auth|Authentication|Realtime}, {Google|GitHub|Microsoft|Apple|Facebook|Kakao} {OAuth|Login|Sign-in|Identity},
     OpenAI, GPT, ChatGPT, DALL-E, Anthropic, Claude, Gemini, Vertex AI, Dialogflow, Bedrock, Textract, Rekognition, Comprehend,

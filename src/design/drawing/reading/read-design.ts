@@ -84,10 +84,10 @@ function withUsersIfMissing(source: Source): Required<Interpretation> {
   return second.isDesign ? { reading: withUsersAssumed(second, users), source: completed } : { reading, source };
 }
 
-/** The text with the users that we assume, if any. Edits begin with it, because they need every box in the text. */
-export function withUsersDrawn(text: string): string {
+/** The text with the users that we assume, if they are among these boxes. An edit needs its boxes in the text. */
+export function withUsersDrawn(text: string, ids: readonly unknown[]): string {
   const { source } = parseAndInterpret(text);
-  return source ? textWithUsers(source) : text;
+  return source?.addedUsers && ids.includes(source.addedUsers.id) ? textWithUsers(source) : text;
 }
 
 type Locator = (span: Span) => Omit<Problem, 'message'>;
@@ -275,6 +275,7 @@ class Reader {
         to,
         ...(via && { via }),
         label: oneLine(link.label),
+        ...(link.heads !== 'one' && { heads: link.heads }),
         why: call.why,
         line,
         numbers: [],

@@ -2,6 +2,7 @@
 import type { Arrow, Design } from '../../run/design.ts';
 import type { Kind } from '../../run/kinds.ts';
 import type { SettingName } from '../../run/settings.ts';
+import type { Link } from './flowchart.ts';
 
 export type Reading = DesignReading | NoDesign;
 
@@ -37,6 +38,8 @@ export interface BoxReading {
   readonly why: string;
   /** Whether its words leave the kind open, or its place in the drawing speaks against them. */
   readonly isGuess: boolean;
+  /** Whether it stands for the users that a drawing lacks. It isn't in the text. */
+  readonly isAssumed?: true;
   /** The settings that its kind uses, the most important first. */
   readonly numbers: readonly NumberReading[];
   /** What its label or a comment says it is partitioned by. */
@@ -52,6 +55,8 @@ export interface ArrowReading {
   /** The box that it was drawn to, if requests only pass that one on their way to `to`. */
   readonly via?: string;
   readonly label: string;
+  /** Missing for the usual single head. */
+  readonly heads?: Link['heads'];
   /** What it became, which may point the other way. Missing if it is left out. */
   readonly arrow?: Arrow;
   /** A sentence that says what it means, or why it is left out. */

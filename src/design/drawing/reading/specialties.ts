@@ -8,6 +8,8 @@ interface Specialty {
   readonly words: RegExp;
   /** Whether the general kind's name is true of it, so that a comment with that name doesn't ask for another model. */
   readonly isOneOfThem?: boolean;
+  /** What people call it, if it only runs like its kind. */
+  readonly title?: string;
 }
 
 const SPECIALTIES: readonly Specialty[] = [
@@ -30,6 +32,7 @@ const SPECIALTIES: readonly Specialty[] = [
     kind: 'wide-column-store',
     of: ['database'],
     words: /click ?house|druid|pinot|redshift|big ?query|snowflake(?! id)|olap|data warehouse/i,
+    title: 'Analytics store',
   },
   { kind: 'pub-sub', of: ['log'], words: /^(?!.*(?:stream|kafka)).*(?:redis|valkey|elasticache)/is },
   {
@@ -42,6 +45,11 @@ const SPECIALTIES: readonly Specialty[] = [
 ];
 
 export const generalKind = (kind: Kind): Kind => SPECIALTIES.find((each) => each.kind === kind)?.of[0] ?? kind;
+
+/** What a box is called where the title of its kind would be wrong. */
+export function specialTitle(kind: Kind | undefined, label: string): string | undefined {
+  return SPECIALTIES.find((each) => each.kind === kind && each.words.test(label))?.title;
+}
 
 /**
  * Refines a box's kind if its label names a specialty.

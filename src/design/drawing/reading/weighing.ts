@@ -80,8 +80,10 @@ function weigh(box: Place, clues: readonly Clue[], all: readonly Place[]): Decis
     ...weights,
   });
   const [meaning, weight] = first!;
-  if (meaning !== box.meaning)
-    return { meaning, weight, why: whyNot(box.meaning, meaning, clues, hints), isGuess: true };
+  if (meaning !== box.meaning) {
+    const isGuess = !hints.some((hint) => likeliest(hint.senses) === meaning && hint.isConfirmed?.(box));
+    return { meaning, weight, why: whyNot(box.meaning, meaning, clues, hints), isGuess };
+  }
 
   // That a "database" might be a cache is no doubt until something else says "cache". A frontend is decided later.
   const isRival = (other: Meaning): boolean =>

@@ -8,7 +8,7 @@ export const WORDS: readonly Entry[] = [
     { users: 8 },
     `user, customer, visitor, person, people, human, actor, you, administrator, owner, reviewer, partner, shopper, buyer, seller,
     rider, passenger, courier, player, viewer, author, creator, student, teacher, instructor, learner, patient, doctor, clinician,
-    nurse, guest, employee, staff, operator, analyst, merchant, member, caller, recipient, recruiter, candidate, applicant,
+    nurse, guest, employee, staff, operator, analyst, merchant, tenant, member, caller, recipient, recruiter, candidate, applicant,
     alice, bob, carol, designer, auditor, advertiser, citizen, resident, farmer, trader, researcher, developer, engineer, crowd, traffic, request, {user|client} {input|query},
     cli, curl, postman, insomnia, load generator, load test, locust, k6, jmeter, sensor, kiosk, camera, esp32, arduino,
     usuario, cliente, utilisateur, benutzer, nutzer, utente, pengguna, người dùng, пользователь, клиент,
@@ -182,7 +182,7 @@ export const WORDS: readonly Entry[] = [
   [
     'telling',
     { 'search-index': 9 },
-    'search {index|engine|cluster}, vector {db|database|store|storage|index|search}, 搜索引擎, 向量库, 向量数据库',
+    'search {index|engine|cluster|shard|replica}, vector {db|database|store|storage|index|search}, 搜索引擎, 向量库, 向量数据库',
   ],
   ['last', { 'search-index': 6, cache: 3.5, 'key-value-store': 3.5, database: 3 }, 'index'],
   ['last', { 'search-index': 6 }, 'knowledge base, 知识库'],
@@ -193,7 +193,11 @@ export const WORDS: readonly Entry[] = [
   ],
   ['telling', { queue: 6, log: 4.5, service: 4 }, 'broker, bus, messaging'],
   ['last', { queue: 5, 'outside-service': 3 }, 'exchange'],
-  ['telling', { log: 8, queue: 5 }, 'topic, event {bus|broker|log|stream}, pubsub, commit log'],
+  [
+    'telling',
+    { log: 8, queue: 5 },
+    'topic, event {bus|broker|log|stream}, pubsub, {commit|write-ahead|append-only|replicated} log',
+  ],
   ['last', { log: 5.5, service: 2 }, 'stream, event'],
 
   // What carries no users' requests.

@@ -6,7 +6,7 @@ import type { Plan } from '../../run/plan.ts';
 import { flowsOf } from '../capacity/traffic.ts';
 import { commentsOf, stopsOf } from '../../drawing/reading/comments.ts';
 import { parseFlowchart } from '../../drawing/reading/parser.ts';
-import { designIn, withUsersDrawn } from '../../drawing/reading/read-design.ts';
+import { designIn } from '../../drawing/reading/read-design.ts';
 import { applied, itemsReplaced, lineAfter } from '../../drawing/editing/text-edits.ts';
 import { about, duration, percent } from '../words.ts';
 
@@ -36,8 +36,7 @@ export function tracesOf(plan: Plan): readonly Trace[] {
  * @param path boxes in the order in which the request reaches them. Each is called by the latest one that can.
  * @throws UserError if no arrow leads to one of them
  */
-export function withPath(written: string, name: string, path: readonly string[]): string {
-  const text = withUsersDrawn(written);
+export function withPath(text: string, name: string, path: readonly string[]): string {
   const design = designIn(text);
   const crowds = design.boxes.flatMap(({ id, kind }) => (kind === 'users' ? id : []));
   const stops = path.some((id) => crowds.includes(id)) ? path : [...crowds, ...path];

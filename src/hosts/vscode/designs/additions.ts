@@ -5,13 +5,10 @@ import { isBlank } from '../../../design/drawing/board/board.ts';
 import { notesIn, withNote, withNoteChanged } from '../../../design/drawing/board/notes.ts';
 import { withPasted } from '../../../design/drawing/board/pasting.ts';
 import { readDraft, withMorePlaces, withoutPlace, type Draft } from '../../../design/drawing/board/places.ts';
-import { freeId } from '../../../design/drawing/board/statements.ts';
 import { withArrow, withBox, withoutBox } from '../../../design/drawing/editing/editing.ts';
 import { formatOf } from '../../../design/drawing/import/formats.ts';
 import { importDrawing } from '../../../design/drawing/import/import.ts';
 import { isFlowchart, parseFlowchart } from '../../../design/drawing/reading/parser.ts';
-import { interpret, readDesign } from '../../../design/drawing/reading/read-design.ts';
-import { chartWithBox, parseSource } from '../../../design/drawing/reading/source.ts';
 import { KINDS, type Kind } from '../../../design/run/kinds.ts';
 
 type Action<Name> = Extract<SingleEdit, { action: Name }>;
@@ -22,16 +19,10 @@ interface Added {
 }
 
 export function withNewBox(text: string, { kind: named, label, from, frame }: Action<'add'>): Added {
-  const kind = named === undefined ? kindCalled(text, label ?? '', from) : kindOf(named);
-  return withBox(text, freeLabel(text, label?.trim() ?? KINDS[kind].title), kind, from, frame);
-}
-
-/** As a box with this label would be read, there in the drawing. */
-function kindCalled(text: string, label: string, from: string | undefined): Kind {
-  const source = parseSource(text);
-  const id = freeId('n', source.chart.nodes.keys());
-  const chart = chartWithBox(source, { id, label }, from === undefined ? [] : [{ from, to: id }]);
-  return interpret({ ...source, chart }).reading.boxes.find((each) => each.id === id)?.kind ?? 'service';
+  const kind = named === undefined ? undefined : kindOf(named);
+  const title = kind && KINDS[kind].title;
+  const name = label?.trim() ?? title ?? '';
+  return withBox(text, name === title ? freeLabel(text, name) : name, kind, from, frame);
 }
 
 /** The draft with something new, and with its place if it has one. */
@@ -62,8 +53,9 @@ export function converted(draft: Draft, { id, from, to }: Action<'convert'>): Dr
   return placed(rest, { ...box, text: to === undefined ? box.text : withArrow(box.text, box.id, to, true) }, { at });
 }
 
+/** Boxes that are called after their kind get numbers. */
 function freeLabel(text: string, title: string): string {
-  const taken = new Set(readDesign(text).boxes.map(({ label }) => label));
+  const taken = new Set([...parseFlowchart(text).nodes.values()].map(({ label }) => label));
   let label = title;
   for (let number = 2; taken.has(label); number++) label = `${title} ${number}`;
   return label;

@@ -4,7 +4,7 @@ import type { Edit } from '../../../shared/contract/design.ts';
 import { conditionsOf } from '../../../course/pack/design-questions.ts';
 import type { Question } from '../../../course/pack/model.ts';
 import { placementOf } from '../../../design/checks/challenges/walkthrough.ts';
-import { viewOfDrawing } from '../../../design/drawing/board/view.ts';
+import { viewAsDrawn, viewForChallenges } from '../../../design/drawing/board/view.ts';
 import { formatOf } from '../../../design/drawing/import/formats.ts';
 import { importDrawing } from '../../../design/drawing/import/import.ts';
 import { readDesign } from '../../../design/drawing/reading/read-design.ts';
@@ -23,11 +23,12 @@ const FIRST_SKETCH = 'flowchart LR\n  users[Users] --> api[API]\n  api --> db[(D
 export function drawn(written: string, edit: Edit | null, question: Question, approach = AS_DRAWN) {
   const before = formatOf(written) ? importDrawing(written) : written;
   const text = edit ? applyEdit(before, edit, FIRST_SKETCH) : before;
-  const view = viewOfDrawing(text);
+  const challenges = ('challenges' in question && question.challenges) || [];
+  const view = challenges.length > 0 ? viewForChallenges(text) : viewAsDrawn(text);
   const isGiven = (name: string): boolean => LOAD.includes(name) && conditionsOf(question) !== undefined;
   const boxes = view.boxes.map((box) => ({ ...box, numbers: box.numbers.filter(({ name }) => !isGiven(name)) }));
   const effect = question.kind === 'flow' ? question.effect : conditionsOf(question)?.flow;
-  const race = 'challenges' in question ? question.challenges?.find((each) => each.kind === 'race') : undefined;
+  const race = challenges.find((each) => each.kind === 'race');
   const placed = effect && { ...effect, ...placementOf({ ...race, task: effect }, text, approach) };
   const reading = effect && readDesign(text);
   return {

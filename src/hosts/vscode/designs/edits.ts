@@ -53,11 +53,23 @@ export function applyEdit(written: string, edit: Edit, first = FIRST_DESIGN): st
     return edit.to;
   }
   const edits = edit.action === 'several' ? edit.edits : [edit];
-  const begun = written.trim() === '' ? 'flowchart LR\n' : withUsersDrawn(written);
+  const begun = written.trim() === '' ? 'flowchart LR\n' : withUsersDrawn(written, edits.flatMap(subjectsOf));
   const text = writeDraft(edits.reduce((draft, each) => editedOnce(draft, each, first), readDraft(begun)));
   // Refuses a text that has grown past a limit.
   parseFlowchart(text);
   return text;
+}
+
+/** The ids of what an edit is about. */
+function subjectsOf(edit: SingleEdit): readonly (string | undefined)[] {
+  if (edit.action === 'frame') return edit.around;
+  const target = 'target' in edit ? edit.target : edit;
+  if (typeof target === 'string') return [target];
+  return [
+    'id' in target ? target.id : undefined,
+    'from' in target ? target.from : undefined,
+    'to' in target ? target.to : undefined,
+  ];
 }
 
 function editedOnce(draft: Draft, edit: SingleEdit, first: string): Draft {

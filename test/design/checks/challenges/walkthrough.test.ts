@@ -43,6 +43,11 @@ describe('the walk-through', () => {
       undefined,
     ));
 
+  it('begins at the way in of a drawing without users, and not at a job that is nearer', () => {
+    const drawing = 'sweeper[Sweeper job] --> posts[(Posts table)]\nlb[NGINX] --> api[API] --> posts';
+    assert.deepEqual(hopsOf(setUp(viewing, drawing)), ['lb api, api posts']);
+  });
+
   it('keeps a box that lacks an arrow, and names that arrow', () => {
     const { paths, obstacle } = setUp(viewing, FEED, { paths: { view: ['app', 'cdn', 'gw', 'api', 'posts'] } });
     assert.deepEqual(paths[0].undrawn, { from: 'cdn', to: 'gw' });

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { viewOfDrawing, viewOfReading } from '../../../../src/design/drawing/board/view.ts';
+import { viewAsDrawn, viewOfDrawing, viewOfReading } from '../../../../src/design/drawing/board/view.ts';
 import { readDesign } from '../../../../src/design/drawing/reading/read-design.ts';
 import { chart } from '../../drawings.ts';
 
@@ -14,11 +14,38 @@ describe('the view of a reading', () => {
     assert.match(viewOfDrawing(chart(SHOP, '%% api: 3 zorks')).problems[0], /^Line 3: /);
   });
 
-  it('keeps the head of a labeled arrow where it was drawn, although the arrow is read the other way', () => {
+  it('keeps the head of an arrow where it was drawn, although the arrow is read the other way', () => {
     const polling = (label) => viewOf(SHOP, 'api --> q[[SQS]]', `w[Worker] -->${label} q`).arrows.at(-1);
     const { from, to, pointsBack } = polling('|polls|');
     assert.deepEqual([from, to, pointsBack], ['q', 'w', true]);
-    assert.deepEqual([polling('').from, polling('').pointsBack], ['q', undefined]);
+    assert.deepEqual([polling('').from, polling('').pointsBack], ['q', true]);
+  });
+
+  it('has both heads of an arrow that was drawn with two, or as two that mean the same', () => {
+    const isTwoWay = (...lines) => viewOf(SHOP, ...lines).arrows.at(-1).isTwoWay;
+    assert.equal(isTwoWay('users <--> ws[WebSocket servers]'), true);
+    assert.equal(isTwoWay('api --> q[[SQS]] --> w[Worker]', 'w -->|polls| q'), true);
+    assert.equal(isTwoWay(), undefined);
+  });
+
+  it('keeps an arrow between the boxes that it was drawn between, although another box makes the call', () => {
+    const { from, to } = viewOf(SHOP, 'api --> es[(Elasticsearch)] --> r[Ranking service]').arrows.at(-1);
+    assert.deepEqual([from, to], ['es', 'r']);
+  });
+
+  it('marks the users that we assume, and has none of them as drawn', () => {
+    const text = chart('lb[NGINX] --> api[API]');
+    assert.equal(viewOfDrawing(text).boxes.at(-1).isAssumed, true);
+    const { boxes, arrows } = viewAsDrawn(text);
+    assert.deepEqual([boxes.map(({ id }) => id), arrows.map(({ from }) => from)], [['lb', 'api'], ['lb']]);
+  });
+
+  it('calls an analytics store so, although it runs as a wide-column store', () => {
+    const { boxes } = viewOf(SHOP, 'api --> a[ClickHouse] & b[Cassandra]');
+    assert.deepEqual(
+      boxes.slice(-2).map(({ title }) => title),
+      ['Analytics store', undefined],
+    );
   });
 
   it('says only why a drawing is no design', () => {

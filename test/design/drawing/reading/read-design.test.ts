@@ -49,7 +49,7 @@ describe('Reading a design', () => {
     ]);
   });
 
-  it('says that it has added the users, and draws them with the first edit', () => {
+  it('says that it assumes users, and draws them only for an edit of that box', () => {
     const text = chart('lb[Load balancer] --> api', '%% users: 5 requests a second');
     const reading = readDesign(text);
     assert.deepEqual(reading.isDesign && [reading.doubts, reading.problems, reading.design.boxes[2]!.settings], [
@@ -60,6 +60,10 @@ describe('Reading a design', () => {
       { rate: 5 },
     ]);
     assert.match(applyEdit(text, { action: 'rename', id: 'users', label: 'Fans' }), /\n {2}users\[Fans\] --> lb\n$/);
+    assert.equal(
+      applyEdit(text, { action: 'rename', id: 'lb', label: 'NGINX' }),
+      text.replace('Load balancer', 'NGINX'),
+    );
   });
 
   it('knows each word in one way only', () => {

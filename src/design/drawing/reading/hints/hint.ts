@@ -10,6 +10,8 @@ export interface Hint {
   /** Follows "But". */
   readonly because: string;
   applies(box: Place, all: readonly Place[]): boolean;
+  /** Whether the box's name says the same, so that the result is no guess. */
+  isConfirmed?(box: Place): boolean;
 }
 
 export const STORES = ['database', 'key-value-store', 'object-store', 'search-index'] as const;

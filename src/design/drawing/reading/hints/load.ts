@@ -28,6 +28,16 @@ export const LOAD: readonly Hint[] = [
         !meaning && callees.every((callee) => among(SERVICES)(callee) && callee.callers.length === 1);
       return !hasUsers || hasItsOwnWayIn || (meaning ? callees.every(isWayIn) : callees.some(isWayIn));
     },
+    isConfirmed: ({ name }) => /^(?:client|caller|calling|upstream|producer)s? .*s$/.test(name),
+  },
+  {
+    of: ['operations'],
+    senses: { users: 20 },
+    because: 'the arrows start there, and what it sends has a way in of its own.',
+    applies: ({ id, name, arrows }) =>
+      /\b(?:agent|collector|shipper)s?$/.test(name) &&
+      arrows.every(({ from }) => from === id) &&
+      arrows.some(({ other }) => among([...ROUTERS, 'service'])(other) && isSource(other)),
   },
   {
     of: ['log'],

@@ -3,6 +3,7 @@ import { among, isSource, ROUTERS, SERVICES, type Place } from '../surroundings.
 import { entering, isDatabase, isWorker, type Hint } from './hint.ts';
 
 const RELEASE = /\b(?:git|deploy|build|bundle|config|secret)/;
+const DASHBOARD = /\b(?:grafana|kibana)\b/;
 
 const isPlainlyOperations = ({ meaning, weight }: Place): boolean => meaning === 'operations' && weight >= 8;
 
@@ -34,6 +35,16 @@ export const OPERATIONS: readonly Hint[] = [
         calls.some(({ from }) => from === box.id)
       );
     },
+  },
+  {
+    of: ['operations'],
+    senses: { service: 20 },
+    because: 'people use it, and their queries reach a service only through it.',
+    applies: ({ id, words, arrows }) =>
+      DASHBOARD.test(words) &&
+      arrows.some(({ to, other }) => to === id && other.meaning === 'users') &&
+      arrows.some(({ from, other }) => from === id && other.meaning === 'service' && other.callers.length === 0),
+    isConfirmed: () => true,
   },
   {
     of: ['operations'],

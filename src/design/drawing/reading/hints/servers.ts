@@ -31,6 +31,16 @@ export const OWN_SERVERS: readonly Hint[] = [
       box.callers.some((caller) => among(ROUTERS)(caller) && caller.callees.length + box.callees.length > 1),
   },
   {
+    of: ['database'],
+    senses: { service: 8 },
+    because: 'requests are routed to these copies, and they call others.',
+    applies: (box) =>
+      box.weight <= 7 &&
+      /\breplicas?$/.test(box.name) &&
+      box.callers.some(among(ROUTERS)) &&
+      box.callees.some((callee) => callee.meaning !== 'database' || callee.weight > 7),
+  },
+  {
     of: ['users'],
     senses: { users: -20, service: 3 },
     because: 'servers call it, and it calls others.',

@@ -3,7 +3,7 @@ import type { SolutionPicture } from '../../../../shared/contract/solution-pictu
 import { UserError } from '../../../../shared/util/user-error.ts';
 import { agendaOf } from '../../../../course/interview/challenges/scenario.ts';
 import type { Interview } from '../../../../course/interview/interview.ts';
-import { viewOfDrawing } from '../../../../design/drawing/board/view.ts';
+import { viewForChallenges } from '../../../../design/drawing/board/view.ts';
 import { withPool } from '../solution-picture.ts';
 import type { InterviewServices } from './services.ts';
 
@@ -25,5 +25,5 @@ export async function replayChallenge(
     throw new UserError(l10n.t("This run can't be repeated, because its scenario has changed."));
   const { situation, givens } = trial.setUp(input);
   const playback = { ...result.playback, note: [...givens, ...result.notes].join(' ') };
-  return { kind: 'run', title: situation, drawing: viewOfDrawing(input.text), changed: [], playback };
+  return { kind: 'run', title: situation, drawing: viewForChallenges(input.text), changed: [], playback };
 }
