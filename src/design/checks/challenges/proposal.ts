@@ -62,10 +62,8 @@ function wayThrough(
       onward.slice(0, -1).some((id) => !passesOn(model.components.get(id)!)) || onward.some((id) => there.includes(id));
     return there.length === 0 || onward.length === 0 || isDetour ? [] : [...there, ...onward];
   };
-  // That two services use one cache doesn't make it their queue.
-  const isCache = (id: string): boolean =>
-    model.components.get(id)!.role === 'cache' && !goals.some((goal) => goal.id === id);
-  const uncached = { ...model, connections: model.connections.filter(({ to }) => !isCache(to)) };
+  // Devices and agents aren't read as clients, but their name says that the work starts there.
+  const senders = named.filter(({ id }) => model.connections.every(({ to }) => to !== id) && !callsStore(id, model));
   const visits = goals.flatMap((goal, place) => {
     const before = goals[place - 1];
     const shortest = fromStart.chainTo(goal.id);
@@ -77,9 +75,7 @@ function wayThrough(
       before && passesOn(before) ? finderIn(model, before).chainTo(goal.id) : [],
       ...(named.some(({ id }) => shortest.includes(id)) ? [] : named.map((via) => through(via, goal))),
       ...queues.map((queue) => through(queue, goal, finderIn(model, start))),
-      traffic.does === 'writes' && shortest.slice(0, -1).some(isCache)
-        ? finderIn(uncached, start).chainTo(goal.id)
-        : [],
+      ...(start || !isPolled(shortest, model) ? [] : senders.map((box) => finderIn(model, box).chainTo(goal.id))),
       shortest,
       traffic.does === 'reads' ? finderIn(bothWays(model), start).chainTo(goal.id) : [],
     ];
@@ -101,6 +97,15 @@ function wayThrough(
         ? [id, ...cachesOf(id)]
         : id,
   );
+}
+
+/** Whether a way goes against an arrow, from a store to the box that polls it. */
+function isPolled(way: readonly string[], { connections }: DesignModel): boolean {
+  return way.slice(1).some((id, place) => !connections.some(({ from, to }) => from === way[place] && to === id));
+}
+
+function callsStore(id: string, { components, connections }: DesignModel): boolean {
+  return connections.some(({ from, to }) => from === id && ['database', 'cache'].includes(components.get(to)!.role));
 }
 
 function passesOn({ role }: Component): boolean {

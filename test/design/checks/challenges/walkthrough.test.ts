@@ -69,11 +69,11 @@ describe('the walk-through', () => {
     assert.deepEqual(hopsOf(setUp(walkthroughOf([due]), SCHEDULER)), ['runs watcher, watcher q, q pool']);
   });
 
-  it('takes no write through a cache that two services share', () => {
+  it('starts at a sender that is named for the operation, before it lets a worker poll', () => {
     const drawing =
-      'u[Users] --> s[Search service] --> c[(Redis cache)]\nt[Timer job] --> w[Worker] --> c & posts[(Posts table)]';
-    const writing = walkthroughOf([load([box('posts')], 'post', { does: 'writes' })]);
-    assert.deepEqual(hopsOf(setUp(writing, drawing)), ['t w, w posts']);
+      'u[Users] --> api[API] --> db[(MySQL)]\ns[Meter service] --> q[[SQS]] --> w[Worker] --> db & log[(Log table)]';
+    const writing = walkthroughOf([load([box('log')], 'report', { does: 'writes', words: ['meter'] })]);
+    assert.deepEqual(hopsOf(setUp(writing, drawing)), ['s q, q w, w log']);
   });
 
   it('proposes the boxes of a race by its words', () => {
