@@ -70,6 +70,7 @@ export function Mechanisms({ trial, move, isOther }: MechanismsProps) {
           <button type="button" aria-pressed={isOther.value} onClick={() => (isOther.value = !isOther.value)}>
             Something else
           </button>
+          <p class="muted small">To add a queue, a cache or another box, draw it on the board.</p>
         </div>
       )}
     </div>

@@ -34,6 +34,10 @@ export function usePaths(props: ChallengeProps & { readonly trial: TrialView }, 
       (picked?.length ? { boxes: [...new Set(picked)], hops: [] } : { boxes: [...new Set(lit.path)], hops: lit.hops }),
     onPick: picked ? pick : undefined,
     startAt: (id: string): void => void (clicked.value = [id]),
+    copy(path: readonly string[]): void {
+      clicked.value = path;
+      focusWhiteboard({ preventScroll: true });
+    },
     light(operation: string): void {
       [chosen.value, clicked.value] = [operation, null];
       onLight();
@@ -95,6 +99,13 @@ export function Paths({ trial, paths }: { readonly trial: TrialView; readonly pa
               <p class="path-offer" role="status">
                 On the board, pick the last box that is right, and then the rest in order. Click them, or use the arrow
                 keys and Enter.
+                {setup.paths
+                  .filter((other) => other.path.length > 0 && other.path.join() !== path.join())
+                  .map((other) => (
+                    <button key={other.operation} type="button" class="link" onClick={() => paths.copy(other.path)}>
+                      Use the path of “{other.operation}”
+                    </button>
+                  ))}
               </p>
             )}
             {picked && picked.length > 1 && (

@@ -59,13 +59,18 @@ export function tellTier(tier: Tier): string {
   return `${listed(tier.map(({ name }) => name))} share the load evenly, and every number is for all of them together.`;
 }
 
+export function withPeers(name: string, peers: readonly Component[]): string {
+  if (peers.length === 0) return name;
+  return `${name} (with ${peers.length === 1 ? peers[0]!.name : `${peers.length} like it`})`;
+}
+
 function boxFor(tier: Tier): Component {
   const [first, ...others] = tier as [Component, ...Component[]];
   const counts = tier.map(({ drawnSettings }) => drawnSettings.servers);
   const servers = counts.reduce<number>((sum, count) => sum + (count ?? 1), 0);
   return {
     ...first,
-    name: `${first.name} (with ${others.length === 1 ? others[0]!.name : `${others.length} like it`})`,
+    name: withPeers(first.name, others),
     drawnSettings: { ...first.drawnSettings, ...(counts.some(Boolean) && { servers }) },
   };
 }

@@ -16,7 +16,7 @@ import { titleOf, type Component, type DesignModel } from '../../drawing/model/m
 import type { Choice, Option, Target } from './challenge.ts';
 import { MECHANISMS, parseAmount, secondsIn, type Use } from '../mechanisms.ts';
 import { meets } from './needs.ts';
-import { peersOf } from './peers.ts';
+import { peersOf, withPeers } from './peers.ts';
 import { roleIn } from './roles.ts';
 
 export type Replication = 'none' | 'asynchronous' | 'synchronous';
@@ -80,7 +80,11 @@ export class Questions {
     const named = words.map((word) => likely.find((each) => affirms(each.words, [word]))).find(Boolean);
     const first = fitting.find((each) => roleIn(each) === by[0] && each.kind !== 'search-index');
     const proposed = named ?? (isOneTier(fitting, model) ? fitting[0] : prefersFirstRole ? first : undefined);
-    const options = [...able.map((each) => optionFor(each, model)), { id: NO_BOX, label: 'None of my boxes' }, OTHER];
+    const options = [
+      ...able.map((each) => optionForTier(each, model)),
+      { id: NO_BOX, label: 'None of my boxes' },
+      OTHER,
+    ];
     return model.components.get(this.ask({ id, kind: 'box', text: ask, options }, proposed?.id) ?? NO_BOX);
   }
 
@@ -153,6 +157,12 @@ export class Questions {
     this.asked.push(value === undefined ? question : { ...question, answer: { value, source } });
     return value;
   }
+}
+
+/** Naming one of three replicas names them all. */
+function optionForTier(box: Component, model: DesignModel): ChallengeOption {
+  const { id, label } = optionFor(box, model);
+  return { id, label: withPeers(label, peersOf(box, model)) };
 }
 
 function isOneTier([first, ...others]: readonly Component[], model: DesignModel): boolean {

@@ -43,8 +43,10 @@ export function setUpChallenge(input: ChallengeInput): ChallengeSetup {
       ...(challenge.threads === undefined
         ? []
         : [`Each service that users wait for has ${formatNumber(numbers.of(challenge.threads))} threads in total.`]),
-      ...uses.map((use) => `${tellUse(use)}${tellScope(use, binding)}.`),
       ...(boxes.length > 0 ? ['Nothing else limits this run.'] : []),
+      ...uses.map(
+        (use, place) => `${place === 0 ? 'From your design: ' : ''}${tellUse(use)}${tellScope(use, binding)}.`,
+      ),
     ],
     mechanisms: offersIn(binding),
     ...(obstacle !== undefined && { obstacle }),
