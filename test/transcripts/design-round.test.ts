@@ -82,6 +82,7 @@ async function* round(editor: Editor, format, changes = {}, moveAt = expertMove)
       yield* await ask('answer', { kind: 'text', ...CHANGES[current - 1] });
     } else {
       yield `## ${stage}`;
+      yield* stages.outlook;
       if (stage === 'requirements') {
         yield `interviewer: ${opening}`;
         for (const question of QUESTIONS) yield* await ask('ask', { question });
@@ -98,7 +99,8 @@ async function* round(editor: Editor, format, changes = {}, moveAt = expertMove)
   const { report, stages } = await state();
   yield '## review';
   yield* toldReport(report);
-  yield* stages.unasked.filter(({ isEssential }) => isEssential).map(({ question }) => `never asked: ${question}`);
+  yield* stages.unasked.filter(({ isForgotten }) => isForgotten).map(({ question }) => `never asked: ${question}`);
+  yield report.untested;
 }
 
 const SCRIPTS = {

@@ -123,6 +123,7 @@ function inQuestions(interview: Interview, event: InterviewEvent, effects: Effec
 function inStage(interview: Interview, event: InterviewEvent, effects: Effect[]): Interview | undefined {
   const stages = interview.stages!;
   if (event.kind === 'ask') return interview.with({ stages: stages.afterAsking(event.question) });
+  if (event.kind === 'correct') return interview.with({ stages: stages.afterCorrecting(event.correction) });
   if (event.kind !== 'endStage' || event.work.stage !== stages.current) return undefined;
   const [heard, written] = withLastWords(interview, event.work.text);
   const work = { ...event.work, text: written };

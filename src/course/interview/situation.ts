@@ -1,4 +1,5 @@
 /** What a reviewer gets of an interview. */
+import { tellStanding } from '../../shared/contract/report.ts';
 import type { ChallengeRecord } from './challenges/record.ts';
 import { ownWordsIn } from './challenges/round.ts';
 import { quoted, type Answered } from './material.ts';
@@ -25,5 +26,5 @@ export function writtenIn(interview: Interview): Answered[] {
 
 function tellChallenge({ title, standing, fact, mistake }: ChallengeRecord): string {
   const before = mistake === undefined || fact.includes(mistake) ? '' : ` What went wrong first: ${mistake}`;
-  return `${title}: ${standing}. ${fact}${before}`;
+  return `${title}: ${tellStanding(standing)}. ${fact}${before}`;
 }

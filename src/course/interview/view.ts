@@ -10,6 +10,7 @@ import type { Interview } from './interview.ts';
 import { viewOfReview } from './model-review.ts';
 import { reportOn } from './report/report.ts';
 import { isCleared } from './report/standings.ts';
+import { outlookOf } from './stages/outlook.ts';
 import { viewOfStages } from './stages/view.ts';
 import { answerOf } from './talk/conversation.ts';
 import { viewOfConversation, type Speaking } from './talk/view.ts';
@@ -32,7 +33,7 @@ export function viewOfInterview(
   interview: Interview,
   { speaking = { partial: undefined, problem: null }, runs, learnerId, reader, complaint }: Viewer,
 ): InterviewState {
-  const { set, phase, answers, shown, entries, said, stages, challenges } = interview;
+  const { set, phase, answers, shown, entries, said, stages, challenges, scenario } = interview;
   const { current, review, decision, design, conversation } = interview.state;
   const isOver = phase.kind === 'review';
   const told = isOver ? answers.feedback : [];
@@ -53,6 +54,8 @@ export function viewOfInterview(
     const entry = entries.find((each) => each.id === id);
     // The rates after a change are what its estimates ask for.
     const hidesRates = asked.isTurn && state === 'new' && estimatesOf(question).length > 0;
+    // A scenario's challenges bring their own load, goals and failures.
+    const hasBrief = !set.posed && !scenario.question.challenges;
     const brief = entry && { ...briefOf(entry.conditions), ...(hidesRates && { load: '', operations: [] }) };
     // A change starts from the drawing that the challenges left, until the candidate has changed that.
     const hasFixes = design !== '' && entry?.design === entries[0]?.design;
@@ -61,7 +64,7 @@ export function viewOfInterview(
       id,
       topic: set.own === undefined ? topic.title : '',
       ...(entry && { design: hasFixes ? design : entry.design }),
-      ...(brief && !set.posed && { brief }),
+      ...(brief && hasBrief && { brief }),
       estimates: estimatesOf(question).map(({ ask, unit }) => ({ ask, unit })),
     };
   });
@@ -87,7 +90,12 @@ export function viewOfInterview(
     ...(conversation && conversation.usage.requests > 0 && { usage: conversation.usage }),
     ...(interview.canHaveStages && { stages: null }),
     ...(interview.canHaveStages && set.posed && { posing: { ...set.posed, subjects } }),
-    ...(stages && { stages: viewOfStages(stages, phase.kind === 'feedback' ? phase.stage : undefined) }),
+    ...(stages && {
+      stages: {
+        ...viewOfStages(stages, phase.kind === 'feedback' ? phase.stage : undefined),
+        outlook: outlookOf(interview),
+      },
+    }),
     ...(phase.kind === 'feedback' && conversation?.awaited && { unread: { isReading, problem: speaking.problem } }),
     ...(challenge && { challenge: { ...challenge, isReading, problem: complaint ?? unseen?.problem } }),
     ...(report && { report }),

@@ -38,7 +38,8 @@ export interface Material {
 const SECTIONS = {
   challenge: 'Mistakes in your mocks',
   estimate: 'Numbers that you missed',
-  unasked: 'Questions that you forget to ask',
+  // A question that we misread isn't one that they forgot, so the title doesn't say so.
+  unasked: 'Questions to remember to ask',
   course: 'Mistakes in the course',
 } as const;
 
@@ -76,9 +77,8 @@ function entryOf(mistake: Mistake, explanations: Material['explanations']): Entr
     case 'estimate':
       return { title: mistake.ask, source: mistake.mock, text: `You said ${mistake.given}.`, fix: mistake.because };
     case 'unasked': {
-      const { question, subject, times, mock } = mistake;
-      const what = subject === undefined ? 'this' : `about “${subject}”`;
-      return { title: question, source: times > 1 ? `You didn't ask ${what} in ${times} mocks` : mock };
+      const { question, times, mock } = mistake;
+      return { title: question, source: times > 1 ? `You didn't find this out in ${times} mocks` : mock };
     }
     case 'question': {
       const { topic, question } = mistake.practice;

@@ -5,13 +5,13 @@ import type { CheckedEstimate } from '../../shared/contract/questions.ts';
 import { listed } from '../../shared/util/text.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import { asPrefix, hasTerm } from '../../shared/util/words.ts';
-import { isRunChallenge } from '../../design/checks/challenges/challenge.ts';
 import { challengeOfDive, ChallengeRecord, recordOfDive } from '../interview/challenges/record.ts';
 import type { WrittenQuestion } from '../interview/material.ts';
 import { scenarioOf, type PastInterview } from '../interview/past.ts';
-import { closestDrill } from '../interview/report/closest-drill.ts';
+import { remedyFor } from '../interview/report/remedy.ts';
 import { isRightAtFirst, wasMissed } from '../interview/report/standings.ts';
-import type { Pack } from '../pack/model.ts';
+import { forgottenFacts } from '../interview/stages/forgotten.ts';
+import type { Fact, Pack } from '../pack/model.ts';
 import { daysUntil } from '../practice/days.ts';
 import { checkEstimates } from '../practice/estimates.ts';
 import { recommended, topicsOf } from '../practice/syllabus.ts';
@@ -27,7 +27,7 @@ const Panel = v.object({
   probing: v.fallback(v.object({ done: v.array(v.object({ outcome: DiveOutcome })) }), { done: [] }),
   stages: v.fallback(
     v.object({
-      asked: v.array(v.object({ facts: v.array(v.string()) })),
+      asked: v.array(v.object({ facts: v.array(v.string()), offered: v.optional(v.array(v.string())) })),
       ended: v.array(v.object({ stage: v.string(), numbers: v.optional(v.array(v.string())) })),
     }),
     { asked: [], ended: [] },
@@ -88,16 +88,9 @@ function inChallenges(mocks: readonly Mock[], packs: readonly Pack[]): Mistake[]
 
 function ofChallenge({ interview, scenario }: Mock, record: ChallengeRecord, packs: readonly Pack[]): Mistake {
   const questions = questionsOf(topicsOf(packs));
-  const { id, kind, title, subject, mistake = `You needed a hint for “${title}”.`, laterMistakes = [], dive } = record;
-  const planned = scenario?.challenges?.find((each) => each.id === id);
-  const coaching = planned?.kind === 'dive' ? undefined : planned;
-  const fix = dive ? fixOfDive(dive) : (coaching?.fix ?? record.fix ?? coaching?.hint ?? '');
-  const task = kind === 'race' ? scenario?.conditions?.flow : undefined;
-  const drill = task && closestDrill(questions, record.unsafe, task, planned?.kind === 'race' ? planned.drills : {});
-  const named = planned && isRunChallenge(planned) ? planned.practice : undefined;
-  const asked = questions.find(
-    ({ topic, question }) => topic.topicId === named?.topic && question.questionId === named.question,
-  );
+  const { id, title, subject, mistake = `You needed a hint for “${title}”.`, laterMistakes = [], dive } = record;
+  const remedy = remedyFor(record, scenario, questions);
+  const fix = dive ? fixOfDive(dive) : (remedy.fix ?? '');
   const topicId = dive?.topic ?? interview.challenges?.find((each) => each.id === id)?.topic;
   const cued = recommended(packs).find(({ cues = [] }) => cues.some((cue) => hasTerm(subject, asPrefix(cue))));
   const inTopic = questions.filter(({ topic }) => topic.topicId === (topicId ?? cued?.id));
@@ -109,7 +102,7 @@ function ofChallenge({ interview, scenario }: Mock, record: ChallengeRecord, pac
     title,
     wrong: [mistake, ...laterMistakes],
     fix: record.arithmetic === undefined ? fix : `${record.arithmetic} ${fix}`,
-    practice: drill ?? asked ?? closestQuestion(inTopic, text) ?? closestQuestion(questions, text),
+    practice: remedy.practice ?? closestQuestion(inTopic, text) ?? closestQuestion(questions, text),
   };
 }
 
@@ -157,21 +150,23 @@ function estimatesIn({ scenario, stages, answers, review }: Mock): CheckedEstima
   }
 }
 
-/** By subject, such as latency, so that a habit shows across scenarios. Asking about a subject once clears it. */
+/** Scenarios share questions, so a habit shows. Asking about a subject clears it, unless a review has just listed it. */
 function inClarifying(mocks: readonly Mock[]): Mistake[] {
-  const open = new Map<string, Mistake & { kind: 'unasked' }>();
+  const open = new Map<string, { readonly subject: string; readonly mistake: Mistake & { kind: 'unasked' } }>();
+  const subjectOf = ({ about, question }: Fact): string => about[0] ?? question;
   for (const { interview, scenario, stages } of mocks) {
     if (!stages.ended.some(({ stage }) => stage === 'requirements')) continue;
+    const { at, title: mock } = interview;
     const facts = scenario?.interview?.facts ?? [];
-    const asked = facts.filter(({ id }) => stages.asked.some((each) => each.facts.includes(id)));
-    const subjectOf = ({ about, question }: (typeof facts)[number]): string => about[0] ?? question;
-    for (const fact of asked) open.delete(subjectOf(fact));
-    const unasked = facts.filter((fact) => fact.essential && !asked.includes(fact));
-    for (const [key, { about, question }] of new Map(unasked.map((fact) => [subjectOf(fact), fact]))) {
-      const { at, title: mock } = interview;
-      const times = (open.get(key)?.times ?? 0) + 1;
-      open.set(key, { kind: 'unasked', at, mock, subject: about[0], question, times, practice: undefined });
+    const asked = facts.filter(({ id }) => stages.asked.some((each) => each.facts.includes(id))).map(subjectOf);
+    for (const [key, { subject, mistake }] of open)
+      if (asked.includes(subject) && daysUntil(at, mistake.at) >= MIN_DAYS_BETWEEN) open.delete(key);
+    for (const fact of forgottenFacts(facts, stages.asked)) {
+      const { question } = fact;
+      const times = (open.get(question)?.mistake.times ?? 0) + 1;
+      const mistake = { kind: 'unasked', at, mock, question, times, practice: undefined } as const;
+      open.set(question, { subject: subjectOf(fact), mistake });
     }
   }
-  return [...open.values()];
+  return [...open.values()].map(({ mistake }) => mistake);
 }

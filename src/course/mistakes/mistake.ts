@@ -25,11 +25,10 @@ export type Mistake = {
       readonly given: string;
       readonly because: string;
     }
-  /** An essential clarifying question, and in how many mock interviews its subject didn't come up. */
+  /** An essential clarifying question, and in how many mock interviews the learner didn't get its answer. */
   | {
       readonly kind: 'unasked';
       readonly mock: string;
-      readonly subject: string | undefined;
       readonly question: string;
       readonly times: number;
     }

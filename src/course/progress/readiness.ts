@@ -1,4 +1,5 @@
 /** How ready a candidate is for the design and behavioral rounds, going by their mock interviews. */
+import { groupBy } from '../../shared/util/group-by.ts';
 import { isFullyAnswered } from '../experience/round.ts';
 import type { Round } from '../experience/work.ts';
 import {
@@ -32,30 +33,34 @@ const MAX_WEAK_SUBJECTS = 3;
 
 interface Attempt extends PastChallenge {
   readonly scenario: ScenarioRef;
+  /** The title of its interview. */
+  readonly mock: string;
 }
 
 export interface WeakSubject {
   readonly subject: string;
-  /** How many of its challenges were right the first time. */
-  readonly solved: Tally;
+  /** The titles of the interviews in which one of its challenges wasn't right the first time. */
+  readonly mocks: readonly string[];
   /** Where one of them went wrong. */
   readonly scenario: ScenarioRef;
 }
 
 /**
  * How many challenges were solved at first sight, or days later with other numbers, and how many of those took a
- * second guess, after a failed run had shown where to look.
+ * second guess, after a failed run had shown where to look. `played` is how many the reviews list.
  * @param past the oldest first
  */
 export function designReadiness(
   past: readonly PastInterview[],
   topics: readonly DistributedSystemsTopic[],
-): (Tally & { readonly secondGuesses: number }) | undefined {
+): (Tally & { readonly secondGuesses: number; readonly played: number }) | undefined {
   const scenarios = Math.min(ENOUGH_DESIGNS, designScenarios(topics).length);
   if (scenarios === 0) return undefined;
   const attempts = countingAttempts(past);
   return {
-    ...toward(attempts.filter(isSolved).length, scenarios * CHALLENGES_PER_DESIGN),
+    done: attempts.filter(isSolved).length,
+    of: scenarios * CHALLENGES_PER_DESIGN,
+    played: past.flatMap(({ challenges = [] }) => challenges).length,
     secondGuesses: attempts.filter(isSecondGuess).length,
   };
 }
@@ -63,15 +68,16 @@ export function designReadiness(
 /** The subjects with the most challenges that weren't right the first time. @param past the oldest first */
 export function weakestSubjects(past: readonly PastInterview[]): WeakSubject[] {
   const attempts = countingAttempts(past, true);
-  const troubled = new Map(attempts.filter(wasMissed).map(({ subject, scenario }) => [subject, scenario]));
-  const missed = ({ solved }: WeakSubject): number => solved.of - solved.done;
-  return [...troubled]
-    .map(([subject, scenario]) => {
-      const own = attempts.filter((each) => each.subject === subject);
-      return { subject, scenario, solved: { done: own.filter(isRightAtFirst).length, of: own.length } };
-    })
-    .toSorted((one, other) => missed(other) - missed(one) || one.solved.done - other.solved.done)
-    .slice(0, MAX_WEAK_SUBJECTS);
+  const held = (subject: string): number =>
+    attempts.filter((each) => each.subject === subject && isRightAtFirst(each)).length;
+  return [...groupBy(attempts.filter(wasMissed), ({ subject }) => subject)]
+    .toSorted(([one, its], [other, others]) => others.length - its.length || held(one) - held(other))
+    .slice(0, MAX_WEAK_SUBJECTS)
+    .map(([subject, missed]) => ({
+      subject,
+      scenario: missed.at(-1)!.scenario,
+      mocks: [...new Set(missed.map(({ mock }) => mock))],
+    }));
 }
 
 /**
@@ -98,7 +104,7 @@ function countingAttempts(past: readonly PastInterview[], isForWeaknesses = fals
       const hasOtherNumbers = isForWeaknesses || before?.variant !== challenge.variant;
       const isFresh = !before || (daysUntil(at, before.at) >= MIN_DAYS_BETWEEN && hasOtherNumbers);
       if (isFailure(challenge) || (isChecked(challenge) && isFresh && !isGuided))
-        counting.set(key, { ...challenge, scenario });
+        counting.set(key, { ...challenge, scenario, mock: interview.title });
       seen.set(key, { at, variant: challenge.variant });
     }
     // The review has shown the worked solution, which also answers the challenges that didn't come up.

@@ -1,6 +1,6 @@
 /** How a past interview or an assessment went, in a few words. */
 import { isSelfAssessed, type PastInterview } from '../../course/interview/past.ts';
-import { isChecked, isRightAtFirst, isSecondGuess } from '../../course/interview/report/standings.ts';
+import { isChecked, isRightAtFirst, isSecondGuess, needsPractice } from '../../course/interview/report/standings.ts';
 import type { VsCode } from './host.ts';
 
 /** Its challenges, or else the verdict or the points that an earlier version gave it. */
@@ -10,9 +10,13 @@ export function resultInWords({ l10n }: VsCode, interview: PastInterview): strin
     const checked = challenges.filter(isChecked);
     if (checked.length === 0) return l10n.t('No challenge checked');
     const [secondGuesses, unchecked] = [checked.filter(isSecondGuess).length, challenges.length - checked.length];
+    const unsolved = checked.filter(({ standing }) => standing === 'unsolved').length;
+    const helped = checked.filter(needsPractice).length - unsolved;
     return [
       l10n.t('{0} of {1} right the first time', checked.filter(isRightAtFirst).length, challenges.length),
       ...(secondGuesses === 0 ? [] : [l10n.t('{0} on a second guess', secondGuesses)]),
+      ...(helped === 0 ? [] : [l10n.t('{0} with a hint or more tries', helped)]),
+      ...(unsolved === 0 ? [] : [l10n.t('{0} unsolved', unsolved)]),
       ...(unchecked === 0 ? [] : [l10n.t('{0} not checked', unchecked)]),
     ].join(', ');
   }

@@ -9,7 +9,7 @@ import { answering, answeringMethods, InterviewReview, Level, ReaderState } from
 import { Report } from './report.ts';
 import { Exercise } from './scorecard.ts';
 import { SolutionPicture } from './solution-picture.ts';
-import { Format, StagesState, StageWork } from './stages.ts';
+import { Correction, Format, StagesState, StageWork } from './stages.ts';
 import { ConversationState, Usage } from './talk.ts';
 
 const MAX_CHARACTERS_OF_A_QUESTION = 500;
@@ -51,6 +51,7 @@ export const interviewContract = {
       params: v.object({ question: v.pipe(v.string(), v.maxLength(MAX_CHARACTERS_OF_A_QUESTION)) }),
       result: InterviewState,
     },
+    correct: { params: Correction, result: InterviewState },
     /** Ends a stage. It is ignored if that is no longer the current one. */
     endStage: { params: StageWork, result: InterviewState },
     /** Goes on after a stage's feedback. */

@@ -1,10 +1,15 @@
 /** The review of a design interview: what was checked, and what is left to compare. */
 import * as v from 'valibot';
-import { STANDINGS } from './challenge.ts';
+import { STANDINGS, type Standing } from './challenge.ts';
 import { CheckedEstimate } from './questions.ts';
 import { Exercise } from './scorecard.ts';
 
 const text = v.string();
+
+/** A standing as people read it. Its own value is stored, so that can't change. */
+export function tellStanding(standing: Standing): string {
+  return standing === 'fixed when asked' ? 'fixed without a hint' : standing;
+}
 
 export const ReportedChallenge = v.object({
   id: text,
@@ -28,6 +33,8 @@ export const Report = v.object({
   /** What the headline doesn't cover. */
   caveat: text,
   challenges: v.array(ReportedChallenge),
+  /** What no challenge has covered. */
+  untested: text,
   estimates: v.array(CheckedEstimate),
   /** The wrong formulas in the text. */
   miscalculations: v.array(text),

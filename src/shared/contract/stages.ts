@@ -42,10 +42,20 @@ export type StageWork = v.InferOutput<typeof StageWork>;
 export const Exchange = v.object({
   question: text,
   answer: text,
-  /** The closest questions, if the interviewer is unsure which one was meant. */
+  /** The closest questions, of which the candidate can pick one in place of our reading. */
   offered: v.optional(v.array(text)),
 });
-export type Exchange = v.InferOutput<typeof Exchange>;
+
+export const ShownExchange = v.object({
+  ...Exchange.entries,
+  /** The questions of the fact sheet that it was understood as. */
+  understood: v.array(text),
+});
+export type ShownExchange = v.InferOutput<typeof ShownExchange>;
+
+/** Says what the clarifying question at a position meant: one that was offered for it, or none of them. */
+export const Correction = v.object({ place: v.number(), meant: v.nullable(text) });
+export type Correction = v.InferOutput<typeof Correction>;
 
 export const StageFeedback = v.object({
   observations: v.array(Observation),
@@ -71,12 +81,14 @@ export const StagesState = v.object({
   since: v.number(),
   /** The interviewer's first words; empty if the pack has none. */
   opening: text,
-  asked: v.array(Exchange),
+  asked: v.array(ShownExchange),
+  /** What will be done with the drawing, while it can be changed. */
+  outlook: v.array(text),
   /** What the candidate has written in the stages that have ended. */
   notes: v.array(v.object({ stage: Stage, text })),
   /** On the stage that is shown, which has ended then. */
   feedback: v.exactOptional(StageFeedback),
-  /** The facts that the candidate never asked for, once they may see them. */
-  unasked: v.array(v.object({ ...Exchange.entries, isEssential: v.boolean() })),
+  /** The facts that the candidate didn't get, once they may see them. */
+  unasked: v.array(v.object({ question: text, answer: text, isForgotten: v.boolean() })),
 });
 export type StagesState = v.InferOutput<typeof StagesState>;

@@ -79,6 +79,41 @@ describe('the record of mistakes', () => {
     assert.equal(practice.question.questionId, 'ack-before-the-work');
   });
 
+  for (const [bug, steps, drill, words] of [
+    [
+      'lost',
+      'if rows = 0 return 200\n  call provider charge, idempotency key :request_id',
+      'announce-every-order',
+      /doesn't prove/,
+    ],
+    ['repeated', 'call provider charge', 'key-saved-after-the-charge', /idempotency key/],
+  ] as const)
+    it(`brings a charge that was ${bug} back as the drill ${drill}`, () => {
+      const design = withSteps(
+        'flowchart LR\nu[Users] --> api[API] --> db[(Postgres)] & provider[Stripe]\n',
+        `pay:\n  insert into orders values (:request_id) on conflict do nothing\n  ${steps}`,
+      );
+      const unsafe = unsafeOf(design, examineTask(design, scenario('slow-payments').question.conditions.flow));
+      const panel = race('unsolved', { ...BROKEN, id: 'pay-again', unsafe });
+      const [{ practice, fix }] = open([mock(0, panel, { id: 'slow-payments' })]);
+      assert.equal(practice.question.questionId, drill);
+      assert.match(fix, words);
+    });
+
+  it('brings each wrong count or rate back as the calculation that its challenge names', () => {
+    const named = questionsOf(topics).flatMap(({ question: { questionId, challenges = [] } }) =>
+      challenges.filter(({ sizing }) => sizing).map((challenge) => ({ questionId, challenge })),
+    );
+    assert.ok(named.length > 0);
+    for (const { questionId, challenge } of named) {
+      const panel = race('unsolved', { ...BROKEN, id: challenge.id, kind: challenge.kind, isMiscalculated: true });
+      const [{ practice, fix }] = open([mock(0, panel, { id: questionId })]);
+      const { topic, question } = practice;
+      assert.deepEqual({ fix, practice: { topic: topic.topicId, question: question.questionId } }, challenge.sizing);
+      assert.equal(question.kind, 'number', questionId);
+    }
+  });
+
   it('begins the fix with the calculation that went wrong', () => {
     const [{ fix }] = open([mock(0, race('unsolved', { ...BROKEN, arithmetic: 'It had to do 9.' }))]);
     assert.match(fix, /^It had to do 9\. Store the booking/);
@@ -159,11 +194,20 @@ describe('the record of mistakes', () => {
       open([
         ...forgetful,
         asking(
-          2,
+          3,
           facts.map(({ id }) => id),
         ),
       ]),
       [],
+    );
+  });
+
+  it('keeps every question that a review listed, even if its subject came up later that day', () => {
+    const { facts } = scenario().question.interview;
+    const asking = (ids) => mock(0, { stages: { asked: [{ facts: ids }], ended: [{ stage: 'requirements' }] } });
+    assert.deepEqual(
+      open([asking([]), asking(facts.map(({ id }) => id))]).map(({ question }) => question),
+      facts.filter(({ essential }) => essential).map(({ question }) => question),
     );
   });
 

@@ -6,6 +6,7 @@ import { topic } from '../practice/topics.ts';
 const mock = (day: number, standing: string, { questionId = 'd0', isGuided = false, own, ...challenge } = {}) => ({
   at: new Date(2027, 0, day, 12).getTime(),
   kind: 'design',
+  title: questionId,
   isGuided,
   challenges: [{ id: 'hot', subject: 'Hot keys', variant: 0, standing, ...challenge }],
   panel: { set: { own, questions: [{ packId: 'core', topicId: 'scenarios', questionId }] } },
@@ -43,27 +44,39 @@ describe('readiness for a design round', () => {
     ["an earlier version's Hire, and a mock right after it", [hired, mock(1, 'held')], 0],
   ] as const)
     it(`is ${done} after ${name}`, () =>
-      assert.deepEqual(designReadiness(past, topics), { done, of: 24, secondGuesses: 0 }));
+      assert.deepEqual(designReadiness(past, topics), {
+        done,
+        of: 24,
+        secondGuesses: 0,
+        played: past.filter(({ challenges }) => challenges).length,
+      }));
 
   it('says how many were second guesses', () =>
-    assert.deepEqual(designReadiness([mock(1, 'fixed when asked')], topics), { done: 1, of: 24, secondGuesses: 1 }));
+    assert.deepEqual(designReadiness([mock(1, 'fixed when asked')], topics), {
+      done: 1,
+      of: 24,
+      secondGuesses: 1,
+      played: 1,
+    }));
 
   it("isn't shown without scenarios", () => assert.equal(designReadiness([], topics.slice(0, 1)), undefined));
 });
 
 describe('the weakest subjects', () => {
-  const after = (...past) =>
-    weakestSubjects(past).map(({ subject, solved }) => `${subject} ${solved.done}/${solved.of}`);
+  const after = (...past) => weakestSubjects(past).map(({ subject, mocks }) => `${subject}: ${mocks.join(', ')}`);
 
   it('begin with the one that went wrong most, across scenarios', () => {
     const hotKeys = ['unsolved', 'fixed with a hint', 'held'].map((each) => mock(1, each, { questionId: each }));
-    assert.deepEqual(after(mock(1, 'unsolved', { subject: 'Races' }), ...hotKeys), ['Hot keys 1/3', 'Races 0/1']);
+    assert.deepEqual(after(mock(1, 'unsolved', { subject: 'Races' }), ...hotKeys), [
+      'Hot keys: unsolved, fixed with a hint',
+      'Races: d0',
+    ]);
   });
 
   it("leave out what wasn't checked", () => assert.deepEqual(after(mock(1, 'not checked')), []));
 
   it('keep a subject until it is solved days later', () => {
-    assert.deepEqual(after(mock(1, 'unsolved'), mock(1, 'held')), ['Hot keys 0/1']);
+    assert.deepEqual(after(mock(1, 'unsolved'), mock(1, 'held')), ['Hot keys: d0']);
     assert.deepEqual(after(mock(1, 'unsolved'), mock(3, 'held')), []);
   });
 });

@@ -47,7 +47,7 @@ describe('a mock interview with challenges, in the window', () => {
 
   it('plays a load, a race and two deep dives', async () => {
     const interview = await playFlashSale(workbench);
-    await interview.getByText('4 challenges: 2 held and 2 fixed when asked.').waitFor();
+    await interview.getByText('4 challenges: 2 held and 2 fixed without a hint.').waitFor();
   });
 
   it('has other numbers in a retake, and takes a corrected path', async () => {

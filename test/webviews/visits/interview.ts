@@ -108,6 +108,7 @@ const reviewedDive = {
 const report = {
   headline: '2 challenges: 1 held and 1 unsolved.',
   caveat: 'The rest is unread.',
+  untested: 'Never tested: races.',
   challenges: [
     {
       id: 'hot',

@@ -57,13 +57,13 @@ function Comparison({ panel, report }: ReportProps) {
   );
 }
 
-/** The facts that the candidate never asked for, and their pace. */
+/** The facts that the candidate didn't get, and their pace. */
 export function StageReview({ panel }: PanelProps) {
   const { stages } = panel.state.value;
   if (!stages) return null;
   return (
     <div class="stage-review">
-      <Unasked unasked={stages.unasked} />
+      <Unasked {...stages} />
       <PaceTable pace={stages.pace} />
     </div>
   );

@@ -1,10 +1,11 @@
 /** The result of a design interview, which fits on one screen. */
 import { useState } from 'preact/hooks';
 import type { CheckedEstimate } from '../../../src/shared/contract/questions.ts';
-import type { Report, ReportedChallenge } from '../../../src/shared/contract/report.ts';
+import { tellStanding, type Report, type ReportedChallenge } from '../../../src/shared/contract/report.ts';
 import type { Observation } from '../../../src/shared/contract/scorecard.ts';
 import { capitalized } from '../../../src/shared/util/text.ts';
 import { LazyPicture } from '../../questions/illustrated.tsx';
+import { Unanswered } from '../stages/feedback.tsx';
 import { DiveReview } from './dives.tsx';
 import { Evidence } from './evidence.tsx';
 import { ExerciseLink, type PanelProps } from './exercise-link.tsx';
@@ -13,9 +14,9 @@ import { ExerciseLink, type PanelProps } from './exercise-link.tsx';
 const MAX_UNASKED = 4;
 
 export function Result({ panel, report }: PanelProps & { readonly report: Report }) {
-  const { headline, caveat, challenges, estimates, miscalculations, expected, next, opinion } = report;
+  const { headline, caveat, challenges, untested, estimates, miscalculations, expected, next, opinion } = report;
   const { interview, stages } = panel.state.value;
-  const unasked = stages?.unasked.filter(({ isEssential }) => isEssential) ?? [];
+  const unasked = stages?.unasked.filter(({ isForgotten }) => isForgotten) ?? [];
   return (
     <div class="review-result">
       <p class="review-headline">{headline}</p>
@@ -26,6 +27,7 @@ export function Result({ panel, report }: PanelProps & { readonly report: Report
           <Challenge key={challenge.id} panel={panel} challenge={challenge} />
         ))}
       </ul>
+      <p class="muted">{untested}</p>
       <p>
         <strong>Practice next:</strong> {next.text}{' '}
         {next.exercise && <ExerciseLink panel={panel} exercise={next.exercise} />}
@@ -44,7 +46,7 @@ export function Result({ panel, report }: PanelProps & { readonly report: Report
         )}
         {unasked.length > 0 && (
           <div>
-            <h3>What you never asked</h3>
+            <h3>What you didn't find out</h3>
             <ul class="review-lines">
               {unasked.slice(0, MAX_UNASKED).map(({ question }) => (
                 <li key={question}>{question}</li>
@@ -53,6 +55,7 @@ export function Result({ panel, report }: PanelProps & { readonly report: Report
             {unasked.length > MAX_UNASKED && (
               <p class="muted">{unasked.length - MAX_UNASKED} more under “Compare answers”</p>
             )}
+            <Unanswered asked={stages!.asked} />
           </div>
         )}
         {expected && (
@@ -81,7 +84,7 @@ function Challenge({ panel, challenge }: PanelProps & { readonly challenge: Repo
   const link = `${isOpen ? 'Hide' : 'Show'} ${hasRun ? 'the run' : 'your answers'}`;
   return (
     <li data-standing={standing}>
-      <strong class="review-standing">{capitalized(standing)}</strong>
+      <strong class="review-standing">{capitalized(tellStanding(standing))}</strong>
       <div>
         <strong>{title}</strong> {defining && <span class="tag">defining problem</span>}{' '}
         {(hasRun || dive) && (

@@ -2,13 +2,14 @@
 import type { Signal } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { InterviewContract } from '../../../src/shared/contract/interview.ts';
-import type { Exchange } from '../../../src/shared/contract/stages.ts';
+import type { Correction, ShownExchange } from '../../../src/shared/contract/stages.ts';
+import { listed } from '../../../src/shared/util/text.ts';
 import { Button } from '../../kit/button.tsx';
 import type { Panel } from '../../kit/panel.tsx';
 
 interface ClarifyingProps {
   readonly panel: Panel<InterviewContract>;
-  readonly asked: readonly Exchange[];
+  readonly asked: readonly ShownExchange[];
   readonly question: Signal<string>;
 }
 
@@ -23,10 +24,10 @@ export function Clarifying({ panel, asked, question }: ClarifyingProps) {
     if (!(await panel.attempt('ask', { question: typed }))) question.value ||= typed;
   };
   const field = useRef<HTMLInputElement>(null);
-  const pick = (offered: string): void => {
+  const correct = (correction: Correction): void => {
     // Its button is about to disappear.
     field.current!.focus();
-    void panel.attempt('ask', { question: offered });
+    void panel.attempt('correct', correction);
   };
   return (
     <div>
@@ -37,7 +38,17 @@ export function Clarifying({ panel, asked, question }: ClarifyingProps) {
         aria-label="Your questions"
         tabIndex={asked.length > 0 ? 0 : undefined}
       >
-        <Exchanges exchanges={asked} onPick={pick} />
+        {asked.length > 0 && (
+          <dl class="exchanges">
+            {asked.map((exchange, place) => (
+              <div key={place}>
+                <dt>{exchange.question}</dt>
+                <dd>{exchange.answer}</dd>
+                <Reading {...exchange} onCorrect={(meant) => correct({ place, meant })} />
+              </div>
+            ))}
+          </dl>
+        )}
       </div>
       <form class="clarifying-form" onSubmit={(event) => void ask(event)}>
         <input
@@ -57,31 +68,26 @@ export function Clarifying({ panel, asked, question }: ClarifyingProps) {
   );
 }
 
-interface ExchangesProps {
-  readonly exchanges: readonly Exchange[];
-  /** Missing if no more questions can be asked. */
-  readonly onPick?: (question: string) => void;
+interface ReadingProps extends ShownExchange {
+  readonly onCorrect: (meant: string | null) => void;
 }
 
-export function Exchanges({ exchanges, onPick }: ExchangesProps) {
-  const isUnasked = (offered: string): boolean => exchanges.every(({ question }) => question !== offered);
-  if (exchanges.length === 0) return null;
+/** How a question was understood, and what else it may have meant. */
+function Reading({ question, understood, offered = [], onCorrect }: ReadingProps) {
+  if (understood.includes(question) || understood.length + offered.length === 0) return null;
   return (
-    <dl class="exchanges">
-      {exchanges.map(({ question, answer, offered = [] }, place) => (
-        <div key={place}>
-          <dt>{question}</dt>
-          <dd>{answer}</dd>
-          {onPick &&
-            offered.filter(isUnasked).map((each) => (
-              <dd key={each} class="exchange-offer">
-                <Button appearance="secondary" onClick={() => onPick(each)}>
-                  {each}
-                </Button>
-              </dd>
-            ))}
-        </div>
+    <dd class="exchange-reading">
+      {understood.length > 0 && <span>Understood as {listed(understood.map((each) => `“${each}”`))}</span>}
+      {offered.map((each) => (
+        <button key={each} type="button" onClick={() => onCorrect(each)}>
+          I meant “{each}”
+        </button>
       ))}
-    </dl>
+      {understood.length > 0 && (
+        <button type="button" onClick={() => onCorrect(null)}>
+          I meant something else
+        </button>
+      )}
+    </dd>
   );
 }

@@ -1,9 +1,9 @@
 /** What the candidate learns about the stages: after each one in a guided round or a drill, and in the review. */
 import { STAGE_TITLES, type StageFeedback, type StagesState } from '../../../src/shared/contract/stages.ts';
+import { listed } from '../../../src/shared/util/text.ts';
 import type { AnsweringPanel } from '../../questions/answering.ts';
 import { Illustrated } from '../../questions/illustrated.tsx';
 import { Evidence } from '../review/evidence.tsx';
-import { Exchanges } from './clarifying.tsx';
 import { clockOf } from './stage-bar.tsx';
 
 interface FeedbackProps {
@@ -22,7 +22,7 @@ export function Feedback({ panel, feedback, stages }: FeedbackProps) {
           <Evidence key={place} {...observation} />
         ))}
       </div>
-      <Unasked unasked={stages.unasked} />
+      <Unasked {...stages} />
       {own && (
         <div>
           <h3>You wrote</h3>
@@ -49,21 +49,43 @@ export function Feedback({ panel, feedback, stages }: FeedbackProps) {
   );
 }
 
-export function Unasked({ unasked }: Pick<StagesState, 'unasked'>) {
-  const others = unasked.filter(({ isEssential }) => !isEssential);
+export function Unasked({ asked, unasked }: Pick<StagesState, 'asked' | 'unasked'>) {
+  const others = unasked.filter(({ isForgotten }) => !isForgotten);
   if (unasked.length === 0) return null;
   return (
     <div>
-      <h3>What you never asked</h3>
-      <Exchanges exchanges={unasked.filter(({ isEssential }) => isEssential)} />
+      <h3>What you didn't find out</h3>
+      <Facts facts={unasked.filter(({ isForgotten }) => isForgotten)} />
       {others.length > 0 && (
         <details>
-          <summary>Questions that matter less ({others.length})</summary>
-          <Exchanges exchanges={others} />
+          <summary>Other facts ({others.length})</summary>
+          <Facts facts={others} />
         </details>
       )}
+      <Unanswered asked={asked} />
     </div>
   );
+}
+
+function Facts({ facts }: { readonly facts: StagesState['unasked'] }) {
+  if (facts.length === 0) return null;
+  return (
+    <dl class="exchanges">
+      {facts.map(({ question, answer }) => (
+        <div key={question}>
+          <dt>{question}</dt>
+          <dd>{answer}</dd>
+        </div>
+      ))}
+    </dl>
+  );
+}
+
+/** Code matches questions by their words, so a fact that is missing may have been asked for. */
+export function Unanswered({ asked }: Pick<StagesState, 'asked'>) {
+  const questions = asked.flatMap(({ question, understood }) => (understood.length === 0 ? `“${question}”` : []));
+  if (questions.length === 0) return null;
+  return <p class="muted">You may have asked for one of these, since we had no answer to {listed(questions, 'or')}</p>;
 }
 
 export function PaceTable({ pace }: Pick<StagesState, 'pace'>) {

@@ -122,7 +122,7 @@ function Task({ panel, stages, stage, drafts }: StageProps & { readonly stage: k
   const clarifying = <Clarifying panel={panel} asked={stages.asked} question={typed('question')} />;
   const isOpening = stage === 'requirements';
   // The candidate has to see the conditions before they count.
-  const showsScenario = !isOpening && (stage === 'estimates' || stages.format.mode === 'drill');
+  const showsScenario = !isOpening && (stage === 'estimates' || stage === 'design' || stages.format.mode === 'drill');
   return (
     <>
       {isOpening && stages.opening !== '' && <p class="stage-prompt">{stages.opening}</p>}
@@ -130,6 +130,7 @@ function Task({ panel, stages, stage, drafts }: StageProps & { readonly stage: k
       {isOpening && clarifying}
       {showsScenario && <Html class="prose stage-prompt" html={scenario.prompt} />}
       {stage === 'design' && scenario.brief && <BriefView brief={scenario.brief} />}
+      <Outlook {...stages} />
       {stage === 'estimates' && <Estimates estimates={scenario.estimates} numbers={numbers} />}
       <WrittenField
         panel={answeringPart(panel)}
@@ -173,6 +174,18 @@ function Task({ panel, stages, stage, drafts }: StageProps & { readonly stage: k
   );
 }
 
+function Outlook({ outlook }: Pick<StagesState, 'outlook'>) {
+  if (outlook.length === 0) return null;
+  return (
+    <div class="stage-outlook card">
+      <h3>After you hand it in</h3>
+      {outlook.map((line) => (
+        <p key={line}>{line}</p>
+      ))}
+    </div>
+  );
+}
+
 function labelOfEnd(stage: Stage, { format }: StagesState): string {
   if (stage === 'wrap-up') return 'Finish and get the review';
   if (stage === 'design') return 'Hand in the design';
@@ -208,6 +221,12 @@ function Talk({
           <BriefView brief={question.brief} />
         </details>
       )}
+      {stages.outlook.length > 0 && (
+        <details>
+          <summary>What gets tested</summary>
+          <Outlook {...stages} />
+        </details>
+      )}
       <Conversation
         panel={panel}
         conversation={conversation}
@@ -222,7 +241,7 @@ function Talk({
 }
 
 /** The interviewer changes a constraint, or goes deeper. */
-function Change({ panel, drafts }: StageProps) {
+function Change({ panel, stages, drafts }: StageProps) {
   const { questions, current } = panel.state.value;
   const question = questions[current]!;
   const draft = drafts.of(question);
@@ -238,6 +257,7 @@ function Change({ panel, drafts }: StageProps) {
     <>
       <Html class="prose stage-prompt" html={question.prompt} />
       {question.brief && <BriefView brief={question.brief} />}
+      <Outlook {...stages} />
       <WrittenField
         panel={answeringPart(panel)}
         field={question.id}

@@ -292,3 +292,19 @@ questions:
 
       That narrows the window, but a slow reader can still store what it read earlier. A shared lock while it fills the cache closes the window, and a TTL bounds the damage.
     references: ["https://github.com/dust-tt/dust/pull/22171"]
+
+  - id: ttl-within-a-budget
+    kind: number
+    difficulty: intermediate
+    prompt: |
+      2,400 servers each keep a copy of a configuration in memory, and fetch it again when its TTL expires. The configuration service can answer 200 requests a second. What is the shortest TTL that it can carry?
+    answer: 12
+    unit: seconds
+    tolerance: 0.03
+    solution: |
+      Each server fetches once for each TTL, however many requests it serves from its copy. So the TTL is at least 2,400 ÷ 200 = 12 s.
+
+      The limit on the other side is staleness: a change can take a whole TTL to reach a server.
+    mistakes:
+      - answer: "0.08"
+        why: That is 200 ÷ 2,400, the fetches a second that each server may make. The TTL is its inverse.

@@ -211,3 +211,71 @@ questions:
     solution: |
       A byte has 8 bits, so the number of bits is the larger one: 920 Mbit/s. On average that nearly fills a network card of 1 Gbit/s, and at the peak it needs three.
     checkedOn: "2026-12-20"
+
+  - id: servers-for-reports
+    kind: number
+    difficulty: intermediate
+    prompt: |
+      600,000 scooters each report their position every five seconds. Each position is stored on two servers, and a server can take 10,000 updates a second. How many servers do you need for 80% utilization?
+    answer: 30
+    unit: servers
+    tolerance: 0.03
+    solution: |
+      600,000 ÷ 5 s = 120,000 reports a second, which make 240,000 updates. At 80% utilization, a server takes 8,000 of them, so you need 30 servers.
+    mistakes:
+      - answer: "15"
+        why: Each report updates two servers.
+      - answer: "24"
+        why: That runs every server at 100%, where any burst builds a backlog that never drains.
+
+  - id: shards-for-mixed-work
+    kind: number
+    difficulty: intermediate
+    prompt: |
+      A store gets 9,000 orders a second. Each order causes four writes, and customers also make 12,000 reads a second. A shard can take 2,000 operations a second, and the load is spread evenly. How many shards do you need for 80% utilization?
+    answer: 30
+    unit: shards
+    tolerance: 0.03
+    solution: |
+      9,000 × 4 + 12,000 = 48,000 operations a second. At 80% utilization, a shard takes 1,600 of them, so you need 30 shards.
+
+      Count what reaches the shards, which is more than the requests that users make.
+    mistakes:
+      - answer: "14"
+        why: That counts one operation for each order, which causes four.
+      - answer: "24"
+        why: That leaves no headroom.
+
+  - id: workers-for-a-burst
+    kind: number
+    difficulty: intermediate
+    prompt: |
+      At midnight, 360,000 reminders become due at once. All of them have to be sent within 20 seconds, and a worker sends 250 a second. How many workers do you need if they should be at 90% utilization during those 20 seconds?
+    answer: 80
+    unit: workers
+    tolerance: 0.03
+    solution: |
+      360,000 ÷ 20 s = 18,000 reminders a second. At 90% utilization, a worker sends 225 of them, so you need 80 workers.
+
+      Fewer than 72 miss the deadline. Many more than 80 finish early, and you pay for them all day.
+    mistakes:
+      - answer: "1,440"
+        why: That sends them all in the first second. The deadline lets a queue spread the burst over 20.
+      - answer: "72"
+        why: The last reminder would leave exactly at the deadline, with no headroom.
+
+  - id: machines-for-jobs
+    kind: number
+    difficulty: intermediate
+    prompt: |
+      A build service gets 120 jobs a second. Each keeps one core busy for 3.2 s, and a machine has 32 cores. How many machines do you need for 80% utilization?
+    answer: 15
+    unit: machines
+    tolerance: 0.03
+    solution: |
+      By Little's law, 120 jobs a second × 3.2 s keep 384 cores busy. That's 12 machines at 100% utilization, and 15 at 80%.
+    mistakes:
+      - answer: "5"
+        why: That gives each job one second of a core, but it needs 3.2.
+      - answer: "12"
+        why: At 100% utilization, the queue never drains after a burst.

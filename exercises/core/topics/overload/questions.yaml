@@ -139,3 +139,75 @@ questions:
       Redis runs one command at a time, but a `GET` followed by an `INCR` is two commands, and every server can see the same last slot between them.
 
       Decide on the result of **one atomic operation**: the value that `INCR` returns, or a script that checks and increments. A crash or a retry can only waste a slot.
+
+  - id: admission-rate
+    kind: number
+    difficulty: intermediate
+    prompt: |
+      A database can take 8,000 queries a second, and has to stay at or below 90% utilization. Customers who are already inside make 300 requests a second. A waiting room admits new visitors, who make one request each. Every request costs four queries. How many visitors a second can it admit, at most?
+    answer: 1500
+    unit: visitors/s
+    tolerance: 0.03
+    solution: |
+      90% of 8,000 is 7,200 queries, or 1,800 requests a second. The customers who are inside need 300 of those, which leaves 1,500.
+
+      Work back from the bottleneck: take off the headroom, convert to requests, and subtract the traffic that you protect.
+    mistakes:
+      - answer: "1,800"
+        why: The customers who are already inside use the same database.
+      - answer: "1,700"
+        why: That fills the database to 100%.
+
+  - id: pace-for-a-job
+    kind: number
+    difficulty: intermediate
+    prompt: |
+      An import has to write 18 million rows within two hours. Its database can take 6,000 writes a second, and has to stay at or below 90% utilization. Customers make 2,200 writes a second. What is the highest rate at which the import may run?
+    answer: 3200
+    unit: rows/s
+    tolerance: 0.03
+    solution: |
+      90% of 6,000 is 5,400, and the customers need 2,200 of that. So the import may write 3,200 rows a second.
+
+      The deadline sets the lower limit: 18 million ÷ 7,200 s = 2,500 rows a second. Choose a rate between the two.
+    mistakes:
+      - answer: "2,500"
+        why: That is the lowest rate that meets the deadline.
+      - answer: "3,800"
+        why: That fills the database to 100%.
+
+  - id: flood-in-a-shared-queue
+    kind: choice
+    difficulty: intermediate
+    prompt: |
+      All tenants' jobs go through one FIFO queue to workers that finish 3,000 a second. The workers are limited by a database, which can't grow. Normally, 2,000 jobs arrive each second. One tenant starts to add 10,000 a second. What keeps the other tenants' jobs on time?
+    options:
+      - text: Give that tenant a quota before the queue, and divert the rest to a queue of its own
+        right: true
+        note: The shared queue then gets less than the workers can finish, so it stays short.
+      - text: Limit the rate at which the workers take jobs from the queue, to protect the database
+        note: The flood is already in the queue, and every other job waits behind it.
+      - text: Limit the length of the queue, and reject every job that arrives while it is full
+        note: The queue stays full, so three in four jobs are rejected, whichever tenant sends them.
+      - text: Add partitions to the queue, and spread all of the jobs evenly over them
+        note: Every partition gets its share of the flood, and the workers are no faster.
+    solution: |
+      In a FIFO queue, a job waits for all that arrived before it. So separate the flood before it gets in: reject what exceeds the tenant's quota, or give it a queue of its own that is drained with the spare capacity.
+
+  - id: where-to-shed
+    kind: choice
+    difficulty: intermediate
+    prompt: |
+      A sale brings five times as many new visitors as your database can serve. Customers who are checking out use the same database, and must not notice. What do you do?
+    options:
+      - text: Admit new visitors at a fixed rate before they cause a query, and exempt checkouts
+        right: true
+        note: The excess costs almost nothing, and the database keeps room for the checkouts.
+      - text: Put one rate limit on all requests, at the rate that the database can serve
+        note: The database survives, but four in five checkouts are rejected along with the visitors.
+      - text: Shorten the timeout on queries, so that requests fail fast when it is busy
+        note: The database still does the work, and checkouts time out like everything else.
+      - text: Add application servers, so that more requests can wait for a connection
+        note: The database is the bottleneck. More waiting requests only add latency for everyone.
+    solution: |
+      This is **admission control**. Shed or delay the traffic that can wait, and do it before the expensive work. Set the rate to what the bottleneck has left after the traffic that you protect.

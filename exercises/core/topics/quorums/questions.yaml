@@ -124,3 +124,21 @@ questions:
       The withdrawal needs "write 70 only if the balance is still 100". In Cassandra, that's a lightweight transaction, which runs Paxos and takes several round trips. Or give each account a leader that handles its withdrawals one after the other. Or append each withdrawal as a row of its own: nothing gets overwritten, but somebody has to check for overdrafts.
     references:
       - "Kleppmann 2017, chapters 7 and 9"
+
+  - id: servers-for-quorums
+    kind: number
+    difficulty: intermediate
+    prompt: |
+      A store gets 150,000 reads and 40,000 writes a second. A read asks two replicas, and a write goes to all three. A server can take 10,000 operations a second. The servers are spread evenly over three zones. How many do you need so that two of the zones can carry all of those operations?
+    answer: 63
+    unit: servers
+    tolerance: 0.03
+    solution: |
+      150,000 × 2 + 40,000 × 3 = 420,000 operations a second, which take 42 servers. Those have to be the two thirds that are left, so you need 63.
+
+      This errs on the safe side, because writes skip the replicas in the lost zone until it's back.
+    mistakes:
+      - answer: "29"
+        why: That counts requests. Each one is an operation on every replica that it visits.
+      - answer: "42"
+        why: With a third of them gone, the other 28 are overloaded.

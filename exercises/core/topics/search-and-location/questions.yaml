@@ -110,3 +110,20 @@ questions:
       - Reduces the load by caching short prefixes or debouncing keystrokes.
     solution: |
       Aggregate the logs, drop rare queries, and build a trie with the top five at each node. Servers load it into memory and swap in a new one periodically. The client debounces keystrokes, and a CDN caches short prefixes. If trends matter, merge in a small trie of the last few minutes.
+  - id: key-for-moving-things
+    kind: choice
+    difficulty: intermediate
+    prompt: |
+      Two million couriers report their position every few seconds, and customers search for those within 2 km. 60% of the couriers are in one country. How do you partition the latest positions?
+    options:
+      - text: By a grid cell of a few kilometers
+        right: true
+        note: A search reads a few neighboring cells, and no cell has a large share of the updates.
+      - text: By the ID of the courier
+        note: The updates are spread evenly, but every search has to ask every partition.
+      - text: By the country of the courier
+        note: A search reads one partition, but 60% of all updates go to the same one.
+      - text: By the time of the report
+        note: All current updates go to the same partition.
+    solution: |
+      The key has to keep what one search needs together, and still spread the writes. A grid cell, such as a geohash, does both. Only the latest position matters, so keep the cells in memory.

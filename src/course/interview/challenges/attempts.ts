@@ -77,7 +77,7 @@ export function finishRun({ running, ...state }: TrialState, result: TrialResult
 }
 
 export function recordOfTrial(
-  trial: Heading & Pick<Trial, 'fix' | 'hint' | 'arithmeticOf'>,
+  trial: Heading & Pick<Trial, 'fix' | 'hint' | 'arithmeticOf' | 'isMiscalculated'>,
   state: TrialState,
 ): ChallengeRecord {
   const attempts = countedAttempts(state);
@@ -91,12 +91,15 @@ export function recordOfTrial(
   const [mistake, ...laterMistakes] = new Set(breaks);
   const isUnchecked = result.outcome === 'unchecked';
   const arithmetic = broken && trial.arithmeticOf?.({ ...broken, variant: state.variant });
+  const held = result.outcome === 'held' ? { ...last, variant: state.variant } : undefined;
+  const isMiscalculated = broken && trial.isMiscalculated?.({ ...broken, variant: state.variant }, held);
   return {
     ...common,
     standing: standingOf(state, result),
     fact: isUnchecked && broken ? `${breaks.at(-1)} We couldn't check your fix.` : result.fact,
     ...(mistake !== undefined && { mistake, fix: trial.fix ?? trial.hint, breaks: breaks.length }),
     ...(arithmetic && { arithmetic }),
+    ...(isMiscalculated && { isMiscalculated }),
     ...(laterMistakes.length > 0 && { laterMistakes }),
     // A run only holds on what was stated and assumed.
     ...(hasRun && result.outcome === 'held' && { basis: [...result.notes] }),

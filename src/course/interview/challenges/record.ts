@@ -48,6 +48,8 @@ export const ChallengeRecord = v.object({
   fix: v.optional(v.string()),
   /** The calculation behind the first mistake, if a box was too busy or too idle. */
   arithmetic: v.optional(v.string()),
+  /** Whether only a count or a rate was wrong in the first run that broke. */
+  isMiscalculated: v.optional(v.boolean()),
   /** How many runs broke. */
   breaks: v.optional(v.number()),
   /** What the last run was stated or assumed to be, if it held. */

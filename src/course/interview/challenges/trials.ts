@@ -7,6 +7,7 @@ import type { Playback } from '../../../shared/contract/live.ts';
 import { variantsOf, type RaceChallenge, type RunChallenge } from '../../../design/checks/challenges/challenge.ts';
 import { Binding } from '../../../design/checks/challenges/binding.ts';
 import { tellArithmetic } from '../../../design/checks/challenges/calculated.ts';
+import { isMiscalculated } from '../../../design/checks/challenges/miscalculation.ts';
 import { setUpChallenge } from '../../../design/checks/challenges/setup.ts';
 import type { Race } from '../../../design/checks/challenges/race-paths.ts';
 import type { WorkerPool } from '../../../simulation/workers/worker-pool.ts';
@@ -39,6 +40,8 @@ export interface Trial extends Heading {
   setUp(input: TrialInput): ChallengeSetup;
   /** The calculation that shows why a box had the wrong size. Empty if none had. */
   arithmeticOf?(input: TrialInput): string;
+  /** Whether only a number was wrong. @param held the run that held in the end, if one did */
+  isMiscalculated?(broken: TrialInput, held: TrialInput | undefined): boolean;
   /** Gives undefined if the pool was stopped. */
   play(input: TrialInput, pool: TrialPool): Promise<PlayedTrial | undefined>;
 }
@@ -52,6 +55,8 @@ export function trialOfRun(challenge: RunChallenge): Trial {
     variants: variantsOf(challenge),
     setUp: (input) => setUpChallenge({ ...input, challenge }),
     arithmeticOf: (input) => tellArithmetic(new Binding({ ...input, challenge })).join(' '),
+    isMiscalculated: (broken, held) =>
+      isMiscalculated(new Binding({ ...broken, challenge }), held && new Binding({ ...held, challenge })),
     play: (input, pool) => play(challenge, input, pool),
   };
 }

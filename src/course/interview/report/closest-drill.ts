@@ -9,6 +9,7 @@ import type { TopicQuestion } from '../../practice/topic-question.ts';
 import type { Unsafe } from '../challenges/record.ts';
 
 const QUALIFIERS = ['ordered', 'closes', 'copied', 'mayOvercount'] as const;
+const CALL = /(?:^|[:=]) *call /iu;
 
 /**
  * The drill that is most like an unsafe flow. If it took a fault to break the flow, the drill has that fault. Then those
@@ -23,7 +24,7 @@ export function closestDrill(
 ): TopicQuestion | undefined {
   const drills = questions.flatMap(({ topic, question }) => (question.kind === 'flow' ? { topic, question } : []));
   const faults = unsafe?.needsFault ? (unsafe.faults ?? []).filter((fault) => fault !== 'race').map(kindOf) : [];
-  const broken = operationsBrokenIn(unsafe);
+  const broken = operationsBrokenIn(unsafe).map(({ text }) => nameInHeading(text).toLowerCase());
   const ids = Object.entries(named).flatMap(([name, ids]) => (broken.length === 0 || broken.includes(name) ? ids : []));
   const sameFault = preferring(drills, ({ question }) =>
     question.effect.faults.some((each) => faults.includes(kindOf(each))),
@@ -49,12 +50,18 @@ function preferring<Item>(items: readonly Item[], fits: (item: Item) => boolean)
   return items.some(fits) ? items.filter(fits) : items;
 }
 
-/** The names of the candidate's operations that the counterexample runs. */
-function operationsBrokenIn(unsafe: Unsafe | undefined): string[] {
+/** Whether a fault made an operation end without its call. That loses a charge, where the usual bug repeats one. */
+export function skipsCall(unsafe: Unsafe | undefined): boolean {
+  const calls = operationsBrokenIn(unsafe).flatMap(({ body }) => body.filter(({ text }) => CALL.test(text)));
+  return unsafe?.needsFault === true && calls.length > 0 && !calls.some(({ line }) => unsafe.lines?.includes(line!));
+}
+
+/** The candidate's operations that the counterexample runs. */
+function operationsBrokenIn(unsafe: Unsafe | undefined) {
   const [block] = flowBlocksIn(unsafe?.design ?? '');
-  return sectionsOf(block ? codeOf(block) : [])
-    .operations.filter(({ body }) => body.some(({ line }) => unsafe?.lines?.includes(line!)))
-    .map(({ text }) => nameInHeading(text).toLowerCase());
+  return sectionsOf(block ? codeOf(block) : []).operations.filter(({ body }) =>
+    body.some(({ line }) => unsafe?.lines?.includes(line!)),
+  );
 }
 
 function traitsOf({ records, calls, event }: IntendedEffect): string[] {

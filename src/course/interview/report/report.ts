@@ -1,6 +1,6 @@
 /** The review of a design interview. Code can find a flaw but can't certify a design, so there is no verdict. */
 import { STANDINGS } from '../../../shared/contract/challenge.ts';
-import type { Report, ReportedChallenge } from '../../../shared/contract/report.ts';
+import { tellStanding, type Report, type ReportedChallenge } from '../../../shared/contract/report.ts';
 import { STAGE_TITLES, STAGES } from '../../../shared/contract/stages.ts';
 import { listed } from '../../../shared/util/text.ts';
 import type { ChallengeRecord } from '../challenges/record.ts';
@@ -8,6 +8,7 @@ import type { Interview } from '../interview.ts';
 import { opinionInWords } from '../model-review.ts';
 import { modelAnswerTo } from '../stages/feedback.ts';
 import { nextPractice } from './next-practice.ts';
+import { tellUntested } from './untested.ts';
 
 /**
  * The review of a design interview. Undefined for a technical round, and for an interview that ended with the verdict
@@ -22,6 +23,7 @@ export function reportOn(interview: Interview): Report | undefined {
     headline: headlineOf(challenges),
     caveat: caveatOn(interview),
     challenges: challenges.map(viewOfChallenge),
+    untested: tellUntested(challenges, scenario.question.challenges ?? []),
     ...numbers,
     expected: scenario.question.levels?.[level],
     next: nextPractice(interview, numbers.estimates),
@@ -34,7 +36,7 @@ function headlineOf(challenges: readonly ChallengeRecord[]): string {
   if (challenges.length === 0) return 'No challenge tested your design.';
   const counts = STANDINGS.flatMap((standing) => {
     const { length } = challenges.filter((each) => each.standing === standing);
-    return length === 0 ? [] : `${length} ${standing}`;
+    return length === 0 ? [] : `${length} ${tellStanding(standing)}`;
   });
   return `${challenges.length === 1 ? '1 challenge' : `${challenges.length} challenges`}: ${listed(counts)}.`;
 }

@@ -5,6 +5,7 @@ import type { Interview } from '../interview.ts';
 import type { PastInterview } from '../past.ts';
 import { scoreOf } from '../score.ts';
 import { topicOf } from './next-practice.ts';
+import { subjectOf } from './remedy.ts';
 
 export function summaryOf(interview: Interview): Omit<PastInterview, 'panel'> {
   const { set, state, answers, scenario, isGuided } = interview;
@@ -18,8 +19,16 @@ export function summaryOf(interview: Interview): Omit<PastInterview, 'panel'> {
     return { ...common, kind: 'design', title, score, grade: state.decision.grade };
   }
   const challenges = interview.challenges.map((record) => {
-    const { id, subject, variant, standing, breaks, dive } = record;
-    return { id, subject, variant, standing, breaks, topic: topicOf(record, interview), dive: dive?.dive };
+    const { id, variant, standing, breaks, dive } = record;
+    return {
+      id,
+      subject: subjectOf(record),
+      variant,
+      standing,
+      breaks,
+      topic: topicOf(record, interview),
+      dive: dive?.dive,
+    };
   });
   return { ...common, kind: 'design', title, challenges, isGuided };
 }

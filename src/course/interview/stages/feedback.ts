@@ -66,7 +66,7 @@ function ofQuestions({ question, unasked }: Stages): Observation[] {
   const asked = essential.filter((fact) => !unasked.includes(fact)).length;
   return [
     {
-      text: `You asked ${asked} of the ${essential.length} questions whose answers change the design.`,
+      text: `You found out ${asked} of the ${essential.length} facts that change the design.`,
       outcome: 2 * asked >= essential.length ? 'met' : asked > 0 ? 'partly' : 'missed',
     },
   ];

@@ -1,10 +1,19 @@
 /** The stages of a design round: what the candidate has asked and written, and how long each stage took. */
 import * as v from 'valibot';
-import { Exchange, Format, STAGE_TITLES, StageWork, type Pace, type Stage } from '../../../shared/contract/stages.ts';
+import {
+  Exchange,
+  Format,
+  STAGE_TITLES,
+  StageWork,
+  type Correction,
+  type Pace,
+  type Stage,
+} from '../../../shared/contract/stages.ts';
 import { REVIEW_AREAS } from '../../../shared/contract/scorecard.ts';
 import type { Fact } from '../../pack/model.ts';
 import type { WrittenQuestion } from '../material.ts';
 import { closestQuestions, factsFor, questionsIn } from './clarify.ts';
+import { forgottenFacts } from './forgotten.ts';
 import { timetableOf } from './timetable.ts';
 
 export const SavedStages = v.object({
@@ -36,6 +45,19 @@ function askedIn({ turns }: SavedStages, question: WrittenQuestion): WrittenQues
   };
 }
 
+function exchangeOf(question: string, given: readonly Fact[], offered: string[]): SavedStages['asked'][number] {
+  const unanswered =
+    offered.length > 0
+      ? "I'm not sure what you mean."
+      : 'I have no answer to that. Ask it in other words, or state an assumption.';
+  return {
+    question,
+    answer: given.map(({ answer }) => answer).join(' ') || unanswered,
+    facts: given.map(({ id }) => id),
+    ...(offered.length > 0 && { offered }),
+  };
+}
+
 export class Stages {
   readonly question: WrittenQuestion;
   readonly format: Format;
@@ -62,9 +84,17 @@ export class Stages {
     return timetableOf(this.format).map((slot) => ({ ...slot, spent: this.workOf(slot.stage)?.spent ?? null }));
   }
 
+  get facts(): readonly Fact[] {
+    return this.question.interview?.facts ?? [];
+  }
+
+  get forgotten(): Fact[] {
+    return forgottenFacts(this.facts, this.asked);
+  }
+
   /** The essential ones first. */
   get unasked(): Fact[] {
-    return (this.question.interview?.facts ?? [])
+    return this.facts
       .filter(({ id }) => !this.asked.some(({ facts }) => facts.includes(id)))
       .toSorted((one, other) => Number(other.essential) - Number(one.essential));
   }
@@ -82,15 +112,18 @@ export class Stages {
 
   afterAsking(typed: string): SavedStages {
     const asked = questionsIn(typed).map((question) => {
-      const sheet = this.question.interview?.facts ?? [];
-      const facts = factsFor(question, sheet);
-      const offered = facts.length === 0 ? closestQuestions(question, sheet) : [];
-      if (offered.length > 0)
-        return { question, answer: 'Pick what you mean, or state an assumption.', offered, facts: [] };
-      const answer = facts.map((fact) => fact.answer).join(' ') || 'Your call: state an assumption.';
-      return { question, answer, facts: facts.map(({ id }) => id) };
+      const given = factsFor(question, this.facts);
+      return exchangeOf(question, given, closestQuestions(question, this.facts, given));
     });
     return { ...this.saved, asked: [...this.asked, ...asked] };
+  }
+
+  /** The correction replaces our reading and ends the offers, so one question can't collect the facts around it. */
+  afterCorrecting({ place, meant }: Correction): SavedStages {
+    const exchange = this.asked[place];
+    if (!exchange || (meant !== null && !exchange.offered?.includes(meant))) return this.saved;
+    const given = this.facts.filter(({ question }) => question === meant);
+    return { ...this.saved, asked: this.asked.with(place, exchangeOf(exchange.question, given, [])) };
   }
 
   /** Notes the facts that a conversation has given. Unknown ids are ignored. */

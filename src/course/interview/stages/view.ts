@@ -7,8 +7,8 @@ import type { Stages } from './stages.ts';
  * What the page shows of the stages.
  * @param unread the stage whose feedback is shown
  */
-export function viewOfStages(stages: Stages, unread: Stage | undefined): StagesState {
-  const { format, current, pace, since, question } = stages;
+export function viewOfStages(stages: Stages, unread: Stage | undefined): Omit<StagesState, 'outlook'> {
+  const { format, current, pace, since, question, facts, forgotten } = stages;
   const showsFacts = unread === 'requirements' || (current === undefined && format.mode !== 'drill');
   return {
     format,
@@ -16,17 +16,18 @@ export function viewOfStages(stages: Stages, unread: Stage | undefined): StagesS
     pace,
     since,
     opening: question.interview?.opening ?? '',
-    asked: stages.asked.map(({ question: asked, answer, offered }) => ({
+    asked: stages.asked.map(({ question: asked, answer, offered, facts: given }) => ({
       question: asked,
       answer,
+      understood: given.flatMap((id) => facts.find((fact) => fact.id === id)?.question ?? []),
       ...(offered && { offered }),
     })),
     notes: stages.ended.flatMap(({ stage, text }) => (text === '' ? [] : { stage, text })),
     ...(unread && { feedback: feedbackOnStage(unread, stages) }),
-    unasked: (showsFacts ? stages.unasked : []).map(({ question: asked, answer, essential }) => ({
-      question: asked,
-      answer,
-      isEssential: essential,
+    unasked: (showsFacts ? stages.unasked : []).map((fact) => ({
+      question: fact.question,
+      answer: fact.answer,
+      isForgotten: forgotten.includes(fact),
     })),
   };
 }

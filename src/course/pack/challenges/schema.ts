@@ -181,6 +181,16 @@ const replaces = v.exactOptional(
   ),
 );
 
+const QuestionRef = v.strictObject({
+  topic: slug('The topic that teaches it.'),
+  question: slug('One of its questions.'),
+});
+
+const Remedy = v.strictObject({
+  fix: text('What "Before the Interview" says then.', 500),
+  practice: described(QuestionRef, 'What Practice asks then.'),
+});
+
 const Run = v.strictObject({
   kind: kind('load', 'incident'),
   ...heading,
@@ -190,9 +200,10 @@ const Run = v.strictObject({
   dive: v.exactOptional(text('The deep dive that "Something else" leads to.', 80)),
   estimate: optional(slug('An estimate of the scenario.'), 'The estimate that already asks for its rate limit.'),
   practice: optional(
-    v.strictObject({ topic: slug('The topic that teaches it.'), question: slug('One of its questions.') }),
+    QuestionRef,
     'What Practice asks after a failure. By default, a question from the topic of its "dive".',
   ),
+  sizing: optional(Remedy, 'Replaces "fix" and "practice" if only a count or a rate was wrong.'),
   numbers: v.optional(
     described(v.record(v.string(), v.union([v.number(), list(v.number(), 'One for each attempt.', 2, 5)])), 'By name.'),
     {},
@@ -238,6 +249,7 @@ const Race = v.strictObject({
   ...coaching,
   replaces,
   drills,
+  skippedCall: optional(Remedy, 'Replaces "fix" and "drills" if a fault made the flow skip its call.'),
   words: optional(
     v.record(v.string(), list(text('A term.', 60), 'The most telling first.', 1, 40)),
     'By operation, and under "tables": terms on the box that the walk-through proposes for it.',

@@ -22,6 +22,18 @@ interface Coaching {
   readonly settles?: Readonly<Record<string, readonly string[]>>;
 }
 
+/** What comes back after one particular mistake, in place of the challenge's own fix and question. */
+export interface Remedy {
+  readonly fix: string;
+  readonly practice: QuestionRef;
+}
+
+/** A question of the same pack. */
+export interface QuestionRef {
+  readonly topic: string;
+  readonly question: string;
+}
+
 interface Replacing {
   /** The ids of the responsibilities that it tests, so that no label has to, and of former challenges and questions. */
   readonly replaces?: readonly string[];
@@ -36,6 +48,8 @@ export interface RaceChallenge extends Heading, Partial<Coaching>, Replacing {
   readonly sameAs?: Readonly<Record<string, string>>;
   /** By operation: the drills on the same idea, each as "topic/question". */
   readonly drills?: Readonly<Record<string, readonly string[]>>;
+  /** For a flow that never makes its call after a fault. */
+  readonly skippedCall?: Remedy;
 }
 
 export interface DiveChallenge extends Heading, Replacing {
@@ -54,7 +68,9 @@ export interface RunChallenge extends Heading, Coaching, Replacing {
   /** Where "Something else" leads. */
   readonly dive?: string;
   /** The question of the same pack that Practice asks after a failure. */
-  readonly practice?: { readonly topic: string; readonly question: string };
+  readonly practice?: QuestionRef;
+  /** For a run in which only a count or a rate was wrong. */
+  readonly sizing?: Remedy;
   /** The id of the estimate that has already asked for the rate limit of the operation that may wait. */
   readonly estimate?: string;
   /** What the candidate has answered there. */

@@ -103,9 +103,10 @@ async function explanationOf(vscode: VsCode, catalog: Catalog, topic: Distribute
   }
 }
 
-/** Those of the topics with the most mistakes. */
+/** Those of the topics with the most mistakes. A mock's mistake has its own fix, and a lesson's answer is about another system. */
 function lessonsFor(mistakes: readonly Mistake[], catalog: Catalog) {
-  const found = mistakes.flatMap(({ practice }) => (practice && catalog.topic(practice.topic)) ?? []);
+  const inCourse = mistakes.filter((mistake) => !('mock' in mistake));
+  const found = inCourse.flatMap(({ practice }) => (practice && catalog.topic(practice.topic)) ?? []);
   const count = (topic: DistributedSystemsTopic): number => found.filter((each) => each.topic === topic).length;
   const weakest = [...new Map(found.map((each) => [each.topic, each])).values()]
     .filter(({ topic }) => topic.lesson !== null)

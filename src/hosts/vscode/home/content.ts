@@ -207,10 +207,10 @@ function interviewDateLine({ l10n, env }: VsCode, progress: Progress, now: numbe
   };
 }
 
-function weakLine(services: HomeServices, actions: HomeActions, { subject, solved, scenario }: WeakSubject): HomeLink {
+function weakLine(services: HomeServices, actions: HomeActions, { subject, mocks, scenario }: WeakSubject): HomeLink {
   return {
     label: subject,
-    detail: services.vscode.l10n.t('{0} of {1} right the first time', solved.done, solved.of),
+    detail: services.vscode.l10n.t('missed in {0}', mocks.join(', ')),
     action: actions.offer(`subject ${subject}`, () => services.openInterview({ interview: 'design', scenario })),
   };
 }

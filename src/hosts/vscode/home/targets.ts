@@ -91,10 +91,18 @@ export function readinessLines(
       label: l10n.t('Design round'),
       detail: [
         l10n.t('{0} challenges solved (goal: {1})', designs.done, designs.of),
-        ...(designs.secondGuesses === 0 ? [] : [l10n.t('{0} only on a second guess', designs.secondGuesses)]),
+        ...(designs.secondGuesses === 0 ? [] : [l10n.t('{0} of them only on a second guess', designs.secondGuesses)]),
+        ...(designs.played === designs.done
+          ? []
+          : [
+              l10n.t(
+                "{0} more played that don't count (unsolved, unchecked, helped, a third try or a repeat)",
+                designs.played - designs.done,
+              ),
+            ]),
       ].join(', '),
       command: commandOf('mockInterview', ''),
-      isMet: designs.done === designs.of,
+      isMet: designs.done >= designs.of,
     },
     stories && {
       label: l10n.t('Behavioral round'),

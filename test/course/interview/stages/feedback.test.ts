@@ -27,7 +27,7 @@ describe('the feedback on a stage', () => {
   for (const [asked, outcome] of ['missed', 'partly', 'met'].entries())
     it(`is "${outcome}" for ${asked} of 4 essential questions, and one that isn't`, () => {
       const feedback = feedbackOn('requirements', {}, { unasked: FACTS.slice(asked, 4) });
-      assert.equal(feedback, `${outcome}: You asked ${asked} of the 4 questions whose answers change the design.`);
+      assert.equal(feedback, `${outcome}: You found out ${asked} of the 4 facts that change the design.`);
     });
 
   const drawn = (lines) => ({ design: `flowchart LR\n${lines}` });

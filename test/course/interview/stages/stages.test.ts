@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { Stages } from '../../../../src/course/interview/stages/stages.ts';
 import { timetableOf } from '../../../../src/course/interview/stages/timetable.ts';
 import { conditionsOf } from '../../../../src/course/pack/design-questions.ts';
 
@@ -31,4 +32,34 @@ describe('a change of the load', () => {
   it('scales nothing if the same users make other requests', () => {
     assert.deepEqual(conditionsOf(question, 1).given, question.conditions.given);
   });
+});
+
+describe('a clarifying question that is unclear', () => {
+  const fact = (id, asks, words) => ({ id, question: asks, answer: `${id}.`, about: [], words, essential: true });
+  const facts = [
+    fact('size', 'How large is a photo?', ['photo', 'megabyte']),
+    fact('age', 'How old is a photo?', ['photo']),
+    fact('owner', 'Who uploads?', []),
+  ];
+  const stagesOf = (saved) => new Stages({ ...question, interview: { facts } }, { turns: 0, asked: [], ...saved });
+  const asking = (typed) => stagesOf(stagesOf({}).afterAsking(typed));
+  const meaning = (stages, meant) => stagesOf(stages.afterCorrecting({ place: 0, meant }));
+  const forgottenIn = ({ forgotten }) => forgotten.map(({ id }) => id);
+
+  it('keeps the facts that it may have meant from counting as forgotten', () =>
+    assert.deepEqual(forgottenIn(asking('And photos?')), ['owner']));
+
+  it('gets the fact that the candidate meant, in place of the one that we gave', () => {
+    const corrected = meaning(asking('Megabytes per photo?'), 'How old is a photo?');
+    assert.deepEqual([corrected.asked[0].answer, forgottenIn(corrected)], ['age.', ['size', 'owner']]);
+  });
+
+  it('can be corrected once, and only to a question that was offered', () => {
+    const unclear = asking('And photos?');
+    assert.deepEqual(meaning(unclear, 'Who uploads?').asked, unclear.asked);
+    assert.deepEqual(meaning(meaning(unclear, 'How old is a photo?'), 'How large is a photo?').asked[0].facts, ['age']);
+  });
+
+  it('loses its fact if it meant something else', () =>
+    assert.deepEqual(meaning(asking('Megabytes per photo?'), null).asked[0].facts, []));
 });

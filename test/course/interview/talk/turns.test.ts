@@ -158,7 +158,7 @@ describe('an interview with a language model', () => {
       mock.move({ kind: 'next' });
       assert.match(
         writtenIn(mock.interview())[0].happened,
-        /fixed when asked\..*went wrong first: .*Both get the seat/u,
+        /fixed without a hint\..*went wrong first: .*Both get the seat/u,
       );
     });
 

@@ -75,6 +75,7 @@ class InterviewContent implements PanelContent<InterviewContract> {
     begin: (format) => this.send({ kind: 'begin', format }),
     pose: (posed) => this.after(this.pose(posed)),
     ask: ({ question }) => this.send({ kind: 'ask', question }),
+    correct: (correction) => this.send({ kind: 'correct', correction }),
     endStage: (work) => this.handIn({ kind: 'endStage', work }),
     goOn: () => this.send({ kind: 'goOn' }),
     write: () => this.send({ kind: 'write' }),

@@ -27,6 +27,9 @@ challenges:
     hint: Where does an edit wait behind the feed's rows, and how fast does the feed really have to go?
     fix: Give feeds a queue of their own, and drain it at a rate that meets the deadline and still leaves the database room for the edits.
     practice: { topic: autoscaling, question: workers-for-a-backlog }
+    sizing:
+      fix: Drain faster than the rows divided by the deadline, and slower than 95% of the database's capacity minus the edits.
+      practice: { topic: overload, question: pace-for-a-job }
     cost: A feed takes hours, so shoppers see a mix of old and new prices. One of its rows can also arrive after a newer edit, and must not overwrite it.
     proofs:
       tempting:

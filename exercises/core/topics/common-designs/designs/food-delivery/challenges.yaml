@@ -10,6 +10,9 @@ challenges:
     sameAs: { accept: accept an order, deadline: cancel an unanswered order, place: place an order }
     hint: The deadline can pass between reading an order's state and writing it. Which single statement picks the winner? For a new order, how do both you and the provider recognize a repeat?
     fix: Accept with an update that checks the state. Store a new order under its request ID with an outbox row, and authorize with that ID as the idempotency key.
+    skippedCall:
+      fix: A stored order doesn't prove that its payment was authorized, because the first attempt can crash in between. Let a retry repeat the call with the same idempotency key, or authorize from an outbox.
+      practice: { topic: messaging, question: announce-every-order }
     drills:
       accept: [saga/woocommerce-cancels-paid-order, idempotency/retry-finds-its-own-seat]
       place: [idempotency/key-saved-after-the-charge]

@@ -10,6 +10,9 @@ challenges:
     sameAs: { expire: release an unpaid hold }
     hint: A stay needs all of its nights or none. And when the payment and the expiry both find the booking held, which single write decides between them?
     fix: Store the booking under its request ID and take all nights in one transaction, with an update that checks the allotment. Before you charge, move the hold to a state that can't expire, and use an idempotency key.
+    skippedCall:
+      fix: A server can crash between updating the booking and charging the card. A retry that finds its own update has to go on and charge, with the same idempotency key.
+      practice: { topic: saga, question: release-the-seat-after-a-decline }
     drills:
       book: [isolation/saleor-oversells, idempotency/retry-finds-its-own-seat]
       pay: [saga/woocommerce-cancels-paid-order, idempotency/key-saved-after-the-charge]

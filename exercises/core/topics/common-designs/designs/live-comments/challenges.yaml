@@ -27,6 +27,10 @@ challenges:
       local-copy: A cache can serve the latest comments, but not a handshake.
     hint: How many seconds of spare capacity do the reconnects need, and within how many seconds do they arrive?
     fix: Have each app wait a random time before it reconnects, over a window that is long enough for the spare capacity to take them all.
+    practice: { topic: retries, question: cron-at-midnight }
+    sizing:
+      fix: Divide the dropped viewers by the capacity that new viewers leave free. The random delay has to be longer than that, and still end before the deadline.
+      practice: { topic: real-time-delivery, question: reconnect-window }
     cost: Viewers who wait or are turned away see no comments for several seconds. A retry policy ships in the app, so you can't fix it during the incident.
     proofs:
       tempting:

@@ -27,6 +27,10 @@ challenges:
       local-copy: Each conversation is different, so answers can't be reused.
     hint: The fleet starts 640 answers a second, however long the line is. Who is ahead of a paying user in that line?
     fix: Admit only as many free messages as the GPUs have room for beside the paying users. Reject the rest, or send them to a smaller model.
+    practice: { topic: overload, question: where-to-shed }
+    sizing:
+      fix: Divide the slots by the seconds for which an answer holds one, and subtract the paid messages. Admit a little less than that.
+      practice: { topic: overload, question: admission-rate }
     cost: Free users wait or get a 429. Strict priority can starve them, so their queue needs a deadline. A fixed limit leaves expensive slots idle when paying users are quiet.
     proofs:
       tempting:

@@ -30,7 +30,10 @@ challenges:
       fallback: An acknowledged batch must not be dropped.
     hint: A buffer keeps the flood, but everyone else waits behind it. Where can you still tell the services apart?
     fix: Give each service a quota at ingestion, so that the flood is limited or diverted before it gets into the shared log.
-    practice: { topic: overload, question: queue-limit }
+    practice: { topic: overload, question: flood-in-a-shared-queue }
+    sizing:
+      fix: Set the quota above what the noisy service needs, and below 95% of the indexers' capacity minus the other services' batches.
+      practice: { topic: overload, question: pace-for-a-job }
     cost: The noisy service's logs are late or incomplete, just when its team needs them. Every service needs a quota, and an operator has to be able to raise it quickly.
     proofs:
       tempting:

@@ -51,6 +51,9 @@ challenges:
     hint: Messages don't have to arrive in order. Does anything else tie a queue to one server?
     fix: Spread each queue's messages over partitions, since they need no order, and run as many servers as the operations need, with some headroom.
     practice: { topic: dynamodb-partitions, question: throttled-at-ten-percent }
+    sizing:
+      fix: Count three operations for each message, and divide by what a server can take. Add a little headroom, but not so much that the servers are under 70% utilization.
+      practice: { topic: estimation, question: shards-for-mixed-work }
     cost: With several partitions, a queue has no order, and a receive can find one empty while another has messages. Batching delays sends, and still caps a queue at one server's throughput and disk.
     proofs:
       tempting:

@@ -19,6 +19,9 @@ challenges:
     hint: A queue adds no cores. By Little's law, how many submissions are running at any moment?
     fix: Multiply the submissions a second by their CPU time, divide by the cores of a machine, add headroom, and start that many before the contest.
     practice: { topic: estimation, question: in-flight }
+    sizing:
+      fix: Multiply the submissions a second by their CPU time, and divide by the cores of a machine. Add a little headroom, but not so much that the machines are under 70% utilization.
+      practice: { topic: estimation, question: machines-for-jobs }
     cost: You start the fleet before the contest from a forecast, and pay for idle machines if fewer people come.
     proofs:
       tempting:

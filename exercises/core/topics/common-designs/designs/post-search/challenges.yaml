@@ -18,6 +18,7 @@ challenges:
       fallback: A post that skips the index never shows up in a search.
     hint: When the index comes back, how does it learn what it missed?
     fix: Write each post only to its database, and let an indexer follow that database's change stream or outbox, so that it catches up after the outage.
+    practice: { topic: messaging, question: publish-inside-the-transaction }
     cost: Search lags behind posting, and a stalled indexer causes no errors, so you have to monitor the lag. Changes can arrive twice or late, so each needs a version.
     proofs:
       tempting:

@@ -26,7 +26,10 @@ challenges:
       fallback: A default ignores the rollout percentage and the kill switch.
     hint: How large are the rules of all 3,000 flags together, and how often do they change?
     fix: Keep all rules in each server's memory, evaluate them there, and poll as seldom as the ten seconds allow.
-    practice: { topic: caching, question: database-behind-a-cache }
+    practice: { topic: caching, question: ttl-within-a-budget }
+    sizing:
+      fix: Poll less often than the servers divided by the calls that you can pay for, and more often than the deadline minus the time to publish.
+      practice: { topic: caching, question: ttl-within-a-budget }
     cost: You maintain an SDK for each language, and all of them have to put a customer in the same bucket. Servers disagree for a few seconds after a change.
     proofs:
       tempting:

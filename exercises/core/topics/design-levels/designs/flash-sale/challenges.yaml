@@ -36,6 +36,9 @@ challenges:
     hint: How many rows does the count need, or how many buyers may reach one? Then add up what the database has to do, including the reads of every row.
     fix: Split the stock over enough rows, keep the count in memory, or admit only as many buyers as one row can take. Then size the database for what still reaches it.
     practice: { topic: counting-at-scale, question: counter-shards }
+    sizing:
+      fix: Divide the rate on the hot key by what one row can take, and all transactions that reach the database by what one shard can take. Aim for 70% to 95% utilization.
+      practice: { topic: estimation, question: shards-for-mixed-work }
     cost: With split stock, a buyer can hit an empty row while others still have consoles. A waiting room keeps one exact count, but the sale takes minutes. A count in memory is fast, but a failover can forget reservations.
     proofs:
       tempting:
@@ -59,7 +62,10 @@ challenges:
     words: { expire: [sweep*] }
     sameAs: { tables: orders, reserve: console order, expire: release an unpaid reservation }
     hint: Which single statement decides who has the console, and what does the loser do next?
-    fix: Store the reservation under its request ID and decrement the stock conditionally, in one transaction. Before you charge, move the reservation to a state that can't expire, and use an idempotency key. A retry that finds that state has to finish the payment.
+    fix: Store the reservation under its request ID and decrement the stock conditionally, in one transaction. A reservation can expire while its buyer pays. So before you charge, move it to a state that can't expire, and use an idempotency key. A retry that finds that state has to finish the payment.
+    skippedCall:
+      fix: A server can crash between updating the reservation and charging the card. A retry that finds its own update has to go on and charge, with the same idempotency key.
+      practice: { topic: saga, question: release-the-seat-after-a-decline }
     drills:
       reserve: [isolation/saleor-oversells, idempotency/retry-finds-its-own-seat]
       pay: [saga/woocommerce-cancels-paid-order, idempotency/key-saved-after-the-charge]

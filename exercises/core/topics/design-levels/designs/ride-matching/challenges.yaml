@@ -55,7 +55,10 @@ challenges:
       batch: A batch saves round trips, but each driver's entry still has to change.
     hint: Does a location that is obsolete in four seconds need a transaction? And how many of the updates go to your busiest key?
     fix: Keep the latest locations in memory, partitioned by city or by grid cell, on as many servers as the updates need.
-    practice: { topic: data-modeling, question: keys-for-sensors }
+    practice: { topic: search-and-location, question: key-for-moving-things }
+    sizing:
+      fix: Divide the drivers by the seconds between reports, double that for the two copies, and divide by what a server can take. Aim for 70% to 90% utilization.
+      practice: { topic: estimation, question: servers-for-reports }
     cost: An index in memory is empty after a crash, until the drivers report again. A search near a partition's border has to ask its neighbors too, and the assignment needs a separate, durable store.
     proofs:
       tempting:

@@ -23,6 +23,9 @@ challenges:
     hint: Multiply the payments a second by the time that each one holds a thread.
     fix: "Keep slow charges away from the threads that serve pages: send them from workers behind a queue, or cap them with a bulkhead that is large enough for payments to go on."
     practice: { topic: circuit-breaker, question: slow-or-dead }
+    sizing:
+      fix: Size the limit with Little's law. It has to hold the payments that you want to complete times the seconds that each takes, and leave threads for the pages.
+      practice: { topic: estimation, question: in-flight }
     cost: With a queue, the customer sees "pending", and may hear about a declined card later. With a timeout or a bulkhead, you lose sales, and a charge that timed out may still go through.
     proofs:
       tempting:
@@ -43,6 +46,9 @@ challenges:
     replaces: [charge-once]
     hint: After a crash, only the provider knows whether the card was charged. How can it recognize the second call?
     fix: Store the order under its request ID, and send the same ID to the provider as the idempotency key. An outbox finishes the charge after a crash.
+    skippedCall:
+      fix: A stored order doesn't prove that the card was charged, because the first attempt can crash in between. Let a retry repeat the call with the same idempotency key, or charge from an outbox.
+      practice: { topic: messaging, question: announce-every-order }
     drills:
       pay: [idempotency/key-saved-after-the-charge]
     cost: The client has to reuse its key, you store each key with its result, and the provider only remembers keys for a limited time.

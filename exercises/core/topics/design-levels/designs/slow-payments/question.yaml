@@ -204,7 +204,7 @@ interview:
   facts:
     - { id: scope, about: [scope], question: What does it have to do?, answer: "It covers everything from pressing Pay to \"Thank you for your order\". The cart and the stock exist." }
     - { id: traffic, about: [traffic, peak], essential: true, question: How much traffic is there?, words: [how many payments, how many orders, how many transactions], answer: "There are 300 payments a second at the peak, and 100 on average." }
-    - { id: ratio, about: [ratio], question: How much other traffic is there?, words: [browsing, page views], answer: "There are nine browsing requests for each payment." }
+    - { id: ratio, about: [ratio], question: How much other traffic is there?, words: [browsing, page views], answer: "For each payment, there are nine views of the checkout page or of an order's status." }
     - { id: provider, question: Who charges the cards?, words: [stripe, psp, third party, external, how many providers, ourselves], answer: "One external provider charges the cards." }
     - { id: provider-time, essential: true, question: How long does the provider take?, words: [provider latency, provider slow, how fast provider, provider response time, provider take, gateway latency], answer: "The provider takes 0.4 s. On bad days, it takes 20 s." }
     - { id: failure, about: [failure], essential: true, question: Does the provider have outages?, words: [provider reliable, reliable provider, provider availability, provider sla, no answer, unresponsive], answer: "Once a month, the provider doesn't answer for ten minutes." }
@@ -219,7 +219,7 @@ interview:
     - { id: methods, question: Which payment methods are there?, words: [paypal, wallet, bank transfer, currency, subscription, "3ds"], answer: "Customers pay once by card, in one currency." }
     - { id: declines, question: What if a card is declined?, words: [decline, refused, insufficient funds, declined], answer: "Tell the customer that the card was declined, and let them try another one." }
     - { id: refunds, question: Do we handle refunds?, words: [chargeback, return, cancel, refunds], answer: "The provider has a refund call. Returns and chargebacks are out of scope." }
-    - { id: latency, about: [latency], question: How fast does it have to be?, answer: "Browsing has to stay under 500 ms at p99, whatever the provider does. Paying may take a few seconds." }
+    - { id: latency, about: [latency], question: How fast does it have to be?, answer: "Viewing the checkout page or an order has to stay under 500 ms at p99, whatever the provider does. Paying may take a few seconds." }
     - { id: availability, about: [availability], question: How available does it have to be?, answer: "The store needs 99.95% availability, which is more than the provider offers." }
     - { id: durability, about: [durability], question: Can we lose data?, answer: "An accepted order must never be lost." }
     - { id: security, about: [security, privacy], question: What are the security requirements?, words: [card data, card number, token], answer: "The browser sends card numbers straight to the provider. We only see a token." }

@@ -63,7 +63,10 @@ challenges:
       batch: A batch saves round trips, but each message is still a row.
     hint: How many shards does one device have to ask, and how many take this second's writes?
     fix: Shard the messages by conversation, so that a send and a catch-up each touch one shard, and run as many shards as both need together.
-    practice: { topic: sharded-sql, question: load-after-doubling }
+    practice: { topic: sharded-sql, question: key-for-invoices }
+    sizing:
+      fix: Count every write that a message causes, add the reads, and divide by what a shard can take. Aim for 70% to 90% utilization.
+      practice: { topic: estimation, question: shards-for-mixed-work }
     cost: By conversation, a user's list of chats needs its own index, and a busy group stays on one shard. By member, a message to a group of 500 is written 500 times.
     proofs:
       tempting:

@@ -55,8 +55,11 @@ challenges:
       servers: One key lives on one shard.
       batch: The store's rate already assumes batched claims, and each run needs its own HTTP call.
     hint: Divide the runs by ten seconds. How many partitions hand out that many a second, and how many workers start them?
-    fix: Spread the due runs over partitions by job ID, or load them ahead of time, and keep enough workers running to start them all within ten seconds.
-    practice: { topic: estimation, question: in-flight }
+    fix: Spread the due runs over partitions by job ID, or load them ahead of time. Size the workers to start them all in a little under ten seconds.
+    practice: { topic: dynamodb-partitions, question: throttled-at-ten-percent }
+    sizing:
+      fix: Divide the runs by the ten seconds, and by what one worker or one partition can take. Add a little headroom. Workers below 75% utilization, even in those seconds, are wasted.
+      practice: { topic: estimation, question: workers-for-a-burst }
     cost: You size the shards and workers for ten seconds of each hour, at about 70 times the average load. Jitter would be far cheaper, but it changes your promise to customers.
     proofs:
       tempting:

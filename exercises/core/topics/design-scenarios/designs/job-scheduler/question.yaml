@@ -205,7 +205,7 @@ interview:
     - { id: priorities, question: Do jobs have priorities?, words: [urgent, important, priorities], answer: "All jobs have the same priority today." }
     - { id: time-zones, question: Do we handle time zones?, words: [timezone, dst, daylight saving, utc, local time], answer: "\"Every day at 7:00\" means the customer's local time, also after the clocks change." }
     - { id: edits, question: Can a job be changed or canceled?, words: [cancellation, update, delete, pause, reschedule, canceled], answer: "Customers can change or cancel a job until its run has started." }
-    - { id: users, about: [users], question: How many users are there?, words: [how many customers, tenant, multi tenant, noisy neighbor], answer: "There are about 50,000 customers. The largest owns 5% of the jobs, and must not delay the others." }
+    - { id: users, about: [users], question: How many users are there?, words: [how many customers, tenant, multi tenant, noisy neighbor], answer: "There are about 50,000 customers. The largest owns 5% of the jobs, and must not delay the others. At 9:00, a third of the due runs are theirs." }
     - { id: horizon, question: How far ahead can a job be scheduled?, words: [advance, far future], answer: "A job can be scheduled up to a year ahead." }
     - { id: size, about: [size, storage], question: How large is a job?, answer: "A job takes about 1 KB with its payload." }
     - { id: retention, about: [retention], question: How long do we keep the data?, words: [results, status, logs], answer: "Customers can see the outcome of each run for 30 days." }

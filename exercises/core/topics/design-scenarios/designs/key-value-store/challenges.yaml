@@ -44,7 +44,10 @@ challenges:
       batch: Each key in a batch still counts as an operation.
     hint: Count operations on replicas, not requests from clients. Then let two zones carry them all.
     fix: "Count the operations on replicas: a put costs three, and a get as many as it asks. Divide by what a server can take, and add half as many again for the zone that can fail."
-    practice: { topic: running-designs, question: cores-of-the-database }
+    practice: { topic: quorums, question: smallest-read-quorum }
+    sizing:
+      fix: Count the operations on replicas, which are three for a put and as many as a get asks. Divide by what a server can take, and by two thirds for the zone that can fail. Servers far beyond that are wasted.
+      practice: { topic: quorums, question: servers-for-quorums }
     cost: Quorum reads double the work of every get. A leader lease relies on bounded clock drift, and a partition pauses for a few seconds when its leader dies.
     proofs:
       tempting:

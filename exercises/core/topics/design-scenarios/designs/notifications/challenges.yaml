@@ -26,7 +26,10 @@ challenges:
       fallback: A code that isn't sent locks the customer out.
     hint: Codes compete with the campaign in two places, in your own backlog and for the provider's quota.
     fix: Keep codes and campaigns in separate queues, and drain the campaign's at a rate that leaves part of the provider's quota for the codes.
-    practice: { topic: overload, question: queue-limit }
+    practice: { topic: overload, question: flood-in-a-shared-queue }
+    sizing:
+      fix: Send the campaign faster than its emails divided by the deadline, and slower than the provider's quota minus the codes.
+      practice: { topic: overload, question: pace-for-a-job }
     cost: The campaign takes longer, and quota that you reserve for codes is wasted while nobody signs in. Every team will also claim that its messages are urgent.
     proofs:
       tempting:
@@ -50,6 +53,9 @@ challenges:
     sameAs: { notify: send a notification and record it }
     hint: What happens to the message if the worker dies just before the call, and what if it dies just after?
     fix: Store the notification under its ID, and skip it once it's marked as sent. Mark it and acknowledge the message only after the provider's call.
+    skippedCall:
+      fix: A stored notification doesn't prove that it was sent, because a worker can crash in between. Mark it as sent only after the provider's call, and accept a rare duplicate.
+      practice: { topic: messaging, question: ack-before-the-work }
     drills:
       notify: [messaging/ack-before-the-work]
     cost: The provider takes no idempotency key, so sending at least once means that a customer occasionally gets the same email twice.

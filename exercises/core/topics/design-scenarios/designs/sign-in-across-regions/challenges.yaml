@@ -28,7 +28,10 @@ challenges:
       fallback: Skipping the check lets the botnet in.
     hint: How many cores do the hashes need, and what else is waiting for those cores?
     fix: Shed sign-in attempts before they are hashed, at a rate just below what the cores can do, and check sessions on other servers.
-    practice: { topic: overload, question: queue-limit }
+    practice: { topic: overload, question: where-to-shed }
+    sizing:
+      fix: Divide the cores by the CPU time of a hash. Admit a little under 95% of that rate, since a much lower limit turns real customers away.
+      practice: { topic: overload, question: admission-rate }
     cost: A separate fleet sits idle most of the day, and an overall rate limit also rejects real users. To let them sign in during an attack, you still have to tell them from the bots.
     proofs:
       tempting:

@@ -9,6 +9,9 @@ challenges:
     sameAs: { tables: orders, takeover: take over an expired hold }
     hint: A hold can expire between your check and the provider's answer. What keeps the seat during the charge, or returns the money if the seat is gone?
     fix: Hold the seat with one conditional write that accepts the holder's own retry. Charge with an idempotency key, sell only if the holder is unchanged, and refund otherwise.
+    skippedCall:
+      fix: A server can crash between updating the seat and charging the card. A retry that finds its own update has to go on and charge, with the same idempotency key.
+      practice: { topic: saga, question: release-the-seat-after-a-decline }
     drills:
       hold: [isolation/last-seat-in-a-transaction, idempotency/retry-finds-its-own-seat]
       pay: [saga/woocommerce-cancels-paid-order, idempotency/key-saved-after-the-charge]
@@ -44,7 +47,10 @@ challenges:
       fallback: A hold that isn't recorded gives one seat to two fans.
     hint: Nineteen of twenty fans won't get a seat. Do they all have to reach the database in the first half minute?
     fix: Put a waiting room in front of the sale, and admit fans at a rate that leaves the database room for checkouts.
-    practice: { topic: overload, question: queue-limit }
+    practice: { topic: overload, question: where-to-shed }
+    sizing:
+      fix: Take 95% of the database's capacity, divide by the five queries of a request, and subtract the checkouts. Admit fewer fans than that, but enough to let all of them in on time.
+      practice: { topic: overload, question: admission-rate }
     cost: A waiting room is one more service, and it has to keep places fairly, because plain rejections reward bots that retry.
     proofs:
       tempting:
@@ -78,6 +84,9 @@ challenges:
     hint: How many payments are in flight at once, and what does each of them occupy that a hold needs too?
     fix: "Take payments off the threads that serve holds: charge from workers behind a queue, use non-blocking calls, or cap them with a bulkhead."
     practice: { topic: circuit-breaker, question: slow-or-dead }
+    sizing:
+      fix: Size the limit with Little's law. It has to hold the payments that you want to complete times the seconds that each takes, and leave threads for the holds.
+      practice: { topic: estimation, question: in-flight }
     cost: A payment in the background leaves the order pending, and the hold has to outlast it. A bulkhead turns away fans whose holds are running out, and a charge that timed out may still go through.
     proofs:
       tempting:

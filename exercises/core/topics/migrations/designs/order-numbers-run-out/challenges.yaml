@@ -28,7 +28,10 @@ challenges:
       batch: The limit already assumes batches. Each row still has to be rewritten, logged and replicated.
     hint: How much of the database is left after the customers' share, and what keeps the job within that?
     fix: Pace the job between the rate that meets the deadline and what the database has left after the customers.
-    practice: { topic: migrations, question: workers-for-a-backfill }
+    practice: { topic: autoscaling, question: workers-for-a-backlog }
+    sizing:
+      fix: Convert faster than the rows divided by the deadline, and slower than 95% of the database's capacity minus the customers' load.
+      practice: { topic: overload, question: pace-for-a-job }
     cost: The backfill takes days, and new writes have to fill both columns for all that time. A fixed rate wastes the quiet hours, so real jobs adjust it to the replication lag.
     proofs:
       tempting:

@@ -1,0 +1,37 @@
+/** What a candidate should practice after a challenge: the mistake that they made, and not just its topic. */
+import { isRunChallenge, type Challenge, type Remedy } from '../../../design/checks/challenges/challenge.ts';
+import type { WrittenQuestion } from '../material.ts';
+import type { TopicQuestion } from '../../practice/topic-question.ts';
+import type { ChallengeRecord } from '../challenges/record.ts';
+import { closestDrill, skipsCall } from './closest-drill.ts';
+
+/** A wrong count says nothing about the challenge's own subject, such as partitioning. */
+export function subjectOf({ kind, subject, isMiscalculated }: ChallengeRecord): string {
+  return kind === 'load' && isMiscalculated ? 'Capacity' : subject;
+}
+
+/** The fix and the question that the scenario has for what went wrong. Either may be missing. */
+export function remedyFor(
+  record: ChallengeRecord,
+  scenario: Pick<WrittenQuestion, 'challenges' | 'conditions'> | undefined,
+  questions: readonly TopicQuestion[],
+): { readonly fix: string | undefined; readonly practice: TopicQuestion | undefined } {
+  const planned = scenario?.challenges?.find(({ id }) => id === record.id);
+  const coaching = planned?.kind === 'dive' ? undefined : planned;
+  const particular = planned && particularRemedy(record, planned);
+  const named = particular?.practice ?? (planned && isRunChallenge(planned) ? planned.practice : undefined);
+  const task = record.kind === 'race' ? scenario?.conditions?.flow : undefined;
+  return {
+    fix: particular?.fix ?? coaching?.fix ?? record.fix ?? coaching?.hint,
+    practice:
+      questions.find(
+        ({ topic, question }) => topic.topicId === named?.topic && question.questionId === named.question,
+      ) ??
+      (task && closestDrill(questions, record.unsafe, task, planned?.kind === 'race' ? planned.drills : {})),
+  };
+}
+
+function particularRemedy({ isMiscalculated, unsafe }: ChallengeRecord, planned: Challenge): Remedy | undefined {
+  if (planned.kind === 'race') return skipsCall(unsafe) ? planned.skippedCall : undefined;
+  return isRunChallenge(planned) && isMiscalculated ? planned.sizing : undefined;
+}

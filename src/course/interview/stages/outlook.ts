@@ -1,0 +1,48 @@
+/** Tells a candidate what will be done with their drawing. It follows from the agenda, and gives no challenge away. */
+import { listed } from '../../../shared/util/text.ts';
+import { challengesAfter, type Planned } from '../challenges/agenda.ts';
+import { agendaOf } from '../challenges/scenario.ts';
+import type { Interview } from '../interview.ts';
+
+const TESTS = {
+  load: 'put load on it',
+  incident: 'make a part of it fail',
+  race: 'search your steps for races',
+} as const;
+
+const FLAWS =
+  "We also look for a missing part, a single point of failure, and a number of servers that is far off. You'll only hear of that if we find one.";
+
+/** Empty unless the candidate is drawing, or answering a change. */
+export function outlookOf(interview: Interview): string[] {
+  const { stages, phase, set } = interview;
+  if (!stages) return [];
+  if (phase.kind === 'questions') return ["This answer isn't run. The review has a model answer to compare it with."];
+  if (phase.kind !== 'stage' || phase.stage !== 'design') return [];
+  if (stages.format.mode === 'drill') return ['A drill checks your drawing for flaws, and runs nothing.'];
+  if (set.posed)
+    return [
+      "We'll make a database, an outside service and a queue's consumer fail, if you draw them. Those runs are demonstrations, so holding earns nothing.",
+    ];
+  if (!stages.question.challenges)
+    return ["We'll ask which box does what, and check that for flaws. No traffic runs on your drawing."];
+  return [...tellChallenges(challengesAfter(agendaOf(interview), []), set.faced.length > 0), FLAWS];
+}
+
+function tellChallenges(planned: readonly Planned[], isRetake: boolean): string[] {
+  const has = (kind: string): boolean => planned.some((each) => each.kind === kind);
+  const tests = Object.entries(TESTS).flatMap(([kind, test]) => (has(kind) ? test : []));
+  if (tests.length === 0) return ["You'll discuss your design in deep dives. Your drawing is checked, but not run."];
+  const dives = has('dive') ? ' The rest is discussion.' : '';
+  const runs = planned.flatMap((each) => (each.kind !== 'dive' && each.run) || []);
+  const costsMoney = runs.some(({ boxes }) => boxes.some(({ utilization }) => utilization?.atLeast !== undefined));
+  const terms = [
+    `Each run names its operations, goals and numbers${isRetake ? ", which can differ from the scenario's in a retake" : ''}.`,
+    'No other traffic runs.',
+    ...(costsMoney ? ['Servers cost money, so too many can fail as well as too few.'] : []),
+  ];
+  return [
+    `You'll walk us through your design. Then we'll ${listed(tests)}.${dives}`,
+    runs.length === 0 ? 'No traffic runs on your drawing.' : terms.join(' '),
+  ];
+}

@@ -1,0 +1,24 @@
+import assert from 'node:assert/strict';
+import { tellUntested } from '../../../../src/course/interview/report/untested.ts';
+
+const PLANNED = [{ id: 'noon', kind: 'load', traffic: [{ name: 'order' }, { name: 'view' }] }];
+
+describe('what a review says was never tested', () => {
+  it('is everything if nothing ran', () =>
+    assert.match(
+      tellUntested([{ id: 'noon', kind: 'load' }, { kind: 'dive' }], PLANNED),
+      /Nothing ran on your drawing/,
+    ));
+
+  it('is all but the operations and races that ran', () =>
+    assert.equal(
+      tellUntested(
+        [
+          { id: 'noon', kind: 'load', run: {} },
+          { kind: 'race', title: 'Last seat', flow: {} },
+        ],
+        PLANNED,
+      ),
+      'Never tested: load other than “order” and “view”; outages and slowdowns; races other than “Last seat”.',
+    ));
+});
