@@ -4,6 +4,7 @@ import { useEffect, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import type { Playback } from '../../src/shared/contract/live.ts';
 import { CloseIcon, PauseIcon, PlayIcon } from '../kit/icons.tsx';
 import { reducedMotion } from '../kit/motion.ts';
+import { GoalReadings, tellSecond } from '../kit/goal-readings.tsx';
 import { focusWhiteboard } from './whiteboard.tsx';
 
 /** A run takes about this long on the screen, but a second never more than the second number. */
@@ -89,7 +90,7 @@ export function PlaybackBar({ player, takesFocus, onClose, onOpen }: PlaybackBar
             <input
               type="range"
               aria-label="Time"
-              aria-valuetext={`${second} s: ${snapshot!.caption}`}
+              aria-valuetext={tellSecond(second, snapshot!)}
               max={last}
               value={second}
               onInput={({ currentTarget }) => player.goTo(currentTarget.valueAsNumber)}
@@ -112,6 +113,7 @@ export function PlaybackBar({ player, takesFocus, onClose, onOpen }: PlaybackBar
       <button type="button" class="close" aria-label="Close the playback" onClick={close}>
         <CloseIcon />
       </button>
+      {snapshot?.goals && <GoalReadings goals={snapshot.goals} />}
       {playback && (
         <ol class="chain" aria-label="Chain of causes">
           {playback.chain.map(({ text, second: at }, index) => (

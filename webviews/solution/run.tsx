@@ -1,12 +1,14 @@
 /** The run of a mistake or a challenge. It opens at the second of its result, and a slider leads through the rest. */
 import { useState } from 'preact/hooks';
 import type { RunPicture } from '../../src/shared/contract/solution-picture.ts';
+import { GoalReadings, tellSecond } from '../kit/goal-readings.tsx';
 import { meterOf } from '../whiteboard/art.tsx';
 import { boxName, Still } from './still.tsx';
 
 export function Run({ title, outcome, drawing, changed, playback: { chain, seconds, note } }: RunPicture) {
   const [second, setSecond] = useState(chain.at(-1)!.second);
-  const { boxes, caption } = seconds[second]!;
+  const snapshot = seconds[second]!;
+  const { boxes, caption, goals } = snapshot;
   const boxLook = (id: string) => {
     const load = boxes.find((box) => box.id === id);
     const tag = changed.includes(id) ? 'changed' : undefined;
@@ -27,15 +29,16 @@ export function Run({ title, outcome, drawing, changed, playback: { chain, secon
         <input
           type="range"
           aria-label="Time in the run"
-          aria-valuetext={`${second} s: ${caption}`}
+          aria-valuetext={tellSecond(second, snapshot)}
           max={seconds.length - 1}
           value={second}
           onInput={({ currentTarget }) => setSecond(currentTarget.valueAsNumber)}
         />
         <span>
-          {second} s: {caption}
+          {second} s{caption && `: ${caption}`}
         </span>
       </div>
+      {goals && <GoalReadings goals={goals} />}
       {chain.map((link, place) => (
         <p key={link.text}>
           <button type="button" class="review-link" onClick={() => setSecond(link.second)}>

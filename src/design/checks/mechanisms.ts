@@ -288,9 +288,15 @@ export function parseAmount(mechanism: MechanismId, typed: string): number | und
   return typeof value === 'number' && value >= 1 && Number.isFinite(value) ? Math.round(value) : undefined;
 }
 
+/** The unit of a mechanism's number at a box. Only a store has shards. */
+export function unitOf(mechanism: MechanismId, { role }: Component): string | undefined {
+  return mechanism === 'servers' && role === 'server' ? 'servers' : MECHANISMS[mechanism].unit;
+}
+
 /** A mechanism at a box in words, such as "Timeout on calls to Stripe: 2 s". */
 export function tellUse({ mechanism, box, value }: Use): string {
-  const { label, where, unit } = MECHANISMS[mechanism];
+  const { label, where } = MECHANISMS[mechanism];
+  const unit = unitOf(mechanism, box);
   const amount = isDuration(mechanism) ? duration(value) : `${formatNumber(value)} ${unit}`;
   return `${label} ${where.toLowerCase()} ${box.name}${unit === undefined ? '' : `: ${amount}`}`;
 }

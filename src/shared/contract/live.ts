@@ -4,6 +4,17 @@ import * as v from 'valibot';
 const text = v.string();
 const ends = { from: text, to: text };
 
+/** How a goal stands: what was measured up to a moment. */
+export const GoalReading = v.object({
+  /** An operation or a box. */
+  subject: text,
+  /** `p99 6.8 s` */
+  text,
+  /** Null while that is open. */
+  isMet: v.nullable(v.boolean()),
+});
+export type GoalReading = v.InferOutput<typeof GoalReading>;
+
 /** The load on every box and arrow at one moment. */
 export const Snapshot = v.object({
   boxes: v.array(
@@ -24,6 +35,8 @@ export const Snapshot = v.object({
   /** Calls a second. */
   flows: v.array(v.object({ ...ends, rate: v.number() })),
   caption: text,
+  /** Of a challenge. */
+  goals: v.optional(v.array(GoalReading)),
 });
 export type Snapshot = v.InferOutput<typeof Snapshot>;
 

@@ -4,11 +4,10 @@ import type { Component } from '../../drawing/model/model.ts';
 import { about, duration, percent } from '../../report/words.ts';
 import { MECHANISMS } from '../mechanisms.ts';
 import type { Binding } from './binding.ts';
-import type { Traffic } from './challenge.ts';
+import type { Target, Traffic } from './challenge.ts';
 import { cachesOn, demandAt } from './demand.ts';
-import { missesIn, type Measurement } from './goals.ts';
+import type { Cause, Measurement } from './goals.ts';
 import { chainTo, type Stop } from './routes.ts';
-import { tellBurstWindow } from './timeline.ts';
 
 /** Misses that make a run pointless, because the design doesn't do its job even when it's fast. */
 export function flawsOf(binding: Binding): readonly string[] {
@@ -16,7 +15,7 @@ export function flawsOf(binding: Binding): readonly string[] {
 }
 
 /** A run shows a few thousand requests, so a small overload or one behind a cache could escape it. */
-export function overloadsOf(binding: Binding): readonly string[] {
+export function overloadsOf(binding: Binding): readonly Cause[] {
   const steady = binding.routes.filter(({ traffic }) => traffic.seconds === undefined);
   return binding.boxes.flatMap((box) => {
     const { unit, keyRate = Infinity } = binding.capacityOf(box);
@@ -25,7 +24,7 @@ export function overloadsOf(binding: Binding): readonly string[] {
     const [most, mostHot] = [throughputOf(binding, box), keyRate * (binding.effectAt(box).keys ?? 1)];
     // By how much is the candidate's to work out.
     const what = hotLoad > mostHot && hotLoad / mostHot >= load / most ? `The hot key in ${box.name}` : box.name;
-    return hotLoad > mostHot || load > most ? `${what} got more ${unit} than it can take.` : [];
+    return hotLoad > mostHot || load > most ? { box, sentence: `${what} got more ${unit} than it can take.` } : [];
   });
 }
 
@@ -36,8 +35,12 @@ function mustKeepUp(binding: Binding, box: Component, { goals, mayWait }: Traffi
 }
 
 /** What a design pays for its mechanisms. */
-export function excessesOf(binding: Binding): readonly string[] {
-  return [...guardsTooTight(binding), ...missesIn(measureFreshness(binding)), ...idleServers(binding)];
+export function measureCosts(binding: Binding): readonly Measurement[] {
+  const tight = guardsTooTight(binding).map((sentence): Measurement => {
+    const subject = binding.struck!.name;
+    return { isMet: false, sentence, readings: [{ kind: 'guard', subject, text: 'healthy calls fail', isMet: false }] };
+  });
+  return [...tight, ...measureFreshness(binding)];
 }
 
 /** The share of a box's capacity that its load needs. */
@@ -75,7 +78,7 @@ function isGuarded({ uses }: Binding, box: Component): boolean {
 }
 
 /** The units of work a second that all servers of a box can do. */
-function throughputOf(binding: Binding, box: Component): number {
+export function throughputOf(binding: Binding, box: Component): number {
   const { rate, concurrency, seconds } = binding.capacityOf(box);
   const each = rate ?? (concurrency !== undefined && seconds !== undefined ? concurrency / seconds : Infinity);
   return each * binding.serversOf(box);
@@ -134,32 +137,27 @@ function guardsTooTight(binding: Binding): readonly string[] {
 }
 
 /** A cache can fetch a copy just before it expires in the next one, so their TTLs add up. */
-export function measureFreshness(binding: Binding): readonly Measurement[] {
+function measureFreshness(binding: Binding): readonly Measurement[] {
   return binding.routes.flatMap((route) => {
     const { name, goals, lag = 0 } = route.traffic;
     if (goals.fresh === undefined) return [];
-    const age = cachesOn(binding, route).reduce(
-      (sum, box) => sum + (binding.ttls.get(box) ?? 0),
-      binding.numbers.of(lag),
-    );
+    const boxes = cachesOn(binding, route);
+    const age = boxes.reduce((sum, box) => sum + (binding.ttls.get(box) ?? 0), binding.numbers.of(lag));
     const allowed = binding.numbers.of(goals.fresh);
     const sentence = `For “${name}”, a change could take ${duration(age * SECOND)} to show (goal: within ${duration(allowed * SECOND)}).`;
-    return { isMet: age <= allowed, sentence };
+    const [isMet, text] = [age <= allowed, `up to ${duration(age * SECOND)} stale (calculated)`];
+    const blame = { boxes, label: 'TTL too long' };
+    return { isMet, sentence, readings: [{ kind: 'fresh', subject: name, text, isMet, blame }] };
   });
 }
 
 /** The smallest count that carries the load is never too large. */
-function idleServers(binding: Binding): readonly string[] {
-  return binding.challenge.boxes.flatMap(({ id, utilization: { atLeast, below = 1 } = {} }) => {
-    if (atLeast === undefined) return [];
-    const { numbers, targets } = binding;
-    const box = targets.get(id)!;
-    const servers = binding.serversOf(box);
-    const share = utilizationOf(binding, box);
-    const isSmallest = share * servers >= numbers.of(below) * (servers - 1);
-    const [least, seen] = [numbers.of(atLeast), percent(Math.floor(share * 100) / 100)];
-    return share < least && !isSmallest
-      ? `You pay for ${about(servers, 4)} servers of ${box.name}, and their utilization averaged ${seen}${tellBurstWindow(binding)} (goal: at least ${percent(least)}).`
-      : [];
-  });
+export function hasIdleServers(
+  binding: Binding,
+  { id, utilization: { atLeast = 0, below = 1 } = {} }: Target,
+): boolean {
+  const { numbers, targets } = binding;
+  const box = targets.get(id)!;
+  const [servers, share] = [binding.serversOf(box), utilizationOf(binding, box)];
+  return share < numbers.of(atLeast) && share * servers < numbers.of(below) * (servers - 1);
 }

@@ -1,6 +1,8 @@
 /** The goals of an operation in words, and what a run has measured of them. */
+import type { GoalReading } from '../../../shared/contract/live.ts';
+import type { Component } from '../../drawing/model/model.ts';
 import { experienceOf, oldestIn } from '../../run/measurements.ts';
-import { SECOND, type Micros } from '../../../engine/sim/time.ts';
+import { SECOND } from '../../../engine/sim/time.ts';
 import { formatNumber } from '../../../shared/util/numbers.ts';
 import { listed } from '../../../shared/util/text.ts';
 import type { Span, Trial } from '../../report/trial.ts';
@@ -12,17 +14,37 @@ import type { Goals, Traffic } from './challenge.ts';
 import { arrivalsOf } from './demand.ts';
 import type { Numbers } from './numbers.ts';
 import type { Route } from './routes.ts';
+import { levelOf } from './sampling.ts';
 
+/** How one goal stands, for the playback. */
+export interface Reading extends GoalReading {
+  readonly kind: ServiceLevel['kind'] | 'throughput' | 'utilization' | 'capacity' | 'fresh' | 'kept' | 'guard';
+  /** The boxes that the playback marks if it's missed. */
+  readonly blame?: { readonly boxes: readonly Component[]; readonly label: string };
+}
+
+/** A sentence of the result, with the goals that it is about. */
 export interface Measurement {
   readonly isMet: boolean;
   readonly sentence: string;
+  readonly readings: readonly Reading[];
+}
+
+/** A reason for missed goals. */
+export interface Cause {
+  readonly box: Component;
+  readonly sentence: string;
+  /** For its box in the playback. Without one, that shows its backlog or that it is saturated. */
+  readonly label?: string;
 }
 
 const MIN_PATIENCE = 10;
 const DEADLINE_UNITS = Object.entries({ days: 86_400, hours: 3_600, minutes: 60 });
 
-export function missesIn(measurements: readonly Measurement[]): readonly string[] {
-  return measurements.filter(({ isMet }) => !isMet).map(({ sentence }) => sentence);
+/** A value that isn't rounded onto the bound that it is compared with. */
+export function tellBeside(value: number, bound: number, tell: (value: number) => string): string {
+  const isRounded = Number.isFinite(bound) && tell(value) === tell(bound) && Math.abs(value - bound) > bound * 1e-9;
+  return isRounded ? `just ${value < bound ? 'under' : 'over'} ${tell(bound)}` : tell(value);
 }
 
 /** The seconds after which a request without an answer counts as failed. */
@@ -43,8 +65,19 @@ interface Throughput {
   readonly total?: Goals['total'];
 }
 
+type Level = ServiceLevel | Throughput;
+
+interface Judgment {
+  readonly value: number;
+  readonly isMet: boolean;
+  /** Whether a deadline is only missed after the run. */
+  readonly isGrowing?: boolean;
+}
+
+const NAMES = { errors: 'errors', latency: 'p99', throughput: 'throughput' };
+
 /** An operation's goals about many requests, as a drawing would state them. */
-function levelsOf({ name: request, goals }: Traffic, numbers: Numbers): readonly (ServiceLevel | Throughput)[] {
+function levelsOf({ name: request, goals }: Traffic, numbers: Numbers): readonly Level[] {
   const { errors, p99, rate, total, done } = goals;
   return [
     errors !== undefined && ({ kind: 'errors', below: numbers.of(errors), request } as const),
@@ -55,36 +88,56 @@ function levelsOf({ name: request, goals }: Traffic, numbers: Numbers): readonly
   ].filter((goal) => goal !== false);
 }
 
-/** Boxes without a stated limit take no time, so a time that meets its goal would flatter the design, and isn't told. */
-function wordsFor(goal: ServiceLevel | Throughput, value = 0): Record<'asked' | 'met' | 'missed', string> {
+/** The requests a second that an operation has to complete. */
+export function leastRateOf(traffic: Traffic, numbers: Numbers): number {
+  return Math.max(0, ...levelsOf(traffic, numbers).map((goal) => (goal.kind === 'throughput' ? goal.atLeast : 0)));
+}
+
+function tellGoal(goal: Level): string {
   switch (goal.kind) {
     case 'errors':
-      return {
-        asked: `errors below ${percent(goal.below)}`,
-        met: `errors stayed below ${percent(goal.below)}`,
-        missed: `${percent(value)} of requests failed or timed out`,
-      };
+      return `errors below ${percent(goal.below)}`;
     case 'latency':
-      return {
-        asked: `p${goal.percentile} below ${duration(goal.below)}`,
-        met: `p${goal.percentile} stayed below ${duration(goal.below)}`,
-        missed: value === Infinity ? 'no request succeeded' : `p${goal.percentile} was ${duration(value)}`,
-      };
+      return `p${goal.percentile} below ${duration(goal.below)}`;
     case 'throughput':
-      return {
-        asked: goal.total
-          ? `fast enough to complete ${formatNumber(goal.total.of)} in ${tellDeadline(goal.total.within)}`
-          : `at least ${about(goal.atLeast, 3)} completed a second`,
-        met: `${about(value, 3)} were completed a second`,
-        missed: `only ${about(value, 3)} were completed a second`,
-      };
+      return goal.total
+        ? `fast enough to complete ${formatNumber(goal.total.of)} in ${tellDeadline(goal.total.within)}`
+        : `at least ${about(goal.atLeast, 3)} completed a second`;
     case 'done':
-      return {
-        asked: `done within ${duration(goal.below)}`,
-        met: `work was done within ${duration(goal.below)}`,
-        missed: `work was still pending after ${duration(value)}`,
-      };
+      return `done within ${duration(goal.below)}`;
   }
+}
+
+/**
+ * What was measured, for the result and for the playback. Boxes without a stated limit take no time, so a time that
+ * meets its goal would flatter the design, and isn't told.
+ * @param window the seconds that count, as the end of a clause
+ */
+function tellValue(goal: Level, { value, isMet, isGrowing }: Judgment, window: string): [clause: string, text: string] {
+  if (goal.kind === 'throughput') {
+    const rate = tellBeside(value, goal.atLeast, (each) => about(each, 3));
+    return [
+      value > 0
+        ? `${isMet ? '' : 'only '}${rate} were completed a second on average${window}`
+        : `none were completed${window}`,
+      `${rate}/s done on average`,
+    ];
+  }
+  if (goal.kind === 'errors') {
+    const share = tellBeside(value, goal.below, percent);
+    return [
+      value > 0 ? `${share} of requests failed or timed out${window}` : `no request failed${window}`,
+      `${share} errors`,
+    ];
+  }
+  if (value === Infinity) return ['no request succeeded', 'no answers'];
+  const time = tellBeside(value, goal.below, duration);
+  if (goal.kind === 'latency')
+    return isMet ? [`p99 was below ${duration(goal.below)}`, tellGoal(goal)] : [`p99 was ${time}`, `p99 ${time}`];
+  if (isGrowing) return [`the backlog kept growing, and was ${time} behind at the end`, `${time} behind and growing`];
+  return isMet
+    ? [`work was ${tellGoal(goal)}`, tellGoal(goal)]
+    : [`work was still pending after ${time}`, `pending after ${time}`];
 }
 
 function tellDeadline(seconds: number): string {
@@ -94,7 +147,7 @@ function tellDeadline(seconds: number): string {
 
 /** An operation's goals in words. Empty for one that only adds load. */
 export function tellGoals(traffic: Traffic, numbers: Numbers): readonly string[] {
-  const levels = levelsOf(traffic, numbers).map((goal) => wordsFor(goal).asked);
+  const levels = levelsOf(traffic, numbers).map((goal) => tellGoal(goal));
   const { fresh, kept } = traffic.goals;
   const goals = [
     ...levels,
@@ -104,33 +157,56 @@ export function tellGoals(traffic: Traffic, numbers: Numbers): readonly string[]
   return goals.length === 0 ? [] : [`“${traffic.name}”: ${listed(goals)}`];
 }
 
-/** Measures an operation's goals, and names the first miss, or else all. @param span in which requests count */
-export function measure(binding: Binding, route: Route, trial: Trial, span: Span): readonly Measurement[] {
+/**
+ * Measures an operation's goals, and names all that it missed, or else all.
+ * @param span in which requests count
+ * @param until the second up to which the run is measured
+ */
+export function measure(binding: Binding, route: Route, trial: Trial, span: Span, until: number): Measurement[] {
   const { traffic } = route;
+  const counted: Span = [span[0], Math.min(span[1], until)];
+  const window = binding.challenge.incident ? ` from ${span[0]} s to ${span[1]} s` : '';
+  const isWaiting = until < trial.now && experienceOf(trial.users(counted), kindOf(traffic, trial)).requests === 0;
   const levels = levelsOf(traffic, binding.numbers).map((goal) => {
-    const { value, isMet } =
+    const heading = { kind: goal.kind, subject: traffic.name };
+    if (isWaiting && goal.kind !== 'done') return { ...heading, clause: '', text: NAMES[goal.kind], isMet: null };
+    const judgment =
       goal.kind === 'done'
-        ? judgeDelay(goal, arrivalsOf(binding, route).spread * SECOND, trial)
-        : judgeLevel(goal, traffic, trial, span, limitOn(binding, route));
-    return { isMet, ...wordsFor(goal, value) };
+        ? judgeDelay(goal, binding, route, trial, until)
+        : judgeLevel(goal, binding, route, trial, counted);
+    const [seen, text] = tellValue(goal, judgment, window);
+    return {
+      ...heading,
+      clause: judgment.isMet ? seen : `${seen} (goal: ${tellGoal(goal)})`,
+      text,
+      isMet: judgment.isMet,
+    };
   });
-  const miss = levels.find(({ isMet }) => !isMet);
-  const seen = miss ? `${miss.missed} (goal: ${miss.asked})` : listed(levels.map(({ met }) => met));
-  return levels.length === 0 ? [] : [{ isMet: !miss, sentence: `For “${traffic.name}”, ${seen}.` }];
+  const misses = levels.filter(({ isMet }) => !isMet);
+  const seen = listed((misses.length > 0 ? misses : levels).map(({ clause }) => clause));
+  const sentence = `For “${traffic.name}”, ${seen}.`;
+  return levels.length === 0 ? [] : [{ isMet: misses.length === 0, sentence, readings: levels }];
 }
 
-/** Work that is late counts whenever it was made. @param spread by which its senders have held it back */
-function judgeDelay(goal: ServiceLevel, spread: Micros, trial: Trial) {
-  const value = spread + judge(trial.design, goal, trial.everywhere([0, trial.now])).value;
-  return { value, isMet: value < goal.below };
+/** Work that is late counts whenever it was made, and so does the time by which its senders have held it back. */
+function judgeDelay(goal: ServiceLevel, binding: Binding, route: Route, trial: Trial, until: number): Judgment {
+  const { incident, traffic } = binding.challenge;
+  const spread = Math.min(until, arrivalsOf(binding, route).spread) * SECOND;
+  const value = spread + judge(trial.design, goal, trial.everywhere([0, until])).value;
+  if (value >= goal.below) return { value, isMet: false };
+  // Under a load without end, a growing backlog passes any deadline after the run.
+  const isEndless = !incident && traffic.every(({ seconds }) => seconds === undefined);
+  const isGrowing = isEndless && until === trial.now && keepsGrowing(route.traffic, binding.numbers, trial);
+  return { value, isMet: !isGrowing, isGrowing };
 }
 
 /** The lowest rate limit on a route. A sample of the requests can seem to exceed it. */
-function limitOn(binding: Binding, { traffic, stops }: Route): number {
+export function limitOn(binding: Binding, { traffic, stops }: Route): number {
   return Math.min(...stops.map(({ box }) => binding.effectAt(box, traffic).admits ?? Infinity));
 }
 
-function judgeLevel(goal: ServiceLevel | Throughput, traffic: Traffic, trial: Trial, span: Span, limit: number) {
+function judgeLevel(goal: Level, binding: Binding, route: Route, trial: Trial, span: Span): Judgment {
+  const { traffic } = route;
   const { requests, errors } = experienceOf(trial.users(span), kindOf(traffic, trial));
   const succeeded = requests * (1 - errors);
   if (goal.kind !== 'throughput') {
@@ -141,17 +217,20 @@ function judgeLevel(goal: ServiceLevel | Throughput, traffic: Traffic, trial: Tr
   const counter = trial.plan.parts.find(({ box }) => box.id === counterId(traffic));
   // A job's writes count however long they have waited.
   const answered = counter && traffic.from !== undefined ? Infinity : succeeded / (span[1] - span[0]);
+  const limit = limitOn(binding, route);
   const value = Math.min(limit, answered, counter ? trial.mean(counter, 'arrivals', span) : Infinity);
-  return { value, isMet: value >= goal.atLeast };
+  const isMet = value >= goal.atLeast;
+  // If all that was let in got done, the sample differs from the stated rate only by chance.
+  const expected = [Math.min(limit, binding.numbers.of(traffic.rate))];
+  const level = levelOf(value, span[1] - span[0], { weight: trial.scale, expected });
+  return { value: level >= goal.atLeast === isMet ? level : value, isMet };
 }
 
 function kindOf({ name }: Traffic, trial: Trial): number {
   return trial.plan.requests.findIndex((request) => request.name === name);
 }
 
-/** A miss if an operation's backlog keeps growing. Under a load without end, that passes any deadline after the run. */
-export function measureGrowth(traffic: Traffic, numbers: Numbers, trial: Trial): readonly Measurement[] {
-  if (traffic.goals.done === undefined) return [];
+function keepsGrowing(traffic: Traffic, numbers: Numbers, trial: Trial): boolean {
   // It can wait at any box and among other operations, so its size comes from its age, by Little's law.
   const [interval, arrivals] = [trial.now / 4, numbers.of(traffic.rate)];
   const ages = [1, 2, 3].map((quarter) =>
@@ -159,9 +238,7 @@ export function measureGrowth(traffic: Traffic, numbers: Numbers, trial: Trial):
   );
   const sizes = ages.map((age) => (arrivals * age) / SECOND);
   // One slow request can raise one age, but not two in a row.
-  const grows = [sizes.slice(0, 2), sizes.slice(1)].every(
+  return [sizes.slice(0, 2), sizes.slice(1)].every(
     (pair) => growthOf({ sizes: pair, interval, arrivals, scale: trial.scale }) > 0,
   );
-  const sentence = `For “${traffic.name}”, the backlog kept growing, and was ${duration(ages[2]!)} behind at the end of the run.`;
-  return grows ? [{ isMet: false, sentence }] : [];
 }

@@ -1,19 +1,21 @@
 /** Runs a load or an incident on a candidate's drawing, and says what was measured. */
 import { NO_BOX, SOMETHING_ELSE, type ChallengeResult } from '../../../shared/contract/challenge.ts';
 import { listed } from '../../../shared/util/text.ts';
-import type { Component } from '../../drawing/model/model.ts';
-import { SATURATED, Trial } from '../../report/trial.ts';
+import { SECOND } from '../../../engine/sim/time.ts';
+import { Trial } from '../../report/trial.ts';
 import { percent } from '../../report/words.ts';
 import { Binding } from './binding.ts';
-import { excessesOf, flawsOf, measureFreshness, overloadsOf, utilizationOf } from './calculated.ts';
+import { flawsOf, hasIdleServers, measureCosts, overloadsOf } from './calculated.ts';
+import { causesOf } from './causes.ts';
 import type { ChallengeInput } from './challenge.ts';
-import { demandAt } from './demand.ts';
-import { measure, measureGrowth, missesIn, type Measurement } from './goals.ts';
+import { Gauges } from './gauges.ts';
+import { measure, type Measurement, type Reading } from './goals.ts';
 import { MECHANISMS } from '../mechanisms.ts';
 import { playbackOf, tellIncident } from './playback.ts';
 import { Testbed, usersId } from './testbed.ts';
 import { obstacleIn } from './setup.ts';
-import { scheduleOf, spanOf, tellBurstWindow } from './timeline.ts';
+import { ONSET, scheduleOf, spanOf } from './timeline.ts';
+import { measureUtilization } from './utilization.ts';
 
 /** Simulated requests in a run. Each stands for as many real ones as that takes. */
 const REQUESTS = 12_000;
@@ -31,9 +33,15 @@ export function playChallenge(input: ChallengeInput): ChallengeResult {
   if (gap) return withoutRun('broke', `You had no box for this: “${gap.text}”`);
   const obstacle = obstacleIn(binding, input.approach);
   if (obstacle !== undefined) return withoutRun('unchecked', obstacle);
-  const known = input.challenge.isRough ? [...overloadsOf(binding), ...excessesOf(binding)] : [];
-  const [flaw] = [...flawsOf(binding), ...known];
+  const [flaw] = [...flawsOf(binding), ...(input.challenge.isRough ? calculatedMisses(binding) : [])];
   return flaw === undefined ? run(binding) : withoutRun('broke', flaw);
+}
+
+/** What a run would only confirm. */
+function calculatedMisses(binding: Binding): readonly string[] {
+  const misses = [...overloadsOf(binding), ...measureCosts(binding).filter(({ isMet }) => !isMet)];
+  const hasIdle = binding.challenge.boxes.some((target) => hasIdleServers(binding, target));
+  return [...misses.map(({ sentence }) => sentence), ...(hasIdle ? ['You pay for idle servers.'] : [])];
 }
 
 function withoutRun(outcome: ChallengeResult['outcome'], fact: string): ChallengeResult {
@@ -49,24 +57,25 @@ function run(binding: Binding): ChallengeResult {
   const scale = Math.max(1, requests / (challenge.isRough ? ROUGH_REQUESTS : REQUESTS));
   const testbed = new Testbed(binding);
   const trial = new Trial(testbed.design, scale, scheduleOf(binding, testbed)).runUntil(challenge.seconds);
-  const measurements = [
-    ...routes.flatMap((route) => measure(binding, route, trial, spanOf(route.traffic, binding))),
-    ...trackWrites(binding),
+  const gauges = new Gauges(binding, testbed, trial);
+  const [keptUntil, costs] = [trackWrites(binding), measureCosts(binding)];
+  const servedUntil = (until: number): readonly Measurement[] =>
+    routes.flatMap((route) => measure(binding, route, trial, spanOf(route.traffic, binding), until));
+  const overloads = servedUntil(trial.now).every(({ isMet }) => isMet) ? measureOverloads(binding) : [];
+  // The result is the playback's last second, so they can't disagree.
+  const measureUntil = (until: number): readonly Measurement[] => [
+    ...servedUntil(until),
+    ...keptUntil(until),
+    ...overloads,
+    ...costs,
+    ...measureUtilization(binding, trial, gauges, until),
   ];
-  const overloads = overloadsOf(binding);
-  const isEndless = !challenge.incident && challenge.traffic.every(({ seconds }) => seconds === undefined);
-  if (isEndless && measurements.every(({ isMet }) => isMet))
-    measurements.push(...challenge.traffic.flatMap((traffic) => measureGrowth(traffic, numbers, trial)));
-  const missed = missesIn(measurements);
-  const causes = overloads.length > 0 || missed.length === 0 ? overloads : tellBottleneck(binding, testbed, trial);
-  // A small overload misses no goal before the run ends.
-  const strained = [...causes, ...(missed.length === 0 && causes.length > 0 ? [BACKLOG] : missed)];
-  const utilizations = measureUtilization(binding, testbed, trial);
-  const misses = [...(strained.length > 0 ? strained : missesIn(utilizations)), ...excessesOf(binding)];
+  const readingsUntil = (until: number): readonly Reading[] => measureUntil(until).flatMap(({ readings }) => readings);
+  const measurements = measureUntil(trial.now);
+  const misses = measurements.filter(({ isMet }) => !isMet);
   const held = misses.length === 0;
-  const said = held
-    ? [...measurements, ...measureFreshness(binding), ...utilizations].map(({ sentence }) => sentence)
-    : misses;
+  const causes = causesOf(binding, gauges, readingsUntil(trial.now));
+  const said = [...causes, ...(held ? measurements : misses)].map(({ sentence }) => sentence);
   const fact = [tellIncident(binding), ...said].join(' ').trim();
   const cached = testbed.design.requests.flatMap(({ name, way }) => {
     const missRate = Math.min(...way.map(({ share = 1 }) => share));
@@ -77,7 +86,9 @@ function run(binding: Binding): ChallengeResult {
     fact,
     notes: [...new Set(notes), ...cached, ...(held ? [tellBasis(binding)] : [])],
     costs: [...new Set(uses.map(({ mechanism }) => MECHANISMS[mechanism].cost))],
-    ...(!challenge.isRough && { playback: playbackOf(binding, testbed, trial, fact, strained.length > 0) }),
+    ...(!challenge.isRough && {
+      playback: playbackOf({ binding, testbed, trial, gauges, causes, readingsUntil }, fact),
+    }),
   };
 }
 
@@ -87,59 +98,40 @@ function tellBasis({ targets }: Binding): string {
   return `We ran only the paths to ${boxes}, with the stated limits.`;
 }
 
-/** Single writes can only be followed in an exact run, so this one has a trickle of them. */
-function trackWrites(binding: Binding): readonly Measurement[] {
-  const tracked = new Set(binding.routes.filter(({ traffic }) => traffic.goals.kept).map(usersId));
-  if (tracked.size === 0) return [];
-  if (binding.hasStandIn) return [{ isMet: true, sentence: 'What it didn’t take went to the other box.' }];
-  if (binding.replication === 'none') return [{ isMet: false, sentence: 'It had no replica to take over.' }];
+/** A small overload misses no goal before the run ends. */
+function measureOverloads(binding: Binding): readonly Measurement[] {
+  const readings = overloadsOf(binding).map(({ box }): Reading => ({
+    kind: 'capacity',
+    subject: box.name,
+    text: 'load exceeds capacity',
+    isMet: false,
+  }));
+  return readings.length === 0 ? [] : [{ isMet: false, sentence: BACKLOG, readings }];
+}
+
+/** Single writes can only be followed in an exact run, so a second run has a trickle of them. */
+function trackWrites(binding: Binding): (until: number) => readonly Measurement[] {
+  const { routes, challenge, struck, replication } = binding;
+  const kept = routes.filter(({ traffic }) => traffic.goals.kept);
+  const told = (isMet: boolean, sentence: string, text: string): readonly Measurement[] => {
+    const subject = listed(kept.map(({ traffic }) => traffic.name));
+    const blame = { boxes: struck ? [struck] : [], label: text };
+    return [{ isMet, sentence, readings: [{ kind: 'kept', subject, text, isMet, blame }] }];
+  };
+  const safe = (sentence = 'No confirmed write was lost in this run.') => told(true, sentence, 'no write lost');
+  if (kept.length === 0) return () => [];
+  if (binding.hasStandIn) return () => safe('What it didn’t take went to the other box.');
+  if (replication === 'none')
+    return (until) => (until > ONSET ? told(false, 'It had no replica to take over.', 'no replica') : safe());
   const testbed = new Testbed(binding, true);
+  const tracked = new Set(kept.map(usersId));
   const boxes = testbed.design.boxes.map((box) => ({
     ...box,
     settings: { ...box.settings, rate: tracked.has(box.id) ? TRACKED_RATE : 0 },
   }));
   const trial = new Trial({ ...testbed.design, boxes }, 1, scheduleOf(binding, testbed));
-  const isMet = trial.runUntil(binding.challenge.seconds).breaches.size === 0;
-  return [{ isMet, sentence: isMet ? 'No confirmed write was lost in this run.' : 'A confirmed write was lost.' }];
-}
-
-/** Only its upper bound can miss here, since idle servers are among the excesses. */
-function measureUtilization(binding: Binding, testbed: Testbed, trial: Trial): readonly Measurement[] {
-  const { challenge, targets, numbers } = binding;
-  return challenge.boxes.flatMap(({ id, utilization }) => {
-    if (!utilization) return [];
-    const box = targets.get(id)!;
-    const told = (share: number): string => `The utilization of ${box.name} averaged ${percent(share)}`;
-    if (utilization.below === undefined)
-      return { isMet: true, sentence: `${told(Math.min(1, utilizationOf(binding, box)))}${tellBurstWindow(binding)}.` };
-    // A sample of the requests, or a limiter's first burst, can seem to exceed what the numbers allow.
-    const sampled = trial.mean(trial.plan.parts[testbed.nodeOf(box.id)]!, 'busy', [0, trial.now]);
-    const busy = Math.min(sampled, utilizationOf(binding, box));
-    const most = numbers.of(utilization.below);
-    // Rounding must not make the share look as if it were on the other side of the goal.
-    return busy < most
-      ? { isMet: true, sentence: `${told(Math.floor(busy * 100) / 100)}.` }
-      : { isMet: false, sentence: `${told(Math.ceil(busy * 100) / 100)} (goal: below ${percent(most)}).` };
-  });
-}
-
-/** The last box on the way that was saturated for a while: those before it were only waiting. */
-function tellBottleneck(binding: Binding, testbed: Testbed, trial: Trial): readonly string[] {
-  const sentences = binding.boxes.flatMap((box) => {
-    const part = trial.plan.parts[testbed.nodeOf(box.id)]!;
-    const seconds = trial.seconds(part, [0, trial.now]);
-    if (seconds.filter(({ busy }) => busy >= SATURATED).length < seconds.length / 4) return [];
-    if (part.settings.blocking) return `${box.name} ran out of threads.`;
-    return isLimitedByKey(binding, box)
-      ? `The hot key in ${box.name} was at its limit.`
-      : `${box.name} was at its limit.`;
-  });
-  return sentences.slice(-1);
-}
-
-/** Whether a box's hot key reaches its limit before the box as a whole does. */
-function isLimitedByKey(binding: Binding, box: Component): boolean {
-  const { hotLoad } = demandAt(binding, box);
-  const keyUtilization = hotLoad / ((binding.capacityOf(box).keyRate ?? Infinity) * (binding.effectAt(box).keys ?? 1));
-  return keyUtilization > 0 && keyUtilization >= utilizationOf(binding, box);
+  const [breach] = trial.runUntil(challenge.seconds).breaches.values();
+  const lostAt = breach ? Math.min(trial.now, breach.replay.at / SECOND) : Infinity;
+  const reason = replication === 'asynchronous' ? 'With asynchronous replication, a replica can be behind. ' : '';
+  return (until) => (until >= lostAt ? told(false, `${reason}A confirmed write was lost.`, 'lost a write') : safe());
 }

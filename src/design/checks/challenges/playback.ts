@@ -1,51 +1,64 @@
 /** The run of a challenge as the whiteboard plays it, on the boxes that the candidate drew. */
-import type { Playback, Snapshot } from '../../../shared/contract/live.ts';
+import type { GoalReading, Playback, Snapshot } from '../../../shared/contract/live.ts';
 import { greatest } from '../../../shared/util/greatest.ts';
 import { groupBy } from '../../../shared/util/group-by.ts';
 import { formatNumber } from '../../../shared/util/numbers.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
-import type { Span, Trial } from '../../report/trial.ts';
-import { measuredSnapshot } from '../../report/live/measured.ts';
-import { loadText } from '../../report/live/words.ts';
-import { experienceOf, type Second } from '../../run/measurements.ts';
-import type { Part } from '../../run/part.ts';
-import { duration, percent } from '../../report/words.ts';
+import type { Component } from '../../drawing/model/model.ts';
+import type { Trial } from '../../report/trial.ts';
+import { compact, loadText } from '../../report/live/words.ts';
+import { about, duration, percent } from '../../report/words.ts';
 import type { Binding } from './binding.ts';
-import { usersId, type Testbed } from './testbed.ts';
+import { isHeldByKey, isSaturated } from './causes.ts';
+import type { Gauge, Gauges } from './gauges.ts';
+import { limitOn, patienceOf, type Cause, type Reading } from './goals.ts';
+import type { Route } from './routes.ts';
+import type { Testbed } from './testbed.ts';
 import { ONSET, spanOf, windowOf } from './timeline.ts';
 
-const AVERAGED_SECONDS = 10;
-const CHANCE_DEVIATIONS = 3;
-
-/** @param isStrained whether requests missed a goal, or a box was overloaded */
-export function playbackOf(
-  binding: Binding,
-  testbed: Testbed,
-  trial: Trial,
-  fact: string,
-  isStrained: boolean,
-): Playback {
-  const { challenge, struck, targets } = binding;
-  const seconds = Array.from({ length: trial.now }, (_, second) => snapshotAt(second, binding, testbed, trial));
-  const shown = isStrained ? seconds : seconds.map((second) => withoutAlarm(second, binding));
-  const troubleAt = (second: number): number => shown[second]!.boxes.filter(({ trouble }) => trouble).length;
-  const cause = struck
-    ? { text: tellIncident(binding), boxes: [struck.id], second: ONSET }
-    : { text: challenge.title, boxes: [...targets.values()].map(({ id }) => id), second: 0 };
-  const worst = greatest([...seconds.keys()].toReversed(), troubleAt)!;
-  const counted = windowOf(binding);
-  const chain = [cause, { text: fact, boxes: [], second: worst }];
-  return { chain, note: '', seconds: shown, ...(counted && { counted: [...counted] }) };
+export interface Run {
+  readonly binding: Binding;
+  readonly testbed: Testbed;
+  readonly trial: Trial;
+  readonly gauges: Gauges;
+  readonly causes: readonly Cause[];
+  /** The same goals in the same order, whatever the second. */
+  readingsUntil(second: number): readonly Reading[];
 }
 
-/** A backlog or a rejection that the goals allow is no trouble, and would get the blame. */
-function withoutAlarm(snapshot: Snapshot, { struck }: Binding): Snapshot {
-  const boxes = snapshot.boxes.map((box) => {
-    const { trouble, ...calm } = box;
-    if (trouble === undefined || box.id === struck?.id) return box;
-    return { ...calm, change: [calm.change ?? [], trouble].flat().join(', ') };
+/** A smaller share of a box's or an operation's requests isn't worth a remark. */
+const NOTICEABLE = 0.01;
+/** More wouldn't fit below a box. Its details have all. */
+const MAX_REMARKS = 2;
+
+export function playbackOf(run: Run, fact: string): Playback {
+  const { binding, trial, gauges } = run;
+  const { challenge, struck, targets, routes, model } = binding;
+  const boxes = trial.plan.parts.flatMap(({ box }) => model.components.get(box.id) ?? []);
+  const arrows = arrowsOf(run);
+  const errors = routes.map((route) => gauges.errorsOf(route));
+  const final = run.readingsUntil(trial.now);
+  const seconds = Array.from({ length: trial.now }, (_, at): Snapshot => {
+    // An average can be on the wrong side of its goal for a while, and gets no mark until that is over.
+    const readings = run
+      .readingsUntil(at + 1)
+      .map((reading, place) => (reading.isMet === final[place]!.isMet ? reading : { ...reading, isMet: null }));
+    const failing = errors.map((shares) => shares[at]!);
+    return {
+      boxes: boxes.flatMap((box) => loadsOf(box, at, run, labelsOf(box, binding, readings, failing))),
+      flows: arrows.map(({ from, to, rates }) => ({ from, to, rate: rates[at]! })),
+      caption: tellErrors(binding, failing, at),
+      goals: readings.map(({ subject, text, isMet }): GoalReading => ({ subject, text, isMet })),
+    };
   });
-  return { ...snapshot, boxes };
+  const troubleAt = (second: number): number => seconds[second]!.boxes.filter(({ trouble }) => trouble).length;
+  const worst = greatest([...seconds.keys()].toReversed(), troubleAt)!;
+  const cause = struck
+    ? { text: tellIncident(binding), boxes: [struck.id], second: worst }
+    : { text: challenge.title, boxes: [...targets.values()].map(({ id }) => id), second: worst };
+  const counted = windowOf(binding);
+  const chain = [cause, { text: fact, boxes: [], second: trial.now - 1 }];
+  return { chain, note: '', seconds, ...(counted && { counted: [...counted] }) };
 }
 
 /** What the incident did, as a sentence. Empty for a load. */
@@ -54,76 +67,158 @@ export function tellIncident({ challenge: { incident }, struck, incidentTime }: 
   const time = duration(incidentTime * SECOND);
   const what = {
     down: `was down for ${time}`,
-    slow: `took ${time} for each call`,
+    slow: `took about ${time} for each call`,
     failover: `lost a node that took writes, and ${incidentTime > 0 ? `a failover took ${time}` : 'the others went on'}`,
   };
   return `${struck.name} ${what[incident.fault]}.`;
 }
 
-function snapshotAt(at: number, binding: Binding, { hosts }: Testbed, trial: Trial): Snapshot {
-  const operations = binding.routes.map((route, kind) => {
-    const [since, until] = spanOf(route.traffic, binding);
-    const counts = route.traffic.goals.errors !== undefined && since <= at && at < until;
-    return { route, counts, ...experienceOf(trial.users([at, at + 1]), kind) };
-  });
-  // Errors that no goal counts are in the caption. On the boxes, they would make a run that held look broken.
-  const excused = operations.filter(({ counts }) => !counts).map(({ route }) => usersId(route));
-  const isFailing = operations.some(({ counts, errors }) => counts && errors > 0);
-  const states = trial.plan.parts.map((part) => {
-    const [second] = trial.seconds(part, [at, at + 1]);
-    const arrows = second?.arrows.map((arrow) => (isFailing ? arrow : { ...arrow, failures: 0 })) ?? [];
-    return {
-      second: second && { ...second, ...steadied(second, part, at, trial), queue: lineOf(part, second), arrows },
-      fault: part.box.id === binding.struck?.id ? faultAt(at, binding) : '',
-    };
-  });
-  const { boxes, flows } = measuredSnapshot(trial.plan, trial.scale, states);
-  const parts = operations.flatMap(({ route, counts, requests, errors }) => {
-    const remark = errors > 0 && !counts ? ' (not counted)' : '';
-    return requests > 0 ? `${route.traffic.name}: ${percent(errors)} errors${remark}` : [];
-  });
-  const drawnId = (id: string): string => hosts.get(id) ?? id;
-  const drawn = boxes.flatMap((box, node) => {
-    if (hosts.has(box.id)) return [];
-    // A queue holds its whole backlog, and the pacer behind it only a few messages.
-    const trouble = boxes.find(
-      (each) => drawnId(each.id) === box.id && each.trouble && !excused.includes(each.id),
-    )?.trouble;
-    // A box without a limit would look idle.
-    const unlimited = box.utilization === 0 && {
-      utilization: null,
-      text: loadText(states[node]!.second!.arrivals, null),
-      details: '',
-    };
-    return { ...box, ...unlimited, ...(trouble !== undefined && { trouble }), ...resizing(box.id, binding) };
-  });
-  const between = flows
-    .map(({ from, to, rate }) => ({ from: drawnId(from), to: drawnId(to), rate }))
-    .filter(({ from, to }) => from !== to);
-  const merged = [...groupBy(between, ({ from, to }) => `${from} ${to}`).values()].map((same) => ({
-    ...same[0]!,
-    rate: same.reduce((sum, { rate }) => sum + rate, 0),
-  }));
-  return { boxes: drawn, flows: merged, caption: parts.join(' · ') };
+/** The drawn boxes that run as this one. */
+function membersOf(id: string, { tiers }: Binding): readonly string[] {
+  return tiers.find(([first]) => first!.id === id)?.map((box) => box.id) ?? [id];
 }
 
-/** One second has few samples, so a rate that differs from the recent average only by chance is shown as that. */
-function steadied({ arrivals }: Second, part: Part, at: number, trial: Trial): Partial<Second> {
-  const recent: Span = [Math.max(0, at + 1 - AVERAGED_SECONDS), at + 1];
-  const mean = trial.mean(part, 'arrivals', recent);
-  const isChance = Math.abs(arrivals - mean) <= CHANCE_DEVIATIONS * Math.sqrt(mean * trial.scale);
-  return isChance && arrivals > 0 ? { arrivals: mean, busy: trial.mean(part, 'busy', recent) } : {};
+/** The calls on each drawn arrow, by second. The arrows of a tier share theirs evenly. */
+function arrowsOf({ binding, testbed, trial, gauges }: Run) {
+  const { parts } = trial.plan;
+  const flows = parts.flatMap((part) =>
+    [...part.callees.keys()].flatMap((node) => {
+      const [from, to] = [testbed.hostOf(part.box.id), testbed.hostOf(parts[node]!.box.id)];
+      return from === to ? [] : { from, to, rates: gauges.flowOn(part, node) };
+    }),
+  );
+  const hops = binding.paths.flatMap((path) => path.hops);
+  return [...groupBy(flows, ({ from, to }) => `${from} ${to}`).values()].flatMap((same) => {
+    const [callers, callees] = [membersOf(same[0]!.from, binding), membersOf(same[0]!.to, binding)];
+    const pairs = callers.flatMap((from) => callees.map((to) => ({ from, to })));
+    const drawn = pairs.filter((pair) => hops.some(({ from, to }) => from === pair.from && to === pair.to));
+    const rates = same[0]!.rates.map((_, at) => same.reduce((sum, flow) => sum + flow.rates[at]!, 0));
+    return (drawn.length > 0 ? drawn : pairs).map((ends, _, { length }) => ({
+      ...ends,
+      rates: rates.map((rate) => rate / length),
+    }));
+  });
 }
 
-/** A queue also counts the messages that its consumers have taken, but those show in the line where they wait. */
-function lineOf({ behavior }: Part, { queue, arrows }: Second): number {
-  return behavior === 'queue' ? Math.max(0, queue - arrows.reduce((sum, { waiting }) => sum + waiting, 0)) : queue;
+/** The errors of one second. */
+function tellErrors(binding: Binding, failing: readonly number[], at: number): string {
+  const parts = binding.routes.flatMap((route, kind) => {
+    const share = failing[kind]!;
+    return share < NOTICEABLE
+      ? []
+      : `${percent(share)} of “${route.traffic.name}” ${tellFate(binding, route, share, at)}`;
+  });
+  return parts.length === 0 ? '' : `Now: ${parts.join(', ')}`;
+}
+
+/** Says why errors don't count if they don't, and why they outlast a fault. */
+function tellFate(binding: Binding, route: Route, share: number, at: number): string {
+  const { traffic } = route;
+  const { numbers, struck, incidentTime, challenge } = binding;
+  const excess = 1 - limitOn(binding, route) / numbers.of(traffic.rate);
+  if (share <= excess + NOTICEABLE) return 'is over the rate limit';
+  if (traffic.goals.errors === undefined) return 'fails (it has no error goal)';
+  const [since, until] = spanOf(traffic, binding);
+  if (at < since || at >= until) return 'fails (outside the counted seconds)';
+  const isOver = struck && challenge.incident!.fault !== 'slow' && at >= ONSET + incidentTime;
+  return isOver && at <= ONSET + incidentTime + patienceOf(traffic, numbers)
+    ? 'fails (sent during the fault)'
+    : 'fails';
+}
+
+/** What the goals that are missed so far say about a box. */
+function labelsOf(box: Component, { routes }: Binding, readings: readonly Reading[], failing: readonly number[]) {
+  const misses = readings.filter(({ isMet }) => isMet === false);
+  const getsErrors = routes.some(
+    ({ traffic, stops }, place) =>
+      stops[0]!.box === box &&
+      failing[place]! >= NOTICEABLE &&
+      misses.some(({ kind, subject }) => kind === 'errors' && subject === traffic.name),
+  );
+  const blamed = misses.flatMap(({ blame }) => (blame?.boxes.includes(box) ? blame.label : []));
+  return getsErrors ? ['requests fail', ...blamed] : blamed;
+}
+
+/** Only a fault and what the result blames is trouble. A backlog or a rejection that the goals allow is a remark. */
+function loadsOf(box: Component, at: number, run: Run, labels: readonly string[]): Snapshot['boxes'] {
+  const { binding, gauges } = run;
+  const members = membersOf(box.id, binding);
+  const seconds = gauges.of(box);
+  const gauge = shareOf(seconds[at]!, members.length);
+  const fault = box === binding.struck ? faultAt(at, binding) : '';
+  const symptoms = fault === '' ? symptomsOf(box, gauge, at, run) : callsTo(box, gauge, at, run);
+  const causes = run.causes.filter((cause) => cause.box === box);
+  const isBottleneck = causes.some(({ label }) => label === undefined);
+  const strain = !isBottleneck ? [] : symptoms.length > 0 ? symptoms : isSaturated(gauge) ? ['at its limit'] : [];
+  const blamed = strain.length > 0 ? strain : [...labels, ...causes.flatMap(({ label }) => label ?? [])];
+  const troubles = fault === '' ? blamed : [fault, ...blamed];
+  const wasStrained = isBottleneck && seconds.slice(0, at).some((each) => isSaturated(each) || each.backlog > 0);
+  const past = box === binding.struck && at >= ONSET ? ['recovered'] : wasStrained ? ['caught up'] : [];
+  const meters =
+    fault === '' || fault === 'slow' ? metersOf(box, gauge, run) : { text: '', details: '', utilization: null };
+  return members.map((id) => {
+    const resized = id === box.id ? resizing(box, binding, members.length) : [];
+    const remarks = [...(strain.length > 0 ? [] : symptoms), ...(troubles.length > 0 ? [] : past), ...resized];
+    const trouble = troubles.slice(0, MAX_REMARKS).join(', ');
+    const change = remarks.slice(0, Math.max(0, MAX_REMARKS - troubles.length)).join(', ');
+    const all = [...troubles, ...remarks].join(', ');
+    const details = `${meters.details}${all && ` Now: ${all}.`}`.trim();
+    return { id, ...meters, details, ...(trouble && { trouble }), ...(change && { change }) };
+  });
+}
+
+/** What each of so many boxes does, if they share a gauge evenly. */
+function shareOf({ utilization, busy, ...counts }: Gauge, boxes: number): Gauge {
+  const shares = Object.entries(counts).map(([name, count]) => [name, count / boxes]);
+  return { ...(Object.fromEntries(shares) as typeof counts), utilization, busy };
+}
+
+function metersOf(box: Component, { rate, utilization, backlog, open }: Gauge, { binding, gauges }: Run) {
+  const isWork = gauges.countsWork(box);
+  const isStalled = rate === 0 && !utilization && (backlog > 0 || open >= 1);
+  const text = isStalled ? '0/s' : loadText(rate, utilization);
+  const share = utilization === null ? '' : `, at ${percent(utilization)} utilization`;
+  return {
+    text: isWork ? text.replace('/s', ' ops/s') : text,
+    details: `It handles ${about(rate, 3)} ${isWork ? binding.capacityOf(box).unit : 'requests'} a second${share}.`,
+    utilization,
+  };
+}
+
+function symptomsOf(box: Component, gauge: Gauge, at: number, { binding, gauges }: Run): readonly string[] {
+  const { rate, offered, backlog, rejected, retries } = gauge;
+  const least = rate * NOTICEABLE;
+  // A token bucket starts full.
+  const [first, next] = gauges.of(box);
+  if (at === 0 && next!.rejected > 0 && first!.offered > next!.offered) return ['allows a first burst'];
+  return [
+    isHeldByKey(binding, box, gauge) && 'hot key at 100%',
+    backlog > 0 && `${compact(backlog)} queued`,
+    backlog > 0 && offered > rate && compact(offered) !== compact(rate) && `gets ${compact(offered)}/s`,
+    rejected > least && `rejects ${compact(rejected)}/s`,
+    retries > least && `${compact(Math.min(rate, retries))}/s are retries`,
+  ].filter((symptom) => symptom !== false);
+}
+
+/** What becomes of the calls to the box that has the fault. */
+function callsTo(
+  box: Component,
+  { rate, timeouts, open }: Gauge,
+  at: number,
+  { binding, gauges }: Run,
+): readonly string[] {
+  const seconds = gauges.of(box);
+  const hasBreaker = binding.uses.some((use) => use.box === box && use.mechanism === 'breaker');
+  if (hasBreaker && seconds[at]!.offered < seconds[0]!.offered / 2) return ['breaker open'];
+  if (rate > 0 && timeouts > rate / 2) return ['calls time out'];
+  return open >= 1 ? [`${compact(open)} calls open`] : [];
 }
 
 /** The board keeps the candidate's label, such as "Worker x200", whatever count they have answered since. */
-function resizing(id: string, { uses }: Binding): { readonly change?: string } {
-  const use = uses.find(({ mechanism, box }) => mechanism === 'servers' && box.id === id);
-  return use && use.value !== use.box.drawnSettings.servers ? { change: `scaled to ${formatNumber(use.value)}` } : {};
+function resizing(box: Component, { uses }: Binding, boxes: number): readonly string[] {
+  const use = uses.find((each) => each.mechanism === 'servers' && each.box === box);
+  if (!use || use.value === box.drawnSettings.servers) return [];
+  return [`runs as ×${formatNumber(use.value)}${boxes > 1 ? ' in all' : ''}`];
 }
 
 function faultAt(second: number, { challenge, incidentTime, replication }: Binding): string {

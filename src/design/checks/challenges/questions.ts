@@ -14,7 +14,7 @@ import { quantityIn } from '../../drawing/reading/quantities.ts';
 import { affirms, clausesOf } from '../../drawing/model/mentions.ts';
 import { titleOf, type Component, type DesignModel } from '../../drawing/model/model.ts';
 import type { Choice, Option, Target } from './challenge.ts';
-import { MECHANISMS, parseAmount, secondsIn, type Use } from '../mechanisms.ts';
+import { parseAmount, secondsIn, unitOf, type Use } from '../mechanisms.ts';
 import { meets } from './needs.ts';
 import { peersOf, withPeers } from './peers.ts';
 import { roleIn } from './roles.ts';
@@ -129,7 +129,7 @@ export class Questions {
     const typed = this.answers.get(id) ?? proposal?.value ?? '';
     const value = parseAmount(mechanism, typed);
     const isNone = mechanism !== 'servers' && typed.trim().toLowerCase() === NO_LIMIT;
-    const question = { id, text, unit: MECHANISMS[mechanism].unit! };
+    const question = { id, text, unit: unitOf(mechanism, box)! };
     this.askNumber(question, value !== undefined || isNone ? typed : undefined, proposal?.source);
     return value === undefined ? [] : [{ mechanism, box, value }];
   }

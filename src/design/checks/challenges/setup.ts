@@ -17,7 +17,7 @@ import { Binding } from './binding.ts';
 import type { ChallengeInput, Operation, Target } from './challenge.ts';
 import { cachesOn } from './demand.ts';
 import { tellGoals } from './goals.ts';
-import { MECHANISMS, parseAmount, tellUse, type Use } from '../mechanisms.ts';
+import { MECHANISMS, parseAmount, tellUse, unitOf, type Use } from '../mechanisms.ts';
 import { tellTier } from './peers.ts';
 import { optionFor } from './questions.ts';
 import { pathOf, type Route } from './routes.ts';
@@ -86,8 +86,10 @@ export function obstacleOnPaths(routes: readonly Route<Operation>[]): string | u
 
 function offersIn(binding: Binding): readonly MechanismOffer[] {
   return MECHANISM_IDS.flatMap((id) => {
-    const { label, where, unit } = MECHANISMS[id];
-    const boxes = binding.placesFor(id).map((box) => optionFor(box, binding.model));
+    const { label, where } = MECHANISMS[id];
+    const places = binding.placesFor(id);
+    const boxes = places.map((box) => optionFor(box, binding.model));
+    const unit = places.length === 1 ? unitOf(id, places[0]!) : MECHANISMS[id].unit;
     const operation = binding.limitedBy(id);
     const value = binding.estimateFor(id);
     const details = {
@@ -115,9 +117,9 @@ function tellUtilization({ id, utilization = {} }: Target, binding: Binding): re
     ...(atLeast === undefined ? [] : [`at least ${percent(numbers.of(atLeast))}`]),
     ...(below === undefined ? [] : [`below ${percent(numbers.of(below))}`]),
   ];
-  return bounds.length === 0
-    ? []
-    : [`${targets.get(id)?.name ?? 'Servers'}: utilization ${listed(bounds)}${tellBurstWindow(binding)}`];
+  const window = tellBurstWindow(binding);
+  const goal = `${window === '' ? 'steady-state' : 'average'} utilization ${listed(bounds)}${window}`;
+  return bounds.length === 0 ? [] : [`${targets.get(id)?.name ?? 'Servers'}: ${goal}`];
 }
 
 /** It decides how much gets past a cache, unless the TTL does. */

@@ -42,7 +42,7 @@ const UNLIMITED: Partial<Settings> = {
 export class Testbed {
   readonly design: Design;
   /** By the id of a box that isn't drawn, such as a rate limiter: the drawn box that it is part of. */
-  readonly hosts = new Map<string, string>();
+  private readonly hosts = new Map<string, string>();
   private readonly boxes = new Map<string, Box>();
   private readonly arrows = new Map<string, Arrow>();
   private readonly binding: Binding;
@@ -67,6 +67,11 @@ export class Testbed {
 
   nodeOf(id: string): number {
     return [...this.boxes.keys()].indexOf(id);
+  }
+
+  /** The id of the drawn box that a box of the run is, or is part of. */
+  hostOf(id: string): string {
+    return this.hosts.get(id) ?? id;
   }
 
   private boxFor(box: Component): Box {

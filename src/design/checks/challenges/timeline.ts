@@ -65,10 +65,24 @@ export function windowOf(binding: Binding): Span | undefined {
   return [Math.min(...spans.map(([since]) => since)), Math.max(...spans.map(([, until]) => until))];
 }
 
-/** The seconds over which a burst's utilization is averaged, as the end of a sentence. Empty without a burst. */
-export function tellBurstWindow({ challenge, numbers }: Binding): string {
+/** The seconds in which a fault begins or ends, or a burst ends. */
+export function turnsOf(binding: Binding): readonly number[] {
+  const { challenge, routes, incidentTime } = binding;
+  const bursts = routes.flatMap((route) => arrivalsOf(binding, route).seconds ?? []);
+  const fault = challenge.incident ? [ONSET, ONSET + incidentTime] : [];
+  return [...bursts, ...fault].map((second) => Math.ceil(second));
+}
+
+/** The seconds over which a burst's utilization is averaged. Undefined without a burst. */
+export function burstWindowOf({ challenge, numbers }: Binding): number | undefined {
   const deadline = challenge.traffic.find(({ seconds }) => seconds !== undefined)?.goals.done;
-  return deadline === undefined ? '' : ` over the first ${duration(numbers.of(deadline) * SECOND)}`;
+  return deadline === undefined ? undefined : numbers.of(deadline);
+}
+
+/** The same as the end of a sentence, or nothing. */
+export function tellBurstWindow(binding: Binding): string {
+  const window = burstWindowOf(binding);
+  return window === undefined ? '' : ` over the first ${duration(window * SECOND)}`;
 }
 
 /** The window, as a goal states it. */

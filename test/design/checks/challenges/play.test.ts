@@ -124,7 +124,7 @@ describe('a load on a hot key', () => {
       boxes.map(({ id }) => id),
       ['u', 'api', 'db'],
     );
-    assert.match(boxes[1].trouble, /^refuses/);
+    assert.equal(boxes[1].change, 'rejects 35/s');
     assert.deepEqual(
       flows.map(({ from, to }) => `${from} ${to}`),
       ['u api', 'api db'],
@@ -302,7 +302,7 @@ describe('a rate limit beside urgent work', () => {
     const orders = traffic('order', 80, ['count', 'row'], { mayWait: true, goals: { rate: 5 } });
     const challenge = challengeOf([target('count', ['cache']), store], [orders]);
     const approach = { ...using(['rate-limit', 'r', '8']), answers: { 'servers db': '10' } };
-    assert.match(play(challenge, `${PLAIN} & r[(Redis)]`, approach).fact, /utilization averaged 8%/);
+    assert.match(play(challenge, `${PLAIN} & r[(Redis)]`, approach).fact, /utilization was 8%/);
   });
 });
 
@@ -332,12 +332,12 @@ describe('the noise of a sampled run', () => {
   it('doesn’t push a utilization over its goal', () => {
     const row = { ...target('row', ['database'], { rate: 1000, servers: 1 }), utilization: { below: 0.92 } };
     const challenge = challengeOf([row], [traffic('import', 3000, ['row'], { mayWait: true, goals: { rate: 800 } })]);
-    assert.match(play(challenge, PLAIN, using(['rate-limit', 'api', '900'])).fact, /averaged 90%\.$/);
+    assert.match(play(challenge, PLAIN, using(['rate-limit', 'api', '900'])).fact, /was 90%\.$/);
     const { fact, playback } = play(challenge, PLAIN, using(['rate-limit', 'api', '950']));
-    assert.match(fact, /averaged 95% \(goal/);
+    assert.match(fact, /was 95% \(goal/);
     assert.deepEqual(
-      playback.seconds.at(-1).boxes.filter(({ trouble }) => trouble),
-      [],
+      playback.seconds.at(-1).boxes.flatMap(({ id, trouble }) => (trouble ? id : [])),
+      ['db'],
       'the limiter is not to blame',
     );
   });
@@ -447,7 +447,7 @@ describe('what a mechanism costs', () => {
     );
     const drawn = PLAIN.replace('PostgreSQL', 'PostgreSQL, 11 shards');
     assert.deepEqual(setUp(challenge, drawn).questions.at(-1).answer, { value: '11', source: 'drawing' });
-    assert.match(play(challenge, drawn).fact, /utilization averaged 36% \(goal: at least 40%\)/);
+    assert.match(play(challenge, drawn).fact, /utilization was 36% \(goal: at least 40%\)/);
     assertOutcome('held', challenge, drawn, { answers: { 'servers db': '10' } });
     assert.match(play(challenge, drawn, { answers: { 'servers db': '5' } }).fact, /\(goal: below 70%\)/);
   });
@@ -554,7 +554,7 @@ describe('what the candidate has said', () => {
     const { outcome, playback } = play(challenge, PLAIN, limitFor('import'));
     const { boxes } = playback.seconds.at(-1);
     assert.deepEqual([outcome, boxes.filter(({ trouble }) => trouble)], ['held', []]);
-    assert.equal(boxes.find(({ id }) => id === 'db').change, 'scaled to 2');
+    assert.equal(boxes.find(({ id }) => id === 'db').change, 'runs as ×2');
   });
 
   it('shows traffic on every box of a path, and on no other', () => {
@@ -693,7 +693,7 @@ describe('a failover', () => {
     );
     const { outcome, playback } = play(...on('PostgreSQL'));
     assert.deepEqual([outcome, playback.counted], ['held', [76, 90]]);
-    assert.equal(playback.seconds[30].caption, 'add: 100% errors (not counted)');
+    assert.equal(playback.seconds[30].caption, 'Now: 100% of “add” fails (outside the counted seconds)');
     assert.deepEqual(
       playback.seconds[30].boxes.map(({ trouble }) => trouble?.split(',')[0]),
       [undefined, undefined, 'failing over'],

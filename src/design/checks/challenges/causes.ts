@@ -1,0 +1,127 @@
+/** Why operations missed their goals. The playback marks the same boxes, and no others. */
+import { SECOND } from '../../../engine/sim/time.ts';
+import { greatest } from '../../../shared/util/greatest.ts';
+import { formatNumber } from '../../../shared/util/numbers.ts';
+import type { Component } from '../../drawing/model/model.ts';
+import { SATURATED } from '../../report/trial.ts';
+import { duration } from '../../report/words.ts';
+import type { Binding } from './binding.ts';
+import { overloadsOf } from './calculated.ts';
+import type { Gauge, Gauges } from './gauges.ts';
+import { leastRateOf, type Cause, type Reading } from './goals.ts';
+import type { Route } from './routes.ts';
+
+export function causesOf(binding: Binding, gauges: Gauges, readings: readonly Reading[]): readonly Cause[] {
+  const missing = (...kinds: Reading['kind'][]): readonly Route[] =>
+    binding.routes.filter(({ traffic }) =>
+      readings.some(({ kind, subject, isMet }) => isMet === false && subject === traffic.name && kinds.includes(kind)),
+    );
+  const [failing, late, slow] = [missing('errors', 'throughput'), missing('latency', 'done'), missing('throughput')];
+  const limits = failing.flatMap((route) => lowLimitsOn(binding, route, slow.includes(route)));
+  const overloads = overloadsOf(binding);
+  // A rate limit's first burst can saturate a box for a moment, which doesn't explain what the limit rejects.
+  const strained = [
+    ...late,
+    ...failing.filter((route) => limits.length === 0 || endsSaturated(binding, gauges, route)),
+  ];
+  const bottlenecks = overloads.length > 0 ? overloads : bottleneckOf(binding, gauges, boxesOn(binding, strained));
+  const isExplained = binding.struck !== undefined || late.some((route) => endsSaturated(binding, gauges, route));
+  const causes = [
+    ...bottlenecks,
+    ...(isExplained
+      ? []
+      : backlogOf(gauges, boxesOn(binding, late)).filter(({ box }) => !bottlenecks.some((each) => each.box === box))),
+    ...limits,
+    ...late.flatMap((route) => delaysOn(binding, route)),
+    ...timeoutsOn(binding, missing('latency'), slow),
+  ];
+  const all = causes.length > 0 ? causes : bulkheadsOn(binding, [...failing, ...late]);
+  return all.filter((cause, place) => all.findIndex(({ sentence }) => sentence === cause.sentence) === place);
+}
+
+function endsSaturated(binding: Binding, gauges: Gauges, route: Route): boolean {
+  return boxesOn(binding, [route]).some((box) => isSaturated(gauges.of(box).at(-1)!));
+}
+
+export function isSaturated({ busy }: Gauge): boolean {
+  return busy >= SATURATED;
+}
+
+/** Whether a box is saturated by its hot key, and not as a whole. */
+export function isHeldByKey(binding: Binding, box: Component, gauge: Gauge): boolean {
+  const { rate, keyRate } = binding.capacityOf(box);
+  return isSaturated(gauge) && keyRate !== undefined && (rate === undefined || gauge.utilization! < gauge.busy);
+}
+
+function boxesOn({ boxes }: Binding, routes: readonly Route[]): readonly Component[] {
+  return boxes.filter((box) => routes.some(({ stops }) => stops.some((stop) => stop.box === box)));
+}
+
+/** The last box on the way that was saturated: those before it were only waiting. */
+function bottleneckOf(binding: Binding, gauges: Gauges, boxes: readonly Component[]): readonly Cause[] {
+  const box = boxes.findLast((each) => gauges.of(each).some(isSaturated));
+  if (!box) return [];
+  const seconds = gauges.of(box);
+  const [first, end] = [seconds.findIndex(isSaturated), seconds.findLastIndex(isSaturated) + 1];
+  const until = end < seconds.length ? ` until ${end} s` : '';
+  const { rate, keyRate, concurrency, quota } = binding.capacityOf(box);
+  if ((rate ?? keyRate ?? concurrency ?? quota) === undefined)
+    return [{ box, sentence: `${box.name} ran out of threads.` }];
+  const what = isHeldByKey(binding, box, seconds[first]!) ? `The hot key in ${box.name}` : box.name;
+  return [{ box, sentence: `${what} was at its limit${until}.` }];
+}
+
+function backlogOf(gauges: Gauges, boxes: readonly Component[]): readonly Cause[] {
+  const longest = (box: Component): number => Math.max(...gauges.of(box).map(({ backlog }) => backlog));
+  const box = greatest(boxes, longest);
+  return box && longest(box) > 0 ? [{ box, sentence: `${box.name} filled up faster than it was drained.` }] : [];
+}
+
+/** A timeout on the box in trouble can be longer than users may wait, or shorter than its calls now take. */
+function timeoutsOn(binding: Binding, slow: readonly Route[], starved: readonly Route[]): readonly Cause[] {
+  const { uses, struck, numbers, incidentTime } = binding;
+  const use = uses.find(({ mechanism, box }) => mechanism === 'timeout' && box === struck);
+  if (!use || use.value >= incidentTime * SECOND) return [];
+  const { box, value } = use;
+  const waits = ({ traffic, stops }: Route): boolean =>
+    stops.some((stop) => stop.box === box && !stop.buffer) && value >= (numbers.of(traffic.goals.p99!) * SECOND) / 2;
+  if (slow.some(waits)) return [{ box, sentence: `Requests wait for the timeout of ${duration(value)}.` }];
+  const cutsOff = boxesOn(binding, starved).includes(box);
+  return cutsOff ? [{ box, sentence: `The timeout of ${duration(value)} cuts off its calls.` }] : [];
+}
+
+/** @param isSlow whether the operation has missed its throughput, and not only its error goal */
+function lowLimitsOn(binding: Binding, { traffic, stops }: Route, isSlow: boolean): readonly Cause[] {
+  const needed = isSlow ? leastRateOf(traffic, binding.numbers) : binding.numbers.of(traffic.rate);
+  return stops.flatMap(({ box, buffer }) => {
+    const { admits = Infinity } = binding.effectAt(box, traffic);
+    const onlyDelays = traffic.retries === true || buffer !== undefined || stops.some((stop) => stop.buffer === box);
+    if (admits >= needed || (onlyDelays && !isSlow)) return [];
+    const sentence = `The rate limit of ${formatNumber(admits)} req/s at ${box.name} is too low.`;
+    return { box, sentence, label: 'rate limit too low' };
+  });
+}
+
+/** While no box is in trouble, a bulkhead that is too small fails calls that would have been served. */
+function bulkheadsOn(binding: Binding, routes: readonly Route[]): readonly Cause[] {
+  const boxes = binding.struck ? [] : boxesOn(binding, routes);
+  return binding.uses.flatMap(({ mechanism, box, value }) => {
+    const sentence = `The bulkhead allows only ${formatNumber(value)} calls to ${box.name} at a time.`;
+    return mechanism === 'bulkhead' && boxes.includes(box) ? { box, sentence, label: 'behind a bulkhead' } : [];
+  });
+}
+
+/** Mechanisms that make requests wait on purpose, where that wait takes up most of the allowed time. */
+function delaysOn(binding: Binding, { traffic, stops }: Route): readonly Cause[] {
+  const allowed = Math.min(
+    ...[traffic.goals.p99, traffic.goals.done].map((goal) => binding.numbers.of(goal ?? Infinity)),
+  );
+  return stops.flatMap(({ box }) => {
+    const { delay = 0, spread = 0 } = binding.effectAt(box, traffic);
+    const jitter = traffic.seconds === undefined ? 0 : spread;
+    const [wait, what] = jitter > delay ? [jitter, 'random delay'] : [delay, 'wait for a full batch'];
+    if (wait < allowed / 2) return [];
+    const time = duration(wait * SECOND);
+    return { box, sentence: `The ${what} at ${box.name} takes up to ${time}.`, label: `delays by up to ${time}` };
+  });
+}

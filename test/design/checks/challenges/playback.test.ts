@@ -1,0 +1,118 @@
+import assert from 'node:assert/strict';
+import { AS_DRAWN } from '../../../../src/shared/contract/challenge.ts';
+import { playChallenge } from '../../../../src/design/checks/challenges/play.ts';
+
+const PLAIN = 'u[Users] --> api[API] --> db[(PostgreSQL)]';
+const QUEUED = 'u[Users] --> q[[Kafka]] --> w[Worker] --> db[(PostgreSQL)]';
+
+function play({ box = {}, traffic = {}, drawing = PLAIN, uses = [], answers = {}, ...more }) {
+  const store = { id: 'store', ask: 'Which?', by: ['database'], words: [], takes: {}, allows: {}, ...box };
+  const order = { name: 'order', does: 'writes', words: [], rate: 40, reaches: ['store'], ...traffic };
+  const heading = { title: 'Title', situation: '', numbers: {}, seconds: 30, choices: [], because: {} };
+  const mechanisms = uses.map(([mechanism, id, value]) => ({ mechanism, box: id, value }));
+  const { playback, ...result } = playChallenge({
+    text: `flowchart LR\n${drawing}`,
+    challenge: { ...heading, boxes: [store], traffic: [order], ...more },
+    variant: 0,
+    approach: { ...AS_DRAWN, answers, mechanisms },
+  });
+  const { seconds } = playback;
+  const marks = seconds.flatMap(({ goals }) => goals.map(({ isMet }) => isMet));
+  assert.equal(marks.includes(false), result.outcome === 'broke', 'only a run that broke shows a missed goal');
+  return { ...result, seconds, last: seconds.at(-1) };
+}
+
+const goalsIn = ({ goals }) => goals.map(({ text, isMet }) => `${{ true: '✓', false: '✗', null: '–' }[isMet]} ${text}`);
+const boxesIn = ({ boxes }) =>
+  boxes.map(({ id, text, trouble, change }) =>
+    [id, text, trouble && `RED ${trouble}`, change].filter(Boolean).join(' '),
+  );
+
+describe('the playback of a challenge', () => {
+  it('ends with the numbers of the result, for every goal that was missed', () => {
+    const { fact, last } = play({
+      box: { takes: { rate: 20, servers: 1 } },
+      traffic: { goals: { errors: 0.01, p99: 1, done: 2, rate: 30 } },
+    });
+    assert.deepEqual(
+      last.goals.map(({ text, isMet }) => [
+        isMet,
+        fact.includes(/[\d.]+(%| s)?(?!\d? \d)/.exec(text.replace('p99', ''))[0]),
+      ]),
+      Array.from({ length: 4 }, () => [false, true]),
+      `${fact} ${goalsIn(last).join(', ')}`,
+    );
+  });
+
+  it('shows the work that an overloaded box does, and its backlog in the same unit', () => {
+    const { last } = play({
+      box: { takes: { rate: 40, servers: 1 } },
+      traffic: { work: { store: 3 }, goals: { done: 2 } },
+    });
+    assert.match(boxesIn(last).at(-1), /^db 100% · 40 ops\/s RED 2\.[45]k queued, gets 120\/s$/);
+  });
+
+  it('shows stated rates that add up, and no alarm for a rate limit that does its job', () => {
+    const { last } = play({
+      box: { takes: { rate: 20, servers: 1 }, utilization: { below: 0.9 } },
+      traffic: { mayWait: true, goals: { rate: 12 } },
+      uses: [['rate-limit', 'api', '15']],
+    });
+    assert.deepEqual(boxesIn(last), ['u 40/s', 'api 15/s rejects 25/s', 'db 75% · 15/s']);
+    assert.deepEqual(goalsIn(last), ['✓ 15/s done on average', '✓ 75% utilization']);
+    assert.equal(last.caption, 'Now: 63% of “order” is over the rate limit');
+  });
+
+  it('marks the cause that the result names', () => {
+    const limited = play({ traffic: { goals: { errors: 0.01 } }, uses: [['rate-limit', 'api', '15']] });
+    assert.match(limited.fact, /^The rate limit of 15 req\/s at API is too low\./);
+    assert.equal(boxesIn(limited.last)[1], 'api 15/s RED rate limit too low rejects 25/s');
+    const paced = play({ traffic: { goals: { done: 3 } }, drawing: QUEUED, uses: [['rate-limit', 'q', '15']] });
+    assert.match(paced.fact, /^Kafka filled up faster than it was drained\./);
+    assert.match(boxesIn(paced.last).join(), /^u 40\/s,q 40\/s RED 7\d0 queued,w 15\/s,db 15\/s$/);
+  });
+
+  it('judges a burst’s utilization only once its window is over', () => {
+    const { fact, seconds } = play({
+      box: { takes: { rate: 100 }, utilization: { atLeast: 0.75 } },
+      traffic: { rate: 1000, seconds: 1, goals: { done: 10 } },
+      answers: { 'servers db': '3' },
+    });
+    assert.match(fact, /averaged 33% over the first 10 s/);
+    assert.deepEqual(
+      [1, 9].map((second) => goalsIn(seconds[second]).at(-1)),
+      ['– 100% average utilization over the first 10 s', '✗ 33% average utilization over the first 10 s'],
+    );
+  });
+
+  it('doesn’t round a value onto its goal', () =>
+    assert.match(
+      play({ box: { takes: { rate: 42.2, servers: 1 }, utilization: { below: 0.95 } }, traffic: { goals: {} } }).fact,
+      /was just under 95%\.$/,
+    ));
+
+  it('shows a lost write, and the calls that wait for a failover', () => {
+    const { seconds, last } = play({
+      traffic: { goals: { kept: true } },
+      incident: { box: 'store', fault: 'failover', seconds: 5 },
+      answers: { replication: 'asynchronous' },
+    });
+    assert.deepEqual([...goalsIn(seconds[0]), ...goalsIn(last)], ['– no write lost', '✗ lost a write']);
+    assert.match(boxesIn(seconds[7]).at(-1), /^db RED failing over \d+ calls open$/);
+  });
+
+  it('spreads a tier over its boxes', () => {
+    const { last } = play({
+      box: { takes: { rate: 10 } },
+      traffic: { goals: { errors: 0.01 } },
+      drawing: 'u[Users] --> api[API] --> a[(Store A)] & b[(Store B)]',
+      answers: { 'servers a': '8' },
+    });
+    assert.deepEqual(boxesIn(last).slice(2), ['a 50% · 20/s runs as ×8 in all', 'b 50% · 20/s']);
+    const [whole, ...halves] = last.flows;
+    assert.deepEqual(
+      halves.map(({ to, rate }) => `${to} ${(rate / whole.rate).toFixed(1)}`),
+      ['a 0.5', 'b 0.5'],
+    );
+  });
+});

@@ -1,0 +1,44 @@
+/** How a challenge's goals stand at one second of its run. At the last one, that is its result. */
+import './goal-readings.css';
+import type { GoalReading, Snapshot } from '../../src/shared/contract/live.ts';
+import { groupBy } from '../../src/shared/util/group-by.ts';
+
+const MARKS = {
+  met: { sign: '✓', words: 'met' },
+  missed: { sign: '✗', words: 'missed' },
+  open: { sign: '–', words: 'not judged' },
+} as const;
+
+/** A second of a run for a screen reader. */
+export function tellSecond(second: number, { caption, goals = [] }: Snapshot): string {
+  const misses = goals.flatMap(({ subject, text, isMet }) => (isMet === false ? `Missed: ${subject}, ${text}` : []));
+  return [`${second} s${caption && `: ${caption}`}`, ...misses].join('. ');
+}
+
+export function GoalReadings({ goals }: { readonly goals: readonly GoalReading[] }) {
+  return (
+    <div class="goal-readings" role="group" aria-label="Goals so far">
+      <span aria-hidden="true">So far</span>
+      <dl>
+        {[...groupBy(goals, ({ subject }) => subject)].map(([subject, readings]) => (
+          <div key={subject}>
+            <dt title={subject}>{subject}</dt>
+            <dd>
+              {readings.map(({ text, isMet }, place) => {
+                const state = isMet === null ? 'open' : isMet ? 'met' : 'missed';
+                return (
+                  <span key={place} class={`goal-${state}`}>
+                    <span role="img" aria-label={MARKS[state].words}>
+                      {MARKS[state].sign}
+                    </span>{' '}
+                    {text}
+                  </span>
+                );
+              })}
+            </dd>
+          </div>
+        ))}
+      </dl>
+    </div>
+  );
+}
