@@ -95,7 +95,7 @@ function run(binding: Binding): ChallengeResult {
 /** A run that holds says nothing beyond what it ran. */
 function tellBasis({ targets }: Binding): string {
   const boxes = listed([...new Set(targets.values())].map(({ name }) => name));
-  return `We ran only the paths to ${boxes}, with the stated limits.`;
+  return `This run tested only ${boxes}, with the stated limits.`;
 }
 
 /** A small overload misses no goal before the run ends. */
