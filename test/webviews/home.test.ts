@@ -54,7 +54,7 @@ const UNDER_WAY: HomeState = {
   readiness: [],
   nextMock: null,
   mistakes: [link('Before the Interview', 'your mistakes and their fixes, to print')],
-  weakest: [link('Hot keys', 'missed in Flash sale')],
+  weakest: [link('Hot keys', '2 challenges missed')],
   mockInterview: 'mockInterview',
   interviews: [{ ...link('Design a URL shortener', '2 of 3 right the first time'), date: 'Jan 28' }],
 };

@@ -33,27 +33,31 @@ const MAX_WEAK_SUBJECTS = 3;
 
 interface Attempt extends PastChallenge {
   readonly scenario: ScenarioRef;
-  /** The title of its interview. */
-  readonly mock: string;
+}
+
+export interface DesignReadiness extends Tally {
+  readonly secondGuesses: number;
+  /** How many challenges the reviews list. */
+  readonly played: number;
 }
 
 export interface WeakSubject {
   readonly subject: string;
-  /** The titles of the interviews in which one of its challenges wasn't right the first time. */
-  readonly mocks: readonly string[];
+  /** How many of its challenges weren't right the first time. */
+  readonly missed: number;
   /** Where one of them went wrong. */
   readonly scenario: ScenarioRef;
 }
 
 /**
  * How many challenges were solved at first sight, or days later with other numbers, and how many of those took a
- * second guess, after a failed run had shown where to look. `played` is how many the reviews list.
+ * second guess, after a failed run had shown where to look.
  * @param past the oldest first
  */
 export function designReadiness(
   past: readonly PastInterview[],
   topics: readonly DistributedSystemsTopic[],
-): (Tally & { readonly secondGuesses: number; readonly played: number }) | undefined {
+): DesignReadiness | undefined {
   const scenarios = Math.min(ENOUGH_DESIGNS, designScenarios(topics).length);
   if (scenarios === 0) return undefined;
   const attempts = countingAttempts(past);
@@ -76,7 +80,7 @@ export function weakestSubjects(past: readonly PastInterview[]): WeakSubject[] {
     .map(([subject, missed]) => ({
       subject,
       scenario: missed.at(-1)!.scenario,
-      mocks: [...new Set(missed.map(({ mock }) => mock))],
+      missed: missed.length,
     }));
 }
 
@@ -104,7 +108,7 @@ function countingAttempts(past: readonly PastInterview[], isForWeaknesses = fals
       const hasOtherNumbers = isForWeaknesses || before?.variant !== challenge.variant;
       const isFresh = !before || (daysUntil(at, before.at) >= MIN_DAYS_BETWEEN && hasOtherNumbers);
       if (isFailure(challenge) || (isChecked(challenge) && isFresh && !isGuided))
-        counting.set(key, { ...challenge, scenario, mock: interview.title });
+        counting.set(key, { ...challenge, scenario });
       seen.set(key, { at, variant: challenge.variant });
     }
     // The review has shown the worked solution, which also answers the challenges that didn't come up.

@@ -6,7 +6,6 @@ import { topic } from '../practice/topics.ts';
 const mock = (day: number, standing: string, { questionId = 'd0', isGuided = false, own, ...challenge } = {}) => ({
   at: new Date(2027, 0, day, 12).getTime(),
   kind: 'design',
-  title: questionId,
   isGuided,
   challenges: [{ id: 'hot', subject: 'Hot keys', variant: 0, standing, ...challenge }],
   panel: { set: { own, questions: [{ packId: 'core', topicId: 'scenarios', questionId }] } },
@@ -63,20 +62,17 @@ describe('readiness for a design round', () => {
 });
 
 describe('the weakest subjects', () => {
-  const after = (...past) => weakestSubjects(past).map(({ subject, mocks }) => `${subject}: ${mocks.join(', ')}`);
+  const after = (...past) => weakestSubjects(past).map(({ subject, missed }) => `${subject}: ${missed}`);
 
   it('begin with the one that went wrong most, across scenarios', () => {
     const hotKeys = ['unsolved', 'fixed with a hint', 'held'].map((each) => mock(1, each, { questionId: each }));
-    assert.deepEqual(after(mock(1, 'unsolved', { subject: 'Races' }), ...hotKeys), [
-      'Hot keys: unsolved, fixed with a hint',
-      'Races: d0',
-    ]);
+    assert.deepEqual(after(mock(1, 'unsolved', { subject: 'Races' }), ...hotKeys), ['Hot keys: 2', 'Races: 1']);
   });
 
   it("leave out what wasn't checked", () => assert.deepEqual(after(mock(1, 'not checked')), []));
 
   it('keep a subject until it is solved days later', () => {
-    assert.deepEqual(after(mock(1, 'unsolved'), mock(1, 'held')), ['Hot keys: d0']);
+    assert.deepEqual(after(mock(1, 'unsolved'), mock(1, 'held')), ['Hot keys: 1']);
     assert.deepEqual(after(mock(1, 'unsolved'), mock(3, 'held')), []);
   });
 });

@@ -8,6 +8,7 @@ import {
   type ItemKey,
   type Progress,
 } from '../../../src/course/progress/progress.ts';
+import { writtenInterview } from '../../../src/course/interview/past.ts';
 import { Catalog } from '../../../src/hosts/vscode/course/catalog.ts';
 import { HomeActions } from '../../../src/hosts/vscode/home/actions.ts';
 import { homeContent } from '../../../src/hosts/vscode/home/content.ts';
@@ -21,7 +22,7 @@ describe('Home', () => {
   const { vscode } = createFake();
 
   /** Home after everything is done, except for the kinds of items that are left out. */
-  async function homeWithout(leftOut: readonly ItemKey['kind'][], isRight = true) {
+  async function homeWithout(leftOut: readonly ItemKey['kind'][], isRight = true, { all = {}, days } = {}) {
     const catalog = new Catalog([await load({ ...SAMPLE, ...ASSESSMENT })]);
     const finish = (before: Progress, { kind, ...key }: ItemKey): Progress => {
       if (leftOut.includes(kind)) return before;
@@ -37,8 +38,8 @@ describe('Home', () => {
       vscode,
       course: { catalog: async () => catalog, onDidChange },
       progress: { current: progress, missed, clock: () => noon, onDidChange },
-      plan: { days: async () => undefined, onDidChange },
-      written: { all: {} },
+      plan: { days: async () => days, onDidChange },
+      written: { all },
       work: { all: () => [] },
     }).state();
   }
@@ -76,6 +77,26 @@ describe('Home', () => {
   it('leads from a topic with a miss to that question', async () => {
     const { detail, action } = (await homeWithout([], false)).modules[0].topics[1];
     assert.deepEqual([detail, action], ['1 missed', 'openQuestions sample/order/why']);
+  });
+
+  describe('after a mock', () => {
+    const challenges = ['held', 'fixed when asked', 'fixed with a hint'].map((standing, place) => ({
+      ...{ id: `c${place}`, kind: 'load', title: 'Peak', subject: 'Hot keys', defining: false },
+      ...{ variant: 0, standing, fact: '' },
+    }));
+    const panel = { set: { questions: [{ packId: 'sample', topicId: 'order', questionId: 'shop' }] }, challenges };
+    const mock = { at: noon + 1, kind: 'design', title: 'Shop', share: 0, challenges, panel };
+    const all = Object.fromEntries([writtenInterview(mock)]);
+
+    it('leads with its mistakes, and counts them as its review does', async () => {
+      const { next, weakest } = await homeWithout(['exercise'], true, { all });
+      assert.deepEqual([next.label, ...lines(weakest)], ['Practice', 'Hot keys: 2 challenges missed']);
+    });
+
+    it('still offers them if the mock has used up the day', async () => {
+      const { next, today } = await homeWithout([], true, { all, days: [{ label: 'done', tasks: [] }] });
+      assert.deepEqual([next, ...lines(today.tasks)], [null, 'Practice: if you have more time: 1 mistake comes back']);
+    });
   });
 
   it('runs nothing that it has not offered', () =>

@@ -11,7 +11,7 @@ const TESTS = {
 } as const;
 
 const FLAWS =
-  "We also look for a missing part, a single point of failure, and a number of servers that is far off. You'll only hear of that if we find one.";
+  "We also look for a missing part, a single point of failure, and far too few or too many servers. You'll only hear of that if we find one.";
 
 /** Empty unless the candidate is drawing, or answering a change. */
 export function outlookOf(interview: Interview): string[] {

@@ -16,6 +16,10 @@ import { closestQuestions, factsFor, questionsIn } from './clarify.ts';
 import { forgottenFacts } from './forgotten.ts';
 import { timetableOf } from './timetable.ts';
 
+const UNCLEAR = "I'm not sure what you mean.";
+const NO_FACT = 'I have no answer to that. Rephrase it, or state an assumption.';
+const NO_FACT_SHEET = 'Your call: state an assumption.';
+
 export const SavedStages = v.object({
   format: Format,
   /** How many of the scenario's changes fit into the time. */
@@ -42,19 +46,6 @@ function askedIn({ turns }: SavedStages, question: WrittenQuestion): WrittenQues
     rubric: [...question.rubric, ...added.map(({ point }) => point)],
     areas: Object.fromEntries(REVIEW_AREAS.map((area) => [area, pointsIn(area)])),
     turns: question.turns.slice(0, turns),
-  };
-}
-
-function exchangeOf(question: string, given: readonly Fact[], offered: string[]): SavedStages['asked'][number] {
-  const unanswered =
-    offered.length > 0
-      ? "I'm not sure what you mean."
-      : 'I have no answer to that. Ask it in other words, or state an assumption.';
-  return {
-    question,
-    answer: given.map(({ answer }) => answer).join(' ') || unanswered,
-    facts: given.map(({ id }) => id),
-    ...(offered.length > 0 && { offered }),
   };
 }
 
@@ -113,7 +104,7 @@ export class Stages {
   afterAsking(typed: string): SavedStages {
     const asked = questionsIn(typed).map((question) => {
       const given = factsFor(question, this.facts);
-      return exchangeOf(question, given, closestQuestions(question, this.facts, given));
+      return this.exchangeOf(question, given, closestQuestions(question, this.facts, given));
     });
     return { ...this.saved, asked: [...this.asked, ...asked] };
   }
@@ -123,7 +114,7 @@ export class Stages {
     const exchange = this.asked[place];
     if (!exchange || (meant !== null && !exchange.offered?.includes(meant))) return this.saved;
     const given = this.facts.filter(({ question }) => question === meant);
-    return { ...this.saved, asked: this.asked.with(place, exchangeOf(exchange.question, given, [])) };
+    return { ...this.saved, asked: this.asked.with(place, this.exchangeOf(exchange.question, given, [])) };
   }
 
   /** Notes the facts that a conversation has given. Unknown ids are ignored. */
@@ -153,5 +144,15 @@ export class Stages {
 
   resumedAt(now: number): SavedStages {
     return { ...this.saved, since: now - this.saved.elapsed };
+  }
+
+  private exchangeOf(question: string, given: readonly Fact[], offered: string[]): SavedStages['asked'][number] {
+    const unanswered = this.facts.length === 0 ? NO_FACT_SHEET : offered.length > 0 ? UNCLEAR : NO_FACT;
+    return {
+      question,
+      answer: given.map(({ answer }) => answer).join(' ') || unanswered,
+      facts: given.map(({ id }) => id),
+      ...(offered.length > 0 && { offered }),
+    };
   }
 }

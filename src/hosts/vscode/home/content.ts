@@ -95,21 +95,25 @@ async function homeState(
   const links = ({ tasks }: PlanDay): HomeLink[] => tasks.map((task) => actions.link(task));
   const target = (line: TargetLine) => ({ ...actions.link(line), isMet: line.isMet });
   const rounds = finishedRounds(written.all);
+  // After a mock, its mistakes matter more than the course's next lesson.
+  const leadsWithMistakes = returning.some(({ mistake }) => 'mock' in mistake);
+  // A mock can use up the day on which its mistakes are freshest.
+  const extra = today.tasks.length === 0 && returning.length > 0 ? [extraPractice(vscode, returning.length)] : [];
   const isCandidate = wantsInterview || days !== undefined || past.length + rounds.length > 0;
   return {
     summary: await topicSummary(vscode, catalog, progress, actions),
-    next: days ? plannedStep(vscode, today, actions, skip) : path.next(skip),
+    next: days || leadsWithMistakes ? plannedStep(vscode, today, actions, skip) : path.next(skip),
     interviewDate: actions.link(interviewDateLine(vscode, current, now)),
     nextMock: days ? actions.link(nextMockLine(vscode, days)) : null,
-    today: { detail: today.label, tasks: links(today) },
+    today: { detail: today.label, tasks: links({ ...today, tasks: [...today.tasks, ...extra] }) },
     daysAhead: ahead.map((day) => ({ label: day.label, tasks: links(day) })),
     modules: path.modules(),
     shortcuts: SHORTCUTS.map((name) => actions.link(describeShortcut(vscode, name))),
     solved: solvedLines(vscode, topics, current).map((line) => actions.link(line)),
     targets: targetLines(vscode, catalog, current, now).map(target),
     readiness: isCandidate ? readinessLines(vscode, catalog, past, rounds).map(target) : [],
-    mistakes: mistakeLines(vscode, mistakes.length, days ? returning.length : 0, isCandidate).map((line) =>
-      actions.link(line),
+    mistakes: mistakeLines(vscode, mistakes.length, days && extra.length === 0 ? returning.length : 0, isCandidate).map(
+      (line) => actions.link(line),
     ),
     weakest: weakestSubjects(past).map((subject) => weakLine(services, actions, subject)),
     mockInterview: actions.command(commandOf('mockInterview', '')),
@@ -166,6 +170,12 @@ function returningInWords({ l10n }: VsCode, count: number): string {
   return count === 1 ? l10n.t('1 mistake comes back') : l10n.t('{0} mistakes come back', count);
 }
 
+function extraPractice(vscode: VsCode, returning: number): Line {
+  const { l10n } = vscode;
+  const detail = l10n.t('if you have more time: {0}', returningInWords(vscode, returning));
+  return { label: l10n.t('Practice'), detail, command: commandOf('practice', '') };
+}
+
 function unplannedDay(services: HomeServices, catalog: Catalog, returning: number): PlanDay {
   const label = services.vscode.l10n.t('Practice');
   const detail = returning > 0 ? returningInWords(services.vscode, returning) : reviewsInWords(services, catalog);
@@ -207,10 +217,11 @@ function interviewDateLine({ l10n, env }: VsCode, progress: Progress, now: numbe
   };
 }
 
-function weakLine(services: HomeServices, actions: HomeActions, { subject, mocks, scenario }: WeakSubject): HomeLink {
+function weakLine(services: HomeServices, actions: HomeActions, { subject, missed, scenario }: WeakSubject): HomeLink {
+  const { l10n } = services.vscode;
   return {
     label: subject,
-    detail: services.vscode.l10n.t('missed in {0}', mocks.join(', ')),
+    detail: missed === 1 ? l10n.t('1 challenge missed') : l10n.t('{0} challenges missed', missed),
     action: actions.offer(`subject ${subject}`, () => services.openInterview({ interview: 'design', scenario })),
   };
 }

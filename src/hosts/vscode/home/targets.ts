@@ -6,7 +6,7 @@ import { topicsOf } from '../../../course/practice/syllabus.ts';
 import { resultsOf } from '../../../course/progress/assessment.ts';
 import { countMastered, type Tally } from '../../../course/progress/mastery.ts';
 import type { Progress } from '../../../course/progress/progress.ts';
-import { behavioralReadiness, designReadiness } from '../../../course/progress/readiness.ts';
+import { behavioralReadiness, designReadiness, type DesignReadiness } from '../../../course/progress/readiness.ts';
 import {
   countRightAnswers,
   countSolved,
@@ -89,18 +89,7 @@ export function readinessLines(
   return [
     designs && {
       label: l10n.t('Design round'),
-      detail: [
-        l10n.t('{0} challenges solved (goal: {1})', designs.done, designs.of),
-        ...(designs.secondGuesses === 0 ? [] : [l10n.t('{0} of them only on a second guess', designs.secondGuesses)]),
-        ...(designs.played === designs.done
-          ? []
-          : [
-              l10n.t(
-                "{0} more played that don't count (unsolved, unchecked, helped, a third try or a repeat)",
-                designs.played - designs.done,
-              ),
-            ]),
-      ].join(', '),
+      detail: solvedInWords(l10n, designs),
       command: commandOf('mockInterview', ''),
       isMet: designs.done >= designs.of,
     },
@@ -112,6 +101,16 @@ export function readinessLines(
       isMet: false,
     },
   ].filter((line) => line !== undefined);
+}
+
+/** Its numbers add up to those of the reviews, and it says why if they differ from the count. */
+function solvedInWords(l10n: VsCode['l10n'], { done, of, played, secondGuesses }: DesignReadiness): string {
+  if (played === 0) return l10n.t('{0} challenges solved (goal: {1})', done, of);
+  const counts = [
+    l10n.t('{0} solved of {1} played (goal: {2})', done, played, of),
+    ...(secondGuesses === 0 ? [] : [l10n.t('{0} only on a second guess', secondGuesses)]),
+  ].join(', ');
+  return done === played ? counts : l10n.t("{0}. One with a hint, a third try or a repeat doesn't count.", counts);
 }
 
 function shareOf({ done, of }: Tally): number {
