@@ -50,10 +50,11 @@ function preferring<Item>(items: readonly Item[], fits: (item: Item) => boolean)
   return items.some(fits) ? items.filter(fits) : items;
 }
 
-/** Whether a fault made an operation end without its call. That loses a charge, where the usual bug repeats one. */
+/** Whether a crash made an operation end without its call. That loses a charge, where the usual bug repeats one. */
 export function skipsCall(unsafe: Unsafe | undefined): boolean {
   const calls = operationsBrokenIn(unsafe).flatMap(({ body }) => body.filter(({ text }) => CALL.test(text)));
-  return unsafe?.needsFault === true && calls.length > 0 && !calls.some(({ line }) => unsafe.lines?.includes(line!));
+  const isAfterCrash = unsafe?.needsFault === true && (unsafe.faults ?? []).map(kindOf).includes('crash with retry');
+  return isAfterCrash && calls.length > 0 && !calls.some(({ line }) => unsafe.lines?.includes(line!));
 }
 
 /** The candidate's operations that the counterexample runs. */

@@ -249,7 +249,7 @@ const Race = v.strictObject({
   ...coaching,
   replaces,
   drills,
-  skippedCall: optional(Remedy, 'Replaces "fix" and "drills" if a fault made the flow skip its call.'),
+  skippedCall: optional(Remedy, 'Replaces "fix" and "drills" if a crash made the flow skip its call.'),
   words: optional(
     v.record(v.string(), list(text('A term.', 60), 'The most telling first.', 1, 40)),
     'By operation, and under "tables": terms on the box that the walk-through proposes for it.',

@@ -48,7 +48,7 @@ export interface RaceChallenge extends Heading, Partial<Coaching>, Replacing {
   readonly sameAs?: Readonly<Record<string, string>>;
   /** By operation: the drills on the same idea, each as "topic/question". */
   readonly drills?: Readonly<Record<string, readonly string[]>>;
-  /** For a flow that never makes its call after a fault. */
+  /** For a flow that never makes its call after a crash. */
   readonly skippedCall?: Remedy;
 }
 
