@@ -7,9 +7,10 @@ import type { ChallengeRecord } from '../challenges/record.ts';
 export function tellUntested(records: readonly ChallengeRecord[], planned: readonly Challenge[]): string {
   const [runs, races] = [records.filter(({ run }) => run), records.filter(({ flow }) => flow)];
   if (runs.length + races.length === 0) return 'Never tested: load, failures and races. Nothing ran on your drawing.';
-  const operations = runs.flatMap(({ id, title }) => {
+  const operations = runs.flatMap(({ id, kind, title }) => {
     const challenge = planned.filter(isRunChallenge).find((each) => each.id === id);
-    return challenge?.traffic.map(({ name }) => name) ?? title;
+    // The incidents of a learner's own question have no capacities, so they test no load.
+    return challenge?.traffic.map(({ name }) => name) ?? (kind === 'load' ? title : []);
   });
   const incidents = runs.filter(({ kind }) => kind === 'incident');
   const untested = [

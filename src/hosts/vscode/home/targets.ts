@@ -110,7 +110,9 @@ function solvedInWords(l10n: VsCode['l10n'], { done, of, played, secondGuesses }
     l10n.t('{0} solved of {1} played (goal: {2})', done, played, of),
     ...(secondGuesses === 0 ? [] : [l10n.t('{0} only on a second guess', secondGuesses)]),
   ].join(', ');
-  return done === played ? counts : l10n.t("{0}. One with a hint, a third try or a repeat doesn't count.", counts);
+  return done === played
+    ? counts
+    : l10n.t('{0}. Hints, third tries, repeats and your own questions earn nothing.', counts);
 }
 
 function shareOf({ done, of }: Tally): number {
