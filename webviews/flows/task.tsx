@@ -23,7 +23,7 @@ export function Invariants({ flow: { task, effect } }: { readonly flow: FlowView
 
 /** @param given stands in for the sentences if the pack has none */
 export function Task({ task, given }: { readonly task: TaskView; readonly given: string }) {
-  const { must, operations, tables, faults, hasItems } = task;
+  const { must, operations, tables, faults, hasItems, otherStore } = task;
   const isPlain = must.length > 0;
   return (
     <div class="flow-task">
@@ -44,6 +44,12 @@ export function Task({ task, given }: { readonly task: TaskView; readonly given:
       {hasItems && (
         <details class="flow-listing" open={isPlain}>
           <summary>You can answer in DynamoDB's calls</summary>
+          {otherStore !== undefined && (
+            <p class="muted">
+              The checker doesn't know the API of {otherStore}. These calls stand in for its conditional writes and
+              transactions, and SQL works too.
+            </p>
+          )}
           <pre class="mono" tabIndex={0}>
             {ITEM_CALLS}
           </pre>

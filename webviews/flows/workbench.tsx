@@ -23,13 +23,15 @@ interface WorkbenchProps {
   readonly hasTabs?: boolean;
   /** Null shows no result. */
   readonly report: FlowReport | 'searching' | null;
+  /** Stands over both sides. */
+  readonly above?: ComponentChildren;
   /** Takes the place of the result. */
   readonly below?: ComponentChildren;
   /** Stands under the steps, and stays in sight. */
   readonly children?: ComponentChildren;
 }
 
-export function FlowWorkbench({ drawing, apply, canDraw, hasTabs, report, below, children }: WorkbenchProps) {
+export function FlowWorkbench({ drawing, apply, canDraw, hasTabs, report, above, below, children }: WorkbenchProps) {
   const editor = useFlowEditor(drawing.flow, apply);
   /** The row of the counterexample that is playing. */
   const moment = useSignal<StoryRow | null>(null);
@@ -53,12 +55,15 @@ export function FlowWorkbench({ drawing, apply, canDraw, hasTabs, report, below,
     event.stopPropagation();
     void editor.save().then(() => setTimeout(() => target.click()));
   };
+  const draw = (from: string, to: string): void =>
+    void editor.save().then(() => apply!({ action: 'connect', from, to, waits: true }));
   const { flow } = drawing;
   const task = hasTabs ? flow?.task : undefined;
   const board = <Whiteboard drawing={drawing} apply={canDraw ? apply : undefined} highlight={highlight} />;
   return (
     <>
       {flow && task && <Invariants flow={flow} />}
+      {above}
       <div class="flow-workbench">
         {flow && task ? (
           <TabbedScene task={task} given={flow.given} board={board} result={result} report={report} />
@@ -70,7 +75,14 @@ export function FlowWorkbench({ drawing, apply, canDraw, hasTabs, report, below,
         )}
         <section class="flow-side" aria-label="Flow">
           {flow ? (
-            <Builder flow={flow} editor={editor} playing={played?.line} notes={notes} footer={task && <Conventions />}>
+            <Builder
+              flow={flow}
+              editor={editor}
+              playing={played?.line}
+              notes={notes}
+              onDraw={canDraw && apply ? draw : undefined}
+              footer={task && <Conventions />}
+            >
               {!task && <Purpose flow={flow} editor={editor} />}
             </Builder>
           ) : (

@@ -6,7 +6,7 @@ import type { Judgment } from '../../shared/contract/judgment.ts';
 import type { FlowLimits } from '../flow/engine/check.ts';
 import type { ExaminedFlow } from '../flow/examine.ts';
 import type { Overview, Progress, Tryout } from '../report/answers.ts';
-import type { DiveChallenge, RaceChallenge, RunChallenge } from './challenges/challenge.ts';
+import type { DiveChallenge, RaceBoxes, RunChallenge } from './challenges/challenge.ts';
 
 /** By kind: the check, and what its result has besides a `Conclusion`. */
 interface Kinds {
@@ -42,7 +42,7 @@ export interface PathsCheck extends Heading {
 }
 
 /** An exhaustive search of the drawing's flow. */
-export interface RaceCheck extends Heading, Pick<RaceChallenge, 'sameAs'> {
+export interface RaceCheck extends Heading, RaceBoxes {
   readonly kind: 'race';
   /** What a question asks of the first flow. Without it, each flow has to achieve what it states itself. */
   readonly task?: IntendedEffect & { readonly ask?: string };

@@ -3,7 +3,7 @@ import { passes, type FlowReport } from '../../shared/contract/flow-report.ts';
 import type { IntendedEffect } from '../../shared/contract/flow.ts';
 import { flowBlocksIn } from '../drawing/reading/flow-blocks.ts';
 import { examineFlows, examineTask, runnablesIn } from '../flow/examine.ts';
-import { placementOf } from './challenges/walkthrough.ts';
+import { placementOf } from './challenges/race-placement.ts';
 import type { Conclusion, Context, Found, RaceCheck } from './check.ts';
 
 export function checkRace(check: RaceCheck, { text, approach }: Context): Found<'race'> {

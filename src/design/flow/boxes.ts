@@ -8,14 +8,23 @@ import { withLockServices } from './lock-services.ts';
 /** What makes a box a less likely place for a step, from the strongest reason to a tiebreaker. */
 const PENALTIES = { unreached: 8, callToItself: 6, internalCall: 4, wrongDurability: 2, onlyCopies: 1 };
 
+/** The behaviors of the boxes that pass each of them on. */
+const PASSING = { calls: ['server', 'cache'], messages: ['server', 'cache', 'queue'] };
+type Passage = keyof typeof PASSING;
+
 export class Boxes {
   readonly all: readonly Box[];
   private readonly design: Design;
   private readonly drawn: DesignReading['boxes'];
 
   constructor(reading: DesignReading) {
-    this.design = withLockServices(reading);
-    this.all = this.design.boxes;
+    const design = withLockServices(reading);
+    this.all = design.boxes;
+    // A run turns the arrow of a poller around, but it's still a call to the store.
+    const polls = reading.arrows.flatMap(({ from, to, arrow }) =>
+      arrow?.from === to && this.does(from, 'run') && this.does(to, 'write') ? { ...arrow, from, to } : [],
+    );
+    this.design = { ...design, arrows: [...design.arrows, ...polls] };
     this.drawn = reading.boxes;
   }
 
@@ -39,6 +48,16 @@ export class Boxes {
     return this.all.find((box) => box.id === id);
   }
 
+  does(id: string | undefined, capability: Capability): boolean {
+    const box = this.get(id);
+    return box !== undefined && can(box.kind, capability);
+  }
+
+  /** A gateway reaches all that the services behind it do, but usually runs no statements. */
+  isService(id: string): boolean {
+    return this.does(id, 'run') && this.get(id)!.kind !== 'gateway';
+  }
+
   /** By its id, or else by its id or label in any letter case. */
   named(name: string): Box | undefined {
     const lower = name.toLowerCase();
@@ -58,12 +77,21 @@ export class Boxes {
 
   /** The ids of all that it reaches, the nearest first. */
   reachedFrom(from: string): readonly string[] {
-    const reached = new Set([from]);
-    for (const id of reached) {
-      const passesOn = id === from || ['server', 'cache'].includes(KINDS[this.get(id)!.kind].behavior);
-      if (passesOn) for (const arrow of this.design.arrows) if (arrow.from === id) reached.add(arrow.to);
+    return [...this.waysFrom(from, 'calls').keys()];
+  }
+
+  /** The ids on the shortest way there, with both ends. Empty if there is none. Messages also pass through queues. */
+  wayTo(from: string, to: string, by: Passage = 'calls'): readonly string[] {
+    return this.waysFrom(from, by).get(to) ?? [];
+  }
+
+  private waysFrom(start: string, by: Passage): ReadonlyMap<string, readonly string[]> {
+    const ways = new Map([[start, [start]]]);
+    for (const [id, way] of ways) {
+      if (id !== start && !PASSING[by].includes(KINDS[this.get(id)!.kind].behavior)) continue;
+      for (const { from, to } of this.design.arrows) if (from === id && !ways.has(to)) ways.set(to, [...way, to]);
     }
-    return [...reached];
+    return ways;
   }
 
   /** Whether a store's writes can get to a queue: along arrows, or through a relay that polls the store. */

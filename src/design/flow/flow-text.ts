@@ -6,6 +6,9 @@ import type { FlowBlock } from '../drawing/reading/flow-blocks.ts';
 import { isEffectLine, NO_EFFECT, withEffectLine } from './effect-text.ts';
 import type { SourceLine } from './language/outline.ts';
 
+/** Stands in while a drawing has no flow. */
+export const NO_BLOCK: FlowBlock = { firstLine: 0, start: 0, end: 0, lines: [] };
+
 /** Records a problem instead of throwing it. */
 export function attempt<Result>(problems: FlowProblem[], line: number, read: () => Result): Result | undefined {
   try {

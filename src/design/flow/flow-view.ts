@@ -7,7 +7,7 @@ import { flowBlocksIn } from '../drawing/reading/flow-blocks.ts';
 import type { DesignReading } from '../drawing/reading/reading.ts';
 import { Boxes } from './boxes.ts';
 import { hasRules } from './effect-text.ts';
-import { codeOf, readEffect } from './flow-text.ts';
+import { codeOf, NO_BLOCK, readEffect } from './flow-text.ts';
 import { GOALS, tellEffect } from './goals.ts';
 import { linesOf } from './language/compile.ts';
 import { dedented } from './language/outline.ts';
@@ -17,8 +17,6 @@ import { compileBlock, givenOf, prepare } from './prepare.ts';
 import type { Preparation } from './runnable.ts';
 import { snippetsFor, wordsFor } from './snippets.ts';
 import { viewOfTask } from './task-view.ts';
-
-const NO_BLOCK = { firstLine: 0, start: 0, end: 0, lines: [] };
 
 /**
  * Compiles a design's first flow into what the panel shows of it.
@@ -30,7 +28,7 @@ export function viewOfFlow(text: string, reading: DesignReading, asked?: Intende
   const { effect } = readEffect(block, asked);
   const prepared = prepare(block, boxes, asked);
   const { assembly } = compileBlock(block, boxes, effect);
-  const program = prepared.kind === 'ready' ? prepared.variants[0]?.program : undefined;
+  const runnable = prepared.kind === 'ready' ? prepared.variants[0] : undefined;
   const hasSteps = prepared.kind !== 'no steps' && codeOf(block).some((each) => !each.text.endsWith(':'));
   const usesRules = effect.given === undefined && hasRules(effect);
   const isShorthand = usesRules && (needsShorthand(effect) || (hasSteps && !hasStatements(block, effect, boxes)));
@@ -42,11 +40,12 @@ export function viewOfFlow(text: string, reading: DesignReading, asked?: Intende
     effect: usesRules ? [...tellEffect(effect)] : [],
     given: isShorthand ? '' : given.replace(/,? else ".*"$/gm, '').trim(),
     faults: effect.faults,
-    ...(asked && { task: viewOfTask(effect, program ?? assembly, boxes) }),
+    ...(asked && { task: viewOfTask(runnable?.effect ?? effect, runnable?.program ?? assembly, boxes) }),
     goals: asked ? [] : Object.keys(GOALS),
     code: dedented(codeOf(block)).join('\n'),
     starter: open.map((each) => `${nameInHeading(each.text)}${place}:\n  `).join('\n'),
     lines: codeOf(block).map(({ line }) => viewOfLine(line!, prepared)),
+    missingArrows: isShorthand ? [] : assembly.missingArrows.map((arrow) => ({ ...arrow, line: arrow.line ?? null })),
     words: isShorthand
       ? [...ACTIONS, ...effect.records.map(({ name }) => name), ...boxes.all.map(({ id }) => id)]
       : wordsFor(assembly),

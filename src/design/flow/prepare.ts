@@ -2,8 +2,10 @@
 import { explainShorthand, hasStatements, prepareShorthand } from '../../compat/shorthand/prepare.ts';
 import type { IntendedEffect } from '../../shared/contract/flow.ts';
 import type { FlowBlock } from '../drawing/reading/flow-blocks.ts';
+import { arrivalOf } from './arrival.ts';
 import type { Boxes } from './boxes.ts';
 import { hasRules } from './effect-text.ts';
+import type { Program } from './engine/program.ts';
 import { codeOf, readEffect } from './flow-text.ts';
 import { invariantJudge, ruleJudge } from './judges.ts';
 import { compileStatements, type Compilation, type Source } from './language/compile.ts';
@@ -73,10 +75,11 @@ function prepareStatements(
     const rules = usesRules ? ruleJudge(effect, units, (env) => possibleHoldings(assembly, effect, env)) : undefined;
     const judge = invariantJudge(program, invariants, effect, rules);
     const doubled = givenOf(effect) === '' ? assembly.doubled : undefined;
+    const faults = faultsOn(program, effect, boxes);
     variants.push({
-      program,
+      program: { ...program, faults },
       judge,
-      effect,
+      effect: { ...effect, faults },
       boxes,
       notModeled: assembly.notModeled,
       assumptions: assembly.assumptions,
@@ -86,4 +89,15 @@ function prepareStatements(
     });
   }
   return { kind: 'ready', variants };
+}
+
+/** A client may give up after a crash, but a queue delivers the message again. */
+function faultsOn({ operations }: Program, effect: IntendedEffect, boxes: Boxes): IntendedEffect['faults'] {
+  const written = operations.filter(
+    ({ trigger, instructions }) =>
+      trigger.kind === 'request' && instructions.some((each) => each.kind === 'step' && each.line !== undefined),
+  );
+  if (written.length === 0 || written.some((each) => arrivalOf(each, effect, boxes).kind !== 'message'))
+    return effect.faults;
+  return [...new Set(effect.faults.map((fault) => (fault === 'crash without retry' ? 'crash with retry' : fault)))];
 }

@@ -1,6 +1,7 @@
 /** What the editor offers to type: a few snippets that fit the boxes, and the words for completion. */
 import type { FlowView } from '../../shared/contract/flow-editor.ts';
 import type { IntendedEffect } from '../../shared/contract/flow.ts';
+import type { Box } from '../run/design.ts';
 import type { Boxes } from './boxes.ts';
 import type { Table } from './engine/program.ts';
 import type { Assembly } from './language/assembly.ts';
@@ -50,8 +51,10 @@ export function snippetsFor(assembly: Assembly, { calls, given }: IntendedEffect
   const { name, columns: [key, column = key] = [] } = table ?? {};
   const isDynamo = table && hasItems(table, boxes);
   const hasRows = table && !isDynamo;
-  const provider = boxes.all.find(({ kind }) => kind === 'outside-service');
-  const [queue] = boxes.fitting('publish');
+  const likeliest = (some: readonly Box[]): Box | undefined =>
+    some.find(({ id }) => assembly.walked.has(id)) ?? some[0];
+  const provider = likeliest(boxes.all.filter(({ kind }) => kind === 'outside-service'));
+  const queue = likeliest(boxes.fitting('publish'));
   return offered({
     select: hasRows && `select ${column} from ${name} where ${key} = 1`,
     update: hasRows && `update ${name} set ${column} = … where ${key} = 1`,

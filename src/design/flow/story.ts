@@ -1,8 +1,10 @@
 /** A run as a sequence diagram on the candidate's boxes, and as an interviewer's question. */
 import type { Story, StoryRow } from '../../shared/contract/flow-report.ts';
+import { listed } from '../../shared/util/text.ts';
+import { arrivalOf, feedOf } from './arrival.ts';
 import type { Counterexample } from './engine/check.ts';
 import type { Actor, FlowEvent, StepEvent } from './engine/events.ts';
-import type { Step } from './engine/program.ts';
+import type { Operation, Step } from './engine/program.ts';
 import type { Runnable } from './runnable.ts';
 import { amountOf } from './wording.ts';
 
@@ -40,13 +42,10 @@ export function storyOf(events: readonly FlowEvent[], runnable: Runnable): Story
     return draft ? { ...draft, request, ...(line !== undefined && { line }), isFault: event.fault !== undefined } : [];
   });
   const used = [...new Set(drafts.flatMap(({ from, to = from }) => [from, to]))];
-  const isService = (lane: Lane): boolean => lane === program.operations[0]!.service;
+  const [first] = program.operations;
+  const leading = [arrivalOf(first!, runnable.effect, boxes).from, first!.service];
   const clients = used.filter((lane) => typeof lane === 'number').toSorted((one, other) => one - other);
-  const lanes = [
-    ...clients,
-    ...used.filter(isService),
-    ...used.filter((lane) => typeof lane === 'string' && !isService(lane)),
-  ];
+  const lanes = [...new Set([...clients, ...leading.flatMap((id) => used.filter((lane) => lane === id)), ...used])];
   return {
     lanes: lanes.map((lane) => (typeof lane === 'number' ? program.requests[lane]!.client : boxes.label(lane))),
     boxes: lanes.map((lane) => (typeof lane === 'number' ? null : lane)),
@@ -62,29 +61,41 @@ export function storyOf(events: readonly FlowEvent[], runnable: Runnable): Story
 /** The row for one of these events, if it has one. */
 export function draftOf(event: FlowEvent, events: readonly FlowEvent[], runnable: Runnable): Draft | undefined {
   if (!('actor' in event)) return { from: event.box, who: '', label: tellBoxEvent(event) };
-  const { program, effect, translation } = runnable;
+  const { program, effect, boxes, translation } = runnable;
   const { actor } = event;
-  const { name, trigger, service, source } = program.operations[actor.operation]!;
+  const operation = program.operations[actor.operation]!;
+  const { name, trigger, service, source } = operation;
+  const arrival = arrivalOf(operation, effect, boxes);
+  const caller = arrival.from ?? actor.request;
   const { client } = program.requests[actor.request]!;
   const repeats = trigger.kind === 'timer' ? 0 : repeatsOf(actor, events);
   const base = { who: repeats > 0 ? `${client} (try ${repeats + 1})` : client, from: service };
   switch (event.kind) {
     case 'start': {
-      const offer = effect.records.some(({ rule }) => rule === 'highest wins') ? `: ${amountOf(actor.request)}` : '';
-      if (trigger.kind === 'request')
-        return { ...base, from: actor.request, to: service, label: name + (offer || tellArguments(actor, runnable)) };
-      if (trigger.kind === 'message')
-        return { ...base, from: source!, to: service, label: repeats ? 'deliver again' : 'deliver' };
+      const hasOffer = effect.given === undefined && effect.records.some(({ rule }) => rule === 'highest wins');
+      const offer = hasOffer ? `: ${amountOf(actor.request)}` : '';
+      if (trigger.kind === 'request') {
+        const verb = { request: '', message: repeats ? 'redeliver ' : 'deliver ', job: 'start ' }[arrival.kind];
+        const label = verb + name + (offer || tellArguments(actor, runnable)) + tellVia(arrival.via, runnable);
+        return { ...base, from: caller, to: service, label };
+      }
+      if (trigger.kind === 'message') {
+        const feed = feedOf(source!, service, boxes) ?? [];
+        const polls = effect.placement && feed.length === 0 && boxes.wayTo(source!, service).length === 0;
+        if (polls) return { ...base, to: source, label: repeats ? 'poll, and get it again' : 'poll' };
+        const label = (repeats ? 'deliver again' : 'deliver') + tellVia(feed, runnable);
+        return { ...base, from: source!, to: service, label };
+      }
       return trigger.kind === 'sweep' ? { ...base, to: source, label: 'find the pending ID' } : undefined;
     }
     case 'answer':
       return {
         ...base,
-        to: actor.request,
+        to: arrival.kind === 'request' ? caller : service,
         label: translation?.tellAnswer(event.status) ?? `return ${event.status}`,
       };
     case 'timeout':
-      return { who: client, from: actor.request, label: 'times out' };
+      return { who: client, from: caller, label: 'times out' };
     case 'lock expires':
       return { who: client, from: event.box, label: event.kind };
     case 'crash':
@@ -93,11 +104,17 @@ export function draftOf(event: FlowEvent, events: readonly FlowEvent[], runnable
       return { ...base, label: 'tries again' };
     case 'owner replaced':
       return { ...base, label: 'pauses, and another server takes over' };
-    case 'step':
-      return event.step.text === ''
-        ? undefined
-        : { ...base, to: event.step.box, label: event.step.text, result: resultOf(event, runnable) };
+    case 'step': {
+      const { text, box } = event.step;
+      const label = text + tellVia(box ? boxes.wayTo(service, box).slice(1, -1) : [], runnable);
+      return text === '' ? undefined : { ...base, to: box, label, result: resultOf(event, runnable) };
+    }
   }
+}
+
+/** A candidate who has walked through their paths would miss the boxes that an arrow skips. */
+function tellVia(ids: readonly string[], { effect, boxes }: Runnable): string {
+  return effect.placement && ids.length > 0 ? ` (via ${listed(ids.map((id) => boxes.label(id)))})` : '';
 }
 
 function tellArguments({ request }: Actor, { program }: Runnable): string {
@@ -158,22 +175,40 @@ export function probeOf({ events, needsRace }: Counterexample<unknown>, runnable
   return `${requests.length < 2 ? 'Two messages' : `${many} requests`} arrive at the same moment. What happens?`;
 }
 
+/** What happens to an attempt that gets no answer. */
+function tellCaller(
+  operation: Operation,
+  { effect, boxes }: Runnable,
+): Record<'retries' | 'givesUp' | 'timesOut', string> {
+  const { kind, from } = arrivalOf(operation, effect, boxes);
+  if (kind === 'request')
+    return {
+      retries: 'the client retries',
+      givesUp: 'the client gives up',
+      timesOut: 'The client times out and retries while its first attempt is still running.',
+    };
+  const retries = kind === 'message' ? `${boxes.label(from)} delivers the message again` : 'the job starts again';
+  return { retries, givesUp: 'nothing retries it', timesOut: `The first attempt is still running when ${retries}.` };
+}
+
 function tellFault(event: FlowEvent, before: readonly FlowEvent[], runnable: Runnable): string {
   const { program, boxes } = runnable;
   switch (event.kind) {
     case 'crash': {
-      const { service, trigger } = program.operations[event.actor.operation]!;
+      const operation = program.operations[event.actor.operation]!;
+      const { service, trigger } = operation;
       const steps = before.flatMap((each) =>
         each.kind === 'step' && each.actor.id === event.actor.id ? tellStep(each.step, runnable) : [],
       );
       const last = steps.findLast(Boolean);
       const when = last ? `right after "${last}"` : 'before its first step';
       const isAnswered = before.some((each) => each.kind === 'answer' && each.actor.request === event.actor.request);
-      const then = event.fault === 'crash with retry' ? ', and the client retries' : ', and the client gives up';
+      const { retries, givesUp } = tellCaller(operation, runnable);
+      const then = `, and ${event.fault === 'crash with retry' ? retries : givesUp}`;
       return `${boxes.label(service)} crashes ${when}${trigger.kind === 'request' && !isAnswered ? then : ''}.`;
     }
     case 'timeout':
-      return 'The client times out and retries while its first attempt is still running.';
+      return tellCaller(program.operations[event.actor.operation]!, runnable).timesOut;
     case 'lock expires':
       return 'Your lock expires while the service is paused.';
     case 'owner replaced':

@@ -2,7 +2,7 @@
 import type { TaskView } from '../../shared/contract/flow-editor.ts';
 import type { FlowFault, IntendedEffect } from '../../shared/contract/flow.ts';
 import type { Boxes } from './boxes.ts';
-import { traitsOf } from './capabilities.ts';
+import { isLabeled, traitsOf } from './capabilities.ts';
 import type { Instruction, Operation, Program } from './engine/program.ts';
 import type { Value } from './engine/values.ts';
 import { linesOf } from './language/compile.ts';
@@ -28,6 +28,7 @@ const FAULTS: Readonly<Record<Exclude<FlowFault, 'failover'>, string>> = {
 export function viewOfTask(effect: IntendedEffect, compiled: Compiled, boxes: Boxes): TaskView {
   const { given = '', plain } = effect;
   const tables = given === '' ? [] : declaredIn(compiled);
+  const other = tables.find((table) => hasItems(table, boxes) && !isLabeled(boxes.get(table.box)!, /dynamo|ddb/i));
   return {
     must: plain?.must ?? [],
     operations: operationsIn(given).flatMap(({ name, isGiven }) =>
@@ -41,6 +42,7 @@ export function viewOfTask(effect: IntendedEffect, compiled: Compiled, boxes: Bo
     })),
     faults: effect.faults.flatMap((fault) => tellFault(fault, compiled, boxes)),
     hasItems: tables.some((table) => hasItems(table, boxes)),
+    ...(other && { otherStore: boxes.label(other.box) }),
   };
 }
 

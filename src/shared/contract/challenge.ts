@@ -65,7 +65,7 @@ export interface ChallengeQuestion {
   readonly kind: 'box' | 'choice' | 'number';
   readonly text: string;
   readonly options: readonly ChallengeOption[];
-  /** Stands beside the field of a number. */
+  /** Stands after the field. */
   readonly unit?: string;
   /** Missing while the question is open. What we read in the drawing is a proposal. */
   readonly answer?: { readonly value: string; readonly source: 'drawing' | 'estimate' | 'candidate' };

@@ -32,6 +32,8 @@ const TaskView = v.object({
   faults: texts,
   /** Whether the tables take DynamoDB's calls. */
   hasItems: v.boolean(),
+  /** The name of their store, if it's another product than DynamoDB. */
+  otherStore: v.exactOptional(v.string()),
 });
 export type TaskView = v.InferOutput<typeof TaskView>;
 
@@ -49,6 +51,10 @@ export const FlowView = v.object({
   /** What the field starts with while there is no code. */
   starter: v.string(),
   lines: v.array(LineView),
+  /** Each with the line that needs it, unless the question's own statements do. */
+  missingArrows: v.array(
+    v.object({ from: v.string(), to: v.string(), line: v.nullable(v.number()), message: v.string() }),
+  ),
   /** For completion. */
   words: v.array(v.string()),
   snippets: v.array(v.object({ label: v.string(), code: v.string() })),

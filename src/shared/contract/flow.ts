@@ -1,4 +1,5 @@
 /** A flow is what a service does for one request, step by step. An intended effect is what it has to achieve. */
+import type { Link } from '../util/legs.ts';
 
 /** How a request changes a record, and when it may. */
 export const RULES = [
@@ -79,8 +80,12 @@ export interface IntendedEffect {
 /** Where a flow runs, in the ids of a drawing's boxes. */
 export interface Placement {
   readonly tables: string;
-  /** By operation: those on its path, the likeliest first. The first that has the arrows for its statements runs them. */
+  /** The operations that no client calls. */
+  readonly jobs: readonly string[];
+  /** By operation or consumer: the one that the candidate has picked, or else the likeliest on its path and its callers. */
   readonly services: Readonly<Record<string, readonly string[]>>;
+  /** By operation: the hops of its path. */
+  readonly paths: Readonly<Record<string, readonly Link[]>>;
 }
 
 export const ACTIONS = [

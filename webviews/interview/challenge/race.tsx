@@ -4,6 +4,7 @@ import { useEffect } from 'preact/hooks';
 import type { TrialView } from '../../../src/shared/contract/challenge-step.ts';
 import type { DrawingView, Edit } from '../../../src/shared/contract/design.ts';
 import { FlowWorkbench } from '../../flows/workbench.tsx';
+import { Places } from './places.tsx';
 import type { ChallengeProps } from './props.ts';
 import { Cost, Result, Verdict } from './verdict.tsx';
 
@@ -16,9 +17,16 @@ export function Race(props: ChallengeProps & { readonly trial: TrialView }) {
     [drawing.value, design.value] = [drawn, drawn.text];
     return drawn;
   };
+  // What the statements lack depends on the boxes that the candidate has picked.
+  const picked = trial.setup.questions.flatMap(({ id, answer }) =>
+    answer?.source === 'candidate' ? [id, answer.value] : [],
+  );
   useEffect(() => {
-    void panel.attempt('draw', { text: design.value, edit: null }).then((drawn) => (drawing.value = drawn));
-  }, []);
+    const text = design.value;
+    void panel.attempt('draw', { text, edit: null }).then((drawn) => {
+      if (!drawing.peek() || design.peek() === text) drawing.value = drawn;
+    });
+  }, [picked.join()]);
   if (!drawing.value) return null;
   // A counterexample stays while the candidate fixes it.
   const report = result?.isOutdated && result.outcome !== 'broke' ? null : (result?.report ?? null);
@@ -29,6 +37,7 @@ export function Race(props: ChallengeProps & { readonly trial: TrialView }) {
       canDraw
       hasTabs
       report={report}
+      above={<Places trial={trial} move={props.move} />}
     >
       <Result trial={trial} />
       <Cost trial={trial} />

@@ -128,7 +128,8 @@ export function Verdict({ view, trial, move, isOther, isBusy }: VerdictProps) {
       {label}
     </Button>
   );
-  const predicts = runs === 0 && kind !== 'boxes';
+  const hasPredicted = result?.predicted !== undefined && result.report?.verdict === 'invalid';
+  const predicts = runs === 0 && kind !== 'boxes' && !hasPredicted;
   return (
     <Ask text={obstacle ?? view.problem ?? (predicts ? 'Predict, and it runs: does it hold?' : '')}>
       {predicts

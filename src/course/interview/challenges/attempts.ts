@@ -54,11 +54,17 @@ export function moveInTrial(trial: Trial, state: TrialState, move: ChallengeMove
         throw new UserError('Nothing has changed since the last run.', 'Fix it, or move on.');
       const { obstacle } = trial.setUp({ text, variant, approach });
       if (obstacle !== undefined) throw new UserError(obstacle);
-      return { ...state, running: { text, approach, predicted: move.predicted } };
+      return { ...state, running: { text, approach, predicted: move.predicted ?? openPrediction(state) } };
     }
     default:
       return { ...state, approach: withMove(approach, move) };
   }
+}
+
+/** A prediction stands until something has run, so that a typo or a missing arrow doesn't cost another one. */
+function openPrediction(state: TrialState): Prediction | undefined {
+  const last = state.attempts.at(-1);
+  return countedAttempts(state).length === 0 && last?.result.report?.verdict === 'invalid' ? last.predicted : undefined;
 }
 
 /** Whether the drawing or the approach differs from that of the latest run. */

@@ -9,7 +9,8 @@ import { Binding } from '../../../design/checks/challenges/binding.ts';
 import { tellArithmetic } from '../../../design/checks/challenges/calculated.ts';
 import { isMiscalculated } from '../../../design/checks/challenges/miscalculation.ts';
 import { setUpChallenge } from '../../../design/checks/challenges/setup.ts';
-import type { Race } from '../../../design/checks/challenges/race-paths.ts';
+import { setUpRace } from '../../../design/checks/challenges/race-placement.ts';
+import type { Race } from '../../../design/checks/challenges/race.ts';
 import type { WorkerPool } from '../../../simulation/workers/worker-pool.ts';
 import { assess } from '../../../design/checks/assess.ts';
 import type { Check, PathsCheck, Result, Submission } from '../../../design/checks/check.ts';
@@ -66,7 +67,7 @@ export function trialOfRace(race: RaceChallenge, task: FlowTask): Trial {
     ...race,
     race: { ...race, task },
     variants: 1,
-    setUp: () => ({ ...NOTHING_TO_SET, situation: task.ask }),
+    setUp: ({ text, approach }) => setUpRace({ ...race, task }, text, approach),
     play: (input, pool) => play({ ...race, task }, input, pool),
   };
 }

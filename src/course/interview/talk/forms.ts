@@ -1,6 +1,6 @@
 /** The open walk-through, load, incident or race, as something that words can fill in. */
 import { AS_DRAWN, type Approach, type ChallengeSetup } from '../../../shared/contract/challenge.ts';
-import { placementOf } from '../../../design/checks/challenges/walkthrough.ts';
+import { placementOf } from '../../../design/checks/challenges/race-placement.ts';
 import { hasHeld } from '../challenges/attempts.ts';
 import { openTrial } from '../challenges/round.ts';
 import { agendaOf } from '../challenges/scenario.ts';

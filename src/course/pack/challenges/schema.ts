@@ -256,7 +256,22 @@ const Race = v.strictObject({
   ),
   sameAs: optional(
     v.record(v.string(), text('The name of an operation, or the id of a box.', 40)),
-    'By operation, and under "tables": what the walk-through calls it. With the name from a load or an incident, it is asked only once.',
+    'By operation, and under "tables": what the walk-through calls it. With the name from a load or an incident, it is asked only once. By table: the id of a box that holds the same data.',
+  ),
+  tables: optional(
+    v.strictObject({
+      ask: optional(text('A question.', 120), 'By default, it names the tables.'),
+      by: optional(list(v.picklist(['database', 'cache']), 'The likeliest first.', 1, 2), 'By default, a database.'),
+    }),
+    'How the walk-through asks for the box that keeps the tables.',
+  ),
+  jobs: optional(
+    list(text('An operation.', 40), 'By name.', 1, 8),
+    'The operations that run in the background, and so behind any queue on their path.',
+  ),
+  callsOut: optional(
+    list(text('An operation.', 40), 'By name.', 1, 8),
+    'The operations whose path includes an outside service.',
   ),
 });
 const Dive = v.strictObject({

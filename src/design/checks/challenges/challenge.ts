@@ -39,13 +39,26 @@ interface Replacing {
   readonly replaces?: readonly string[];
 }
 
-/** A challenge that searches the scenario's flow. */
-export interface RaceChallenge extends Heading, Partial<Coaching>, Replacing {
-  readonly kind: 'race';
+/** What the walk-through has to know to propose the boxes and paths of a race. */
+export interface RaceBoxes {
   /** By operation, and under "tables": the terms on the box that we propose for it. */
   readonly words?: Readonly<Record<string, readonly string[]>>;
-  /** By operation, and under "tables": its name in the walk-through. One that a run has too is asked only once. */
+  /**
+   * By operation, and under "tables": its name in the walk-through. One that a run has too is asked only once. By table:
+   * the id of a run's box that holds the same data.
+   */
   readonly sameAs?: Readonly<Record<string, string>>;
+  /** The question about the tables, and the roles that can keep them, the likeliest first. */
+  readonly tables?: Partial<Pick<Target, 'ask' | 'by'>>;
+  /** The operations that run in the background. */
+  readonly jobs?: readonly string[];
+  /** The operations that call an outside service. */
+  readonly callsOut?: readonly string[];
+}
+
+/** A challenge that searches the scenario's flow. */
+export interface RaceChallenge extends Heading, Partial<Coaching>, Replacing, RaceBoxes {
+  readonly kind: 'race';
   /** By operation: the drills on the same idea, each as "topic/question". */
   readonly drills?: Readonly<Record<string, readonly string[]>>;
   /** For a flow that never makes its call after a crash. */
@@ -104,8 +117,8 @@ export interface Target {
   readonly words: readonly string[];
   /** The id in the drawing, for a challenge that was made from it. */
   readonly box?: string;
-  /** Whether we propose a box of its first role if no label fits. */
-  readonly prefersFirstRole?: boolean;
+  /** The id of the box that we propose, whatever its words. */
+  readonly proposed?: string;
   readonly needs?: Need;
   /** The id of a target that has to be another box. */
   readonly apartFrom?: string;

@@ -63,7 +63,7 @@ export class Questions {
     );
   }
 
-  private askBox({ id, ask, by, words, box, needs, prefersFirstRole }: Target): Component | undefined {
+  private askBox({ id, ask, by, words, box, needs, proposed }: Target): Component | undefined {
     const { model } = this;
     const pinned = box === undefined ? undefined : model.components.get(box);
     if (pinned) return pinned;
@@ -78,14 +78,13 @@ export class Questions {
       ? by.flatMap((role) => fitting.filter((each) => roleIn(each) === role && meets(each, needs)))
       : fitting;
     const named = words.map((word) => likely.find((each) => affirms(each.words, [word]))).find(Boolean);
-    const first = fitting.find((each) => roleIn(each) === by[0] && each.kind !== 'search-index');
-    const proposed = named ?? (isOneTier(fitting, model) ? fitting[0] : prefersFirstRole ? first : undefined);
+    const likeliest = named ?? (isOneTier(fitting, model) ? fitting[0] : undefined);
     const options = [
       ...able.map((each) => optionForTier(each, model)),
       { id: NO_BOX, label: 'None of my boxes' },
       OTHER,
     ];
-    return model.components.get(this.ask({ id, kind: 'box', text: ask, options }, proposed?.id) ?? NO_BOX);
+    return model.components.get(this.ask({ id, kind: 'box', text: ask, options }, proposed ?? likeliest?.id) ?? NO_BOX);
   }
 
   askChoice({ id, ask, options }: Choice): Option | undefined {

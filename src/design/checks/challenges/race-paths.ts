@@ -1,104 +1,144 @@
-/** A race's operations as paths, each from where it starts through the service that runs it to the tables. */
-import type { FlowTask } from '../../../shared/contract/flow.ts';
+/** The paths that we propose for a race's operations, each from where it starts through its service to the tables. */
 import { greatest } from '../../../shared/util/greatest.ts';
-import { listed } from '../../../shared/util/text.ts';
-import { affirms } from '../../drawing/model/mentions.ts';
-import { holdsData, type Component, type DesignModel } from '../../drawing/model/model.ts';
-import { linesOf } from '../../flow/language/compile.ts';
-import { sectionsOf } from '../../flow/language/sections.ts';
+import { affirms, type Clauses } from '../../drawing/model/mentions.ts';
+import { holdsData, isOrigin, type Component, type DesignModel } from '../../drawing/model/model.ts';
 import { PathFinder } from '../paths/paths.ts';
-import type { Operation, RaceChallenge, Target } from './challenge.ts';
+import type { Operation } from './challenge.ts';
+import { peersOf } from './peers.ts';
+import type { RaceOperation } from './race.ts';
 
-/** The id of the question about the box that keeps a race's tables. */
-export const TABLES = 'tables';
+/** What makes a path the likelier one, from the strongest reason to a tiebreaker. */
+const MERITS = {
+  isDrawn: 64,
+  callsOut: 32,
+  startsAtClient: 24,
+  namedBox: 16,
+  forReads: -12,
+  namedArrow: 8,
+  sharesService: 4,
+  perBox: -0.1,
+};
 
-/** "Payment service" is named for "pay", and "Expiry job" for "expire". */
-const STEM_LENGTH = 5;
-/** What makes a service the likelier one to run an operation. */
-const MERITS = { callsOut: 16, named: 8, getsRequests: 4, hasArrow: 32 };
+/** The part of a drawing that a write stays out of. */
+const READING = {
+  name: 'read',
+  does: 'reads',
+  words: ['browse', 'view', 'search', 'query', 'on miss'],
+  share: 1,
+} as const;
 
-/** A race with what its question asks. */
-export type Race = Pick<RaceChallenge, 'words' | 'sameAs'> & { readonly task: Pick<FlowTask, 'given' | 'calls'> };
-
-/** The id under which the walk-through asks about one of a race's operations, or about its tables. */
-export function askedAs({ sameAs = {} }: Race, name: string): string {
-  return sameAs[name] ?? name;
+interface Setting {
+  readonly model: DesignModel;
+  readonly tables: Component;
+  /** All operations of the walk-through. */
+  readonly all: readonly Operation[];
+  /** The boxes on the paths of the race's other operations. */
+  readonly related: readonly string[];
 }
 
-/** As the race's statements call them. A consumer is left out, since it runs behind its queue. */
-export function namesOfOperations({ task: { given = '' } }: Race): readonly string[] {
-  const names = sectionsOf(linesOf(given)).operations.flatMap(({ text }) => /^\w+/.exec(text)?.[0].toLowerCase() ?? []);
-  return names.filter((name) => name !== 'consumer');
-}
-
-export function operationsOf(race: Race): readonly Operation[] {
-  return namesOfOperations(race).map((name) => ({
-    name: askedAs(race, name),
-    does: 'writes',
-    words: [...(race.words?.[name] ?? []), stemOf(name)],
-    reaches: [askedAs(race, TABLES)],
-  }));
-}
-
-export function tablesOf({ task: { given = '' }, words = {} }: Race): Target {
-  const unplaced = sectionsOf(linesOf(given)).declarations.filter(({ text }) => !/\) in /.test(text));
-  const names = unplaced.flatMap(({ text }) => /^(?:create )?table (\w+)/i.exec(text)?.[1] ?? []);
-  return {
-    id: TABLES,
-    ask: `Which box keeps the ${names.length === 1 ? 'table' : 'tables'} ${listed(names.map((name) => `“${name}”`))}?`,
-    by: ['database', 'cache'],
-    words: [...(words[TABLES] ?? []), ...names.map(stemOf)],
-    prefersFirstRole: true,
-    takes: {},
-    allows: {},
-  };
-}
-
-/** @param callsOut whether the operation calls an outside service */
-export function proposeForRace(
-  operation: Operation,
-  tables: Component,
-  callsOut: boolean,
-  model: DesignModel,
-): readonly string[] {
-  const { components, connections } = model;
-  const calleesOf = (box: Component): readonly Component[] =>
-    connections.flatMap(({ from, to }) => (from === box.id ? components.get(to)! : []));
-  const finder = new PathFinder(model, { ...operation, share: 1 }, []);
-  /** Work that is fetched from a store begins at the box that fetches it. */
-  const wayTo = ({ id }: Component): readonly string[] => {
-    const chain = finder.chainTo(id);
-    return chain.length === 0 || chain.some((each) => isStore(components.get(each)!)) ? [id] : chain;
-  };
-  const meritOf = (box: Component): number => {
-    const callees = calleesOf(box);
-    const isCaller = [...callees, ...callees.flatMap(calleesOf)].some(({ role }) => role === 'outside service');
-    return (
-      MERITS.hasArrow * Number(callees.includes(tables)) +
-      MERITS.callsOut * Number(callsOut && isCaller) +
-      MERITS.named * Number(affirms(box.words, operation.words)) +
-      MERITS.getsRequests * Number(wayTo(box).length > 1) +
-      callees.length / (callees.length + 1)
-    );
-  };
-  const service = greatest(
-    [...components.values()].filter(({ role }) => role === 'server'),
-    meritOf,
+/** For an operation that no load has. Each service gives one path, and the labels decide between them. */
+export function proposeForRace(operation: RaceOperation, setting: Setting): readonly string[] {
+  const { model, tables } = setting;
+  const services = [...model.components.values()].filter(
+    (box) => box.role === 'server' || (box.role === 'gateway' && writes(box.id, tables, model)),
   );
-  return service ? [...wayTo(service), tables.id] : finder.chainTo(tables.id);
+  const paths = services.map((service) => pathThrough(service, operation, setting)).filter(({ length }) => length > 0);
+  return (
+    greatest(paths, (path) => meritOf(path, operation, setting)) ?? finderFor(operation, setting).chainTo(tables.id)
+  );
 }
 
-/** The ids of the services on a path. The last one before the tables comes first, and then those before it. */
-export function servicesOn(path: readonly Component[], tables: Component): readonly string[] {
-  const end = Math.max(0, path.lastIndexOf(tables));
-  const ranked = [...path.slice(0, end).toReversed(), ...path.slice(end).toReversed()];
-  return ranked.filter(({ role }) => role === 'server').map(({ id }) => id);
+/**
+ * A path with the calls to the tables: one on each side of a queue, by the last service there that has the arrow.
+ * Without any, the last service needs one.
+ */
+export function withTables(visits: readonly string[], tables: Component, model: DesignModel): readonly string[] {
+  const roleOf = (id: string) => model.components.get(id)!.role;
+  const legs: string[][] = [[]];
+  for (const id of visits) {
+    if (['queue', 'pub/sub'].includes(roleOf(id))) legs.push([]);
+    legs.at(-1)!.push(id);
+  }
+  const path = legs.flatMap((leg) => {
+    const writer = leg.findLastIndex((id) => roleOf(id) === 'server' && writes(id, tables, model));
+    if (writer < 0 || leg.includes(tables.id)) return leg;
+    // The last service records the result of its call.
+    return leg.toSpliced(leg === legs.at(-1) ? leg.length : writer + 1, 0, tables.id);
+  });
+  if (path.includes(tables.id)) return path;
+  const last = path.findLastIndex((id) => roleOf(id) === 'server');
+  return path.toSpliced(last < 0 ? path.length : last + 1, 0, tables.id);
 }
 
-function isStore({ role }: Component): boolean {
-  return holdsData(role) && role !== 'queue';
+function pathThrough(service: Component, operation: RaceOperation, setting: Setting): readonly string[] {
+  const { model, tables } = setting;
+  const { components } = model;
+  const way = operation.isJob ? [service.id] : finderFor(operation, setting).chainTo(service.id);
+  // Work that is fetched from a store begins at the box that fetches it.
+  const there = way.length > 0 && way.slice(1).every((id) => passesOn(components.get(id)!)) ? way : [service.id];
+  const finder = finderFor(operation, setting, service);
+  const onwardTo = ({ id }: Component): readonly string[] => {
+    const onward = finder.chainTo(id).slice(1);
+    const isDetour = onward.slice(0, -1).some((each) => there.includes(each) || !passesOn(components.get(each)!));
+    return isDetour ? [] : onward;
+  };
+  const outside = [...components.values()].filter((box) => operation.callsOut && box.role === 'outside service');
+  const provider = greatest(
+    outside.filter((box) => onwardTo(box).length > 0),
+    (box) => rankOf(box.words, operation) - onwardTo(box).length / components.size,
+  );
+  const call = provider ? onwardTo(provider) : [];
+  if (provider && [...there, ...call].some((id) => writes(id, tables, model)))
+    return withTables([...there, ...call], tables, model);
+  const stores = [tables, ...(operation.does === 'reads' ? peersOf(tables, model) : [])];
+  const access = stores.map(onwardTo).find(({ length }) => length > 0);
+  if (access) return [...there, ...call, ...access];
+  // A service that has nothing to do with the tables is a detour on the path of its caller.
+  return there.some((id) => writes(id, tables, model)) ? [] : withTables([...there, ...call], tables, model);
 }
 
-function stemOf(name: string): string {
-  return `${name.replaceAll('_', ' ').slice(0, STEM_LENGTH).trim()}*`;
+function meritOf(path: readonly string[], operation: RaceOperation, { model, tables, related }: Setting): number {
+  const boxes = path.map((id) => model.components.get(id)!);
+  const services = boxes.filter(({ role }) => role === 'server');
+  const arrows = model.connections.filter(
+    ({ from, to }) => path.includes(from) && path.indexOf(from) < path.lastIndexOf(to),
+  );
+  const isForReads =
+    arrows.some(({ carries, words }) => carries === 'reads' || affirms(words, READING.words)) ||
+    boxes.some(({ role, words }) => role === 'cdn' || (role === 'server' && affirms(words, READING.words)));
+  const merits: Record<keyof typeof MERITS, number | boolean> = {
+    isDrawn: arrows.some(({ to }) => [tables, ...peersOf(tables, model)].some(({ id }) => id === to)),
+    callsOut: operation.callsOut && boxes.some(({ role }) => role === 'outside service'),
+    startsAtClient: !operation.isJob && isOrigin(boxes[0]!),
+    namedBox: Math.max(0, ...services.map(({ words }) => rankOf(words, operation))),
+    forReads: isForReads && operation.does === 'writes',
+    namedArrow: arrows.some(({ words }) => affirms(words, operation.words)),
+    sharesService: services.some(({ id }) => related.includes(id)),
+    perBox: path.length,
+  };
+  return Object.entries(MERITS).reduce(
+    (sum, [name, merit]) => sum + merit * Number(merits[name as keyof typeof MERITS]),
+    0,
+  );
+}
+
+/** 1 if a label has the operation's most telling word, a little less for a later one, and 0 without any. */
+function rankOf(label: Clauses, { words }: Operation): number {
+  const place = words.findIndex((word) => affirms(label, [word]));
+  return place < 0 ? 0 : 1 - place / (4 * words.length);
+}
+
+function finderFor(operation: RaceOperation, { model, all }: Setting, start?: Component): PathFinder {
+  const others = all.filter(({ name }) => name !== operation.name).map((each) => ({ ...each, share: 1 }));
+  return new PathFinder(model, { ...operation, share: 1 }, [...others, READING], start);
+}
+
+function writes(id: string, tables: Component, { connections }: DesignModel): boolean {
+  return connections.some(({ from, to, carries }) => from === id && to === tables.id && carries !== 'reads');
+}
+
+function passesOn({ role }: Component): boolean {
+  return (
+    role === 'queue' || role === 'pub/sub' || (!holdsData(role) && role !== 'client' && role !== 'outside service')
+  );
 }

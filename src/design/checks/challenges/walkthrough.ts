@@ -2,71 +2,71 @@
  * "Walk me through it": the boxes and paths that a scenario's challenges use, asked once and before any of them. What
  * the candidate confirms is the `Approach` that every challenge starts from.
  */
-import type { Approach, ChallengeSetup } from '../../../shared/contract/challenge.ts';
-import type { Placement } from '../../../shared/contract/flow.ts';
+import { AS_DRAWN, type Approach, type ChallengeSetup } from '../../../shared/contract/challenge.ts';
 import { groupBy } from '../../../shared/util/group-by.ts';
+import type { Component, DesignModel } from '../../drawing/model/model.ts';
 import { readAsDrawn } from '../../drawing/model/read-model.ts';
 import type { Operation, RunChallenge, Target } from './challenge.ts';
 import { Questions } from './questions.ts';
-import {
-  askedAs,
-  namesOfOperations,
-  operationsOf,
-  proposeForRace,
-  servicesOn,
-  TABLES,
-  tablesOf,
-  type Race,
-} from './race-paths.ts';
-import { pathOf, routeOf } from './routes.ts';
+import { proposeForRace, withTables } from './race-paths.ts';
+import { askForTables, primaryOf, sharedStore } from './race-tables.ts';
+import { operationsOf, TABLES, type Race } from './race.ts';
+import { pathOf, routeOf, type Route } from './routes.ts';
 import { obstacleOnPaths, obstacleOfQuestions } from './setup.ts';
 
 export interface Walkthrough {
+  /** Of the loads and incidents. */
   readonly boxes: readonly Target[];
   readonly operations: readonly Operation[];
-  /** The operations that only the race has. */
-  readonly racing: readonly string[];
-  /** Whether the race's only operation calls an outside service. */
-  readonly callsOut: boolean;
+  /** Missing unless it has operations to walk through. */
+  readonly race: Race | undefined;
 }
 
 /** Undefined if there is nothing to ask, or if the challenges give one id two meanings, so that no answer can carry over. */
 export function walkthroughOf(runs: readonly RunChallenge[], race?: Race): Walkthrough | undefined {
-  const raced = race ? operationsOf(race) : [];
-  const asked = runs.flatMap((run) => run.boxes);
-  const tables = race ? askedAs(race, TABLES) : TABLES;
-  const isAsked = raced.length === 0 || (tables !== TABLES && asked.some(({ id }) => id === tables));
-  const boxes = isAsked ? asked : [...asked, { ...tablesOf(race!), id: tables }];
-  const meanings = [...boxes, ...runs.flatMap(({ choices }) => choices)];
+  const hasRace = race !== undefined && operationsOf(race).length > 0;
+  const boxes = runs.flatMap((run) => run.boxes);
+  const meanings = [...boxes, ...runs.flatMap(({ choices }) => choices), ...(hasRace ? [{ id: TABLES, ask: '' }] : [])];
   const isAmbiguous = meanings.some((one) => meanings.some(({ id, ask }) => id === one.id && ask !== one.ask));
-  if (boxes.length === 0 || isAmbiguous) return undefined;
-  const traffic = runs.flatMap((run) => run.traffic);
-  const namesakes = groupBy<Operation, string>([...traffic, ...raced], ({ name }) => name);
+  if ((boxes.length === 0 && !hasRace) || isAmbiguous) return undefined;
+  const namesakes = groupBy<Operation, string>(
+    runs.flatMap((run) => run.traffic),
+    ({ name }) => name,
+  );
   return {
     boxes: boxes.filter((box) => boxes.find(({ id }) => id === box.id) === box),
     operations: [...namesakes.values()].map((same) => ({
       ...same[0]!,
       reaches: [...new Set(same.flatMap(({ reaches }) => reaches))],
     })),
-    racing: raced.map(({ name }) => name).filter((name) => !traffic.some((each) => each.name === name)),
-    callsOut: raced.length === 1 && race!.task.calls.length > 0,
+    race: hasRace ? race : undefined,
   };
 }
 
 /** An operation has a path once all of its boxes are named. */
 export function setUpWalkthrough(walkthrough: Walkthrough, text: string, approach: Approach): ChallengeSetup {
-  const { boxes, operations, racing, callsOut } = walkthrough;
+  const { boxes, operations, race } = walkthrough;
   const model = readAsDrawn(text);
   const questions = new Questions(model, approach.answers);
   const targets = questions.askBoxes(boxes);
-  const routes = operations.flatMap((operation) => {
+  const tables = race && askTables(race, walkthrough, questions, targets, model, approach);
+  const raced = race && tables ? operationsOf(race) : [];
+  const routes = operations.flatMap((operation): Route<Operation> | [] => {
     const { name, from = [], reaches } = operation;
-    if (![from, reaches].flat().every((id) => targets.has(id))) return [];
-    const proposal = racing.includes(name)
-      ? proposeForRace(operation, targets.get(reaches[0]!)!, callsOut, model)
-      : undefined;
-    return routeOf(operation, operations, targets, model, approach, proposal);
+    const own = [from, reaches].flat().map((id) => targets.get(id));
+    if (own.includes(undefined)) return [];
+    const route = (said: Approach, proposal?: readonly string[]) =>
+      routeOf(operation, operations, targets, model, said, proposal);
+    const needsTables = raced.some((each) => each.name === name) && !own.includes(tables);
+    return route(approach, needsTables ? withTables(route(AS_DRAWN).visits, tables!, model) : undefined);
   });
+  const all = [...operations, ...raced];
+  for (const operation of raced.filter((each) => all.find(({ name }) => name === each.name) === each)) {
+    const siblings = routes.filter(({ traffic }) => raced.some(({ name }) => name === traffic.name));
+    const setting = { model, tables: tables!, all, related: siblings.flatMap(({ visits }) => visits) };
+    const proposal = proposeForRace(operation, setting);
+    routes.push(routeOf(operation, all, new Map([[TABLES, tables!]]), model, approach, proposal));
+  }
   const obstacle = obstacleOfQuestions(questions.asked) ?? obstacleOnPaths(routes);
   return {
     situation:
@@ -80,18 +80,21 @@ export function setUpWalkthrough(walkthrough: Walkthrough, text: string, approac
   };
 }
 
-/** Where a race runs, as far as the candidate has walked through it. The flow works out the rest by itself. */
-export function placementOf(
+/** Where a load asks for the same box, the race only asks if that answer doesn't settle it. */
+function askTables(
   race: Race,
-  text: string,
-  { answers, paths }: Approach,
-): { readonly placement?: Placement } {
-  const { components } = readAsDrawn(text);
-  const tables = components.get(answers[askedAs(race, TABLES)] ?? '');
-  if (!tables) return {};
-  const services = namesOfOperations(race).map((name) => {
-    const path = (paths[askedAs(race, name)] ?? []).flatMap((id) => components.get(id) ?? []);
-    return [name, servicesOn(path, tables)] as const;
-  });
-  return { placement: { tables: tables.id, services: Object.fromEntries(services) } };
+  { boxes }: Walkthrough,
+  questions: Questions,
+  targets: ReadonlyMap<string, Component>,
+  model: DesignModel,
+  { answers }: Approach,
+): Component | undefined {
+  const shared = boxes.find(({ id }) => id === race.sameAs?.[TABLES]);
+  if (shared && !Object.hasOwn(answers, TABLES)) {
+    const named = targets.get(shared.id);
+    const store = named && sharedStore(race, model, { [shared.id]: named.id });
+    if (store || !named) return store;
+  }
+  const box = questions.askBoxes([askForTables(race, model, [...targets.values()])]).get(TABLES);
+  return box && primaryOf(box, model);
 }

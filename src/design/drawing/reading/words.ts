@@ -6,7 +6,7 @@ export const WORDS: readonly Entry[] = [
   [
     'last',
     { users: 8 },
-    `user, customer, visitor, person, people, human, actor, you, administrator, owner, reviewer, partner, shopper, buyer, seller,
+    `user, customer, visitor, person, people, human, actor, you, administrator, owner, reviewer, partner, shopper, buyer, seller, bidder,
     rider, passenger, courier, player, viewer, author, creator, student, teacher, instructor, learner, patient, doctor, clinician,
     nurse, guest, employee, staff, operator, analyst, merchant, tenant, member, caller, recipient, recruiter, candidate, applicant,
     alice, bob, carol, designer, auditor, advertiser, citizen, resident, farmer, trader, researcher, developer, engineer, crowd, traffic, request, {user|client} {input|query},

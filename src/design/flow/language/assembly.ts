@@ -39,11 +39,33 @@ export interface Remark {
   readonly line: number | undefined;
 }
 
+/** Where a block of statements runs. */
+export interface Host {
+  readonly service: string;
+  /** Whether its heading says so. */
+  readonly isStated: boolean;
+  /** The box whose messages or changes it consumes. */
+  readonly source: string | undefined;
+}
+
+export interface MissingArrow {
+  readonly from: string;
+  readonly to: string;
+  /** Missing if the question's own statements need it. */
+  readonly line: number | undefined;
+  readonly message: string;
+}
+
 export class Assembly {
   readonly boxes: Boxes;
   readonly tables: Table[] = [];
   readonly operations: Omit<Operation, 'live'>[] = [];
   readonly requests: Request[] = [];
+  /** By the name of an operation, even if it has no statements yet. */
+  readonly hosts = new Map<string, Host>();
+  /** The ids of the boxes on the paths that the candidate has confirmed. */
+  readonly walked = new Set<string>();
+  readonly missingArrows: MissingArrow[] = [];
   readonly queues = new Map<string, string>();
   /** The box of each side effect. */
   readonly calls = new Map<string, string>();

@@ -17,11 +17,12 @@ import { Assembly, quoted } from './assembly.ts';
 import { Body } from './body.ts';
 import { constantOf } from './constants.ts';
 import { Emitter, type Guard } from './emitter.ts';
+import { Hosts } from './hosts.ts';
 import { readInvariant, type Invariant } from './invariants.ts';
 import { outlineOf, unquoted, type SourceLine } from './outline.ts';
 import { readRedisCommand } from './redis.ts';
 import { addFirstRows, declare, storeFor } from './schema.ts';
-import { readHeading, sectionsOf, type Heading, type Sections } from './sections.ts';
+import { nameInHeading, readHeading, sectionsOf, type Heading, type Sections } from './sections.ts';
 import { queueOf } from './services.ts';
 
 export interface Source {
@@ -47,8 +48,6 @@ export interface Compilation {
 interface Draft extends Heading {
   readonly line: number | undefined;
   readonly body: readonly SourceLine[];
-  /** The services of its walk-through, if its heading names none. */
-  readonly onPath?: readonly string[];
 }
 
 const MAX_OPERATIONS = 8;
@@ -70,27 +69,27 @@ export function compileStatements(source: Source, boxes: Boxes): Compilation {
   };
   const assembly = new Assembly(boxes);
   assembly.askedCalls.push(...source.effect.calls);
-  const top = new Emitter(assembly, source.service);
   const [given, own] = [sectionsOf(linesOf(source.given)), sectionsOf(source.lines)];
+  const asked = given.operations.find(({ body }) => body.length === 0);
+  const top = new Emitter(assembly, source.service, new Map(), asked && nameInHeading(asked.text));
   const isHeadless =
     own.preamble.length > 0 &&
     (own.operations.length === 0 || own.preamble.some(({ text }) => /^ *(?:return|reply)/i.test(text)));
   const headless = isHeadless && given.operations.length > 0 ? own.preamble.splice(0) : [];
   for (const { text, line } of own.homes) guard(line, () => (assembly.home = storeFor(top, 'the tables', text)));
   const { placement } = source.effect;
+  for (const { to } of Object.values(placement?.paths ?? {}).flat()) assembly.walked.add(to);
   if (own.homes.length === 0) assembly.home = boxes.get(placement?.tables)?.id ?? reachableHome(top, own, guard);
   setUp(top, given, guard);
   setUp(top, own, guard);
 
-  const placed = (draft: Draft): Draft => {
-    const onPath = (placement?.services[draft.name] ?? []).filter((id) => boxes.get(id));
-    return draft.service ? draft : { ...draft, service: onPath[0], onPath };
-  };
-  const drafts = problems.length > 0 ? [] : draftsOf(top, given, own, headless, guard).map(placed);
+  const drafts = problems.length > 0 ? [] : draftsOf(top, given, own, headless, guard);
   const triggers = new Map<Draft, Trigger>();
   for (const draft of drafts) guard(draft.line, () => triggers.set(draft, triggerOf(top, draft)));
   for (const [draft, trigger] of triggers)
     guard(draft.line, () => addOperation(top, draft, trigger, drafts, source, guard));
+  for (const { message, line = source.firstLine } of assembly.missingArrows)
+    if (problems.every((each) => each.line !== line)) problems.push({ message, line });
   const invariants: Invariant[] = [];
   if (problems.length === 0) {
     for (const [draft, trigger] of triggers) guard(draft.line, () => checkFed(assembly, draft, trigger));
@@ -146,7 +145,7 @@ function addFirstKey(top: Emitter, text: string): Table {
   if (!table || !command)
     throw new UserError(
       `"${text}" belongs to no operation.`,
-      'Put a heading such as "pay:" above it. Only tables, inserts and Redis commands come first.',
+      `Put a heading such as "${top.operation}:" above it. Only tables, inserts and Redis commands come first.`,
     );
   parser.tokens.end();
   const [key = null, ...values] = operands.map((operand) => constantOf(operand));
@@ -154,7 +153,7 @@ function addFirstKey(top: Emitter, text: string): Table {
   try {
     const { written } = COMMANDS[command.name](entryIn(before), values, command.options) as Result;
     if (written === undefined)
-      throw new UserError(`"${text}" stores nothing.`, 'Put a heading such as "pay:" above it.');
+      throw new UserError(`"${text}" stores nothing.`, `Put a heading such as "${top.operation}:" above it.`);
     table.rows = [...table.rows.filter((row) => row !== before), ...(written ? [rowOf(key, written)] : [])];
     return table;
   } catch (error) {
@@ -228,6 +227,11 @@ function addOperation(
 ): void {
   const { assembly } = top;
   const { name, body, isSingleWriter } = draft;
+  const source = trigger.kind === 'message' ? assembly.queues.get(trigger.queue) : undefined;
+  const hosts = new Hosts(assembly, effect, top.service);
+  const unwritten = { ...draft, source, instructions: [] };
+  const host = { service: hosts.serviceOf(unwritten), isStated: draft.service !== undefined, source };
+  assembly.hosts.set(name, host);
   if (body.length === 0)
     throw new UserError(`"${name}" has no statements yet.`, `Write them under the heading "${name}:".`);
   if (body.length > MAX_STATEMENTS || assembly.operations.length === MAX_OPERATIONS)
@@ -235,21 +239,17 @@ function addOperation(
       `A flow has at most ${MAX_OPERATIONS} operations of ${MAX_STATEMENTS} statements.`,
       'Split it into several flows, each with the operations that share rows.',
     );
-  const source = trigger.kind === 'message' ? assembly.queues.get(trigger.queue) : undefined;
   const parameters = new Map((source ? all : [draft]).flatMap((each) => [...each.parameters]));
-  const out = new Emitter(assembly, serviceOf(top, draft, source), parameters);
+  const out = new Emitter(assembly, host.service, parameters, source ? top.operation : name);
   if (source) for (const variable of assembly.carried) out.known.add(variable);
   for (const { text, line } of body) guard(line, () => checkKeys(text, draft));
   new Body(out, guard).compile(outlineOf(body));
-  const operation =
-    assembly.operations.push({
-      name,
-      service: reachingService(out, draft, guard),
-      source,
-      trigger,
-      isSingleWriter,
-      instructions: out.instructions,
-    }) - 1;
+  const { instructions } = out;
+  const block = { ...unwritten, instructions };
+  const service = hosts.serviceOf(block);
+  assembly.hosts.set(name, { ...host, service });
+  assembly.missingArrows.push(...hosts.missingArrows(block, service));
+  const operation = assembly.operations.push({ name, service, source, trigger, isSingleWriter, instructions }) - 1;
   if (source) return;
   const isAlone = !draft.isLast && all.filter((each) => each.source === undefined && !each.isLast).length === 1;
   const variants = Math.max(1, ...[...draft.parameters.values()].map(({ length }) => length));
@@ -291,39 +291,6 @@ function checkKeys(text: string, { parameters }: Draft): void {
       );
 }
 
-function serviceOf({ assembly: { boxes }, service }: Emitter, draft: Draft, source: string | undefined): string {
-  const candidates = draft.service
-    ? [draft.service]
-    : [boxes.named(draft.name)?.id, ...(source ? boxes.reachedFrom(source) : []), service];
-  const found = candidates.map((id) => boxes.get(id)).find((box) => box && can(box.kind, 'run'));
-  if (!found)
-    throw new UserError(
-      `No such box can run "${draft.name}".`,
-      'Draw the users, a service, and an arrow between them.',
-    );
-  return found.id;
-}
-
-/** An operation that names no service runs on one that has arrows to all of its boxes. */
-function reachingService({ assembly: { boxes }, service, steps }: Emitter, draft: Draft, guard: Guard): string {
-  const unreached = (from: string) => steps.filter(({ box }) => box && !boxes.reaches(from, box));
-  // A gateway reaches all that the services behind it do, but runs no statements.
-  const all = boxes.all.filter(({ kind }) => can(kind, 'run') && kind !== 'gateway').map(({ id }) => id);
-  const reachesAll = (id: string): boolean => unreached(id).length === 0;
-  const chosen = [service, ...(draft.service ? (draft.onPath ?? []) : all)].find(reachesAll) ?? service;
-  const able = all.find(reachesAll);
-  for (const { box, line } of draft.line === undefined ? [] : unreached(chosen))
-    guard(line, () => {
-      throw new UserError(
-        `No arrow leads from ${boxes.label(chosen)} to ${boxes.label(box)}.`,
-        able === undefined
-          ? 'Draw one, or move the tables, as in "tables in db".'
-          : `Draw one, or run the statements on ${boxes.label(able)} with the heading "${draft.name} on ${able}:".`,
-      );
-    });
-  return chosen;
-}
-
 /** A statement that looks for a client whom no row names would do nothing, and so pass. */
 function checkClients({ operations, requests }: Assembly, guard: Guard): void {
   const instructions = operations.flatMap((operation) => operation.instructions);
@@ -340,9 +307,10 @@ function checkClients({ operations, requests }: Assembly, guard: Guard): void {
       );
       if (isWritten || table.rows.some((row) => clients.includes(row[left.index]))) continue;
       guard(instructions.slice(0, position).findLast((each) => each.kind === 'step')?.line, () => {
+        const { name } = operations.find((operation) => operation.instructions.includes(statement))!;
         throw new UserError(
           `No row of ${table.name} has a client such as '${clients[0]}' as its ${table.columns[left.index]}.`,
-          'Name the clients in the heading, as in "pay(user = 1 | 2):".',
+          `Name the clients in the heading, as in "${name}(user = 1 | 2):".`,
         );
       });
     }

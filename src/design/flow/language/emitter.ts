@@ -47,12 +47,15 @@ export class Emitter implements Names {
   readonly selected = new Set<string>();
   /** The values that each of the heading's parameters takes. */
   readonly parameters: ReadonlyMap<string, readonly Value[]>;
+  /** The name that a message uses in an example of a heading. */
+  readonly operation: string;
   private readonly labels = new Map<string, Label>();
 
-  constructor(assembly: Assembly, service: string, parameters: Emitter['parameters'] = new Map()) {
+  constructor(assembly: Assembly, service: string, parameters: Emitter['parameters'] = new Map(), operation = 'pay') {
     this.assembly = assembly;
     this.service = service;
     this.parameters = parameters;
+    this.operation = operation;
   }
 
   get authoredAt(): number | undefined {
@@ -195,7 +198,7 @@ export class Emitter implements Names {
       throw new UserError(`Can't read "${name} ${tokens.rest}".`, "Write the text alone, as in '2026-01-31'.");
     const table = scopes.at(-1)?.table;
     const columns = table ? `use a column (${quoted(table.columns)}), ` : '';
-    const remedy = `Select or assign it first, ${columns}write '${name}' for a text, or give it a value in the heading, as in "pay(${name} = 1):".`;
+    const remedy = `Select or assign it first, ${columns}write '${name}' for a text, or give it a value in the heading, as in "${this.operation}(${name} = 1):".`;
     throw new UserError(`"${name}" has no value here.`, remedy);
   }
 

@@ -86,8 +86,6 @@ export interface Heading {
   readonly isSeparate: boolean;
 }
 
-const FORM = 'pay(amount = 10 | 20) x2 on api:';
-
 export function readHeading(out: Emitter, written: string): Heading {
   if (/\bevery (?:\d|second|minute|hour|day)/i.test(written))
     throw new UserError(
@@ -124,7 +122,7 @@ export function readHeading(out: Emitter, written: string): Heading {
 
 function readParameters(out: Emitter, text: string): Heading['parameters'] {
   if (text.trim() === '') return new Map();
-  const parser = out.parser(text, FORM);
+  const parser = out.parser(text, `${out.operation}(amount = 10 | 20) x2:`);
   const { tokens } = parser;
   const parameters = tokens.list((): [string, Value[]] => {
     const name = tokens.name();

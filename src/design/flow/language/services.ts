@@ -37,15 +37,17 @@ export function readCall(
   out: Emitter,
   text: string,
 ): { readonly box: string; readonly key: Expression; readonly statements: readonly string[] } {
-  const { boxes, calls, askedCalls } = out.assembly;
+  const { boxes, calls, askedCalls, walked } = out.assembly;
   const [before, key] = withoutKey(text.replace(/^call /i, ''));
   if (/ (?:if|unless) /i.test(before))
     throw new UserError("A call can't have a condition after it.", 'Put the "if" first.');
   const words = wordsOf(before.split(/[(,{]/)[0]!);
   const providers = boxes.fitting('call', out.service).filter(({ id, kind }) => id !== out.service && kind !== 'users');
+  const outside = providers.filter(({ kind }) => kind === 'outside-service');
   const box =
     words.flatMap((word) => providers.filter((each) => isCalled(each, word)))[0] ??
-    providers.find(({ kind }) => kind === 'outside-service');
+    outside.find(({ id }) => walked.has(id)) ??
+    outside[0];
   if (!box || words.length === 0)
     throw new UserError(
       'A call needs a provider and an action.',
@@ -54,7 +56,7 @@ export function readCall(
   // In "call provider email", the action may also be a word of the box's label.
   const asked = words.find((word) => askedCalls.some((call) => call.name === word));
   const name = (
-    words.find((word) => !isCalled(box, word) && !['at', 'to', 'the'].includes(word)) ??
+    words.find((word) => !isCalled(box, word) && !['at', 'to', 'the', 'provider'].includes(word)) ??
     asked ??
     words[0]!
   ).replaceAll('-', '_');

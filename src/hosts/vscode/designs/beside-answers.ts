@@ -3,7 +3,7 @@ import { AS_DRAWN } from '../../../shared/contract/challenge.ts';
 import type { Edit } from '../../../shared/contract/design.ts';
 import { conditionsOf } from '../../../course/pack/design-questions.ts';
 import type { Question } from '../../../course/pack/model.ts';
-import { placementOf } from '../../../design/checks/challenges/walkthrough.ts';
+import { placementOf } from '../../../design/checks/challenges/race-placement.ts';
 import { viewAsDrawn, viewForChallenges } from '../../../design/drawing/board/view.ts';
 import { formatOf } from '../../../design/drawing/import/formats.ts';
 import { importDrawing } from '../../../design/drawing/import/import.ts';

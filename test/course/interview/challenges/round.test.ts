@@ -50,6 +50,11 @@ describe('a challenge that code decides', () => {
     );
   });
 
+  it('keeps a prediction until something has run', () => {
+    const predictedAfter = (script) => makeMove(agenda, play(script), { kind: 'run' }, 'fixed').open.running.predicted;
+    assert.deepEqual([predictedAfter('unreadable'), predictedAfter('broke')], ['held', undefined]);
+  });
+
   for (const [script, standing] of [
     ['held next', 'held'],
     ['held hint next', 'held'],

@@ -1,7 +1,5 @@
 import assert from 'node:assert/strict';
-import { assess } from '../../../../src/design/checks/assess.ts';
 import { setUpWalkthrough, walkthroughOf } from '../../../../src/design/checks/challenges/walkthrough.ts';
-import { FLOWS } from '../../../../src/design/checks/check.ts';
 import { AS_DRAWN } from '../../../../src/shared/contract/challenge.ts';
 
 const box = (id, ask = `Which box is the ${id}?`) => ({ id, ask, by: ['database'], words: [id] });
@@ -77,7 +75,10 @@ describe('the walk-through', () => {
   });
 
   it('proposes the boxes of a race by its words', () => {
-    const setup = setUp(walkthroughOf([], { task, words: { work: ['executor'], tables: ['runs'] } }), SCHEDULER);
+    const setup = setUp(
+      walkthroughOf([], { task, jobs: ['work'], words: { work: ['executor'], tables: ['runs'] } }),
+      SCHEDULER,
+    );
     assert.deepEqual([setup.questions[0].text, ...hopsOf(setup)], ['Which box keeps the table “run”?', 'pool runs']);
   });
 
@@ -87,29 +88,44 @@ describe('the walk-through', () => {
     assert.deepEqual([questions.length, paths.length], [1, 1]);
   });
 
-  it('runs a request that only publishes on the service before the queue', () => {
-    const flow = 'work:\n  publish to q\nconsumer of q:\n  update run set state = state + 1 where id = 1';
-    const drawing = 'u[Users] --> api[API] --> q[[Kafka]] --> w[Worker] --> db[(PostgreSQL)]';
-    const { paths } = setUp(walkthroughOf([], { task }), drawing);
-    const text = `flowchart LR\n${drawing}\n%% flow\n${flow.replaceAll(/^/gm, '%% ')}\n%% end flow`;
-    const approach = { ...AS_DRAWN, answers: { tables: 'db' }, paths: { work: paths[0].path } };
-    const [{ report }] = assess({ text, approaches: { [FLOWS.id]: approach } }, [{ ...FLOWS, task }]).results;
-    assert.deepEqual(report.failure.story.boxes.filter(Boolean).toSorted(), ['api', 'db', 'q', 'w']);
+  const stock = { ...task, given: 'table stock (id primary key)\nreserve:\npay:\nexpire:\n  delete from stock' };
+  const pathsIn = (race, drawing) =>
+    setUp(walkthroughOf([], { task: stock, ...race }), drawing).paths.map(({ path }) => path.join(' '));
+
+  it('proposes no write through the part of a drawing that serves reads', () => {
+    const drawing = `u[Users] --> lb[ALB]
+      lb -->|browse| p[Product service] --> db[(Postgres)]
+      lb --> o[Order service] --> q[[SQS]] --> w[Order worker] --> db & psp[Stripe]`;
+    assert.deepEqual(pathsIn({ jobs: ['expire'], callsOut: ['pay'] }, drawing), [
+      'u lb o q w db',
+      'u lb o q w psp db',
+      'w db',
+    ]);
   });
 
-  it("runs a race's statements on the confirmed boxes, unless they name others", () => {
-    const boxesOf = (heading) => {
-      const text = `flowchart LR\n${SCHEDULER}\n%% flow\n%% ${heading}:\n%%   update run set state = state + 1 where id = 1\n%% end flow`;
-      const approach = { ...AS_DRAWN, answers: { tables: 'runs' }, paths: { work: ['q', 'pool', 'runs'] } };
-      const [{ report }] = assess({ text, approaches: { [FLOWS.id]: approach } }, [{ ...FLOWS, task }]).results;
-      return report.failure.story.boxes.filter(Boolean);
-    };
+  it('starts an operation at the clients that its words name', () => {
+    const drawing = 'd[Driver app] --> api[API]\nr[Rider app] --> api --> db[(Postgres)]';
+    assert.equal(pathsIn({ words: { reserve: ['rider'] } }, drawing)[0], 'r api db');
+  });
+
+  it('proposes no store for the tables unless the drawing singles one out', () => {
+    const storeIn = (stores) =>
+      setUp(walkthroughOf([], { task }), `u[Users] --> api[API] --> ${stores}`).questions[0].answer?.value;
     assert.deepEqual(
-      [boxesOf('work'), boxesOf('work on api')],
       [
-        ['pool', 'runs'],
-        ['api', 'runs'],
+        storeIn('a[(Postgres)] & b[(Cassandra)]'),
+        storeIn('a[(Run cache)] & b[(Cassandra)]'),
+        storeIn('a[(Postgres)] & b[(Runs table)]'),
       ],
+      [undefined, 'b', 'b'],
     );
+  });
+
+  it("asks for a race's tables only if a load's answer doesn't settle it", () => {
+    const due = { ...box('due'), by: ['database', 'queue'] };
+    const walkthrough = walkthroughOf([load([due], 'poll')], { task, sameAs: { tables: 'due' } });
+    const askedAfter = (answer) =>
+      setUp(walkthrough, SCHEDULER, { answers: { due: answer } }).questions.map(({ id }) => id);
+    assert.deepEqual([askedAfter('runs'), askedAfter('q')], [['due'], ['due', 'tables']]);
   });
 });

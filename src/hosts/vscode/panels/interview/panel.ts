@@ -92,7 +92,10 @@ class InterviewContent implements PanelContent<InterviewContract> {
       // A second click must not answer the next question.
       return shown.id === this.interview.shown.id ? this.handIn({ kind: 'answer', answer }) : this.state();
     },
-    draw: async ({ text, edit }) => drawn(text, edit, this.interview.scenario.question, this.interview.state.approach),
+    draw: async ({ text, edit }) => {
+      const { open, approach } = this.interview.state;
+      return drawn(text, edit, this.interview.scenario.question, open?.kind === 'trial' ? open.approach : approach);
+    },
     picture: ({ name }, signal) =>
       servePicture(this.services.runService, this.interview.scenario.question, name, signal),
     // Only challenges run a design in an interview.

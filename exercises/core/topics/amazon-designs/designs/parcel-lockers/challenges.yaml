@@ -7,7 +7,8 @@ challenges:
     subject: Races
     settles: { reservations: [] }
     replaces: [never-overbook]
-    words: { reserve: [booking], tables: [reservation, slot] }
+    tables: { ask: Which box keeps the slots that are reserved? }
+    words: { reserve: [reservation, booking, checkout, customer], tables: [reservation, slot] }
     sameAs: { reserve: reserve a slot }
     hint: Which single statement decides who gets the slot? And what happens when the winner's app sends its request again?
     fix: In one transaction, insert the reservation under its request ID, and take the slot with an update that checks the allotment. A retry finds its own row.

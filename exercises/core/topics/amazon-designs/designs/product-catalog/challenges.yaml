@@ -16,9 +16,9 @@ challenges:
         takes: { unit: updates, servers: 1, rate: capacity }
         utilization: { below: 0.95 }
         allows: { priority: false }
-      - { id: intake, ask: Which box is the first to read the rows of a feed?, by: [server], words: [feed, import*, bulk, ingest*, api] }
+      - { id: intake, ask: Which box is the first to read the rows of a feed?, by: [server], words: [feed, import*, bulk, ingest*, seller, listing, api] }
     traffic:
-      - { name: edit, does: writes, rate: edits, reaches: [store], words: [listing, live, seller service, seller api], goals: { errors: 0.01, done: 5 } }
+      - { name: edit, does: writes, rate: edits, reaches: [store], words: [listing, live, seller], goals: { errors: 0.01, done: 5 } }
       - { name: feed row, does: writes, rate: rows, mayWait: true, from: intake, reaches: [store], words: [feed, bulk, import*], goals: { total: { of: 10000000, within: 9000 } } }
     because:
       servers: That is all the write capacity that you pay for, and a faster feed would use up whatever you add.

@@ -6,7 +6,8 @@ challenges:
     subject: Races
     settles: { duplicates: [late-repeat] }
     replaces: [reserve]
-    words: { reserve: [order, inventory], cancel: [order, inventory], tables: [stock, inventory] }
+    tables: { ask: Which box keeps the stock? }
+    words: { reserve: [inventory, stock, order], cancel: [inventory, stock, order], tables: [stock, inventory] }
     sameAs: { reserve: reserve stock, cancel: cancel an order }
     hint: The cancellation can arrive before the reservation that it undoes, and either can arrive twice. What does a late reservation find?
     fix: Key the reservation by order, and change it together with the stock. A cancellation leaves a tombstone, which a late reservation finds.

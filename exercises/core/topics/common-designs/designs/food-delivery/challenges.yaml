@@ -6,8 +6,15 @@ challenges:
     subject: Races
     settles: { side-effects: [which-key] }
     replaces: [charge-once]
-    words: { accept: [order], place: [order], deadline: [timer, saga, sweep*, workflow] }
+    tables: { ask: Which box keeps the orders? }
+    words:
+      accept: [accept*, restaurant, merchant, tablet, order]
+      place: [order, payment provider, customer, eater]
+      deadline: [timer, timeout, saga, sweep*, workflow, temporal, step functions, scheduler]
+      tables: [order]
     sameAs: { accept: accept an order, deadline: cancel an unanswered order, place: place an order }
+    jobs: [deadline]
+    callsOut: [place]
     hint: The deadline can pass between reading an order's state and writing it. Which single statement picks the winner? For a new order, how do both you and the provider recognize a repeat?
     fix: Accept with an update that checks the state. Store a new order under its request ID with an outbox row, and authorize with that ID as the idempotency key.
     skippedCall:

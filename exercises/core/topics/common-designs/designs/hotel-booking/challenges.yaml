@@ -6,8 +6,11 @@ challenges:
     subject: Races
     settles: { room-inventory: [partial, expiry], side-effects: [which-key] }
     replaces: [last-room, failover]
-    words: { book: [reservation], expire: [sweep*], tables: [reservation] }
+    tables: { ask: Which box keeps the bookings and the rooms that are left? }
+    words: { book: [book*, reservation, guest], pay: [payment provider, pay*, checkout, guest], expire: [expiry], tables: [booking, reservation, inventory] }
     sameAs: { expire: release an unpaid hold }
+    jobs: [expire]
+    callsOut: [pay]
     hint: A stay needs all of its nights or none. And when the payment and the expiry both find the booking held, which single write decides between them?
     fix: Store the booking under its request ID and take all nights in one transaction, with an update that checks the allotment. Before you charge, move the hold to a state that can't expire, and use an idempotency key.
     skippedCall:

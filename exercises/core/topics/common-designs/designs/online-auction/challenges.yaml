@@ -6,7 +6,10 @@ challenges:
     subject: Races
     settles: { contention: [unknown-outcome] }
     replaces: [decide-bids, failover]
+    tables: { ask: Which box keeps the bids and the current price? }
+    words: { bid: [bid*, buyer], close: [clos*, scheduler, timer, cron], tables: [bid, auction] }
     sameAs: { close: close an auction }
+    jobs: [close]
     hint: Both the price and the auction's state can change after you read them. Where do you check them, and what does the retry of an accepted bid get?
     fix: Check the price and the deadline in the update itself, and store the bid under its request ID in the same transaction.
     drills:

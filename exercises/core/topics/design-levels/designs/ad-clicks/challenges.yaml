@@ -5,7 +5,8 @@ challenges:
     title: A click arrives twice
     subject: Idempotency
     replaces: [count-once]
-    words: { click: [aggregation, aggregator, count*, flink], tables: [state, count*] }
+    tables: { ask: Which box keeps each ad's count of clicks? }
+    words: { click: [aggregator, aggregation, count*, flink, stream*], tables: [state, count*, aggregate*, olap] }
     sameAs: { click: count a click }
     hint: Both the phone and the queue can repeat a click. What recognizes the repeat, and can a crash separate that record from the count?
     fix: Record the click's ID and raise the count in one transaction, and acknowledge the message only after the commit.

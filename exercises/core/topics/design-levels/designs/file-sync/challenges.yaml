@@ -8,7 +8,8 @@ challenges:
     subject: Races
     settles: { concurrent-edits: [] }
     replaces: [saved-version]
-    words: { tables: [metadata] }
+    tables: { ask: Which box keeps each file's current version? }
+    words: { save: [commit, metadata, sync, file], tables: [metadata] }
     sameAs: { save: commit an edited file }
     hint: Can the version change between your check and your write? And what does the winner hear when it retries?
     fix: Write only if the version is still the one that was edited, and record the request ID in the same transaction, so that the winner's retry succeeds.

@@ -59,8 +59,10 @@ challenges:
     subject: Races
     settles: { reservations: [late-confirm] }
     replaces: [never-oversell, failover]
-    words: { expire: [sweep*] }
-    sameAs: { tables: orders, reserve: console order, expire: release an unpaid reservation }
+    words: { pay: [payment provider, pay*, checkout], expire: [expiry] }
+    sameAs: { tables: orders, stock: stock, reserve: console order, expire: release an unpaid reservation }
+    jobs: [expire]
+    callsOut: [pay]
     hint: Which single statement decides who has the console, and what does the loser do next?
     fix: Store the reservation under its request ID and decrement the stock conditionally, in one transaction. A reservation can expire while its buyer pays. So before you charge, move it to a state that can't expire, and use an idempotency key. A retry that finds that state has to finish the payment.
     skippedCall:

@@ -81,7 +81,7 @@ conditions:
       words: [expiry, restock]
       unless: [never expir]
   flow:
-    ask: Two buyers want the last console, and one of them clicks again. A third pays just as their reservation expires. A count in memory can be lost, so here the database that records your orders keeps the stock too. Walk me through reserving and paying.
+    ask: Two buyers want the last console, and one of them clicks again. A third pays just as their reservation expires. Walk me through reserving and paying.
     operation: order
     records: [{ name: stock, rule: limited stock, example: the last console }]
     faults: [race, crash with retry, lock expiry, failover]

@@ -7,7 +7,8 @@ challenges:
     title: A customer and a thief enter the same code
     subject: Races
     replaces: [count-once, failover]
-    words: { login: [auth*], tables: [account, otp] }
+    tables: { ask: Which box records that a one-time code was used? }
+    words: { login: [otp, mfa, auth*], tables: [otp, code, account, user] }
     sameAs: { login: accept a one-time code }
     hint: Which single statement decides who used the code? And how do you tell the winner's retry from the thief?
     fix: Use up the code with one conditional write that records the device, and accept that device's own retry.

@@ -80,7 +80,8 @@ challenges:
     subject: Races
     settles: { reservations: [] }
     replaces: [one-rider, failover]
-    words: { reserve: [match*, dispatch*], tables: [ride, trip, assignment] }
+    tables: { ask: Which box records the ride that a driver is reserved for? }
+    words: { reserve: [match*, dispatch*, assign*, rider, passenger], tables: [assign*, ride, trip] }
     sameAs: { reserve: reserve a driver }
     hint: Both requests can see a free driver. Which single write picks the rider, and what does the winner's own retry find?
     fix: Claim the driver with one conditional write that records the rider, and accept that rider's own retry.

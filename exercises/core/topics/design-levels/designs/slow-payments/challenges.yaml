@@ -44,6 +44,8 @@ challenges:
     subject: Idempotency
     settles: { side-effects: [which-key], duplicates: [] }
     replaces: [charge-once]
+    tables: { ask: Which box keeps the orders? }
+    words: { tables: [order, payment] }
     hint: After a crash, only the provider knows whether the card was charged. How can it recognize the second call?
     fix: Store the order under its request ID, and send the same ID to the provider as the idempotency key. An outbox finishes the charge after a crash.
     skippedCall:

@@ -84,8 +84,10 @@ challenges:
     subject: Leases
     settles: { leases: [zombie] }
     replaces: [survive-worker]
-    words: { work: [executor, runner], takeover: [worker, executor, runner], tables: [execution, run] }
-    sameAs: { work: claim a due run, takeover: take over from a stalled worker }
+    tables: { ask: Which box records who has claimed a run? }
+    words: { tables: [claim, execution, run] }
+    sameAs: { tables: due, work: run, takeover: run }
+    jobs: [work, takeover]
     hint: A paused worker doesn't know that it has lost the run. What can its last update compare to find out?
     fix: Claim the run with a conditional update that raises the attempt number. That number is a fencing token, which the final update checks.
     drills:

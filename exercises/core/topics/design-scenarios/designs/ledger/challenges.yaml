@@ -6,7 +6,8 @@ challenges:
     subject: Races
     settles: { duplicates: [], contention: [] }
     replaces: [no-overdraft, move-once, failover]
-    words: { transfer: [ledger], tables: [ledger] }
+    tables: { ask: Which box keeps the balances? }
+    words: { transfer: [ledger], tables: [ledger, balance] }
     hint: Can the balance change between your check and your debit? And what do you tell a retry whose first attempt has already spent the money?
     fix: In one transaction, record the request ID, debit with an update that checks the balance, and credit. Lock the accounts in a fixed order.
     drills:

@@ -49,8 +49,10 @@ challenges:
     subject: Idempotency
     settles: { side-effects: [] }
     replaces: [send-once]
-    words: { notify: [worker, sender] }
-    sameAs: { notify: send a notification and record it }
+    tables: { ask: Which box records whether a notification was sent? }
+    words: { tables: [notification, status, deliver*, sent, dedup*, history, log] }
+    sameAs: { notify: sign-in code }
+    jobs: [notify]
     hint: What happens to the message if the worker dies just before the call, and what if it dies just after?
     fix: Store the notification under its ID, and skip it once it's marked as sent. Mark it and acknowledge the message only after the provider's call.
     skippedCall:

@@ -6,7 +6,8 @@ challenges:
     title: A file is replaced during a download
     subject: Races
     replaces: [metadata]
-    words: { tables: [metadata] }
+    tables: { ask: Which box records the parts and the current version of a file? }
+    words: { upload: [upload*, put, metadata], download: [download*, get, metadata], tables: [metadata] }
     hint: Which single write makes the new file visible, and what does a download that began before it still need?
     fix: Write the parts under a new version, and then switch the file to it in one write. Keep the old parts for downloads that have begun.
     drills:

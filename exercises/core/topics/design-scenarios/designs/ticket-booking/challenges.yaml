@@ -6,7 +6,7 @@ challenges:
     subject: Races
     settles: { reservations: [late-confirm], side-effects: [which-key] }
     replaces: [one-buyer, charge-once]
-    sameAs: { tables: orders, takeover: take over an expired hold }
+    sameAs: { tables: orders, takeover: hold }
     hint: A hold can expire between your check and the provider's answer. What keeps the seat during the charge, or returns the money if the seat is gone?
     fix: Hold the seat with one conditional write that accepts the holder's own retry. Charge with an idempotency key, sell only if the holder is unchanged, and refund otherwise.
     skippedCall:

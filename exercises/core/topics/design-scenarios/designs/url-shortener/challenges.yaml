@@ -6,7 +6,8 @@ challenges:
     subject: Races
     settles: { short-codes: [] }
     replaces: [unique-codes, failover]
-    words: { shorten: [write, create, creation], tables: [url] }
+    tables: { ask: Which box keeps the links? }
+    words: { shorten: [write, create, creation, post], tables: [url, link, mapping] }
     sameAs: { shorten: shorten a URL }
     hint: What can happen between seeing that a code is free and storing it? And what does the loser do next?
     fix: "Let a unique key decide: insert the code without checking first, and take another one after a conflict."

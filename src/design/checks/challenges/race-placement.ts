@@ -1,0 +1,115 @@
+/** Where a race runs: on the confirmed paths, unless the candidate picks other boxes on its screen. */
+import {
+  AS_DRAWN,
+  type Approach,
+  type ChallengeQuestion,
+  type ChallengeSetup,
+} from '../../../shared/contract/challenge.ts';
+import type { FlowTask, Placement } from '../../../shared/contract/flow.ts';
+import type { Component, DesignModel } from '../../drawing/model/model.ts';
+import { readAsDrawn } from '../../drawing/model/read-model.ts';
+import { readDesign } from '../../drawing/reading/read-design.ts';
+import { Boxes } from '../../flow/boxes.ts';
+import { placesIn, type Place } from '../../flow/places.ts';
+import { optionFor } from './questions.ts';
+import { proposeForRace } from './race-paths.ts';
+import { primaryOf, sharedStore } from './race-tables.ts';
+import { operationsOf, TABLES, tablesOf, type Race, type RaceOperation } from './race.ts';
+import { chainTo, routeOf, type Route } from './routes.ts';
+
+/** Begins the id of the question about a block of statements, whose name follows. */
+const RUNS = 'runs ';
+
+/** Nothing until the tables have a box. The flow then works out all of it by itself. */
+export function placementOf(race: Race, text: string, approach: Approach): { readonly placement?: Placement } {
+  const model = readAsDrawn(text);
+  const tables = storeOf(race, model, approach);
+  if (!tables) return {};
+  const all = operationsOf(race);
+  const routes = all.map((operation) => {
+    const proposal = approach.paths[operation.name] ?? proposeForRace(operation, { model, tables, all, related: [] });
+    const drawn = proposal.filter((id) => model.components.has(id));
+    return routeOf(operation, all, new Map([[TABLES, tables]]), model, AS_DRAWN, drawn);
+  });
+  const picked = Object.entries(approach.answers).flatMap(([id, box]) =>
+    id.startsWith(RUNS) && model.components.has(box) ? [[id.slice(RUNS.length), [box]] as const] : [],
+  );
+  const walked = routes.map((route) => [route.traffic.heading, servicesOn(route, tables)] as const);
+  return {
+    placement: {
+      tables: tables.id,
+      jobs: race.jobs ?? [],
+      services: Object.fromEntries([...walked, ...picked]),
+      paths: Object.fromEntries(routes.map(({ traffic, hops }) => [traffic.heading, hops])),
+    },
+  };
+}
+
+/** A question for the tables and one for each block, answered with the boxes that a run would use. */
+export function setUpRace(race: Race & { readonly task: FlowTask }, text: string, approach: Approach): ChallengeSetup {
+  const setup = { situation: race.task.ask, goals: [], questions: [], paths: [], givens: [], mechanisms: [] };
+  const reading = readDesign(text);
+  if (!reading.isDesign) return setup;
+  const [model, boxes] = [readAsDrawn(text), new Boxes(reading)];
+  const { tables, blocks, notes } = placesIn(text, boxes, { ...race.task, ...placementOf(race, text, approach) });
+  const ask = (id: string, label: string, { box, options, note }: Place): ChallengeQuestion => {
+    const answer = { value: box ?? '', source: approach.answers[id] === box ? 'candidate' : 'drawing' } as const;
+    return {
+      id,
+      kind: 'box',
+      text: label,
+      options: options.flatMap((each) => model.components.get(each) ?? []).map((each) => optionFor(each, model)),
+      ...(note !== undefined && { unit: note }),
+      ...(box !== undefined && { answer }),
+    };
+  };
+  const doubt = tables.options.length > 1 ? doubtAbout(race, model, approach) : undefined;
+  return {
+    ...setup,
+    questions: [
+      doubt === undefined ? ask(TABLES, 'Tables in', tables) : ask(TABLES, doubt, { ...tables, box: undefined }),
+      ...blocks.map((block) => ask(RUNS + block.name, `“${block.name}” on`, block)),
+    ].filter(({ options }) => options.length > 0),
+    givens: notes,
+    ...(doubt !== undefined && { obstacle: 'First choose the box for the tables, above.' }),
+  };
+}
+
+function storeOf(race: Race, model: DesignModel, { answers }: Approach): Component | undefined {
+  const named = model.components.get(answers[TABLES] ?? '');
+  return named ? primaryOf(named, model) : sharedStore(race, model, answers);
+}
+
+/** The question to ask if the candidate has put one of the tables into a box of its own. */
+function doubtAbout(race: Race, model: DesignModel, approach: Approach): string | undefined {
+  const { answers } = approach;
+  const store = storeOf(race, model, approach);
+  if (!store || model.components.has(answers[TABLES] ?? '')) return undefined;
+  const doubts = tablesOf(race).flatMap((table) => {
+    const box = model.components.get(answers[race.sameAs?.[table] ?? ''] ?? '');
+    return box && primaryOf(box, model) !== store
+      ? `You keep “${table}” in ${box.name}, and the rest in ${store.name}. This race needs all tables in one box. Which?`
+      : [];
+  });
+  return doubts[0];
+}
+
+/**
+ * The service that runs an operation, and then its callers. A request runs on the first side of a queue that calls the
+ * tables, and a job on the last.
+ */
+function servicesOn({ traffic, walked, hops }: Route<RaceOperation>, tables: Component): readonly string[] {
+  const isService = ({ box }: { readonly box: Component }): boolean => box.role === 'server';
+  const writers = walked.flatMap((stop) =>
+    hops.some(({ from, to }) => from === stop.box.id && to === tables.id)
+      ? (chainTo(stop).findLast(isService) ?? stop)
+      : [],
+  );
+  const last = walked.findLast(isService);
+  const { buffer } = (traffic.isJob ? last : writers[0]) ?? last ?? {};
+  const runner =
+    writers.findLast((stop) => stop.buffer === buffer) ??
+    walked.find((stop) => isService(stop) && stop.buffer === buffer);
+  const callers = runner ? chainTo(runner).filter((stop) => stop === runner || isService(stop)) : [];
+  return callers.map(({ box }) => box.id).toReversed();
+}

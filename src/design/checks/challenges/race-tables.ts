@@ -1,0 +1,73 @@
+/** Which box keeps a race's tables. We only propose one that the drawing singles out. */
+import type { Approach } from '../../../shared/contract/challenge.ts';
+import { listed } from '../../../shared/util/text.ts';
+import { affirms } from '../../drawing/model/mentions.ts';
+import type { Component, Connection, DesignModel } from '../../drawing/model/model.ts';
+import type { Target } from './challenge.ts';
+import { peersOf, replicates } from './peers.ts';
+import { operationsOf, TABLES, tablesOf, type Race } from './race.ts';
+import { roleIn } from './roles.ts';
+
+const STORES = ['database', 'cache'] as const;
+
+/** @param taken the boxes that other questions have given another job */
+export function askForTables(race: Race, model: DesignModel, taken: readonly Component[]): Target {
+  const names = tablesOf(race).map((name) => `“${name}”`);
+  const proposed = likeliestStore(race, model, taken)?.id;
+  return {
+    id: TABLES,
+    ask: race.tables?.ask ?? `Which box keeps the ${names.length === 1 ? 'table' : 'tables'} ${listed(names)}?`,
+    by: race.tables?.by ?? STORES,
+    words: [],
+    ...(proposed !== undefined && { proposed }),
+    takes: {},
+    allows: {},
+  };
+}
+
+/**
+ * The box that the candidate has named for a load, if that settles the race's question too. It doesn't if it's a queue,
+ * or if the race has words for its tables and they point elsewhere.
+ */
+export function sharedStore(race: Race, model: DesignModel, answers: Approach['answers']): Component | undefined {
+  const box = model.components.get(answers[race.sameAs?.[TABLES] ?? ''] ?? '');
+  if (!box || !STORES.some((role) => role === roleIn(box))) return undefined;
+  const other = race.words?.[TABLES] && likeliestStore(race, model, []);
+  return !other || other === box || peersOf(box, model).includes(other) ? primaryOf(box, model) : undefined;
+}
+
+/** A replica takes no writes. */
+export function primaryOf(box: Component, model: DesignModel): Component {
+  return peersOf(box, model).find((peer) => replicates(peer, box, model)) ?? box;
+}
+
+function likeliestStore(race: Race, model: DesignModel, taken: readonly Component[]): Component | undefined {
+  const { components, connections } = model;
+  const able = [...components.values()].filter((box) => box.kind !== 'search-index' && primaryOf(box, model) === box);
+  const byRole = (race.tables?.by ?? STORES).map((role) => able.filter((box) => roleIn(box) === role));
+  const [usual = [], ...unusual] = byRole.filter(({ length }) => length > 0);
+  const words = race.words?.[TABLES] ?? [];
+  // "Redis one-time codes" keeps the codes, but "URL cache" only has copies.
+  const stores = [
+    ...usual,
+    ...unusual.flat().filter((box) => affirms(box.words, words) && !affirms(box.words, ['cache'])),
+  ];
+  const names = tablesOf(race).map((name) => name.replaceAll('_', ' '));
+  const writers = operationsOf(race).flatMap((operation) => operation.words);
+  const isWritten = ({ id }: Component, by: (arrow: Connection, service: Component) => boolean): boolean =>
+    connections.some((arrow) => {
+      const service = components.get(arrow.from)!;
+      return arrow.to === id && arrow.carries !== 'reads' && service.role === 'server' && by(arrow, service);
+    });
+  /** The strongest first. One that fits no box is skipped. */
+  const clues: readonly ((box: Component) => boolean)[] = [
+    ...words.map((word) => (box: Component) => affirms(box.words, [word])),
+    (box) => !taken.includes(box),
+    (box) => affirms(box.words, names),
+    (box) => isWritten(box, (arrow) => affirms(arrow.words, [...words, ...names])),
+    (box) => isWritten(box, (_, service) => affirms(service.words, writers)),
+    (box) => isWritten(box, () => true),
+  ];
+  const [first, ...others] = clues.reduce((left, fits) => (left.some(fits) ? left.filter(fits) : left), stores);
+  return first && others.every((other) => peersOf(first, model).includes(other)) ? first : undefined;
+}

@@ -1,0 +1,108 @@
+import assert from 'node:assert/strict';
+import { placementOf, setUpRace } from '../../../../src/design/checks/challenges/race-placement.ts';
+import { examineTask } from '../../../../src/design/flow/examine.ts';
+import { withFlowEdit } from '../../../../src/design/flow/flow-edit.ts';
+import { viewOfFlow } from '../../../../src/design/flow/flow-view.ts';
+import { readDesign } from '../../../../src/design/drawing/reading/read-design.ts';
+
+const GIVEN =
+  'table run (id primary key, n)\ninsert into run values (1, 0)\nwork x2:\nfinally: run[1].n = 1 else "Twice."';
+const COUNT = '  update run set n = n + 1 where id = 1';
+const QUEUED = 'u[Users] --> api[API] --> q[[Kafka]] --> w[Worker] --> db[(PostgreSQL)]';
+
+/** What a candidate sees of a race: the boxes, the arrows that it lacks, and the calls of its counterexample. */
+function seen(drawing, path, code, { answers = {}, given = GIVEN, faults = ['race'], ...more } = {}) {
+  const race = { task: { ask: '', records: [], calls: [], faults, requests: 2, given }, ...more };
+  const text = withFlowEdit(`flowchart LR\n${drawing}\n`, { action: 'flow', code });
+  const approach = { answers: { tables: 'db', ...answers }, paths: { work: path.split(' ') }, mechanisms: [] };
+  const task = { ...race.task, ...placementOf(race, text, approach) };
+  const setup = setUpRace(race, text, approach);
+  const report = examineTask(text, task);
+  const { boxes, rows = [] } = report.failure?.story ?? {};
+  const calls = rows.filter(({ from, to }) => from !== to);
+  return {
+    setup,
+    report,
+    places: setup.questions.map(({ answer }) => answer?.value).join(' '),
+    missing: viewOfFlow(text, readDesign(text), task).missingArrows.map(({ from, to }) => `${from} ${to}`),
+    calls: [...new Set(calls.map(({ from, to }) => `${boxes[from] ?? 'client'} ${boxes[to] ?? 'client'}`))],
+  };
+}
+
+describe('where a race runs', () => {
+  it("has the queue deliver a worker's requests, and no client call it", () => {
+    const { places, calls, setup } = seen(QUEUED, 'u api q w db', `work:\n${COUNT}`);
+    assert.deepEqual([places, setup.questions[1].unit, calls], ['db w', 'behind Kafka', ['q w', 'w db']]);
+  });
+
+  it('lets a queue deliver again where a client could give up', () => {
+    const given = GIVEN.replace(' x2', ' x1');
+    const { report } = seen(QUEUED, 'u api q w db', `work:\n${COUNT}`, { given, faults: ['crash without retry'] });
+    assert.match(report.failure.probe, /Kafka delivers the message again/);
+  });
+
+  it('runs a block that hands the work off before the queue, and its consumer behind it', () =>
+    assert.equal(seen(QUEUED, 'u api q w db', `work:\n  publish to q\nconsumer of q:\n${COUNT}`).places, 'db api w'));
+
+  it('asks before it moves statements across a queue', () => {
+    const args = [
+      `${QUEUED}\napi --> db\nw --> psp[Stripe]`,
+      'u api db q w psp db',
+      `work:\n${COUNT}\n  call psp charge`,
+    ];
+    const asked = seen(...args);
+    assert.equal(asked.places, 'db api');
+    assert.match(asked.report.summary, /On your path, Worker makes this call.*"consumer of q:"/);
+    const picked = seen(...args, { answers: { 'runs work': 'w' } });
+    assert.deepEqual([picked.places, picked.calls], ['db w', ['q w', 'w db', 'w psp']]);
+  });
+
+  it('starts a job without a client', () =>
+    assert.deepEqual(
+      seen('u[Users] --> api[API] --> db[(MySQL)]', 'api db', `work:\n${COUNT}`, { jobs: ['work'] }).calls,
+      ['api db'],
+    ));
+
+  it('names the services that a call passes', () => {
+    const drawing = 'u[Users] --> api[Order service] --> s[Stock service] --> db[(MySQL)]';
+    const { report } = seen(drawing, 'u api s db', `work:\n${COUNT}`);
+    assert.equal(report.failure.story.rows[0].label, 'work (via Order service)');
+  });
+
+  it('keeps a consumer behind its feed, and offers the arrow that it lacks', () => {
+    const drawing = 'u[Users] --> api[API] --> db[(PostgreSQL)] --> q[[Kafka]] --> ix[Indexer] --> es[(Elasticsearch)]';
+    const { places, missing } = seen(drawing, 'u api db', `work:\n${COUNT}\nconsumer of run:\n  select n from run`);
+    assert.deepEqual([places, missing], ['db api ix', ['ix db']]);
+  });
+
+  it("offers an arrow that the question's own statements lack", () => {
+    const given = `${GIVEN}\nsweep:\n  delete from run`;
+    const drawing = `${QUEUED}\ncron[Cron job] --> q`;
+    assert.deepEqual(seen(drawing, 'u api q w db', '', { given, answers: { 'runs sweep': 'cron' } }).missing, [
+      'cron db',
+    ]);
+  });
+
+  it("takes a poller's arrow for a call to its table", () => {
+    const drawing = 'u[Users] --> api[API] --> db[(PostgreSQL)]\nw[Worker] -->|poll| db\nw --> psp[Stripe]';
+    assert.deepEqual(seen(drawing, 'db w', `work:\n${COUNT}`, { jobs: ['work'] }).calls, ['w db']);
+  });
+
+  it('offers no other box for a heading that names one', () => {
+    const { setup } = seen(`${QUEUED}\napi --> db`, 'u api q w db', `work on api:\n${COUNT}`);
+    assert.deepEqual(setup.questions[1].options, [{ id: 'api', label: 'API' }]);
+  });
+
+  it('asks where the tables go if the candidate has put one of them elsewhere', () => {
+    const obstacleAfter = (answers) =>
+      seen(`${QUEUED}\napi --> r[(Redis)]`, 'u api q w db', '', {
+        sameAs: { tables: 'orders', run: 'counter' },
+        answers: { tables: '', orders: 'db', ...answers },
+      }).setup.obstacle !== undefined;
+    assert.deepEqual([{ counter: 'r' }, { counter: 'db' }, { counter: 'r', tables: 'db' }].map(obstacleAfter), [
+      true,
+      false,
+      false,
+    ]);
+  });
+});
