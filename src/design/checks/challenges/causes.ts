@@ -26,11 +26,12 @@ export function causesOf(binding: Binding, gauges: Gauges, readings: readonly Re
   ];
   const bottlenecks = overloads.length > 0 ? overloads : bottleneckOf(binding, gauges, boxesOn(binding, strained));
   const isExplained = binding.struck !== undefined || late.some((route) => endsSaturated(binding, gauges, route));
+  const others = boxesOn(binding, late).filter((box) => !bottlenecks.some((each) => each.box === box));
+  // A backlog in front of a bottleneck follows from that, unless it outlasts it.
+  const backlogged = bottlenecks.length === 0 ? others : others.filter((box) => gauges.of(box).at(-1)!.backlog > 0);
   const causes = [
     ...bottlenecks,
-    ...(isExplained
-      ? []
-      : backlogOf(gauges, boxesOn(binding, late)).filter(({ box }) => !bottlenecks.some((each) => each.box === box))),
+    ...backlogOf(gauges, isExplained ? [] : backlogged),
     ...limits,
     ...late.flatMap((route) => delaysOn(binding, route)),
     ...timeoutsOn(binding, missing('latency'), slow),
@@ -57,18 +58,16 @@ function boxesOn({ boxes }: Binding, routes: readonly Route[]): readonly Compone
   return boxes.filter((box) => routes.some(({ stops }) => stops.some((stop) => stop.box === box)));
 }
 
-/** The last box on the way that was saturated: those before it were only waiting. */
+/** The box that stayed saturated the longest. Of equals it's the last, and a thread pool is only waiting for others. */
 function bottleneckOf(binding: Binding, gauges: Gauges, boxes: readonly Component[]): readonly Cause[] {
-  const box = boxes.findLast((each) => gauges.of(each).some(isSaturated));
-  if (!box) return [];
-  const seconds = gauges.of(box);
-  const [first, end] = [seconds.findIndex(isSaturated), seconds.findLastIndex(isSaturated) + 1];
-  const until = end < seconds.length ? ` until ${end} s` : '';
-  const { rate, keyRate, concurrency, quota } = binding.capacityOf(box);
-  if ((rate ?? keyRate ?? concurrency ?? quota) === undefined)
-    return [{ box, sentence: `${box.name} ran out of threads.` }];
-  const what = isHeldByKey(binding, box, seconds[first]!) ? `The hot key in ${box.name}` : box.name;
-  return [{ box, sentence: `${what} was at its limit${until}.` }];
+  const endOf = (box: Component): number => gauges.of(box).findLastIndex(isSaturated) + 1;
+  const saturated = boxes.filter((box) => endOf(box) > 0).toReversed();
+  const limited = saturated.filter((box) => gauges.isLimited(box));
+  const box = greatest(limited, endOf);
+  if (!box) return saturated.slice(0, 1).map((each) => ({ box: each, sentence: `${each.name} ran out of threads.` }));
+  const [seconds, end] = [gauges.of(box), endOf(box)];
+  const what = isHeldByKey(binding, box, seconds[end - 1]!) ? `The hot key in ${box.name}` : box.name;
+  return [{ box, sentence: `${what} was at its limit${end < seconds.length ? ` until ${end} s` : ''}.` }];
 }
 
 function backlogOf(gauges: Gauges, boxes: readonly Component[]): readonly Cause[] {

@@ -61,6 +61,12 @@ export class Gauges {
     return this.known.get(box)!;
   }
 
+  /** Whether the challenge states a limit for a box. */
+  isLimited(box: Component): boolean {
+    const { rate, keyRate, concurrency, quota } = this.binding.capacityOf(box);
+    return (rate ?? keyRate ?? concurrency ?? quota) !== undefined;
+  }
+
   /** How much one simulated request adds to a box's rates at most. */
   weightAt(box: Component): number {
     return this.trial.scale * (Math.max(0, ...this.routesTo(box).map((route) => this.workOf(box, route))) || 1);
@@ -106,8 +112,12 @@ export class Gauges {
     const [backlog, rejected] = [this.backlogAt(box), this.rejectedAt(box)];
     const [retries, timeouts] = (['retries', 'timeouts'] as const).map((of) => this.steady(this.incoming(part, of)));
     const open = this.incoming(part, 'waiting').map((calls) => Math.min(calls, this.mostOpenAt(part)));
-    return served.map(({ rate, left }, at) => {
-      const waiting = Math.max(backlog[at]!, isConsumer ? 0 : left);
+    // If only its hot key has a limit, the requests for other keys don't wait behind that.
+    const { load, hotLoad } = demandAt(binding, box);
+    const held = limit < Infinity && capacity === Infinity && !this.hasQuota(box) ? hotLoad / load : 1;
+    return served.map((second, at) => {
+      const rate = held * second.rate + (1 - held) * offered[at]!;
+      const waiting = Math.max(backlog[at]!, isConsumer ? 0 : held * second.left);
       return {
         rate,
         offered: isConsumer || this.hasQuota(box) ? rate : offered[at]!,
@@ -171,11 +181,6 @@ export class Gauges {
 
   private routesTo(box: Component): readonly Route[] {
     return this.binding.routes.filter(({ stops }) => stops.some((stop) => stop.box === box));
-  }
-
-  private isLimited(box: Component): boolean {
-    const { rate, keyRate, concurrency, quota } = this.binding.capacityOf(box);
-    return (rate ?? keyRate ?? concurrency ?? quota) !== undefined;
   }
 
   private workOf(box: Component, { traffic }: Route): number {

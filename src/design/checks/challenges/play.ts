@@ -3,7 +3,7 @@ import { NO_BOX, SOMETHING_ELSE, type ChallengeResult } from '../../../shared/co
 import { listed } from '../../../shared/util/text.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
 import { Trial } from '../../report/trial.ts';
-import { percent } from '../../report/words.ts';
+import { duration, percent } from '../../report/words.ts';
 import { Binding } from './binding.ts';
 import { flawsOf, hasIdleServers, measureCosts, overloadsOf } from './calculated.ts';
 import { causesOf } from './causes.ts';
@@ -74,7 +74,11 @@ function run(binding: Binding): ChallengeResult {
   const measurements = measureUntil(trial.now);
   const misses = measurements.filter(({ isMet }) => !isMet);
   const held = misses.length === 0;
-  const causes = causesOf(binding, gauges, readingsUntil(trial.now));
+  const causes = causesOf(
+    binding,
+    gauges,
+    measurements.flatMap(({ readings }) => readings),
+  );
   const said = [...causes, ...(held ? measurements : misses)].map(({ sentence }) => sentence);
   const fact = [tellIncident(binding), ...said].join(' ').trim();
   const cached = testbed.design.requests.flatMap(({ name, way }) => {
@@ -84,12 +88,19 @@ function run(binding: Binding): ChallengeResult {
   return {
     outcome: held ? 'held' : 'broke',
     fact,
-    notes: [...new Set(notes), ...cached, ...(held ? [tellBasis(binding)] : [])],
+    notes: [...new Set(notes), ...cached, ...tellLag(binding), ...(held ? [tellBasis(binding)] : [])],
     costs: [...new Set(uses.map(({ mechanism }) => MECHANISMS[mechanism].cost))],
     ...(!challenge.isRough && {
       playback: playbackOf({ binding, testbed, trial, gauges, causes, readingsUntil }, fact),
     }),
   };
+}
+
+/** Why a mean throughput is below the rates on the boxes, although all keep up. */
+function tellLag({ challenge: { incident, traffic }, incidentTime }: Binding): readonly string[] {
+  if (incident?.fault !== 'slow' || traffic.every(({ goals }) => (goals.rate ?? goals.total) === undefined)) return [];
+  const time = duration(incidentTime * SECOND);
+  return [`A request counts when it ends, so the average includes the fault’s first ${time}, in which few did.`];
 }
 
 /** A run that holds says nothing beyond what it ran. */

@@ -100,11 +100,11 @@ function arrowsOf({ binding, testbed, trial, gauges }: Run) {
   });
 }
 
-/** The errors of one second. */
+/** The errors of one second, of the operations that have goals. */
 function tellErrors(binding: Binding, failing: readonly number[], at: number): string {
   const parts = binding.routes.flatMap((route, kind) => {
     const share = failing[kind]!;
-    return share < NOTICEABLE
+    return share < NOTICEABLE || Object.keys(route.traffic.goals).length === 0
       ? []
       : `${percent(share)} of “${route.traffic.name}” ${tellFate(binding, route, share, at)}`;
   });
@@ -116,8 +116,8 @@ function tellFate(binding: Binding, route: Route, share: number, at: number): st
   const { traffic } = route;
   const { numbers, struck, incidentTime, challenge } = binding;
   const excess = 1 - limitOn(binding, route) / numbers.of(traffic.rate);
-  if (share <= excess + NOTICEABLE) return 'is over the rate limit';
-  if (traffic.goals.errors === undefined) return 'fails (it has no error goal)';
+  if (excess > 0 && share <= excess + 3 * NOTICEABLE) return 'is over the rate limit';
+  if (traffic.goals.errors === undefined) return 'fails (no error goal)';
   const [since, until] = spanOf(traffic, binding);
   if (at < since || at >= until) return 'fails (outside the counted seconds)';
   const isOver = struck && challenge.incident!.fault !== 'slow' && at >= ONSET + incidentTime;

@@ -57,9 +57,10 @@ function measureAt(target: Target, binding: Binding, trial: Trial, gauges: Gauge
   const sentence = `${isIdle ? `${subject}their ${what}` : `The ${what} of ${box.name}`} ${was} ${seen}${window}${remark}.`;
   const isWithin = share < most && (share >= least || isSmallest);
   const isOpen = until < (burstWindowOf(binding) ?? 0) || isWithin !== isMet;
+  const text = `${seen} ${window === '' ? 'utilization' : `average utilization${window}`}`;
   return told(
     sentence,
-    `${seen} ${window === '' ? 'utilization' : `average utilization${window}`}`,
+    isOpen && until === trial.now ? `${text} (not judged while work is held up)` : text,
     isOpen ? null : isMet,
   );
 }

@@ -72,6 +72,12 @@ describe('the playback of a challenge', () => {
     assert.match(boxesIn(paced.last).join(), /^u 40\/s,q 40\/s RED 7\d0 queued,w 15\/s,db 15\/s$/);
   });
 
+  it('holds up only the hot key’s requests at a box that has no other limit', () => {
+    const { fact, last } = play({ box: { takes: { keyRate: 10 } }, traffic: { hot: 0.5, goals: { done: 2 } } });
+    assert.match(fact, /^The hot key in PostgreSQL got more/);
+    assert.match(boxesIn(last).at(-1), /^db 100% · 30\/s RED hot key at 100%, 300 queued$/);
+  });
+
   it('judges a burst’s utilization only once its window is over', () => {
     const { fact, seconds } = play({
       box: { takes: { rate: 100 }, utilization: { atLeast: 0.75 } },
