@@ -204,7 +204,16 @@ export class Gauges {
     const sent = (route: Route): number => this.sentTo(box.id, route) * this.workOf(box, route);
     const demand = (route: Route): number =>
       (demandAt(binding, box, [route]).load * this.workOf(box, route)) / workAt(binding, box, route.traffic);
-    return [sum(binding.routes.map(sent)), sum(steady.map(sent)), sum(steady.map(demand))];
+    const rates = [sum(binding.routes.map(sent)), sum(steady.map(sent)), sum(steady.map(demand))];
+    return rates.filter((rate) => rate < this.ceilingOf(box));
+  }
+
+  /** A box whose sample has met its utilization goal, if only by chance, isn't shown with a rate that misses it. */
+  private ceilingOf(box: Component): number {
+    const { binding, trial } = this;
+    const most = binding.numbers.of(binding.targetsAt(box)[0]?.utilization?.below ?? Infinity);
+    const sampled = trial.mean(trial.plan.parts[this.testbed.nodeOf(box.id)]!, 'busy', [0, trial.now]);
+    return sampled < most ? most * throughputOf(binding, box) : Infinity;
   }
 
   /** The requests of an operation that reach a box of the run, by the stated numbers. */

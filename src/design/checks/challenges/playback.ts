@@ -62,8 +62,9 @@ export function playbackOf(run: Run, fact: string): Playback {
 }
 
 /** What the incident did, as a sentence. Empty for a load. */
-export function tellIncident({ challenge: { incident }, struck, incidentTime }: Binding): string {
+export function tellIncident({ challenge: { incident }, struck, incidentTime, replication }: Binding): string {
   if (!incident || !struck) return '';
+  if (replication === 'none') return `${struck.name} lost its only node.`;
   const time = duration(incidentTime * SECOND);
   const what = {
     down: `was down for ${time}`,

@@ -42,11 +42,12 @@ function measureAt(target: Target, binding: Binding, trial: Trial, gauges: Gauge
     readings: [{ kind: 'utilization', subject: box.name, text, isMet: mark, blame }],
   });
 
+  const isEarly = until < (burstWindowOf(binding) ?? 0);
   const final = shareAt(binding, gauges, box, trial.now);
   if (isIdle ? percent(final) !== percent(needed) : isBusy && final < STARVED * most) {
-    const whose = isIdle ? 'the whole load would need only' : `The whole load would need`;
+    const whose = isIdle ? 'the whole load would need only' : 'The whole load would need';
     const sentence = `${subject}${whose} ${percent(needed)} of ${isIdle ? 'them' : box.name}${goal}.`;
-    return told(sentence, `load needs ${percent(needed)} (calculated)`, false);
+    return told(sentence, `load needs ${percent(needed)} (calculated)`, isEarly ? null : false);
   }
   const share = until < trial.now ? shareAt(binding, gauges, box, until) : final >= most === isBusy ? final : judged;
   const seen = tellBeside(share, isIdle ? least : most, percent);
@@ -56,7 +57,7 @@ function measureAt(target: Target, binding: Binding, trial: Trial, gauges: Gauge
   const remark = isSmallest ? ', and no fewer servers can carry the load' : goal;
   const sentence = `${isIdle ? `${subject}their ${what}` : `The ${what} of ${box.name}`} ${was} ${seen}${window}${remark}.`;
   const isWithin = share < most && (share >= least || isSmallest);
-  const isOpen = until < (burstWindowOf(binding) ?? 0) || isWithin !== isMet;
+  const isOpen = isEarly || isWithin !== isMet;
   const text = `${seen} ${window === '' ? 'utilization' : `average utilization${window}`}`;
   return told(
     sentence,

@@ -107,6 +107,13 @@ describe('the playback of a challenge', () => {
     assert.match(boxesIn(seconds[7]).at(-1), /^db RED failing over \d+ calls open$/);
   });
 
+  it('tells of no failover where there is no replica', () => {
+    const incident = { box: 'store', fault: 'failover', seconds: 5 };
+    const { fact, last } = play({ traffic: { goals: { kept: true } }, incident, answers: { replication: 'none' } });
+    assert.equal(fact, 'PostgreSQL lost its only node. It had no replica to take over.');
+    assert.match(boxesIn(last).at(-1), /^db RED down, no replica$/);
+  });
+
   it('spreads a tier over its boxes', () => {
     const { last } = play({
       box: { takes: { rate: 10 } },
