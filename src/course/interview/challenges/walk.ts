@@ -54,7 +54,10 @@ export function suggestedPaths(proposer: Proposer, text: string, approach: Appro
     const known = [approach.paths[operation], seen[operation]];
     return path.length > 0 && known.every((each) => each !== undefined && each.join() !== path.join());
   });
-  return Object.fromEntries(changed);
+  if (changed.length === 0) return {};
+  // Without a box that was deleted, their path may be the one that we would suggest.
+  const shown = byOperation(proposer.setUp({ text, variant: 0, approach }).paths);
+  return Object.fromEntries(changed.filter(([operation, path]) => shown[operation]?.join() !== path.join()));
 }
 
 function byOperation(paths: readonly ChallengePath[]): Paths {

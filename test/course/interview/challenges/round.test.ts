@@ -5,8 +5,11 @@ import { viewOfChallenge } from '../../../../src/course/interview/challenges/vie
 import { sampleDive } from '../../pack/deep-dives/sample.ts';
 import { agendaWith, NO_ROUND } from '../deep-dives/mocks.ts';
 
-/** The first letter of the drawing is the path that it proposes. */
-const setUp = ({ text }) => ({ paths: [{ operation: 'buy', path: [text[0]] }], ...(!text && { obstacle: 'Draw.' }) });
+/** The first letter of the drawing is the path that it proposes. It has no box "deleted". */
+const setUp = ({ text, approach }) => ({
+  paths: [{ operation: 'buy', path: approach.paths.buy?.filter((id) => id !== 'deleted') ?? [text[0]] }],
+  ...(!text && { obstacle: 'Draw.' }),
+});
 const HOT = {
   id: 'hot',
   kind: 'load',
@@ -120,6 +123,11 @@ describe('a challenge that code decides', () => {
     assert.deepEqual(after('b').open.approach.paths, { buy: ['x'] });
     assert.deepEqual([after('a, moved'), after('b')].map(suggestedIn), [{}, { buy: ['b'] }]);
     assert.deepEqual(suggestedIn(after('b', { kind: 'route', operation: 'buy', path: ['x'] })), {});
+  });
+
+  it('suggests no path that is already shown, once a box is deleted', () => {
+    const routed = makeMove(agenda, play('draw'), { kind: 'route', operation: 'buy', path: ['deleted', 'b'] }, 'a');
+    assert.deepEqual(viewOfChallenge(agenda, makeMove(agenda, routed, { kind: 'draw' }, 'b')).task.suggested, {});
   });
 
   it('has the next set of numbers in a retake', () => {
