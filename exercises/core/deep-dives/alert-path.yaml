@@ -11,23 +11,26 @@ approaches:
   - id: stream
     name: Rules on the stream
     says: Samples go into a durable log. The store and the rule workers each read it at their own pace, so alerts don't need the store.
+    words: [stream, consumer group, own offset, own pace, flink, directly from, straight from, independent + kafka, separate consumer]
     when: The default. You run a second query engine, and rules over long periods still need the store.
     probes: [lag, groups, restart, drain]
 
   - id: own-store
     name: A small store for alerts
     says: Samples go into a durable log, which also feeds a second, small store of the last hour. Only alert rules may query that one.
+    words: [second store, small store, separate store, dedicated store, own store, last hour, separate tsdb, second tsdb, recent + only + alert]
     when: Right when you want one query language. You ingest the samples twice.
     probes: [lag, groups, restart, drain]
 
   - id: buffer
     name: A buffer alone
     says: Samples wait in a durable log until the store can take them, so none is lost. Alert rules query a read replica of the store.
+    words: [read replica, replica + alert]
     unfit: The store takes only 40% of the samples, so it and its replica fall {slowMinutes * 0.6} minutes behind. Your alerts would fire that late too.
 
 probes:
   - id: lag
-    ask: The store ingests in order, at 40% of the arrival rate. After {slowMinutes} minutes, how many seconds old is its newest sample?
+    ask: Suppose the store ingests in order, and slows to 40% of the arrival rate. After {slowMinutes} minutes, how many seconds old is its newest sample?
     number: slowMinutes * 36
     unit: s
     hint: How much has the store ingested in that time?
@@ -60,7 +63,7 @@ probes:
     because: Rereading the last five minutes gives the rules their full window back within moments.
 
   - id: drain
-    ask: The store fell behind by 300,000 samples a second for {slowMinutes} minutes. Now it takes 600,000, while 500,000 arrive. How many minutes until it's current?
+    ask: Suppose the store fell behind by 300,000 samples a second for {slowMinutes} minutes. Now it takes 600,000, while 500,000 arrive. How many minutes until it's current?
     number: slowMinutes * 3
     unit: minutes
     hint: Only the spare capacity drains the backlog.

@@ -13,23 +13,26 @@ approaches:
   - id: refreshed
     name: Caches refreshed from the change stream
     says: I store products and offers separately by product ID. Their change stream refreshes a shared cache, and servers keep hot items briefly.
+    words: [change data capture, change feed, event + refresh, event + update + cache, stream + cache, stream + invalidate]
     when: The default. Even rarely viewed products stay cached, but freshness depends on the pipeline.
     probes: [deal, old-price, offers, feed-time, feed-order, long-tail]
 
   - id: expiring
     name: Caches with short lifetimes
     says: I store products and offers separately by product ID, and read through a shared and a local cache, whose TTLs add up to under a minute.
+    words: [ttl, expire, read through, cache aside, short lived]
     when: Right when you want no pipeline. The database has to serve most of the long tail.
     probes: [long-tail, deal, offers, feed-time, feed-order]
 
   - id: long-ttl
     name: A long TTL, and a delete on each update
     says: I cache each product for a day in a sharded cache. The service that saves an update then deletes the entry, and the next view reloads it.
+    words: [long ttl, for a day, delete + on write, delete + on update, invalidate + on write, invalidate + on update]
     unfit: A slow reader can put the old price back after the delete, where it stays for a day. And all views of the deal hit one cache node.
 
 probes:
   - id: deal
-    ask: One product gets 9,000 views a second on {servers} servers. Each keeps it for five seconds, and coalesces its misses. How many reads a second reach the shared cache?
+    ask: Take a fleet of {servers} servers, which share a product's 9,000 views a second. Each keeps it for five seconds, and coalesces its misses. How many reads a second reach the shared cache?
     number: servers / 5
     unit: /s
     hint: How often does one server have to reload it?
@@ -56,7 +59,7 @@ probes:
         note: It needs more reads, if anything. With the offers inside the document, one read gets everything.
       - text: A hot product's views spread over more partitions.
         note: Every view of that product still reads the same records.
-      - text: A product and its prices then change atomically.
+      - text: A product and all of its prices can then change atomically.
         note: An atomic change is easier if everything is in one document.
     hint: Nine in ten updates change only a price.
     because: A price change then writes one small record that belongs to one seller, instead of a large document that all sellers share.

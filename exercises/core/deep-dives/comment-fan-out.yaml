@@ -13,34 +13,38 @@ approaches:
   - id: sample-first
     name: Sampling before the fan-out
     says: I pick about ten comments a second, and publish them on the stream's channel. Connection servers push them to their viewers.
+    words: [sample, select + publish, pick + publish, rank + publish, before + fan out, before + publish, upstream, central*]
     when: The default. All viewers share one conversation. The sampler adds delay, and needs failover.
     probes: [bandwidth, own-comment, placement, broker, catch-up, storage]
 
   - id: sample-late
     name: Sampling on each connection server
     says: Connection servers subscribe to all of a stream's comments. Each one picks about ten a second, and pushes those to its viewers.
+    words: [each server + sample, each server + pick, edge + sample, gateway + sample, connection server + sample, locally, all comments + subscribe]
     when: Right when you want no extra component. Each server gets everything, and viewers see different comments.
     probes: [broker, placement, own-comment, bandwidth, catch-up, storage]
 
   - id: everything
     name: Sending everything
     says: I push every comment to every viewer over WebSockets, through pub/sub, and the app shows as many as fit on the screen.
+    words: [every comment + every viewer, all comments + all viewers, broadcast every*, push every*, client side + filter]
     unfit: A million viewers times 2,000 comments is two billion deliveries a second, and a person can read only a few of those comments.
 
   - id: inboxes
     name: An inbox for each viewer
     says: Workers copy each comment's ID into a list for each viewer, as in a news feed, and the apps fetch their lists every second.
+    words: [inbox, fan out on write, list per viewer, per viewer + list, timeline]
     unfit: Copying 2,000 comments to a million lists takes two billion writes a second, and all of those lists are identical.
 
 probes:
   - id: bandwidth
-    ask: A server holds {perServer} viewers, and sends each ten comments a second, of {bytes} bytes. How many Mbit/s is that?
+    ask: Take a server that holds {perServer} viewers, and sends each ten comments a second, of {bytes} bytes. How many Mbit/s is that?
     number: perServer * bytes * 80 / 1000000
     hint: Mind bits and bytes.
     because: The server sends {perServer * 10} comments a second, at {bytes * 8} bits each, which is {answer} Mbit/s.
 
   - id: broker
-    ask: A million viewers sit on servers that hold {perServer} each. If all 2,000 comments a second go on the channel, how many messages a second does the broker send?
+    ask: Suppose a million viewers sat on servers that hold {perServer} each. If all 2,000 comments a second go on the channel, how many messages a second does the broker send?
     number: 1000000 / perServer * 2000
     unit: /s
     hint: Who subscribes, viewers or servers?

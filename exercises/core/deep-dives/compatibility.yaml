@@ -11,6 +11,7 @@ approaches:
   - id: expand-contract
     name: Expand and contract
     says: I add a new field beside the old one, fill both, move the readers over one by one, and remove the old field last.
+    words: [expand + contract, new field, new column, second field, both fields, both columns, dual write, side by side, alongside, next to, beside, old field, old column, backfill]
     when: The default. Each step can be undone, but both fields live for as long as the slowest reader, and the old one may not be able to hold new values.
     topic: migrations
     probes: [stragglers, rollback-floor, safe-to-remove]
@@ -18,12 +19,14 @@ approaches:
   - id: readers-first
     name: Readers first, then writers
     says: I first get readers to accept both formats, with a fallback for those I can't update. Then the writers switch, behind a flag.
+    words: [readers first, consumers first, accept both, tolerant, both formats, before + writers, then + writers, flag]
     when: Right when you can reach nearly all readers. There's only one field, but the first new value is a point of no return.
     probes: [find-readers, rollback-floor, stragglers]
 
   - id: translate
     name: Versions, with translation at the edge
     says: I use the new format inside, and publish a new API version. An adapter keeps translating for callers of the old one.
+    words: [version + api, v2, adapter, translat*, mapping, shim, new version]
     when: Right for clients that you don't control. The inside stays clean, but you maintain the adapter for years, and not every value can be translated.
     topic: api-design
     probes: [no-fit, stragglers, safe-to-remove]
@@ -31,14 +34,15 @@ approaches:
   - id: flag-day
     name: A coordinated switch
     says: I announce a date well in advance, and all teams deploy the new format together in one coordinated release on that day.
+    words: [flag day, big bang, same day, coordinated, all at once, announce]
     unfit: You can't make users update their apps. If {oldShare}% of them still run the old version on that day, {clients * oldShare / 100} clients break.
 
 probes:
   - id: stragglers
-    ask: Of {clients} installed clients, {oldShare}% still run the old version after six months. Say that their number then halves every six months. How many are left two years after the release?
+    ask: Six months after the release, {clients * oldShare / 100} clients still run the old version. Say that their number then halves every six months. How many are left two years after the release?
     number: clients * oldShare / 100 / 8
     hint: How often does it halve after the first six months?
-    because: After six months, {clients * oldShare / 100} are left. That halves three more times in the next 18 months, to {answer}.
+    because: The number halves three more times in the next 18 months, to {answer}.
 
   - id: rollback-floor
     ask: Values that only fit the new format have been written for an hour. Then one service is rolled back for an unrelated bug, to a build that predates the new format. What happens?

@@ -16,12 +16,14 @@ approaches:
   - id: operations
     name: Operations, ordered by the server
     says: Devices send operations, not the whole state. One place puts them in order, and adjusts each to those that came before it.
+    words: [operational transform*, ot, transform, rebase, operations + order, ops + order, operation log, deltas + order]
     when: The default when there's a server anyway. Intent is preserved, and there's one history. Each operation needs an ID, and a long time offline makes merging expensive.
     probes: [rebase-work, lost-ack, optimistic-view, log-replay, local-durable, diverged]
 
   - id: versions
     name: Version checks
     says: Each save names the version that it's based on. If that's out of date, I refuse it, and the device merges or keeps both copies.
+    words: [version, etag, optimistic, conflicted copy, conflict copy, keep both, three way, reject + stale]
     when: Right when conflicts are rare, or the contents can't be merged automatically. Nothing is lost silently, but the device or the user has to resolve it.
     topic: isolation
     probes: [version-retries, after-conflict, three-way, log-replay, local-durable, diverged]
@@ -29,12 +31,14 @@ approaches:
   - id: crdt
     name: A CRDT
     says: I use a data type whose changes merge to the same result in any order, so each device applies them without coordination.
+    words: [crdt, or set, commutative, yjs, automerge, conflict free, pn counter]
     when: Right for offline work, or writes in several regions. It costs metadata, and converging doesn't mean that the result obeys your rules.
     probes: [tombstones, remove-add, crdt-rule, log-replay, local-durable, diverged]
 
   - id: last-write
     name: Last write wins
     says: Each save of the {document} carries a timestamp from a synchronized clock, and every replica keeps the one with the latest.
+    words: [last write wins, last writer wins, lww, latest timestamp, timestamp + wins, timestamp + latest]
     unfit: Every replica keeps the later save and discards the other, so one device's {edit} is silently lost.
     topic: time-and-order
 

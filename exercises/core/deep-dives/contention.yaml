@@ -23,12 +23,14 @@ approaches:
   - id: conditional-write
     name: Atomic conditional write
     says: I put the rule into the write itself, so the store checks and changes the record in one atomic operation.
+    words: [conditional, condition, atomic, where clause, update + where, constraint, single statement, lua]
     when: The default when the rule fits one record. It holds the lock for the shortest time, but can't cover a second store or an outside call.
     probes: [unknown-outcome, flow, write-ceiling, lost-write, slow-check, plain-transaction, tell-others]
 
   - id: row-lock
     name: Pessimistic locking
     says: I lock the row with SELECT FOR UPDATE, check it, write it and commit. The second request waits for the first.
+    words: [for update, row lock, lock the row, pessimistic, select + for update]
     when: Right when conflicts are common, or the decision spans several rows. A row takes one transaction at a time, and waiters hold connections.
     needs: [database]
     probes: [lock-throughput, flow, lock-pool, deadlock, slow-check, plain-transaction, tell-others]
@@ -36,12 +38,14 @@ approaches:
   - id: optimistic
     name: Optimistic concurrency control
     says: I read the record with its version, and write only if the version hasn't changed. The loser reads again and retries.
+    words: [optimistic, version, compare and swap, compare and set, cas, occ, etag, version + retry]
     when: Right when conflicts are rare, because no request waits. On a hot record, most attempts are wasted.
     probes: [wasted-attempts, flow, fewer-conflicts, unknown-outcome, slow-check, plain-transaction, tell-others]
 
   - id: single-writer
     name: Single writer per key
     says: I route all {writes} for one {record} to a single owner, which applies them one at a time and in order.
+    words: [single writer, single owner, one owner, actor, single threaded, one consumer, single consumer, partition + queue, partition + kafka, one at a time]
     when: Right for very hot records, because the owner decides in memory and commits in batches. You have to handle failover and fence the old owner.
     topic: leases-and-fencing
     probes: [owner-backlog, flow, old-owner, when-to-confirm, slow-check, plain-transaction, tell-others]
@@ -49,6 +53,7 @@ approaches:
   - id: expiring-lock
     name: A lock with a TTL in a cache
     says: I take a distributed lock with a short TTL, then read, check and write the record, and release the lock at the end.
+    words: [distributed lock, redis lock, redlock, lock + ttl, lock + redis]
     unfit: A server can pause for longer than the TTL, so a second one gets the lock. The first then wakes up and writes too, and the store accepts both.
     topic: leases-and-fencing
 
@@ -73,7 +78,7 @@ probes:
     because: The condition may have failed because your own first attempt succeeded. If the write also stores the request's ID, you can look it up and tell.
 
   - id: write-ceiling
-    ask: Say each update holds the record's lock for {lockMs} ms, and the store has 16 shards. One {record} gets {hotRate} valid {writes} a second for ten seconds. How many are still waiting at the end?
+    ask: Take a store with 16 shards, in which each update holds the record's lock for {lockMs} ms. In an extreme case, one {record} gets {hotRate} valid {writes} a second for ten seconds. How many are still waiting at the end?
     number: (hotRate - 1000 / lockMs) * 10
     hint: Updates of one record run one after another.
     because: The record is on one shard, and its lock allows {1000 / lockMs} updates a second. The other {hotRate - 1000 / lockMs} a second pile up, to {answer}.
@@ -92,7 +97,7 @@ probes:
     because: The replica may lack the confirmed write, so it could accept a conflicting one. Waiting for it prevents that.
 
   - id: lock-throughput
-    ask: You have 20 application servers and a pool of 100 connections. A transaction takes {lockMs} ms from its SELECT FOR UPDATE to its commit. How many {writes} a second can one {record} take?
+    ask: Take a service with 20 servers and a pool of 100 connections. Its transaction takes {lockMs} ms from its SELECT FOR UPDATE to its commit. How many {writes} a second can one {record} take?
     number: 1000 / lockMs
     unit: /s
     hint: How many of those transactions can hold the lock at once?
@@ -131,7 +136,7 @@ probes:
     because: Only one wins each round, so there are {contenders} attempts, then {contenders - 1}, and so on, which adds up to {answer}.
 
   - id: fewer-conflicts
-    ask: A write succeeds only if the {record}'s version hasn't changed since it was read. At {hotRate} {writes} a second, most attempts fail. What do you change?
+    ask: A write succeeds only if the {record}'s version hasn't changed since it was read. In a spike of {hotRate} {writes} a second, most attempts fail. What do you change?
     right: Make the business rule the condition, so that only real conflicts fail.
     wrong:
       - text: Read the version from a replica, and leave only the writes to the primary.
@@ -144,7 +149,7 @@ probes:
     because: The store then checks directly that {rule}. A write no longer fails just because another one came first.
 
   - id: owner-backlog
-    ask: The owner of a {record} dies, and failover takes {stallSeconds} seconds. Its {hotRate} {writes} a second queue up meanwhile, and the new owner handles {hotRate * 1.25} a second. Once it has started, how many seconds does it need to catch up?
+    ask: Suppose the owner of a {record} dies in an extreme spike, and failover takes {stallSeconds} seconds. Its {hotRate} {writes} a second queue up meanwhile, and the new owner handles {hotRate * 1.25} a second. Once it has started, how many seconds does it need to catch up?
     number: stallSeconds / 0.25
     unit: s
     hint: Only the spare capacity drains the backlog.
@@ -177,7 +182,7 @@ probes:
     because: A decision survives a crash only once it's stored. One write still covers many decisions, which is called group commit.
 
   - id: slow-check
-    ask: A teammate adds a remote check of {contenders * 2} ms to the part that runs one at a time for each {record}. That part took {lockMs} ms. How many {writes} a second can one {record} take now?
+    ask: A teammate adds a remote check of {contenders * 2} ms to the part that runs one at a time for each {record}. Suppose that part took {lockMs} ms before. How many {writes} a second can one {record} take now?
     number: 1000 / (contenders * 2 + lockMs)
     unit: /s
     hint: Only one request is in that part at a time.

@@ -11,23 +11,27 @@ approaches:
   - id: directory
     name: A pseudonymous directory
     says: Each region has a directory from a keyed hash of the address to its home. I forward the login there, and the home decides.
+    words: [directory, lookup table, hash + email, hash + address, hmac, global + map*, routing table, global index]
     when: The default. Only travelers pay a round trip. You manage a key, and the directory needs legal approval.
-    probes: [hash, latency, home-down, guesses, once, logs]
+    probes: [hash, latency, home-down, guesses, once, logs, directory-size, unknown-address]
 
   - id: ask-all
     name: Asking every region
     says: A region that doesn't know the address asks the other two, and forwards the login to the one that does. It stores nothing.
+    words: [broadcast, ask the other, ask all, ask every, ask each, query all, query the other, fan out, scatter, asks the other]
     when: Right when nothing at all may be stored abroad. Each unknown address loads every region.
-    probes: [latency, once, home-down, guesses, logs]
+    probes: [latency, once, home-down, guesses, logs, stuffing, unknown-address]
 
   - id: replicate
     name: Encrypted replicas
     says: I replicate the accounts to all regions in encrypted form, so that the nearest one can check the password and the code.
+    words: [replicate + encrypt*, replicate + account, replicate + everywhere, global table]
     unfit: Each region could decrypt its copy, so the data is in effect stored abroad. And a one-time code would work once in each region.
 
   - id: geo
     name: Routing by location
     says: GeoDNS sends each customer to the nearest region, and each region keeps and checks only the accounts that were opened there.
+    words: [geo dns, nearest region, closest region, latency based, geo routing]
     unfit: GeoDNS sends the traveler to the US region, which doesn't have their account.
 
 probes:
@@ -95,6 +99,33 @@ probes:
         note: The login page is the same for everyone.
     hint: What does a server write down about each request?
     because: Logs and traces can record email addresses and request bodies, even for forwarded requests. So redact those before anything is written.
+
+  - id: directory-size
+    ask: Each region keeps a directory of all 60 million customers. Suppose an entry takes {rttMs / 5} bytes, and you keep two versions while you rotate the hash's key. How many GB is that in one region?
+    number: 0.06 * rttMs / 5 * 2
+    unit: GB
+    hint: During a rotation, each customer has two entries.
+    because: That's {answer} GB, so the directory fits into one server's memory, and a lookup needs no other region.
+
+  - id: stuffing
+    ask: A bot tries {rttMs * 20} unknown addresses a second in each of the three regions. A region asks both others about every address that it doesn't know. How many lookups a second are there in all, including the local ones?
+    number: rttMs * 20 * 9
+    unit: /s
+    hint: Count the regions that look up one attempt.
+    because: Each attempt is looked up in all three regions, which makes {answer} a second. So limit attempts before you ask the other regions.
+
+  - id: unknown-address
+    ask: A login with an unknown address and one with a wrong password get the same error message. How can an attacker still find out who banks with you?
+    right: From how long each of the answers takes.
+    wrong:
+      - text: From the region that GeoDNS sends them to.
+        note: DNS answers before the attacker has typed any address.
+      - text: From the certificate of the login page.
+        note: The certificate is the same for every visitor.
+      - text: From the salt of the stored password hash.
+        note: The salt never leaves the server.
+    hint: Think of the work that only a real account causes.
+    because: Only a real account causes a password hash, and maybe a trip to its home region. So delay all failed logins to about the same duration.
 
 references:
   - title: "OWASP: Multifactor Authentication Cheat Sheet, on single-use codes and limits on attempts"

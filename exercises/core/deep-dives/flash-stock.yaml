@@ -13,29 +13,34 @@ approaches:
   - id: buckets
     name: Stock in several rows
     says: I split the stock over many rows. Each request picks one, and decrements it on the condition that it's above zero.
+    words: [split, bucket, shard + counter, shard + stock, many rows, multiple rows, row per unit, skip locked]
     when: The default when units are interchangeable. There's one source of truth, but the last units take extra tries.
     probes: [rows, empty-bucket, retry, tries, sold-out]
 
   - id: redis
     name: An atomic counter in Redis
     says: A Redis script checks and decrements the stock atomically. Winners are confirmed once the database has given them a unit.
+    words: [redis, lua, decr, in memory counter]
     when: The most common design. Losers never reach the database. A failover can forget decrements, so the database has the last word.
     probes: [forgotten, leaked, retry, sell-out, sold-out]
 
   - id: waiting-room
     name: A waiting room
     says: Buyers wait in line, and I admit them at a rate that the row can take. Each one then runs a conditional decrement.
+    words: [waiting room, admit, admission, virtual queue, in line, queue]
     when: Right when fairness matters and buyers accept a wait. It's another system to run.
-    probes: [sell-out, retry, sold-out, rows]
+    probes: [sell-out, retry, sold-out, line-polls, line-tabs, rows]
 
   - id: combine
     name: Pre-aggregation
     says: Each server confirms reservations against its cached count, adds them up in memory, and flushes the sum every two seconds.
+    words: [flush, aggregate + memory, local count*, batch + memory]
     unfit: In those two seconds, the servers confirm 16,600 reservations without seeing each other's. Near the end, they sell more than you have.
 
   - id: optimistic
     name: Optimistic locking
     says: Each request reads the stock with its version, and writes it back if the version is unchanged. Losers retry with backoff.
+    words: [optimistic, version, compare and swap, cas]
     unfit: The row still takes only {rowLimit} updates a second. Nearly all of the 8,300 find that the version has changed, and their retries add to the load.
 
 probes:
@@ -98,7 +103,7 @@ probes:
     because: Only the 50,000 winners need a reservation, and at {rowLimit * 0.8} a second, that takes {answer} seconds.
 
   - id: tries
-    ask: The stock is split into {rowLimit / 10} buckets, and only 2 still have any. A request keeps picking at random, and remembers nothing. How many tries does it take on average?
+    ask: In another sale, the stock is split into {rowLimit / 10} buckets, and only 2 still have any. A request keeps picking at random, and remembers nothing. How many tries does it take on average?
     number: rowLimit / 20
     hint: What's the chance that one try picks a bucket with stock?
     because: One try in {answer} finds stock, so a request needs that many on average. The database's load multiplies just as the stock runs out.
@@ -115,6 +120,26 @@ probes:
         note: If more of them pay than you expect, you've sold consoles that you don't have.
     hint: Is a slightly outdated "sold out" harmful?
     because: A cached "sold out" flag keeps the crowd off the database. It expires quickly, so buyers can get the consoles that come back unpaid.
+
+  - id: line-polls
+    ask: Suppose all 500,000 buyers wait in line, and each one's page asks for its place every {rowLimit / 20} seconds. How many requests a second does the waiting room get?
+    number: 500000 / (rowLimit / 20)
+    unit: /s
+    hint: Every buyer asks once in each interval.
+    because: That's {answer} a second, more than the sale itself. So publish the last number that was admitted through a CDN, and let each page compare it with its own.
+
+  - id: line-tabs
+    ask: A reseller opens 200 browser tabs, and gets 200 places in your line. What limits them best?
+    right: One place in line for each verified account.
+    wrong:
+      - text: One place in line for each IP address.
+        note: The reseller rents proxies, while real buyers behind one carrier's NAT share an address.
+      - text: A cookie that marks a browser as already waiting.
+        note: A private window or a script starts without that cookie.
+      - text: A random order for all who arrive before noon.
+        note: That removes the advantage of speed, but 200 tabs still get 200 chances.
+    hint: Look for something that is expensive to get 200 of.
+    because: Tabs, cookies and addresses are cheap to multiply. An account with a verified phone number or card isn't.
 
 references:
   - title: "Redis documentation: Programmability, on atomic scripts"

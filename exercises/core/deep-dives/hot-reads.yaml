@@ -21,18 +21,21 @@ approaches:
   - id: local-cache
     name: A cache in each caller
     says: Each calling server keeps hot values in its own memory for a few seconds, so most reads never leave the process.
+    words: [local cache, in process, local memory, own memory, near cache, l1, client side cach*, locally, in memory + each, caffeine, cache + app server, cache + application server, cache + api server, cache + each server, cache + client, coalesc*, single flight, memoiz*]
     when: The default. The load follows the number of callers instead of the traffic. Each copy can be stale for its TTL, and they don't agree with each other.
     probes: [refresh-rate, back-in-time, expiry-herd, herd-size, missing-key, refresh-wait]
 
   - id: copies
     name: Copies on several nodes
     says: I store the hot value on several nodes, as replicas or under suffixed keys, and each read picks one of them at random.
+    words: [replica, replicate, copies, suffix, salt, several nodes, multiple nodes, several keys, multiple keys]
     when: Right when callers can't cache, or there are too many of them. Each write has to reach every copy, and you have to know which keys are hot.
     probes: [copies-needed, partial-update, find-hot, herd-size, missing-key, refresh-wait]
 
   - id: edge
     name: A caching layer in front
     says: I put a CDN or a caching proxy in front. It answers the repeated reads, and only its misses reach my own servers.
+    words: [cdn, edge, cloudfront, varnish, reverse proxy, caching proxy, cloudflare]
     when: Right for public responses that are the same for everyone. It also cuts latency, but you no longer see each read, and a purge takes time.
     topic: files-and-edge
     needs: [cdn, gateway, cache]
@@ -41,12 +44,13 @@ approaches:
   - id: more-shards
     name: More shards
     says: I add nodes and use consistent hashing with virtual nodes, so that the reads spread evenly over the whole cluster.
+    words: [more shards, add shards, add nodes, more nodes, reshard*, consistent hash*, virtual node]
     unfit: Hashing spreads different keys. This is one key, so all {hotRate} reads a second still go to one node.
     topic: partitioning
 
 probes:
   - id: refresh-rate
-    ask: You have {servers} calling servers. Each keeps the value for {ttlSeconds} seconds, and fetches it once when it expires. The traffic doubles from {hotRate} reads a second. How many reads a second reach the node?
+    ask: Take a fleet of {servers} calling servers. Each keeps the value for {ttlSeconds} seconds, and fetches it once when it expires. The traffic doubles from {hotRate} reads a second. How many reads a second reach the node?
     number: servers / ttlSeconds
     unit: /s
     hint: How often does one server have to ask?

@@ -6,34 +6,37 @@ defaults:
 vary:
   nodes: [24, 60]
   reads: [300000, 600000]
-opening: Say your keys are spread over {nodes} nodes, and nodes join and fail every week. How does a client find a key's node, and what moves when the cluster changes?
+opening: Your keys are spread over many nodes, and nodes join and fail every week. How does a client find a key's node, and what moves when the cluster changes?
 hint: How many keys move when you add a node?
 
 approaches:
   - id: ring
     name: Consistent hashing
     says: I hash keys and nodes onto a ring, with many virtual nodes for each machine. A key belongs to the next node clockwise.
+    words: [ring, consistent hash*, virtual node, vnode, clockwise]
     when: The default without a central controller. Few keys move, but you can't choose which.
     probes: [moved, virtual-nodes, old-map, neighbor, flapping, zones]
 
   - id: slots
     name: Fixed partitions and a map
     says: I hash keys into thousands of fixed partitions. A controller assigns those to nodes, and clients cache the map.
+    words: [slot, fixed + partition, fixed + shard, logical partition, logical shard, controller, partition map, shard map, routing table, placement, partitions + map, partitions + coordinator, partitions + assign]
     when: Right when you want to control what moves, and when. You have to run the controller.
     probes: [moved, old-map, controller, neighbor, flapping, zones]
 
   - id: modulo
     name: The hash modulo the node count
     says: Clients take a good hash of the key modulo the number of live nodes, which spreads the keys evenly and needs no map.
+    words: [modulo, mod, modulus, remainder]
     unfit: One more node changes the result for {100 * nodes / (nodes + 1)}% of the keys. Nearly every read then goes to a node that doesn't have its key.
 
 probes:
   - id: moved
-    ask: The {nodes} nodes serve {reads} reads a second, spread evenly. You add {nodes / 2} nodes at once. How many reads a second are for keys that have changed their node?
+    ask: Your nodes serve {reads} reads a second, spread evenly. You add one new node for every two that you have, all at once. How many reads a second are for keys that have changed their node?
     number: reads / 3
     unit: /s
     hint: What share of the larger cluster is new?
-    because: The new nodes are {nodes / 2} of {nodes * 1.5}, so they take over a third of the keys, and with them {answer} reads a second.
+    because: One node in three is new, so the new ones take over a third of the keys, and with them {answer} reads a second.
 
   - id: virtual-nodes
     ask: On a hash ring, what do virtual nodes give you that one point for each machine doesn't?
@@ -58,7 +61,7 @@ probes:
         note: Until its next reload, the client still writes to the old node.
       - text: The move copies the key before it changes the owner.
         note: This write arrives after the key was copied, so the new node never gets it.
-    hint: Which node is sure to see that write?
+    hint: The write reaches only one machine, so the check has to be there.
     because: The old node is the only one that sees the write, and its refusal tells the client to look up the new owner.
 
   - id: controller
@@ -75,7 +78,7 @@ probes:
     because: Clients and nodes don't need the controller to serve a request. Only moves and repairs have to wait until it's back.
 
   - id: neighbor
-    ask: The {nodes} nodes share {reads} reads a second, in three equal zones. One zone fails, and its load spreads evenly. How many more reads a second does each survivor get?
+    ask: Take another cluster, in which {nodes} nodes share {reads} reads a second, in three equal zones. One zone fails, and its load spreads evenly. How many more reads a second does each survivor get?
     number: reads / nodes / 2
     unit: /s
     hint: Two survivors share each lost node's load.

@@ -17,18 +17,21 @@ approaches:
   - id: change-log
     name: A backfill and change data capture
     says: I copy a snapshot, and replay the database's change log from that point. When the copy has caught up, I switch over.
+    words: [change data capture, snapshot, replay, replication, caught up, catch up]
     when: The default between databases. No writer has to change, and the log gives the order. The switch needs a short pause, and the log has to outlast the copy.
     probes: [log-retention, cutover, way-back, sample-check, copy-pace, copy-resume]
 
   - id: dual-write
     name: Dual writes and a backfill
     says: I first make every write go to both places, then backfill the older rows, compare the two, and move the reads over.
+    words: [dual write, double write, write to both, write both, both columns, trigger, backfill + both, dual write + backfill]
     when: Right when both writes fit in one transaction, as with a new column. Across two stores they can diverge, so you need versions and a repair job.
     probes: [backfill-race, backfill-time, verify, sample-check, copy-pace, copy-resume]
 
   - id: in-slices
     name: Moving one slice at a time
     says: "I move one small slice at a time: block its writes, copy it, verify it, and record that it now lives in the new place."
+    words: [slice, at a time, one by one, range by range, freeze, per tenant, bucket + move]
     when: Right when the data divides cleanly and a short pause is acceptable. Each step is small, but every access has to go through the routing.
     topic: sharded-sql
     probes: [slice-pause, stale-router, way-back, sample-check, copy-pace, copy-resume]
@@ -36,11 +39,12 @@ approaches:
   - id: one-shot
     name: One big copy
     says: I run one bulk copy in a single transaction during the quietest hours, and deploy the new code as soon as it has finished.
+    words: [maintenance window, downtime + night, bulk copy, dump + restore, one go, single transaction]
     unfit: At {copyRate} rows a second, that takes {rows / copyRate / 3600} hours. Either writes are blocked for that long, or the copy misses them.
 
 probes:
   - id: log-retention
-    ask: You copy {rows} rows at {copyRate} a second, and only then replay the log, which grows by {writes} changes a second. How many hours of log do you need to keep, at least?
+    ask: Suppose you copy {rows} rows at {copyRate} a second, and only then replay the log, which grows by {writes} changes a second. How many hours of log do you need to keep, at least?
     number: rows / copyRate / 3600
     unit: hours
     hint: The replay starts at the position where the copy began.
@@ -86,7 +90,7 @@ probes:
     because: The backfill's copy is older than the user's change, so a write that's conditional on the version skips it. Deleted rows need that check too.
 
   - id: backfill-time
-    ask: The backfill can do {copyRate} rows a second, but may run only during the eight quiet hours of each day. How many days do {rows} rows take?
+    ask: Suppose the backfill can do {copyRate} rows a second, but may run only during the eight quiet hours of each day. How many days do {rows} rows take?
     number: rows / copyRate / 28800
     unit: days
     hint: Work out how many rows one night covers.
@@ -106,7 +110,7 @@ probes:
     because: A wrong value causes no error, so you find it only by comparing. Check each mismatch again, since the row may just have been changing.
 
   - id: slice-pause
-    ask: You have {rows} rows, and copy {copyRate} a second. Verifying a slice takes as long as copying it. A slice may be blocked for 4 seconds. How many slices do you need?
+    ask: You have {rows} rows. Suppose a slice is copied at {copyRate} rows a second. Verifying a slice takes as long as copying it. A slice may be blocked for 4 seconds. How many slices do you need?
     number: rows / (copyRate * 2)
     hint: How many rows can you copy and verify within the pause?
     because: In 4 seconds, you can copy and verify {copyRate * 2} rows, so you need {answer} slices.

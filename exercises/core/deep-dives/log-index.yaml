@@ -13,18 +13,21 @@ approaches:
   - id: labels
     name: Indexing labels and time
     says: I write compressed chunks to object storage, and index only their service and time. A search scans the matching chunks in parallel.
+    words: [label, loki, chunk, scan, grep, brute force, clickhouse, columnar, index only, only index]
     when: The default when searches are narrow. Writes are cheap, and a search across everything is slow.
     probes: [scan, trace-id, fresh, hot-size, retention, late-lines]
 
   - id: tiers
     name: A full-text index with hot and cold tiers
     says: I keep an inverted index of the last few days on SSDs, split by time, and move the older days to object storage.
+    words: [inverted index, elasticsearch, opensearch, lucene, full text, hot + cold, hot + warm, tier]
     when: Right when many searches span all services. You pay to index every line, and run two query paths.
     probes: [hot-size, retention, late-lines, scan, trace-id]
 
   - id: raw
     name: Raw files by hour
     says: I append all services' lines to hourly files in object storage as they come, and a query engine scans the hours in question.
+    words: [athena, presto, hourly files, raw files, trino]
     unfit: An hour of all services' lines is 1.8 TB. Each search would scan all of that, although it wants only one service's lines.
 
 probes:
@@ -35,11 +38,11 @@ probes:
     because: That hour is {lines * 0.0018} GB, so {answer} cores can scan it in time. A search this narrow doesn't need a text index.
 
   - id: hot-size
-    ask: A million lines a second have 500 bytes each. Say a full-text index is as large as the raw lines, and has one replica. How many TB of SSD do {hotDays} days take?
-    number: 86.4 * hotDays
+    ask: Say a full-text index is as large as the raw lines, which come to 43 TB a day, and it has one replica. How many TB of SSD do {hotDays} days take?
+    number: 86 * hotDays
     unit: TB
-    hint: A day has 86,400 seconds.
-    because: A day is 43.2 TB, and the replica doubles that, so you need {answer} TB. That's why older days move to cheaper storage.
+    hint: The replica needs SSDs too.
+    because: The replica doubles each day to 86 TB, so you need {answer} TB. That's why older days move to cheaper storage.
 
   - id: trace-id
     ask: Logs are stored in chunks, indexed only by time and labels such as the service. Engineers want to find one trace ID across all services. What do you add?
@@ -67,13 +70,13 @@ probes:
 
   - id: retention
     ask: You store a million log lines a second. How do you remove those that are 30 days old?
-    right: Drop each day's partitions as a whole.
+    right: Drop all of each day's partitions as a whole.
     wrong:
       - text: Run a delete query by timestamp in the quiet hours.
         note: That query has to delete a whole day's lines, 86 billion of them, every night.
       - text: Write a tombstone for each line when it's due.
         note: A tombstone for each line would double your writes.
-      - text: Filter them out of the results of each search.
+      - text: Filter them out of each search's results.
         note: That hides the old lines, but you still pay to store them.
     hint: You have to delete as fast as you write.
     because: Dropping a day's partition deletes a few large files, without touching any individual line.

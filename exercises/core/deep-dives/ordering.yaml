@@ -21,12 +21,14 @@ approaches:
   - id: counter
     name: A sequence number from the store
     says: The store keeps a counter for each {scope}. Each {event} takes the next number when it's saved, and readers sort by that.
+    words: [counter, sequence number + database, sequence number + transaction, increment, next number, sequence + row, database + assign, revision + transaction]
     when: The default. Numbers without gaps show a reader what's missing. Writes to one {scope} take turns, which limits its rate.
     probes: [counter-rate, flow, burned-number, gap-seen, one-sequence, sender-order, retry-number]
 
   - id: log
     name: A partitioned log
     says: I append to a log that is partitioned by {scope}. The position in the partition is the order, and one consumer reads each.
+    words: [kafka, partition, offset, log, kinesis]
     when: Right when several consumers need the same order and replay. A partition is shared, so one slow {scope} delays others, and repartitioning is delicate.
     topic: kafka
     needs: [queue, pub/sub]
@@ -35,6 +37,7 @@ approaches:
   - id: owner
     name: A single sequencer
     says: One server owns each {scope} at a time. Everything goes through that owner, which numbers the {event}s in memory and saves them.
+    words: [owner, owns, sequencer, single server, one server, leader, actor, single writer, route + same server, routed, one + server + assign, central server]
     when: "Right for high rates and low latency within one {scope}. Failover is the hard part: the new owner has to recover the position and fence the old one."
     topic: leases-and-fencing
     probes: [owner-restart, flow, owner-rate, two-owners, one-sequence, sender-order, retry-number]
@@ -42,6 +45,7 @@ approaches:
   - id: timestamps
     name: Timestamps
     says: Each server gives the {event} a time-ordered unique ID from its own clock, which NTP keeps in sync, and readers sort by that ID.
+    words: [timestamp, snowflake, ulid, ntp, clock]
     unfit: Say one server's clock is {skewMs} ms behind. Its new {event} gets a lower ID than one that a {reader} already has, so asking for "everything after my last ID" never returns it.
 
 probes:
@@ -52,7 +56,7 @@ probes:
     because: The {event} has to get its place and be stored in one atomic step, before anyone is told about it.
 
   - id: counter-rate
-    ask: Taking the next number from a {scope}'s counter and saving the {event} is one transaction of {stepMs} ms. The store has {partitions} shards. At most how many {event}s a second can one {scope} take?
+    ask: Take a store with {partitions} shards. Getting the next number from a {scope}'s counter and saving the {event} is one transaction of {stepMs} ms. At most how many {event}s a second can one {scope} take?
     number: 1000 / stepMs
     unit: /s
     hint: How many transactions can hold one counter at a time?
@@ -73,7 +77,7 @@ probes:
 
   - id: gap-seen
     ask: A {reader} has everything through number 41, and a push brings number 43. What does it do?
-    right: It asks the store for everything after 41.
+    right: It asks the store for everything that comes after 41, and shows that.
     wrong:
       - text: It shows 43, moves its cursor there, and fills in 42 when it comes.
         note: If the push for 42 was lost, nothing will ever ask for it.
@@ -85,7 +89,7 @@ probes:
     because: The store has every {event}, so the {reader} gets 42 from there even if its push was lost.
 
   - id: blocked-partition
-    ask: You have {partitions} partitions and {partitions * 2} consumers in the group. One {event} makes its consumer fail and retry forever. What percentage of all {scope}s is stuck?
+    ask: Take a log with {partitions} partitions, and {partitions * 2} consumers in the group. One {event} makes its consumer fail and retry forever. What percentage of all {scope}s is stuck?
     number: 100 / partitions
     unit: "%"
     hint: What else is in that partition, and who else may read it?
@@ -149,7 +153,7 @@ probes:
     because: Both owners try to insert the same next number, and the store accepts only one. The loser has to reload or step down.
 
   - id: one-sequence
-    ask: A teammate wants one sequence across all {scope}s. A commit takes {stepMs} ms, covers up to 50 {event}s, and runs alone. With {partitions} shards, how many a second can the whole system take?
+    ask: A teammate wants one sequence across all {scope}s. A commit takes {stepMs} ms, covers up to 50 {event}s, and runs alone. How many a second could the whole system take, even if it had {partitions} shards?
     number: 50000 / stepMs
     unit: /s
     hint: Do the shards help with one sequence?

@@ -21,6 +21,7 @@ approaches:
   - id: central
     name: A shared counter
     says: Every server checks a counter or token bucket for that {client} in a shared in-memory store, once for each request.
+    words: [redis, shared counter, central*, shared store, lua, incr, memcached, token bucket + shared]
     when: The default. It's accurate and simple, but adds a round trip to each request, and you have to decide what happens when the store is down.
     needs: [cache, database]
     probes: [flood-load, flow, counter-race, store-down, held-tokens]
@@ -28,12 +29,14 @@ approaches:
   - id: local-sync
     name: Local counts, synchronized in batches
     says: Each server decides from its own memory, and settles up with a shared store in the background, several times a second.
+    words: [sync + background, sync + periodic*, gossip, async* + local*, local counter, reconcil*, background + memory, background + local*]
     when: Right when latency matters more than precision. The store is off the request path, and a burst can overshoot until the next sync.
     probes: [overshoot, flow, lease-tokens, store-down]
 
   - id: batches
     name: Tokens reserved in batches
     says: Each server takes a few tokens at a time from a shared bucket, and spends them from its own memory before it asks again.
+    words: [batch, lease + token, prefetch, reserve + token, borrow, batch + token, chunk + token, tokens + locally, tokens + at a time, tokens + at once, tokens + local]
     when: Right for high limits and heavy traffic. The long-run rate is exact, but tokens that servers hold make bursts less so.
     needs: [cache, database]
     probes: [held-tokens, flow, counter-race, store-down, flood-load]
@@ -41,6 +44,7 @@ approaches:
   - id: owner
     name: One owner for each key
     says: I route everything for one {client} to the same server by consistent hashing, so that server can count in its own memory.
+    words: [consistent hash*, sticky, same server, owner, route + by]
     when: Right when you control the routing. It's exact without a round trip, but a busy {client} loads one server, and counts are lost when ownership moves.
     topic: load-balancing
     probes: [window-edge, owner-moves, owner-hot]
@@ -48,6 +52,7 @@ approaches:
   - id: divide
     name: A fixed share for each server
     says: I divide the limit by the number of servers. Each one enforces its own share in memory, so they never have to coordinate.
+    words: [divide, split the limit, own share, equal share]
     unfit: Each server's share is only {limit / servers} a {period}. A {client} whose traffic goes through just a few servers is throttled far below its limit.
 
 probes:
@@ -58,7 +63,7 @@ probes:
     because: The check and the update have to be one atomic operation in the store.
 
   - id: flood-load
-    ask: Your store has 10 shards, keyed by {client}, and {floodRate * 4} checks a second are spread evenly over them. Then another {floodRate} a second arrive for a single {client}, and you reject nearly all of those. How many checks a second does the busiest shard get?
+    ask: Take a store with 10 shards, keyed by {client}, which share {floodRate * 4} checks a second evenly. Then another {floodRate} a second arrive for a single {client}, and you reject nearly all of those. How many checks a second does the busiest shard get?
     number: floodRate * 1.4
     unit: /s
     hint: A rejected request needs a check too. Where do that {client}'s checks go?
@@ -142,7 +147,7 @@ probes:
     because: Even rejecting a request takes work. The layer in front has many machines, so they can share that work.
 
   - id: held-tokens
-    ask: Say servers reserve tokens in batches. Each of the {servers} may hold {batchTokens} unspent tokens of one {client}, while the shared bucket refills. By how many {requests} can a burst exceed the bucket?
+    ask: Suppose {servers} servers reserve tokens in batches. Each may hold {batchTokens} unspent tokens of one {client}, while the shared bucket refills. By how many {requests} can a burst exceed the bucket?
     number: servers * batchTokens
     hint: The bucket refills even though the servers still hold tokens from it.
     because: A burst can spend the refilled bucket plus the {answer} tokens that the servers still hold. So keep the batches small.

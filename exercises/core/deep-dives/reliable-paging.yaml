@@ -13,18 +13,21 @@ approaches:
   - id: active-active
     name: Active-active, deduplicated at the end
     says: Evaluators in separate sites all run every rule. Notifiers tell each other what they've sent, and page anyway when in doubt.
+    words: [active active, dedup, gossip, alertmanager, all + evaluate, both + evaluate, independent*, redundant, all + run, both + run]
     when: The default. There's no failover to go wrong. It doubles the queries, and sometimes pages twice.
     probes: [partition, delay, watchdog, cores, no-data, fingerprint]
 
   - id: standby
     name: An active server with a standby
     says: One site evaluates and pages. A standby elsewhere copies its alert state, and takes over by itself when the heartbeats stop.
+    words: [standby, active passive, failover, fail over, take over, secondary]
     when: Right when queries are expensive. Detection uses up part of the two minutes, and the failover path is rarely exercised.
     probes: [delay, watchdog, partition, cores, no-data, fingerprint]
 
   - id: consensus
     name: Exactly once, through consensus
     says: The servers elect a leader, which commits each page to a strongly consistent store before it calls, so that none goes out twice.
+    words: [leader election, elect, raft, paxos, consensus, strongly consistent]
     unfit: In a network outage, the leader may not reach a majority, so it can't commit the page. No phone rings, just when you need it to.
 
 probes:
@@ -42,7 +45,7 @@ probes:
     because: Neither notifier can know whether the other has paged. A duplicate page is only annoying, while a missed one prolongs an outage.
 
   - id: delay
-    ask: Metrics arrive 15 seconds late, and a rule runs every 15. It fires after being true for {pendingSeconds} seconds. Grouping adds 5, and covering for a dead notifier 20. At worst, after how many seconds is the call placed?
+    ask: Metrics arrive 15 seconds late, and a rule runs every 15. Suppose this one fires after being true for {pendingSeconds} seconds. Grouping adds 5, and covering for a dead notifier 20. At worst, after how many seconds is the call placed?
     number: 55 + pendingSeconds
     unit: s
     hint: In the worst case, the problem shows up just after the rule has run.

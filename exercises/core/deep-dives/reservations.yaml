@@ -25,18 +25,21 @@ approaches:
   - id: expiry-in-row
     name: A conditional write with an expiry time
     says: One conditional write stores the holder and a deadline, and succeeds only if the {item} is free or its hold has run out.
+    words: [expires at, held until, expiry time*, expiration time*, deadline, lazy, lazily, timestamp, treat + expired, conditional + expir*, expiry + column, expiry + row, in the past, until + column]
     when: The default. Correctness doesn't depend on any background job, but every reader has to treat an expired hold as free.
     probes: [late-confirm, flow, idle-holds, whose-clock, hoarding, own-hold, stale-view]
 
   - id: sweeper
     name: A status and a sweeper
     says: An atomic write or a unique constraint marks the {item} as held, and a background job or timer releases old holds.
+    words: [sweep*, cron, background job, reaper, cleanup, delayed message, delay queue, timer, scheduled job, job + release, worker + release, scheduler, periodic*, job, runs every, scan, background]
     when: Right when a release has to trigger something, such as raising a count or telling the next in line. A late job keeps things blocked for longer.
     probes: [sweeper-delay, flow, sweeper-race, late-confirm, hoarding, own-hold, stale-view]
 
   - id: cache-hold
     name: A hold in a cache, with a final check
     says: The hold is a cache key with a TTL, set only if it's absent. The database has the last word, with a conditional write at the end.
+    words: [redis + conditional, redis + database, redis + postgres*, cache + database, setnx + database, redis + constraint, redis + ttl + final]
     when: Right when most attempts lose and you want them off the database. The cache can forget a hold, so a {holder} is sometimes refused at the last step.
     topic: leases-and-fencing
     needs: [cache]
@@ -45,11 +48,13 @@ approaches:
   - id: open-transaction
     name: A transaction that stays open
     says: I lock the row of the {item} in a transaction, and commit when the {step} arrives. A rollback frees it automatically.
+    words: [transaction open, open transaction, for update + until, lock + until + commit, lock + row + rollback]
     unfit: Each transaction ties up a database connection while it waits. At {holdRate} holds a second, you'd need up to {holdRate * holdSeconds} connections.
 
   - id: cache-only
     name: A lock in a cache, and nothing else
     says: I take a distributed lock with a TTL on the {item}. Whoever got the lock writes the final record once the {step} arrives.
+    words: [distributed lock, redis lock, redlock, lock + ttl, redis + ttl, redis + lock, redis + set nx, redis + expire]
     unfit: The lock expires just before the {step} arrives, and a second {holder} takes it. Both write the final record, because the database checks nothing.
     topic: leases-and-fencing
 
@@ -74,7 +79,7 @@ probes:
     because: The record now has the ID of Ben's hold, so Ana's write changes nothing. You then have to refuse or undo her {step}.
 
   - id: idle-holds
-    ask: You grant {holdRate} holds a second. Four in five are confirmed after {confirmSeconds} seconds, and the rest expire after {holdSeconds}. How many holds are open at once?
+    ask: Suppose you grant {holdRate} holds a second. Four in five are confirmed after {confirmSeconds} seconds, and the rest expire after {holdSeconds}. How many holds are open at once?
     number: holdRate * (0.8 * confirmSeconds + 0.2 * holdSeconds)
     hint: Multiply each group's rate by its duration.
     because: Rate times duration gives {holdRate * 0.8 * confirmSeconds} holds that will be confirmed and {holdRate * 0.2 * holdSeconds} that will expire, or {answer} in all.

@@ -13,30 +13,35 @@ approaches:
   - id: random
     name: A random code and a conditional insert
     says: I draw seven random base62 characters, and insert the link only if that code is free. On a collision, I draw again.
+    words: [random, draw, retry + collision]
     when: The default. It needs no counter, and codes reveal nothing. One place has to decide whether a code is free.
     probes: [collisions, two-regions, claim, guessing, alias, birthday]
 
   - id: counter
     name: A counter in base62
     says: Each server reserves a range of numbers from a durable counter, and encodes the next one in base62 for each new link.
+    words: [counter, range, sequence, auto increment, snowflake, block of, ticket server]
     when: Right for the shortest codes, with no retries. They can be enumerated unless you encrypt the number.
     probes: [wasted, enumerate, counter-failover, guessing, alias]
 
   - id: pool
     name: A key generation service
     says: A service generates unique random codes in advance. Servers claim them in batches, and use one for each new link.
+    words: [pre generat*, in advance, key generation service, kgs, pool, ahead of time, pre generat* + random, in advance + random]
     when: Right when creation must never retry. It's one more service, and a claim has to be durable before its codes are used.
     probes: [wasted, counter-failover, alias, guessing, birthday]
 
   - id: hash-check
     name: A hash, with a check for collisions
     says: I take seven characters of the URL's hash, and insert if absent. If another URL has that code, I add a salt and try again.
+    words: [hash + collision + salt, hash + collision + retry, hash + rehash, hash + salt, md5 + collision, sha + collision]
     when: Right when equal URLs should share a link. It collides as often as random codes do.
     probes: [collisions, claim, two-regions, guessing, alias, birthday]
 
   - id: hash
     name: A truncated hash
     says: I hash the URL with SHA-256, and store the link under the first seven characters, so servers need no check or coordination.
+    words: [hash, md5, sha, truncate]
     unfit: Seven characters are too few to keep billions of URLs apart. Millions get a code that's taken, and overwrite another user's link.
 
 probes:
@@ -47,7 +52,7 @@ probes:
     because: One code in {3500000000000 / links} is taken, so about {answer} links need a second try. That's too many to ignore.
 
   - id: wasted
-    ask: Each of 40 servers takes {block} codes at a time, and forgets the rest when it restarts, once a day. About how many codes are wasted in a year?
+    ask: Take a fleet of 40 servers. Each takes {block} codes at a time, and forgets the rest when it restarts, once a day. About how many codes are wasted in a year?
     number: 40 * block / 2 * 365
     hint: On average, how much of a batch is left?
     because: Each restart wastes half a batch on average, or about {answer} codes a year. Seven characters give you trillions, so that's harmless.

@@ -22,18 +22,21 @@ approaches:
   - id: provider-key
     name: Retries with an idempotency key
     says: I record the {action} as pending, and retry with the same idempotency key until the {provider} gives a definite answer.
+    words: [idempotency key, same key, same id, key + retry]
     when: The default if the other side honors keys. The outcome may stay unknown for a while, and the other side remembers keys for a limited time.
     probes: [which-key, flow, catch-up, key-expired, unknown-count, definite-failure, outage-attempts]
 
   - id: reconcile
     name: Reconciliation
     says: I record the {action} as pending, and don't resend it blindly. A job asks the {provider} what happened, or a callback tells me.
+    words: [reconcil*, webhook, callback, status + query, status + ask, status + check, status + poll, look up, ask + provider, query + provider, poll]
     when: Right when the other side can be queried by your reference, and as a safety net behind retries. It's slower, and "not found" isn't final.
     probes: [not-found, flow, catch-up, late-answer, unknown-count, definite-failure, outage-attempts]
 
   - id: at-least-once
     name: At least once
     says: I make the call first and mark it as done afterward. After a crash I call again, and accept a rare duplicate over a loss.
+    words: [at least once, accept + duplicate, tolerate + duplicate, duplicate + better, twice + better, mark + after*, call again, send again, twice + fine, duplicate + fine, duplicate + acceptable, resend]
     when: Right when the other side has no keys and a duplicate is only a nuisance. Every crash or timeout can repeat the calls in flight.
     topic: messaging
     probes: [crash-duplicates, flow, shrink-window, workflow-engine, unknown-count, definite-failure, outage-attempts]
@@ -41,11 +44,13 @@ approaches:
   - id: mark-first
     name: Marking it as done first
     says: I atomically mark the {action} as done before I make the call. Any retry sees that mark and skips it, so it happens exactly once.
+    words: [at most once, mark + sent + before, mark + done + before]
     unfit: Say your server sets the mark, and crashes before the call. Every retry skips it, so the {action} never happens, although your records say that it did.
 
   - id: one-transaction
     name: The call inside a transaction
     says: I make the call inside my database transaction. If the call fails or times out, I roll back, so both sides stay consistent.
+    words: [roll back, inside + transaction, within + transaction]
     unfit: Your rollback doesn't reach the {provider}. The {action} may have happened, and you've just erased your only record of it.
     topic: atomic-commitment
 
@@ -116,7 +121,7 @@ probes:
     because: Only one of the two updates finds the record still pending, so only that one starts the next step.
 
   - id: crash-duplicates
-    ask: You run {workers} workers. Each takes a batch of {inFlight}, makes the calls one by one, and then marks the whole batch as done. A bad deployment kills all of them at random moments. About how many duplicates do you expect?
+    ask: Take a pool of {workers} workers. Each takes a batch of {inFlight}, makes the calls one by one, and then marks the whole batch as done. A bad deployment kills all of them at random moments. About how many duplicates do you expect?
     number: workers * inFlight / 2
     hint: How far through its batch is the average worker?
     because: The average worker has made half of its calls without recording them, so about {answer} are repeated. Marking each call by itself cuts that to at most one for each worker.
@@ -148,7 +153,7 @@ probes:
     because: The engine knows only that the step never reported back, so it runs the step again. You still have to make each step idempotent.
 
   - id: unknown-count
-    ask: For {outageMinutes} minutes, 5% of your {rate} calls a second time out. Four in five of those did go through. If you sent them all again as new calls, how many duplicates would that make?
+    ask: For {outageMinutes} minutes, you make {rate} calls a second to the {provider}, and 5% time out. Four in five of those did go through. If you sent them all again as new calls, how many duplicates would that make?
     number: rate * outageMinutes * 60 * 0.04
     hint: Only the calls that went through would be doubled.
     because: Of all calls, 4% timed out but went through, so resending makes {answer} duplicates.

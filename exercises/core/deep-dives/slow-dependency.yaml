@@ -13,18 +13,21 @@ approaches:
   - id: queue
     name: Charging in the background
     says: I save the order as pending, and answer at once. Workers call the provider from a durable queue, with their own limit.
+    words: [queue, async*, worker, pending, background, outbox]
     when: The default. You keep taking orders, but customers see a pending state, and some learn of a decline later.
     probes: [slots, pending, timed-out, turned-away, half-open, slow-success]
 
   - id: breaker
     name: A bulkhead and a circuit breaker
     says: I cap the slots that payments may use, set a timeout, and open a circuit breaker that fails fast while the provider is unwell.
+    words: [breaker, bulkhead, fail fast, semaphore, cap, separate pool, limit + concurren*]
     when: Right when customers need the result at once. Browsing survives, but you turn most orders away until the provider recovers.
     probes: [turned-away, slow-success, half-open, slots, timed-out]
 
   - id: retry
     name: Timeouts and retries
     says: I call the provider within the request, with a 30-second timeout, and make up to three attempts with backoff and jitter.
+    words: [retry + backoff, retries + backoff, longer timeout]
     unfit: Each payment holds a slot for {slowSeconds} seconds, so they need {300 * slowSeconds}, and you have 2,000. None is left for customers who only browse.
 
 probes:
@@ -35,7 +38,7 @@ probes:
     because: Rate times duration makes {answer} open calls. That's cheap if they don't each block a thread, and if the provider allows that many.
 
   - id: turned-away
-    ask: You allow {cap} calls at once, and each takes {slowSeconds} seconds. What percentage of the 300 payments a second can you complete?
+    ask: Suppose the provider cuts you to {cap} calls at once, and each takes {slowSeconds} seconds. What percentage of the 300 payments a second can you complete?
     number: cap / slowSeconds / 3
     unit: "%"
     hint: Throughput is concurrency divided by latency.

@@ -3,7 +3,15 @@ import { SOLID } from '../../course/interview/deep-dives/outcome.ts';
 import { numeralsIn } from '../../course/interview/evidence.ts';
 import { spokenNumber } from '../../course/pack/deep-dives/blanks.ts';
 import { isBuiltIn } from '../../course/pack/built-in.ts';
-import { divesOf, LEVELS, variantOf, type Dive, type Numbers, type Probe } from '../../course/pack/deep-dives/dive.ts';
+import {
+  divesOf,
+  LEVELS,
+  variantOf,
+  withoutRepeats,
+  type Dive,
+  type Numbers,
+  type Probe,
+} from '../../course/pack/deep-dives/dive.ts';
 import { missedGoals } from '../../course/pack/deep-dives/goals.ts';
 import { deepDivePath } from '../../course/pack/deep-dives/load.ts';
 import { readText, type PackFiles } from '../../course/pack/files.ts';
@@ -68,12 +76,12 @@ function flawsOfVariant(dive: Dive, numbers: Numbers): Giveaway[] {
   ];
 }
 
-export function giveawaysIn({ approaches }: Dive): Giveaway[] {
+export function giveawaysIn({ approaches, skip }: Dive): Giveaway[] {
   const says = approaches.map((approach) => approach.says);
   const longest = approaches.find((approach) => says.every((other) => other.length <= approach.says.length))!;
   return [
     ...(isUneven(says) ? [uneven('approaches', longest.id, 'the approaches')] : []),
-    ...approaches.flatMap(({ id, probes }) => [...giveawaysOfApproach(id, probes)]),
+    ...approaches.flatMap(({ id, probes }) => [...giveawaysOfApproach(id, withoutRepeats(probes, skip))]),
     ...approaches.flatMap(({ probes }) => probes.flatMap(giveawaysOfProbe)),
   ];
 }

@@ -92,16 +92,16 @@ function scriptOf(challenge: Challenge, { conditions }: WrittenQuestion, dives: 
   ];
 }
 
-function diveOf({ opening, hint, approaches }: Dive): string {
+function diveOf({ opening, hint, approaches, skip }: Dive): string {
   const start = [`Ask: ${opening}`, `Hint: ${hint}`, 'Then follow the approach that they describe.'];
-  return [...start.map(paragraph), ...approaches.map(approachOf)].join('');
+  return [...start.map(paragraph), ...approaches.map((approach) => approachOf(approach, skip))].join('');
 }
 
-function approachOf({ name, says, unfit, probes }: Approach): string {
+function approachOf({ name, says, unfit, probes }: Approach, skip: Dive['skip']): string {
   const heading = `<h3>${escapeXml(name)}</h3>\n${paragraph(`“${says}”`)}`;
   if (unfit) return heading + paragraph(`This doesn't work here. ${unfit}`);
   // Such a probe points at a checker's finding, and a partner has no checker.
-  const spoken = probes.filter(({ kind }) => kind !== 'flow');
+  const spoken = probes.filter(({ id, kind }) => kind !== 'flow' && !skip.includes(id));
   return heading + table(['Ask', 'A good answer', 'Weak answers, and your reply'], spoken.map(probeRow));
 }
 

@@ -20,7 +20,9 @@ const Setup = v.object({
       text,
       options,
       unit: v.exactOptional(text),
-      answer: v.exactOptional(v.object({ value: text, source: v.picklist(['drawing', 'estimate', 'candidate']) })),
+      answer: v.exactOptional(
+        v.object({ value: text, source: v.picklist(['drawing', 'estimate', 'data model', 'candidate']) }),
+      ),
     }),
   ),
   paths: list(

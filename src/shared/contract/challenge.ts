@@ -68,7 +68,7 @@ export interface ChallengeQuestion {
   /** Stands after the field. */
   readonly unit?: string;
   /** Missing while the question is open. What we read in the drawing is a proposal. */
-  readonly answer?: { readonly value: string; readonly source: 'drawing' | 'estimate' | 'candidate' };
+  readonly answer?: { readonly value: string; readonly source: 'drawing' | 'estimate' | 'data model' | 'candidate' };
 }
 
 export interface ChallengePath {

@@ -26,6 +26,10 @@ export const DiveStep = v.object({
   /** Of a number, such as `ms`. */
   unit: v.optional(v.string()),
   canHint: v.boolean(),
+  /** The option that the interviewer has just repeated back, which the candidate only has to confirm. */
+  proposal: v.optional(v.string()),
+  /** Whether it follows up on an approach that we read from a run, which the candidate can still `correct`. */
+  canCorrect: v.optional(v.boolean()),
   /** The options that a language model found in the candidate's words. Empty if it found none. */
   readings: v.optional(v.array(v.object({ option: v.string(), quote: v.string() }))),
 });
@@ -41,6 +45,8 @@ export const DiveMove = v.variant('kind', [
   v.object({ kind: v.literal('number'), text: typed }),
   /** The candidate has changed the drawing. */
   v.object({ kind: v.literal('check') }),
+  /** "That's not what I did." */
+  v.object({ kind: v.literal('correct') }),
   v.object({ kind: v.literal('hint') }),
   /** "I don't know." It fits every step. */
   v.object({ kind: v.literal('pass') }),

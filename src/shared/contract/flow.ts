@@ -26,6 +26,21 @@ export const FLOW_FAULTS = [
 
 export type FlowFault = (typeof FLOW_FAULTS)[number];
 
+/** What statements can be seen to use. A `version check` writes only if a value is still the one that was read. */
+export const TECHNIQUES = [
+  'transaction',
+  'row lock',
+  'conditional write',
+  'version check',
+  'insert',
+  'increment',
+  'single writer',
+  'idempotency key',
+  'consumer',
+] as const;
+
+export type Technique = (typeof TECHNIQUES)[number];
+
 export interface FlowRecord {
   /** What steps call it: "seat". */
   readonly name: string;

@@ -5,7 +5,7 @@ import { partnerSheet } from '../../../src/course/interview/partner-sheet.ts';
 const options = [{ text: 'Lock in order.' }, { text: 'Wait longer.', pushback: 'For whom?' }];
 const probes = [{ id: 'deadlock', kind: 'choice', ask: 'Fix it?', hint: 'A cycle.', because: 'No cycle.', options }];
 const approaches = [{ name: 'Locks', says: 'I lock.', probes }];
-const dive = { title: 'Contention', opening: 'Two at once?', hint: 'Who decides?', approaches };
+const dive = { title: 'Contention', opening: 'Two at once?', hint: 'Who decides?', approaches, skip: [] };
 
 describe('a partner sheet', () => {
   const interview = { opening: 'Design a shop.', facts: [{ question: 'How many?', answer: '50.' }], rubric: [] };

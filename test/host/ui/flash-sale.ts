@@ -1,6 +1,6 @@
 /** A whole mock about the flash sale, by a candidate whose first design and first flow both break. */
 import type { Frame } from 'playwright-core';
-import { freshProbes } from '../../../src/course/interview/deep-dives/history.ts';
+import { LEVELS, withoutRepeats } from '../../../src/course/pack/deep-dives/dive.ts';
 import { coreDives } from '../../course/interview/interviewee.ts';
 import type { Workbench } from '../../harness/workbench.ts';
 import { choose, drawn } from './learner.ts';
@@ -77,22 +77,22 @@ export async function playFlashSale(workbench: Workbench, look?: (moment: string
   await statements.fill(flowWith("update reservation set state = 'paying' where id = 'r1' and state = 'held'"));
   await run('Run it again', 'held', 'safe-flow');
 
-  await frame.getByText("Let's go deeper into “The last console”").waitFor();
+  await frame.getByText("Let's build on “The last console”").waitFor();
   await look?.('deep-dive');
-  await answerDive(frame, 'reservations', 'late-confirm');
+  await answerDive(frame, 'reservations', 'sweeper');
   await press(frame, 'Next challenge');
-  await answerDive(frame, 'flash-stock', 'rows');
+  await answerDive(frame, 'flash-stock', 'buckets');
   for (const name of ['Continue', 'Finish and get the review']) await press(frame, name);
   await frame.getByText('4 challenges:').waitFor();
   return frame;
 }
 
-/** @param settled the follow-up that an earlier challenge has answered */
-async function answerDive(frame: Frame, name: string, settled: string): Promise<void> {
+/** @param shown the approach that an earlier challenge has shown */
+async function answerDive(frame: Frame, name: string, shown: string): Promise<void> {
   const dive = (await coreDives('flash-sale')).find(({ id }) => id === name)!;
-  const { says, probes } = dive.approaches.find(({ unfit }) => !unfit)!;
-  await press(frame, says);
-  for (const probe of freshProbes(probes, [settled]).filter(({ kind }) => kind === 'number' || kind === 'choice')) {
+  const { probes } = dive.approaches.find(({ id }) => id === shown)!;
+  const asked = withoutRepeats(probes, dive.skip).filter(({ kind }) => kind === 'number' || kind === 'choice');
+  for (const probe of asked.slice(0, LEVELS)) {
     await frame.getByText(probe.ask).waitFor();
     if (probe.kind === 'choice') await press(frame, probe.options.find(({ pushback }) => !pushback)!.text);
     if (probe.kind !== 'number') continue;

@@ -1,5 +1,6 @@
 /** How the candidate answers the interviewer's current question. */
 import { useSignal, type Signal } from '@preact/signals';
+import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { ChallengeView } from '../../../src/shared/contract/challenge-step.ts';
 import type { DiveMove, DiveStep } from '../../../src/shared/contract/dives.ts';
 import { listed } from '../../../src/shared/util/text.ts';
@@ -14,7 +15,21 @@ interface ReplyProps {
 
 export function Reply({ view: { isReading, problem }, step, text, move }: ReplyProps) {
   const showsAll = useSignal(false);
-  const { kind, options, unit, canHint, readings } = step;
+  const form = useRef<HTMLFormElement>(null);
+  // The button that had the focus is gone.
+  useLayoutEffect(() => {
+    if (showsAll.value) form.current?.querySelector<HTMLElement>('.option')?.focus();
+  }, [showsAll.value]);
+  const { kind, options, unit, canHint, canCorrect, readings, proposal } = step;
+  if (proposal !== undefined && !showsAll.value)
+    return (
+      <div class="dive-actions">
+        <Button onClick={() => move({ kind: 'pick', id: proposal })}>Yes, go on</Button>
+        <Button appearance="secondary" onClick={() => (showsAll.value = true)}>
+          That's not what I meant
+        </Button>
+      </div>
+    );
   const isRead = readings !== undefined && readings.length > 0;
   const isNarrowed = !showsAll.value && options.length > 0 && (isReading === true || isRead);
   const offered = isNarrowed ? options.filter(({ id }) => readings?.some(({ option }) => option === id)) : options;
@@ -34,7 +49,7 @@ export function Reply({ view: { isReading, problem }, step, text, move }: ReplyP
     onInput: ({ currentTarget }: { currentTarget: { value: string } }) => (text.value = currentTarget.value),
   };
   return (
-    <form class="dive-reply" onSubmit={send}>
+    <form ref={form} class="dive-reply" onSubmit={send}>
       {isTyped && (
         <label class="written">
           <span class="written-label">{unit ? `Your answer (${unit})` : 'Your answer'}</span>
@@ -45,7 +60,9 @@ export function Reply({ view: { isReading, problem }, step, text, move }: ReplyP
           )}
         </label>
       )}
-      <p role="status">{problem ?? (showsAll.value ? '' : statusOf(step, isReading))}</p>
+      <p role="status">
+        {problem ?? (showsAll.value ? (proposal ? 'Which of these is closer?' : '') : statusOf(step, isReading))}
+      </p>
       {offered.map((option) => (
         <button key={option.id} type="button" class="option" onClick={() => move({ kind: 'pick', id: option.id })}>
           {option.text}
@@ -70,6 +87,11 @@ export function Reply({ view: { isReading, problem }, step, text, move }: ReplyP
         <Button appearance="secondary" onClick={() => move({ kind: 'pass' })}>
           I don't know
         </Button>
+        {canCorrect && (
+          <Button appearance="secondary" onClick={() => move({ kind: 'correct' })}>
+            That's not what I did
+          </Button>
+        )}
       </div>
     </form>
   );

@@ -5,7 +5,7 @@ import { Approach, AS_DRAWN } from '../../../shared/contract/challenge.ts';
 import { DiveMove } from '../../../shared/contract/dives.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import { variantOf, type Dive } from '../../pack/deep-dives/dive.ts';
-import { answerDive, followUpOn, startDive } from '../deep-dives/conversation.ts';
+import { answerDive, startDive, startingWith } from '../deep-dives/conversation.ts';
 import { drawNumbers, roundsOf, solvedProbes } from '../deep-dives/history.ts';
 import { outcomeOf } from '../deep-dives/outcome.ts';
 import { answerAloud, withReading } from '../deep-dives/spoken.ts';
@@ -13,6 +13,7 @@ import { DiveState, stepOf } from '../deep-dives/state.ts';
 import { challengeFor, challengesAfter, divesBesides, type Agenda, type Planned } from './agenda.ts';
 import { hasHeld, moveInTrial, recordOfTrial, recordOfUnrunnable, startTrial, TrialState } from './attempts.ts';
 import { BOXES, ChallengeRecord, recordOfDive } from './record.ts';
+import { settledStart } from './settlement.ts';
 import type { Trial } from './trials.ts';
 import { confirmed, proposedPaths, WALK, withMove, type Proposer } from './walk.ts';
 
@@ -170,29 +171,20 @@ function close(round: Round, record: ChallengeRecord): Round {
  */
 function begin(agenda: Agenda, round: Round, next: Planned | undefined, answered = round.challenges): Round {
   if (!next) return { ...round, open: undefined };
-  if (next.kind === 'dive') return { ...round, open: { kind: 'dive', state: beginDive(agenda, next.dive, answered) } };
+  if (next.kind === 'dive')
+    return { ...round, open: { kind: 'dive', state: beginDive(agenda, round, next.dive, answered) } };
   const last = agenda.faced.findLast(({ id }) => id === next.id);
   const approach = proposerFor(agenda, next) === next ? undefined : round.approach;
   return { ...round, open: startTrial(next.id, last ? (last.variant + 1) % next.variants : 0, approach) };
 }
 
-function beginDive(agenda: Agenda, id: string, answered: readonly ChallengeRecord[]): DiveState {
-  const { dives, mistakes, seed, isSpoken } = agenda;
-  const dive = dives.find((each) => each.id === id)!;
+function beginDive(agenda: Agenda, round: Round, id: string, answered: readonly ChallengeRecord[]): DiveState {
+  const { dives, mistakes, seed } = agenda;
+  const written = dives.find((each) => each.id === id)!;
   const history = mistakes.history ?? [];
-  const numbers = drawNumbers(dive, history, seed);
-  const trial = settlerOf(agenda, id, answered);
-  const settled = trial?.settles?.[id] ?? [];
-  const solved = [...solvedProbes(dive, history).filter((probe) => !settled.includes(probe)), ...settled];
-  const state = { ...startDive(variantOf(dive, numbers) ?? dive, seed), numbers, solved };
-  // A language model finds the answer in what was said before.
-  return trial && !isSpoken ? followUpOn(trial.title, state) : state;
-}
-
-/** The trial in which the candidate has already answered a deep dive's open question. */
-function settlerOf({ challenges }: Agenda, dive: string, answered: readonly ChallengeRecord[]): Trial | undefined {
-  const hasRun = ({ id }: Trial): boolean => answered.some((each) => each.id === id && each.standing !== 'not checked');
-  return challenges
-    .filter((each) => each.kind !== 'dive')
-    .find((trial) => Object.hasOwn(trial.settles ?? {}, dive) && hasRun(trial));
+  const numbers = drawNumbers(written, history, seed);
+  const dive = variantOf(written, numbers) ?? written;
+  const state = { ...startDive(dive, seed), numbers, solved: solvedProbes(dive, history) };
+  const start = settledStart(agenda, id, answered, round.approach ?? AS_DRAWN);
+  return start ? startingWith(start, dive, state, agenda.claimsIn(round.design)) : state;
 }

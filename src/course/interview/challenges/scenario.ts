@@ -1,5 +1,6 @@
 /** The agenda of an interview, from its scenario and its format. */
 import type { PosedQuestion } from '../../../shared/contract/any-question.ts';
+import type { RunChallenge } from '../../../design/checks/challenges/challenge.ts';
 import { incidentsIn } from '../../../design/checks/challenges/incidents.ts';
 import { setUpWalkthrough, walkthroughOf } from '../../../design/checks/challenges/walkthrough.ts';
 import { assess } from '../../../design/checks/assess.ts';
@@ -14,6 +15,7 @@ import type { Stages } from '../stages/stages.ts';
 import { roomIn } from '../stages/timetable.ts';
 import type { WrittenQuestion } from '../material.ts';
 import type { Agenda, Planned } from './agenda.ts';
+import { withProposal } from './earlier-choices.ts';
 import { BOXES, challengeOfDive } from './record.ts';
 import { trialOfBoxes, trialOfRace, trialOfRun } from './trials.ts';
 
@@ -55,10 +57,17 @@ function plannedChallenges({ scenario: { question }, entries, set, stages }: Int
   const challenges = challengesOf(question).flatMap((challenge): Planned | [] => {
     if (challenge.kind === 'dive') return set.dives.some(({ id }) => id === challenge.dive) ? challenge : [];
     if (challenge.kind === 'race') return flow ? trialOfRace(challenge, flow) : [];
-    const estimatedRate = challenge.estimate && stages && estimatedIn(stages).get(challenge.estimate);
-    return trialOfRun(estimatedRate ? { ...challenge, estimatedRate } : challenge);
+    return trialOfRun(stages ? withEarlierAnswers(challenge, stages) : challenge);
   });
   return question.challenges ? challenges : [trialOfBoxes(boxesCheckOf(question)), ...challenges];
+}
+
+function withEarlierAnswers(challenge: RunChallenge, stages: Stages): RunChallenge {
+  const estimates = estimatedIn(stages);
+  const estimatedRate = challenge.estimate && estimates.get(challenge.estimate);
+  const dataModel = stages.workOf('data-model')?.text ?? '';
+  const choices = challenge.choices.map((choice) => withProposal(choice, estimates, dataModel));
+  return { ...challenge, choices, ...(estimatedRate && { estimatedRate }) };
 }
 
 /**

@@ -28,7 +28,7 @@ export function againstEarlier(
   dives: readonly Dive[],
   earlier: readonly DiveState[],
 ): Contradiction | undefined {
-  for (const state of earlier.filter(({ isAssigned }) => !isAssigned)) {
+  for (const state of earlier.filter(({ isAssigned, isInferred }) => !isAssigned && !isInferred)) {
     const other = dives.find(({ id }) => id === state.dive);
     const chosen = other && approachOf(other, state);
     if (!chosen) continue;

@@ -4,6 +4,7 @@ import { UserError } from '../../../shared/util/user-error.ts';
 import type { Approach, Dive } from '../../pack/deep-dives/dive.ts';
 import type { Claims } from './claims.ts';
 import { againstDrawing, againstEarlier, againstEstimates } from './contradictions.ts';
+import { approachIn } from './own-words.ts';
 import { answerProbe, askNext } from './probes.ts';
 import { approachOf, hinted, pointedOut, probeOf, said, stepOf, WHICH_APPROACH, type DiveState } from './state.ts';
 
@@ -16,8 +17,8 @@ export interface DiveContext {
   readonly earlier: readonly DiveState[];
 }
 
-/** The follow-ups depend on the approach, and a run or a search doesn't name it. */
-const WHICH_SOLUTION = 'Which of these is closest to your solution?';
+/** What takes the place of the open question: the approach that a challenge has shown, or a question that is new. */
+export type Start = { readonly approach: string; readonly recap: string } | { readonly opening: string };
 
 const ANSWERED_BY: Readonly<Record<DiveStep['kind'], DiveMove['kind']>> = {
   open: 'say',
@@ -48,10 +49,17 @@ export function startDive(dive: Dive, seed: string): DiveState {
   };
 }
 
-/** A dive that has just begun, without its open question, which the challenge with this title has asked. */
-export function followUpOn(title: string, state: DiveState): DiveState {
-  const text = `Let's go deeper into “${title}”. ${WHICH_SOLUTION}`;
-  return { ...state, phase: 'approach', lines: [{ by: 'interviewer', text }] };
+/** A dive that has just begun, without its open question, which a challenge has already asked. */
+export function startingWith(start: Start, dive: Dive, state: DiveState, claims: Claims): DiveState {
+  const silent = { ...state, lines: [] };
+  if ('opening' in start) return said({ ...silent, ...start }, 'interviewer', start.opening);
+  const inferred = { ...silent, approach: start.approach, isInferred: true };
+  return firstProbe(dive, said(inferred, 'interviewer', start.recap), claims);
+}
+
+/** Shows the approaches. */
+export function askWhich(state: DiveState, question = WHICH_APPROACH): DiveState {
+  return said({ ...state, phase: 'approach' }, 'interviewer', question);
 }
 
 /**
@@ -62,19 +70,28 @@ export function answerDive(dive: Dive, state: DiveState, move: DiveMove, context
   const step = stepOf(dive, state);
   if (!step || !fits(move, step)) throw new UserError("That doesn't answer the current question.");
   const probe = probeOf(dive, state);
-  if (move.kind === 'hint') return hinted(state, probe?.hint ?? dive.hint);
+  if (move.kind === 'hint') return hinted({ ...state, proposal: undefined }, probe?.hint ?? dive.hint);
+  if (move.kind === 'correct') return afterCorrection(state);
   if (probe) return answerProbe(dive, probe, state, move, context.claims);
-  if (move.kind === 'aloud') return said({ ...state, phase: 'approach' }, 'interviewer', WHICH_APPROACH);
+  if (move.kind === 'aloud') return askWhich(state);
   if (state.phase === 'open') return afterOwnWords(dive, state, move.kind === 'say' ? move.text.trim() : '');
   if (state.phase === 'drawing') return afterRedrawing(dive, state, move, context.claims);
   const picked = dive.approaches.find(({ id }) => move.kind === 'pick' && id === move.id);
-  return picked ? afterPicking(dive, picked, state, context) : afterNoApproach(dive, state, move, context.claims);
+  const { proposal, ...answered } = state;
+  if (!picked) return afterNoApproach(dive, answered, move, context.claims);
+  return afterPicking(
+    dive,
+    picked,
+    said(answered, 'candidate', picked.id === proposal ? 'Yes.' : picked.says),
+    context,
+  );
 }
 
 function fits(move: DiveMove, step: DiveStep): boolean {
   if (move.kind === 'pass') return true;
   if (move.kind === 'aloud') return step.kind === 'open';
   if (move.kind === 'hint') return step.canHint;
+  if (move.kind === 'correct') return step.canCorrect === true;
   if (move.kind === 'pick') return step.options.some(({ id }) => id === move.id);
   return move.kind === ANSWERED_BY[step.kind];
 }
@@ -82,18 +99,28 @@ function fits(move: DiveMove, step: DiveStep): boolean {
 /** Recognizing an approach is easier than proposing one, so a candidate who says nothing has had a hint. */
 function afterOwnWords(dive: Dive, state: DiveState, ownWords: string): DiveState {
   const answered = said({ ...state, ownWords }, 'candidate', ownWords || "I don't know.");
-  if (ownWords === '' && !state.isHinted) return hinted(answered, dive.hint);
-  return said({ ...answered, phase: 'approach' }, 'interviewer', WHICH_APPROACH);
+  if (ownWords === '')
+    return state.isHinted
+      ? askWhich(answered, 'Here are some ideas. Which would you try?')
+      : hinted(answered, dive.hint);
+  const heard = approachIn(ownWords, dive);
+  return heard
+    ? askWhich({ ...answered, proposal: heard.id }, `So your plan is: “${heard.says}”`)
+    : askWhich(answered, "I didn't quite follow that, sorry. Do you mean one of these?");
 }
 
-function afterPicking(dive: Dive, approach: Approach, state: DiveState, context: DiveContext): DiveState {
-  const picked = said(state, 'candidate', approach.says);
+function afterCorrection({ approach: _, probe: __, ...state }: DiveState): DiveState {
+  const corrected = said({ ...state, isInferred: false }, 'candidate', "That's not what I did.");
+  return askWhich(corrected, 'Then I misread it. Which of these is closer?');
+}
+
+function afterPicking(dive: Dive, approach: Approach, picked: DiveState, context: DiveContext): DiveState {
   if (approach.unfit !== undefined) {
-    const rejected = [...state.rejected, approach.id];
+    const rejected = [...picked.rejected, approach.id];
     return said({ ...picked, rejected }, 'interviewer', `${approach.unfit} What would you do instead?`);
   }
   const conflict = againstEarlier(dive, approach, context.dives, context.earlier);
-  const wasWarned = state.contradictions.some((each) => each.with === 'earlier answer');
+  const wasWarned = picked.contradictions.some((each) => each.with === 'earlier answer');
   if (conflict && !wasWarned) return said(pointedOut(picked, conflict), 'interviewer', 'Do you want to stay with it?');
   const chosen = { ...(conflict ? picked : resolved(picked)), approach: approach.id };
   const gap = againstDrawing(approach, context.claims);
@@ -107,7 +134,7 @@ function afterNoApproach(dive: Dive, state: DiveState, move: DiveMove, claims: C
   // The interviewer has just commented on the candidate's own approach.
   const answered = state.opinion === undefined ? said(resolved(state), 'candidate', words) : resolved(state);
   const proposal = `Then let's examine a common approach. Suppose that a teammate says, “${says}”`;
-  const told = move.kind === 'pass' ? hinted(answered, proposal) : said(answered, 'interviewer', proposal);
+  const told = move.kind === 'pass' ? hinted(answered, proposal, proposal) : said(answered, 'interviewer', proposal);
   return firstProbe(dive, { ...told, approach: id, isAssigned: true }, claims);
 }
 
@@ -121,7 +148,11 @@ function afterRedrawing(dive: Dive, state: DiveState, move: DiveMove, claims: Cl
 }
 
 function firstProbe(dive: Dive, state: DiveState, claims: Claims): DiveState {
-  return askNext(dive, againstEstimates(dive, claims).reduce(pointedOut, state), claims);
+  // After a correction, these have been pointed out already.
+  const news = againstEstimates(dive, claims).filter(
+    ({ text }) => !state.contradictions.some((each) => each.text === text),
+  );
+  return askNext(dive, news.reduce(pointedOut, state), claims);
 }
 
 /** Resolves the contradiction that was pointed out last. */

@@ -1,7 +1,7 @@
 /** Asks the follow-ups on an approach, and checks the answers. One hint or second attempt each; a miss ends the dive. */
 import type { DiveAnswer, DiveMove } from '../../../shared/contract/dives.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
-import { LEVELS, type Dive, type Probe } from '../../pack/deep-dives/dive.ts';
+import { LEVELS, withoutRepeats, type Dive, type Probe } from '../../pack/deep-dives/dive.ts';
 import { readNumber } from '../../practice/read-number.ts';
 import type { Claims } from './claims.ts';
 import { againstEstimates, isWithin, lacks, withUnit } from './contradictions.ts';
@@ -18,9 +18,12 @@ interface Attempt {
 }
 
 export function nextProbe(dive: Dive, state: DiveState, claims: Claims): Probe | undefined {
-  const probes = freshProbes(approachOf(dive, state)?.probes ?? [], state.solved ?? []);
+  const estimated = dive.estimates.flatMap(({ id, probe }) => (claims.estimates.has(id) && probe) || []);
+  const unasked = withoutRepeats(approachOf(dive, state)?.probes ?? [], [...dive.skip, ...estimated]);
+  const probes = freshProbes(unasked, state.solved ?? []);
   const later = probes.slice(probes.findIndex(({ id }) => id === state.probe) + 1);
-  return later.find((probe) => isWorthAsking(probe, claims));
+  // A stored dive may be at a probe that its pack now skips, and then they all count as later.
+  return later.find((probe) => isWorthAsking(probe, claims) && !state.answers.some((each) => each.probe === probe.id));
 }
 
 export function askNext(dive: Dive, state: DiveState, claims: Claims): DiveState {
@@ -37,7 +40,9 @@ export function answerProbe(dive: Dive, probe: Probe, state: DiveState, move: Di
   const { text, pushback } = attemptAt(probe, move, claims);
   const tried = said({ ...state, attempts: [...state.attempts, text] }, 'candidate', text);
   if (pushback !== undefined)
-    return state.isHinted ? missed(probe, tried) : hinted(said(tried, 'interviewer', pushback), probe.hint);
+    return state.isHinted
+      ? missed(probe, tried)
+      : hinted(said(tried, 'interviewer', `${pushback} Try again.`), probe.hint);
   const answered = recorded(probe, tried, state.isHinted ? 'hinted' : 'unaided');
   const agreed = said(answered, 'interviewer', `Right. ${probe.because}`);
   return askNext(dive, againstEstimates(dive, claims, probe.id).reduce(pointedOut, agreed), claims);

@@ -8,7 +8,7 @@ import type { Dive } from '../../pack/deep-dives/dive.ts';
 import { ABOUT_QUOTES, quoted } from '../material.ts';
 import { Words } from '../quotes.ts';
 import { objectsIn } from '../replies.ts';
-import { answerDive, type DiveContext } from './conversation.ts';
+import { answerDive, askWhich, type DiveContext } from './conversation.ts';
 import { acceptOpinion } from './probes.ts';
 import { NONE_OF_THESE, probeOf, said, stepOf, type DiveState } from './state.ts';
 
@@ -43,8 +43,8 @@ export function answerAloud(dive: Dive, state: DiveState, move: DiveMove, contex
   const words = move.kind === 'say' ? move.text.trim() : '';
   const step = spokenStepOf(dive, state);
   if (words !== '' && step?.kind === 'open') {
-    const heard = withAnswer(state, words);
-    return state.phase === 'open' ? answerDive(dive, heard, move, context) : said(heard, 'candidate', words);
+    const heard = said(withAnswer(state, words), 'candidate', words);
+    return state.phase === 'open' ? askWhich({ ...heard, ownWords: words }) : heard;
   }
   if (move.kind === 'aloud' && stepOf(dive, state)?.kind === 'choice') return withAnswer(state, words);
   const isOwn = move.kind === 'pick' && move.id === MY_OWN.id && step?.options.includes(MY_OWN);
@@ -64,7 +64,7 @@ export function readingPrompt(dive: Dive, state: DiveState, earlier: string): st
     : 'Say which options their answer amounts to, whether or not they are good ones.';
   return `You interview a candidate about a system design. ${task} ${ABOUT_QUOTES}
 
-The question: ${probeOf(dive, state)?.ask ?? dive.opening}
+The question: ${probeOf(dive, state)?.ask ?? state.opening ?? dive.opening}
 ${quoted(words)}
 
 ${options.map(({ text }, place) => `${place + 1}. ${text}`).join('\n')}

@@ -24,7 +24,11 @@ export const DiveState = v.object({
   phase: v.picklist(['open', 'approach', 'drawing', 'probe', 'done']),
   /** Everything that was said, including the current question. */
   lines: v.array(DiveLine),
+  /** Replaces the dive's open question, which a challenge has already asked. */
+  opening: v.optional(v.string()),
   ownWords: v.string(),
+  /** The approach that we found in those words, until the candidate has answered. */
+  proposal: v.optional(v.string()),
   /** The answers that a language model was given to read. */
   spoken: v.optional(v.array(Spoken)),
   approach: v.optional(v.string()),
@@ -32,6 +36,8 @@ export const DiveState = v.object({
   opinion: v.optional(v.string()),
   /** Whether the interviewer chose the approach, because the candidate had another one or none. */
   isAssigned: v.boolean(),
+  /** Whether we read the approach from a challenge that held. */
+  isInferred: v.optional(v.boolean()),
   /** The approaches that the candidate picked although they don't fit. */
   rejected: v.array(v.string()),
   probe: v.optional(v.string()),
@@ -62,18 +68,23 @@ export function stepOf(dive: Dive, state: DiveState): DiveStep | undefined {
   const canHint = !state.isHinted;
   switch (state.phase) {
     case 'open':
-      return { kind: 'open', question: dive.opening, options: [], canHint };
+      return { kind: 'open', question: state.opening ?? dive.opening, options: [], canHint };
     case 'approach': {
       const all = dive.approaches.map(({ id, says }) => ({ id, text: says }));
       const left = inSeededOrder(all, state).filter(({ id }) => !state.rejected.includes(id));
-      return { kind: 'approach', question: WHICH_APPROACH, options: [...left, NONE_OF_THESE], canHint };
+      const { proposal } = state;
+      const options = [...left, NONE_OF_THESE];
+      return { kind: 'approach', question: WHICH_APPROACH, options, canHint, ...(proposal && { proposal }) };
     }
     case 'drawing':
       return { kind: 'draw', question: state.contradictions.at(-1)?.text ?? '', options: [], canHint: false };
     case 'probe': {
       const probe = probeOf(dive, state);
       if (!probe || probe.kind === 'flow') return undefined;
-      return { kind: probe.kind, question: probe.ask, options: [], canHint, ...inputOf(probe, state) };
+      const step = { kind: probe.kind, question: probe.ask, options: [], canHint, ...inputOf(probe, state) };
+      // Later, a correction would be a way to take back an answer.
+      const canCorrect = state.isInferred && canHint && state.answers.length === 0;
+      return canCorrect ? { ...step, canCorrect } : step;
     }
     case 'done':
       return undefined;
@@ -84,8 +95,9 @@ export function said(state: DiveState, by: DiveLine['by'], text: string): DiveSt
   return { ...state, lines: [...state.lines, { by, text }] };
 }
 
-export function hinted(state: DiveState, hint: string): DiveState {
-  return said({ ...state, isHinted: true, hints: [...state.hints, hint] }, 'interviewer', hint);
+/** @param words by default they name it as a hint, since many are worded like a new question */
+export function hinted(state: DiveState, hint: string, words = `Here's a hint: ${hint}`): DiveState {
+  return said({ ...state, isHinted: true, hints: [...state.hints, hint] }, 'interviewer', words);
 }
 
 export function pointedOut(state: DiveState, contradiction: Contradiction): DiveState {

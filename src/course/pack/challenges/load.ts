@@ -8,12 +8,14 @@ import {
   type RunChallenge,
 } from '../../../design/checks/challenges/challenge.ts';
 import { Numbers } from '../../../design/checks/challenges/numbers.ts';
+import type { DeepDiveUse } from '../deep-dives/schema.ts';
 import type { Loading } from '../loading.ts';
 import { parseYaml } from '../yaml-document.ts';
 import { ChallengesFile } from './schema.ts';
+import { problemOfSettles } from './settles.ts';
 
 interface Scenario {
-  readonly deepDives?: readonly { readonly dive: string }[] | undefined;
+  readonly deepDives?: readonly DeepDiveUse[] | undefined;
   readonly estimates?: readonly { readonly id: string }[];
   readonly conditions?: { readonly flow?: unknown };
 }
@@ -41,7 +43,7 @@ export async function loadChallenges(
     (index) => ['challenges', index, 'id'],
   );
   const usable = challenges.filter((challenge, index) => {
-    const problem = problemOf(challenge, scenario);
+    const problem = problemOf(challenge, scenario) ?? problemOfSettles(challenge, scenario.deepDives ?? [], loading);
     if (problem) loading.reportAt(file, ['challenges', index], ...problem);
     return !problem;
   });
@@ -59,8 +61,12 @@ function problemOf(
     return conditions?.flow ? undefined : ['A race needs a flow.', 'Add "flow" to the conditions in question.yaml.'];
   if (!isRunChallenge(challenge)) return undefined;
   if (!conditions) return ['The question has no "conditions".', 'Add them to question.yaml.'];
-  if (challenge.estimate !== undefined && !estimates.some(({ id }) => id === challenge.estimate))
-    return [`The scenario has no estimate "${challenge.estimate}".`, 'Add it to question.yaml, or correct the id.'];
+  const proposing = challenge.choices.flatMap(({ options }) =>
+    options.flatMap((each) => Object.keys(each.estimates ?? {})),
+  );
+  const missing = [challenge.estimate ?? [], proposing].flat().find((name) => !estimates.some(({ id }) => id === name));
+  if (missing !== undefined)
+    return [`The scenario has no estimate "${missing}".`, 'Add it to question.yaml, or correct the id.'];
   return problemOfRun(challenge);
 }
 

@@ -2,6 +2,7 @@
 import * as v from 'valibot';
 import { MECHANISM_IDS } from '../../../shared/contract/challenge.ts';
 import { ROLES } from '../../../shared/contract/conditions.ts';
+import { TECHNIQUES } from '../../../shared/contract/flow.ts';
 import { list, slug, text, wholeNumber } from '../schema-parts.ts';
 
 function optional<Schema extends v.GenericSchema>(schema: Schema, description: string) {
@@ -81,7 +82,8 @@ const Target = v.strictObject({
 const Option = v.strictObject({
   id: slug('Names the option.'),
   label: text('As a candidate would say it.', 120),
-  words: words('Terms in a drawing that propose it.'),
+  words: words('Terms in a drawing or a data model that propose it.'),
+  estimates: optional(v.record(v.string(), v.number()), 'By the id of an estimate: the answer that proposes it.'),
   needs: optional(v.record(v.string(), Need), 'What the boxes have to be for it, by their ids.'),
   numbers: described(Amounts, 'The numbers that follow from it.'),
   means: text('Says after the run what follows from it. {name} stands for a number.'),
@@ -162,14 +164,45 @@ const heading = {
   defining: v.optional(described(v.boolean(), 'Whether this is what the scenario is about.'), false),
 };
 
+const kinds = list(v.picklist(ROLES), 'Any of these kinds of boxes. An empty list allows all.', 0, ROLES.length);
+
+const rule = {
+  id: slug("One of the dive's approaches."),
+  recap: text(
+    'What the interviewer says that the candidate did. {split} stands for the number of that mechanism.',
+    400,
+  ),
+};
+
+const RunRule = v.strictObject({
+  ...rule,
+  boxes: optional(v.record(v.string(), kinds), 'By the id of a box: what the candidate has named for it.'),
+  queued: optional(v.record(v.string(), kinds), 'By operation: the box in which it waits.'),
+  mechanisms: optional(
+    v.strictObject(v.entriesFromList(MECHANISM_IDS, v.exactOptional(kinds))),
+    'By mechanism: the box that has it.',
+  ),
+  answers: optional(v.record(v.string(), list(slug('An option.'), 'Any of these.', 1, 6)), 'By the id of a choice.'),
+});
+
+const RaceRule = v.strictObject({
+  ...rule,
+  statements: v.exactOptional(list(v.picklist(TECHNIQUES), "What the candidate's statements use, all of it.", 1, 4)),
+  operation: v.exactOptional(text('The only operation whose statements count.', 40)),
+});
+
+function settles<Rule extends v.GenericSchema>(Rule: Rule) {
+  const Settlement = v.strictObject({
+    approaches: v.exactOptional(list(Rule, 'The first that a solution meets names its approach.', 1, 8)),
+    opening: v.exactOptional(text('Asks for what the challenge has left open, if none does or nothing held.', 600)),
+  });
+  return optional(v.record(v.string(), Settlement), 'By a deep dive whose open question this asks too: how it opens.');
+}
+
 const coaching = {
   hint: text('Points toward the fix.', 400),
   fix: v.exactOptional(text('The fix in a sentence or two, for the page "Before the Interview".', 400)),
   cost: text('The model answer to "What does the fix cost?"', 600),
-  settles: optional(
-    v.record(v.string(), list(slug('The id of a probe.'), 'Its follow-ups that this answers too.', 0, 12)),
-    'The deep dives whose open question this asks too. After it, they go straight to their follow-ups.',
-  ),
 };
 
 const replaces = v.exactOptional(
@@ -195,6 +228,7 @@ const Run = v.strictObject({
   kind: kind('load', 'incident'),
   ...heading,
   ...coaching,
+  settles: settles(RunRule),
   replaces,
   situation: text('What the interviewer says. {name} stands for a number.', 600),
   dive: v.exactOptional(text('The deep dive that "Something else" leads to.', 80)),
@@ -247,6 +281,7 @@ const Race = v.strictObject({
   kind: kind('race'),
   ...heading,
   ...coaching,
+  settles: settles(RaceRule),
   replaces,
   drills,
   skippedCall: optional(Remedy, 'Replaces "fix" and "drills" if a crash made the flow skip its call.'),

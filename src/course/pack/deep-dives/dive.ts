@@ -21,6 +21,8 @@ export interface Dive {
   readonly references: DeepDiveTemplate['references'];
   /** Its numbers that the candidate has estimated earlier in the interview. */
   readonly estimates: readonly SharedEstimate[];
+  /** The ids of the probes that another part of the interview asks. */
+  readonly skip: readonly string[];
   /** Whether it's the problem that the scenario is about. */
   readonly isDefining: boolean;
   /** Whether only an interview that has already begun it still asks it. */
@@ -35,6 +37,8 @@ export interface Approach {
   readonly id: string;
   readonly name: string;
   readonly says: string;
+  /** The terms by which we recognize it in a candidate's answer. */
+  readonly words: readonly string[];
   readonly when: string | undefined;
   /** The interviewer's objection. Such an approach has no probes. */
   readonly unfit: string | undefined;
@@ -76,7 +80,11 @@ export interface SharedEstimate {
 
 type WrittenProbe = DeepDiveTemplate['probes'][number];
 type Estimates = readonly Pick<SharedEstimate, 'id' | 'ask' | 'unit'>[];
-type Use = Omit<DeepDiveUse, 'about' | 'vary'> & { readonly about: readonly string[]; readonly vary?: Dive['vary'] };
+type Use = Omit<DeepDiveUse, 'about' | 'skip' | 'vary'> & {
+  readonly about: readonly string[];
+  readonly skip?: Dive['skip'];
+  readonly vary?: Dive['vary'];
+};
 
 /** In the scenario's order. Leaves out those with a mistake, which the loader has reported. */
 export function divesOf({ deepDives = [] }: Pick<Pack, 'deepDives'>, question: Question): Dive[] {
@@ -95,6 +103,13 @@ export function variantOf({ source }: Dive, numbers: Numbers = {}, accepted?: st
   const { template, use, estimates } = source;
   const unfit = Object.fromEntries(Object.entries(use.unfit).filter(([id]) => id !== accepted));
   return unlessMistaken(() => filledDive(template, { ...use, with: { ...use.with, ...numbers }, unfit }, estimates));
+}
+
+/** Leaves out the probes with these ids, as far as enough are left to rate the dive. */
+export function withoutRepeats(probes: readonly Probe[], repeats: readonly string[]): Probe[] {
+  const spare = Math.max(0, probes.filter(({ kind }) => kind === 'choice' || kind === 'number').length - LEVELS);
+  const dropped = probes.filter(({ id }) => repeats.includes(id)).slice(0, spare);
+  return probes.filter((probe) => !dropped.includes(probe));
 }
 
 function unlessMistaken(fillIn: () => Dive): Dive | undefined {
@@ -119,6 +134,7 @@ export function filledDive(template: DeepDiveTemplate, use: Use, estimates: Esti
       id: approach.id,
       name: approach.name,
       says: fill(approach.says, blanks),
+      words: approach.words ?? [],
       when: filled(approach.when),
       unfit,
       topic: approach.topic ?? template.topic,
@@ -150,6 +166,7 @@ export function filledDive(template: DeepDiveTemplate, use: Use, estimates: Esti
     approaches,
     references: template.references,
     estimates: shared,
+    skip: use.skip ?? [],
     isDefining: use.defining ?? false,
     isRetired: use.retired ?? false,
     vary: { ...Object.fromEntries(unset), ...use.vary },

@@ -66,6 +66,12 @@ function* unknownTopics(dive: DeepDiveFile, topicIds: readonly string[]): Iterab
 function* flawsOfApproaches({ approaches, probes }: DeepDiveFile): Iterable<Flaw> {
   for (const [index, approach] of approaches.entries()) {
     const at = ['approaches', index];
+    if (!approach.words && approaches.some(({ words }) => words))
+      yield [
+        at,
+        `"${approach.id}" has no "words".`,
+        'Give them to every approach, or a proposal shows which ones work.',
+      ];
     if (approach.unfit !== undefined) continue;
     if (approach.when === undefined)
       yield [at, `"${approach.id}" has no "when".`, 'Say when it is right, or add "unfit" if it never is.'];

@@ -25,6 +25,14 @@ const Approach = v.strictObject({
   id: slug('Names the approach; unique in the dive.'),
   name: text('Its usual name, such as "Fan-out on write".', 60),
   says: text('How a candidate describes it. Give all approaches about the same length.'),
+  words: v.exactOptional(
+    list(
+      text('A term, or several with " + " between them.', 60),
+      "Terms that propose it in a candidate's answer.",
+      1,
+      40,
+    ),
+  ),
   when: v.exactOptional(text('When it is the right one, and what it costs. The review shows it.', 500)),
   unfit: v.exactOptional(text('For an approach that is tempting but never works: how the interviewer objects.', 500)),
   topic: v.exactOptional(slug("The topic that teaches it, if that isn't the dive's.")),
@@ -107,6 +115,7 @@ export const DeepDiveUse = v.strictObject({
     named(slug('The id of an estimate.'), 'Blanks and probes that are the same quantity as an estimate, in its unit.'),
     {},
   ),
+  skip: v.exactOptional(list(slug('The id of a probe.'), 'Follow-ups that another part of the interview asks.', 1, 12)),
   unfit: v.optional(
     named(text('How the interviewer objects.', 500), "Approaches that don't work in this scenario, by id."),
     {},

@@ -6,7 +6,7 @@ import type { DataPath } from '../document.ts';
 import type { Loading, ValidFile } from '../loading.ts';
 import type { DeepDiveTemplate, Estimate } from '../model.ts';
 import { parseYaml } from '../yaml-document.ts';
-import { filledDive } from './dive.ts';
+import { filledDive, LEVELS, withoutRepeats } from './dive.ts';
 import { missedGoals } from './goals.ts';
 import { deepDivePath } from './load.ts';
 import { DeepDiveUsesFile, type DeepDiveUse } from './schema.ts';
@@ -61,6 +61,7 @@ function checkNames(use: DeepDiveUse, template: DeepDiveTemplate, scenario: Scen
     probes.filter((probe) => numbered.includes(probe)).map((probe) => `${id}/${probe}`),
   );
   for (const name of Object.keys(use.goals ?? {})) check('calculation', calculations, name, ['goals', name]);
+  for (const [place, id] of (use.skip ?? []).entries()) check('probe', idsOf(template.probes), id, ['skip', place]);
   for (const id of Object.keys(use.unfit)) check('approach', idsOf(template.approaches), id, ['unfit', id]);
   for (const [place, id] of use.about.entries())
     check('responsibility', idsOf(scenario.conditions?.responsibilities), id, ['about', place]);
@@ -70,8 +71,12 @@ function checkNames(use: DeepDiveUse, template: DeepDiveTemplate, scenario: Scen
 
 function checkFilling(use: DeepDiveUse, template: DeepDiveTemplate, { estimates }: Scenario, report: Report): void {
   try {
-    for (const { goal, message } of missedGoals(filledDive(template, use, estimates)))
+    const dive = filledDive(template, use, estimates);
+    for (const { goal, message } of missedGoals(dive))
       report(['goals', goal], message, 'Add the approach to "unfit", or correct the numbers.');
+    for (const { id, probes } of dive.approaches)
+      if (withoutRepeats(probes, dive.skip).some((probe) => dive.skip.includes(probe.id)))
+        report(['skip'], `"${id}" has too few follow-ups left.`, `Skip fewer, or add probes until ${LEVELS} remain.`);
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
     const missing = Object.entries(template.blanks).filter(([name]) => !(name in use.with));

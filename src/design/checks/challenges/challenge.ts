@@ -1,6 +1,7 @@
 /** A scenario's challenges as data. src/course/pack/challenges/schema.ts describes each member to authors. */
-import type { Approach, MechanismId } from '../../../shared/contract/challenge.ts';
+import type { Approach, ChallengeQuestion, MechanismId } from '../../../shared/contract/challenge.ts';
 import type { Role } from '../../../shared/contract/conditions.ts';
+import type { Technique } from '../../../shared/contract/flow.ts';
 
 export type Challenge = RunChallenge | RaceChallenge | DiveChallenge;
 
@@ -18,8 +19,33 @@ interface Coaching {
   readonly fix?: string;
   /** The model answer to "What does it cost?" */
   readonly cost: string;
-  /** By a deep dive whose open question it asks too: the follow-ups that it has answered as well. */
-  readonly settles?: Readonly<Record<string, readonly string[]>>;
+  /** By a deep dive whose open question it asks too: how that dive opens instead. */
+  readonly settles?: Readonly<Record<string, Settlement>>;
+}
+
+export interface Settlement {
+  /** The first that a solution meets names its approach. */
+  readonly approaches?: readonly ApproachRule[];
+  /** Asks for what the challenge has left open, if none does. */
+  readonly opening?: string;
+}
+
+/** What shows that a solution is one of a deep dive's approaches. All of it has to hold. */
+export interface ApproachRule {
+  readonly id: string;
+  /** What the interviewer says that the candidate did. */
+  readonly recap: string;
+  /** By target. In this and the next three, any value in a list will do, and an empty list allows all. */
+  readonly boxes?: Readonly<Record<string, readonly Role[]>>;
+  /** By operation: the box in which it waits. */
+  readonly queued?: Readonly<Record<string, readonly Role[]>>;
+  /** By mechanism: the box that has it. */
+  readonly mechanisms?: Readonly<Partial<Record<MechanismId, readonly Role[]>>>;
+  /** By question. */
+  readonly answers?: Readonly<Record<string, readonly string[]>>;
+  /** What a race's statements use: those of `operation`, or else all. */
+  readonly statements?: readonly Technique[];
+  readonly operation?: string;
 }
 
 /** What comes back after one particular mistake, in place of the challenge's own fix and question. */
@@ -155,6 +181,8 @@ export interface Choice {
   readonly id: string;
   readonly ask: string;
   readonly options: readonly Option[];
+  /** What the candidate has said in an earlier stage. */
+  readonly proposed?: ChallengeQuestion['answer'];
 }
 
 /** One answer to a choice. */
@@ -162,6 +190,8 @@ export interface Option {
   readonly id: string;
   readonly label: string;
   readonly words: readonly string[];
+  /** By the id of an estimate: the answer that proposes it. */
+  readonly estimates?: Readonly<Record<string, number>>;
   /** What the boxes have to be for it, by the id of a target. */
   readonly needs?: Readonly<Record<string, Need>>;
   readonly numbers: Readonly<Record<string, Amount>>;

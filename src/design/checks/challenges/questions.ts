@@ -87,17 +87,15 @@ export class Questions {
     return model.components.get(this.ask({ id, kind: 'box', text: ask, options }, proposed ?? likeliest?.id) ?? NO_BOX);
   }
 
-  askChoice({ id, ask, options }: Choice): Option | undefined {
+  askChoice({ id, ask, options, proposed }: Choice): Option | undefined {
     const { components, connections } = this.model;
     const labels = [...components.values(), ...connections];
     const named = options.filter(({ words }) => labels.some((each) => affirms(each.words, words)));
     // Authors tend to list the best option last.
     const sorted = options.toSorted((one, other) => (one.label < other.label ? -1 : 1));
     const offered = [...sorted.map((option) => ({ id: option.id, label: option.label })), OTHER];
-    const answer = this.ask(
-      { id, kind: 'choice', text: ask, options: offered },
-      named.length === 1 ? named[0]!.id : undefined,
-    );
+    const proposal: Answer | undefined = named.length === 1 ? { value: named[0]!.id, source: 'drawing' } : proposed;
+    const answer = this.ask({ id, kind: 'choice', text: ask, options: offered }, proposal?.value, proposal?.source);
     return options.find((option) => option.id === answer);
   }
 
@@ -148,11 +146,15 @@ export class Questions {
     });
   }
 
-  private ask(question: ChallengeQuestion, proposed: string | undefined): string | undefined {
+  private ask(
+    question: ChallengeQuestion,
+    proposed: string | undefined,
+    proposedBy: Answer['source'] = 'drawing',
+  ): string | undefined {
     const offered = (answer: string | undefined) => question.options.find(({ id }) => id === answer)?.id;
     const given = offered(this.answers.get(question.id));
     const value = given ?? offered(proposed);
-    const source = given === undefined ? 'drawing' : 'candidate';
+    const source = given === undefined ? proposedBy : 'candidate';
     this.asked.push(value === undefined ? question : { ...question, answer: { value, source } });
     return value;
   }

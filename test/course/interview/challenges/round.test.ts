@@ -140,18 +140,31 @@ describe('a challenge that code decides', () => {
 });
 
 describe('a deep dive whose open question a challenge has asked', () => {
-  const settling = agendaWith(dives.slice(1), { challenges: [{ ...HOT, title: 'Hot row', settles: { b: ['a'] } }] });
-  const diveAfter = (script, kind = 'next') =>
-    advance(settling, makeMove(settling, play(script), { kind }, 'a')).open.state;
+  const approaches = [{ id: 'shed', recap: 'You refuse.' }];
+  function diveAfter(script, settlement = { approaches }, kind = 'next') {
+    const settling = agendaWith(dives.slice(1), { challenges: [{ ...HOT, title: 'Hot', settles: { b: settlement } }] });
+    const round = advance(settling, makeMove(settling, play(script), { kind }, 'a'));
+    const { lines, step } = viewOfChallenge(settling, round).task;
+    return [step.kind, ...lines.map(({ text }) => text)];
+  }
 
-  it('goes straight to the approach, and asks what the challenge has answered last', () => {
-    const { phase, lines, solved } = diveAfter('held');
-    assert.deepEqual([phase, solved], ['approach', ['a']]);
-    assert.match(lines[0].text, /^Let's go deeper into “Hot row”/);
+  it('states the approach, and goes straight to a follow-up', () =>
+    assert.deepEqual(diveAfter('held'), ['choice', "Let's build on “Hot”. You refuse.", 'b?']));
+
+  it("asks a new question if the solution doesn't show the approach", () => {
+    const settlement = { approaches: [{ ...approaches[0], statements: ['row lock'] }], opening: 'And then?' };
+    assert.deepEqual(diveAfter('held', settlement), ['open', "Let's build on “Hot”. And then?"]);
   });
 
-  it('asks that question if nothing ran, or if the candidate has another approach', () =>
-    assert.deepEqual([diveAfter('draw').phase, diveAfter('broke', 'discuss').phase], ['open', 'open']));
+  it('asks a new question if nothing held', () => {
+    assert.deepEqual(diveAfter('broke'), ['open', "Your design didn't hold in “Hot”. What would you try next?"]);
+    assert.deepEqual(diveAfter('broke', { approaches, opening: 'And then?' }), ['open', 'And then?']);
+  });
+
+  it('asks its own question if nothing ran, or if the candidate has another approach', () => {
+    for (const asked of [diveAfter('draw'), diveAfter('broke', { approaches }, 'discuss')])
+      assert.deepEqual(asked, ['open', 'Too many emails. What now?']);
+  });
 });
 
 describe('the walk-through', () => {

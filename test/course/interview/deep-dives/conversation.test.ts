@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict';
 import * as v from 'valibot';
 import { NO_CLAIMS, type Claims } from '../../../../src/course/interview/deep-dives/claims.ts';
-import { answerDive, startDive } from '../../../../src/course/interview/deep-dives/conversation.ts';
+import { answerDive, startDive, startingWith } from '../../../../src/course/interview/deep-dives/conversation.ts';
 import { recordOfDive } from '../../../../src/course/interview/challenges/record.ts';
 import { outcomeOf } from '../../../../src/course/interview/deep-dives/outcome.ts';
-import { DiveState, NONE_OF_THESE, stepOf, WHICH_APPROACH } from '../../../../src/course/interview/deep-dives/state.ts';
+import { DiveState, NONE_OF_THESE, stepOf } from '../../../../src/course/interview/deep-dives/state.ts';
 import type { DiveMove } from '../../../../src/shared/contract/dives.ts';
 import { UserError } from '../../../../src/shared/util/user-error.ts';
-import { DIVE, sampleDive } from '../../pack/deep-dives/sample.ts';
+import { choice, DIVE, sampleDive } from '../../pack/deep-dives/sample.ts';
 
 const pick = (id: string): DiveMove => ({ kind: 'pick', id });
 const number = (text: string): DiveMove => ({ kind: 'number', text });
@@ -134,8 +134,8 @@ describe('a move in a deep dive', () => {
     });
 
   for (const [name, before, move, words, replies] of [
-    ['own words', [], SAY, 'A queue.', [WHICH_APPROACH]],
-    ['no words', [], PASS, "I don't know.", [WAIT]],
+    ['own words', [], SAY, 'A queue.', ["I didn't quite follow that, sorry. Do you mean one of these?"]],
+    ['no words', [], PASS, "I don't know.", [`Here's a hint: ${WAIT}`]],
     ['an unfit approach', [SAY], pick('retry'), 'I retry.', ['That adds load. What would you do instead?']],
     ['another approach', [SAY], NONE, 'None of these.', [PROPOSAL, '100 emails?']],
     ['no approach', [SAY], PASS, "I don't know.", [PROPOSAL, '100 emails?']],
@@ -182,6 +182,63 @@ describe('a move in a deep dive', () => {
   it('adds to the rejected approaches', () => {
     const { rejected } = playIn(sampleDive({ unfit: { buffer: 'Too slow.' } }), [SAY, pick('retry'), pick('buffer')]);
     assert.deepEqual(rejected, ['retry', 'buffer']);
+  });
+
+  describe('that names an approach', () => {
+    const worded = sampleDive({}, { approaches: DIVE.approaches.map((each) => ({ ...each, words: [each.id] })) });
+    const say = (text) => ({ kind: 'say', text });
+
+    it('is repeated back in the same way whether or not it works, and counts for nothing yet', () => {
+      for (const { id, says } of DIVE.approaches) {
+        const state = playIn(worded, [say(`I'd ${id}.`)]);
+        const seen = [stepOf(worded, state).proposal, state.lines.at(-1).text, state.approach, state.rejected];
+        assert.deepEqual(seen, [id, `So your plan is: “${says}”`, undefined, []]);
+      }
+    });
+
+    it('counts once it is confirmed', () => {
+      const state = playIn(worded, [say('Retry.'), pick('retry')]);
+      const seen = [state.lines.at(-2).text, state.rejected, stepOf(worded, state).proposal];
+      assert.deepEqual(seen, ['Yes.', ['retry'], undefined]);
+    });
+
+    it('costs nothing to correct', () =>
+      assert.equal(summary(playIn(worded, [say('Retry.'), pick('buffer'), ...ALL_RIGHT])), 'strong, held'));
+  });
+
+  describe('after an approach that we read from a run', () => {
+    const CORRECT = { kind: 'correct' };
+    const context = { claims: { ...NO_CLAIMS, roles: [] }, dives: [dive], earlier: [] };
+    const start = startingWith({ approach: 'buffer', recap: 'You queue.' }, dive, startDive(dive, ''), context.claims);
+    const after = (...moves) => moves.reduce((state, move) => answerDive(dive, state, move, context), start);
+
+    it("isn't held against the drawing", () => assert.equal(summary(after(...ALL_RIGHT)), 'strong, held'));
+
+    it('can correct it, once and for free', () => {
+      const state = after(CORRECT, pick('shed'));
+      assert.deepEqual([state.approach, state.hints, stepOf(dive, state).canCorrect], ['shed', [], undefined]);
+    });
+
+    it("can't take back an answer or a hint", () => {
+      for (const move of [number('1'), number('6k'), HINT]) assert.throws(() => after(move, CORRECT), UserError);
+    });
+  });
+
+  describe('after another part of the interview has asked a follow-up', () => {
+    const longer = {
+      approaches: DIVE.approaches.with(0, { ...DIVE.approaches[0], probes: ['backlog', 'a', 'b', 'c'] }),
+      probes: [...DIVE.probes, choice('c')],
+    };
+    const claims = { ...NO_CLAIMS, estimates: new Map([['peak', 1]]) };
+    const tied = { estimates: { backlog: 'peak' } };
+
+    for (const [name, use, changes, context, first] of [
+      ['skips one that the scenario names', { skip: ['backlog'] }, longer, {}, 'a'],
+      ['skips an estimate that the candidate has made', tied, longer, { claims }, 'a'],
+      ['gets an estimate that they have left out', tied, longer, {}, 'backlog'],
+      ['gets it anyway if too few would be left', tied, {}, { claims }, 'backlog'],
+    ] as const)
+      it(name, () => assert.equal(playIn(sampleDive(use, changes), BUFFER, context).probe, first));
   });
 
   describe('that contradicts an earlier dive', () => {

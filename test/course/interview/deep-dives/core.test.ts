@@ -1,11 +1,11 @@
 /** Plays the built-in course's deep dives, as each scenario fills them in. */
 import assert from 'node:assert/strict';
+import { giveawaysIn } from '../../../../src/authoring/check/deep-dives.ts';
 import { NO_CLAIMS } from '../../../../src/course/interview/deep-dives/claims.ts';
 import { answerDive, startDive } from '../../../../src/course/interview/deep-dives/conversation.ts';
-import { freshProbes } from '../../../../src/course/interview/deep-dives/history.ts';
 import { outcomeOf } from '../../../../src/course/interview/deep-dives/outcome.ts';
 import { NONE_OF_THESE, probeOf, stepOf } from '../../../../src/course/interview/deep-dives/state.ts';
-import { divesOf, type Dive, type Probe } from '../../../../src/course/pack/deep-dives/dive.ts';
+import { divesOf, withoutRepeats, type Dive, type Probe } from '../../../../src/course/pack/deep-dives/dive.ts';
 import { corePack } from '../../pack/loaded.ts';
 import type { DiveMove, DiveOutcome, DiveStep } from '../../../../src/shared/contract/dives.ts';
 import { shuffled } from '../../../../src/shared/util/shuffle.ts';
@@ -66,15 +66,22 @@ describe("the built-in course's deep dives", () => {
     assert.ok(scenarios.length > 0);
   });
 
-  it('have enough other follow-ups than those that a challenge settles', () => {
-    for (const { id, dives, challenges } of scenarios)
-      for (const [name, settled] of challenges.flatMap(({ settles = {} }) => Object.entries(settles))) {
-        const { approaches } = dives.find((dive) => dive.id === name);
-        const all = approaches.flatMap(({ probes }) => probes.map((probe) => probe.id));
-        const asked = approaches.flatMap(({ probes }) => freshProbes(probes, settled).map((probe) => probe.id));
-        for (const probe of settled)
-          assert.deepEqual([all.includes(probe), asked.includes(probe)], [true, false], `${id}: ${name}/${probe}`);
+  it("have enough follow-ups that can't be guessed, besides those that the interview asks elsewhere", () => {
+    for (const { id, dives } of scenarios)
+      for (const dive of dives.filter(({ isRetired }) => !isRetired)) {
+        const skip = [...dive.skip, ...dive.estimates.flatMap(({ probe }) => probe ?? [])];
+        const asked = dive.approaches.flatMap(({ probes }) => withoutRepeats(probes, skip));
+        const repeated = asked.filter((probe) => skip.includes(probe.id));
+        assert.deepEqual([...repeated, ...giveawaysIn({ ...dive, skip })], [], `${id}: ${dive.id}`);
       }
+  });
+
+  it('have terms for each approach', () => {
+    for (const { id, approaches } of scenarios.flatMap(({ dives }) => dives))
+      assert.ok(
+        approaches.every(({ words }) => words.length > 0),
+        id,
+      );
   });
 
   it('fill a mock of each scenario, which has time for its defining ones', () => {

@@ -27,7 +27,7 @@ describe('the next follow-up', () => {
     ['skips a flow, and a box if nothing is drawn', {}, 'b'],
     ['asks for a box that the drawing lacks', { roles: ['queue'] }, 'draw'],
   ] as const)
-    it(name, () => assert.equal(nextProbe(dive, at(undefined), claims).id, id));
+    it(name, () => assert.equal(nextProbe(dive, at(undefined), { ...NO_CLAIMS, ...claims }).id, id));
 
   it('starts without attempts, and with a hint to take', () => {
     const { probe, attempts, isHinted } = askNext(dive, at(b, { attempts: ['No.'], isHinted: true }), NO_CLAIMS);
@@ -60,8 +60,8 @@ describe('an answer to a follow-up', () => {
   it('gets the objection and the hint if it is wrong, and the reason and the next question if it is right', () =>
     assert.deepEqual(linesOf(answered(b, [WRONG, RIGHT])), [
       'candidate: Do that.',
-      'interviewer: No.',
-      'interviewer: Think of b.',
+      'interviewer: No. Try again.',
+      "interviewer: Here's a hint: Think of b.",
       'candidate: Do this.',
       'interviewer: Right. It works.',
       'interviewer: a?',
@@ -70,7 +70,7 @@ describe('an answer to a follow-up', () => {
   it("gets the probe's hint after one pass, and the solution after two", () =>
     assert.deepEqual(linesOf(answered(b, [PASS, PASS])), [
       "candidate: I don't know.",
-      'interviewer: Think of b.',
+      "interviewer: Here's a hint: Think of b.",
       "candidate: I don't know.",
       "interviewer: Let's leave it there. Do this. It works.",
     ]));
@@ -83,8 +83,8 @@ describe('an answer to a follow-up', () => {
   const either = { ...draw, roles: ['cache', 'cdn'] };
   for (const [name, probe, claims, reply] of [
     ['one of the wanted boxes', either, { roles: ['server', 'cdn'] }, 'Right. Fast.'],
-    ['another box', either, { roles: ['server'] }, "I don't see anything there that does it."],
-    ['a deleted drawing', either, {}, "I don't see anything there that does it."],
+    ['another box', either, { roles: ['server'] }, "I don't see anything there that does it. Try again."],
+    ['a deleted drawing', either, {}, "I don't see anything there that does it. Try again."],
   ] as const)
     it(`gets "${reply}" for ${name}`, () => assert.equal(answered(probe, [CHECK], claims).lines[1].text, reply));
 

@@ -62,7 +62,7 @@ describe('a deep dive with a language model', () => {
 
   it('pushes back on a wrong answer, whatever the model says', () => {
     const state = play(...AT_CHOICE, SAY, { means: '1' }, pick('1'));
-    assert.deepEqual([state.lines.at(-1).text, readings(state)], ['Think of a.', undefined]);
+    assert.deepEqual([state.lines.at(-1).text, readings(state)], ["Here's a hint: Think of a.", undefined]);
   });
 
   for (const [name, reply] of [

@@ -13,6 +13,7 @@ deepDives:
       holdSeconds: 600
       holdRate: 200
       confirmSeconds: 60
+    skip: [own-hold]
 
   - dive: duplicates
     about: [open-offline]
@@ -22,3 +23,4 @@ deepDives:
       sender: locker site
       effect: each report counts only once
       rate: 100
+    skip: [concurrent-retry]

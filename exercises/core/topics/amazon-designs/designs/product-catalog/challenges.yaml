@@ -47,7 +47,13 @@ challenges:
     kind: race
     title: A price changes twice in a second
     subject: Ordering
-    settles: { index-freshness: [out-of-order] }
+    settles:
+      index-freshness:
+        approaches:
+          - id: change-log
+            statements: [consumer]
+            recap: A consumer applies each change to the search index.
+        opening: Suppose the search index is down for half an hour, while sellers keep editing. How does it find out what it has missed?
     replaces: [propagate]
     sameAs: { tables: store, reprice: edit }
     hint: What tells search about a change if the server dies right after the commit? And what if the older change arrives last?

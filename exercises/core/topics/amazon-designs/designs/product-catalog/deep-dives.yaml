@@ -2,6 +2,7 @@ deepDives:
   - dive: catalog-reads
     defining: true
     about: [absorb-views, keep-products]
+    skip: [old-price, feed-time]
 
   - dive: index-freshness
     flow: true
@@ -11,6 +12,7 @@ deepDives:
       rate: 2000
       records: 500000000
       freshSeconds: 300
+    skip: [out-of-order, bulk-lag]
 
   - dive: cache-invalidation
     retired: true

@@ -2,6 +2,7 @@ deepDives:
   - dive: candidate-ranking
     defining: true
     about: [candidates]
+    skip: [cores, fallback]
 
   - dive: index-freshness
     about: [recent-activity]

@@ -4,7 +4,22 @@ challenges:
     defining: true
     title: Three devices change one cart
     subject: Races
-    settles: { concurrent-edits: [], duplicates: [] }
+    settles:
+      concurrent-edits:
+        approaches:
+          - id: versions
+            statements: [version check]
+            recap: You write an item only if it hasn't changed since you read it.
+          - id: operations
+            statements: [increment]
+            recap: Each device sends its change as an operation, and the store applies those in turn.
+        opening: Now the phone is offline for a day, and its owner edits the cart there and on the laptop. What does the phone send when it's back, and how do you combine the two?
+      duplicates:
+        approaches:
+          - id: same-transaction
+            statements: [transaction, insert]
+            recap: You record each change's ID in the transaction that applies it.
+        opening: Suppose an app keeps retrying a change for a day, while many others come in between. Where do you remember that it was applied?
     replaces: [concurrent-changes, add-once]
     sameAs: { tables: carts, add: add an item, remove: remove an item }
     hint: Writing back what you read can undo another device's change, and a plain increment runs again on a retry. Can one atomic write guard against both?
@@ -17,7 +32,9 @@ challenges:
     kind: incident
     title: An availability zone goes dark
     subject: Failover
-    settles: { replication: [] }
+    settles:
+      replication:
+        opening: Let's look inside the store that has the carts. How are a cart's replicas organized, and which of them take a write?
     replaces: [record]
     dive: replication
     situation: Shoppers are adding {changes} items a second when the zone with your carts' primary loses power, and stays down. The failover takes as long as it does in the product that you drew. Adding may pause for about 15 s, which is a quarter of the next minute. Every confirmed item has to be there afterward.

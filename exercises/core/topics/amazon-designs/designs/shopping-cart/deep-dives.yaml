@@ -8,6 +8,7 @@ deepDives:
       otherEdits: 15
     vary:
       offlineEdits: [6, 8, 20]
+    skip: [lost-ack]
 
   - dive: duplicates
     flow: true
@@ -19,6 +20,7 @@ deepDives:
       rate: 2000
     unfit:
       stream-state: The cart changes only at the consumer's next checkpoint, and the shopper has to see it within 100 ms.
+    skip: [concurrent-retry]
 
   - dive: replication
     about: [keep-carts]

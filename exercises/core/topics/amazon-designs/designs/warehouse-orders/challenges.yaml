@@ -4,7 +4,9 @@ challenges:
     defining: true
     title: An order is canceled halfway
     subject: Races
-    settles: { duplicates: [late-repeat] }
+    settles:
+      multi-item-orders:
+        opening: That was one shard. Now take the whole order, with three products on three shards, and a server that can crash after any of them. What gets it to all three or none?
     replaces: [reserve]
     tables: { ask: Which box keeps the stock? }
     words: { reserve: [inventory, stock, order], cancel: [inventory, stock, order], tables: [stock, inventory] }

@@ -1,6 +1,7 @@
 deepDives:
   - dive: multi-item-orders
     defining: true
+    skip: [last-unit, overtaken]
 
   - dive: side-effects
     opening: You hand a confirmed order to a warehouse's system, and the call times out. Or your own server crashes in the middle of it. How do you make sure that the order ships exactly once?
@@ -20,6 +21,7 @@ deepDives:
       sender: app
       effect: there's only one order
       rate: 300
+    skip: [late-repeat]
 
   - dive: contention
     retired: true

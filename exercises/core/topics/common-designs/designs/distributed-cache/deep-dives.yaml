@@ -2,6 +2,7 @@ deepDives:
   - dive: key-placement
     defining: true
     about: [place-keys]
+    skip: [neighbor]
 
   - dive: hot-reads
     opening: One {key} is suddenly read {hotRate} times a second. Say its value is 100 kB, so its node's 10 Gbps link has room for only {nodeLimit} of those reads a second. What do you do?
@@ -25,3 +26,4 @@ deepDives:
 
   - dive: eviction
     about: [evict]
+    skip: [misses]

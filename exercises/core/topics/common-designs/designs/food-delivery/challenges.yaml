@@ -4,7 +4,13 @@ challenges:
     defining: true
     title: The restaurant accepts at the last second
     subject: Races
-    settles: { side-effects: [which-key] }
+    settles:
+      side-effects:
+        approaches:
+          - id: provider-key
+            statements: [idempotency key]
+            recap: You send an idempotency key with the card authorization, so that you can retry it.
+        opening: Suppose a card authorization is still without an answer after an hour, and its customer has long gone. How do you get it to a definite outcome?
     replaces: [charge-once]
     tables: { ask: Which box keeps the orders? }
     words:

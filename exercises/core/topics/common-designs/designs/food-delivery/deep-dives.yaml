@@ -2,9 +2,13 @@ deepDives:
   - dive: order-workflow
     defining: true
     about: [advance]
+    skip: [race]
+    estimates:
+      open-orders: active
 
   - dive: dispatch
     about: [dispatch]
+    opening: An order will be ready in {prepMinutes} minutes, and you know which couriers are nearby. How do you choose among them, and make sure that the order gets exactly one?
 
   - dive: side-effects
     flow: true
@@ -14,6 +18,7 @@ deepDives:
       rate: 500
     unfit:
       at-least-once: If the first call got through, calling again holds the money on the customer's card twice.
+    skip: [which-key]
 
   - dive: proximity
     about: [locate]

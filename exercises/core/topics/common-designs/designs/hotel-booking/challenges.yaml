@@ -4,7 +4,28 @@ challenges:
     defining: true
     title: The last room, and a payment at the deadline
     subject: Races
-    settles: { room-inventory: [partial, expiry], side-effects: [which-key] }
+    settles:
+      room-inventory:
+        approaches:
+          - id: locking
+            statements: [row lock]
+            operation: book
+            recap: You lock a stay's nights before you check them.
+          - id: locking
+            statements: [version check]
+            operation: book
+            recap: You take a night only if its row hasn't changed since you read it.
+          - id: conditional
+            statements: [conditional write]
+            operation: book
+            recap: You raise each night's count with a write that fails if there's no room.
+        opening: Now a festival is announced, and 3,000 guests want the same Saturday at one hotel, with stays of all lengths. How do their bookings take turns?
+      side-effects:
+        approaches:
+          - id: provider-key
+            statements: [idempotency key]
+            recap: You send an idempotency key with the charge, so that you can retry it.
+        opening: Suppose a charge is still without an answer after an hour, and its guest has long gone. How do you get it to a definite outcome?
     replaces: [last-room, failover]
     tables: { ask: Which box keeps the bookings and the rooms that are left? }
     words: { book: [book*, reservation, guest], pay: [payment provider, pay*, checkout, guest], expire: [expiry], tables: [booking, reservation, inventory] }

@@ -2,6 +2,7 @@ deepDives:
   - dive: room-inventory
     defining: true
     about: [release-holds]
+    skip: [partial, rows, expiry]
 
   - dive: side-effects
     about: [charge-once]
@@ -11,6 +12,7 @@ deepDives:
       rate: 100
     unfit:
       at-least-once: If the first call got through, calling again charges the guest twice.
+    skip: [which-key, catch-up]
 
   - dive: index-freshness
     with:

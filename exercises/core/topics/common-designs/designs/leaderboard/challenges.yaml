@@ -5,7 +5,13 @@ challenges:
     kind: race
     title: A game server reports a result again
     subject: Idempotency
-    settles: { duplicates: [] }
+    settles:
+      duplicates:
+        approaches:
+          - id: same-transaction
+            statements: [transaction, insert]
+            recap: You record a result's ID in the transaction that adds its points.
+        opening: A season has billions of results, and a game server may resend one a day later. What do you keep about each result, and where?
     replaces: [count-once, failover]
     tables: { ask: Which box holds the true total of each player's points? }
     words: { report: [score, result, ingest*, game server] }

@@ -2,6 +2,7 @@ deepDives:
   - dive: exact-rank
     defining: true
     about: [rank]
+    skip: [memory, replayed]
 
   - dive: duplicates
     flow: true
@@ -10,6 +11,7 @@ deepDives:
       sender: game server
       effect: its points count only once
       rate: 2000
+    skip: [concurrent-retry]
 
   - dive: index-freshness
     about: [rank]

@@ -4,7 +4,16 @@ challenges:
     defining: true
     title: More messages than GPUs
     subject: Overload
-    settles: { gpu-scheduling: [] }
+    settles:
+      gpu-scheduling:
+        approaches:
+          - id: priority
+            mechanisms: { priority: [] }
+            recap: You serve paying users' messages first.
+          - id: pools
+            mechanisms: { rate-limit: [] }
+            recap: You let in {rate-limit} free messages a second, which keeps the other slots for paying users.
+        opening: Let's look at the moment when a slot on a GPU server becomes free. What decides which message gets it?
     replaces: [admit]
     dive: gpu-scheduling
     situation: A viral post brings {free} messages a second from free users, on top of {paid} from paying users. Each of your 80 GPU servers has 64 slots, and an answer holds one for 8 s. Here, a message is done once its answer starts. Paying users must not notice. The free tier has to stay open, and whoever gets in must not wait long.

@@ -1,10 +1,12 @@
 deepDives:
   - dive: gpu-scheduling
     defining: true
+    estimates:
+      fleet: servers
 
   - dive: rate-limits
     about: [limit-users]
-    opening: Say a user may send {limit} messages a minute, through any of {servers} API servers. How do the servers enforce that together, so that one user can't crowd out the others?
+    opening: Say a user may send {limit} messages a minute, through any of your API servers. How do the servers enforce that together, so that one user can't crowd out the others?
     with:
       client: user
       limit: 20

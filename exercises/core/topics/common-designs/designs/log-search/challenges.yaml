@@ -6,7 +6,16 @@ challenges:
     defining: true
     title: One service logs a hundred times as much
     subject: Overload
-    settles: { backpressure: [] }
+    settles:
+      backpressure:
+        approaches:
+          - id: shed
+            mechanisms: { rate-limit: [gateway, server] }
+            recap: You limit the noisy service to {rate-limit} batches a second.
+          - id: isolate
+            mechanisms: { rate-limit: [queue, pub/sub] }
+            recap: The noisy service's batches wait in a queue, which you drain at {rate-limit} a second.
+        opening: Now suppose that fifty services flood you at once, and you can't know in advance which. What decides whose batches get through?
     replaces: [limit]
     dive: backpressure
     situation: A large service is stuck in an error loop, and sends {flood} batches a second instead of {usual}. The others send 2,000, and their lines still have to be searchable in 30 s, so indexing needs some headroom. The broken service's team needs a few times its usual volume, to find the bug.

@@ -2,6 +2,7 @@ deepDives:
   - dive: queue-storage
     defining: true
     about: [redeliver]
+    skip: [hot-queue, backlog]
 
   - dive: replication
     with:

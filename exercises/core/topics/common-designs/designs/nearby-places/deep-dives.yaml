@@ -6,6 +6,7 @@ deepDives:
       things: 100000000
       radiusKm: 2
       moves: 100
+    skip: [index-size]
 
   - dive: index-freshness
     about: [update-index]

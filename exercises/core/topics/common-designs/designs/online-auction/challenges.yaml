@@ -4,7 +4,22 @@ challenges:
     defining: true
     title: Two bids arrive as the auction closes
     subject: Races
-    settles: { contention: [unknown-outcome] }
+    settles:
+      contention:
+        approaches:
+          - id: single-writer
+            statements: [single writer]
+            recap: One owner applies the bids for an auction in turn.
+          - id: row-lock
+            statements: [row lock]
+            recap: You lock the row before you check it.
+          - id: optimistic
+            statements: [version check]
+            recap: You write only if what you read hasn't changed.
+          - id: conditional-write
+            statements: [conditional write]
+            recap: You have the store check the rule as part of the write.
+        opening: Now 200 bids a second arrive for one auction, on many servers. How do they take turns, and what happens to those that have to wait?
     replaces: [decide-bids, failover]
     tables: { ask: Which box keeps the bids and the current price? }
     words: { bid: [bid*, buyer], close: [clos*, scheduler, timer, cron], tables: [bid, auction] }

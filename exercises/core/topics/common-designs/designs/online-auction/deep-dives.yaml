@@ -8,6 +8,9 @@ deepDives:
       rule: a lower bid never replaces a higher one
       hotRate: 800
       lockMs: 2
+    skip: [unknown-outcome, plain-transaction]
+    estimates:
+      lock-throughput: limit
 
   - dive: real-time
     with:

@@ -2,6 +2,7 @@ deepDives:
   - dive: sandbox
     defining: true
     about: [sandbox]
+    skip: [cores]
 
   - dive: leases
     opening: A worker goes silent while it judges a submission. It may be dead, or just slow, since a long run takes {longSeconds} seconds. How does the user still get exactly one verdict?

@@ -5,7 +5,13 @@ challenges:
     kind: incident
     title: Search goes down, and people keep posting
     subject: Derived data
-    settles: { index-freshness: [] }
+    settles:
+      index-freshness:
+        approaches:
+          - id: change-log
+            queued: { post: [queue, pub/sub] }
+            recap: New posts wait in a queue until the index can take them.
+        opening: After an outage, how does the indexer know which posts are new, edited or deleted?
     dive: index-freshness
     situation: The index is unreachable for {outage} s, while people write {posts} posts a second. Posting has to work as usual, and none of those posts may be missing from the results afterward.
     numbers: { posts: [3000, 4000], outage: [20, 25] }

@@ -1,6 +1,7 @@
 deepDives:
   - dive: inverted-index
     defining: true
+    skip: [fan-out, likes]
 
   - dive: index-freshness
     about: [feed-index]

@@ -5,12 +5,14 @@ deepDives:
 
   - dive: ordering
     about: [sequence]
+    opening: Let's step back to before the matching. Two orders for one symbol reach different gateways at almost the same time. What decides which was first, and how does a replica notice that it has missed one?
     with:
       event: trade request
       scope: symbol
       reader: replica of the matching engine
     unfit:
       counter: Requests take turns on that counter, for milliseconds each. That allows a few hundred a second, and the busiest symbol gets 5,000.
+    skip: [retry-number]
 
   - dive: duplicates
     with:

@@ -4,6 +4,9 @@ challenges:
     defining: true
     title: A click arrives twice
     subject: Idempotency
+    settles:
+      click-counting:
+        opening: Say that duplicates are taken care of. Advertisers want their numbers within a minute, but clicks arrive up to a day late, and the invoice has to be exact. How do you produce both?
     replaces: [count-once]
     tables: { ask: Which box keeps each ad's count of clicks? }
     words: { click: [aggregator, aggregation, count*, flink, stream*], tables: [state, count*, aggregate*, olap] }

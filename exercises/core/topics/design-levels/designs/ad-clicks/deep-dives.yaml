@@ -2,6 +2,7 @@ deepDives:
   - dive: click-counting
     defining: true
     about: [late-clicks, keep-raw]
+    skip: [sink, ids, resent]
 
   - dive: hot-writes
     about: [aggregate]

@@ -2,9 +2,11 @@ deepDives:
   - dive: reliable-paging
     defining: true
     about: [check-twice, watch-itself]
+    skip: [cores]
 
   - dive: alert-storm
     about: [group]
+    skip: [escalate]
 
   - dive: side-effects
     about: [ring]

@@ -18,6 +18,7 @@ deepDives:
       event: edit
       scope: document
       reader: browser
+    skip: [gap-seen, retry-number]
 
   - dive: real-time
     about: [hold-connections]

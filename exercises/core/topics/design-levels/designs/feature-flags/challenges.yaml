@@ -4,7 +4,11 @@ challenges:
     defining: true
     title: Forty flags on every request
     subject: Caching
-    settles: { flag-evaluation: [] }
+    settles:
+      flag-evaluation:
+        approaches:
+          - id: poll
+            recap: Your servers keep their own copy of the rules, and ask for changes by themselves.
     replaces: [fetch]
     dive: flag-evaluation
     situation: The products' {servers} servers get {requests} requests a second, and check 40 flags for each. One call can fetch all flags, and your budget pays for 900 calls a second, whatever answers them. A change has to reach every server within ten seconds, of which publishing and downloading take three. A pushed change can get lost, so servers have to ask by themselves too.
@@ -45,4 +49,4 @@ challenges:
 
   - { id: outage, kind: dive, defining: true, title: The products can't reach you, subject: Slow dependencies, dive: flag-evaluation }
 
-  - { id: kill-switch, kind: dive, title: A feature has to be off in ten seconds, subject: Real-time delivery, dive: real-time }
+  - { id: kill-switch, kind: dive, title: A feature has to be off at once, subject: Real-time delivery, dive: real-time }

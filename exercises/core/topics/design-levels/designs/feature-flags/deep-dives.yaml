@@ -2,17 +2,20 @@ deepDives:
   - dive: flag-evaluation
     defining: true
     about: [evaluate-locally]
+    skip: [propagation]
 
   - dive: real-time
     about: [distribute]
-    opening: Let's look at the transport. How does a flag change get from your service to {clients} SDKs within {deadlineSeconds} seconds?
+    opening: Say that on-call engineers find ten seconds too slow for a kill switch. How would you get it to {clients} SDKs within {deadlineSeconds} seconds?
     with:
       update: flag change
       client: subscriber
       clients: 5000
-      deadlineSeconds: 10
+      deadlineSeconds: 2
       perServer: 2000
       handshakes: 50
+    unfit:
+      poll: That takes at least {clients / deadlineSeconds} calls a second, and your budget pays for 900.
 
   - dive: cache-invalidation
     retired: true

@@ -6,7 +6,11 @@ challenges:
     defining: true
     title: Two laptops save the same file
     subject: Races
-    settles: { concurrent-edits: [] }
+    settles:
+      concurrent-edits:
+        approaches:
+          - id: versions
+            recap: You accept only one of two saves of the same version, and the other laptop gets a conflict.
     replaces: [saved-version]
     tables: { ask: Which box keeps each file's current version? }
     words: { save: [commit, metadata, sync, file], tables: [metadata] }

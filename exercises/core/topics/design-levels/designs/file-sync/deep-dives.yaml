@@ -2,6 +2,7 @@ deepDives:
   - dive: delta-sync
     defining: true
     about: [send-changes, keep-contents]
+    skip: [insert]
 
   - dive: concurrent-edits
     about: [keep-versions]
@@ -23,6 +24,7 @@ deepDives:
       deadlineSeconds: 10
       perServer: 100000
       handshakes: 20000
+    skip: [poll-staleness]
 
   - dive: large-uploads
     retired: true

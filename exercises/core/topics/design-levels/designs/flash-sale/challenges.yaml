@@ -4,7 +4,28 @@ challenges:
     defining: true
     title: Everybody wants the same product
     subject: Hot keys
-    settles: { flash-stock: [rows], backpressure: [] }
+    settles:
+      flash-stock:
+        approaches:
+          - id: redis
+            boxes: { stock: [cache] }
+            recap: You keep the count in memory, in front of the database.
+          - id: buckets
+            mechanisms: { split: [] }
+            recap: You split the stock into {split} rows.
+          - id: waiting-room
+            mechanisms: { rate-limit: [] }
+            recap: You let in {rate-limit} buyers a second, and the others wait.
+        opening: Now only 100 consoles are left, and thousands of buyers are still trying. What decides who gets them, without selling one too many?
+      backpressure:
+        approaches:
+          - id: buffer
+            queued: { console order: [queue, pub/sub] }
+            recap: Console orders wait in a queue until the database can take them.
+          - id: admission
+            mechanisms: { rate-limit: [] }
+            recap: You let in {rate-limit} buyers a second, and the others wait.
+        opening: Now suppose that the forecast was wrong, and far more orders reach the database than you sized it for. What protects the rest of the shop?
     replaces: [spread-stock]
     dive: flash-stock
     situation: It's noon, and {orders} buyers a second try to reserve the console. They may wait their turn, but the sale has to move. The product page reads the whole count, wherever its parts are, 40 times a second, and the 3,000 customers a second who order anything else must not notice the sale. Shards cost money.
@@ -57,7 +78,11 @@ challenges:
     defining: true
     title: The last console
     subject: Races
-    settles: { reservations: [late-confirm] }
+    settles:
+      reservations:
+        approaches:
+          - id: sweeper
+            recap: A reservation is a row with a state, and a job puts those that aren't paid back on sale.
     replaces: [never-oversell, failover]
     words: { pay: [payment provider, pay*, checkout], expire: [expiry] }
     sameAs: { tables: orders, stock: stock, reserve: console order, expire: release an unpaid reservation }

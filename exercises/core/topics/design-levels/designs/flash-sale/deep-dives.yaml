@@ -1,6 +1,7 @@
 deepDives:
   - dive: flash-stock
     defining: true
+    skip: [rows, retry, sell-out]
 
   - dive: reservations
     about: [release]
@@ -14,6 +15,7 @@ deepDives:
       holdRate: 100
     unfit:
       cache-hold: The cache can forget a hold while its buyer pays. The final check then tells a customer who has paid that the console is sold out.
+    skip: [late-confirm, sweeper-race, own-hold]
 
   - dive: backpressure
     opening: In the first minute, {arrivals} orders a second arrive. Say your database can take {capacity} a second. What happens to the rest, and how do you keep the rest of the shop selling?

@@ -6,6 +6,22 @@ challenges:
     defining: true
     title: A customer and a thief enter the same code
     subject: Races
+    settles:
+      contention:
+        approaches:
+          - id: single-writer
+            statements: [single writer]
+            recap: One owner applies the logins for an account in turn. Say you count wrong codes in the same way, while an attacker sends many guesses at once.
+          - id: row-lock
+            statements: [row lock]
+            recap: You lock the row before you check it. Say you count wrong codes in the same way, while an attacker sends many guesses at once.
+          - id: optimistic
+            statements: [version check]
+            recap: You write only if what you read hasn't changed. Say you count wrong codes in the same way, while an attacker sends many guesses at once.
+          - id: conditional-write
+            statements: [conditional write]
+            recap: You have the store check the rule as part of the write. Say you count wrong codes in the same way, while an attacker sends many guesses at once.
+        opening: Now an attacker sends 500 different guesses for one account at the same instant, to different servers. How do you make sure that only ten are ever checked?
     replaces: [count-once, failover]
     tables: { ask: Which box records that a one-time code was used? }
     words: { login: [otp, mfa, auth*], tables: [otp, code, account, user] }

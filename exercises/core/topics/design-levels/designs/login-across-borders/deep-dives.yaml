@@ -2,6 +2,7 @@ deepDives:
   - dive: data-residency
     defining: true
     about: [keep-at-home, find-home]
+    skip: [latency, home-down, guesses, once]
 
   - dive: contention
     opening: An attacker sends many guesses for one account's code at the same instant, to different servers. How do you make sure that {rule}?
@@ -10,6 +11,7 @@ deepDives:
       writes: code checks
       rule: no more than ten wrong codes are ever checked
       hotRate: 500
+    skip: [unknown-outcome, plain-transaction]
 
   - dive: multi-region
     retired: true

@@ -39,12 +39,12 @@ challenges:
             means: Every update goes to the current minute's key.
           - id: area
             label: The city or a grid cell
-            words: [by city, per city, by cell, by geohash]
+            words: [by city, per city, by cell, by geohash, partition key city, partition key cell]
             numbers: { skew: { times: [50000], over: [drivers] } }
             means: The busiest key has at most the largest city's 50,000 drivers.
           - id: driver
             label: The driver's ID
-            words: [by driver]
+            words: [by driver, partition key driver]
             numbers: { skew: 0 }
             means: Updates spread evenly. Every search has to ask all shards, which this run doesn't check.
     traffic:
@@ -78,7 +78,9 @@ challenges:
     defining: true
     title: Two riders get the same nearest driver
     subject: Races
-    settles: { reservations: [] }
+    settles:
+      reservations:
+        opening: Suppose a driver is reserved for a rider, and never answers the offer. How do they become free again after 15 seconds?
     replaces: [one-rider, failover]
     tables: { ask: Which box records the ride that a driver is reserved for? }
     words: { reserve: [match*, dispatch*, assign*, rider, passenger], tables: [assign*, ride, trip] }

@@ -15,6 +15,7 @@ deepDives:
       spatial-index: The database would write {moves} positions a second to disk and reindex them, although each is obsolete four seconds later.
     vary:
       density: [60, 150, 200]
+    skip: [cell-shards, index-size]
 
   - dive: reservations
     flow: true
@@ -27,3 +28,4 @@ deepDives:
       holdRate: 800
       confirmSeconds: 10
       sweepSeconds: 5
+    skip: [idle-holds, own-hold]

@@ -4,7 +4,19 @@ challenges:
     defining: true
     title: The provider has a bad day
     subject: Slow dependencies
-    settles: { slow-dependency: [] }
+    settles:
+      slow-dependency:
+        approaches:
+          - id: queue
+            queued: { pay: [] }
+            recap: You accept the order first, and charge the card in the background.
+          - id: breaker
+            mechanisms: { bulkhead: [] }
+            recap: You cap the slots that payments may use.
+          - id: breaker
+            mechanisms: { breaker: [] }
+            recap: You have a circuit breaker on the calls to the provider.
+        opening: Now the provider doesn't answer at all for ten minutes. What happens to a customer who presses Pay in that time?
     replaces: [isolate]
     dive: slow-dependency
     situation: At {payments} payments a second, the provider starts to take {slow} s for each charge. Charges still succeed if you wait for them, and you want some revenue. Other payments may wait or fail, but the checkout page and the status of orders have to stay fast.
@@ -42,7 +54,19 @@ challenges:
     defining: true
     title: The customer presses Pay again
     subject: Idempotency
-    settles: { side-effects: [which-key], duplicates: [] }
+    settles:
+      side-effects:
+        approaches:
+          - id: provider-key
+            statements: [idempotency key]
+            recap: You send an idempotency key with the charge, so that you can retry it.
+        opening: Suppose a charge is still without an answer after an hour, and its customer has long gone. How do you get it to a definite outcome?
+      duplicates:
+        approaches:
+          - id: natural
+            statements: [insert]
+            recap: You store the order under an ID that a second press has too.
+        opening: Suppose a browser sends the same order again a day later. What do you keep, so that you still recognize it?
     replaces: [charge-once]
     tables: { ask: Which box keeps the orders? }
     words: { tables: [order, payment] }

@@ -9,9 +9,13 @@ deepDives:
       rate: 300
     unfit:
       at-least-once: If the first call got through, calling again charges the customer twice.
+    skip: [which-key]
 
   - dive: slow-dependency
     defining: true
+    skip: [timed-out]
+    estimates:
+      slots: slow
 
   - dive: duplicates
     about: [keep-orders]
@@ -22,6 +26,7 @@ deepDives:
       sender: browser
       effect: there's only one order
       rate: 100
+    skip: [concurrent-retry, who-makes-key]
 
   - dive: backpressure
     retired: true

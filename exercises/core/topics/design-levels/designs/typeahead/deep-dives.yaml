@@ -20,6 +20,7 @@ deepDives:
       sketch: One heap finds the top searches overall, but you need ten for every prefix. Most of those are so rare that the sketch's error exceeds their counts.
     vary:
       items: [30000000, 50000000]
+    skip: [batch-age]
 
   - dive: index-freshness
     retired: true

@@ -2,8 +2,10 @@ deepDives:
   - dive: transcoding
     defining: true
     about: [split, convert]
+    skip: [fleet]
 
   - dive: video-delivery
+    skip: [origin]
 
   - dive: large-uploads
     about: [keep-videos]

@@ -2,8 +2,10 @@ deepDives:
   - dive: crawl-frontier
     defining: true
     about: [politeness, frontier]
+    skip: [largest]
 
   - dive: seen-urls
+    skip: [set-size]
 
   - dive: leases
     about: [frontier, fetch]

@@ -4,7 +4,22 @@ challenges:
     defining: true
     title: Two people send at once
     subject: Ordering
-    settles: { ordering: [], duplicates: [] }
+    settles:
+      ordering:
+        approaches:
+          - id: owner
+            statements: [single writer]
+            recap: One owner numbers a conversation's messages.
+          - id: counter
+            statements: [transaction]
+            recap: Each message takes its number in the transaction that saves it.
+        opening: Now take a group of 500, whose members write through many servers. What hands out the conversation's numbers?
+      duplicates:
+        approaches:
+          - id: natural
+            statements: [insert]
+            recap: You store each message under an ID that a resend has too.
+        opening: Suppose a phone sends the same message again a day later. What do you keep, so that you still recognize it?
     replaces: [order, check-mark]
     sameAs: { tables: history, post: send, fetch: catch up }
     hint: Can message 8 become visible before message 7? And how does the store tell a resend from a new message?
@@ -37,7 +52,7 @@ challenges:
         options:
           - id: message
             label: The message's ID
-            words: [by message id]
+            words: [shard by message, sharded by message, partitioned by message, partition key message]
             numbers: { copies: 11, shards: 156, hottest: 0 }
             means: A conversation's messages can be anywhere, so catching up queries every shard, and more shards don't help.
           - id: hour
@@ -46,7 +61,7 @@ challenges:
             means: All writes go to the newest shard.
           - id: conversation
             label: The conversation's ID
-            words: [by conversation, per conversation, by chat, by channel]
+            words: [by conversation, per conversation, by chat, by channel, key conversation, key chat]
             numbers: { copies: 11, shards: 1, hottest: 0.001 }
             means: A send causes 11 writes, and catching up is one range read.
           - id: member

@@ -5,6 +5,7 @@ deepDives:
       event: message
       scope: conversation
       reader: device
+    skip: [counter-rate, burned-number, retry-number]
 
   - dive: real-time
     defining: true
@@ -16,6 +17,7 @@ deepDives:
       deadlineSeconds: 1
       perServer: 100000
       handshakes: 20000
+    skip: [gap]
     unfit:
       poll: Every device would poll each second, which makes 5 million requests a second. Each needs its own answer, so a cache can't absorb them.
 
@@ -29,3 +31,4 @@ deepDives:
       rate: 9300
     estimates:
       rate: average
+    skip: [concurrent-retry]

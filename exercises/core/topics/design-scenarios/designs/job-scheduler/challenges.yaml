@@ -4,7 +4,17 @@ challenges:
     defining: true
     title: The clock strikes nine
     subject: Capacity
-    settles: { scheduling: [consumers] }
+    settles:
+      scheduling:
+        approaches:
+          - id: memory-timers
+            answers: { key: [ahead] }
+            recap: You read the runs five minutes early, and start them from memory.
+          - id: delay-queue
+            boxes: { due: [queue] }
+            recap: Each run waits in a queue until it is due.
+          - id: poll-index
+            recap: You search a store for the runs that are due.
     replaces: [share-peak]
     dive: scheduling
     situation: At 9:00, {runs} runs become due in the same second, a third of them for one customer's project. Here, a run is done once it starts. A worker can start 560 runs a second. Only workers that are already running count, and you pay for all of them.
@@ -41,7 +51,7 @@ challenges:
             means: A third of the runs have the same key.
           - id: job
             label: Its job ID
-            words: [by job]
+            words: [by job, partition key job]
             numbers: { hottest: 0 }
             means: The runs are spread evenly, so no key is hot, but every partition has to be searched for due runs.
           - id: ahead
@@ -82,7 +92,15 @@ challenges:
     defining: true
     title: A worker wakes up too late
     subject: Leases
-    settles: { leases: [zombie] }
+    settles:
+      leases:
+        opening: Most jobs take a second, and some take ten minutes. How do you tell a worker that has died from one that's still busy?
+      side-effects:
+        approaches:
+          - id: provider-key
+            statements: [idempotency key]
+            recap: You send an idempotency key to the customer's endpoint, so that you can call it again.
+        opening: Suppose your worker is fine, but the customer's endpoint takes the request and never answers. What do you do with that run, and what do you tell customers to expect?
     replaces: [survive-worker]
     tables: { ask: Which box records who has claimed a run? }
     words: { tables: [claim, execution, run] }

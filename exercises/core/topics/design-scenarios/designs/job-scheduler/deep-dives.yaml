@@ -8,12 +8,14 @@ deepDives:
       lateSeconds: 10
     estimates:
       burst: hour
+    skip: [consumers, time-partition, run-identity]
 
   - dive: leases
     flow: true
     with:
       task: job
       longSeconds: 600
+    skip: [zombie]
 
   - dive: side-effects
     opening: A worker calls the customer's endpoint, and the call times out. Or the worker crashes in the middle of it. What do you promise the customer about lost and repeated runs, and how do you keep that promise?
@@ -21,3 +23,4 @@ deepDives:
       provider: customer's endpoint
       action: job run
       rate: 60
+    skip: [which-key]

@@ -23,16 +23,19 @@ challenges:
         options:
           - id: all
             label: All three, and the two fastest answers count
+            estimates: { reads: 3 }
             numbers: { asked: 3 }
             means: A get costs three operations, because the slowest replica does the work too. So does a put.
           - id: quorum
             label: Two of the three, and the newer version wins
             words: [quorum read]
+            estimates: { reads: 2 }
             numbers: { asked: 2 }
             means: A get costs two operations, and a put three.
           - id: leader
             label: The leader alone, as long as it holds a lease
             words: [leader lease]
+            estimates: { reads: 1 }
             numbers: { asked: 1 }
             means: A get costs one operation, and a put three.
     traffic:

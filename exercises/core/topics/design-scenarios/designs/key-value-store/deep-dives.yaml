@@ -8,9 +8,13 @@ deepDives:
       nodeTb: 2
     unfit:
       erasure: Each read of a 1 KB value would have to collect fragments from several servers. You'd save disk space, but need as many servers for the load.
+    skip: [read-quorum]
 
   - dive: key-placement
+    with:
+      reads: 400000
     about: [partition]
+    skip: [neighbor]
 
   - dive: hot-reads
     about: [partition]

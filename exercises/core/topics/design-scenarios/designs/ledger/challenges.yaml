@@ -4,7 +4,28 @@ challenges:
     defining: true
     title: Two transfers want the same money
     subject: Races
-    settles: { duplicates: [], contention: [] }
+    settles:
+      contention:
+        approaches:
+          - id: single-writer
+            statements: [single writer]
+            recap: One owner applies the transfers for an account in turn.
+          - id: row-lock
+            statements: [row lock]
+            recap: You lock the row before you check it.
+          - id: optimistic
+            statements: [version check]
+            recap: You write only if what you read hasn't changed.
+          - id: conditional-write
+            statements: [conditional write]
+            recap: You have the store check the rule as part of the write.
+        opening: Now one account makes hundreds of transfers a second, through many servers. How do they take turns, and what happens to those that have to wait?
+      duplicates:
+        approaches:
+          - id: same-transaction
+            statements: [transaction, insert]
+            recap: You record a transfer's ID in the transaction that moves the money.
+        opening: Suppose an app sends a transfer again a day later. What do you keep, so that it gets the same answer?
     replaces: [no-overdraft, move-once, failover]
     tables: { ask: Which box keeps the balances? }
     words: { transfer: [ledger], tables: [ledger, balance] }

@@ -4,7 +4,14 @@ challenges:
     defining: true
     title: Everybody opens a dashboard
     subject: Slow dependencies
-    settles: { alert-path: [] }
+    settles:
+      alert-path:
+        approaches:
+          - id: stream
+            boxes: { samples: [queue, pub/sub] }
+            recap: Your alert rules get their samples from a queue, without the dashboards' store.
+          - id: own-store
+            recap: Your alert rules get their samples from a store of their own.
     dive: alert-path
     situation: During an outage, hundreds of engineers open dashboards, and every call to the store behind them takes {slow} s. Charts may be late. But agents have to keep reporting, and your {checks} rule evaluations a second each need fresh samples before the next round, ten seconds later.
     numbers: { slow: [30, 20, 25], checks: [500, 1000, 800] }

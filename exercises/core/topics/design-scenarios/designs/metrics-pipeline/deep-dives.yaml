@@ -2,6 +2,7 @@ deepDives:
   - dive: time-series
     defining: true
     about: [keep-series, downsample]
+    skip: [disk]
 
   - dive: alert-path
     about: [buffer, alarm]

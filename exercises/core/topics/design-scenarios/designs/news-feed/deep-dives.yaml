@@ -30,7 +30,7 @@ deepDives:
 
   - dive: index-freshness
     about: [keep-posts]
-    opening: A post is saved, and has to be in its readers' feeds within {freshSeconds} seconds. How does it get there, even if the feed store was down at that moment?
+    opening: The feed store is down for a while, and people keep posting. How does each of those posts still reach its readers afterward?
     with:
       record: post
       index: feed store

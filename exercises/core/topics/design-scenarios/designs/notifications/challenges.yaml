@@ -4,7 +4,19 @@ challenges:
     defining: true
     title: Sign-in codes during a campaign
     subject: Overload
-    settles: { urgent-notifications: [] }
+    settles:
+      urgent-notifications:
+        approaches:
+          - id: lanes
+            mechanisms: { rate-limit: [] }
+            recap: You limit the campaign to {rate-limit} emails a second, which leaves the rest of the quota for codes.
+          - id: dispatcher
+            mechanisms: { priority: [] }
+            recap: You serve waiting codes first, and the campaign gets what's left.
+          - id: lanes
+            queued: { campaign: [] }
+            recap: The campaign waits in a queue, and its workers are too few to use up the quota.
+        opening: Now three campaigns run at once, on workers that scale by themselves. What keeps them all from using up the provider's quota?
     replaces: [urgent-first]
     dive: urgent-notifications
     situation: Marketing starts a campaign of 5 million emails, and hands you {campaign} a second. Meanwhile, {codes} customers a second are waiting for a sign-in code by email. Both use one account at the provider.
@@ -47,7 +59,11 @@ challenges:
     kind: race
     title: A worker crashes while sending
     subject: Idempotency
-    settles: { side-effects: [] }
+    settles:
+      side-effects:
+        approaches:
+          - id: at-least-once
+            recap: You send the code before you count it as sent, so a crash can repeat it, but can't lose it.
     replaces: [send-once]
     tables: { ask: Which box records whether a notification was sent? }
     words: { tables: [notification, status, deliver*, sent, dedup*, history, log] }

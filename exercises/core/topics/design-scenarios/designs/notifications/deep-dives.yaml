@@ -2,6 +2,7 @@ deepDives:
   - dive: urgent-notifications
     defining: true
     about: [buffer]
+    skip: [duration]
 
   - dive: side-effects
     flow: true
@@ -10,6 +11,7 @@ deepDives:
       provider: provider
       action: notification
       rate: 350
+    skip: [which-key]
 
   - dive: backpressure
     retired: true

@@ -13,6 +13,7 @@ deepDives:
 
   - dive: large-uploads
     about: [keep-contents]
+    opening: A user uploads a file of {sizeMb} MB over a connection that drops every few minutes. How do the bytes get into storage, without starting over each time?
     with:
       file: file
       sizeMb: 5000

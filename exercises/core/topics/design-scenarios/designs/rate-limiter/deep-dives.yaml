@@ -13,6 +13,7 @@ deepDives:
       local-sync: Until the next sync, each server thinks that the customer still has all {limit} requests left. So up to {limit * servers} get through.
     vary:
       floodRate: [30000, 80000]
+    skip: [counter-race]
 
   - dive: limit-algorithm
     about: [enforce]

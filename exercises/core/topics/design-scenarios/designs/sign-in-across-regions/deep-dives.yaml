@@ -2,9 +2,11 @@ deepDives:
   - dive: token-revocation
     defining: true
     about: [revoke, check-locally]
+    skip: [refreshes]
 
   - dive: multi-region
     about: [keep-sessions]
+    opening: Let's look at the store behind the sessions. Your regions are up to {rttMs} ms apart. Which of them accept a write to a session, and what does it wait for?
     with:
       record: session
       rttMs: 240

@@ -4,7 +4,15 @@ challenges:
     defining: true
     title: Two fans, one seat, and a late payment
     subject: Races
-    settles: { reservations: [late-confirm], side-effects: [which-key] }
+    settles:
+      reservations:
+        opening: Suppose a fan holds a seat, and closes the tab. After five minutes, what makes that seat free again?
+      side-effects:
+        approaches:
+          - id: provider-key
+            statements: [idempotency key]
+            recap: You send an idempotency key with the charge, so that you can retry it.
+        opening: Suppose a charge is still without an answer after an hour, and its buyer has long gone. How do you get it to a definite outcome?
     replaces: [one-buyer, charge-once]
     sameAs: { tables: orders, takeover: hold }
     hint: A hold can expire between your check and the provider's answer. What keeps the seat during the charge, or returns the money if the seat is gone?
@@ -21,7 +29,13 @@ challenges:
     kind: load
     title: The sale opens
     subject: Overload
-    settles: { backpressure: [admit-rate] }
+    settles:
+      backpressure:
+        approaches:
+          - id: admission
+            mechanisms: { rate-limit: [] }
+            recap: You let in {rate-limit} fans a second, and the others wait.
+        opening: Now suppose that the database slows to half its speed in the middle of the sale. What happens to the fans who are still arriving?
     replaces: [absorb-crowd, seats]
     dive: backpressure
     situation: The sale opens, and 200,000 fans arrive at {attempts} a second. Wherever you keep the holds, each fan who gets in costs five queries on the database server that has this concert, and so does a checkout. Fans may wait for their turn, but those who already have a hold must be able to check out, so the database needs some headroom.

@@ -4,7 +4,13 @@ challenges:
     defining: true
     title: Two servers pick the same code
     subject: Races
-    settles: { short-codes: [] }
+    settles:
+      short-codes:
+        approaches:
+          - id: counter
+            statements: [increment]
+            recap: You take each code from a counter.
+        opening: Say that a collision is taken care of. Where do a server's codes come from in the first place, once you have billions of links?
     replaces: [unique-codes, failover]
     tables: { ask: Which box keeps the links? }
     words: { shorten: [write, create, creation, post], tables: [url, link, mapping] }

@@ -1,6 +1,7 @@
 deepDives:
   - dive: short-codes
     defining: true
+    skip: [two-regions, alias]
 
   - dive: multi-region
     about: [serve-nearby]

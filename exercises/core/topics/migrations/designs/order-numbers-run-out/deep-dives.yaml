@@ -22,3 +22,4 @@ deepDives:
       copyRate: pace
     unfit:
       in-slices: The order number is the primary key, and a table can't use the old column as its key for some rows and the new one for the rest.
+    skip: [log-retention, backfill-time]

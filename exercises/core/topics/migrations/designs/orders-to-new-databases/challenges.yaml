@@ -7,6 +7,13 @@ challenges:
     kind: incident
     title: The new shards go down mid-migration
     subject: Migrations
+    settles:
+      index-freshness:
+        approaches:
+          - id: change-log
+            queued: { change an order: [queue, pub/sub] }
+            recap: Changes reach the new shards through a queue. Say that the sellers' index is fed in the same way.
+        opening: After the migration, sellers get their own index of the orders. How does it learn of each change on the 16 shards?
     dive: live-migration
     situation: The old database is still the source of truth, with {writes} writes a second, when the new shards become unreachable for {outage} s. Buyers must not notice, and the shards have to end up with every change.
     numbers: { writes: [1000, 800], outage: [20, 25] }

@@ -12,6 +12,7 @@ deepDives:
       copyRate: pace
     unfit:
       dual-write: No transaction covers both databases. A crash between the two writes leaves them different, even after you've compared them.
+    skip: [log-retention, backfill-time]
 
   - dive: shard-key
 

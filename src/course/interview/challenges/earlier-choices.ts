@@ -1,0 +1,19 @@
+/** Proposes a challenge's choice from what the candidate has said in the stages, so that they needn't say it again. */
+import type { Choice, Option } from '../../../design/checks/challenges/challenge.ts';
+import { affirms, clausesOf } from '../../../design/drawing/model/mentions.ts';
+
+/** @param estimates the candidate's, by id */
+export function withProposal(choice: Choice, estimates: ReadonlyMap<string, number>, dataModel: string): Choice {
+  // In "partition key: user_id", the colon ends no clause.
+  const clauses = clausesOf(dataModel.replaceAll(':', ' '));
+  const only = (fits: (option: Option) => boolean): string | undefined => {
+    const fitting = choice.options.filter(fits);
+    return fitting.length === 1 ? fitting[0]!.id : undefined;
+  };
+  const estimated = only((option) =>
+    Object.entries(option.estimates ?? {}).some(([id, value]) => estimates.get(id) === value),
+  );
+  if (estimated) return { ...choice, proposed: { value: estimated, source: 'estimate' } };
+  const modeled = only(({ words }) => affirms(clauses, words));
+  return modeled ? { ...choice, proposed: { value: modeled, source: 'data model' } } : choice;
+}
