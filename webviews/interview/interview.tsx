@@ -21,8 +21,11 @@ import { Transcript } from './talk/transcript.tsx';
 import { UsageCount } from './talk/usage.tsx';
 import { TimeLeft } from './time-left.tsx';
 
-/** The drawing keeps its layout from screen to screen, and when a run puts loads into its boxes. */
-const SAME_LAYOUT = { layoutRoom: { width: 600, height: 440 }, loads: [] };
+/**
+ * The drawing keeps its layout from screen to screen, and when a run puts loads into its boxes. The room is that of a
+ * playback in a window of 1280 by 800 with its side bar.
+ */
+const SAME_LAYOUT = { layoutRoom: { width: 540, height: 360 }, loads: [] };
 
 export function Interview({ panel }: { readonly panel: Panel<InterviewContract> }) {
   const { title, questions, interview, usage, stages, challenge, posing, report, endsAt, current } = panel.state.value;

@@ -5,10 +5,16 @@ import { Notice } from '../drawing/notice.tsx';
 import { Whiteboard as Board, type WhiteboardProps as BoardProps } from '../drawing/whiteboard.tsx';
 import type { AnsweringPanel } from './answering.ts';
 
-interface WhiteboardProps extends Pick<BoardProps, 'loads' | 'flows' | 'highlight' | 'onPick'> {
+interface WhiteboardProps extends Pick<
+  BoardProps,
+  'loads' | 'flows' | 'highlight' | 'playing' | 'onPick' | 'onPathEnd'
+> {
   readonly panel: AnsweringPanel;
   readonly design: Signal<string>;
 }
+
+/** The next screen shows it at once, because the extension may be busy setting up a challenge. */
+let latest: DrawingView | null = null;
 
 export function Whiteboard({ panel, design, ...overlay }: WhiteboardProps) {
   const drawing = useSignal<DrawingView | null>(null);
@@ -16,11 +22,13 @@ export function Whiteboard({ panel, design, ...overlay }: WhiteboardProps) {
   useSignalEffect(() => {
     const text = design.value;
     if (text === drawing.peek()?.board.text) return;
+    if (text === latest?.board.text) drawing.value = latest;
     void panel.attempt('draw', { text, edit: null }).then((drawn) => {
       // A drawing that was pasted from Excalidraw comes back as Mermaid.
       if (drawn && design.peek() === text) [drawing.value, design.value] = [drawn, drawn.text];
     });
   });
+  useSignalEffect(() => void (latest = drawing.value ?? latest));
   const apply = async (edit: Edit): Promise<DrawingView> => {
     const drawn = await panel.request('draw', { text: design.value, edit });
     drawing.value = drawn;

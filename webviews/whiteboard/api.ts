@@ -51,8 +51,12 @@ export interface WhiteboardProps {
   /** Whether the text around it calls boxes by their ids. A box then shows its id, unless its name has it. */
   readonly showsIds?: boolean | undefined;
   readonly highlight?: Highlight | undefined;
-  /** Takes the place of selecting a box. */
+  /** The boxes of a playback. They get the room of the settings, and that of the other boxes if they need it. */
+  readonly playing?: readonly string[] | undefined;
+  /** Takes the place of selecting a box, and of editing. */
   readonly onPick?: ((id: string) => void) | undefined;
+  /** Ends the picking of a path, from a button right behind the canvas. */
+  readonly onPathEnd?: (() => void) | undefined;
   /** Each new object selects its box. */
   readonly reveal?: { readonly id: string } | undefined;
   /** More items for the context menu of a box or a frame. If the drawing can't be changed, a click opens it. */

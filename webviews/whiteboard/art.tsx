@@ -3,8 +3,9 @@ import { Building2, Earth, Group } from 'lucide-preact';
 import type { Signalish } from 'preact';
 import { useMemo } from 'preact/hooks';
 import type { BoxLoad } from './api.ts';
+import { BADGE_HEIGHT, badgesOf, badgeWidth } from './badges.ts';
 import { ICON, ICON_GAP, LOAD_HEIGHT, TITLE_HEIGHT, type BoxFigure, type Connector, type Figure } from './figures.ts';
-import { centerOf, type Size } from './geometry.ts';
+import { centerOf, type Rect, type Size } from './geometry.ts';
 import { appearanceOf } from './looks.ts';
 import type { Route } from './routes.ts';
 import { FONTS, type Font, type Paragraph } from '../kit/paragraphs.ts';
@@ -21,7 +22,7 @@ export interface Meter {
   /** In pixels. Null if the box has no limit. */
   readonly filled: Signalish<number> | null;
   readonly level: 'easy' | 'tight' | 'over';
-  readonly remark: string;
+  readonly remarks: readonly string[];
   readonly isInTrouble: boolean;
 }
 
@@ -30,7 +31,7 @@ export function meterOf({ text, utilization, change, trouble }: BoxLoad) {
     text,
     filled: utilization === null ? null : Math.round(GAUGE_WIDTH * Math.min(1, utilization)),
     level: trouble || (utilization ?? 0) > 1 ? 'over' : (utilization ?? 0) > TIGHT ? 'tight' : 'easy',
-    remark: [change, trouble].filter(Boolean).join(', '),
+    remarks: [change, trouble].flatMap((each) => (each ? each.split(', ') : [])),
     isInTrouble: Boolean(trouble),
   } satisfies Meter;
 }
@@ -42,11 +43,13 @@ export interface FigureArt {
   readonly step?: number | undefined;
   /** Another name for it. */
   readonly tag?: string | undefined;
+  /** What its badges shouldn't cover. */
+  readonly neighbors?: readonly Rect[] | undefined;
 }
 
 /** Draws a figure with its top left corner at the origin. */
-export function FigureShape({ figure, load, step, tag, width, height }: FigureArt & Size) {
-  if (figure.type === 'box') return <Box box={figure} load={load} step={step} tag={tag} />;
+export function FigureShape({ figure, width, height, ...art }: FigureArt & Size) {
+  if (figure.type === 'box') return <Box box={figure} {...art} />;
   if (figure.type === 'note')
     return (
       <g class="art-sticky">
@@ -67,7 +70,7 @@ export function FigureShape({ figure, load, step, tag, width, height }: FigureAr
   );
 }
 
-function Box({ box, load, step, tag }: { readonly box: BoxFigure } & Omit<FigureArt, 'figure'>) {
+function Box({ box, load, step, tag, neighbors = [] }: { readonly box: BoxFigure } & Omit<FigureArt, 'figure'>) {
   const { width, height, name, facts } = box;
   const { icon: Icon, shape, family } = appearanceOf(box.kind);
   const outline = shape.outline(width, height);
@@ -93,14 +96,10 @@ function Box({ box, load, step, tag }: { readonly box: BoxFigure } & Omit<Figure
       {load && <Load load={load} x={width / 2} y={top + heading + facts.height + 1} />}
       {step && <Badge class="art-step" text={String(step)} x={2} y={-8} />}
       {tag && <Badge class="art-tag" text={tag} x={width + 4 - badgeWidth(tag) / 2} y={-13} />}
-      {load?.remark && (
-        <Badge
-          class={load.isInTrouble ? 'art-trouble' : 'art-change'}
-          text={load.remark}
-          x={width / 2}
-          y={height - 4}
-        />
-      )}
+      {load &&
+        badgesOf(load.remarks, box, neighbors).map(({ text, y }, at) => (
+          <Badge key={at} class={load.isInTrouble ? 'art-trouble' : 'art-change'} text={text} x={width / 2} y={y} />
+        ))}
     </g>
   );
 }
@@ -118,14 +117,12 @@ function Load({ load: { text, filled }, x, y }: { readonly load: Meter; readonly
   );
 }
 
-const badgeWidth = (text: string): number => Math.max(18, 10 + 6.6 * text.length);
-
 function Badge(props: { readonly class: string; readonly text: string; readonly x: number; readonly y: number }) {
   const { text, x, y } = props;
   const width = badgeWidth(text);
   return (
     <g class={props.class}>
-      <rect x={x - width / 2} y={y} width={width} height={18} rx={9} />
+      <rect x={x - width / 2} y={y} width={width} height={BADGE_HEIGHT} rx={BADGE_HEIGHT / 2} />
       <text class="art-small" x={x} y={y + 13}>
         {text}
       </text>

@@ -1,5 +1,5 @@
 /** The drawing on React Flow, which pans, zooms, selects, drags and connects. */
-import { useComputed, useSignal, useSignalEffect } from '@preact/signals';
+import { untracked, useComputed, useSignal, useSignalEffect } from '@preact/signals';
 import {
   Background,
   ConnectionLineType,
@@ -62,7 +62,7 @@ export function Canvas({ model, beginTyping }: CanvasProps) {
     return () => observer.disconnect();
   }, []);
   useEffect(() => scene.bounds.subscribe(() => view.follow(false)), []);
-  useSignalEffect(() => void (view.attached.value && view.fit()));
+  useSignalEffect(() => void (view.attached.value && view.prefer(untracked(() => model.props.value.playing) ?? [])));
   // Outside a text field, the browser sends these to the body.
   useEffect(() => {
     const listener = (event: ClipboardEvent): void => {
@@ -104,7 +104,7 @@ export function Canvas({ model, beginTyping }: CanvasProps) {
     >
       {flow}
       <p id={`${prefix}-help`} hidden>
-        {model.canEdit.value
+        {model.canEdit.value && !onPick
           ? 'Arrow keys select a box. Type a name and press Enter to add one. A question mark lists all keys.'
           : `Arrow keys go from box to box.${onPick ? ' Enter picks one.' : actionsFor ? ' Enter opens its menu.' : ''}`}
       </p>

@@ -52,7 +52,13 @@ function withPicture<Result>({ scene, loads }: Model, use: (svg: SVGSVGElement) 
         const load = loads.value.get(figure.id);
         return (
           <g key={figure.id} transform={`translate(${rect.x} ${rect.y})`}>
-            <FigureShape figure={figure} load={load && meterOf(load)} width={rect.width} height={rect.height} />
+            <FigureShape
+              figure={figure}
+              load={load && meterOf(load)}
+              neighbors={scene.neighborsOf(figure.id)}
+              width={rect.width}
+              height={rect.height}
+            />
           </g>
         );
       });

@@ -11,6 +11,17 @@ import { ARROW_SETTINGS, appearanceOf } from './looks.ts';
 import type { Model } from './model.ts';
 
 export function Inspector({ model }: { readonly model: Model }) {
+  const { playing, onPathEnd } = model.props.value;
+  if (playing && model.selection.value.size === 0) return null;
+  if (onPathEnd)
+    return (
+      <div class="board-inspector">
+        <p class="board-hint">Click the boxes of the path in order, or use the arrow keys and Enter.</p>
+        <button type="button" class="board-button" onClick={onPathEnd}>
+          Finish the path
+        </button>
+      </div>
+    );
   return (
     <div
       class="board-inspector"

@@ -39,8 +39,9 @@ export function actionOf(model: Model, event: KeyboardEvent, beginTyping: (lette
   // Windows reports AltGr as Ctrl with Alt.
   const isCommand = (event.ctrlKey || event.metaKey) && !altKey;
   const { view, scene, current, selection } = model;
-  const canEdit = model.canEdit.value;
   const { onPick, actionsFor } = model.props.value;
+  // Someone who picks a path doesn't mean Backspace to delete a box.
+  const canEdit = model.canEdit.value && !onPick;
   const direction = DIRECTIONS[key];
   if (direction && shiftKey) return canEdit ? () => (altKey ? stretch : nudge)(model, direction) : undefined;
   if (direction) return altKey ? undefined : () => selectToward(model, direction, isCommand);
@@ -70,7 +71,10 @@ export function commandOf(model: Model, key: string, shiftKey: boolean): (() => 
   return key === 'a' ? () => model.select(model.scene.figures.value.map(({ id }) => id)) : undefined;
 }
 
-/** The nearest figure in a direction. A frame counts as being at its title. */
+/**
+ * The nearest figure in a direction. A frame counts as being at its title. Without a selection, it is the box where
+ * the lit path or the load begins.
+ */
 function selectToward(model: Model, direction: Point, keepsOthers: boolean): void {
   const { scene, current, selection } = model;
   const pointOf = (id: string): Point => {
@@ -79,9 +83,11 @@ function selectToward(model: Model, direction: Point, keepsOthers: boolean): voi
     return scene.figure(id)!.type === 'frame' ? { x: rect.x + 40, y: rect.y } : centerOf(rect);
   };
   const from = current.value === undefined ? undefined : pointOf(current.value);
+  const first =
+    model.props.value.highlight?.boxes[0] ?? model.drawing.value.boxes.find(({ kind }) => kind === 'users')?.id;
   const candidates = scene.figures.value.filter(({ type }) => model.canEdit.value || type === 'box');
   const next = cheapest(candidates, ({ id }) => {
-    if (!from) return 0;
+    if (!from) return id === first ? 0 : 1;
     const [dx, dy] = [pointOf(id).x - from.x, pointOf(id).y - from.y];
     const [ahead, aside] = [dx * direction.x + dy * direction.y, Math.abs(dx * direction.y + dy * direction.x)];
     // What is hardly ahead, but far aside, comes last.

@@ -15,6 +15,7 @@ import {
   type Rects,
   type Size,
 } from './geometry.ts';
+import { gridded } from './grid.ts';
 
 export const NEW_FRAME: Size = { width: 260, height: 200 };
 const FRAME_PADDING = 12;
@@ -22,8 +23,11 @@ const GAP = { along: 44, across: 16 };
 const STEM_GAP = 34;
 const LONGEST_STEM = 5;
 const LEGIBLE = 0.9;
+/** At this zoom, the numbers in a box are 9 px high. */
+const BARELY_LEGIBLE = 0.8;
 /** Boxes. More are never legible at once, and each layout takes long. */
 const MAX_COMPARED = 40;
+const MAX_IN_GRID = 24;
 
 interface Style {
   readonly rankdir: 'LR' | 'TB';
@@ -120,12 +124,23 @@ export function bestFit(layouts: readonly (() => Rects)[], room: Size): Rects {
   let best = { rects: new Map() as Rects, zoom: 0 };
   for (const layoutOf of layouts) {
     const rects = layoutOf();
-    const { width, height } = boundsOf([...rects.values()]);
-    const zoom = Math.min(1, room.width / width, room.height / height);
+    const zoom = zoomFor(rects, room);
     if (zoom > 1.06 * best.zoom) best = { rects, zoom };
     if (best.zoom >= LEGIBLE || rects.size > MAX_COMPARED) break;
   }
   return best.rects;
+}
+
+/** The layers, or a grid if they aren't legible in this room and the grid is clearly larger. */
+export function compacted(drawn: Figures, layers: Rects, room: Size): Rects {
+  const hasFrames = drawn.figures.some(({ type }) => type === 'frame');
+  if (hasFrames || layers.size > MAX_IN_GRID || zoomFor(layers, room) >= BARELY_LEGIBLE) return layers;
+  return bestFit([() => layers, () => gridded(drawn, room)], room);
+}
+
+function zoomFor(rects: Rects, room: Size): number {
+  const { width, height } = boundsOf([...rects.values()]);
+  return Math.min(1, room.width / width, room.height / height);
 }
 
 export function placed(drawn: Figures, places: readonly Place[]): Rects {

@@ -10,11 +10,15 @@ import type { Model } from './model.ts';
 /** Between the dots of traffic, for each power of ten. Each divides the distance that whiteboard.css moves them by. */
 const GAPS = [48, 32, 24, 16, 12, 8];
 
-export function LiveShape({ model, ...art }: Omit<FigureArt, 'load' | 'tag'> & Size & { readonly model: Model }) {
+export function LiveShape({
+  model,
+  ...art
+}: Omit<FigureArt, 'load' | 'tag' | 'neighbors'> & Size & { readonly model: Model }) {
   const { id, text } = art.figure;
   const meter = useMemo(() => liveMeter(model, id), [id]);
   const hasTag = model.props.value.showsIds && !plain(text).includes(plain(id));
-  return <FigureShape {...art} load={meter.value} tag={hasTag ? id : undefined} />;
+  const neighbors = meter.value?.remarks.length ? model.scene.neighborsOf(id) : undefined;
+  return <FigureShape {...art} load={meter.value} tag={hasTag ? id : undefined} neighbors={neighbors} />;
 }
 
 /** Its text and its gauge go straight into the page, without a rendering. */

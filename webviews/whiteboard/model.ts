@@ -40,7 +40,9 @@ const PROPS = Object.keys({
   cuts: 0,
   showsIds: 0,
   highlight: 0,
+  playing: 0,
   onPick: 0,
+  onPathEnd: 0,
   reveal: 0,
   actionsFor: 0,
   openTopic: 0,
@@ -150,6 +152,12 @@ export function createModel(first: WhiteboardProps) {
           history.record(next.drawing.board.text, true);
           drawing.value = next.drawing;
         }
+        if (next.playing?.join() !== before.playing?.join()) {
+          if (next.playing) chosen.value = [];
+          view.prefer(next.playing ?? []);
+        }
+        // The keyboard then begins at the path, and afterward no box is left selected for a key to change.
+        if (next.onPathEnd ? !before.onPathEnd : before.onPathEnd) chosen.value = [];
         if (next.reveal && next.reveal !== before.reveal) {
           chosen.value = [next.reveal.id];
           view.show(next.reveal.id);

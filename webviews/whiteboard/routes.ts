@@ -76,7 +76,9 @@ export function routesOf(
     const curves = (isBlocked && detourOf(planned, along, boxes, (detours++ % 3) * DETOUR_GAP)) || planned;
     return { connector: plan.connector, curves, along, points: pointsOn(curves) };
   });
-  const heads = lines.map(({ points }) => around(points.at(-1)!, { width: 3 * HEAD, height: 3 * HEAD }));
+  const heads = lines
+    .flatMap(({ connector, points }) => (connector.isTwoWay ? [points[0]!, points.at(-1)!] : points.at(-1)!))
+    .map((tip) => around(tip, { width: 3 * HEAD, height: 3 * HEAD }));
   const solid = new Set(boxes.values());
   const taken = [...solid, ...heads];
   return new Map(

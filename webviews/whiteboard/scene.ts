@@ -4,8 +4,19 @@ import type { Place } from '../../src/shared/contract/board.ts';
 import type { DrawingView } from '../../src/shared/contract/design.ts';
 import { derived } from '../kit/parts.ts';
 import { figuresOf, type Figure } from './figures.ts';
-import { boundsOf, centerOf, cheapest, encloses, grown, has, type Point, type Rects, type Size } from './geometry.ts';
-import { axisOf, bestFit, homesOf, placed, STYLES, tidied } from './layout.ts';
+import {
+  boundsOf,
+  centerOf,
+  cheapest,
+  encloses,
+  grown,
+  has,
+  type Point,
+  type Rect,
+  type Rects,
+  type Size,
+} from './geometry.ts';
+import { axisOf, bestFit, compacted, homesOf, placed, STYLES, tidied } from './layout.ts';
 import { routesOf } from './routes.ts';
 import type { Ruler } from '../kit/paragraphs.ts';
 
@@ -25,9 +36,11 @@ export function createScene(
   const places = derived(() => drawing.value.board.places);
   const isPinned = computed(() => places.value.length > 0);
   const layouts = STYLES.map((style) => computed(() => tidied(drawn.value, style))).map((layout) => () => layout.value);
-  const settled = computed(() =>
-    isPinned.value ? placed(drawn.value, places.value) : bestFit(layouts, layoutRoom ?? room.value),
-  );
+  const settled = computed(() => {
+    if (isPinned.value) return placed(drawn.value, places.value);
+    // A grid for the real canvas would be shuffled with each change of its size.
+    return layoutRoom ? compacted(drawn.value, bestFit(layouts, layoutRoom), layoutRoom) : bestFit(layouts, room.value);
+  });
   const rects = computed((): Rects => new Map([...settled.value, ...moved.value]));
   const figures = computed(() => drawn.value.figures);
   const solid = (all: Rects): Rects =>
@@ -63,6 +76,15 @@ export function createScene(
       ]),
     ),
     figure: (id: string | undefined): Figure | undefined => figures.value.find((figure) => figure.id === id),
+    /** The other boxes, the notes and the labels of arrows, from a box's top left corner. */
+    neighborsOf(id: string): readonly Rect[] {
+      const own = settled.value.get(id);
+      const labels = drawn.value.connectors.flatMap((each) =>
+        each.text ? settledRoutes.value.get(each.id)!.label : [],
+      );
+      const others = [...solid(settled.value).values(), ...labels].filter((rect) => rect !== own);
+      return own ? others.map((rect) => ({ ...rect, x: rect.x - own.x, y: rect.y - own.y })) : [];
+    },
     boxAt: (point: Point): string | undefined =>
       figures.value.findLast(({ id, type }) => type === 'box' && has(grown(rects.value.get(id)!, 6), point))?.id,
     frameAt: (point: Point): string | undefined =>

@@ -1,11 +1,13 @@
 /** The part of the drawing that the canvas shows. It keeps everything in sight until somebody pans or zooms. */
 import { signal } from '@preact/signals';
 import type { ReactFlowInstance, Viewport } from '@xyflow/react';
-import { around, centerOf, encloses, grown, overlap, type Point, type Rect } from './geometry.ts';
+import { around, boundsOf, centerOf, encloses, grown, overlap, type Point, type Rect } from './geometry.ts';
 import type { Scene } from './scene.ts';
 
 export const ZOOM = { least: 0.1, most: 2.5, step: 1.25 };
 const MARGIN = 10;
+/** Below this zoom, the numbers in a box are less than 8 px high. */
+const TOO_SMALL = 0.72;
 /** The zoom buttons, in the bottom left corner. */
 const BUTTONS = { width: 116, height: 34 };
 /** How far a badge such as "14k queued" sticks out of its box during a run. */
@@ -16,6 +18,8 @@ type Flow = Pick<ReactFlowInstance, 'getViewport' | 'setViewport' | 'screenToFlo
 export function createView(scene: Scene) {
   const attached = signal<{ readonly flow: Flow; readonly element: HTMLElement } | null>(null);
   let followsDrawing = true;
+  /** The boxes that have to be legible, even if others are then out of sight. */
+  let preferred: readonly string[] = [];
 
   const viewport = (): Viewport => attached.peek()?.flow.getViewport() ?? { x: 0, y: 0, zoom: 1 };
   const visible = (): Rect => {
@@ -28,27 +32,43 @@ export function createView(scene: Scene) {
     void attached.peek()?.flow.setViewport({ ...corner, zoom });
   };
   /** @param below pixels to keep free at the bottom */
-  const fitAbove = (below: number): void => {
-    const [bounds, { width, height }] = [scene.bounds.peek(), scene.room.peek()];
-    const fitting = Math.min((width - 2 * MARGIN) / bounds.width, (height - below - 2 * MARGIN) / bounds.height);
-    const zoom = Math.max(ZOOM.least, Math.min(1.1, fitting));
+  const zoomFor = (bounds: Rect, below = 0): number => {
+    const { width, height } = scene.room.peek();
+    return Math.min((width - 2 * MARGIN) / bounds.width, (height - below - 2 * MARGIN) / bounds.height);
+  };
+  const fitAbove = (bounds: Rect, most: number, below = 0): void => {
+    const { width, height } = scene.room.peek();
+    const zoom = Math.max(ZOOM.least, Math.min(most, zoomFor(bounds, below)));
     const center = { x: centerOf(bounds).x, y: centerOf(bounds).y + below / 2 / zoom };
     const shown = around(center, { width: width / zoom, height: height / zoom });
     const [across, up] = [BUTTONS.width / zoom, BUTTONS.height / zoom];
     const buttons = { x: shown.x, y: shown.y + shown.height - up, width: across, height: up };
     const isCovered = [...scene.settled.peek().values()].some((rect) => overlap(grown(rect, BADGE), buttons) > 0);
-    if (isCovered && below === 0) fitAbove(BUTTONS.height);
+    if (isCovered && below === 0) fitAbove(bounds, most, BUTTONS.height);
     else lookAt(center, zoom);
   };
-  const fit = (): void => {
+  const refit = (): void => {
     followsDrawing = true;
-    fitAbove(0);
+    const all = scene.bounds.peek();
+    const boxes = preferred.flatMap((id) => scene.settled.peek().get(id) ?? []);
+    const part = grown(boundsOf(boxes), BADGE);
+    const isBetter = boxes.length > 0 && zoomFor(all) < Math.min(TOO_SMALL, zoomFor(part) / 1.1);
+    if (isBetter) fitAbove(part, 0.9);
+    else fitAbove(all, 1.1);
   };
 
   return {
     attached,
     visible,
-    fit,
+    /** Shows everything. */
+    fit(): void {
+      preferred = [];
+      refit();
+    },
+    prefer(ids: readonly string[]): void {
+      preferred = ids;
+      if (followsDrawing) refit();
+    },
     focus: (): void => attached.peek()?.element.focus(),
     /** In a page that scrolls, people may begin to draw while only an edge of the whiteboard shows. */
     uncover: (): void => attached.peek()?.element.closest('.board')!.scrollIntoView({ block: 'nearest' }),
@@ -57,7 +77,7 @@ export function createView(scene: Scene) {
     /** Call it when the drawing or the room has changed. What people have placed stays put while it's in sight. */
     follow(hasNewRoom: boolean): void {
       const isInSight = encloses(visible(), scene.bounds.peek());
-      if (followsDrawing && (hasNewRoom || !scene.isPinned.peek() || !isInSight)) fit();
+      if (followsDrawing && (hasNewRoom || !scene.isPinned.peek() || !isInSight)) refit();
     },
     show(id: string): void {
       const rect = scene.rects.peek().get(id);

@@ -105,8 +105,8 @@ describe('the keys of the whiteboard', () => {
     assert.equal(zoom(), 1);
   });
 
-  it('select the first figure if none is selected, but no arrow', async () => {
-    assert.deepEqual((await after([], 'ArrowLeft')).selected(), ['db']);
+  it('select the users if nothing is selected, but no arrow', async () => {
+    assert.deepEqual((await after([], 'ArrowLeft')).selected(), ['users']);
     assert.deepEqual((await after([], 'PageDown')).selected(), []);
   });
 
@@ -181,5 +181,11 @@ describe('the keys of the whiteboard', () => {
     model.select(['z']);
     await press('Alt+Shift+ArrowLeft', 'Alt+Shift+ArrowUp');
     assert.equal(placeOf('z'), '0,500 86x52');
+  });
+
+  it('begin at the lit path while one is picked, and change nothing', async () => {
+    const { press, selected, text, typed } = openBoard(SHOP, { onPick() {}, highlight: { boxes: ['db', 'api'] } });
+    await press('ArrowRight', 'Backspace', 'Shift+ArrowUp', 'a');
+    assert.deepEqual([selected(), text(), typed], [['db'], SHOP, []]);
   });
 });

@@ -6,8 +6,8 @@ import { viewOfReading } from '../../../src/design/drawing/board/view.ts';
 import { boardOf } from '../../../src/design/drawing/board/board.ts';
 import { readDesign } from '../../../src/design/drawing/reading/read-design.ts';
 import { arrowsFor, figuresOf } from '../../../webviews/whiteboard/figures.ts';
-import { centerOf, encloses, grown, has, overlap } from '../../../webviews/whiteboard/geometry.ts';
-import { bestFit, placed, STYLES, tidied } from '../../../webviews/whiteboard/layout.ts';
+import { boundsOf, centerOf, encloses, grown, has, overlap } from '../../../webviews/whiteboard/geometry.ts';
+import { bestFit, compacted, placed, STYLES, tidied } from '../../../webviews/whiteboard/layout.ts';
 import { routesOf } from '../../../webviews/whiteboard/routes.ts';
 import { wrapped } from '../../../webviews/kit/paragraphs.ts';
 import { someOf } from '../../harness/seeds.ts';
@@ -92,6 +92,32 @@ describe('The layout of the whiteboard', () => {
     };
     assert.deepEqual(columnsIn({ width: 900, height: 400 }), ['users', 'cdn', 'lb', 'api', 'db cache']);
     assert.deepEqual(columnsIn({ width: 400, height: 400 }), ['users cdn lb api', 'db cache']);
+  });
+
+  describe('in a room that its layers overflow', () => {
+    const ROOM = { width: 540, height: 360 };
+    const PIPELINE = Array.from({ length: 12 }, (_, at) => `s${at}[Service ${at}]`).join(' --> ');
+    const layoutsOf = (...lines) => {
+      const drawing = drawn(chart(...lines));
+      const layers = tidied(drawing, STYLES[0]);
+      return { drawing, layers, rects: compacted(drawing, layers, ROOM) };
+    };
+
+    it('is a grid that fits, with each box of a pipeline next to the one before', () => {
+      const { drawing, rects } = layoutsOf(PIPELINE);
+      const { width, height } = boundsOf([...rects.values()]);
+      assert.ok(0.85 * width <= ROOM.width && 0.85 * height <= ROOM.height, `It takes ${width} by ${height}.`);
+      assert.deepEqual(collisions(drawing, rects), []);
+      const apart = drawing.connectors.filter(
+        ({ from, to }) => overlap(grown(rects.get(from), 60), rects.get(to)) === 0,
+      );
+      assert.deepEqual(apart, []);
+    });
+
+    it('keeps its layers if it has a frame, or if they are legible after all', () => {
+      for (const { layers, rects } of [layoutsOf(PIPELINE, 'subgraph z\ns0\nend'), layoutsOf('users --> api --> db')])
+        assert.equal(rects, layers);
+    });
   });
 
   it('leaves placed boxes where they are, and finds free spots for the others behind their caller', () => {

@@ -69,6 +69,20 @@ describe('the view of the whiteboard', () => {
       assert.equal(view.viewport().zoom, 1.1);
     });
 
+  it('shows only the boxes of a playback if everything would be too small, until it is fitted', () => {
+    const zoomsAt = (width) => {
+      const view = viewOf(rect(0, 0, width, 200), { boxes: { a: rect(0, 0, 80, 40), b: rect(300, 0, 80, 40) } });
+      view.prefer(['a', 'b', 'gone']);
+      const during = view.viewport().zoom;
+      view.fit();
+      return [during, view.viewport().zoom];
+    };
+    assert.deepEqual([1_600, 1_000].map(zoomsAt), [
+      [0.9, 0.5],
+      [0.8, 0.8],
+    ]);
+  });
+
   it('zooms around the center of what it shows', () => {
     const view = viewOf(SMALL, { at: { x: 10, y: 110, zoom: 0.5 } });
     view.zoomBy(4);

@@ -26,6 +26,16 @@ export function usePaths(props: ChallengeProps & { readonly trial: TrialView }, 
   const pick = (id: string): void => {
     clicked.value = pathAfter(id, clicked.value ?? [], lit?.path ?? []);
   };
+  const finish = (): void => {
+    if (!lit || !picked?.length) return void (clicked.value = null);
+    move({ kind: 'route', operation: lit.operation, path: [...picked] });
+    sent.value = picked.join();
+  };
+  /** The board's button goes away, so the keyboard goes on from the path's own. */
+  const finishOnBoard = (): void => {
+    document.querySelector<HTMLElement>('.path-name[aria-pressed=true] + button')?.focus();
+    finish();
+  };
   return {
     lit,
     picked,
@@ -33,6 +43,7 @@ export function usePaths(props: ChallengeProps & { readonly trial: TrialView }, 
       lit &&
       (picked?.length ? { boxes: [...new Set(picked)], hops: [] } : { boxes: [...new Set(lit.path)], hops: lit.hops }),
     onPick: picked ? pick : undefined,
+    onPathEnd: picked ? finishOnBoard : undefined,
     startAt: (id: string): void => void (clicked.value = [id]),
     copy(path: readonly string[]): void {
       clicked.value = path;
@@ -54,11 +65,7 @@ export function usePaths(props: ChallengeProps & { readonly trial: TrialView }, 
       });
       if (drawn) design.value = drawn.text;
     },
-    finish(): void {
-      if (!lit || !picked?.length) return void (clicked.value = null);
-      move({ kind: 'route', operation: lit.operation, path: [...picked] });
-      sent.value = picked.join();
-    },
+    finish,
   };
 }
 

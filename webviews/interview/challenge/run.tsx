@@ -21,8 +21,13 @@ export function Run(props: ChallengeProps & { readonly trial: TrialView }) {
   const player = usePlayer(paths.picked ? null : playback.value);
   const { snapshot } = player;
   const overlay = snapshot
-    ? { loads: snapshot.boxes, flows: snapshot.flows, highlight: player.highlight }
-    : { highlight: paths.highlight, onPick: paths.onPick };
+    ? {
+        loads: snapshot.boxes,
+        flows: snapshot.flows,
+        highlight: player.highlight,
+        playing: snapshot.boxes.map(({ id }) => id),
+      }
+    : { highlight: paths.highlight, onPick: paths.onPick, onPathEnd: paths.onPathEnd };
   const isOther = useSignal(false);
   const hasHeld = trial.result?.outcome === 'held';
   const isWalk = trial.kind === 'walk';
