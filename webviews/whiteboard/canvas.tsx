@@ -37,7 +37,7 @@ interface CanvasProps {
 
 export function Canvas({ model, beginTyping }: CanvasProps) {
   const { scene, view, current } = model;
-  const { highlight, onPick, flows, actionsFor, label = 'Whiteboard' } = model.props.value;
+  const { highlight, playing, onPick, flows, actionsFor, label = 'Whiteboard' } = model.props.value;
   const prefix = useId();
   const element = useRef<HTMLDivElement>(null);
   const pointer = useRef<PointerEvent | null>(null);
@@ -77,7 +77,7 @@ export function Canvas({ model, beginTyping }: CanvasProps) {
   return (
     <div
       ref={element}
-      class={`board-canvas${highlight?.hops?.length ? ' has-path' : ''}${onPick || (actionsFor && !model.canEdit.value) ? ' can-pick' : ''}${isFlowing.value ? ' flowing' : ''}`}
+      class={`board-canvas${highlight?.hops?.length ? ' has-path' : ''}${onPick || (actionsFor && !model.canEdit.value) ? ' can-pick' : ''}${isFlowing.value ? ' flowing' : ''}${playing ? ' playing' : ''}`}
       role="application"
       aria-label={label}
       aria-describedby={`${prefix}-help`}
@@ -219,7 +219,10 @@ function handlersOf(model: Model, element: FlowProps['element']): ReactFlowProps
       // Tab leads from the canvas straight to the settings, past the link to React Flow.
       element.current!.querySelector('a')?.setAttribute('tabindex', '-1');
     },
-    onMove: (event) => event && view.release(),
+    onMove(event, { zoom }) {
+      element.current!.style.setProperty('--zoom', String(zoom));
+      if (event) view.release();
+    },
     onNodesChange(changes) {
       reselect(changes);
       const moves = [...changes].flatMap((change) =>

@@ -138,7 +138,7 @@ export function compacted(drawn: Figures, layers: Rects, room: Size): Rects {
   return bestFit([() => layers, () => gridded(drawn, room)], room);
 }
 
-function zoomFor(rects: Rects, room: Size): number {
+export function zoomFor(rects: Rects, room: Size): number {
   const { width, height } = boundsOf([...rects.values()]);
   return Math.min(1, room.width / width, room.height / height);
 }

@@ -16,9 +16,12 @@ import {
   type Rects,
   type Size,
 } from './geometry.ts';
-import { axisOf, bestFit, compacted, homesOf, placed, STYLES, tidied } from './layout.ts';
+import { axisOf, bestFit, compacted, homesOf, placed, STYLES, tidied, zoomFor } from './layout.ts';
 import { routesOf } from './routes.ts';
 import type { Ruler } from '../kit/paragraphs.ts';
+
+/** Below this zoom, names are less than 9 px high. */
+const SPRAWLING = 0.65;
 
 export type Scene = ReturnType<typeof createScene>;
 
@@ -36,10 +39,14 @@ export function createScene(
   const places = derived(() => drawing.value.board.places);
   const isPinned = computed(() => places.value.length > 0);
   const layouts = STYLES.map((style) => computed(() => tidied(drawn.value, style))).map((layout) => () => layout.value);
-  const settled = computed(() => {
-    if (isPinned.value) return placed(drawn.value, places.value);
-    // A grid for the real canvas would be shuffled with each change of its size.
-    return layoutRoom ? compacted(drawn.value, bestFit(layouts, layoutRoom), layoutRoom) : bestFit(layouts, room.value);
+  // A grid for the real canvas would be shuffled with each change of its size.
+  const automatic = computed(() =>
+    layoutRoom ? compacted(drawn.value, bestFit(layouts, layoutRoom), layoutRoom) : bestFit(layouts, room.value),
+  );
+  const settled = computed(() => (isPinned.value ? placed(drawn.value, places.value) : automatic.value));
+  const isSprawling = computed(() => {
+    const zoom = layoutRoom && isPinned.value ? zoomFor(settled.value, layoutRoom) : 1;
+    return zoom < SPRAWLING && zoomFor(automatic.value, layoutRoom!) > zoom * 1.25;
   });
   const rects = computed((): Rects => new Map([...settled.value, ...moved.value]));
   const figures = computed(() => drawn.value.figures);
@@ -60,6 +67,8 @@ export function createScene(
     room,
     moved,
     isPinned,
+    /** Whether its stored places make it hard to read, and an automatic layout would be much larger. */
+    isSprawling,
     figures,
     connectors: computed(() => drawn.value.connectors),
     settled,

@@ -4,7 +4,7 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 import { LiveRegion } from '../kit/live-region.tsx';
 import { Menu } from '../kit/menu.tsx';
 import { Canvas } from './canvas.tsx';
-import { edit } from './commands.ts';
+import { edit, tidyUp } from './commands.ts';
 import { ImportReview } from './import-review.tsx';
 import { Inspector } from './inspector.tsx';
 import { SHORTCUTS } from './keys.ts';
@@ -57,6 +57,7 @@ export function Whiteboard({ model }: { readonly model: Model }) {
         <Canvas model={model} beginTyping={beginTyping} />
         {canEdit && model.drawing.value.isBlank && !prompt.value && !model.typing.value && <Welcome model={model} />}
         <Zoom model={model} />
+        {canEdit && <TidyOffer model={model} />}
         {showsHelp.value && <Help />}
         <p class="board-failure" role="alert" onClick={() => (failure.value = null)}>
           {failure.value}
@@ -86,6 +87,21 @@ function Welcome({ model }: { readonly model: Model }) {
         Start with users, an API and a database
       </button>
     </div>
+  );
+}
+
+/** We move no box that somebody has placed, so we only offer it. An edit would end a playback. */
+function TidyOffer({ model }: { readonly model: Model }) {
+  const { isCompact, playing, onPick } = model.props.value;
+  if (!isCompact || playing || onPick || !model.scene.isSprawling.value) return null;
+  const accept = (): void => {
+    tidyUp(model);
+    model.view.focus();
+  };
+  return (
+    <button type="button" class="board-button board-offer" onClick={accept}>
+      Tidy up to enlarge
+    </button>
   );
 }
 

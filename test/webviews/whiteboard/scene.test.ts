@@ -87,6 +87,21 @@ describe('the scene of the whiteboard', () => {
     assert.equal(isInRow(), false);
   });
 
+  it('keeps stored places that are too far apart for its room, and says that they sprawl', () => {
+    const at = (x) => {
+      const drawing = signal(viewOfDrawing(chart(...PAIR, `%% at ${x},0 api`)));
+      const scene = createScene(drawing, signal(false), (line) => line.length, { width: 540, height: 360 });
+      return [scene.rects.value.get('api').x, scene.isSprawling.value];
+    };
+    assert.deepEqual(
+      [at(400), at(1_000)],
+      [
+        [400, false],
+        [1_000, true],
+      ],
+    );
+  });
+
   it('keeps its routes if an edit changes nothing that is drawn', () => {
     const drawing = signal(viewOfDrawing(chart(...PAIR)));
     const { routes } = createScene(drawing, signal(false), (line) => line.length);

@@ -38,6 +38,7 @@ export const LOAD: readonly Hint[] = [
       /\b(?:agent|collector|shipper)s?$/.test(name) &&
       arrows.every(({ from }) => from === id) &&
       arrows.some(({ other }) => among([...ROUTERS, 'service'])(other) && isSource(other)),
+    isConfirmed: ({ name }) => /\bagents$/.test(name),
   },
   {
     of: ['log'],
