@@ -78,6 +78,7 @@ export function Canvas({ model, beginTyping }: CanvasProps) {
     <div
       ref={element}
       class={`board-canvas${highlight?.hops?.length ? ' has-path' : ''}${onPick || (actionsFor && !model.canEdit.value) ? ' can-pick' : ''}${isFlowing.value ? ' flowing' : ''}${playing ? ' playing' : ''}`}
+      style={playing && { '--zoom': String(view.zoom.value) }}
       role="application"
       aria-label={label}
       aria-describedby={`${prefix}-help`}
@@ -220,7 +221,7 @@ function handlersOf(model: Model, element: FlowProps['element']): ReactFlowProps
       element.current!.querySelector('a')?.setAttribute('tabindex', '-1');
     },
     onMove(event, { zoom }) {
-      element.current!.style.setProperty('--zoom', String(zoom));
+      view.zoom.value = zoom;
       if (event) view.release();
     },
     onNodesChange(changes) {

@@ -59,6 +59,8 @@ export function createView(scene: Scene) {
 
   return {
     attached,
+    /** The canvas keeps it up to date. */
+    zoom: signal(1),
     visible,
     /** Shows everything. */
     fit(): void {
