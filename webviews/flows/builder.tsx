@@ -14,24 +14,14 @@ interface BuilderProps {
   readonly playing: number | undefined;
   /** What limits the verdict, by the drawing's lines. */
   readonly notes: readonly FlowProblem[];
-  /** Adds an arrow. Missing if the drawing can't change. */
-  readonly onDraw: ((from: string, to: string) => void) | undefined;
   /** Stands above the statements. */
   readonly children: ComponentChildren;
   /** Stands below them. */
   readonly footer?: ComponentChildren;
 }
 
-export function Builder({ flow, editor, playing, notes, onDraw, children, footer }: BuilderProps) {
+export function Builder({ flow, editor, playing, notes, children, footer }: BuilderProps) {
   const { meaning, statements = [] } = editor.current ?? {};
-  const arrows = flow.missingArrows;
-  const offer = (arrow: (typeof arrows)[number] | undefined) =>
-    arrow &&
-    onDraw && (
-      <button type="button" class="link" onClick={() => onDraw(arrow.from, arrow.to)}>
-        Draw the arrow
-      </button>
-    );
   return (
     <div class="flow-scroll">
       {children}
@@ -41,15 +31,15 @@ export function Builder({ flow, editor, playing, notes, onDraw, children, footer
           ({ view }, position) =>
             view?.problem && (
               <p key={position} class="flow-problem">
-                Line {position + 1}: {view.problem} {offer(arrows.find(({ message }) => message === view.problem))}
+                Line {position + 1}: {view.problem}
               </p>
             ),
         )}
-        {arrows
+        {flow.missingArrows
           .filter(({ line }) => line === null)
           .map((arrow) => (
             <p key={arrow.message} class="flow-problem">
-              {arrow.message} {offer(arrow)}
+              {arrow.message}
             </p>
           ))}
         {editor.lines.flatMap(({ view }, position) =>

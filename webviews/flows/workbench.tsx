@@ -55,9 +55,17 @@ export function FlowWorkbench({ drawing, apply, canDraw, hasTabs, report, above,
     event.stopPropagation();
     void editor.save().then(() => setTimeout(() => target.click()));
   };
-  const draw = (from: string, to: string): void =>
-    void editor.save().then(() => apply!({ action: 'connect', from, to, waits: true }));
   const { flow } = drawing;
+  const arrow = canDraw && apply ? flow?.missingArrows[0] : undefined;
+  const offer = arrow && (
+    <button
+      type="button"
+      class="flow-chip flow-offer"
+      onClick={() => void apply!({ action: 'connect', from: arrow.from, to: arrow.to, waits: true })}
+    >
+      {arrow.offer}
+    </button>
+  );
   const task = hasTabs ? flow?.task : undefined;
   const board = <Whiteboard drawing={drawing} apply={canDraw ? apply : undefined} highlight={highlight} />;
   return (
@@ -75,21 +83,15 @@ export function FlowWorkbench({ drawing, apply, canDraw, hasTabs, report, above,
         )}
         <section class="flow-side" aria-label="Flow">
           {flow ? (
-            <Builder
-              flow={flow}
-              editor={editor}
-              playing={played?.line}
-              notes={notes}
-              onDraw={canDraw && apply ? draw : undefined}
-              footer={task && <Conventions />}
-            >
+            <Builder flow={flow} editor={editor} playing={played?.line} notes={notes} footer={task && <Conventions />}>
               {!task && <Purpose flow={flow} editor={editor} />}
             </Builder>
           ) : (
             <p class="flow-scroll muted">A flow runs on your boxes. Draw the users, a service and a store first.</p>
           )}
-          {children && (
+          {(children ?? offer) && (
             <div class="flow-actions" onClickCapture={saveFirst}>
+              {offer}
               {children}
             </div>
           )}

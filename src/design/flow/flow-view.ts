@@ -45,7 +45,13 @@ export function viewOfFlow(text: string, reading: DesignReading, asked?: Intende
     code: dedented(codeOf(block)).join('\n'),
     starter: open.map((each) => `${nameInHeading(each.text)}${place}:\n  `).join('\n'),
     lines: codeOf(block).map(({ line }) => viewOfLine(line!, prepared)),
-    missingArrows: isShorthand ? [] : assembly.missingArrows.map((arrow) => ({ ...arrow, line: arrow.line ?? null })),
+    missingArrows: isShorthand
+      ? []
+      : assembly.missingArrows.map((arrow) => ({
+          ...arrow,
+          line: arrow.line ?? null,
+          offer: `Draw an arrow from ${boxes.label(arrow.from)} to ${boxes.label(arrow.to)}`,
+        })),
     words: isShorthand
       ? [...ACTIONS, ...effect.records.map(({ name }) => name), ...boxes.all.map(({ id }) => id)]
       : wordsFor(assembly),

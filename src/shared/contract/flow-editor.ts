@@ -53,7 +53,13 @@ export const FlowView = v.object({
   lines: v.array(LineView),
   /** Each with the line that needs it, unless the question's own statements do. */
   missingArrows: v.array(
-    v.object({ from: v.string(), to: v.string(), line: v.nullable(v.number()), message: v.string() }),
+    v.object({
+      from: v.string(),
+      to: v.string(),
+      line: v.nullable(v.number()),
+      message: v.string(),
+      offer: v.string(),
+    }),
   ),
   /** For completion. */
   words: v.array(v.string()),
