@@ -42,8 +42,8 @@ export function storyOf(events: readonly FlowEvent[], runnable: Runnable): Story
     return draft ? { ...draft, request, ...(line !== undefined && { line }), isFault: event.fault !== undefined } : [];
   });
   const used = [...new Set(drafts.flatMap(({ from, to = from }) => [from, to]))];
-  const [first] = program.operations;
-  const leading = [arrivalOf(first!, runnable.effect, boxes).from, first!.service];
+  const origins = program.operations.map((operation) => arrivalOf(operation, runnable.effect, boxes));
+  const leading = [...origins.map(({ kind, from }) => kind !== 'job' && from), program.operations[0]!.service];
   const clients = used.filter((lane) => typeof lane === 'number').toSorted((one, other) => one - other);
   const lanes = [...new Set([...clients, ...leading.flatMap((id) => used.filter((lane) => lane === id)), ...used])];
   return {
