@@ -16,6 +16,7 @@ const MERITS = {
   forReads: -12,
   namedArrow: 8,
   sharesService: 4,
+  perNamedBox: 1,
   perBox: -0.1,
 };
 
@@ -114,6 +115,7 @@ function meritOf(path: readonly string[], operation: RaceOperation, { model, tab
     forReads: isForReads && operation.does === 'writes',
     namedArrow: arrows.some(({ words }) => affirms(words, operation.words)),
     sharesService: services.some(({ id }) => related.includes(id)),
+    perNamedBox: services.filter(({ words }) => affirms(words, operation.words)).length,
     perBox: path.length,
   };
   return Object.entries(MERITS).reduce(

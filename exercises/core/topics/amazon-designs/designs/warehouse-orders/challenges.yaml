@@ -9,7 +9,7 @@ challenges:
         opening: That was one shard. Now take the whole order, with three products on three shards, and a server that can crash after any of them. What gets it to all three or none?
     replaces: [reserve]
     tables: { ask: Which box keeps the stock? }
-    words: { reserve: [inventory, stock, order], cancel: [inventory, stock, order], tables: [stock, inventory] }
+    words: { reserve: [order, checkout, inventory], cancel: [order, checkout, inventory], tables: [stock, inventory] }
     sameAs: { reserve: reserve stock, cancel: cancel an order }
     hint: The cancellation can arrive before the reservation that it undoes, and either can arrive twice. What does a late reservation find?
     fix: Key the reservation by order, and change it together with the stock. A cancellation leaves a tombstone, which a late reservation finds.
