@@ -57,6 +57,7 @@ const BLANK = {
   faults: ['race'],
   goals: ['One buyer', 'One charge'],
   starter: '',
+  missingArrows: [],
   words: ['seat', 'select', 'set', 'update'],
   snippets: [{ label: 'if', code: 'if … return' }],
   ...codeOf(''),
