@@ -30,7 +30,7 @@ approaches:
 
 probes:
   - id: calls
-    ask: The {alerts} alerts belong to {alerts / 100} teams, each in three clusters. You group by team and cluster, and can place ten calls a second. How many seconds do the calls take?
+    ask: Suppose the {alerts} alerts reach only {alerts / 100} teams, each in three clusters. You group by team and cluster, and can place ten calls a second. How many seconds do the calls take?
     number: alerts * 3 / 1000
     unit: s
     hint: Count the groups.

@@ -34,6 +34,9 @@ describe('loading deep dives', () => {
     ['"rate *" isn\'t a formula.', {}, { opening: 'At {rate *}?' }],
     ['There is no probe "c".', {}, withBuffer({ probes: ['a', 'b', 'c'] })],
     ['"buffer" can run out of follow-ups.', {}, withBuffer({ probes: ['a', 'b', 'flow'] })],
+    ['There is no probe "d".', { skip: ['d'] }, {}],
+    ['"buffer" has too few follow-ups left.', { skip: ['a'], unfit: { shed: 'No.' } }, {}],
+    ['"retry" has no "words".', {}, { approaches: [{ ...buffer, words: ['queue'] }, others[1]] }],
     ['There is no approach "x/y".', {}, withBuffer({ contradicts: { 'x/y': 'No.' } })],
   ] as const)
     it(`reports: ${message}`, async () => {

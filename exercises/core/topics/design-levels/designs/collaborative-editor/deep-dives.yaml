@@ -13,6 +13,7 @@ deepDives:
       offlineEdits: [500, 1500, 4000]
 
   - dive: ordering
+    opening: Say that merging is taken care of. A document's editors are connected to different servers. What numbers the entries of its history, and how does a browser notice that it has missed one?
     about: [one-place, keep-changes]
     with:
       event: edit

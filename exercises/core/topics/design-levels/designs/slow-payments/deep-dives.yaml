@@ -9,7 +9,7 @@ deepDives:
       rate: 300
     unfit:
       at-least-once: If the first call got through, calling again charges the customer twice.
-    skip: [which-key]
+    skip: [which-key, catch-up]
 
   - dive: slow-dependency
     defining: true
