@@ -27,7 +27,7 @@ const MULTIPLE = ['Shift', 'Control', 'Meta'];
 const MIDDLE_BUTTON = [1];
 /** A box that is dragged this close to the center line of another snaps to it. */
 const SNAP = 6;
-/** Traffic moves along the arrows for this long after it has changed. */
+/** Traffic moves along the arrows for this long after it has changed, or a playback has moved on. */
 const FLOWING_MS = 4_000;
 
 interface CanvasProps {
@@ -50,7 +50,7 @@ export function Canvas({ model, beginTyping }: CanvasProps) {
     isFlowing.value = true;
     const timer = setTimeout(() => (isFlowing.value = false), FLOWING_MS);
     return () => clearTimeout(timer);
-  }, [flows?.map(({ rate }) => rate).join()]);
+  }, [playing ? flows : flows?.map(({ rate }) => rate).join()]);
   useLayoutEffect(() => {
     const observer = new ResizeObserver(([entry]) => {
       const { width, height } = entry!.contentRect;

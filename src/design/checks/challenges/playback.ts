@@ -193,7 +193,7 @@ function symptomsOf(box: Component, gauge: Gauge, at: number, { binding, gauges 
   const [first, next] = gauges.of(box);
   if (at === 0 && next!.rejected > 0 && first!.offered > next!.offered) return ['allows a first burst'];
   return [
-    isHeldByKey(binding, box, gauge) && 'hot key at 100%',
+    isHeldByKey(binding, box, gauge) && (backlog > 0 ? 'hot key' : 'hot key at 100%'),
     backlog > 0 && `${compact(backlog)} queued`,
     backlog > 0 && offered > rate && compact(offered) !== compact(rate) && `gets ${compact(offered)}/s`,
     rejected > least && `rejects ${compact(rejected)}/s`,

@@ -75,7 +75,7 @@ describe('the playback of a challenge', () => {
   it('holds up only the hot key’s requests at a box that has no other limit', () => {
     const { fact, last } = play({ box: { takes: { keyRate: 10 } }, traffic: { hot: 0.5, goals: { done: 2 } } });
     assert.match(fact, /^The hot key in PostgreSQL got more/);
-    assert.match(boxesIn(last).at(-1), /^db 100% · 30\/s RED hot key at 100%, 300 queued$/);
+    assert.match(boxesIn(last).at(-1), /^db 100% · 30\/s RED hot key, 300 queued$/);
   });
 
   it('judges a burst’s utilization only once its window is over', () => {
