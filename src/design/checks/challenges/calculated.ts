@@ -66,7 +66,7 @@ export function tellArithmetic(binding: Binding): readonly string[] {
 }
 
 /** Whether a paced queue or a guard keeps work from a box, so that it does less than the demand. */
-function isHeldBack(binding: Binding, box: Component): boolean {
+export function isHeldBack(binding: Binding, box: Component): boolean {
   const isPaced = (stop: Stop): boolean => binding.effectAt(stop.box).pace !== undefined;
   const isQueued = (stop: Stop): boolean =>
     chainTo(stop).some((each) => isPaced(each) && (each.buffer ?? each.box) === stop.buffer);

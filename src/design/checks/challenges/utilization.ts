@@ -3,7 +3,7 @@ import type { Component } from '../../drawing/model/model.ts';
 import { meanOf, type Trial } from '../../report/trial.ts';
 import { about, percent } from '../../report/words.ts';
 import type { Binding } from './binding.ts';
-import { hasIdleServers, throughputOf, utilizationOf } from './calculated.ts';
+import { hasIdleServers, isHeldBack, throughputOf, utilizationOf } from './calculated.ts';
 import type { Target } from './challenge.ts';
 import type { Gauges } from './gauges.ts';
 import { tellBeside, type Measurement } from './goals.ts';
@@ -28,9 +28,9 @@ function measureAt(target: Target, binding: Binding, trial: Trial, gauges: Gauge
     numbers.of(target.utilization!.below ?? Infinity),
   ];
   const needed = utilizationOf(binding, box);
-  // A sample of the requests, or a limiter's first burst, can seem to exceed what the numbers allow.
+  // A sample of the requests can be on either side of a bound, so it only decides where the numbers can't.
   const part = trial.plan.parts.find((each) => each.box.id === box.id)!;
-  const judged = Math.min(trial.mean(part, 'busy', [0, trial.now]), needed);
+  const judged = isHeldBack(binding, box) ? Math.min(trial.mean(part, 'busy', [0, trial.now]), needed) : needed;
   const [isBusy, isIdle] = [judged >= most, hasIdleServers(binding, target)];
   const isMet = !isBusy && !isIdle;
   const subject = isIdle ? `You pay for ${about(binding.serversOf(box), 4)} servers of ${box.name}, and ` : '';

@@ -342,6 +342,12 @@ describe('the noise of a sampled run', () => {
     );
   });
 
+  it('doesn’t hide a utilization just over its goal', () => {
+    const row = { ...target('row', ['database'], { rate: 10_000, servers: 1 }), utilization: { below: 0.9 } };
+    for (const rate of [9001, 9010, 9020, 9030])
+      assertOutcome('broke', challengeOf([row], [traffic('order', rate, ['row'])]), PLAIN);
+  });
+
   it('is averaged out of the playback, but the end of a burst shows at once', () => {
     const ratesAt = (more) =>
       play(challengeOf([target('row', ['database'])], [traffic('order', 20, ['row'], more)]), PLAIN)
