@@ -185,6 +185,7 @@ export const MECHANISMS: Readonly<Record<MechanismId, Mechanism>> = {
     words: ['random delay', 'reconnect + jitter'],
     effect: (spread) => ({ spread }),
     most: ({ sendsBurst }) => (sendsBurst ? Infinity : 0),
+    excuse: ({ sendsBurst }) => !sendsBurst && 'Its requests already come evenly, so a delay spreads nothing.',
   },
   priority: {
     label: 'Strict priority',
@@ -297,7 +298,11 @@ export function unitOf(mechanism: MechanismId, { role }: Component): string | un
 export function tellUse({ mechanism, box, value }: Use): string {
   const { label, where } = MECHANISMS[mechanism];
   const unit = unitOf(mechanism, box);
-  const amount = isDuration(mechanism) ? duration(value) : `${formatNumber(value)} ${unit}`;
+  const amount = isDuration(mechanism)
+    ? duration(value)
+    : unit === SECONDS
+      ? duration(value * SECOND)
+      : `${formatNumber(value)} ${unit}`;
   return `${label} ${where.toLowerCase()} ${box.name}${unit === undefined ? '' : `: ${amount}`}`;
 }
 

@@ -170,7 +170,9 @@ export class Binding extends Layout {
     const { struck, challenge } = this;
     if (!struck || challenge.incident?.fault === 'failover' || this.amountOf('timeout', struck) !== undefined)
       return [];
-    const caller = this.stops.find(({ box, buffer }) => box === struck && !buffer)?.caller;
+    // Behind a queue nobody waits for the call, but an answer that was given stays.
+    const isAnswered = this.asking.hasAnswerFor('timeout', struck);
+    const caller = this.stops.find(({ box, buffer }) => box === struck && (!buffer || isAnswered))?.caller;
     return caller
       ? this.asking.askAmount(
           'timeout',

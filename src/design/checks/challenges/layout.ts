@@ -1,5 +1,6 @@
 /** Puts a challenge on a drawing: names its boxes, finds its routes, and settles their capacities. */
 import type { ChallengeQuestion, MechanismId } from '../../../shared/contract/challenge.ts';
+import { affirms } from '../../drawing/model/mentions.ts';
 import type { Component, DesignModel } from '../../drawing/model/model.ts';
 import { readAsDrawn } from '../../drawing/model/read-model.ts';
 import { cacheRecent } from '../../drawing/reading/recent.ts';
@@ -142,15 +143,20 @@ export class Layout {
       },
       scalesOut: this.scalesOut(box),
       isStruck: box === this.struck,
-      getsDeferrableWork: routes.some(
-        ({ traffic, stops }) => traffic.mayWait && stops.some((stop) => stop.box === box),
-      ),
+      getsDeferrableWork: this.isForDeferrableWork(box),
       mayCopyLocally: routes.some(mayCopyLocally),
       isDevice: box.role === 'client' && this.targetsAt(box).length === 0,
       sendsBurst: routes.some(
         ({ traffic, stops }) => traffic.seconds !== undefined && stops.some((stop) => stop.box === box),
       ),
     };
+  }
+
+  /** A "Waiting room" that is named for holds has no limit on the payments that pass it. */
+  private isForDeferrableWork(box: Component): boolean {
+    const passing = this.routes.filter(({ stops }) => stops.some((stop) => stop.box === box));
+    const named = passing.filter(({ traffic }) => affirms(box.words.slice(0, 1), traffic.words));
+    return (named.length > 0 ? named : passing).some(({ traffic }) => traffic.mayWait);
   }
 
   protected scalesOut(box: Component): boolean {

@@ -56,21 +56,25 @@ export function mergeTiers(model: DesignModel, named: ReadonlyMap<string, Compon
 }
 
 export function tellTier(tier: Tier): string {
-  return `${listed(tier.map(({ name }) => name))} share the load evenly, and every number is for all of them together.`;
+  const areNamesakes = new Set(tier.map(({ name }) => name)).size < tier.length;
+  const names = tier.map(({ name, label }) => (areNamesakes ? `“${label}”` : name));
+  return `${listed(names)} share the load evenly, and every number is for all of them together.`;
 }
 
-export function withPeers(name: string, peers: readonly Component[]): string {
-  if (peers.length === 0) return name;
-  return `${name} (with ${peers.length === 1 ? peers[0]!.name : `${peers.length} like it`})`;
+/** The words that all of its names begin with, as in "Replica (3 boxes)". */
+function nameOf(tier: Tier): string {
+  const [first, ...others] = tier.map(({ name }) => name.split(' ')) as [string[], ...string[][]];
+  const differing = first.findIndex((word, place) => others.some((words) => words[place] !== word));
+  return `${(differing > 0 ? first.slice(0, differing) : first).join(' ')} (${tier.length} boxes)`;
 }
 
 function boxFor(tier: Tier): Component {
-  const [first, ...others] = tier as [Component, ...Component[]];
+  const first = tier[0]!;
   const counts = tier.map(({ drawnSettings }) => drawnSettings.servers);
   const servers = counts.reduce<number>((sum, count) => sum + (count ?? 1), 0);
   return {
     ...first,
-    name: withPeers(first.name, others),
+    name: nameOf(tier),
     drawnSettings: { ...first.drawnSettings, ...(counts.some(Boolean) && { servers }) },
   };
 }

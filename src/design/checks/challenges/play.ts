@@ -88,12 +88,24 @@ function run(binding: Binding): ChallengeResult {
   return {
     outcome: held ? 'held' : 'broke',
     fact,
-    notes: [...new Set(notes), ...cached, ...tellLag(binding), ...(held ? [tellBasis(binding)] : [])],
+    notes: [
+      ...new Set(notes),
+      ...cached,
+      ...tellFallback(binding),
+      ...tellLag(binding),
+      ...(held ? [tellBasis(binding)] : []),
+    ],
     costs: [...new Set(uses.map(({ mechanism }) => MECHANISMS[mechanism].cost))],
     ...(!challenge.isRough && {
       playback: playbackOf({ binding, testbed, trial, gauges, causes, readingsUntil }, fact),
     }),
   };
+}
+
+/** "No request failed" would hide what users got instead. */
+function tellFallback({ uses, struck, hasStandIn }: Binding): readonly string[] {
+  const fallsBack = uses.some(({ mechanism, box }) => box === struck && MECHANISMS[mechanism].standsInForBox);
+  return fallsBack && !hasStandIn ? [`Whenever ${struck!.name} failed or timed out, users got your fallback.`] : [];
 }
 
 /** Why a mean throughput is below the rates on the boxes, although all keep up. */

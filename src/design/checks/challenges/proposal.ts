@@ -1,10 +1,11 @@
 /** The path that we propose for an operation, from the arrows and labels of the drawing. */
 import { PathFinder } from '../paths/paths.ts';
 import { affirms } from '../../drawing/model/mentions.ts';
-import { isOrigin, type Component, type DesignModel } from '../../drawing/model/model.ts';
+import { isOrigin, type Component, type Connection, type DesignModel } from '../../drawing/model/model.ts';
 import { isCacheFor, isSideCache } from './caches.ts';
 import type { Operation } from './challenge.ts';
 import { areCopies, replicates, tierOf } from './peers.ts';
+import { roleIn } from './roles.ts';
 
 /** The ids of its boxes in order. */
 export function propose(
@@ -50,8 +51,13 @@ function wayThrough(
   const finderIn = (drawing: DesignModel, from: Component | undefined): PathFinder =>
     new PathFinder(drawing, operations[all.indexOf(traffic)]!, operations, from);
   // A sweeper or a reconciler may be nearer to the box, but the traffic comes from clients.
-  const fromClients = finderIn(withoutJobs(model, traffic), start);
-  const fromStart = goals.every((goal) => fromClients.costOf(goal) < Infinity) ? fromClients : finderIn(model, start);
+  const forward = withoutCallees(model, traffic);
+  const leadsTo = (finder: PathFinder, goal: Component): boolean =>
+    finder.chainTo(goal.id).length > (goal === start || passesOn(goal) ? 0 : 1);
+  const fromStart =
+    [withoutJobs(forward, traffic), forward]
+      .map((drawing) => finderIn(drawing, start))
+      .find((finder) => goals.every((goal) => leadsTo(finder, goal))) ?? finderIn(model, start);
   // "Fan-out worker" is on the way of a post, although the API has a shorter one to the same box.
   const named = [...model.components.values()].filter((box) =>
     box.role === 'cdn' ? isCacheFor(traffic, box) : passesOn(box) && affirms(box.words.slice(0, 1), traffic.words),
@@ -73,7 +79,9 @@ function wayThrough(
     const queues = isFetched ? feeders.filter(({ role }) => role === 'queue') : [];
     const ways = [
       before && passesOn(before) ? finderIn(model, before).chainTo(goal.id) : [],
-      ...(named.some(({ id }) => shortest.includes(id)) ? [] : named.map((via) => through(via, goal))),
+      ...(named.some(({ id }) => shortest.includes(id)) ? [] : named.map((via) => through(via, goal))).filter(
+        (way) => !isPolled(way, model) || isPolled(shortest, model),
+      ),
       ...queues.map((queue) => through(queue, goal, finderIn(model, start))),
       ...(start || !isPolled(shortest, model) ? [] : senders.map((box) => finderIn(model, box).chainTo(goal.id))),
       shortest,
@@ -108,8 +116,8 @@ function callsStore(id: string, { components, connections }: DesignModel): boole
   return connections.some(({ from, to }) => from === id && ['database', 'cache'].includes(components.get(to)!.role));
 }
 
-function passesOn({ role }: Component): boolean {
-  return ['server', 'gateway', 'queue', 'pub/sub'].includes(role);
+function passesOn(box: Component): boolean {
+  return ['server', 'gateway', 'queue', 'pub/sub'].includes(roleIn(box));
 }
 
 /** Without the arrows of boxes that act by themselves, unless they are named for the operation or there are no clients. */
@@ -122,6 +130,13 @@ function withoutJobs(model: DesignModel, { words }: Operation): DesignModel {
     ...model,
     connections: connections.filter(({ from }) => isClient(from) || connections.some(({ to }) => to === from)),
   };
+}
+
+/** A phone that is only called makes no writes. */
+function withoutCallees(model: DesignModel, { does }: Operation): DesignModel {
+  const isReply = ({ from, isReversed }: Connection): boolean =>
+    isReversed === true && model.components.get(from)!.role === 'client';
+  return does === 'writes' ? { ...model, connections: model.connections.filter((each) => !isReply(each)) } : model;
 }
 
 /** People also draw the way that data flows, which is against the way of a read. */

@@ -8,6 +8,7 @@ import {
   type ChallengeQuestion,
   type MechanismId,
 } from '../../../shared/contract/challenge.ts';
+import type { Role } from '../../../shared/contract/conditions.ts';
 import { KINDS, settingsOf } from '../../run/kinds.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
 import { quantityIn } from '../../drawing/reading/quantities.ts';
@@ -16,7 +17,7 @@ import { titleOf, type Component, type DesignModel } from '../../drawing/model/m
 import type { Choice, Option, Target } from './challenge.ts';
 import { parseAmount, secondsIn, unitOf, type Use } from '../mechanisms.ts';
 import { meets } from './needs.ts';
-import { peersOf, withPeers } from './peers.ts';
+import { peersOf } from './peers.ts';
 import { roleIn } from './roles.ts';
 
 export type Replication = 'none' | 'asynchronous' | 'synchronous';
@@ -53,6 +54,10 @@ export class Questions {
     this.answers = new Map(Object.entries(answers));
   }
 
+  hasAnswerFor(mechanism: MechanismId, box: Component): boolean {
+    return this.answers.has(`${mechanism} ${box.id}`);
+  }
+
   /** The boxes that are named, by the id of their target. */
   askBoxes(targets: readonly Target[]): ReadonlyMap<string, Component> {
     return new Map(
@@ -73,18 +78,18 @@ export class Questions {
     const able = [
       ...new Set([...fitting, ...all.filter(({ kindOrigin, role }) => kindOrigin === 'assumed' && role !== 'client')]),
     ];
-    // "Location store" is likelier to have the data than "Location service".
+    // "Geo index" is likelier to have the data than "Location service" or "Location queue".
     const likely = needs
       ? by.flatMap((role) => fitting.filter((each) => roleIn(each) === role && meets(each, needs)))
       : fitting;
-    const named = words.map((word) => likely.find((each) => affirms(each.words, [word]))).find(Boolean);
+    const namedIn = (boxes: readonly Component[]): Component | undefined =>
+      words.map((word) => boxes.find((each) => affirms(each.words, [word]))).find(Boolean);
+    const stores = needs && isStore(by[0]!) ? likely.filter((each) => isStore(roleIn(each))) : [];
+    const named = namedIn(stores) ?? namedIn(likely);
     const likeliest = named ?? (isOneTier(fitting, model) ? fitting[0] : undefined);
-    const options = [
-      ...able.map((each) => optionForTier(each, model)),
-      { id: NO_BOX, label: 'None of my boxes' },
-      OTHER,
-    ];
-    return model.components.get(this.ask({ id, kind: 'box', text: ask, options }, proposed ?? likeliest?.id) ?? NO_BOX);
+    const options = [...able.map((each) => optionFor(each, model)), { id: NO_BOX, label: 'None of my boxes' }, OTHER];
+    const text = fitting.some((each) => peersOf(each, model).length > 0) ? `${ask} If several do, pick one.` : ask;
+    return model.components.get(this.ask({ id, kind: 'box', text, options }, proposed ?? likeliest?.id) ?? NO_BOX);
   }
 
   askChoice({ id, ask, options, proposed }: Choice): Option | undefined {
@@ -160,10 +165,8 @@ export class Questions {
   }
 }
 
-/** Naming one of three replicas names them all. */
-function optionForTier(box: Component, model: DesignModel): ChallengeOption {
-  const { id, label } = optionFor(box, model);
-  return { id, label: withPeers(label, peersOf(box, model)) };
+function isStore(role: Role): boolean {
+  return role === 'database' || role === 'cache';
 }
 
 function isOneTier([first, ...others]: readonly Component[], model: DesignModel): boolean {

@@ -556,6 +556,13 @@ describe('what the candidate has said', () => {
     assert.deepEqual(['import', 'hold'].map(isLimited), [true, false]);
   });
 
+  it('takes no limit from a box that is named for the urgent operation', () => {
+    const named = challengeOf([database], [{ ...operations[0], words: ['waiting room'] }, operations[1]]);
+    const drawing = PLAIN.replace('API', 'Waiting room, admits 5/s');
+    const isLimited = (each) => setUp(each, drawing).givens.join().includes('Rate limit');
+    assert.deepEqual([challenge, named].map(isLimited), [true, false]);
+  });
+
   it('shows in the playback, where rejections that a goal allows are no trouble', () => {
     const { outcome, playback } = play(challenge, PLAIN, limitFor('import'));
     const { boxes } = playback.seconds.at(-1);
@@ -646,7 +653,7 @@ describe('a target that is drawn as several boxes', () => {
 
   it('is asked for one count, and says so', () => {
     const { questions, givens } = setUp(challenge, REPLICA);
-    assert.match(questions.at(-1).text, /of Postgres primary \(with Postgres replica\) share/);
+    assert.match(questions.at(-1).text, /of Postgres \(2 boxes\) share/);
     assert.match(givens[0], /^Postgres primary and Postgres replica share the load evenly/);
   });
 });

@@ -90,7 +90,7 @@ challenges:
       - { id: provider, ask: Which box is the payment provider?, by: [outside service], words: [payment, stripe, psp, adyen], takes: { seconds: 1 } }
       - { id: booking, ask: Which service takes a request for a hold?, by: [server], words: [booking, reservation, hold, seat, api] }
     traffic:
-      - { name: hold, does: writes, rate: 500, reaches: [booking], words: [customer, fan], goals: { errors: 0.01, p99: 2 } }
+      - { name: hold, does: writes, rate: 500, reaches: [booking], words: [customer, fan, waiting room, admission], goals: { errors: 0.01, p99: 2 } }
       - { name: pay, does: writes, rate: payments, mayWait: true, patience: 60, reaches: [provider], words: [customer, fan, checkout, payment], goals: { rate: 12 } }
     incident: { box: provider, fault: slow, seconds: slow }
     because:
