@@ -216,12 +216,12 @@ questions:
     kind: number
     difficulty: intermediate
     prompt: |
-      600,000 scooters each report their position every five seconds. Each position is stored on two servers, and a server can take 10,000 updates a second. How many servers do you need for 80% utilization?
+      600,000 scooters each report their position every five seconds. Each position is stored on two servers, whose limit is 10,000 updates a second. What size of fleet runs at 80% of that limit?
     answer: 30
     unit: servers
     tolerance: 0.03
     solution: |
-      600,000 ÷ 5 s = 120,000 reports a second, which make 240,000 updates. At 80% utilization, a server takes 8,000 of them, so you need 30 servers.
+      600,000 ÷ 5 s = 120,000 reports a second, which make 240,000 updates. Each server should get 8,000 of them, and 240,000 ÷ 8,000 = 30.
     mistakes:
       - answer: "15"
         why: Each report updates two servers.
@@ -232,12 +232,12 @@ questions:
     kind: number
     difficulty: intermediate
     prompt: |
-      A store gets 9,000 orders a second. Each order causes four writes, and customers also make 12,000 reads a second. A shard can take 2,000 operations a second, and the load is spread evenly. How many shards do you need for 80% utilization?
+      A store gets 9,000 orders a second. Each order causes four writes, and customers also make 12,000 reads a second. Each shard handles up to 2,000 operations a second, and gets an even share. With how many shards is a fifth of their capacity left as headroom?
     answer: 30
     unit: shards
     tolerance: 0.03
     solution: |
-      9,000 × 4 + 12,000 = 48,000 operations a second. At 80% utilization, a shard takes 1,600 of them, so you need 30 shards.
+      9,000 × 4 + 12,000 = 48,000 operations a second. Four fifths of a shard's capacity is 1,600, and 48,000 ÷ 1,600 = 30.
 
       Count what reaches the shards, which is more than the requests that users make.
     mistakes:

@@ -162,7 +162,7 @@ questions:
     kind: number
     difficulty: intermediate
     prompt: |
-      An import has to write 18 million rows within two hours. Its database can take 6,000 writes a second, and has to stay at or below 90% utilization. Customers make 2,200 writes a second. What is the highest rate at which the import may run?
+      An import has to write 18 million rows within two hours. It shares a database with customers, who make 2,200 writes a second. The database tops out at 6,000, and you want a tenth of that to stay free. What is the highest rate at which the import may run?
     answer: 3200
     unit: rows/s
     tolerance: 0.03
@@ -174,7 +174,7 @@ questions:
       - answer: "2,500"
         why: That is the lowest rate that meets the deadline.
       - answer: "3,800"
-        why: That fills the database to 100%.
+        why: That leaves nothing free.
 
   - id: flood-in-a-shared-queue
     kind: choice
