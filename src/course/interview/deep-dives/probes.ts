@@ -6,6 +6,7 @@ import { readNumber } from '../../practice/read-number.ts';
 import type { Claims } from './claims.ts';
 import { againstEstimates, isWithin, lacks, withUnit } from './contradictions.ts';
 import { freshProbes } from './history.ts';
+import { probesCoveredBy } from './own-words.ts';
 import { approachOf, hinted, pointedOut, probeOf, said, type DiveState } from './state.ts';
 
 /** The factor by which a number may be off. People round when they calculate aloud. */
@@ -19,7 +20,8 @@ interface Attempt {
 
 export function nextProbe(dive: Dive, state: DiveState, claims: Claims): Probe | undefined {
   const estimated = dive.estimates.flatMap(({ id, probe }) => (claims.estimates.has(id) && probe) || []);
-  const unasked = withoutRepeats(approachOf(dive, state)?.probes ?? [], [...dive.skip, ...estimated]);
+  const all = approachOf(dive, state)?.probes ?? [];
+  const unasked = withoutRepeats(all, [...dive.skip, ...estimated, ...probesCoveredBy(state.ownWords, all)]);
   const probes = freshProbes(unasked, state.solved ?? []);
   const later = probes.slice(probes.findIndex(({ id }) => id === state.probe) + 1);
   // A stored dive may be at a probe that its pack now skips, and then they all count as later.

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { approachIn } from '../../../../src/course/interview/deep-dives/own-words.ts';
+import { approachIn, probesCoveredBy } from '../../../../src/course/interview/deep-dives/own-words.ts';
 
 const approaches = [
   { id: 'buffer', words: ['queue'] },
@@ -17,4 +17,16 @@ describe("the approach in a candidate's words", () => {
     ["That's not hard. A queue.", 'buffer'],
   ])
     it(`is ${expected} in: ${text}`, () => assert.equal(approachIn(text, { approaches })?.id, expected));
+});
+
+describe('the follow-ups that an answer has covered', () => {
+  const options = [{ text: 'Evict the least recently used keys.' }, { text: 'Evict new keys.', pushback: 'No.' }];
+  const probes = [{ id: 'full', kind: 'choice', ask: 'The cache is full. What now?', options }];
+
+  for (const [text, expected] of [
+    ['I add a cache, which drops what was least recently used.', ['full']],
+    ['When the cache is full, I evict keys.', []],
+    ['At least ten nodes. I used Redis.', []],
+  ])
+    it(`are [${expected}] for: ${text}`, () => assert.deepEqual(probesCoveredBy(text, probes), expected));
 });
