@@ -30,6 +30,8 @@ export interface Box {
   readonly region?: string;
   /** What a store or a log is partitioned by, in the design's own words. */
   readonly shardKey?: string;
+  /** For users: whether their messages are as fast as those between servers, because a challenge states no distance. */
+  readonly isNearby?: boolean;
   /** The calls a second that one key takes, if a challenge states that. */
   readonly keyRate?: number;
 }

@@ -8,7 +8,7 @@ export function latencyBetween(one: Box, other: Box): Micros {
   const differIn = (place: 'zone' | 'region'): boolean =>
     one[place] !== undefined && other[place] !== undefined && one[place] !== other[place];
   if (differIn('region')) return NETWORK.regions.value;
-  if (one.kind === 'users' || other.kind === 'users') return NETWORK.users.value;
+  if ([one, other].some(({ kind, isNearby }) => kind === 'users' && !isNearby)) return NETWORK.users.value;
   return differIn('zone') ? NETWORK.zones.value : NETWORK.nearby.value;
 }
 

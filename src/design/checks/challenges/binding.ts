@@ -1,7 +1,8 @@
 /** Adds the mechanisms to a challenge's layout: those that are drawn or added, and the numbers that we ask for. */
 import { isAbout, type Approach, type MechanismId } from '../../../shared/contract/challenge.ts';
 import { formatNumber } from '../../../shared/util/numbers.ts';
-import type { Component } from '../../drawing/model/model.ts';
+import { affirms } from '../../drawing/model/mentions.ts';
+import type { Component, Connection } from '../../drawing/model/model.ts';
 import type { ChallengeInput, Need, Traffic } from './challenge.ts';
 import { drawnUses, effectOf, MECHANISMS, parseAmount, tellUse, type Effect, type Use } from '../mechanisms.ts';
 import { cachesOn } from './demand.ts';
@@ -13,6 +14,8 @@ import { chainTo, type Stop } from './routes.ts';
 export class Binding extends Layout {
   /** In seconds, of the caches whose copies have to be fresh. */
   readonly ttls = new Map<Component, number>();
+  /** The arrow to the box that answers instead of the one in trouble. */
+  standIn: Connection | undefined;
   private drawn: readonly Use[] = [];
   private readonly used = new Map<string, Use>();
 
@@ -32,6 +35,18 @@ export class Binding extends Layout {
   /** Whether a second box does the work of the one that the incident strikes. */
   get hasStandIn(): boolean {
     return this.uses.some((use) => use.box === this.struck && this.standInFor(use) !== undefined);
+  }
+
+  /** The arrow that a caller of the box in trouble takes instead, if its label or that of its box says so. */
+  private get drawnFallback(): Connection | undefined {
+    const { connections, components } = this.model;
+    const callers = this.stops.filter(({ box }) => box === this.struck).flatMap(chainTo);
+    return connections.find(
+      ({ from, to, words }) =>
+        callers.some(({ box }) => box.id === from && box !== this.struck) &&
+        !this.boxes.some(({ id }) => id === to) &&
+        affirms([...words, ...components.get(to)!.words], MECHANISMS.fallback.words!),
+    );
   }
 
   /** What the mechanisms at a box do to it, and to an operation there. */
@@ -69,7 +84,9 @@ export class Binding extends Layout {
   private useMechanisms({ mechanisms }: Approach): void {
     const drawn = this.boxes.flatMap((box) => {
       const callers = this.stops.flatMap((stop) => (stop.box === box && stop.caller?.box) || []);
-      return drawnUses(box, callers, this.model);
+      const fallback: Use[] =
+        box === this.struck && this.drawnFallback ? [{ mechanism: 'fallback', box, value: 1 }] : [];
+      return [...drawnUses(box, callers, this.model), ...fallback];
     });
     // A label may be meant for another problem, so one that doesn't apply needs no note.
     const fitting = drawn.filter((use) => this.isMeantForThis(use));
@@ -122,11 +139,13 @@ export class Binding extends Layout {
   /** A fallback to another box needs that box, and an arrow to it from the path. */
   private findStandIn(use: Use): void {
     const [{ box }, need] = [use, this.standInFor(use)];
+    if (MECHANISMS[use.mechanism].standsInForBox && box === this.struck) this.standIn = this.drawnFallback;
     if (!need) return;
     const { connections, components } = this.model;
     const onPath = new Set(this.boxes.map(({ id }) => id));
     const callees = connections.filter(({ from, to }) => onPath.has(from) && !onPath.has(to));
     const standIn = callees.map(({ to }) => components.get(to)!).find((callee) => isShownAs(callee, need));
+    this.standIn = callees.find(({ to }) => to === standIn?.id);
     if (standIn) this.notes.push(`We assumed that ${standIn.name} answers what ${box.name} doesn’t.`);
     else
       this.objections.push(`A fallback for ${box.name} needs ${need.what}, and no arrow leads from the path to one.`);

@@ -44,9 +44,13 @@ export function playbackOf(run: Run, fact: string): Playback {
       .readingsUntil(at + 1)
       .map((reading, place) => (reading.isMet === final[place]!.isMet ? reading : { ...reading, isMet: null }));
     const failing = errors.map((shares) => shares[at]!);
+    const standIn = standInAt(at, run, boxes);
     return {
-      boxes: boxes.flatMap((box) => loadsOf(box, at, run, labelsOf(box, binding, readings, failing))),
-      flows: arrows.map(({ from, to, rates }) => ({ from, to, rate: rates[at]! })),
+      boxes: [
+        ...boxes.flatMap((box) => loadsOf(box, at, run, labelsOf(box, binding, readings, failing))),
+        ...standIn.boxes,
+      ],
+      flows: [...arrows.map(({ from, to, rates }) => ({ from, to, rate: rates[at]! })), ...standIn.flows],
       caption: tellErrors(binding, failing, at),
       goals: readings.map(({ subject, text, isMet }): GoalReading => ({ subject, text, isMet })),
     };
@@ -72,6 +76,25 @@ export function tellIncident({ challenge: { incident }, struck, incidentTime, re
     failover: `lost a node that took writes, and ${incidentTime > 0 ? `a failover took ${time}` : 'the others went on'}`,
   };
   return `${struck.name} ${what[incident.fault]}.`;
+}
+
+/** A fallback has no limit, so it isn't run. It gets the calls that the box in trouble doesn't answer. */
+function standInAt(
+  at: number,
+  { binding, gauges }: Run,
+  shown: readonly Component[],
+): Pick<Snapshot, 'boxes' | 'flows'> {
+  const { standIn, struck } = binding;
+  if (!standIn || !struck || shown.some(({ id }) => id === standIn.to)) return { boxes: [], flows: [] };
+  const [fault, seconds] = [faultAt(at, binding), gauges.of(struck)];
+  const { offered, timeouts } = seconds[at]!;
+  const answered = fault === '' ? Infinity : fault === 'slow' ? Math.max(0, offered - timeouts) : 0;
+  const rate = Math.max(0, seconds[0]!.offered - answered);
+  const details = `It answers ${about(rate, 3)} requests a second in place of ${struck.name}.`;
+  return {
+    boxes: [{ id: standIn.to, text: loadText(rate, null), details, utilization: null }],
+    flows: [{ from: standIn.from, to: standIn.to, rate }],
+  };
 }
 
 /** The drawn boxes that run as this one. */
@@ -215,11 +238,13 @@ function callsTo(
   return open >= 1 ? [`${compact(open)} calls open`] : [];
 }
 
-/** The board keeps the candidate's label, such as "Worker x200", whatever count they have answered since. */
-function resizing(box: Component, { uses }: Binding, boxes: number): readonly string[] {
-  const use = uses.find((each) => each.mechanism === 'servers' && each.box === box);
-  if (!use || use.value === box.drawnSettings.servers) return [];
-  return [`runs as ×${formatNumber(use.value)}${boxes > 1 ? ' in all' : ''}`];
+/** The board keeps the candidate's label, such as "Worker x200", whatever count the run has. */
+function resizing(box: Component, binding: Binding, boxes: number): readonly string[] {
+  const answered = binding.uses.find((each) => each.mechanism === 'servers' && each.box === box)?.value;
+  const stated = binding.capacityOf(box).servers ?? 1;
+  const count = answered ?? (stated > 1 ? stated : undefined);
+  if (count === undefined || count === box.drawnSettings.servers) return [];
+  return [`runs as ×${formatNumber(count)}${boxes > 1 ? ' in all' : ''}`];
 }
 
 function faultAt(second: number, { challenge, incidentTime, replication }: Binding): string {

@@ -43,10 +43,8 @@ export function setUpChallenge(input: ChallengeInput): ChallengeSetup {
       ...(challenge.threads === undefined
         ? []
         : [`Each service that users wait for has ${formatNumber(numbers.of(challenge.threads))} threads in total.`]),
-      ...(boxes.length > 0 ? ['Nothing else limits this run.'] : []),
-      ...uses.map(
-        (use, place) => `${place === 0 ? 'From your design: ' : ''}${tellUse(use)}${tellScope(use, binding)}.`,
-      ),
+      ...(boxes.length > 0 ? ['Every other box takes about 1 ms, and has no limit.'] : []),
+      ...uses.map((use, place) => `${place === 0 ? 'From your design: ' : ''}${tellOwn(use, binding)}.`),
     ],
     mechanisms: offersIn(binding),
     ...(obstacle !== undefined && { obstacle }),
@@ -101,13 +99,15 @@ function offersIn(binding: Binding): readonly MechanismOffer[] {
   });
 }
 
-/** A limit that spares urgent work isn't a total. */
-function tellScope({ mechanism, box }: Use, binding: Binding): string {
+/** A queue's limit is on what leaves it, and a limit that spares urgent work isn't a total. */
+function tellOwn(use: Use, binding: Binding): string {
+  const { mechanism, box, value } = use;
+  const isQueue = binding.stops.some(({ buffer }) => buffer === box);
+  if (isQueue && mechanism === 'rate-limit') return `${box.name} is drained at ${formatNumber(value)} req/s`;
   const passing = binding.routes.filter(({ stops }) => stops.some((stop) => stop.box === box && !stop.buffer));
   const limited = passing.filter(({ traffic }) => !binding.isUrgent(traffic)).map(({ traffic }) => `“${traffic.name}”`);
   const isPartial = MECHANISMS[mechanism].sparesUrgentWork && limited.length > 0 && limited.length < passing.length;
-  const isQueue = binding.stops.some(({ buffer }) => buffer === box);
-  return isPartial && !isQueue ? `, only for ${listed(limited)}` : '';
+  return isPartial && !isQueue ? `${tellUse(use)}, only for ${listed(limited)}` : tellUse(use);
 }
 
 function tellUtilization({ id, utilization = {} }: Target, binding: Binding): readonly string[] {

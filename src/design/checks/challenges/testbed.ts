@@ -14,7 +14,9 @@ import type { Traffic } from './challenge.ts';
 import { arrivalsOf, missRateBefore, workAt } from './demand.ts';
 import { counterId, patienceOf } from './goals.ts';
 import { roleIn } from './roles.ts';
-import { chainTo, type Route, type Stop } from './routes.ts';
+import { chainTo, type Hop, type Route, type Stop } from './routes.ts';
+
+type Call = RequestKind['way'][number];
 
 const NEVER: Micros = SETTINGS.timeout.most;
 /** How soon a message is delivered again after its consumer has failed. */
@@ -189,7 +191,8 @@ export class Testbed {
       hotKey: numbers.of(traffic.hot ?? 0),
       timeout: patienceOf(traffic, numbers) * SECOND,
     });
-    const way: RequestKind['way'][number][] = stops.flatMap((stop) => {
+    const others = this.tracksLoss || this.binding.challenge.isRough ? new Map<Hop, Call>() : this.addOtherCalls(route);
+    const callsTo = (stop: Stop): readonly Call[] => {
       const ids = [stop.caller?.box.id ?? users, ...this.addBefore(stop, route), stop.box.id];
       return ids.slice(1).map((to, place) => {
         const from = ids[place]!;
@@ -203,12 +206,20 @@ export class Testbed {
         });
         return { from, to, ...(place === 0 && { share: missRateBefore(this.binding, stop, route) }) };
       });
-    });
+    };
+    // In the order of the path, since a call that fails ends the request.
+    const way = [
+      ...callsTo(stops[0]!),
+      ...route.hops.flatMap((hop) => {
+        const isFirst = route.hops.find(({ to }) => to === hop.to) === hop;
+        const stop = isFirst ? stops.slice(1).find(({ box }) => box.id === hop.to) : undefined;
+        return stop ? callsTo(stop) : (others.get(hop) ?? []);
+      }),
+    ];
     if (traffic.does === 'writes' && (traffic.goals.rate ?? traffic.goals.total) !== undefined) {
       const last = targets.get(traffic.reaches.at(-1)!)!;
       way.push({ from: last.id, to: this.addHidden(counterId(traffic), last, 'service', {}) });
     }
-    if (!this.tracksLoss && !this.binding.challenge.isRough) way.push(...this.addOtherCalls(route));
     const work = new Map(stops.map(({ box }) => [box.id, workAt(this.binding, box, traffic)]));
     const writes = traffic.does === 'writes';
     // As a charge, a write is followed all the way to an outside service.
@@ -216,14 +227,14 @@ export class Testbed {
   }
 
   /** The calls that can't decide the run, so that the playback shows the whole path. Nothing waits for them. */
-  private addOtherCalls(route: Route): RequestKind['way'] {
+  private addOtherCalls(route: Route): ReadonlyMap<Hop, Call> {
     const { binding } = this;
     const { traffic, stops, walked, hops } = route;
     const nodes = new Map(stops.map(({ box }) => [box.id, box.id]));
     const others = hops.filter(
       ({ from, to }) => !stops.some(({ box, caller }) => box.id === to && caller?.box.id === from),
     );
-    return others.map((hop) => {
+    const calls = others.map((hop): [Hop, Call] => {
       const stop = walked.find(({ box }) => box.id === hop.to)!;
       // A box that the run has anyway does only the work that the challenge states.
       const isNew = !nodes.has(hop.to) && !binding.boxes.includes(stop.box);
@@ -233,8 +244,9 @@ export class Testbed {
       if (!nodes.has(hop.to)) nodes.set(hop.to, to);
       this.arrows.set(`${from} ${to}`, { from, to, waits: false, settings: {} });
       const isBehindCache = stop.caller?.box.id === hop.from && isCacheFor(traffic, stop.caller.box);
-      return { from, to, share: isBehindCache ? missRateBefore(binding, stop, route) : 1 };
+      return [hop, { from, to, share: isBehindCache ? missRateBefore(binding, stop, route) : 1 }];
     });
+    return new Map(calls);
   }
 
   /** Adds what stands between a stop and its caller: the backlog of a polled table, limiters, and a wait. */
@@ -293,7 +305,13 @@ export class Testbed {
   private addHidden(id: string, host: Component, kind: Kind, settings: Partial<Settings>): string {
     this.hosts.set(id, host.id);
     const global = settingsFor(this.binding.uses.filter(({ mechanism }) => MECHANISMS[mechanism].isGlobal));
-    this.boxes.set(id, { id, label: host.name, kind, settings: { ...this.unlimited(kind), ...settings, ...global } });
+    this.boxes.set(id, {
+      id,
+      label: host.name,
+      kind,
+      isNearby: true,
+      settings: { ...this.unlimited(kind), ...settings, ...global },
+    });
     return id;
   }
 }

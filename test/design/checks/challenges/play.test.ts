@@ -519,6 +519,35 @@ describe('what a mechanism costs', () => {
   });
 });
 
+describe('a slow call among others', () => {
+  const ranker = target('ranker', ['outside service'], { seconds: 0.01 }, { fallback: true });
+  const ranking = challengeOf(
+    [ranker],
+    [traffic('rank', 100, ['ranker'], { does: 'reads', goals: { errors: 0.01, p99: 0.08 } })],
+    {
+      incident: { box: 'ranker', fault: 'slow', seconds: 2 },
+    },
+  );
+  const drawingWith = (label) =>
+    `u[Users] --> api[API] --> db[(MySQL)] & r[Stripe]\napi -->|${label}| top[(Top list table)]`;
+  const approach = { answers: { 'timeout r': '70' }, paths: { rank: ['u', 'api', 'db', 'r'] } };
+  const textsAt = (second, label) => {
+    const { boxes } = play(ranking, drawingWith(label), approach).playback.seconds.at(second);
+    return Object.fromEntries(boxes.map(({ id, text }) => [id, text]));
+  };
+
+  it('holds with a drawn fallback, and a timeout just within the goal', () =>
+    assertOutcome('held', ranking, drawingWith('fallback'), approach));
+
+  it('sends its calls to the fallback during the fault', () =>
+    assert.deepEqual([textsAt(2, 'fallback').top, textsAt(-1, 'fallback').top], ['idle', '100/s']));
+
+  it('fails only after the calls that come before it', () => {
+    assertOutcome('broke', ranking, drawingWith('nightly'), approach);
+    assert.equal(textsAt(-1, 'nightly').db, '100/s');
+  });
+});
+
 describe('a fallback', () => {
   const slow = (allows) =>
     challengeOf(
