@@ -19,6 +19,7 @@ const Setup = v.object({
       kind: v.picklist(['box', 'choice', 'number']),
       text,
       options,
+      advice: v.exactOptional(text),
       unit: v.exactOptional(text),
       answer: v.exactOptional(
         v.object({ value: text, source: v.picklist(['drawing', 'estimate', 'data model', 'candidate']) }),

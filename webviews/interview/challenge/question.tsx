@@ -4,7 +4,7 @@ import type { ChallengeQuestion } from '../../../src/shared/contract/challenge.t
 import type { ChallengeProps } from './props.ts';
 
 export function Question({ question, move }: Pick<ChallengeProps, 'move'> & { readonly question: ChallengeQuestion }) {
-  const { id, kind, text, options, unit, answer } = question;
+  const { id, kind, text, options, unit, advice, answer } = question;
   /** The extension's answer lags behind the keys. */
   const typed = useSignal<string | null>(null);
   const send = (value: string): void => move({ kind: 'answer', question: id, value });
@@ -35,6 +35,7 @@ export function Question({ question, move }: Pick<ChallengeProps, 'move'> & { re
           ))}
         </select>
       )}
+      {advice && <span class="muted small">{advice}</span>}
     </label>
   );
 }

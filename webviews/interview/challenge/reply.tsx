@@ -52,7 +52,7 @@ export function Reply({ view: { isReading, problem }, step, text, move }: ReplyP
     <form ref={form} class="dive-reply" onSubmit={send}>
       {isTyped && (
         <label class="written">
-          <span class="written-label">{unit ? `Your answer (${unit})` : 'Your answer'}</span>
+          <span class="written-label">{kind === 'number' ? `Your answer (${unit || 'a number'})` : 'Your answer'}</span>
           {kind === 'open' ? (
             <textarea rows={4} placeholder="Say it aloud, or type it" {...field} />
           ) : (

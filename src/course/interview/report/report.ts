@@ -44,7 +44,7 @@ function headlineOf(challenges: readonly ChallengeRecord[]): string {
 function caveatOn({ set, state, isGuided, isDecidedByMarks }: Interview): string {
   const unread = state.review
     ? 'Only a language model has read your API, data model and explanations.'
-    : "Your API, data model and explanations weren't read, so there is no hiring verdict.";
+    : "Your API, data model and explanations weren't graded, so there is no hiring verdict.";
   if (set.own !== undefined) return `No check knows what this system has to do. ${unread}`;
   if (isDecidedByMarks) return `${unread} The marks on the rubric decide your progress in this topic.`;
   return isGuided ? `${unread} You saw model answers, so this doesn't count toward readiness.` : unread;

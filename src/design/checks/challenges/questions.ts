@@ -88,8 +88,16 @@ export class Questions {
     const named = namedIn(stores) ?? namedIn(likely);
     const likeliest = named ?? (isOneTier(fitting, model) ? fitting[0] : undefined);
     const options = [...able.map((each) => optionFor(each, model)), { id: NO_BOX, label: 'None of my boxes' }, OTHER];
-    const text = fitting.some((each) => peersOf(each, model).length > 0) ? `${ask} If several do, pick one.` : ask;
-    return model.components.get(this.ask({ id, kind: 'box', text, options }, proposed ?? likeliest?.id) ?? NO_BOX);
+    const hasTier = fitting.some((each) => peersOf(each, model).length > 0);
+    const advice =
+      fitting.length === 0
+        ? 'If yours isn’t listed, select it on the board and change its kind.'
+        : hasTier
+          ? 'If several do, pick one.'
+          : undefined;
+    return model.components.get(
+      this.ask({ id, kind: 'box', text: ask, options, ...(advice && { advice }) }, proposed ?? likeliest?.id) ?? NO_BOX,
+    );
   }
 
   askChoice({ id, ask, options, proposed }: Choice): Option | undefined {

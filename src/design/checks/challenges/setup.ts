@@ -32,6 +32,7 @@ export function setUpChallenge(input: ChallengeInput): ChallengeSetup {
     goals: [
       ...challenge.traffic.flatMap((traffic) => tellGoals(traffic, numbers)),
       ...challenge.boxes.flatMap((target) => tellUtilization(target, binding)),
+      ...tellOverload(binding),
       ...tellWindow(binding),
     ],
     questions,
@@ -120,6 +121,15 @@ function tellUtilization({ id, utilization = {} }: Target, binding: Binding): re
   const window = tellBurstWindow(binding);
   const goal = `${window === '' ? 'steady-state' : 'average'} utilization ${listed(bounds)}${window}`;
   return bounds.length === 0 ? [] : [`${targets.get(id)?.name ?? 'Servers'}: ${goal}`];
+}
+
+/** An overload breaks a load even if it misses no other goal before the run ends. */
+function tellOverload({ challenge }: Binding): readonly string[] {
+  const isSteady = challenge.traffic.some(({ seconds }) => seconds === undefined);
+  const isUnbounded = challenge.boxes.some(
+    ({ takes, utilization }) => (takes.rate ?? takes.keyRate) && !utilization?.below,
+  );
+  return isSteady && isUnbounded ? ['No box overloaded'] : [];
 }
 
 /** It decides how much gets past a cache, unless the TTL does. */

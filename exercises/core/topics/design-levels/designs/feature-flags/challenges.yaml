@@ -9,7 +9,7 @@ challenges:
         approaches:
           - id: poll
             recap: Your servers keep their own copy of the rules, and ask for changes by themselves.
-    replaces: [fetch]
+    replaces: [fetch, evaluate-locally]
     dive: flag-evaluation
     situation: The products' {servers} servers get {requests} requests a second, and check 40 flags for each. One call can fetch all flags, and your budget pays for 900 calls a second, whatever answers them. A change has to reach every server within ten seconds, of which publishing and downloading take three. A pushed change can get lost, so servers have to ask by themselves too.
     numbers: { servers: [5000, 4800, 4700], requests: [500000, 800000, 400000] }
@@ -32,7 +32,7 @@ challenges:
     fix: Keep all rules in each server's memory, evaluate them there, and poll as seldom as the ten seconds allow.
     practice: { topic: caching, question: ttl-within-a-budget }
     sizing:
-      fix: Poll less often than the servers divided by the calls that you can pay for, and more often than the deadline minus the time to publish.
+      fix: Divide the servers by the calls a second that you can pay for, which gives the shortest polling interval. The longest is the deadline minus the time to publish.
       practice: { topic: caching, question: ttl-within-a-budget }
     cost: You maintain an SDK for each language, and all of them have to put a customer in the same bucket. Servers disagree for a few seconds after a change.
     proofs:

@@ -6,7 +6,7 @@ challenges:
     subject: Partitioning
     replaces: [storage]
     dive: proximity
-    situation: At the peak, {drivers} drivers each report a location every four seconds. Half of them are in one country, and 50,000 in its largest city. Each key lives on two servers, so a location takes two updates. It has to be searchable before the next one arrives. The same servers answer the searches, and servers cost money.
+    situation: At the peak, {drivers} drivers each report a location every four seconds. Half of them are in one country, and 50,000 in its largest city. Each key lives on two servers, so a location takes two updates, and a key has the capacity of two servers. It has to be searchable before the next one arrives. The same servers answer the searches, and servers cost money.
     numbers: { drivers: [1000000, 950000, 1100000] }
     seconds: 40
     boxes:
