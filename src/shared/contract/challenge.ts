@@ -65,6 +65,8 @@ export interface ChallengeQuestion {
   readonly kind: 'box' | 'choice' | 'number';
   readonly text: string;
   readonly options: readonly ChallengeOption[];
+  /** Stands below it, and says how to answer. */
+  readonly advice?: string;
   /** Stands after the field. */
   readonly unit?: string;
   /** Missing while the question is open. What we read in the drawing is a proposal. */
