@@ -5,18 +5,14 @@ import { rootsIn } from '../../pack/search-words.ts';
 import { SUBJECTS } from './subjects.ts';
 
 /** What a word or phrase of the question counts, by where the fact has it. */
-const WEIGHTS = { words: 1, subject: 1, question: 0.6, partOfPhrase: 0.3, answer: 0.25 };
-/** The share that a subject's word keeps if it's part of a fact's own phrase, as "slow" is of "provider slow". */
-const OVERRULED = 0.4;
+const WEIGHTS = { words: 1, subject: 1, question: 0.6, answer: 0.25 };
 /** A wrong fact is worse than none, so a fact needs this score, and this lead over the next. */
 const MIN_SCORE = 0.7;
 const MIN_LEAD = 1.1;
-/** A question about scope only names its feature, so one word of a fact's question is enough. */
-const MIN_FEATURE_SCORE = 0.5;
 /** A second fact is meant as well if it has a telling word, as in "How big is it, and how fast does it grow?" */
 const SECOND = { score: 1, shareOfBest: 0.45 };
 /** A word that is only in a fact's answer is too little to offer that fact. */
-const OFFERED = { score: 0.3, scoreBesideAnswer: 0.5, count: 2 };
+const OFFERED = { score: 0.5, count: 2 };
 
 /** Nearly every question has some of these. */
 const ASKING = new Set(
@@ -28,9 +24,6 @@ const ASKING = new Set(
 /** After a subject, these add nothing: "the latency target" is about latency, and not about a link's target. */
 const FRAMING = new Set(rootsIn('requirement goal target budget constraint guarantee expectation'));
 const SUBJECT_WORDS = new Set(Object.values(SUBJECTS).flatMap((words) => words.split(', ').map(phraseOf)));
-
-/** "Is payment in scope?" is about payment, if a fact is. */
-const IN_SCOPE = /\b(?:(?:with)?in|out of|outside|part of)(?: the| our)? scope\b/iu;
 
 /** What a bare "What is the scale?" asks about. */
 const SCALE = ['users', 'traffic'] as const;
@@ -48,8 +41,6 @@ export function factsFor(question: string, facts: readonly Fact[]): Fact[] {
   const lettersOf = (text: string): string => text.toLowerCase().replaceAll(/\P{L}/gu, '');
   const same = facts.find((fact) => lettersOf(fact.question) === lettersOf(question));
   if (same) return [same];
-  const [feature, other] = IN_SCOPE.test(question) ? ranked(question.replace(IN_SCOPE, ''), facts) : [];
-  if (feature && feature.score >= Math.max(MIN_FEATURE_SCORE, MIN_LEAD * (other?.score ?? 0))) return [feature.fact];
   const scale = asksForScale(question)
     ? SCALE.flatMap((subject) => facts.find(({ about }) => about.includes(subject)) ?? [])
     : [];
@@ -72,9 +63,8 @@ function bestFor(question: string, facts: readonly Fact[]): Fact[] {
 
 /** What else the candidate may have meant, besides the facts that were given. Empty unless some come close. */
 export function closestQuestions(question: string, facts: readonly Fact[], given: readonly Fact[] = []): string[] {
-  const least = given.length > 0 ? OFFERED.scoreBesideAnswer : OFFERED.score;
   return ranked(question, facts)
-    .filter(({ fact, score }) => score >= least && !given.includes(fact))
+    .filter(({ fact, score }) => score >= OFFERED.score && !given.includes(fact))
     .slice(0, OFFERED.count)
     .map(({ fact }) => fact.question);
 }
@@ -89,16 +79,9 @@ function ranked(question: string, facts: readonly Fact[]): { fact: Fact; score: 
   const telling = roots.filter(
     (root, place) => !(FRAMING.has(root) && place > 0 && SUBJECT_WORDS.has(roots[place - 1]!)),
   );
-  const has = (term: string): boolean => positionsOf(asPrefix(term), telling).length > 0;
-  // People say a phrase in any order, but "how many" belongs to the word after it.
-  const phrases = facts.map(({ words }) =>
-    words.map(phraseOf).filter((term) => /^(?!how ).+ /u.test(term) && term.split(' ').every(has)),
+  const found = facts.map((fact) =>
+    [...termsOf(fact)].filter(([term]) => positionsOf(asPrefix(term), telling).length > 0),
   );
-  const claimed = new Set(phrases.flat().flatMap((phrase) => phrase.split(' ')));
-  const found = facts.map((fact, place) => {
-    const scattered = phrases[place]!.some(has) ? undefined : phrases[place]![0];
-    return [...termsOf(fact, claimed)].filter(([term]) => has(term) || term === scattered);
-  });
   /** A term that several facts have tells them apart less well. A passing mention doesn't weaken a fact's own subject. */
   const spreadOf = (term: string, own: number): number =>
     found.flat().reduce((sum, [other, weight]) => sum + (other === term && weight > own / 2 ? weight : 0), 0);
@@ -114,8 +97,8 @@ function ranked(question: string, facts: readonly Fact[]): { fact: Fact; score: 
     .toSorted((one, other) => other.score - one.score);
 }
 
-/** Words and phrases as roots, each with its weight. @param claimed the roots that some fact's own phrase explains */
-function termsOf({ question, answer, about, words }: Fact, claimed: ReadonlySet<string>): Map<string, number> {
+/** Words and phrases as roots, each with its weight. */
+function termsOf({ question, answer, about, words }: Fact): Map<string, number> {
   const phrases = (texts: readonly string[], weight: number) => texts.map((text) => [phraseOf(text), weight] as const);
   const singles = (text: string, weight: number) =>
     rootsIn(text).flatMap((root) => (ASKING.has(root) ? [] : [[root, weight] as const]));
@@ -123,12 +106,11 @@ function termsOf({ question, answer, about, words }: Fact, claimed: ReadonlySet<
   return new Map(
     [
       ...singles(answer, WEIGHTS.answer),
-      ...singles(words.join(' '), WEIGHTS.partOfPhrase),
       ...singles(question, WEIGHTS.question),
       ...phrases(
         about.flatMap((subject) => SUBJECTS[subject].split(', ')),
         WEIGHTS.subject,
-      ).map(([term, weight]) => [term, claimed.has(term) ? OVERRULED * weight : weight] as const),
+      ),
       ...phrases(words, WEIGHTS.words),
     ].filter(([term]) => term !== ''),
   );

@@ -8,7 +8,6 @@ const FACTS = [
   fact('scope', 'What does it have to do?', 'Customers order.', ['scope']),
   fact('audience', 'Who gets offers?', 'Everybody. The rest is out of scope.', [], ['target']),
   fact('returns', 'Can customers return an order?', 'Returns are out of scope.', [], ['refund', 'send back']),
-  fact('carrier', 'How long does delivery take?', 'Two days.', [], ['carrier slow']),
 ];
 
 describe('a clarifying question', () => {
@@ -22,9 +21,6 @@ describe('a clarifying question', () => {
     ['Do we handle refunds?', 'returns'],
     ['How many requests per second, and do we handle refunds?', 'traffic and returns'],
     ['Can I assume that nobody will send back an item?', 'returns'],
-    ['Are refunds in scope?', 'returns'],
-    ['Is gift wrap in scope?', 'scope'],
-    ['How slow is the parcel carrier?', 'carrier'],
     ['Which programming language do we use?', undefined],
     ['What about orders?', undefined],
   ])
