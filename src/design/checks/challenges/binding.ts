@@ -189,9 +189,9 @@ export class Binding extends Layout {
     const { struck, challenge } = this;
     if (!struck || challenge.incident?.fault === 'failover' || this.amountOf('timeout', struck) !== undefined)
       return [];
-    // Behind a queue nobody waits for the call, but an answer that was given stays.
-    const isAnswered = this.asking.hasAnswerFor('timeout', struck);
-    const caller = this.stops.find(({ box, buffer }) => box === struck && (!buffer || isAnswered))?.caller;
+    // Behind a queue nobody waits for the call, but a fallback only starts at its timeout, and an answer stays.
+    const matters = this.amountOf('fallback', struck) !== undefined || this.asking.hasAnswerFor('timeout', struck);
+    const caller = this.stops.find(({ box, buffer }) => box === struck && (!buffer || matters))?.caller;
     return caller
       ? this.asking.askAmount(
           'timeout',

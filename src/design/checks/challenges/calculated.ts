@@ -24,7 +24,9 @@ export function overloadsOf(binding: Binding): readonly Cause[] {
     const [most, mostHot] = [throughputOf(binding, box), keyRate * (binding.effectAt(box).keys ?? 1)];
     // By how much is the candidate's to work out.
     const what = hotLoad > mostHot && hotLoad / mostHot >= load / most ? `The hot key in ${box.name}` : box.name;
-    return hotLoad > mostHot || load > most ? { box, sentence: `${what} got more ${unit} than it can take.` } : [];
+    const also = hotLoad > mostHot && what === box.name ? ' So did its hot key.' : '';
+    const sentence = `${what} got more ${unit} than it can take.${also}`;
+    return hotLoad > mostHot || load > most ? { box, sentence } : [];
   });
 }
 

@@ -5,6 +5,7 @@ import { formatNumber } from '../../../shared/util/numbers.ts';
 import type { Component } from '../../drawing/model/model.ts';
 import { SATURATED } from '../../report/trial.ts';
 import { duration } from '../../report/words.ts';
+import { MECHANISMS } from '../mechanisms.ts';
 import type { Binding } from './binding.ts';
 import { overloadsOf } from './calculated.ts';
 import type { Gauge, Gauges } from './gauges.ts';
@@ -35,6 +36,7 @@ export function causesOf(binding: Binding, gauges: Gauges, readings: readonly Re
     ...limits,
     ...late.flatMap((route) => delaysOn(binding, route)),
     ...timeoutsOn(binding, missing('latency'), slow),
+    ...(failing.length + late.length > 0 ? unusedFallback(binding) : []),
   ];
   const all = causes.length > 0 ? causes : bulkheadsOn(binding, [...failing, ...late]);
   return all.filter((cause, place) => all.findIndex(({ sentence }) => sentence === cause.sentence) === place);
@@ -74,6 +76,12 @@ function backlogOf(gauges: Gauges, boxes: readonly Component[]): readonly Cause[
   const longest = (box: Component): number => Math.max(...gauges.of(box).map(({ backlog }) => backlog));
   const box = greatest(boxes, longest);
   return box && longest(box) > 0 ? [{ box, sentence: `${box.name} filled up faster than it was drained.` }] : [];
+}
+
+function unusedFallback({ uses, struck }: Binding): readonly Cause[] {
+  const guards = uses.flatMap(({ mechanism, box }) => (box === struck ? MECHANISMS[mechanism] : []));
+  const isUnused = guards.some(({ standsInForBox }) => standsInForBox) && !guards.some(({ sheds }) => sheds);
+  return isUnused ? [{ box: struck!, sentence: 'Its calls have no timeout, so the fallback never starts.' }] : [];
 }
 
 /** A timeout on the box in trouble can be longer than users may wait, or shorter than its calls now take. */

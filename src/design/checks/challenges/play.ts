@@ -9,7 +9,7 @@ import { flawsOf, hasIdleServers, measureCosts, overloadsOf } from './calculated
 import { causesOf } from './causes.ts';
 import type { ChallengeInput } from './challenge.ts';
 import { Gauges } from './gauges.ts';
-import { measure, type Measurement, type Reading } from './goals.ts';
+import { limitOn, measure, type Measurement, type Reading } from './goals.ts';
 import { MECHANISMS } from '../mechanisms.ts';
 import { playbackOf, tellIncident } from './playback.ts';
 import { Testbed, usersId } from './testbed.ts';
@@ -91,6 +91,7 @@ function run(binding: Binding): ChallengeResult {
     notes: [
       ...new Set(notes),
       ...cached,
+      ...tellRejections(binding),
       ...tellFallback(binding),
       ...tellLag(binding),
       ...(held ? [tellBasis(binding)] : []),
@@ -100,6 +101,19 @@ function run(binding: Binding): ChallengeResult {
       playback: playbackOf({ binding, testbed, trial, gauges, causes, readingsUntil }, fact),
     }),
   };
+}
+
+/** An operation without a goal for its errors can hold although most of it is rejected. */
+function tellRejections(binding: Binding): readonly string[] {
+  return binding.routes.flatMap((route) => {
+    const { name, rate, retries } = route.traffic;
+    const awaited = {
+      ...route,
+      stops: route.stops.filter((stop) => !route.stops.some(({ buffer }) => buffer === stop.box) && !stop.buffer),
+    };
+    const share = 1 - limitOn(binding, awaited) / binding.numbers.of(rate);
+    return share > 0 && !retries ? `Your rate limit rejects ${percent(share)} of “${name}”.` : [];
+  });
 }
 
 /** "No request failed" would hide what users got instead. */

@@ -8,6 +8,7 @@ import type { Component } from '../../drawing/model/model.ts';
 import type { Trial } from '../../report/trial.ts';
 import { compact, loadText } from '../../report/live/words.ts';
 import { about, duration, percent } from '../../report/words.ts';
+import { MECHANISMS } from '../mechanisms.ts';
 import type { Binding } from './binding.ts';
 import { isHeldByKey, isSaturated } from './causes.ts';
 import type { Gauge, Gauges } from './gauges.ts';
@@ -88,7 +89,8 @@ function standInAt(
   if (!standIn || !struck || shown.some(({ id }) => id === standIn.to)) return { boxes: [], flows: [] };
   const [fault, seconds] = [faultAt(at, binding), gauges.of(struck)];
   const { offered, timeouts } = seconds[at]!;
-  const answered = fault === '' ? Infinity : fault === 'slow' ? Math.max(0, offered - timeouts) : 0;
+  const givesUp = binding.uses.some(({ mechanism, box }) => MECHANISMS[mechanism].sheds && box === struck);
+  const answered = fault === '' || !givesUp ? Infinity : fault === 'slow' ? Math.max(0, offered - timeouts) : 0;
   const rate = Math.max(0, seconds[0]!.offered - answered);
   const details = `It answers ${about(rate, 3)} requests a second in place of ${struck.name}.`;
   return {
@@ -212,6 +214,7 @@ function metersOf(box: Component, { rate, utilization, backlog, open }: Gauge, {
 function symptomsOf(box: Component, gauge: Gauge, at: number, { binding, gauges }: Run): readonly string[] {
   const { rate, offered, backlog, rejected, retries } = gauge;
   const least = rate * NOTICEABLE;
+  const isConsumer = binding.stops.some((stop) => stop.box === box && stop.buffer && stop.buffer === stop.caller?.box);
   // A token bucket starts full.
   const [first, next] = gauges.of(box);
   if (at === 0 && next!.rejected > 0 && first!.offered > next!.offered) return ['allows a first burst'];
@@ -220,7 +223,7 @@ function symptomsOf(box: Component, gauge: Gauge, at: number, { binding, gauges 
     backlog > 0 && `${compact(backlog)} queued`,
     backlog > 0 && offered > rate && compact(offered) !== compact(rate) && `gets ${compact(offered)}/s`,
     rejected > least && `rejects ${compact(rejected)}/s`,
-    retries > least && `${compact(Math.min(rate, retries))}/s are retries`,
+    retries > least && `${compact(Math.min(rate, retries))}/s are ${isConsumer ? 'redeliveries' : 'retries'}`,
   ].filter((symptom) => symptom !== false);
 }
 

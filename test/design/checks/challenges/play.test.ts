@@ -542,6 +542,22 @@ describe('a slow call among others', () => {
   it('sends its calls to the fallback during the fault', () =>
     assert.deepEqual([textsAt(2, 'fallback').top, textsAt(-1, 'fallback').top], ['idle', '100/s']));
 
+  it('sends nothing to the fallback without a timeout, and says so', () => {
+    const { fact, playback } = play(ranking, drawingWith('fallback'), {
+      ...approach,
+      answers: { 'timeout r': 'none' },
+    });
+    assert.match(fact, /no timeout, so the fallback never starts/);
+    assert.equal(playback.seconds.at(-1).boxes.find(({ id }) => id === 'top').text, 'idle');
+  });
+
+  it('asks for the timeout of a fallback behind a queue', () => {
+    const writing = { ...ranking, traffic: [traffic('page', 5, ['ranker'])] };
+    const drawing = 'u[Users] --> q[[SQS]] --> w[Worker] --> r[Stripe]';
+    const isAsked = (approach) => setUp(writing, drawing, approach).questions.some(({ id }) => id === 'timeout r');
+    assert.deepEqual([{}, using(['fallback', 'r'])].map(isAsked), [false, true]);
+  });
+
   it('fails only after the calls that come before it', () => {
     assertOutcome('broke', ranking, drawingWith('nightly'), approach);
     assert.equal(textsAt(-1, 'nightly').db, '100/s');
@@ -584,6 +600,9 @@ describe('what the candidate has said', () => {
     const isLimited = (operation) => setUp(challenge, PLAIN, limitFor(operation)).givens.join().includes('Rate limit');
     assert.deepEqual(['import', 'hold'].map(isLimited), [true, false]);
   });
+
+  it('says how much a limit rejects', () =>
+    assert.ok(play(challenge, PLAIN, limitFor('import')).notes.includes('Your rate limit rejects 83% of “import”.')));
 
   it('takes no limit from a box that is named for the urgent operation', () => {
     const named = challengeOf([database], [{ ...operations[0], words: ['waiting room'] }, operations[1]]);
