@@ -5,6 +5,9 @@ import type { TopicQuestion } from '../../practice/topic-question.ts';
 import type { ChallengeRecord } from '../challenges/record.ts';
 import { closestDrill, skipsCall } from './closest-drill.ts';
 
+const FAILOVER_FIX =
+  'A failover lost a write that was already confirmed. Confirm a write only once a standby or a quorum has it too.';
+
 /** A wrong count says nothing about the challenge's own subject, such as partitioning. */
 export function subjectOf({ kind, subject, isMiscalculated }: ChallengeRecord): string {
   return kind === 'load' && isMiscalculated ? 'Capacity' : subject;
@@ -22,13 +25,18 @@ export function remedyFor(
   const named = particular?.practice ?? (planned && isRunChallenge(planned) ? planned.practice : undefined);
   const task = record.kind === 'race' ? scenario?.conditions?.flow : undefined;
   return {
-    fix: particular?.fix ?? coaching?.fix ?? record.fix ?? coaching?.hint,
+    fix: (isOnlyFailover(record) ? FAILOVER_FIX : particular?.fix) ?? coaching?.fix ?? record.fix ?? coaching?.hint,
     practice:
       questions.find(
         ({ topic, question }) => topic.topicId === named?.topic && question.questionId === named.question,
       ) ??
       (task && closestDrill(questions, record.unsafe, task, planned?.kind === 'race' ? planned.drills : {})),
   };
+}
+
+/** The scenario's fix is about statements, and no statement prevents that. */
+function isOnlyFailover({ unsafe }: ChallengeRecord): boolean {
+  return unsafe?.faults?.join() === 'failover';
 }
 
 function particularRemedy({ isMiscalculated, unsafe }: ChallengeRecord, planned: Challenge): Remedy | undefined {

@@ -23,10 +23,13 @@ describe('the follow-ups that an answer has covered', () => {
   const options = [{ text: 'Evict the least recently used keys.' }, { text: 'Evict new keys.', pushback: 'No.' }];
   const probes = [{ id: 'full', kind: 'choice', ask: 'The cache is full. What now?', options }];
 
-  for (const [text, expected] of [
-    ['I add a cache, which drops what was least recently used.', ['full']],
-    ['When the cache is full, I evict keys.', []],
-    ['At least ten nodes. I used Redis.', []],
-  ])
-    it(`are [${expected}] for: ${text}`, () => assert.deepEqual(probesCoveredBy(text, probes), expected));
+  const coveredBy = (text) => probesCoveredBy(text, probes);
+
+  it('are those whose right option it has said', () =>
+    assert.deepEqual(coveredBy('I add a cache, which drops what was least recently used.'), ['full']));
+
+  it('go by no words that the question or a wrong option has too', () =>
+    assert.deepEqual(coveredBy('When the cache is full, I evict keys.'), []));
+
+  it('need the words in one sentence', () => assert.deepEqual(coveredBy('At least ten nodes. I used Redis.'), []));
 });
