@@ -42,10 +42,14 @@ export function add(model: Model, choose: Addition | (() => Addition), where?: P
 async function reach(model: Model, addition: Addition, from: string | undefined, at?: Point): Promise<string> {
   const { scene, drawing, announcement } = model;
   const source = scene.figure(from)?.text;
+  const titleOfSource = (): string | undefined => from && boxTitle(drawing.value, from);
+  const was = titleOfSource();
+  // What a box calls can change what we take it for.
+  const rereading = (): string => (titleOfSource() === was ? '' : ` ${source} is now read as: ${titleOfSource()}.`);
   if ('id' in addition) {
     if (addition.type === 'select' || from === undefined) return addition.id;
     await model.change([{ action: 'connect', from, to: addition.id, waits: true }]);
-    announcement.value = `Connected ${source} to ${addition.label}.`;
+    announcement.value = `Connected ${source} to ${addition.label}.${rereading()}`;
     return addition.id;
   }
   const kind = addition.type === 'box' ? addition.kind : undefined;
@@ -54,7 +58,7 @@ async function reach(model: Model, addition: Addition, from: string | undefined,
   const [id] = await addedBy(model, [edit], at !== undefined);
   const box = drawing.value.boxes.find((each) => each.id === id)!;
   const connected = source === undefined ? '' : `, connected from ${source}`;
-  announcement.value = `Added ${box.label} (${boxTitle(drawing.value, box.id)})${connected}.`;
+  announcement.value = `Added ${box.label} (${boxTitle(drawing.value, box.id)})${connected}.${rereading()}`;
   return box.id;
 }
 

@@ -45,7 +45,7 @@ probes:
     because: The campaign now sends {2000 - reserved} a second instead of 2,000, so it takes {answer} minutes longer.
 
   - id: scale-out
-    ask: Each campaign worker limits its own rate. During a large campaign, the email provider throttles your sign-in codes anyway. What's the likeliest cause?
+    ask: Suppose that each campaign worker limits its own rate. During a large campaign, the email provider throttles your sign-in codes anyway. What's the likeliest cause?
     right: Autoscaling has added more campaign workers.
     wrong:
       - text: The codes' queue has too few partitions for its load.

@@ -50,6 +50,7 @@ export function Run(props: ChallengeProps & { readonly trial: TrialView }) {
                   <strong>Given:</strong> {givens.join(' ')}
                 </p>
               )}
+              {mechanisms.length > 0 && <Mechanisms trial={trial} move={move} isOther={isOther} />}
               <Paths trial={trial} paths={paths} />
               {questions.some(isSettled) && (
                 <details class="challenge-settled">
@@ -57,7 +58,6 @@ export function Run(props: ChallengeProps & { readonly trial: TrialView }) {
                   {questions.filter(isSettled).map(ask)}
                 </details>
               )}
-              {mechanisms.length > 0 && <Mechanisms trial={trial} move={move} isOther={isOther} />}
             </>
           )}
         </div>
