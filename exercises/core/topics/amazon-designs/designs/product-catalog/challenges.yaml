@@ -28,7 +28,7 @@ challenges:
     fix: Give feeds a queue of their own, and drain it at a rate that meets the deadline and still leaves the database room for the edits.
     practice: { topic: autoscaling, question: workers-for-a-backlog }
     sizing:
-      fix: Drain faster than the rows divided by the deadline, and slower than 95% of the database's capacity minus the edits.
+      fix: Divide the rows by the deadline for the lowest rate. For the highest, take 95% of the database's capacity and subtract the edits.
       practice: { topic: overload, question: pace-for-a-job }
     cost: A feed takes hours, so shoppers see a mix of old and new prices. One of its rows can also arrive after a newer edit, and must not overwrite it.
     proofs:

@@ -40,7 +40,7 @@ challenges:
     fix: Keep codes and campaigns in separate queues, and drain the campaign's at a rate that leaves part of the provider's quota for the codes.
     practice: { topic: overload, question: flood-in-a-shared-queue }
     sizing:
-      fix: Send the campaign faster than its emails divided by the deadline, and slower than the provider's quota minus the codes.
+      fix: Divide the campaign's emails by the deadline for the lowest rate. For the highest, subtract the sign-in codes from the provider's quota.
       practice: { topic: overload, question: pace-for-a-job }
     cost: The campaign takes longer, and quota that you reserve for codes is wasted while nobody signs in. Every team will also claim that its messages are urgent.
     proofs:

@@ -30,7 +30,7 @@ challenges:
     fix: Pace the job between the rate that meets the deadline and what the database has left after the customers.
     practice: { topic: autoscaling, question: workers-for-a-backlog }
     sizing:
-      fix: Convert faster than the rows divided by the deadline, and slower than 95% of the database's capacity minus the customers' load.
+      fix: Divide the rows by the deadline for the lowest rate. For the highest, take 95% of the database's capacity and subtract the customers' load.
       practice: { topic: overload, question: pace-for-a-job }
     cost: The backfill takes days, and new writes have to fill both columns for all that time. A fixed rate wastes the quiet hours, so real jobs adjust it to the replication lag.
     proofs:
