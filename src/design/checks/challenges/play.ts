@@ -92,9 +92,8 @@ function run(binding: Binding): ChallengeResult {
       ...new Set(notes),
       ...cached,
       ...tellRejections(binding),
-      ...tellFallback(binding),
       ...tellLag(binding),
-      ...(held ? [tellBasis(binding)] : []),
+      ...(held ? [...tellFallback(binding), tellBasis(binding)] : []),
     ],
     costs: [...new Set(uses.map(({ mechanism }) => MECHANISMS[mechanism].cost))],
     ...(!challenge.isRough && {
