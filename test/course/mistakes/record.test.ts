@@ -49,12 +49,12 @@ describe('the record of mistakes', () => {
   const open = (past, progress = NO_PROGRESS) => mistakesOf({ progress, past }, [pack]);
   const asked = (past, progress, now) => returningQuestions(open(past, progress), progress, now);
 
-  for (const [steps, store, drill] of [
+  for (const [steps, store, drill, advice = /^Store the booking/] of [
     [[CHECK_THEN_BOOK, PAY], 'Postgres', 'saleor-oversells'],
     [[BOOK, CHARGE_THEN_CONFIRM], 'Postgres', 'woocommerce-cancels-paid-order'],
     [[BOOK, PAY.replace(/, idem.*/, '')], 'Postgres', 'key-saved-after-the-charge'],
     [[BOOK.replace('return 201', 'return 409'), PAY], 'Postgres', 'retry-finds-its-own-seat'],
-    [[BOOK, PAY], 'Postgres with 1 replica', 'bid-lost-in-a-failover'],
+    [[BOOK, PAY], 'Postgres with 1 replica', 'bid-lost-in-a-failover', /^A failover lost a write/],
   ] as const)
     it(`brings a broken race back as the drill on its bug: ${drill}`, () => {
       const design = withSteps(
@@ -64,7 +64,7 @@ describe('the record of mistakes', () => {
       const report = examineTask(design, scenario().question.conditions.flow);
       const [{ practice, fix }] = open([mock(0, race('unsolved', { ...BROKEN, unsafe: unsafeOf(design, report) }))]);
       assert.deepEqual([report.verdict, practice.question.questionId], ['unsafe', drill]);
-      assert.match(fix, /^Store the booking/);
+      assert.match(fix, advice);
     });
 
   it('brings a message that a crash lost back as the drill on acknowledging too early', () => {
