@@ -1,7 +1,7 @@
 /** The path that we propose for an operation, from the arrows and labels of the drawing. */
 import { PathFinder } from '../paths/paths.ts';
 import { affirms } from '../../drawing/model/mentions.ts';
-import { isOrigin, type Component, type Connection, type DesignModel } from '../../drawing/model/model.ts';
+import { isOrigin, type Component, type DesignModel } from '../../drawing/model/model.ts';
 import { isCacheFor, isSideCache } from './caches.ts';
 import type { Operation } from './challenge.ts';
 import { areCopies, replicates, tierOf } from './peers.ts';
@@ -51,13 +51,8 @@ function wayThrough(
   const finderIn = (drawing: DesignModel, from: Component | undefined): PathFinder =>
     new PathFinder(drawing, operations[all.indexOf(traffic)]!, operations, from);
   // A sweeper or a reconciler may be nearer to the box, but the traffic comes from clients.
-  const forward = withoutCallees(model, traffic);
-  const leadsTo = (finder: PathFinder, goal: Component): boolean =>
-    finder.chainTo(goal.id).length > (goal === start || passesOn(goal) ? 0 : 1);
-  const fromStart =
-    [withoutJobs(forward, traffic), forward]
-      .map((drawing) => finderIn(drawing, start))
-      .find((finder) => goals.every((goal) => leadsTo(finder, goal))) ?? finderIn(model, start);
+  const fromClients = finderIn(withoutJobs(model, traffic), start);
+  const fromStart = goals.every((goal) => fromClients.costOf(goal) < Infinity) ? fromClients : finderIn(model, start);
   // "Fan-out worker" is on the way of a post, although the API has a shorter one to the same box.
   const named = [...model.components.values()].filter((box) =>
     box.role === 'cdn' ? isCacheFor(traffic, box) : passesOn(box) && affirms(box.words.slice(0, 1), traffic.words),
@@ -68,8 +63,6 @@ function wayThrough(
       onward.slice(0, -1).some((id) => !passesOn(model.components.get(id)!)) || onward.some((id) => there.includes(id));
     return there.length === 0 || onward.length === 0 || isDetour ? [] : [...there, ...onward];
   };
-  // Devices and agents aren't read as clients, but their name says that the work starts there.
-  const senders = named.filter(({ id }) => model.connections.every(({ to }) => to !== id) && !callsStore(id, model));
   const visits = goals.flatMap((goal, place) => {
     const before = goals[place - 1];
     const shortest = fromStart.chainTo(goal.id);
@@ -83,7 +76,6 @@ function wayThrough(
         (way) => !isPolled(way, model) || isPolled(shortest, model),
       ),
       ...queues.map((queue) => through(queue, goal, finderIn(model, start))),
-      ...(start || !isPolled(shortest, model) ? [] : senders.map((box) => finderIn(model, box).chainTo(goal.id))),
       shortest,
       traffic.does === 'reads' ? finderIn(bothWays(model), start).chainTo(goal.id) : [],
     ];
@@ -112,10 +104,6 @@ function isPolled(way: readonly string[], { connections }: DesignModel): boolean
   return way.slice(1).some((id, place) => !connections.some(({ from, to }) => from === way[place] && to === id));
 }
 
-function callsStore(id: string, { components, connections }: DesignModel): boolean {
-  return connections.some(({ from, to }) => from === id && ['database', 'cache'].includes(components.get(to)!.role));
-}
-
 function passesOn(box: Component): boolean {
   return ['server', 'gateway', 'queue', 'pub/sub'].includes(roleIn(box));
 }
@@ -130,13 +118,6 @@ function withoutJobs(model: DesignModel, { words }: Operation): DesignModel {
     ...model,
     connections: connections.filter(({ from }) => isClient(from) || connections.some(({ to }) => to === from)),
   };
-}
-
-/** A phone that is only called makes no writes. */
-function withoutCallees(model: DesignModel, { does }: Operation): DesignModel {
-  const isReply = ({ from, isReversed }: Connection): boolean =>
-    isReversed === true && model.components.get(from)!.role === 'client';
-  return does === 'writes' ? { ...model, connections: model.connections.filter((each) => !isReply(each)) } : model;
 }
 
 /** People also draw the way that data flows, which is against the way of a read. */

@@ -69,8 +69,6 @@ export interface Connection {
   readonly words: Clauses;
   readonly waits: boolean;
   readonly carries?: 'reads' | 'writes' | undefined;
-  /** Whether it runs against the head of the arrow that was drawn. */
-  readonly isReversed?: boolean;
   /** The share of requests that we let take it is a guess from its labels. */
   readonly hasAssumedShare: boolean;
 }

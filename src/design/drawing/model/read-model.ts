@@ -103,8 +103,7 @@ function connectionsOf(reading: ArrowReading, { chart, comments }: Source): read
     carries: arrow?.carries,
     hasAssumedShare: arrow?.settings.callShare !== undefined && !isShareStated,
   };
-  if (arrow && (arrow.from !== from || arrow.to !== to))
-    return [drawn, { ...drawn, from: arrow.from, to: arrow.to, isReversed: arrow.from === to }];
+  if (arrow && (arrow.from !== from || arrow.to !== to)) return [drawn, { ...drawn, from: arrow.from, to: arrow.to }];
   const isTwoWay = chart.edges.some((edge) => edge.from === from && edge.to === to && edge.link.heads !== 'one');
   return isTwoWay ? [drawn, { ...drawn, from: to, to: from }] : [drawn];
 }

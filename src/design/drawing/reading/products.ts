@@ -42,7 +42,7 @@ export const PRODUCTS: readonly Entry[] = [
     'product',
     { worker: 10 },
     `Sidekiq, Resque, Dramatiq, Huey, Hangfire, Oban, Laravel Horizon, Quartz, APScheduler, XXL-Job, Celery Beat, Inngest,
-    Airflow, Dagster, Prefect, Airbyte, Fivetran, dbt, NiFi, Flink, Spark, PySpark, Databricks, Samza, Apache {Beam|Storm}, ksqlDB,
+    Airflow, Dagster, Prefect, Airbyte, Fivetran, dbt, NiFi, Flink, Spark, PySpark, Samza, Apache {Beam|Storm}, ksqlDB,
     Kafka {Connect|Streams}, Debezium, Canal, AWS {Glue|Batch|DMS}, EMR, MediaConvert, Dataflow, Dataproc, Data Factory,
     Stream Analytics, {Cloud|EventBridge} Scheduler`,
   ],
@@ -101,7 +101,7 @@ export const PRODUCTS: readonly Entry[] = [
     SQLite, libSQL, H2, SQL Server, MSSQL, Oracle, Db2, RDS, Aurora, Azure SQL, Cloud SQL, AlloyDB, Spanner, Cockroach, TiDB,
     Yugabyte, OceanBase, SingleStore, PlanetScale, Neon, Turso, Supabase, Cloudflare D1, Neo4j, Neptune, Memgraph, Dgraph,
     JanusGraph, Kuzu, ArangoDB, InfluxDB, Influx, M3DB, QuestDB, Timestream, ClickHouse, BigQuery, Redshift, Snowflake, Synapse,
-    Athena, DuckDB, Pinot, Druid, Doris, StarRocks, {Aurora|RDS} {reader|writer}, {PostgreSQL|Postgres|MySQL} reader`,
+    Databricks, Athena, DuckDB, Pinot, Druid, Doris, StarRocks, {Aurora|RDS} {reader|writer}, {PostgreSQL|Postgres|MySQL} reader`,
   ],
   [
     'product',

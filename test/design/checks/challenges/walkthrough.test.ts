@@ -67,14 +67,6 @@ describe('the walk-through', () => {
     assert.deepEqual(hopsOf(setUp(walkthroughOf([due]), SCHEDULER)), ['runs watcher, watcher q, q pool']);
   });
 
-  it('starts no write at a phone that is only called', () => {
-    const provider = { ...box('twilio'), by: ['outside service'] };
-    const paging = walkthroughOf([load([provider], 'page', { does: 'writes' })]);
-    const drawing =
-      'e[Engineers] --> api[Rules API] --> db[(MySQL)]\nm[Alert manager] --> db & t[Twilio]\nt --> p[On-call phone]';
-    assert.match(hopsOf(setUp(paging, drawing))[0], /m t$/);
-  });
-
   it('proposes a store for data, although a queue has a more telling name', () => {
     const needs = { what: '', by: ['database', 'queue'], words: [], unless: [] };
     const due = { ...box('due'), by: needs.by, needs, words: ['due', 'job'] };
@@ -83,13 +75,6 @@ describe('the walk-through', () => {
       's[Scheduler] --> db[(Jobs table)] & q[[SQS due]]',
     ).questions;
     assert.equal(answer.value, 'db');
-  });
-
-  it('starts at a sender that is named for the operation, before it lets a worker poll', () => {
-    const drawing =
-      'u[Users] --> api[API] --> db[(MySQL)]\ns[Meter service] --> q[[SQS]] --> w[Worker] --> db & log[(Log table)]';
-    const writing = walkthroughOf([load([box('log')], 'report', { does: 'writes', words: ['meter'] })]);
-    assert.deepEqual(hopsOf(setUp(writing, drawing)), ['s q, q w, w log']);
   });
 
   it('proposes the boxes of a race by its words', () => {

@@ -14,7 +14,7 @@ challenges:
         ask: Which box keeps each driver's latest location?
         by: [cache, database, server]
         needs: { what: a store or a service that keeps locations in memory, by: [database, cache], words: [memory, location, geo*, h3, s2, quadtree, index, tracking] }
-        words: [redis + geo*, redis + location, location + store, location + db, postgis, h3, quadtree, geo*, location]
+        words: [redis + geo*, redis + location, location + store, location + db, postgis, h3, quadtree, geo + index, location]
         takes: { unit: updates, rate: 3000, keyRate: 6000 }
         instead:
           - { by: [cache, server], takes: { unit: updates, rate: 24000, keyRate: 48000 } }
