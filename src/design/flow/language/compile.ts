@@ -23,7 +23,7 @@ import { readInvariant, type Invariant } from './invariants.ts';
 import { dedented, outlineOf, unquoted, type SourceLine } from './outline.ts';
 import { readRedisCommand, refuseOtherCommands } from './redis.ts';
 import { addFirstRows, declare, storeFor } from './schema.ts';
-import { readReceive } from './sdk-calls.ts';
+import { readReceive } from './clients/services.ts';
 import { nameInHeading, readHeading, sectionsOf, type Heading, type Sections } from './sections.ts';
 import { queueOf } from './services.ts';
 

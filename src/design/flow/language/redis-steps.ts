@@ -5,7 +5,7 @@ import type { CommandName } from '../engine/redis.ts';
 import { apply, constant, type Assembly } from './assembly.ts';
 import { ROW_COUNT, type Emitter } from './emitter.ts';
 import { queryOn } from './queries.ts';
-import { withoutScoreMap } from './redis-calls.ts';
+import { withoutScoreMap } from './clients/redis.ts';
 import { readRedisCommand, type RedisCall } from './redis.ts';
 
 /** A read that finds something counts as one row. */

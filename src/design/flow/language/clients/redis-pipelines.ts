@@ -1,6 +1,6 @@
 /** A pipeline of redis-py, which sends its commands between MULTI and EXEC. */
-import { UserError } from '../../../shared/util/user-error.ts';
-import type { Sentence } from './outline.ts';
+import { UserError } from '../../../../shared/util/user-error.ts';
+import type { Sentence } from '../outline.ts';
 
 const START = /^(?:(?:const|let) )?(\w+) ?= ?(\w+)\.pipeline\((.*)\)$/i;
 

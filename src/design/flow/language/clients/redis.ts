@@ -1,6 +1,6 @@
 /** Redis commands as Lua scripts and client libraries write them: as calls, which can be inside an expression. */
-import { UserError } from '../../../shared/util/user-error.ts';
-import { masked, unquoted } from './outline.ts';
+import { UserError } from '../../../../shared/util/user-error.ts';
+import { masked, unquoted } from '../outline.ts';
 
 const LUA_CALL = /\bredis\.call\( ?['"](\w+)['"],? ?/gi;
 const QUOTED_FLAG = /(?<=, ?)['"](nx|xx|ex|px|gt|lt|keepttl)['"]/gi;

@@ -1,9 +1,9 @@
 /** Calls to providers and queues as their SDKs write them, in terms of the statements `call`, `publish` and `ack`. */
-import { UserError } from '../../../shared/util/user-error.ts';
-import { entryOf, itemsOf, spread } from './arguments.ts';
-import { constant } from './assembly.ts';
-import type { Emitter } from './emitter.ts';
-import { isCalled } from './services.ts';
+import { UserError } from '../../../../shared/util/user-error.ts';
+import { entryOf, itemsOf, spread } from '../arguments.ts';
+import { constant } from '../assembly.ts';
+import type { Emitter } from '../emitter.ts';
+import { isCalled } from '../services.ts';
 
 const ANY_PROVIDER = /^(?:psp|provider|gateway|payments?(?:_?(?:provider|gateway))?)$/;
 /** A provider's lookups aren't modeled, so only these count as calls. */
