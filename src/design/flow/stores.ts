@@ -69,3 +69,6 @@ export const isUnordered = (box: Box): boolean => isLabeled(box, /sqs/i) && isLa
 
 /** Whether a queue drops a second message with the same ID. In a log, a key only picks the partition. */
 export const deduplicates = (box: Box): boolean => box.kind === 'queue' && !isUnordered(box);
+
+/** In CQL, a plain insert doesn't look for an existing row. */
+export const overwritesOnInsert = (box: Box): boolean => isLabeled(box, /cassandra|scylla/i);

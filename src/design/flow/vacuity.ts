@@ -46,7 +46,6 @@ export function vacuityOf(program: Program, invariants: readonly Invariant[], co
     ...idleWrites(program, coverage),
     ...lastingLeases(program, coverage, own[0]?.line),
     ...lastingDeadlines(program, own[0]?.line),
-    ...freshReads(program),
     ...own.flatMap(nullComparisons),
     ...own.flatMap((invariant) => nullsTakenForZero(invariant, program, coverage)),
     ...own.flatMap((invariant) => idlePremises(invariant, coverage)),
@@ -91,15 +90,6 @@ function lastingDeadlines({ durations, faults }: Program, line: number | undefin
   return canPass.includes(false)
     ? [{ line, message: 'A deadline of an hour or more never passes in these runs.' }]
     : [];
-}
-
-/** Without any fault, no replica lags. */
-function freshReads({ operations, faults }: Program): readonly Finding[] {
-  if (faults.length > 0) return [];
-  const steps = operations.flatMap(({ instructions }) => instructions.filter((each) => each.kind === 'step'));
-  const line = steps.find((step) => step.staleIn !== undefined && step.line !== undefined)?.line;
-  const message = 'This can read an old value, but never does with "faults: none". Add the fault "race".';
-  return line === undefined ? [] : [{ line, message }];
 }
 
 function nullComparisons({ condition, line }: Invariant): readonly Finding[] {

@@ -64,6 +64,9 @@ const DELEX = "return redis.call('get', KEYS[1]) == ARGV[1] and redis.call('del'
 /** A TTL has gone down a little by the time that it's read. */
 function resultOf(command, reply) {
   if (reply instanceof Error) return 'invalid value';
+  if (command.startsWith('hmget')) return reply.map(String).join(' ');
+  if (command.startsWith('hgetall'))
+    return ['b', 'c'].map((field) => (reply.includes(field) ? reply[reply.indexOf(field) + 1] : 'null')).join(' ');
   return command.startsWith('ttl') && reply > 0 ? 100 * Math.round(reply / 100) : reply;
 }
 

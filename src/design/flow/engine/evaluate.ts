@@ -215,10 +215,10 @@ export class Evaluator {
     return isCaseless ? applyCaseless(name, first, second) : FUNCTIONS[name](first, second, null);
   }
 
-  /** A deadline is an instant plus a duration, or a bound on an elapsed time. Elapsed times have a fraction. */
+  /** A deadline is an instant plus a duration, or a bound or a divisor of an elapsed time, which has a fraction. */
   private noteDurations(name: string, first: Value, second: Value): void {
     const hasInstant = timeOf(first)?.isInstant || timeOf(second)?.isInstant;
-    if (!(hasInstant ? /^[+-]$/ : /^[<>]/).test(name)) return;
+    if (!(hasInstant ? /^[+-]$/ : /^(?:[<>/]|div|floor)/).test(name)) return;
     for (const operand of [first, second]) {
       const time = timeOf(operand);
       if (!time?.isInstant && (hasInstant || !time || Number.isInteger(time.seconds)))

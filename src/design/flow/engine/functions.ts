@@ -1,5 +1,5 @@
 /** The operators and functions. As in SQL, most give null for null. */
-import { addTimes, isTime, multiplyTimes, timeOf, UNKNOWN_TIME } from './times.ts';
+import { addTimes, divideTime, isTime, multiplyTimes, timeOf, UNKNOWN_TIME } from './times.ts';
 import {
   add,
   compareKnown,
@@ -30,6 +30,15 @@ function arithmetic(
     if (isTime(one) || isTime(other)) return onTimes?.(one, other) ?? UNKNOWN_TIME;
     if (isNumeric(one) && isNumeric(other)) return calculate(Number(one), Number(other));
     throw new NotModeled(`a run calculates with "${one}" and "${other}"`, 'Use numbers there.');
+  });
+}
+
+function wholeQuotient(calculate: (one: number, other: number) => number): Operator {
+  return arithmetic(calculate, (one, other) => {
+    const time = timeOf(one);
+    // Cutting off an instant's fraction only makes it equal to its neighbors, which the search tries anyway.
+    if (time?.isInstant) return other === 1 ? one : UNKNOWN_TIME;
+    return time && typeof other === 'number' ? calculate(time.seconds, other) : UNKNOWN_TIME;
   });
 }
 
@@ -76,14 +85,15 @@ export const FUNCTIONS = {
     (one, other) => addTimes(one, other, -1),
   ),
   '*': arithmetic(multiply, multiplyTimes),
-  '/': arithmetic(divide),
+  '/': arithmetic(divide, divideTime),
   '%': arithmetic(remainder),
-  // Cutting off an instant's fraction only makes it equal to its neighbors, which the search tries anyway.
-  div: arithmetic(quotient, (one, other) => (other === 1 && timeOf(one)?.isInstant ? one : UNKNOWN_TIME)),
+  div: wholeQuotient(quotient),
+  floor: wholeQuotient((one, other) => quotient(one, other) - Number(one * other < 0 && remainder(one, other) !== 0)),
   'untyped /': arithmetic(divideUntyped),
   and: (one, other) => !isFalse(one) && !isFalse(other) && (one === null || other === null ? null : true),
   or: (one, other) => isTrue(one) || isTrue(other) || (one === null || other === null ? null : false),
   not: (value) => (value === null ? null : !value),
+  'true in Lua': (value) => value !== null && value !== false,
   if: (condition, one, other) => (condition ? one : other),
   coalesce: (one, other) => one ?? other,
   concat,
@@ -98,6 +108,14 @@ export const FUNCTIONS = {
   'strict concat': strict(concat),
   'strict greatest': strict(greatest),
   'strict least': strict(least),
+  /** Of HGETALL's reply. A flow's names are in lowercase. */
+  field: strict(
+    (hash, name) =>
+      (JSON.parse(String(hash)) as [string, Value][]).find(([key]) => key.toLowerCase() === name)?.[1] ?? null,
+  ),
+  'beyond rounds'(count): never {
+    throw new NotModeled(`a loop goes on after ${count} rounds`, 'Give up after a few, as in "repeat 3 times:".');
+  },
   cardinality: (array) => itemsOf(array).length,
   contains: (array, item) => array === item || itemsOf(array).includes(String(item)),
   array_cat: (one, other) => (one ? arrayOf([...itemsOf(one), ...itemsOf(other)]) : (other ?? '')),

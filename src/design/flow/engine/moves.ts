@@ -59,7 +59,8 @@ export function faultMoves(env: Environment, faults: ReadonlySet<FlowFault>): re
 
 /** Each of these is a fault in some worlds, and ordinary in others. */
 function offerWork(env: Environment, faults: ReadonlySet<FlowFault>, offer: Offer): void {
-  offerSteps(env, faults.size > 0, offer);
+  // Lag is no fault, so only a first pass leaves it out, if another one follows.
+  offerSteps(env, faults.size > 0 || env.program.faults.length === 0, offer);
   offerDeliveries(env, faults.has('race'), offer);
   offerSweeps(env, offer);
 }

@@ -199,6 +199,7 @@ export const COMMANDS = {
   sismember: hasMember('set'),
   scard: size('set'),
   hget: member('hash'),
+  hgetall: (entry) => ({ reply: valueIn(entry, 'hash') }),
   hset: (entry, [name, value], options) => putMember(entry, 'hash', nameOf(name), textOf(value), options),
   hincrby: (entry, [name, amount]) => addToMember(entry, 'hash', nameOf(name), numberOf(amount)),
   hdel: removeMember('hash'),

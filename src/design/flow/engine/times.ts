@@ -45,6 +45,9 @@ export function multiplyTimes(one: unknown, other: unknown): string {
   return !left || !right || left.isInstant || right.isInstant ? UNKNOWN_TIME : duration(left.seconds * right.seconds);
 }
 
+export const divideTime = (one: unknown, other: unknown): string =>
+  typeof other === 'number' && other !== 0 ? multiplyTimes(one, 1 / other) : UNKNOWN_TIME;
+
 /** Whatever t is, it lies between these years, and after this many seconds since 1970. */
 const PRESENT = { firstYear: 2026, lastYear: 2089, epoch: 1e9 };
 

@@ -83,6 +83,8 @@ export class Assembly {
   readonly notModeled: NotModeled[] = [];
   /** What the compiler has taken for granted. */
   readonly assumptions: Remark[] = [];
+  /** What is assigned above the operations. A question's own statements and invariants don't see it. */
+  readonly constants = new Map<string, Value>();
   /** The labels of each enum. */
   readonly enums = new Map<string, readonly string[]>();
   /** The columns of each unique constraint that has a name. */

@@ -5,19 +5,29 @@ import { within } from '../engine/liveness.ts';
 import { FAILURES, type Expression, type Failure, type Label, type Step } from '../engine/program.ts';
 import { itemsOf } from './arguments.ts';
 import { apply, constant } from './assembly.ts';
-import { readCondition, type Condition } from './conditions.ts';
+import { readCondition, withoutStatusTest, type Condition } from './conditions.ts';
 import { compileQuery, isQuery } from './dynamodb-query.ts';
 import { compileWriteTransaction, withListedActions } from './dynamodb-transactions.ts';
 import { compileItemCall, isItemCall, readItemCall } from './dynamodb.ts';
 import { LAST_ERROR, ROW_COUNT, type Emitter, type Guard } from './emitter.ts';
+import { withoutSubscripts } from './fields.ts';
 import { readLoop, type Loop } from './loops.ts';
 import { OPENER, outlineOf, splitAt, type Sentence } from './outline.ts';
-import { nestedCallIn, withoutLuaCalls } from './clients/redis.ts';
+import { isLua, nestedCallIn, withPlainRedisCalls } from './clients/redis.ts';
 import { takePipeline } from './clients/redis-pipelines.ts';
 import { compileRedis } from './redis-steps.ts';
 import { COMMAND_NAMES, keysOf, refuseOtherCommands, takeCommand } from './redis.ts';
-import { ACKNOWLEDGMENT, compileReceive, readReceive, withoutCommandObject, withoutSdkCall } from './clients/services.ts';
+import {
+  ACKNOWLEDGMENT,
+  compileReceive,
+  readReceive,
+  withoutCommandObject,
+  withoutSdkCall,
+} from './clients/services.ts';
 import { ADVISORY_LOCK, compileLock, compilePublish, NAMED_LOCK, readCall } from './services.ts';
+import { destructured, isIdle, plainStatement, statusIn } from './service-code.ts';
+import { COUNT_FIELDS, sqlInCall, withoutTransactionCall } from './clients/sql.ts';
+import { constantOf } from './constants.ts';
 import { compileSql } from './sql.ts';
 import { Tokens } from './tokens.ts';
 import { BEGIN, Transactions } from './transactions.ts';
@@ -26,7 +36,7 @@ export const MAX_RETRIES = 3;
 const MAX_CLEANUPS = 3;
 
 const ASSIGNMENT =
-  /^(?:(?:let|var|const|local) )?\(?([:@$]?\w+(?:, ?:?\w+)*|\w+\[\d+\])\)? ?(:=|<-|[+-]?=)(?!=) ?(?:await )?(.+)$/i;
+  /^(?:(?:let|var|const|local) )?\(?([:@$]?\w+(?:, ?:?\w+)*|\w+(?:\[\d+\])+)\)? ?(:=|<-|[+-]?=)(?!=) ?(.+)$/i;
 const SQL = /^(?:select|insert|update|delete(?= from| \w+ where)|with(?= \S+ as\b))\b/i;
 const CALL = /^(?:call|refund|charge|send)\b(?! ?[=<>+*-]|$)|^refund$/i;
 const ELSE = /^(?:else|otherwise|el(?=if)|els(?=if))/i;
@@ -132,21 +142,29 @@ export class Body {
   private block(sentences: readonly Sentence[]): void {
     const rest = [...sentences];
     for (let sentence; (sentence = rest.shift());) {
-      const current = { ...sentence, text: withoutCommandObject(sentence.text) };
+      const current = sentence;
       this.out.source = current;
-      this.guard(current.line, () => {
-        const pipeline = takePipeline(current, rest);
-        if (pipeline) this.block(pipeline);
-        else if (OPENER.test(current.text)) this.compound(withListedActions(current), rest);
-        else this.simple(current.text);
-      });
+      this.guard(current.line, () => this.statement(current, rest));
     }
+  }
+
+  private statement(written: Sentence, rest: Sentence[]): void {
+    const { out } = this;
+    const text = out.isExpanding ? written.text : withoutCommandObject(plainStatement(written.text));
+    const sentence = { ...written, text };
+    const parts =
+      destructured(text, '_whole')?.map((part) => ({ ...sentence, text: part })) ?? takePipeline(sentence, rest);
+    if (parts) this.block(parts);
+    else if (OPENER.test(text)) this.compound(withListedActions(sentence), rest);
+    else this.simple(withoutTransactionCall(text));
   }
 
   /** @param rest the sentences after it, from which it takes its "else" or "catch" */
   private compound(sentence: Sentence, rest: Sentence[]): void {
     const { text, children } = sentence;
-    const loop = LOOP.test(text) ? readLoop(text) : undefined;
+    const loop = LOOP.test(text)
+      ? readLoop(text, (bound) => Number(constantOf(this.out.expression(bound))))
+      : undefined;
     if (children.length === 0)
       throw new UserError(
         `Nothing follows "${text}".`,
@@ -189,7 +207,7 @@ export class Body {
     });
     this.last = last;
     const alternative = ELSE.test(rest[0]?.text ?? '') ? rest.shift()! : undefined;
-    const further = alternative?.text.replace(ELSE, '').trim();
+    const further = alternative && plainStatement(alternative.text).replace(ELSE, '').trim();
     if (alternative) out.source = alternative;
     if (alternative && (further || alternative.children.length === 0))
       this.compound({ ...alternative, text: further || 'else' }, rest);
@@ -217,7 +235,8 @@ export class Body {
   private condition(written: string, isNegated: boolean): Expression {
     const { out } = this;
     if (out.isExpanding) return out.expression(written);
-    const [, not = '', inner = ''] = /^(not |! ?)?(.*)$/i.exec(this.withReplies(written))!;
+    const call = this.last?.step.faults.includes('decline') ? this.last.target : undefined;
+    const [, not = '', inner = ''] = /^(not |! ?)?(.*)$/i.exec(this.withReplies(withoutStatusTest(written, call)))!;
     const [command, comparison = ''] = splitAt(inner, / (?=[=!<>]|is |fail)/i);
     const isCommand = this.isRedis(command) || ADVISORY_LOCK.test(command);
     if (isCommand) this.command(command, ['_answer']);
@@ -228,7 +247,8 @@ export class Body {
       .includes(this.last?.target ?? ' ');
     if (catches.length > 0 || testsResult)
       this.catchErrors(catches.length > 0 ? catches : ['declined', 'constraint', 'duplicate']);
-    const condition = out.expression(isNegated ? `not (${text})` : text);
+    const parser = out.parser(isNegated ? `not (${text})` : text);
+    const condition = parser.truthOf(parser.whole());
     if (out.steps.at(-1)!.text !== out.source.text) out.step();
     out.note(apply('if', condition, constant('yes'), constant('no')));
     return condition;
@@ -272,17 +292,25 @@ export class Body {
       this.out.onlyIf(apply('is', thrown, constant(error)), () => this.out.emit({ kind: 'fail', error }));
   }
 
-  private unroll({ variable, values }: Loop, children: readonly Sentence[]): void {
+  private unroll({ variable, values, condition }: Loop, children: readonly Sentence[]): void {
     const { out } = this;
     if (this.round) throw new UserError("A loop can't be inside another.", 'Write out the inner one.');
     const after = out.label();
+    const { source } = out;
+    const leaveIfDone = (): void => {
+      out.source = source;
+      if (condition) out.emit({ kind: 'jump', to: after, unless: this.condition(condition, false) });
+    };
     for (const value of values) {
+      leaveIfDone();
       const next = out.label();
       this.round = { break: after, continue: next, depth: this.cleanups.length };
       out.assign(variable, constant(value));
       this.block(children);
       out.place(next);
     }
+    leaveIfDone();
+    if (condition) out.assign('_round', apply('beyond rounds', constant(values.length)));
     out.place(after);
     [this.round, this.last] = [undefined, undefined];
   }
@@ -333,7 +361,10 @@ export class Body {
     if (tried.some((step) => this.writeTransactions.has(step))) out.emit({ kind: 'rollback' });
     while (CATCH.test(rest[0]?.text ?? '')) {
       const clause = rest.shift()!;
-      const { catches } = this.read(clause.text.replace(CATCH, '').replace(/^ ?\(?(?:e|err)?\)?$/, 'error'), new Set());
+      const { catches } = this.read(
+        clause.text.replace(CATCH, '').replace(/^ ?\(?(?:e|err|ex)?(?:: \w+)?\)?$/, 'error'),
+        new Set(),
+      );
       if (catches.length === 0)
         throw new UserError(
           `Can't read "${clause.text}".`,
@@ -360,25 +391,34 @@ export class Body {
       const { box } = keysOf(out);
       out.step(box);
       [step, out.atomicIn] = [out.steps.at(-1)!, box];
+      out.isLua = isLua(sentence);
+      if (out.isLua)
+        out.assumeOnce('As in Lua, 0 counts as true in this script. A missing key equals both nil and false.');
       this.block(sentence.children);
+      out.isLua = false;
     }
     [out.atomicIn, this.last] = [undefined, { step, target: undefined }];
   }
 
   private simple(written: string): void {
     const { out } = this;
-    const [, names, sign = '=', value = written] = ASSIGNMENT.exec(written) ?? [];
+    const [, names, sign = '=', right = written] = ASSIGNMENT.exec(written) ?? [];
+    const value = sqlInCall(right) ?? right;
     const targets =
       names
         ?.toLowerCase()
-        .replace('[', '.')
+        .replace(/\]?\[/g, '.')
         .match(/[\w.]+/g) ?? [];
     if (targets.length === 0 && ((out.isExpanding && this.internal(value)) || this.control(value))) return;
     try {
       const receive = readReceive(written);
       if (receive) return compileReceive(out, receive);
       const text = this.withReplies(withoutSdkCall(out, value));
-      if (this.command(text, targets)) return;
+      if (this.command(text, targets)) {
+        if (value !== right && targets.length === 1)
+          for (const field of COUNT_FIELDS) out.assign(`${targets[0]}.${field}`, ROW_COUNT);
+        return;
+      }
       if (!out.lookUp(text.split(' ')[0]!.toLowerCase())) refuseOtherCommands(text);
       const values = targets.length > 1 && sign === '=' ? itemsOf(`(${text})`) : undefined;
       if (values?.length === targets.length) return this.assignTogether(targets, values);
@@ -410,8 +450,7 @@ export class Body {
   private withReplies(written: string): string {
     const { out } = this;
     if (out.isExpanding) return written;
-    let text = withoutLuaCalls(written);
-    if (text !== written) out.assumeOnce('Unlike in Lua, 0 counts as false here, and a missing key is nil.');
+    let text = withPlainRedisCalls(out, written);
     for (let nested; (nested = nestedCallIn(text));) {
       const reply = `_reply${out.instructions.length}`;
       refuseOtherCommands(nested.call);
@@ -435,10 +474,13 @@ export class Body {
     else if (isItemCall(text)) compileItemCall(out, readItemCall(out, text), targets);
     else if (isQuery(text)) compileQuery(out, text, target);
     else if (SQL.test(text)) compileSql(out, text, targets);
-    else if (this.isRedis(text)) compileRedis(out, text, target);
+    else if (this.isRedis(text)) compileRedis(out, text, targets);
     else if (/^(?:redis[ .])?(?:multi|exec|unwatch)(?:\(\))?$/i.test(text))
       this.multi(/multi|exec|unwatch/.exec(text.toLowerCase())![0], target);
-    else if (/^(?:(?!call)\w+[ .])??(?:publish|enqueue|emit|produce)\b/i.test(text)) compilePublish(out, text);
+    else if (text === 'redis.execute()') {
+      this.multi('exec', target);
+      this.expand(["if rows = 0: fail 'serialization'"]);
+    } else if (/^(?:(?!call)\w+[ .])??(?:publish|enqueue|emit|produce)\b/i.test(text)) compilePublish(out, text);
     else if (CALL.test(text)) {
       const { box, key, statements } = readCall(out, text);
       out.step(box);
@@ -502,15 +544,19 @@ export class Body {
     } else if (verb === 'ack' || verb === 'acknowledge' || /^commit offset/i.test(text) || ACKNOWLEDGMENT.test(text)) {
       out.step(undefined, true);
       out.emit({ kind: 'ack' });
-    } else return verb === 'sleep' || verb === 'log' || verb === 'pass';
+    } else return isIdle(text);
     return true;
   }
 
   private answer(verb: string, rest: string): void {
-    const code = /^\(?([1-5]\d\d)\b/.exec(rest)?.[1];
+    const code = statusIn(rest);
     const throws = ['abort', 'raise', 'throw'].includes(verb);
     const fails = throws || REFUSAL.test(rest);
-    const isPlain = rest === '' || /^\W*(?:ok|success|true)\W*$/.test(rest) || this.out.lookUp(rest.replace(/^:/, ''));
+    const isPlain =
+      rest === '' ||
+      (this.out.isConsumer && /^(?:nil|none|null)$/.test(rest)) ||
+      /^\W*(?:ok|success|true)\W*$/.test(rest) ||
+      this.out.lookUp(withoutSubscripts(rest.replace(/^:/, ''), () => true));
     if (!code && !fails && !isPlain)
       throw new UserError(
         `"${rest}" doesn't say whether the request succeeded.`,

@@ -43,6 +43,7 @@ const ARITIES: Readonly<Record<string, number>> = {
   lower: 1,
   upper: 1,
   int: 1,
+  'math.floor': 1,
   tonumber: 1,
   str: 1,
   tostring: 1,
@@ -53,6 +54,18 @@ const ARITIES: Readonly<Record<string, number>> = {
   attribute_exists: 1,
   attribute_not_exists: 1,
 };
+
+/** What the libraries of JavaScript, Java, Lua and Python call the functions above. */
+const SYNONYMS: readonly (readonly [RegExp, string])[] = [
+  [/^math\.(min|max|abs)$/, '$1'],
+  [/^(?:parseint|integer\.parseint|long\.parselong|math\.trunc)$/, 'int'],
+  [/^(?:number|float|decimal|parsefloat|double\.parsedouble)$/, 'tonumber'],
+  [/^string(?:\.valueof)?$/, 'str'],
+  [/^floor$/, 'math.floor'],
+];
+
+export const plainFunctionName = (name: string): string =>
+  SYNONYMS.reduce((plain, [pattern, synonym]) => plain.replace(pattern, synonym), name);
 
 /** Only the statements that the checker writes itself have arrays. */
 const ON_ARRAYS = ['cardinality', 'contains', 'array_cat', 'array_remove'] as const;
@@ -88,6 +101,8 @@ export function readCall(parser: ExpressionReader, name: string, hasArrays: bool
     );
   }
   const operands = tokens.list(() => parser.expression());
+  // parseInt takes a radix.
+  if (name === 'int' && operands[1]?.kind === 'value' && operands[1].value === 10) operands.pop();
   const [first, second] = operands as [Expression, Expression];
   if (name === 'if' || name === 'ifnull') parser.use('if, ifnull, div');
   if (onArrays) return apply(onArrays, ...operands);
@@ -111,6 +126,9 @@ export function readCall(parser: ExpressionReader, name: string, hasArrays: bool
       return apply('concat', first, constant(''));
     case 'int':
       return typed(apply('div', first, constant(1)), INTEGER);
+    case 'math.floor':
+      // A quotient needn't be exact if it's cut off anyway.
+      return apply('floor', ...(first.kind === 'apply' && first.name === '/' ? first.operands : [first, constant(1)]));
     case 'nullif':
       return typed(apply('if', comparison('=', first, second, server), constant(null), first), commonType([first]));
     case 'attribute_not_exists':

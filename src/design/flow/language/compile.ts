@@ -6,26 +6,23 @@ import { UserError } from '../../../shared/util/user-error.ts';
 import type { Box } from '../../run/design.ts';
 import type { Boxes } from '../boxes.ts';
 import { can } from '../capabilities.ts';
-import { entryIn, rowOf } from '../engine/keyspace.ts';
 import { within } from '../engine/liveness.ts';
-import type { Program, Table, Trigger } from '../engine/program.ts';
-import { COMMANDS, type Result } from '../engine/redis.ts';
-import { NotModeled, type Value } from '../engine/values.ts';
+import type { Program, Trigger } from '../engine/program.ts';
+import type { Value } from '../engine/values.ts';
 import { isUnordered } from '../stores.ts';
 import { CLIENTS } from '../wording.ts';
 import { Assembly, quoted } from './assembly.ts';
 import { Body } from './body.ts';
-import { constantOf } from './constants.ts';
-import { addFirstItem, isItemCall } from './dynamodb.ts';
 import { Emitter, type Guard } from './emitter.ts';
 import { Hosts } from './hosts.ts';
 import { readInvariant, type Invariant } from './invariants.ts';
 import { dedented, outlineOf, unquoted, type SourceLine } from './outline.ts';
-import { readRedisCommand, refuseOtherCommands } from './redis.ts';
-import { addFirstRows, declare, storeFor } from './schema.ts';
+import { storeFor } from './schema.ts';
 import { readReceive } from './clients/services.ts';
 import { nameInHeading, readHeading, sectionsOf, type Heading, type Sections } from './sections.ts';
+import { plainStatement } from './service-code.ts';
 import { queueOf } from './services.ts';
+import { setUp } from './setup.ts';
 
 export interface Source {
   readonly lines: readonly SourceLine[];
@@ -124,46 +121,6 @@ function reachableHome(top: Emitter, { operations }: Sections, guard: Guard): st
   return likeliest && isUsable(likeliest) ? undefined : boxes.fitting('update', services[0]).find(isUsable)?.id;
 }
 
-function setUp(top: Emitter, { declarations, preamble }: Sections, guard: Guard): void {
-  const supplied = top.assembly.tables.length;
-  for (const { text, line } of declarations)
-    guard(line, () => declare(Object.assign(top, { source: { text, line } }), text));
-  for (const { text, line } of outlineOf(preamble))
-    guard(line, () => {
-      top.source = { text, line };
-      const table = (/^insert/i.test(text) ? addFirstRows : isItemCall(text) ? addFirstItem : addFirstKey)(top, text);
-      if (table.index < supplied)
-        throw new UserError(
-          'The question decides what is stored at the start.',
-          'Move this statement into an operation.',
-        );
-    });
-}
-
-/** Runs a Redis command at the start of every run. @returns the table of the keys */
-function addFirstKey(top: Emitter, text: string): Table {
-  refuseOtherCommands(text);
-  const parser = top.parser(text);
-  const { table, command, operands = [] } = readRedisCommand(top, parser)?.call ?? {};
-  if (!table || !command)
-    throw new UserError(
-      `"${text}" belongs to no operation.`,
-      `Put a heading such as "${top.operation}:" above it. Only tables, inserts, PutItem and Redis commands come first.`,
-    );
-  parser.tokens.end();
-  const [key = null, ...values] = operands.map((operand) => constantOf(operand));
-  const before = table.rows.find(([name]) => name === String(key));
-  try {
-    const { written } = COMMANDS[command.name](entryIn(before), values, command.options) as Result;
-    if (written === undefined)
-      throw new UserError(`"${text}" stores nothing.`, `Put a heading such as "${top.operation}:" above it.`);
-    table.rows = [...table.rows.filter((row) => row !== before), ...(written ? [rowOf(key, written)] : [])];
-    return table;
-  } catch (error) {
-    throw error instanceof NotModeled ? new UserError(`Here, ${error.message}.`, 'Use another key or value.') : error;
-  }
-}
-
 /** The flow's operations in the places that the question leaves open. Consumers come last, after their publishers. */
 function draftsOf(
   top: Emitter,
@@ -184,7 +141,7 @@ function draftsOf(
       const stated = readHeading(top, text);
       const heading = {
         ...stated,
-        source: stated.source || (readReceive(body[0]?.text ?? '')?.queue ?? stated.source),
+        source: stated.source || (readReceive(plainStatement(body[0]?.text.trim() ?? ''))?.queue ?? stated.source),
       };
       const isRequest = heading.source === undefined && !heading.isLast;
       const isAnonymous = isRequest && (heading.name === 'request' || open[0]?.name === 'request');

@@ -1,7 +1,7 @@
 /** The ways in which people ask how the last statement went, as expressions. */
 import { UserError } from '../../../shared/util/user-error.ts';
 import { FAILURES, type Failure } from '../engine/program.ts';
-import { unquoted } from './outline.ts';
+import { replaceUnquoted, unquoted } from './outline.ts';
 
 const VIOLATIONS: readonly Failure[] = ['constraint', 'duplicate', 'not null', 'foreign key'];
 
@@ -55,14 +55,34 @@ const MYSQL_SERIALIZATION: (typeof PHRASES)[number] = [PHRASES[0]![0], "(_error 
 
 /** As in `e.name === "…"`, `e.code == '…'` and boto3's `e.response["Error"]["Code"] == "…"`. */
 const CODE_TEST =
-  /\b(?:e|err|error|ex|exc)\.(?:name|code|pgcode|sqlstate|response\[['"]Error['"]\]\[['"]Code['"]\]) ?(!?)=+ ?['"](\w+)['"]/g;
+  /\b(?:e|err|error|ex|exc)\.(?:name|type|code|pgcode|sqlstate|response\[['"]Error['"]\]\[['"]Code['"]\]) ?(!?)=+ ?['"](\w+)['"]/g;
 const CODES = new Map<string, Failure>([
   ['ConditionalCheckFailedException', 'constraint'],
   ['TransactionCanceledException', 'constraint'],
   ['23505', 'duplicate'],
   ['ER_DUP_ENTRY', 'duplicate'],
   ['card_declined', 'declined'],
+  ['StripeCardError', 'declined'],
 ]);
+
+/** The exceptions of drivers and SDKs, and our words for them. */
+const EXCEPTIONS: readonly (readonly [RegExp, string])[] = [
+  [/\b\w+ instanceof /, ''],
+  [/\b(?:\w+\.)+(?=[A-Z]\w*(?:Exception|Error|Violation|Failure|Detected|Available)\b)/, ''],
+  [/\b(?:DuplicateKey|UniqueViolation|UniqueConstraint)(?:Exception|Error)\b/, 'duplicate'],
+  [/\b(?:DataIntegrity|SQLIntegrityConstraint)ViolationException\b/, 'constraint violation'],
+  [/\b(?:Stripe)?Card(?:Declined)?(?:Exception|Error)\b/, 'declined'],
+  [/\bWatchError\b/, 'serialization failure'],
+  [/\bTimeout(?:Exception|Error)\b/, 'timeout'],
+  [/\b(?:SQL|Runtime)Exception\b/, 'exception'],
+];
+
+/** Rewrites `result.status == 'succeeded'` as `result`, for the result of a call to a provider. */
+export function withoutStatusTest(text: string, result: string | undefined): string {
+  if (result === undefined) return text;
+  const test = new RegExp(`\\b${result}\\.status ?(!?)=+ ?['"](?:(succe\\w+|ok|paid)|declined|failed)['"]`, 'gi');
+  return text.replace(test, (_, not: string, success?: string) => (!not === !success ? `(not ${result})` : result));
+}
 
 function withoutErrorCodes(text: string, variables: ReadonlySet<string>): string {
   return text.replace(CODE_TEST, (test, not: string, code: string) => {
@@ -87,6 +107,7 @@ export interface Condition {
  */
 export function readCondition(written: string, variables: ReadonlySet<string>, isMySql: boolean): Condition {
   let text = withoutErrorCodes(written, variables).replace(/['"]Item['"] (not )?in (\w+)/g, '($1$2.item)');
+  if (/[A-Z]/.test(text)) for (const [name, words] of EXCEPTIONS) text = replaceUnquoted(text, name, words);
   const catches: Failure[] = [];
   for (const [pattern, meaning, failures] of isMySql ? [MYSQL_SERIALIZATION, ...PHRASES] : PHRASES) {
     const match = pattern.exec(unquoted(text));

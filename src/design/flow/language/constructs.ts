@@ -464,6 +464,7 @@ export const CONSTRUCTS = {
     'hexists {key} {text}',
     'hlen {key}',
   ),
+  'HMSET, HMGET, HGETALL': redis('hmset {key} c {n} b {n}', 'hset {key} b {n}', 'hgetall {key}', 'hmget {key} b c'),
   'ZADD, ZINCRBY, ZSCORE, ZREM, ZCARD': redis(
     'zadd {key} {n} {text}',
     'zadd {key} nx {n} {text}',
@@ -565,10 +566,10 @@ export const REFUSALS: readonly Refusal[] = [
 export const REFUSED_COMMANDS: readonly Refusal[] = [
   {
     words:
-      'zrange zrevrange zrangebyscore zrevrangebyscore zpopmin zpopmax lrange smembers sinter sunion hgetall hmget hkeys hvals mget keys'.split(
+      'zrange zrevrange zrangebyscore zrevrangebyscore zpopmin zpopmax lrange smembers sinter sunion hkeys hvals mget keys'.split(
         ' ',
       ),
-    subject: 'Redis commands that reply with a list, such as ZRANGEBYSCORE and HGETALL',
+    subject: 'Redis commands that reply with a list, such as ZRANGEBYSCORE and SMEMBERS',
     remedy: 'Count with ZCOUNT, SCARD or LLEN, or read each value with GET, HGET, ZSCORE or LINDEX under "atomic:".',
   },
   {

@@ -3,6 +3,7 @@ import { UserError } from '../../../shared/util/user-error.ts';
 import { within } from '../engine/liveness.ts';
 import type { Expression, Query, Statement } from '../engine/program.ts';
 import { apply, constant } from './assembly.ts';
+import { plainDynamoCall } from './clients/dynamodb.ts';
 import { parserForCall } from './dynamodb-values.ts';
 import { attributesOf, CONSISTENT, onItem, readCondition, readFields, readFlag, readTable } from './dynamodb.ts';
 import { ROW_COUNT, type Emitter } from './emitter.ts';
@@ -12,12 +13,12 @@ import { describeFor, noteResult } from './sql.ts';
 const VERB = /^(?:(?:dynamo|dynamodb|ddb)[ .])?query(?= [a-z]|\()/i;
 const FORM = 'items = Query orders KeyConditionExpression "pk = :user" ConsistentRead';
 
-export const isQuery = (text: string): boolean => VERB.test(text);
+export const isQuery = (text: string): boolean => VERB.test(plainDynamoCall(text));
 
 const attribute = (index: number): Expression => ({ kind: 'column', scope: 0, index });
 
 function readQuery(out: Emitter, text: string): { readonly query: Query; readonly isConsistent: boolean } {
-  const parser = parserForCall(out, text.replace(VERB, ''), FORM);
+  const parser = parserForCall(out, plainDynamoCall(text).replace(VERB, ''), FORM);
   const { tokens } = parser;
   const table = readTable(out, tokens);
   const condition = (): Expression => onItem(out, parser, table, (inner) => readCondition(inner, table));

@@ -2,7 +2,8 @@
 import { UserError } from '../../../shared/util/user-error.ts';
 import type { Expression } from '../engine/program.ts';
 import { bracketed, entryOf } from './arguments.ts';
-import { constant } from './assembly.ts';
+import { apply, constant } from './assembly.ts';
+import { plainDynamoCall } from './clients/dynamodb.ts';
 import type { Emitter } from './emitter.ts';
 import type { Parser } from './expressions.ts';
 import { unquoted } from './outline.ts';
@@ -26,12 +27,12 @@ function typedValue(parser: Parser): Expression | undefined {
   tokens.expect('}');
   if (type !== 'N') return value;
   if (value.kind === 'value' && /^-?\d+$/.test(String(value.value))) return constant(Number(value.value));
-  throw new UserError("Here, N takes only an integer, as in {N: '1'}.", 'Write the value without its type.');
+  return apply('+', value, constant(0));
 }
 
 /** A parser for a call, with its ExpressionAttributeNames filled in and its ExpressionAttributeValues bound. */
 export function parserForCall(out: Emitter, written: string, form: string): Parser {
-  const [rest, values] = withoutMap(written, 'ExpressionAttributeValues');
+  const [rest, values] = withoutMap(plainDynamoCall(written), 'ExpressionAttributeValues');
   const [text, names] = withoutMap(rest, 'ExpressionAttributeNames');
   const named = text.replace(/(?<!\w)#\w+/g, (name) => names.get(name)?.replace(/['"]/g, '') ?? name);
   const parser = out.parser(named, form);

@@ -6,6 +6,7 @@ import { UserError } from '../../../shared/util/user-error.ts';
 import { within } from '../engine/liveness.ts';
 import type { Assignment, Expression, Failure, Query, Statement, Table } from '../engine/program.ts';
 import { apply, constant } from './assembly.ts';
+import { plainDynamoCall } from './clients/dynamodb.ts';
 import { constantOf } from './constants.ts';
 import { attributeValue, parserForCall } from './dynamodb-values.ts';
 import { ROW_COUNT, type Emitter } from './emitter.ts';
@@ -17,7 +18,6 @@ import { Tokens } from './tokens.ts';
 type Verb = 'get' | 'put' | 'update' | 'delete' | 'check';
 
 const FORM = 'UpdateItem stock {id: 1} set units = units - 1 if units > 0';
-const UNWRAPPING = /(?<=\))(?:\[['"](?:Item|Attributes)['"]\]|\.get\(['"](?:Item|Attributes)['"]\))$/;
 const CONDITIONS = [
   'only if',
   'if',
@@ -67,13 +67,7 @@ function takeVerb(tokens: Tokens): Verb | undefined {
     : undefined;
 }
 
-/** In boto3, a table is an object: `stock.get_item(Key=…)`. */
-const withTableAfterVerb = (text: string): string =>
-  /\bTableName\b/i.test(text)
-    ? text
-    : text.replace(/^(\w+)\.((?:get|put|update|delete)_item)\((?= ?\w+ ?=)/i, '$2 $1, ');
-
-export const isItemCall = (text: string): boolean => takeVerb(new Tokens(withTableAfterVerb(text))) !== undefined;
+export const isItemCall = (text: string): boolean => takeVerb(new Tokens(plainDynamoCall(text))) !== undefined;
 
 /** Reads the table of a call: `stock`, or `(TableName='stock'` as an SDK has it. */
 export function readTable({ assembly }: Emitter, tokens: Tokens): Table {
@@ -101,7 +95,7 @@ export function attributesOf({ columns, readColumns }: Table): readonly Expressi
 }
 
 export function readItemCall(out: Emitter, text: string): ItemCall {
-  const parser = parserForCall(out, withTableAfterVerb(text).replace(UNWRAPPING, ''), FORM);
+  const parser = parserForCall(out, text, FORM);
   const { tokens } = parser;
   const verb = takeVerb(tokens)!;
   const table = readTable(out, tokens);
@@ -149,8 +143,18 @@ export function readFields(parser: Parser, table: Table, fields: Map<number, Exp
   if (!table.columns.includes(tokens.peek()!.value) && tokens.take('where', 'key', 'item')) tokens.take('=', ':');
   const opener = tokens.take('{', '(');
   do {
+    if (fields.size > 0 && tokens.sees('}')) break;
+    if (tokens.rest.startsWith('...')) {
+      tokens.position += 2;
+      const item = tokens.name();
+      for (const [column, name] of table.columns.entries())
+        fields.set(column, parser.interpolated(`{${item}.${name}}`));
+      continue;
+    }
     const column = columnOf(table, tokens.name());
-    tokens.expect(':', '=');
+    // JavaScript's {id} stands for {id: id}.
+    if (opener === '{' && tokens.sees(',', '}')) tokens.position--;
+    else tokens.expect(':', '=');
     fields.set(column, attributeValue(parser));
   } while (opener ? tokens.take(',', 'and') : fields.size < table.key.length && tokens.take(',', 'and'));
   if (opener) tokens.expect(opener === '{' ? '}' : ')');

@@ -11,7 +11,7 @@ import {
   type StepFault,
 } from '../engine/program.ts';
 import type { Value } from '../engine/values.ts';
-import { constant, OUTSIDE, quoted, type Assembly } from './assembly.ts';
+import { apply, constant, OUTSIDE, quoted, type Assembly } from './assembly.ts';
 import { Parser, type Names } from './expressions.ts';
 import { fieldsOf, withoutSubscripts } from './fields.ts';
 import type { SourceLine } from './outline.ts';
@@ -40,6 +40,8 @@ export class Emitter implements Names {
   handler: Label | undefined = undefined;
   /** The box of a script or a transaction that runs as one request. */
   atomicIn: string | undefined = undefined;
+  /** Whether the current block is a script in Lua. */
+  isLua = false;
   /** Whether statements are parts of the current step, and get none of their own. */
   isExpanding = false;
   /** Between MULTI and EXEC, the variables that wait for their replies. */
@@ -50,6 +52,8 @@ export class Emitter implements Names {
   readonly composed = new Set<string>();
   /** The variables with a reply of DynamoDB, whose SDKs wrap an item in `Item` or `Attributes`. */
   readonly itemReplies = new Set<string>();
+  /** The variables with a whole hash from Redis. */
+  readonly hashes = new Set<string>();
   /** Whether a queue starts the operation. */
   isConsumer = false;
   /** Whether its message comes again unless a statement acknowledges it. */
@@ -189,7 +193,10 @@ export class Emitter implements Names {
   }
 
   assign(name: string | undefined, value: Expression): void {
-    if (name !== undefined && value.kind === 'apply' && value.name === 'concat') this.composed.add(name);
+    const isKey =
+      value.kind === 'apply' ? value.name === 'concat' : value.kind === 'value' && /^\w+:/.test(String(value.value));
+    if (name !== undefined) this.hashes.delete(name);
+    if (name !== undefined && isKey) this.composed.add(name);
     if (name !== undefined) this.emit({ kind: 'assign', index: this.define(name), value });
   }
 
@@ -221,8 +228,12 @@ export class Emitter implements Names {
     if (this.known.has(name)) return { kind: 'variable', index: this.assembly.variable(name) };
     const [, reply = '', field = ''] = /^(\w+)\.(?:item|attributes)(\.\w+)?$/.exec(name) ?? [];
     if (this.itemReplies.has(reply)) return this.lookUp(reply + field);
+    const [owner = '', key] = name.split('.');
+    if (key && this.hashes.has(owner)) return apply('field', this.lookUp(owner)!, constant(key));
     if (this.known.has(`message.${name}`)) return this.lookUp(`message.${name}`);
     if (this.parameters.has(name) || name === '_request') return { kind: 'argument', name };
+    const fixed = this.authoredAt === undefined ? undefined : this.assembly.constants.get(name);
+    if (fixed !== undefined) return constant(fixed);
     if (ENVELOPE.test(name) && this.known.has(name.replace(ENVELOPE, 'message.')))
       return this.lookUp(name.replace(ENVELOPE, 'message.'));
     if (USER.test(name)) return { kind: 'argument', name: 'user' };
@@ -271,11 +282,9 @@ export class Emitter implements Names {
 
   special({ tokens, isSql }: Parser): Expression | undefined {
     if (!isSql && this.known.has('count') && tokens.take('count ( * )')) return this.lookUp('count');
-    const [first, list] = [tokens.peek()?.value, tokens.peek(2)?.value];
+    const list = tokens.peek(2)?.value;
     if (this.known.has(`${list}.length`) && tokens.take(`len ( ${list} )`, `count ( ${list} )`))
       return this.lookUp(`${list}.length`);
-    if (this.known.has(`${first}.length`) && tokens.take(`${first} [ 0 ] .`))
-      return this.lookUp(`${first}.${tokens.name()}`) ?? tokens.fail();
     if (tokens.take('_error')) return LAST_ERROR;
     if (tokens.take('row_count ( )')) return ROW_COUNT;
     if (!this.isExpanding) return undefined;

@@ -5,7 +5,7 @@ import type { Expression, Query, Table } from '../engine/program.ts';
 import { isTime } from '../engine/times.ts';
 import { MAX_DIGITS, type Value } from '../engine/values.ts';
 import { apply, constant, type Assembly } from './assembly.ts';
-import { AGGREGATES, readAggregate, readCall } from './calls.ts';
+import { AGGREGATES, plainFunctionName, readAggregate, readCall } from './calls.ts';
 import type { ConstructName, Server } from './constructs.ts';
 import { columnOf, readClauses, type ExpressionReader, type Scope, type Selection } from './queries.ts';
 import { readTime } from './times.ts';
@@ -29,6 +29,7 @@ export interface Names {
   readonly assembly: Assembly;
   /** Whether the checker has written the text itself. */
   readonly isExpanding?: boolean;
+  readonly isLua?: boolean;
   /** The line of a statement that goes to a server as the flow's author wrote it. */
   readonly authoredAt?: number | undefined;
   /** @throws UserError if the name means nothing */
@@ -47,7 +48,7 @@ export interface Names {
 }
 
 const LITERALS = new Map<string, Value>(
-  Object.entries({ null: null, nil: null, none: null, true: true, false: false }),
+  Object.entries({ null: null, nil: null, undefined: null, none: null, true: true, false: false }),
 );
 const CLAUSES =
   'where order limit for lock into on in via set as join left right inner cross group returning from using consistent with union fetch force use'.split(
@@ -96,7 +97,7 @@ export class Parser implements ExpressionReader {
   }
 
   expression(): Expression {
-    const left = this.disjunction();
+    const left = this.conditional();
     if (this.tokens.take('if and only if', 'iff', 'exactly when'))
       return apply('is', this.not(left), this.not(this.expression()));
     if (!this.tokens.take('only if', 'only when', 'implies')) return left;
@@ -181,7 +182,12 @@ export class Parser implements ExpressionReader {
   }
 
   not(operand: Expression): Expression {
-    return apply('not', this.isSql ? operand : apply('coalesce', operand, constant(false)));
+    return apply('not', this.isSql ? operand : apply('coalesce', this.truthOf(operand), constant(false)));
+  }
+
+  /** In Lua, only nil and false count as false. */
+  truthOf(operand: Expression): Expression {
+    return this.names.isLua ? apply('true in Lua', operand) : operand;
   }
 
   knows(name: string): boolean {
@@ -257,17 +263,31 @@ export class Parser implements ExpressionReader {
     return this.tokens.take('into') && this.tokens.list(() => this.tokens.name());
   }
 
+  /** `c ? a : b`, or Python's `a if c else b`. */
+  private conditional(): Expression {
+    const { tokens } = this;
+    const first = this.disjunction();
+    if (this.isSql || !(tokens.sees('?') || (tokens.sees('if') && tokens.find('else') !== undefined))) return first;
+    const isPython = tokens.next().value === 'if';
+    const second = this.conditional();
+    tokens.expect(isPython ? 'else' : ':');
+    return apply('if', ...(isPython ? [second, first] : [first, second]), this.conditional());
+  }
+
   private disjunction(): Expression {
     const left = this.conjunction();
+    if (!this.isSql && this.tokens.take('??')) return apply('coalesce', left, this.disjunction());
     if (!this.tokens.take('or', '||')) return left;
     const right = this.disjunction();
     // As in "count or 0".
-    return this.isSql ? apply('or', left, right) : apply('if', left, left, right);
+    return this.isSql ? apply('or', left, right) : apply('if', this.truthOf(left), left, right);
   }
 
   private conjunction(): Expression {
     const left = this.negation();
-    return this.tokens.take('and') ? apply('and', left, this.conjunction()) : left;
+    if (!this.tokens.take('and')) return left;
+    const right = this.conjunction();
+    return this.names.isLua ? apply('if', this.truthOf(left), right, left) : apply('and', left, right);
   }
 
   private negation(): Expression {
@@ -340,6 +360,7 @@ export class Parser implements ExpressionReader {
   }
 
   private equals(left: Expression, right: Expression): Expression {
+    if (this.names.isLua && right.kind === 'value' && right.value === false) return this.not(left);
     return this.compare(this.isSql ? '=' : 'is', left, right);
   }
 
@@ -456,6 +477,8 @@ export class Parser implements ExpressionReader {
     if (this.isSql && tokens.peek(1)?.kind !== 'symbol' && tokens.take('binary'))
       return (this.use('binary'), cast(this.primary(), { kind: 'text' }));
     const time = readTime(this);
+    if (time?.kind === 'variable' && tokens.take('* 1000', '/ 1000'))
+      this.names.assume?.('All times in this flow are taken to have the same unit as this one.');
     if (time) return time;
     if (tokens.peek()?.kind === 'symbol' || tokens.sees('where', 'from', 'and')) tokens.fail();
     const token = tokens.next();
@@ -536,7 +559,7 @@ export class Parser implements ExpressionReader {
     }
     const aggregate = AGGREGATES.find((each) => each === name);
     if (!aggregate || !this.isSql || tokens.find(',') !== undefined)
-      return readCall(this, name, this.names.isExpanding === true);
+      return readCall(this, this.server ? name : plainFunctionName(name), this.names.isExpanding === true);
     if (this.scopes.length === 0 || !/\bfrom\b/i.test(tokens.rest)) tokens.fail();
     return readAggregate(this, aggregate);
   }

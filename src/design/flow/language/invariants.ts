@@ -101,12 +101,15 @@ class Results implements Names, Caller {
     return parser.whole();
   }
 
-  lookUp(): undefined {
-    return undefined;
+  lookUp(name: string): Expression | undefined {
+    const value = this.assembly.constants.get(name);
+    return value === undefined || this.isGiven ? undefined : constant(value);
   }
 
   resolve(written: string, parser: Parser): Expression {
     const name = written.replace(/^:/, '');
+    const fixed = this.lookUp(name);
+    if (fixed) return fixed;
     const { tables, calls } = this.assembly;
     const [column = '', owner] = name.split('.').toReversed();
     const owners = tables.filter((each) =>
@@ -173,7 +176,7 @@ class Results implements Names, Caller {
       tokens.sees('exists and', 'exists or')
     )
       return undefined;
-    const { name, written, call } = readRedisCommand(this, parser) ?? {};
+    const { name, written, calls } = readRedisCommand(this, parser) ?? {};
     if (name && !REDIS_READS.includes(name))
       throw new UserError(
         `An invariant only reads, so it can't use ${name.toUpperCase()}.`,
@@ -181,7 +184,7 @@ class Results implements Names, Caller {
       );
     if (name?.startsWith('z') && this.assembly.findTable(written))
       throw new UserError(`${written} is declared as a table.`, `Read it as one, as in "count(${written})".`);
-    return call;
+    return calls?.[0];
   }
 
   private aggregate(name: string, operand: string, parser: Parser): Expression {
@@ -212,17 +215,16 @@ class Results implements Names, Caller {
     );
   }
 
-  /** account[1].balance */
+  /** account[1].balance, or with a sort key, item['a', 1].units */
   private rowByKey(parser: Parser): Expression {
     const { tokens } = parser;
     const { name, columns, key } = this.assembly.table(tokens.name());
     tokens.expect('[');
-    const { kind, value } = tokens.next();
+    const tests = tokens
+      .list(() => tokens.next())
+      .map(({ kind, value }, at) => `${columns[key[at] ?? at]} = ${kind === 'number' ? value : `'${value}'`}`);
     tokens.expect('] .');
-    return this.parse(
-      `select ${tokens.name()} from ${name} where ${columns[key[0] ?? 0]} = ${kind === 'number' ? value : `'${value}'`}`,
-      parser,
-    );
+    return this.parse(`select ${tokens.name()} from ${name} where ${tests.join(' and ')}`, parser);
   }
 
   private answers(verb: string, operation: string | undefined, status: string | undefined): Expression {

@@ -17,6 +17,9 @@ export interface Sentence extends SourceLine {
 export const unquoted = (text: string): string =>
   text.replace(/'[^']*'|"[^"]*"/g, (quoted) => '~'.repeat(quoted.length));
 
+export const replaceUnquoted = (text: string, { source }: RegExp, replacement: string): string =>
+  text.replace(new RegExp(`('[^']*'|"[^"]*")|${source}`, 'g'), (_, quoted?: string) => quoted ?? replacement);
+
 /** The text with whatever is in quotes or parentheses blanked out. */
 export function masked(text: string): string {
   let depth = 0;
@@ -52,6 +55,7 @@ function continues(before: string, line: string): boolean {
   )
     return true;
   if (/(?:^ *|= ?)with [\w~]+ as (?:materialized )?\(~*\)$/i.test(masked(before))) return true;
+  if (/^\.\w+\(/.test(line)) return true;
   if (/^TableName\b/.test(line)) return /(?:item|query|put|update|delete|check)$/i.test(bare);
   if (/^(?:Key|Item) ?[:=]? ?\{|^IndexName\b/.test(line))
     return /(?:item |query |TableName ?[:=]? ?)[\w~]+$/i.test(bare);
@@ -59,6 +63,10 @@ function continues(before: string, line: string): boolean {
   if (/^set\b/i.test(line)) return /\bupdate(?: [\w.`~]+){0,3}$/i.test(bare);
   return /^select\b/i.test(line) ? /insert (?:ignore )?into [\w.`~]+ ?(?:\([^)]*\))?$/i.test(bare) : CLAUSE.test(line);
 }
+
+/** After a time or a difference, Python's `// 60` divides. Anywhere else, `//` begins a comment. */
+const FLOOR_DIVISION =
+  /(?<=\b(?:now|time|elapsed)(?:\(\))?\)*|\w(?:\(\))? - \w+\)) \/\/ (?=(?:\d+|[A-Z_]+)(?:\s*$|[),}]| [*#]))/g;
 
 /** The statements of the lines, each on one line, without remarks and numbering. */
 export function joined(lines: readonly SourceLine[]): readonly SourceLine[] {
@@ -68,6 +76,7 @@ export function joined(lines: readonly SourceLine[]): readonly SourceLine[] {
       .replace(/[“”]/g, '"')
       .replace(/[‘’]/g, "'")
       .replaceAll('\t', '  ')
+      .replace(FLOOR_DIVISION, ' div ')
       .replace(/\/\*.*?\*\/ ?/g, '')
       .replace(/^( *)(?:\d+[.)]|[-*•]) /, '$1');
     const text = plain
@@ -89,7 +98,7 @@ const VERBS =
 /** A verb isn't one where a condition goes on, as in "if update failed". */
 const VERB = `(?:${VERBS})\\b(?! ?(?:[=<>!:]|fail|succe|is\\b|time[ds]|decl|affected|matched))`;
 const CONSEQUENCE = new RegExp(
-  `:(?: |$)| then\\b:?| ?(?:→|[-=]+>)| ?\\{(?= |$)|(?<!\\b(?:if|unless|not|redis|on|for)|[=!]),? (?=${VERB})`,
+  `:(?: |$)| then\\b:?| ?(?:→|[-=]+>)| ?\\{(?= |$)|(?<!\\b(?:if|unless|while|except|not|redis|on|for)|[=!]),? (?=${VERB})`,
   'i',
 );
 const SEPARATOR = new RegExp(
@@ -100,7 +109,7 @@ const POSTFIX = /^((?:return|retry|rollback)\b[^;]*?) ((?:if|unless) .+)$/i;
 
 /** The statements that have a block. */
 export const OPENER =
-  /^(?:if|unless|else|elif|elsif|otherwise|try|catch|except|finally|for|while|loop|repeat|atomic(?:ally)?|(?:redis )?(?:lua|script|eval)|(?:(?:dynamo\w*|ddb)[ .])?transact\w*|on (?:ConditionalCheckFailed\w*|TransactionCanceled\w*|error|conflict|duplicate|unique|fail\w*|serialization|deadlock|decline\w*|timeout))\b(?! *=)/i;
+  /^(?:if|unless|else|elif|elsif|otherwise|try|catch|except|finally|for|while|loop|repeat|atomic(?:ally)?|(?:redis )?(?:lua|script|eval)|(?:(?:dynamo\w*|ddb)[ .]|[\w.]+\.(?=transact_?write))?transact\w*|on (?:ConditionalCheckFailed\w*|TransactionCanceled\w*|error|conflict|duplicate|unique|fail\w*|serialization|deadlock|decline\w*|timeout))\b(?! *=)/i;
 
 const ALTERNATIVE = /^(?:else|elif|elsif|otherwise|catch|except|finally)\b/i;
 const END = /^(?:\}|end(?: ?(?:if|try|for))?|fi)$/i;
@@ -146,6 +155,8 @@ export function outlineOf(lines: readonly SourceLine[]): readonly Sentence[] {
     (open.at(-1)?.block.children ?? top).push(...sentences);
     const [block, next] = [sentences.at(-1), lines[position + 1]];
     if (!block || !next || !OPENER.test(block.text)) continue;
+    if (text.endsWith('{') && next.text.trim().startsWith('}'))
+      block.children.push({ ...block, text: 'pass', children: [] });
     const isFlat = indentOf(next) <= indent;
     const isEnded = block.children.length === 0 && lines.slice(position).some((each) => END.test(each.text.trim()));
     if (!isFlat || isEnded) open.push({ block, indent, isFlat });

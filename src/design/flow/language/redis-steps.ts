@@ -5,7 +5,6 @@ import type { CommandName } from '../engine/redis.ts';
 import { apply, constant, type Assembly } from './assembly.ts';
 import { ROW_COUNT, type Emitter } from './emitter.ts';
 import { queryOn } from './queries.ts';
-import { withoutScoreMap } from './clients/redis.ts';
 import { readRedisCommand, type RedisCall } from './redis.ts';
 
 /** A read that finds something counts as one row. */
@@ -14,6 +13,7 @@ const READS_VALUE: ReadonlySet<string> = new Set([
   'getdel',
   'set',
   'hget',
+  'hgetall',
   'zscore',
   'incr',
   'decr',
@@ -24,58 +24,69 @@ const READS_VALUE: ReadonlySet<string> = new Set([
   'lindex',
 ]);
 
-const VARIADIC: ReadonlySet<string> = new Set(['del', 'unlink', 'sadd', 'srem', 'hset', 'hdel']);
-
-/** @param target the variable for the reply */
-export function compileRedis(out: Emitter, text: string, target: string | undefined): void {
+/** @param targets the variable for the reply, or one for each of its values */
+export function compileRedis(out: Emitter, text: string, targets: readonly string[]): void {
   // In quotes, "+inf" can't be taken for a sum with the operand before it.
-  const parser = out.parser(withoutScoreMap(text).replace(/(?<=[ ,])[+-]?inf(?=$|[ ,)])/gi, "'$&'"));
-  const { name, written, call } = readRedisCommand(out, parser)!;
-  const { table, command, operands } = call;
+  const parser = out.parser(text.replace(/(?<=[ ,])[+-]?inf(?=$|[ ,)])/gi, "'$&'"));
+  const { name, written, calls } = readRedisCommand(out, parser)!;
+  parser.tokens.end();
+  const { table } = calls[0]!;
   if (out.isParameter(written.toLowerCase()))
     out.assume(`This key is the word "${written}" in every request. Write {${written}} for the parameter's value.`);
   if (name === 'watch' && out.atomicIn !== undefined)
     throw new UserError('WATCH comes before MULTI, and not in a script.', 'Move it up.');
   out.step(table.box);
+  const declared = (name.startsWith('z') ? sortedSetOf : refuseSortedSet)(out.assembly, written, table.box);
   if (name === 'watch') {
-    refuseSortedSet(out.assembly, written, table.box);
-    out.emit({ kind: 'watch', table, key: operands[0]! });
-    if (parser.tokens.peek()) compileRedis(out, `watch ${parser.tokens.rest}`, undefined);
+    for (const { operands } of calls) out.emit({ kind: 'watch', table, key: operands[0]! });
     return;
   }
-  const more = VARIADIC.has(name) && parser.tokens.rest;
-  if (!more) parser.tokens.end();
+  const sent = calls.map((call) => ({ ...call, command: { ...call.command, isQueued: out.queued !== undefined } }));
+  if (name === 'hmget') return compileList(out, sent, targets);
   const reply: Expression = { kind: 'variable', index: out.define('_reply') };
-  const declared = name.startsWith('z')
-    ? sortedSetOf(out.assembly, written, table.box)
-    : refuseSortedSet(out.assembly, written, table.box);
-  if (declared) compileOnTable(out, declared, call, reply.index);
-  else {
-    const sent = { ...call, command: { ...command, isQueued: out.queued !== undefined } };
-    if (name === 'lmove' || name === 'rpoplpush') compileMove(out, sent, reply);
-    else out.assign('_reply', sent);
-    const isFound = READS_VALUE.has(command.name)
-      ? apply('not', apply('is', reply, constant(null)))
-      : apply('>', reply, constant(0));
-    out.emit({ kind: 'assign', index: ROWS, value: apply('if', isFound, constant(1), constant(0)) });
-  }
-  if (more) {
-    // The other keys or members are part of the same step, and the replies add up.
-    const sum: Expression = { kind: 'variable', index: out.define(`_sum${out.instructions.length}`) };
-    out.emit({ kind: 'assign', index: sum.index, value: reply });
-    const box = out.assembly.boxes.get(table.box)!.id;
-    out.expand(() => compileRedis(out, `${box} ${name} ${command.name === 'del' ? '' : written} ${more}`, '_reply'));
-    out.assign('_reply', apply('+', sum, reply));
-    out.assign('rows', reply);
-  }
-  const variable = target ?? (name === 'get' && /^\w+$/.test(written) ? written.toLowerCase() : undefined);
+  if (declared) compileOnTable(out, declared, calls[0]!, reply.index);
+  else compileOnKeys(out, name, sent, reply);
+  const variable = targets[0] ?? (name === 'get' && /^\w+$/.test(written) ? written.toLowerCase() : undefined);
   out.assign(variable, reply);
   if (variable) out.queued?.add(variable);
+  if (variable && name === 'hgetall') out.hashes.add(variable);
   out.note(reply);
 }
 
+/** The replies for several keys or members add up. */
+function compileOnKeys(out: Emitter, name: string, [first, ...others]: readonly RedisCall[], reply: Expression): void {
+  if (name === 'lmove' || name === 'rpoplpush') compileMove(out, first!, reply);
+  else out.assign('_reply', first!);
+  for (const call of others) {
+    out.assign('_part', call);
+    out.assign('_reply', apply('+', reply, out.lookUp('_part')!));
+  }
+  const isFound = READS_VALUE.has(first!.command.name)
+    ? apply('not', apply('is', reply, constant(null)))
+    : apply('>', reply, constant(0));
+  out.emit({ kind: 'assign', index: ROWS, value: others[0] ? reply : apply('if', isFound, constant(1), constant(0)) });
+  if (name === 'hmset') out.assign('_reply', constant('OK'));
+}
+
+function compileList(out: Emitter, calls: readonly RedisCall[], targets: readonly string[]): void {
+  if (targets.length !== 1 && targets.length !== calls.length)
+    throw new UserError(
+      `This replies with ${calls.length} values for ${targets.length} variables.`,
+      'Give each value one variable.',
+    );
+  // Lua counts from 1.
+  const names = targets.length > 1 ? targets : calls.map((_, at) => `${targets[0]}.${at + Number(out.isLua)}`);
+  for (const [at, name] of names.entries()) {
+    out.assign(name, calls[at]!);
+    out.queued?.add(name);
+  }
+  if (targets.length === 1) out.assign(targets[0], constant(true));
+  out.assign('rows', constant(1));
+  out.note(...names.flatMap((name) => [', ', out.lookUp(name)!]).slice(1));
+}
+
 /** LMOVE is a push and a pop in one step. Pushing first keeps the element if the destination isn't a list. */
-function compileMove(out: Emitter, call: RedisCall['call'], reply: Expression): void {
+function compileMove(out: Emitter, call: RedisCall, reply: Expression): void {
   const [source, destination, ...ends] = call.operands as [Expression, Expression, ...Expression[]];
   const [from = 'right', to = 'left'] = ends.map((end) =>
     end.kind === 'value' ? String(end.value).toLowerCase() : '',
@@ -118,7 +129,7 @@ function sortedSetOf(assembly: Assembly, key: string, box: string): Table | unde
 function compileOnTable(
   out: Emitter,
   table: Table,
-  { command: { name, options }, operands }: RedisCall['call'],
+  { command: { name, options }, operands }: RedisCall,
   reply: number,
 ): void {
   const [member, score, excluded] = [

@@ -64,8 +64,14 @@ const SYNTAX: Readonly<Record<string, Syntax>> = {
   zadd: { command: 'zadd', operands: ['value', 'name'], options: ['nx', 'xx', 'gt', 'lt'] },
   rpoplpush: { command: 'rpop', operands: ['name'] },
   lmove: { command: 'rpop', operands: ['name', 'name', 'name'] },
+  hmget: { command: 'hget', operands: ['name'] },
+  hmset: { command: 'hset', operands: ['name', 'value'] },
   watch: { command: 'get', operands: [] },
 };
+
+/** The commands that take several keys, and those that take several members of one key. */
+const WITH_KEYS = ['del', 'delete', 'unlink', 'watch'];
+const WITH_MEMBERS = ['sadd', 'srem', 'hset', 'hmset', 'hmget', 'hdel'];
 
 export const COMMAND_NAMES = Object.keys(SYNTAX).filter((name) => name !== 'delete' && name !== 'invalidate');
 
@@ -75,11 +81,14 @@ export function refuseOtherCommands(text: string): void {
   new Tokens(name.replaceAll('_', '')).refuseUnsupported(REFUSED_COMMANDS);
 }
 
-export interface RedisCall {
+export type RedisCall = Expression & { kind: 'redis' };
+
+interface WrittenCommand {
   /** As it was written, in lowercase. */
   readonly name: string;
   readonly written: string;
-  readonly call: Expression & { kind: 'redis' };
+  /** One for each of its keys or members. */
+  readonly calls: readonly RedisCall[];
 }
 
 /** What a parser needs to know about the place of a command. */
@@ -157,7 +166,7 @@ export function takeCommand(
 }
 
 /** Reads a command, if one comes next. */
-export function readRedisCommand(caller: Caller, parser: Parser): RedisCall | undefined {
+export function readRedisCommand(caller: Caller, parser: Parser): WrittenCommand | undefined {
   const { tokens } = parser;
   const { name, place } = takeCommand(tokens, caller.assembly) ?? {};
   if (name === undefined) return undefined;
@@ -171,19 +180,21 @@ export function readRedisCommand(caller: Caller, parser: Parser): RedisCall | un
   const isEnclosed = tokens.take('(');
   const reader = new OperandReader(caller, parser, syntax);
   const [written, key] = reader.name();
-  const { command, operands } = reader.rest();
+  const parts = [{ key, ...reader.rest() }];
+  const isVariadic = WITH_KEYS.includes(name) || WITH_MEMBERS.includes(name);
+  const namesBox = (): boolean => tokens.peek(2) === undefined && tokens.sees('in', 'from', 'on') !== undefined;
+  if (isVariadic)
+    while (tokens.peek() && !tokens.sees(')') && !namesBox())
+      parts.push({ key: WITH_KEYS.includes(name) ? reader.name()[1] : key, ...reader.rest() });
   if (isEnclosed) tokens.expect(')');
-  const box = tokens.peek(2) === undefined && tokens.take('in', 'from', 'on') && tokens.name();
-  return {
-    name,
-    written,
-    call: {
-      kind: 'redis',
-      table: keysOf(caller, box || place),
-      command: { name: command, options: reader.options },
-      operands: [key, ...operands],
-    },
-  };
+  const table = keysOf(caller, namesBox() ? (tokens.next(), tokens.name()) : place);
+  const calls = parts.map((part): RedisCall => ({
+    kind: 'redis',
+    table,
+    command: { name: part.command, options: reader.options },
+    operands: [part.key, ...part.operands],
+  }));
+  return { name, written, calls };
 }
 
 class OperandReader {
@@ -201,7 +212,8 @@ class OperandReader {
 
   name(): readonly [written: string, value: Expression] {
     const { tokens } = this.parser;
-    const isJoined = tokens.peek()?.kind === 'text' && ['+', '||'].includes(tokens.peek(1)?.value ?? '');
+    const isOperand = tokens.peek()?.kind === 'text' || this.caller.lookUp(tokens.peek()?.value ?? '') !== undefined;
+    const isJoined = isOperand && ['+', '||'].includes(tokens.peek(1)?.value ?? '');
     const isCall = tokens.peek(1)?.value === '(' && tokens.peek(1)!.start === tokens.peek()!.end;
     if (isJoined || isCall) return [tokens.peek()!.value, this.parser.sum()];
     const written = tokens.word();

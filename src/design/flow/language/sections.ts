@@ -22,6 +22,7 @@ export interface Sections {
 }
 
 const BRACED_HEADING = /^(\w+(?:\(.*\))?(?: x\d)?(?:,? (?:on|of) \w+)*) ?\{$/;
+const FUNCTION = /^(?:async )?(?:def|func|function) (?=\w+\()/;
 const HOME = /^tables in /i;
 const NO_HEADING = /^begin\b/i;
 /** Inside an operation, these are meant as blocks, and must not become operations that race with it. */
@@ -43,7 +44,7 @@ export function sectionsOf(lines: readonly SourceLine[]): Sections {
   let headingIndent = 0;
   for (const source of joined(lines)) {
     const { line } = source;
-    const text = source.text.trim().replace(BRACED_HEADING, '$1:');
+    const text = source.text.trim().replace(FUNCTION, '').replace(BRACED_HEADING, '$1:');
     const [head, inline] = splitAt(text, /:(?: |$)/);
     const isHeading =
       inline === '' || (inline !== undefined && /^(?!redis)\w+(?:\(~*\))?(?: x\d)?$|^consumer /i.test(masked(head)));
@@ -106,7 +107,9 @@ export function readHeading(out: Emitter, written: string): Heading {
   const box = out.assembly.boxes.named(/ (?:on|in) ((?:(?! on ).)+)$/i.exec(rest)?.[1] ?? '');
   const service =
     box && !['queue', 'log', 'pub-sub'].includes(box.kind) && take(/ (?:on|in) (?:(?! on ).)+$/i) ? box.id : undefined;
-  const source = /(?:^| )(?:consumer|consumes?|on|subscribe)(?: (?:of |from |to )?(.*))?$/i.exec(rest);
+  // Without a queue, these words are only names.
+  const isName = /^(?:subscribe|consume)$/i.test(rest) && out.assembly.boxes.fitting('publish').length === 0;
+  const source = !isName && /(?:^| )(?:consumer|consumes?|on|subscribe)(?: (?:of |from |to )?(.*))?$/i.exec(rest);
   const name = rest.toLowerCase();
   return {
     name,

@@ -5,7 +5,7 @@ import { uniqueKeysOf, type UniqueKey } from '../engine/constraints.ts';
 import { expressionsOf, within } from '../engine/liveness.ts';
 import type { Assignment, Conflict, Expression, Query, Statement, Table } from '../engine/program.ts';
 import { isTime } from '../engine/times.ts';
-import { readsStale, writesStale } from '../stores.ts';
+import { overwritesOnInsert, readsStale, writesStale } from '../stores.ts';
 import { apply, constant, type Assembly } from './assembly.ts';
 import { ROW_COUNT, type Emitter } from './emitter.ts';
 import type { Parser } from './expressions.ts';
@@ -66,6 +66,8 @@ export function compileSql(out: Emitter, written: string, targets: readonly stri
     );
 
   out.step(table.box);
+  if (kind === 'insert' && !out.isExpanding && overwritesOnInsert(out.assembly.boxes.get(table.box)!))
+    out.assumeOnce('In Cassandra, an insert overwrites its row unless it ends with IF NOT EXISTS.');
   if (statements[0]?.kind === 'insert') noteGeneratedIds(out, table, statements[0].values);
   const onPrimary = CONSISTENT.test(written) ? 'consistent' : 'default';
   const query = { ...selection.query, outputs: selection.query.outputs.map(padded) };
@@ -214,7 +216,10 @@ function parseAssignments(parser: Parser, table: Table): readonly Assignment[] {
 }
 
 /** Parses what follows "insert" into one statement for each row. */
-export function parseInsert(parser: Parser, { assembly }: Emitter): readonly (Statement & { kind: 'insert' })[] {
+export function parseInsert(
+  parser: Parser,
+  { assembly, authoredAt }: Emitter,
+): readonly (Statement & { kind: 'insert' })[] {
   const { tokens } = parser;
   const ignores = tokens.take('ignore', 'or ignore');
   tokens.take('into');
@@ -231,10 +236,13 @@ export function parseInsert(parser: Parser, { assembly }: Emitter): readonly (St
     { table, alias },
     { table, alias: tokens.take('as') ? tokens.name() : 'excluded', isExcluded: true },
   );
+  // A question's own statements mean the same on every store.
+  const overwrites = authoredAt !== undefined && overwritesOnInsert(assembly.boxes.get(table.box)!);
   const onConflict =
     ignores || tokens.take('if not exists')
       ? { set: [], ignoresErrors: ignores !== undefined }
-      : parseConflict(parser, table, assembly);
+      : (parseConflict(parser, table, assembly) ??
+        (overwrites ? replacing(columns ?? [...table.columns.keys()]) : undefined));
   parser.scopes.pop();
   const query = { ...queryOn(table, 0, undefined), where };
   return rows.map((row) => {
@@ -249,6 +257,10 @@ export function parseInsert(parser: Parser, { assembly }: Emitter): readonly (St
     return { kind: 'insert', query, values, onConflict, into: [] };
   });
 }
+
+const replacing = (columns: readonly number[]): Conflict => ({
+  set: columns.map((index) => [index, { kind: 'column', scope: 1, index }]),
+});
 
 function parseRows(parser: Parser): {
   readonly rows: readonly (readonly (Expression | undefined)[])[];

@@ -20,7 +20,7 @@ const LIVE_CLOCKS = ['clock_timestamp', 'statement_timestamp', 'sysdate'];
 const CLOCKS = [
   ...LIVE_CLOCKS,
   ...'now current_timestamp localtimestamp utc_timestamp transaction_timestamp unix_timestamp'.split(' '),
-  ...'date.now time.now time.time datetime.now datetime.utcnow instant.now system.currenttimemillis'.split(' '),
+  ...'date.now time.now time.time datetime.now datetime.utcnow instant.now system.currenttimemillis now_ms'.split(' '),
 ];
 const CALENDAR = ['current_date', 'curdate', 'date_trunc', 'timezone'];
 

@@ -43,14 +43,17 @@ function sqlSession(level, statements) {
   return level ? [`begin ${level}`, ...lines, ...tried('commit', seen("'end'"))] : lines;
 }
 
+const PARTS_OF_REPLY = { hmget: ['[0]', '[1]'], hgetall: ['.b', '.c'] };
+const seenReply = (command, name) => (PARTS_OF_REPLY[command.split(' ')[0]] ?? ['']).map((part) => seen(name + part));
+
 function redisSession(commands) {
   const start = commands.includes('multi') ? commands.indexOf('multi') : commands.length;
   const queued = commands.slice(start + 1, -1);
   const plain = commands
     .slice(0, start)
-    .flatMap((command) => (command.includes('watch') ? command : tried(`x = ${command}`, seen('x'))));
+    .flatMap((command) => (command.includes('watch') ? command : tried(`x = ${command}`, ...seenReply(command, 'x'))));
   if (start === commands.length) return plain;
-  const replies = queued.map((_, at) => `if ran: ${seen(`x${at}`)}`);
+  const replies = queued.flatMap((command, at) => seenReply(command, `x${at}`).map((line) => `if ran: ${line}`));
   return [
     ...plain,
     'multi',

@@ -1,35 +1,79 @@
-/** A pipeline of redis-py, which sends its commands between MULTI and EXEC. */
+/** The objects in which clients collect the commands between MULTI and EXEC. */
 import { UserError } from '../../../../shared/util/user-error.ts';
-import type { Sentence } from '../outline.ts';
+import { bracketed } from '../arguments.ts';
+import { replaceUnquoted, type Sentence } from '../outline.ts';
+import { plainStatement } from '../service-code.ts';
 
-const START = /^(?:(?:const|let) )?(\w+) ?= ?(\w+)\.pipeline\((.*)\)$/i;
+const START = /^(\w+) ?= ?(\w+)\.(pipeline|multi)\(([^()]*)\)$/i;
+const CHAIN = /^(?:([\w, ]+?) ?= ?)?(\w+) ?\.multi\(\)( ?\..+?) ?\.exec\(\)$/;
 
 /**
  * The statements that a pipeline stands for, if one starts here.
  * @param rest the sentences after it, from which it takes its commands
  */
 export function takePipeline(start: Sentence, rest: Sentence[]): readonly Sentence[] | undefined {
-  const [, name, client, options = ''] = START.exec(start.text) ?? [];
-  if (name === undefined) return undefined;
-  const execute = new RegExp(`^(?:([\\w, ]+?) ?= ?)?(?:await )?${name}\\.(execute|exec)\\(\\)$`);
-  const commands = rest.splice(0, rest.findIndex(({ text }) => execute.test(text)) + 1);
+  const [, name, client, kind, options = ''] = START.exec(start.text.replace(/^with (.+) as (\w+):$/, '$2 = $1')) ?? [];
+  if (name === undefined) return chainIn(start);
+  if (kind === 'pipeline' && has(rest, `${name}.watch(`)) {
+    // After a WATCH, redis-py sends each command at once, until multi().
+    rest.splice(0, rest.length, ...renamed(rest, new RegExp(`\\b${name}\\.`)));
+    return [];
+  }
+  const execute = new RegExp(`^(?:(.+?) ?= ?)?${name}\\.(execute|exec)\\(\\)$`);
+  const commands = rest.splice(0, rest.findIndex(({ text }) => execute.test(plainStatement(text))) + 1);
   const end = commands.pop();
-  const [, names, verb] = execute.exec(end?.text ?? '') ?? [];
+  const [, names, verb] = execute.exec(plainStatement(end?.text ?? '')) ?? [];
   const isPlain = commands.every(({ text }) => text.startsWith(`${name}.`) && !/^\w+\.(?:watch|multi)\(/.test(text));
-  if (!end || verb !== 'execute' || !isPlain || !/^(?:transaction ?= ?true)?$/i.test(options))
+  // Only in redis-py is a pipeline a transaction by default.
+  if (!end || (kind === 'pipeline' && verb !== 'execute') || !isPlain || !/^(?:transaction ?= ?true)?$/i.test(options))
     throw new UserError(
-      'The checker takes a pipeline only as a transaction of redis-py, with nothing but commands before its execute().',
+      'The checker takes a pipeline only as a transaction, with nothing but commands in it.',
       'Write the commands by themselves, between MULTI and EXEC if they run together.',
     );
-  const targets = names?.includes(',') ? names.split(/, ?/) : commands.map((_, at) => names && `${names}[${at}]`);
+  const queued = commands.map((command) => ({ ...command, text: client + command.text.slice(name.length) }));
+  return transactionOf(start, queued, end, names);
+}
+
+const has = (sentences: readonly Sentence[], call: string): boolean =>
+  sentences.some(({ text, children }) => text.startsWith(call) || has(children, call));
+
+const renamed = (sentences: readonly Sentence[], client: RegExp): Sentence[] =>
+  sentences.map((each) => ({
+    ...each,
+    text: replaceUnquoted(each.text, client, 'redis.'),
+    children: renamed(each.children, client),
+  }));
+
+/** `redis.multi().incr(k).expire(k, 60).exec()` */
+function chainIn(sentence: Sentence): readonly Sentence[] | undefined {
+  const [, names, client, chain] = CHAIN.exec(sentence.text) ?? [];
+  if (chain === undefined) return undefined;
+  const commands: Sentence[] = [];
+  for (let rest = chain.trim(); rest !== '';) {
+    const call = bracketed(rest.replace(/^\.\w+/, ''));
+    if (!call) return undefined;
+    commands.push({ ...sentence, text: client + rest.slice(0, rest.length - call.after.length) });
+    rest = call.after.trim();
+  }
+  return transactionOf(sentence, commands, sentence, names);
+}
+
+/** @param names what takes the replies: a variable for each, one for their list, or a pattern */
+function transactionOf(start: Sentence, commands: readonly Sentence[], end: Sentence, names = ''): readonly Sentence[] {
+  if (names.startsWith('['))
+    return [...transactionOf(start, commands, end, 'replies'), { ...end, text: `${names} = replies` }];
+  const isList = /^\w+$/.test(names);
+  const targets = names.includes(',') ? names.split(/, ?/) : commands.map((_, at) => names && `${names}[${at}]`);
   if (targets.length !== commands.length)
     throw new UserError(
       `The pipeline has ${commands.length} replies for ${targets.length} variables.`,
       'Give each reply one variable.',
     );
-  const queued = commands.map((command, at) => ({
-    ...command,
-    text: `${targets[at] ? `${targets[at]} = ` : ''}${client === 'r' ? 'redis' : client}${command.text.slice(name.length)}`,
-  }));
-  return [{ ...start, text: 'MULTI' }, ...queued, { ...end, text: 'EXEC' }];
+  return [
+    { ...start, text: 'MULTI' },
+    ...commands.map((command, at) => (names ? { ...command, text: `${targets[at]} = ${command.text}` } : command)),
+    { ...end, text: isList ? `${names} = EXEC` : 'EXEC' },
+    // ioredis pairs each reply with an error.
+    ...(isList ? targets.map((target) => ({ ...end, text: `${target}[1] = ${target}` })) : []),
+  ];
 }

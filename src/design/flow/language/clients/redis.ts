@@ -1,26 +1,64 @@
 /** Redis commands as Lua scripts and client libraries write them: as calls, which can be inside an expression. */
 import { UserError } from '../../../../shared/util/user-error.ts';
-import { masked, unquoted } from '../outline.ts';
+import { isInMemory } from '../../stores.ts';
+import { bracketed, entryOf, itemsOf } from '../arguments.ts';
+import type { Emitter } from '../emitter.ts';
+import { masked, unquoted, type Sentence } from '../outline.ts';
 
 const LUA_CALL = /\bredis\.call\( ?['"](\w+)['"],? ?/gi;
-const QUOTED_FLAG = /(?<=, ?)['"](nx|xx|ex|px|gt|lt|keepttl)['"]/gi;
+const CLIENT_CALL = /(?<![\w.])(?:(?:this|self)\.)?(r|rdb|jedis|client|cache|\w*redis\w*)\.(\w+)(?=\()/gi;
+const QUOTED_FLAG = /^['"](nx|xx|ex|px|gt|lt|keepttl)['"]$/i;
 
-/** Rewrites `redis.call('SET', k, 1, 'NX')` as `redis.SET(k, 1, NX)`. */
-export function withoutLuaCalls(text: string): string {
-  if (/^(?:redis[ .])?eval(?:sha)?[ (]/i.test(text))
+export const isLua = ({ text, children }: Sentence): boolean => text.search(LUA_CALL) >= 0 || children.some(isLua);
+
+/** Rewrites each call with `redis` as its client and the operands of redis-cli, as in `redis.set(k, 1, NX)`. */
+export function withPlainRedisCalls(out: Emitter, written: string): string {
+  if (/^(?:redis |\w+\.)?eval(?:sha)?[ (]/i.test(written))
     throw new UserError("The checker doesn't run a script in quotation marks.", 'Indent its commands under "atomic:".');
-  if (/\b(?:KEYS|ARGV)\[/.test(unquoted(text)))
+  if (/\b(?:KEYS|ARGV)\[/.test(unquoted(written)))
     throw new UserError(
       'A script here has no KEYS or ARGV.',
       'Write the key or the value itself, as in "hits:{user}".',
     );
-  const plain = text.replace(LUA_CALL, 'redis.$1(');
-  return plain === text ? text : plain.replace(QUOTED_FLAG, '$1');
+  const { boxes } = out.assembly;
+  let text = written.replace(LUA_CALL, 'redis.$1(');
+  if (!boxes.all.some(isInMemory) || /\bTableName\b/.test(written)) return text;
+  const calls = [...unquoted(text).matchAll(CLIENT_CALL)];
+  for (const { 0: head, 1: client = '', 2: command = '', index } of calls.toReversed()) {
+    const call = bracketed(text.slice(index + head.length));
+    if (!call || out.known.has(client.toLowerCase())) continue;
+    const box = boxes.named(client);
+    const operands = call.items
+      .filter((item) => item !== 'ctx')
+      .flatMap((item, at) => operandsFor(command.toLowerCase(), item, at))
+      .join(', ');
+    text = `${text.slice(0, index)}${box && isInMemory(box) ? client : 'redis'}.${command}(${operands})${call.after}`;
+  }
+  return text;
 }
 
-/** Rewrites redis-py's `zadd(k, {member: score})` as `zadd(k, score, member)`. */
-export const withoutScoreMap = (text: string): string =>
-  text.replace(/(\bzadd\([^,]+, ?)\{ ?(f?"[^"]*"|f?'[^']*'|:?[\w.()]+) ?: ?([^,{}]+)\}(?=[,)])/i, '$1$3, $2');
+/** Clients take options and fields as quoted words, lists, maps or builders. */
+function operandsFor(command: string, argument: string, position: number): readonly string[] {
+  if (argument.startsWith('[')) return itemsOf(argument) ?? [argument];
+  const map = argument.replace(/^mapping ?= ?/, '');
+  const entries = position > 0 && /^\{.*[:, ]/.test(map) ? itemsOf(map) : undefined;
+  if (entries && /^hm?set$/.test(command) && position === 1)
+    return entries.map(entryOf).flatMap(([field, value]) => [`'${field || value}'`, value]);
+  if (entries && command === 'zadd' && position === 1) return scoreAndMember(entries) ?? [argument];
+  if (!/^(?:set|p?expire|zadd)$/.test(command) || position < (command === 'zadd' ? 1 : 2)) return [argument];
+  if (entries) return entries.map((entry) => entryOf(entry).join(' = '));
+  if (/\bSetParams\b/i.test(argument))
+    return [...argument.matchAll(/\.(?!setParams)(\w+)\(([^()]*)\)/g)].map(([, flag, value]) => `${flag} ${value}`);
+  return [argument.replace(QUOTED_FLAG, '$1')];
+}
+
+/** node-redis has `{score: 1, value: member}`, and redis-py `{member: 1}`. */
+function scoreAndMember(entries: readonly string[]): readonly string[] | undefined {
+  const { score, value } = Object.fromEntries(entries.map(entryOf));
+  if (score && value) return [score, value];
+  const pair = /^(f?"[^"]*"|f?'[^']*'|:?[\w.()]+) ?: ?(.+)$/.exec(entries[0] ?? '');
+  return pair && entries.length === 1 ? [pair[2]!, pair[1]!] : undefined;
+}
 
 /** The first call that is only a part of the text, as in `int(redis.get(k))`. */
 export function nestedCallIn(text: string): Record<'before' | 'call' | 'after', string> | undefined {
@@ -29,8 +67,11 @@ export function nestedCallIn(text: string): Record<'before' | 'call' | 'after', 
     const [before, call, after] = [text.slice(0, index), text.slice(index, end), text.slice(end)];
     const isWhole = /^(?:not |! ?|call )?$/i.test(before) && /^(?:$| (?:in|on|from) | fail)/i.test(after);
     if (isWhole || end === index) continue;
-    if (/\b(?:and|or)\b|&&|\|\|/i.test(unquoted(before)))
-      throw new UserError('A Redis call after "and" or "or" may not run.', 'Put it under an "if" of its own.');
+    if (/\b(?:and|or|else)\b|&&|\|\||\?/i.test(unquoted(before)) || / if .* else /.test(unquoted(after)))
+      throw new UserError(
+        'A Redis call behind a condition on its line may not run.',
+        'Put it under an "if" of its own.',
+      );
     return { before, call, after };
   }
   return undefined;

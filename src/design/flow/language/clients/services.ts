@@ -12,7 +12,7 @@ const KEY_NAME = /^:?(?:idempotency[_-]?)?key$/i;
 const BROKER = '(?:sqs|kafka|queue|producer|consumer)';
 const SEND = new RegExp(`^(?:(${BROKER})\\.send(?:_?message)?|send_?message)\\b ?(.*)$`, 'i');
 const RECEIVE = new RegExp(
-  `^(?:(?:const|let) )?(\\w+) ?= ?(?:await )?((?:${BROKER}\\.)?(?:receive(?:_?message)?|consume|poll))(\\(.*\\)| (?:from )?[a-z][\\w-]*)$`,
+  `^(\\w+) ?= ?((?:${BROKER}\\.)?(?:receive(?:_?message)?|consume|poll))(\\(.*\\)| (?:from )?[a-z][\\w-]*)$`,
   'i',
 );
 
@@ -40,10 +40,11 @@ export function compileReceive(out: Emitter, { variable, needsDelete }: Receive)
   if (!out.isConsumer || out.source.row !== 0)
     throw new UserError('A consumer runs once for each message.', 'Receive it in the first statement, without a loop.');
   out.needsAck = needsDelete;
-  out.assign(variable, constant(true));
+  const owners = [variable, `${variable}.body`];
+  for (const owner of owners) out.assign(owner, constant(true));
   const fields = [...out.known].filter((name) => name.startsWith('message.'));
   for (const field of fields)
-    for (const owner of [variable, `${variable}.body`]) out.assign(field.replace('message', owner), out.lookUp(field)!);
+    for (const owner of owners) out.assign(field.replace('message', owner), out.lookUp(field)!);
 }
 
 /** Rewrites `client.send(new PutCommand({…}))`, of the AWS SDK for JavaScript, as `ddb.Put({…})`. */
@@ -87,7 +88,7 @@ function asProviderCall(out: Emitter, text: string): string | undefined {
   const [, object = '', method = '', rest = ''] = /^(\w+)\.([\w.]+)(\(.*)$/.exec(text) ?? [];
   const [receiver, items] = [object.toLowerCase(), itemsOf(rest)];
   const isDrawn = out.assembly.boxes.all.some((box) => box.kind === 'outside-service' && isCalled(box, receiver));
-  const action = ACTION.exec(method.toLowerCase())?.[1];
+  const action = ACTION.exec(method.toLowerCase().replace(/^payment_?intents?\.create$/, 'charge'))?.[1];
   if (!items || !action || !(isDrawn || ANY_PROVIDER.test(receiver))) return undefined;
   const [, key] =
     spread(items)

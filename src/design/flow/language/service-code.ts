@@ -1,0 +1,85 @@
+/** The syntax of JavaScript, Java, Go and Python around a flow's statements, rewritten as the flow's own. */
+import { bracketed, entryOf } from './arguments.ts';
+import { replaceUnquoted } from './outline.ts';
+
+const TYPE =
+  /(?:int|long|double|float|boolean|Integer|Long|Double|Boolean|String|BigDecimal|Instant|UUID|Row|\w*Re(?:sponse|sult)|\w+<[\w, <>]+>)/
+    .source;
+const DECLARATION = new RegExp(`^(?:final )?(?:(?:const|let|var|val|local) (?=[\\w{[(])|${TYPE} (?=\\w+ = ))`);
+
+const REWRITES: readonly (readonly [RegExp, string])[] = [
+  [/\bawait /, ''],
+  [/(?<=\))\.(?:toString|Result|Val)\(\)/, ''],
+  [/(?<=\.(?:count|length))\(\)/, ''],
+  [/(?<=^\w+), err(?= :?=)/, ''],
+  [/(?<=^\w+ ):=/, '='],
+  [/(?<=^if )err != nil$/, 'error'],
+  [/(?<=[\w\])])[?!]\.(?=\w)/, '.'],
+  [/(?<=[\w\])])\?\.(?=\[)/, ''],
+  [/(?<=(?<![\w:#-])\d[\d_]*)_(?=\d{3}(?!\d))/, ''],
+  [/\b(?:JSON\.parse|json\.loads)(?=\(\w+(?:\.|\[['"])[Bb]ody\b)/, ''],
+];
+
+/** A statement without what changes nothing in a flow, such as types and `await`. */
+export function plainStatement(written: string): string {
+  return REWRITES.reduce((text, [pattern, plain]) => replaceUnquoted(text, pattern, plain), written)
+    .replace(DECLARATION, '')
+    .replace(/^(\w+): (?:number|string|boolean) =/, '$1 =')
+    .replace(/^(\w+)([+-])\2$/, '$1 $2= 1')
+    .replace(/("[^"]*"|[\w.]+)\.equals\(([^()]+)\)/g, '($1 == $2)');
+}
+
+/** Waiting needs no step, since the search lets others act between any two. */
+export const isIdle = (text: string): boolean =>
+  /^(?:(?:time\.|thread\.|asyncio\.)?sleep|log|logger|console|print|pass)\b/i.test(text);
+
+/** The status in `409`, `res.status(409)`, `{statusCode: 409}` or `http.StatusConflict`. */
+export function statusIn(result: string): string | undefined {
+  const name = /^http\.?status\.?(\w+)$/i.exec(result)?.[1]!.replaceAll('_', '');
+  if (name) return Object.keys(STATUSES).find((code) => STATUSES[code] === name.toLowerCase());
+  return /(?:^\(?|\bstatus(?:_?code)?['"]? ?[(:=] ?)([1-5]\d\d)\b/i.exec(result)?.[1];
+}
+
+const STATUSES: Readonly<Record<string, string>> = {
+  200: 'ok',
+  201: 'created',
+  202: 'accepted',
+  204: 'nocontent',
+  400: 'badrequest',
+  402: 'paymentrequired',
+  403: 'forbidden',
+  404: 'notfound',
+  409: 'conflict',
+  410: 'gone',
+  429: 'toomanyrequests',
+  500: 'internalservererror',
+  503: 'serviceunavailable',
+};
+
+/** DynamoDB's SDKs wrap what they have read. A flow's variable stands for both the reply and what is inside. */
+const WRAPPER = /^\.(?:items?|attributes)$/i;
+
+/**
+ * The plain assignments that `{a, b: c} = x` or `[a, , b] = x` stands for.
+ * @param temporary a name for the value on the right
+ */
+export function destructured(text: string, temporary: string): readonly string[] | undefined {
+  const value = /^[[{]/.test(text) ? /^ ?= ?(.+)$/.exec(bracketed(text)?.after ?? '')?.[1] : undefined;
+  if (value === undefined) return undefined;
+  const bindings = bindingsIn(text, '');
+  if (/^\(?[\w.]+\)?$/.test(value) && !/^exec$/i.test(value))
+    return bindings.map(([name, path]) => `${name} = ${value.replace(/[()]/g, '')}${path}`);
+  const owner = bindings.find(([, path]) => WRAPPER.test(path))?.[0] ?? temporary;
+  const others = bindings.filter(([name]) => name !== owner);
+  return [`${owner} = ${value}`, ...others.map(([name, path]) => `${name} = ${owner}${path}`)];
+}
+
+function bindingsIn(pattern: string, path: string): readonly (readonly [name: string, path: string])[] {
+  const parts = bracketed(pattern.replace(/(?<=[[,] ?),/g, '_,'))?.items;
+  if (!parts) return pattern === '_' ? [] : [[pattern, path]];
+  return parts.flatMap((part, index) => {
+    if (pattern.startsWith('[')) return bindingsIn(part, `${path}.${index}`);
+    const [field, inner] = entryOf(part);
+    return bindingsIn(inner, `${path}.${field || inner}`);
+  });
+}

@@ -1,0 +1,65 @@
+/** What stands above a flow's operations: its tables, its constants, and what is stored at the start. */
+import { UserError } from '../../../shared/util/user-error.ts';
+import { entryIn, rowOf } from '../engine/keyspace.ts';
+import type { Table } from '../engine/program.ts';
+import { COMMANDS, type Result } from '../engine/redis.ts';
+import { NotModeled } from '../engine/values.ts';
+import { withPlainRedisCalls } from './clients/redis.ts';
+import { constantOf } from './constants.ts';
+import { addFirstItem, isItemCall } from './dynamodb.ts';
+import type { Emitter, Guard } from './emitter.ts';
+import { outlineOf } from './outline.ts';
+import { readRedisCommand, refuseOtherCommands, type RedisCall } from './redis.ts';
+import { addFirstRows, declare } from './schema.ts';
+import type { Sections } from './sections.ts';
+import { plainStatement } from './service-code.ts';
+
+const CONSTANT = /^(\w+) ?= ?(-?\d.*|['"].*)$/;
+
+export function setUp(top: Emitter, { declarations, preamble }: Sections, guard: Guard): void {
+  const supplied = top.assembly.tables.length;
+  for (const { text, line } of declarations)
+    guard(line, () => declare(Object.assign(top, { source: { text, line } }), text));
+  for (const { text, line } of outlineOf(preamble))
+    guard(line, () => {
+      top.source = { text, line };
+      const [, name, value] = CONSTANT.exec(plainStatement(text)) ?? [];
+      if (name) return void top.assembly.constants.set(name.toLowerCase(), constantOf(top.expression(value!)));
+      const table = (/^insert/i.test(text) ? addFirstRows : isItemCall(text) ? addFirstItem : addFirstKey)(top, text);
+      if (table.index < supplied)
+        throw new UserError(
+          'The question decides what is stored at the start.',
+          'Move this statement into an operation.',
+        );
+    });
+}
+
+/** Runs a Redis command at the start of every run. @returns the table of the keys */
+function addFirstKey(top: Emitter, written: string): Table {
+  refuseOtherCommands(written);
+  const parser = top.parser(withPlainRedisCalls(top, written));
+  const calls = readRedisCommand(top, parser)?.calls;
+  if (!calls)
+    throw new UserError(
+      `"${written}" belongs to no operation.`,
+      `Put a heading such as "${top.operation}:" above it. Only tables, constants, inserts, PutItem and Redis commands come first.`,
+    );
+  parser.tokens.end();
+  if (!calls.map(store).includes(true))
+    throw new UserError(`"${written}" stores nothing.`, `Put a heading such as "${top.operation}:" above it.`);
+  return calls[0]!.table;
+}
+
+/** Applies a command to the first rows of its table. @returns whether it has written anything */
+function store({ table, command, operands }: RedisCall): boolean {
+  const [key = null, ...values] = operands.map((operand) => constantOf(operand));
+  const before = table.rows.find(([name]) => name === String(key));
+  try {
+    const { written } = COMMANDS[command.name](entryIn(before), values, command.options) as Result;
+    if (written === undefined) return false;
+    table.rows = [...table.rows.filter((row) => row !== before), ...(written ? [rowOf(key, written)] : [])];
+    return true;
+  } catch (error) {
+    throw error instanceof NotModeled ? new UserError(`Here, ${error.message}.`, 'Use another key or value.') : error;
+  }
+}

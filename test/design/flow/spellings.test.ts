@@ -1,0 +1,139 @@
+/** What people write in JavaScript, Java, Go, Python and Lua has the value that it has there. */
+import assert from 'node:assert/strict';
+import { examineTask } from '../../../src/design/flow/examine.ts';
+import { drawingFor } from '../../../src/design/flow/standalone.ts';
+
+const SETUP = `stores: Redis, PostgreSQL, DynamoDB, Stripe
+table t (id primary key, v) in PostgreSQL
+table d (pk partition key, sk sort key, v) in DynamoDB
+const MAX_TRIES = 3;
+insert into t values (1, 10)
+PutItem d {pk: 'a', sk: 1, v: 10}
+HSET h a 0 b 2`;
+
+const KEY = "Key: {pk: 'a', sk: 1}, ConsistentRead: true";
+const QUERY = `KeyConditionExpression: "pk = 'a'", ConsistentRead: true`;
+
+/** The value of x after the lines. */
+const CASES = {
+  'typed declarations': [3, 'final long a = 1;', 'let x: number = a + 1;', 'x++;'],
+  'a constant': [3000, 'x = MAX_TRIES * 1_000'],
+  'a conditional expression': [2, 'x = 1 > 2 ? 1 : 2'],
+  "Python's conditional expression": [2, 'x = 1 if 1 > 2 else 2'],
+  '?? keeps a 0': [0, 'x = undefined ?? 0 ?? 5'],
+  equals: [1, 's = "a"', 'x = "a".equals(s) && !s.equals("b") ? 1 : 0'],
+  'Math.floor rounds down': [-3, 'x = Math.min(parseInt("4", 10), Math.floor(-7 / 3))'],
+  '// divides a difference': [2, 'x = (9 - 2) // 3'],
+  '// after anything else is a comment': [7, 'x = 7 // 3'],
+  'a counted loop': [6, 'x = 0', 'for (let i = 1; i <= MAX_TRIES; i++) {', '  x += i', '}'],
+  'a while loop': [5, 'x = 0', 'while x < 5:', '  x += 1'],
+  'an empty block': [1, 'if (true) {', '}', 'x = 1'],
+  "ioredis's options": [60, "await redis.set('k', 1, 'EX', 60, 'NX')", "x = redis.ttl('k')"],
+  "node-redis's options": [
+    1,
+    "client.set('k', 1)",
+    "client.set('k', 2, { NX: true, PX: 9000 })",
+    "x = client.get('k')",
+  ],
+  "Jedis's options": [60, 'jedis.set("k", "1", SetParams.setParams().nx().ex(60));', 'x = jedis.ttl("k")'],
+  'go-redis': [1, 'x, err := rdb.Incr(ctx, "k").Result()', 'if err != nil {', '  return http.StatusConflict', '}'],
+  'several keys': [2, 'r.set("k", 1)', 'x = r.delete("k", "h", "l")'],
+  'a key in a variable': [1, 'k = "n:1"', 'redis.incr(k)', 'x = GET n:1'],
+  'a map of fields': [
+    9,
+    'c = 4',
+    "redis.hset('h', { b: 5, c })",
+    "const [p, q] = redis.hmget('h', ['b', 'c'])",
+    'x = p + q',
+  ],
+  'a whole hash': [7, 'all = redis.hgetall("h")', 'x = all["b"] + all.get("c", 5)'],
+  'a chained transaction': [2, "const [, x] = await redis.multi().incr('k')", "  .incr('k').exec()"],
+  "ioredis's replies": [1, 'const tx = redis.multi()', "tx.incr('k')", 'const [[, x]] = await tx.exec()'],
+  'a watched pipeline': [
+    1,
+    'with r.pipeline() as p:',
+    '  try:',
+    '    p.watch("k")',
+    '    p.set("k", 1)',
+    '    p.multi()',
+    '    p.incr("k")',
+    '    p.execute()',
+    '  except redis.WatchError:',
+    '    x = p.get("k")',
+  ],
+  'Lua counts from 1, and 0 is true': [
+    0,
+    'atomic:',
+    "  local v = redis.call('HMGET', 'h', 'a', 'b')",
+    '  x = v[1] or 5',
+  ],
+  "Lua's and gives its second operand": [4, 'atomic:', "  x = redis.call('EXISTS', 'k') and 4 or 5"],
+  'a missing key is false in Lua': [1, 'atomic:', "  if redis.call('GET', 'k') == false then", '    x = 1', '  end'],
+  "a driver's rows": [10, "const res = await db.query('select id, v from t where id = $1', [1])", 'x = res.rows[0].v'],
+  "a driver's count stays": [
+    0,
+    'res = cur.execute("delete from t where id = %s", (2,))',
+    'select v from t',
+    'x = res.rowCount',
+  ],
+  "a driver's transaction": [
+    10,
+    'tx := db.Begin()',
+    'update t set v = 0',
+    'if rows = 1: tx.Rollback()',
+    'else: tx.Commit()',
+    'x = select v from t',
+  ],
+  "a driver's exception": [
+    1,
+    'try {',
+    '  insert into t values (1, 0)',
+    '} catch (DuplicateKeyException e) {',
+    '  x = 1',
+    '}',
+  ],
+  'a destructured item': [10, `const { Item: it } = await doc.get({TableName: 'd', ${KEY}}).promise()`, 'x = it?.v'],
+  'a destructured query': [
+    11,
+    `const { Items, Count } = await doc.query({TableName: 'd', ${QUERY}})`,
+    'x = Items[0].v + Count',
+  ],
+  'a spread item': [
+    10,
+    "it = GetItem d {pk: 'a', sk: 1} consistent",
+    'sk = 2',
+    'PutItem d {...it, sk,}',
+    "copy = GetItem d {pk: 'a', sk: 2} consistent",
+    'x = copy.v',
+  ],
+  "boto3's conditions": [
+    0,
+    'sk = 2',
+    'q = d.query(KeyConditionExpression=Key("pk").eq("a") & Key("sk").gte(sk), ConsistentRead=True)',
+    'x = q["Count"]',
+  ],
+};
+
+const reportOn = (lines, invariant) =>
+  examineTask(
+    drawingFor(
+      [SETUP, 'def go() x1:', ...lines.map((line) => `  ${line}`), `finally: ${invariant}`, 'faults: none'].join('\n'),
+    ).text,
+  );
+
+describe('a spelling in a flow', () => {
+  for (const [name, [value, ...lines]] of Object.entries(CASES))
+    it(name, () => {
+      const { verdict, summary } = reportOn([...lines, 'SET result :x'], `get(result) = ${value}`);
+      assert.equal(verdict, 'safe', summary);
+    });
+
+  it('an invariant names an item by both of its keys', () =>
+    assert.equal(reportOn(["PutItem d {pk: 'a', sk: 2, v: 3}"], "d['a', 2].v = MAX_TRIES").verdict, 'safe'));
+
+  it('a loop that needs a sixth round has no verdict', () =>
+    assert.match(
+      reportOn(['while redis.incr(k) < 7:', '  sleep(1)'], 'get(k) < 9').summary,
+      /^Undecided: a loop goes on/,
+    ));
+});
