@@ -29,6 +29,8 @@ const SIMULATORS = {
   saga: 'sequence',
   'event-sourcing': 'log',
   'calls-under-load': 'traffic',
+  dynamodb: 'architecture',
+  s3: 'architecture',
   lambda: 'architecture',
   kinesis: 'architecture',
   'hash-ring': 'ring',

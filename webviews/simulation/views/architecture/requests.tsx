@@ -2,7 +2,6 @@
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { TracedRequest } from '../../../../src/shared/contract/views/architecture.ts';
 import { Toned } from '../cluster/parts.tsx';
-import { useSize } from '../size.ts';
 import { tagsOf, toneOf } from './text.ts';
 
 interface RequestsProps {
@@ -14,10 +13,13 @@ interface RequestsProps {
 
 export function Requests({ requests, drawn, onPick, onPoint }: RequestsProps) {
   const list = useRef<HTMLDivElement>(null);
-  const { height } = useSize(list);
   useLayoutEffect(() => {
-    if (drawn === requests.at(-1)) list.current!.scrollTop = list.current!.scrollHeight;
-  }, [drawn?.id, drawn?.skipped, drawn?.steps.length, drawn?.result?.text, height]);
+    if (drawn !== requests.at(-1)) return undefined;
+    // An observer runs after the frame's own layout. Reading the height here would force an extra one.
+    const observer = new ResizeObserver(() => list.current!.scrollTo({ top: list.current!.scrollHeight }));
+    observer.observe(list.current!);
+    return () => observer.disconnect();
+  }, [drawn?.id, drawn?.skipped, drawn?.steps.length, drawn?.result?.text]);
   return (
     <div ref={list} class="architecture-requests" role="group" aria-label="Requests and their steps">
       {requests.length === 0 && (
