@@ -6,10 +6,10 @@ import { Database } from '../../../engine/models/caching/database.ts';
 import type { CachingMessage } from '../../../engine/models/caching/messages.ts';
 import { QUERY_TIME, TIMEOUT } from '../../../engine/models/caching/settings.ts';
 import { CACHE, DATABASE } from '../../../engine/models/caching/system.ts';
-import { itemsOf } from '../../../engine/protocols/past.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
 import { SECOND, type Micros } from '../../../engine/sim/time.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
+import { samplesSince } from '../kit/series.ts';
 import { whole } from '../kit/format.ts';
 import { failedIn, together, secondsShown } from '../kit/tallies.ts';
 import { chartOf, eventsOf } from '../kit/views/traffic-chart.ts';
@@ -84,7 +84,7 @@ export function queriesOfCaching(moment: Moment): TrafficView {
 const servedWithin = ({ state }: Database, time: Micros): number => (state.options.workers * time) / QUERY_TIME;
 
 function chartOfQueries(database: Database, since: Micros | undefined): Chart {
-  const seconds = itemsOf(database.state.past);
+  const seconds = samplesSince(database.state.past, since);
   // A stampede is over within a second, so the second in progress counts too.
   const present = seconds.slice(-1).map(({ at }) => ({ at: at + SECOND, queries: database.state.queries }));
   return chartOf([...seconds, ...present], {

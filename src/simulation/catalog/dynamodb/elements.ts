@@ -16,7 +16,7 @@ import type { Node } from '../../../engine/sim/node.ts';
 import { SECOND, type Micros } from '../../../engine/sim/time.ts';
 import type { TracedMoment } from '../kit/definition.ts';
 import { secondsShown } from '../kit/tallies.ts';
-import { thinned, untilNow, type Points } from '../kit/series.ts';
+import { samplesSince, thinned, untilNow, type Points } from '../kit/series.ts';
 import { dynamoParameters } from './parameters.ts';
 import { keysOf } from './view.ts';
 
@@ -33,7 +33,7 @@ export function elementsOfDynamo(moment: TracedMoment<DynamoMessage>): Partial<E
     rates: ratesOf(nodes, budget, units),
     series: [
       ...seriesOfClients(nodes, throughput[budget] / units, secondsShown(moment)),
-      ...seriesOfTable(nodes, budget, throughput[budget], now),
+      ...seriesOfTable(nodes, budget, throughput[budget], now, moment.since),
     ],
   };
 }
@@ -172,7 +172,7 @@ export function seriesOfClients(nodes: Nodes, limit: number, latest = Infinity):
 }
 
 /** If each partition manages its own share, there is no balance for the whole table. */
-function seriesOfTable(nodes: Nodes, budget: Budget, perSecond: number, now: Micros): SeriesView[] {
+function seriesOfTable(nodes: Nodes, budget: Budget, perSecond: number, now: Micros, since?: Micros): SeriesView[] {
   return nodes.flatMap(({ life }): SeriesView[] => {
     if (life instanceof GlobalIndex)
       return [
@@ -182,7 +182,11 @@ function seriesOfTable(nodes: Nodes, budget: Budget, perSecond: number, now: Mic
           meaning: 'Replication lag: how long a write to the table takes to appear in the GSI.',
           unit: 'duration',
           limit: null,
-          points: untilNow(thinned(itemsOf(life.state.lags).map(({ at, lag }) => [at, lag])), now, life.lag),
+          points: untilNow(
+            thinned(samplesSince(life.state.lags, since).map(({ at, lag }) => [at, lag])),
+            now,
+            life.lag,
+          ),
         },
       ];
     if (life instanceof MetadataService)
@@ -197,7 +201,7 @@ function seriesOfTable(nodes: Nodes, budget: Budget, perSecond: number, now: Mic
         },
       ];
     if (!(life instanceof AdmissionControl)) return [];
-    const points = [...itemsOf(life.state.balances), life.balance].map((balance): Points[number] => [
+    const points = [...samplesSince(life.state.balances, since), life.balance].map((balance): Points[number] => [
       balance.at,
       // Units of the current second aren't savings.
       Math.max(0, balance[budget] - perSecond),

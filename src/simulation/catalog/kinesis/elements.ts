@@ -6,11 +6,10 @@ import type { KinesisMessage } from '../../../engine/protocols/kinesis/messages.
 import { Producer } from '../../../engine/protocols/kinesis/producer.ts';
 import { Stream, type Second } from '../../../engine/protocols/kinesis/stream.ts';
 import { Worker } from '../../../engine/protocols/kinesis/worker.ts';
-import { itemsOf } from '../../../engine/protocols/past.ts';
 import type { Node } from '../../../engine/sim/node.ts';
 import type { Micros } from '../../../engine/sim/time.ts';
 import type { TracedMoment } from '../kit/definition.ts';
-import { thinned, untilNow } from '../kit/series.ts';
+import { samplesSince, thinned, untilNow } from '../kit/series.ts';
 import { kinesisParameters } from './parameters.ts';
 
 type Nodes = readonly Node<KinesisMessage>[];
@@ -18,24 +17,25 @@ type Nodes = readonly Node<KinesisMessage>[];
 export function elementsOfKinesis({
   simulator: { nodes, now },
   values,
+  since,
 }: TracedMoment<KinesisMessage>): Partial<ElementsView> {
   const stream = nodes.find(({ life }) => life instanceof Stream);
   if (!(stream?.life instanceof Stream)) return {};
-  const seconds = secondsOf(stream.life, now, kinesisParameters(values).tick);
+  const seconds = secondsOf(stream.life, now, kinesisParameters(values).tick, since);
   const latest = seconds.at(-1) ?? { at: now, ...SILENCE };
   return {
     groups: groupsOf(nodes),
     ranges: [rangesOf(nodes, stream.life, latest)],
     rates: ratesOf(nodes, stream.id, stream.life, latest),
-    series: [...seriesOfStream(seconds), ...seriesOfWorkers(nodes, now), ...seriesOfFrontEnd(nodes)],
+    series: [...seriesOfStream(seconds), ...seriesOfWorkers(nodes, now, since), ...seriesOfFrontEnd(nodes, since)],
   };
 }
 
 const SILENCE = { accepted: 0, refused: 0 } as const;
 
 /** The stream only counts when a request arrives. This adds the first and the last second of each time without any. */
-function secondsOf({ state }: Stream, now: Micros, tick: Micros): readonly Second[] {
-  return itemsOf(state.past).flatMap((second, position, all) => {
+function secondsOf({ state }: Stream, now: Micros, tick: Micros, since?: Micros): readonly Second[] {
+  return samplesSince(state.past, since).flatMap((second, position, all) => {
     const next = all[position + 1];
     const [from, to] = [second.at + tick, next ? next.at - tick : now - tick / 2];
     return from < to ? [second, { at: from, ...SILENCE }, { at: to, ...SILENCE }] : [second];
@@ -142,13 +142,13 @@ function seriesOfStream(seconds: readonly Second[]): SeriesView[] {
 }
 
 /** For each application, the iterator age of the slowest worker. */
-function seriesOfWorkers(nodes: Nodes, now: Micros): SeriesView[] {
+function seriesOfWorkers(nodes: Nodes, now: Micros, since?: Micros): SeriesView[] {
   const present = new Map<number, Micros>();
   const applications = new Map<number, Map<Micros, Micros>>();
   for (const { life } of nodes) {
     if (!(life instanceof Worker)) continue;
     const ages = applications.get(life.application) ?? new Map<Micros, Micros>();
-    for (const { at, age } of itemsOf(life.state.ages)) ages.set(at, Math.max(age, ages.get(at) ?? 0));
+    for (const { at, age } of samplesSince(life.state.ages, since)) ages.set(at, Math.max(age, ages.get(at) ?? 0));
     applications.set(life.application, ages);
     present.set(life.application, Math.max(life.age, present.get(life.application) ?? 0));
   }
@@ -162,7 +162,7 @@ function seriesOfWorkers(nodes: Nodes, now: Micros): SeriesView[] {
   }));
 }
 
-function seriesOfFrontEnd(nodes: Nodes): SeriesView[] {
+function seriesOfFrontEnd(nodes: Nodes, since?: Micros): SeriesView[] {
   return nodes.flatMap(({ life }) =>
     life instanceof FrontEnd
       ? [
@@ -172,7 +172,7 @@ function seriesOfFrontEnd(nodes: Nodes): SeriesView[] {
             meaning: 'Threads that a front-end server needs for the others.',
             unit: 'count',
             limit: life.threadLimit,
-            points: thinned(itemsOf(life.state.past).map(({ at, threads }) => [at, threads])),
+            points: thinned(samplesSince(life.state.past, since).map(({ at, threads }) => [at, threads])),
           },
         ]
       : [],

@@ -1,5 +1,6 @@
 /** Lines for charts. */
 import type { SeriesView } from '../../../shared/contract/elements.ts';
+import type { Past } from '../../../engine/protocols/past.ts';
 import type { Micros } from '../../../engine/sim/time.ts';
 
 export type Points = SeriesView['points'];
@@ -25,6 +26,24 @@ export function seriesOver<Moment extends { readonly at: Micros }>(
     groupMeans(moments, ({ at }) => at, valueOf),
   );
 }
+
+/**
+ * The samples that a moment's charts show, oldest first. The last one before `since` is among them, as it still holds.
+ */
+export function samplesSince<Sample extends { readonly at: Micros } | readonly [at: Micros, value: number]>(
+  past: Past<Sample> | null | undefined,
+  since: Micros = -Infinity,
+): readonly Sample[] {
+  const samples: Sample[] = [];
+  for (let rest = past; rest; rest = rest.before) {
+    const sample: { readonly at: Micros } | readonly [Micros, number] = rest.latest;
+    samples.push(rest.latest);
+    if ((isPair(sample) ? sample[0] : sample.at) < since) break;
+  }
+  return samples.reverse();
+}
+
+const isPair = (sample: object): sample is readonly [Micros, number] => Array.isArray(sample);
 
 /** Ends a line of samples with the present value, so that the chart agrees with what the node shows. */
 export function untilNow(samples: Points, now: Micros, value: number | undefined): Points {

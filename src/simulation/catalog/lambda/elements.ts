@@ -9,25 +9,25 @@ import { LambdaService } from '../../../engine/protocols/lambda/service.ts';
 import { MessageQueue } from '../../../engine/protocols/lambda/message-queue.ts';
 import { SharedQueues } from '../../../engine/protocols/lambda/shared-queues.ts';
 import { Stream } from '../../../engine/protocols/lambda/stream.ts';
-import { itemsOf } from '../../../engine/protocols/past.ts';
 import type { Node } from '../../../engine/sim/node.ts';
 import type { Micros } from '../../../engine/sim/time.ts';
 import type { TracedMoment } from '../kit/definition.ts';
-import { thinned, untilNow, type Points } from '../kit/series.ts';
+import { samplesSince, thinned, untilNow, type Points } from '../kit/series.ts';
 
 type Nodes = readonly Node<LambdaMessage>[];
 
 export function elementsOfLambda({
   simulator: { nodes, now },
   values,
+  since,
 }: TracedMoment<LambdaMessage>): Partial<ElementsView> {
   return {
     groups: groupsOf(nodes),
     rates: ratesOf(nodes),
     series: [
-      ...seriesOfFunction(nodes, values['quota'] ?? 0, now),
-      ...seriesOfBacklog(nodes, now),
-      ...seriesOfTenants(nodes),
+      ...seriesOfFunction(nodes, values['quota'] ?? 0, now, since),
+      ...seriesOfBacklog(nodes, now, since),
+      ...seriesOfTenants(nodes, since),
     ],
   };
 }
@@ -100,9 +100,9 @@ function ratesOf(nodes: Nodes): RateView[] {
 }
 
 /** The history of the first function. */
-function seriesOfFunction(nodes: Nodes, quota: number, now: Micros): SeriesView[] {
+function seriesOfFunction(nodes: Nodes, quota: number, now: Micros, since?: Micros): SeriesView[] {
   const first = nodes.map(({ life }) => life).find((life) => life instanceof LambdaService)?.functions[0];
-  const seconds = itemsOf(first?.state.past ?? null);
+  const seconds = samplesSince(first?.state.past, since);
   const points = (value: (second: Second) => number): Points =>
     thinned(seconds.map((second) => [second.at, value(second)]));
   const requests = { chart: 'Calls', unit: 'per second', limit: null } as const;
@@ -153,7 +153,7 @@ function seriesOfFunction(nodes: Nodes, quota: number, now: Micros): SeriesView[
   ];
 }
 
-function seriesOfBacklog(nodes: Nodes, now: Micros): SeriesView[] {
+function seriesOfBacklog(nodes: Nodes, now: Micros, since?: Micros): SeriesView[] {
   return nodes.flatMap(({ life }): SeriesView[] => {
     if (!(life instanceof EventQueue || life instanceof Stream || life instanceof MessageQueue)) return [];
     const what = life instanceof Stream ? 'Records' : life instanceof MessageQueue ? 'Messages' : 'Events';
@@ -164,13 +164,17 @@ function seriesOfBacklog(nodes: Nodes, now: Micros): SeriesView[] {
         meaning: `${what} that the function hasn’t reported as done yet.`,
         unit: 'count',
         limit: null,
-        points: untilNow(thinned(itemsOf(life.state.backlogs).map(({ at, count }) => [at, count])), now, life.waiting),
+        points: untilNow(
+          thinned(samplesSince(life.state.backlogs, since).map(({ at, count }) => [at, count])),
+          now,
+          life.waiting,
+        ),
       },
     ];
   });
 }
 
-function seriesOfTenants(nodes: Nodes): SeriesView[] {
+function seriesOfTenants(nodes: Nodes, since?: Micros): SeriesView[] {
   return nodes.flatMap(({ life }): SeriesView[] =>
     life instanceof SharedQueues
       ? [
@@ -180,7 +184,7 @@ function seriesOfTenants(nodes: Nodes): SeriesView[] {
             meaning: 'Other tenants whose events wait for more than a second.',
             unit: 'count',
             limit: null,
-            points: thinned(itemsOf(life.state.past).map(({ at, delayed }) => [at, delayed])),
+            points: thinned(samplesSince(life.state.past, since).map(({ at, delayed }) => [at, delayed])),
           },
         ]
       : [],

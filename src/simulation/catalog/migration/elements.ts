@@ -5,17 +5,17 @@ import { Customers, type Pages } from '../../../engine/models/migration/customer
 import type { MigrationMessage } from '../../../engine/models/migration/messages.ts';
 import { BACKFILL, CUSTOMERS, keysOf, SERVERS, TABLES } from '../../../engine/models/migration/system.ts';
 import { rowsIn } from '../../../engine/models/migration/table.ts';
-import { itemsOf } from '../../../engine/protocols/past.ts';
 import type { TracedMoment } from '../kit/definition.ts';
-import { seriesOver } from '../kit/series.ts';
+import { samplesSince, seriesOver } from '../kit/series.ts';
 
 export function elementsOfMigration({
   simulator: { nodes },
   values,
+  since,
 }: TracedMoment<MigrationMessage>): Partial<ElementsView> {
   const [old, fresh] = [rowsIn(nodes[TABLES.old]!.disk), rowsIn(nodes[TABLES.new]!.disk)];
   const customers = nodes.map(({ life }) => life).find((life) => life instanceof Customers);
-  const seconds = itemsOf(customers?.state.past ?? null);
+  const seconds = samplesSince(customers?.state.past, since);
   const series = (name: string, meaning: string, kind: keyof Pages): SeriesView =>
     seriesOver(seconds, { name, chart: 'Pages', meaning, unit: 'per second' }, ({ pages }) =>
       pages.reduce((sum, each) => sum + each[kind], 0),

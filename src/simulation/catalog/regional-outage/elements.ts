@@ -8,10 +8,11 @@ import type { OutageMessage } from '../../../engine/protocols/regional-outage/me
 import { NameService } from '../../../engine/protocols/regional-outage/name-service.ts';
 import { HOSTS } from '../../../engine/protocols/regional-outage/state-checks.ts';
 import { PARTS } from '../../../engine/protocols/regional-outage/system.ts';
-import { itemsOf, type Past } from '../../../engine/protocols/past.ts';
+import type { Past } from '../../../engine/protocols/past.ts';
 import type { Node } from '../../../engine/sim/node.ts';
+import type { Micros } from '../../../engine/sim/time.ts';
 import type { TracedMoment } from '../kit/definition.ts';
-import { series, seriesOver, type Points } from '../kit/series.ts';
+import { samplesSince, series, seriesOver, type Points } from '../kit/series.ts';
 
 const GROUPS: readonly GroupView[] = [
   { kind: 'fleet', name: 'DynamoDB', nodes: [PARTS.applications, PARTS.database], note: '' },
@@ -19,8 +20,8 @@ const GROUPS: readonly GroupView[] = [
   { kind: 'fleet', name: 'EC2', nodes: [PARTS.hosts, PARTS.balancer], note: '' },
 ];
 
-export function elementsOfOutage({ simulator: { nodes } }: TracedMoment<OutageMessage>): Partial<ElementsView> {
-  return { groups: [...GROUPS], rates: ratesOf(nodes), series: nodes.flatMap(({ life }) => seriesOf(life)) };
+export function elementsOfOutage({ simulator: { nodes }, since }: TracedMoment<OutageMessage>): Partial<ElementsView> {
+  return { groups: [...GROUPS], rates: ratesOf(nodes), series: nodes.flatMap(({ life }) => seriesOf(life, since)) };
 }
 
 function ratesOf(nodes: readonly Node<OutageMessage>[]): RateView[] {
@@ -31,7 +32,9 @@ function ratesOf(nodes: readonly Node<OutageMessage>[]): RateView[] {
   ];
 }
 
-function seriesOf(life: unknown): SeriesView[] {
+function seriesOf(life: unknown, since?: Micros): SeriesView[] {
+  const pointsOf = (past: Past<readonly [number, number]> | null): Points =>
+    samplesSince(past, since).map(([at, value]) => [at, value]);
   if (life instanceof Applications)
     return [
       series(
@@ -69,7 +72,7 @@ function seriesOf(life: unknown): SeriesView[] {
         pointsOf(life.stored.past),
       ),
     ];
-  return life instanceof HostManager ? seriesOfHosts(itemsOf(life.stored.past)) : [];
+  return life instanceof HostManager ? seriesOfHosts(samplesSince(life.stored.past, since)) : [];
 }
 
 function seriesOfHosts(minutes: readonly Minute[]): SeriesView[] {
@@ -105,8 +108,4 @@ function seriesOfHosts(minutes: readonly Minute[]): SeriesView[] {
       ({ failed }) => failed,
     ),
   ];
-}
-
-function pointsOf(past: Past<readonly [number, number]> | null): Points {
-  return itemsOf(past).map(([at, value]) => [at, value]);
 }

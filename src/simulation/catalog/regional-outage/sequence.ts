@@ -15,14 +15,14 @@ const [STALLING, OTHER] = PARTS.enactors;
 /** Enactors do the same every minute. So only the first one's latest plan is drawn, and the other's that it meets. */
 export function enactorsOfOutage(moment: Moment): SequenceView {
   const notes = notesUntil<OutageNote>(moment);
-  const starts = notes.flatMap(({ event, node, note }) => (note.note === 'started' ? { event, node, ...note } : []));
-  const own = starts.findLast(({ node }) => node === STALLING);
-  const other = starts.findLast(({ node, event }) => node === OTHER && event > (own?.event ?? 0));
+  const latestStart = (enactor: number): { readonly event: number; readonly plan: number } | undefined => {
+    const start = notes.findLast(({ node, note }) => node === enactor && note.note === 'started');
+    return start?.note.note === 'started' ? { event: start.event, plan: start.note.plan } : undefined;
+  };
+  const [own, latest] = [latestStart(STALLING), latestStart(OTHER)];
+  const other = latest && latest.event > (own?.event ?? 0) ? latest : undefined;
   const isDrawn = (plan: number, node: number): boolean => plan === (node === STALLING ? own : other)?.plan;
   const since = (event: number, wording: Wording): Wording => (event >= (own?.event ?? 0) ? wording : undefined);
-  const overwritten = notes.flatMap(({ event, note }) =>
-    note.note === 'applied' && note.plan < note.before ? event : [],
-  );
   return sequenceOf<OutageMessage, OutageNote>(moment, {
     lanes: [STALLING, PARTS.names, OTHER],
     messages(message, { node }) {
@@ -33,8 +33,8 @@ export function enactorsOfOutage(moment: Moment): SequenceView {
     notes: {
       started: ({ plan, current }, { event }) =>
         event === own?.event ? `checks: plan ${plan} is newer than ${current}` : undefined,
-      applied({ plan, before }, { event }) {
-        if (!overwritten.includes(event))
+      applied({ plan, before }) {
+        if (plan >= before)
           return plan === other?.plan || (!other && plan === own?.plan) ? `plan ${plan} in use` : undefined;
         const text = `The check is out of date: old plan ${plan} overwrites plan ${before}`;
         return { text: `plan ${plan} in use`, tone: 'warning', remark: { text, tone: 'warning' } };

@@ -1,6 +1,5 @@
 /** The traffic views of the outage: calls on their way to DynamoDB, and EC2's leases. */
 import type { Pool, TrafficView } from '../../../shared/contract/views/traffic.ts';
-import { itemsOf } from '../../../engine/protocols/past.ts';
 import { Applications, CALLS } from '../../../engine/protocols/regional-outage/applications.ts';
 import { Database } from '../../../engine/protocols/regional-outage/database.ts';
 import { HostManager } from '../../../engine/protocols/regional-outage/host-manager.ts';
@@ -10,6 +9,7 @@ import { HOSTS, waitingIn } from '../../../engine/protocols/regional-outage/stat
 import { PARTS } from '../../../engine/protocols/regional-outage/system.ts';
 import { MINUTE } from '../../../engine/sim/time.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
+import { samplesSince } from '../kit/series.ts';
 import { chartOf, eventsOf } from '../kit/views/traffic-chart.ts';
 import { formatRate, outcome, pool, stationOf, status, wire, wirePerMinute } from '../kit/views/traffic.ts';
 import { leasedBy } from './view.ts';
@@ -22,7 +22,7 @@ export function trafficOfOutage(moment: Moment): TrafficView {
   const [applications, names, database] = [PARTS.applications, PARTS.names, PARTS.database].map(
     (node) => moment.simulator.nodes[node]!.life,
   );
-  const failures = applications instanceof Applications ? itemsOf(applications.state.failures) : [];
+  const failures = applications instanceof Applications ? samplesSince(applications.state.failures, moment.since) : [];
   const minutes = failures.map(([at, failed]) => ({ at, failed, served: CALLS - failed }));
   const { failed = 0, served = 0 } = minutes.at(-1) ?? {};
   const endpoint = names instanceof NameService ? names.endpoint : undefined;
@@ -47,6 +47,7 @@ export function trafficOfOutage(moment: Moment): TrafficView {
       }),
     ],
     chart: chartOf(minutes, {
+      since: moment.since,
       title: 'Calls per second',
       span: MINUTE,
       layers: [
@@ -61,7 +62,7 @@ export function trafficOfOutage(moment: Moment): TrafficView {
 export function leasesOfOutage(moment: Moment): TrafficView {
   const { life } = moment.simulator.nodes[PARTS.hosts]!;
   const manager = life instanceof HostManager ? life : undefined;
-  const minutes = itemsOf(manager?.stored.past ?? null);
+  const minutes = samplesSince(manager?.stored.past, moment.since);
   const { launched = 0, failed = 0 } = minutes.at(-1) ?? {};
   return {
     kind: 'traffic',
@@ -80,6 +81,7 @@ export function leasesOfOutage(moment: Moment): TrafficView {
       }),
     ],
     chart: chartOf(minutes, {
+      since: moment.since,
       title: 'Hosts',
       span: MINUTE,
       layers: [

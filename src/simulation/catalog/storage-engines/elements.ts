@@ -3,18 +3,21 @@ import type { ElementsView, SeriesView } from '../../../shared/contract/elements
 import { StorageClients, type ClientSecond } from '../../../engine/models/storage-engines/clients.ts';
 import { StorageEngine } from '../../../engine/models/storage-engines/engine.ts';
 import type { StorageMessage } from '../../../engine/models/storage-engines/messages.ts';
-import { itemsOf } from '../../../engine/protocols/past.ts';
 import type { Node } from '../../../engine/sim/node.ts';
 import type { TracedMoment } from '../kit/definition.ts';
-import { seriesOver, type Line } from '../kit/series.ts';
+import { samplesSince, seriesOver, type Line } from '../kit/series.ts';
 import { placesIn } from './places.ts';
 import { readAmplification, spaceAmplification, writeAmplification, type Engine } from './amplification.ts';
 
-export function elementsOfStorage({ simulator: { nodes } }: TracedMoment<StorageMessage>): Partial<ElementsView> {
+export function elementsOfStorage({
+  simulator: { nodes },
+  since,
+}: TracedMoment<StorageMessage>): Partial<ElementsView> {
   const engines = nodes.filter(({ kind }) => kind === 'server');
   const clients = nodes[0]?.life;
   if (clients instanceof StorageClients && isQuiet(clients)) return { comesFirst: true, tables: engines.map(placesIn) };
-  const seconds = clients instanceof StorageClients ? clients.dealings.map(({ state }) => itemsOf(state.past)) : [];
+  const seconds =
+    clients instanceof StorageClients ? clients.dealings.map(({ state }) => samplesSince(state.past, since)) : [];
   const seriesOf = (shared: Omit<Line, 'name'>, valueOf: (second: ClientSecond) => number): SeriesView[] =>
     engines.map(({ label }, place) => seriesOver(seconds[place] ?? [], { ...shared, name: label }, valueOf));
   return {

@@ -7,11 +7,10 @@ import type { Click, StreamMessage } from '../../../engine/models/stream-process
 import { clicksOn } from '../../../engine/models/stream-processing/phone.ts';
 import { windowOf } from '../../../engine/models/stream-processing/settings.ts';
 import { BILL, JOB, LOG, PHONES } from '../../../engine/models/stream-processing/system.ts';
-import { itemsOf } from '../../../engine/protocols/past.ts';
 import type { Micros } from '../../../engine/sim/time.ts';
 import type { TracedMoment } from '../kit/definition.ts';
 import { linksThrough } from '../kit/links.ts';
-import { seriesOver } from '../kit/series.ts';
+import { samplesSince, seriesOver } from '../kit/series.ts';
 import { streamParameters } from './parameters.ts';
 import { inSeconds } from './view.ts';
 
@@ -48,7 +47,7 @@ export function elementsOfStream(moment: TracedMoment<StreamMessage>): Partial<E
         parameters.window,
       ),
     ],
-    series: parameters.usesEventTime && job ? progressOf(job, now) : [],
+    series: parameters.usesEventTime && job ? progressOf(job, now, moment.since) : [],
   };
 }
 
@@ -84,9 +83,9 @@ function windowsOf(
   };
 }
 
-function progressOf({ state }: Job, now: Micros): SeriesView[] {
+function progressOf({ state }: Job, now: Micros, since?: Micros): SeriesView[] {
   const { past, watermark } = state.operator;
-  const moments = [...itemsOf(past), { at: now, watermark }];
+  const moments = [...samplesSince(past, since), { at: now, watermark }];
   const shared = { chart: 'Event time', unit: 'duration' } as const;
   return [
     seriesOver(moments, { ...shared, name: 'Clock', meaning: 'The time at which the job works.' }, ({ at }) => at),

@@ -28,7 +28,7 @@ export function windowsOf(moment: Moment, showsCheckpoint = true): LogView {
   const starts = Array.from({ length: Math.floor(now / length) + 1 }, (_, column) => column * length);
   const perWindow = (boxOf: (start: Micros) => Box | undefined): LogRecord[] =>
     starts.flatMap((start, column) => {
-      const box = boxOf(start);
+      const box = start + MAX_COLUMNS * length < (moment.since ?? 0) ? undefined : boxOf(start);
       return box ? [{ ...box, column }] : [];
     });
   const made = windowsOfClicks(moment, length);

@@ -209,12 +209,11 @@ const STATE_ENDED_BY: Readonly<Record<string, LaneState>> = {
 /** A lane's state where the excerpt begins. It follows from the lane's next fault, or else from its present state. */
 function stateBefore<Message>(firstStep: number, { nodes }: LaneGroup, moment: Moment<Message>): LaneState {
   if (firstStep === 1 || nodes.length !== 1) return 'up';
-  const row = emptyRow();
-  for (let step = firstStep; step <= moment.step; step++) {
-    moment.trace.read(moment.trace.firstEvent(step), row);
-    const state = row.node === nodes[0] && STATE_ENDED_BY[EVENT_KINDS[row.code]!];
-    if (state) return state;
-  }
+  const first = moment.trace.eventsUntil(firstStep - 1);
+  const fault = moment.trace
+    .inputsUntil(moment.step)
+    .find(({ id, node, kind }) => node === nodes[0] && STATE_ENDED_BY[kind] && id >= first);
+  if (fault) return STATE_ENDED_BY[fault.kind]!;
   const { status } = moment.simulator.nodes[nodes[0]!]!;
   return status === 'crashed' ? 'down' : status;
 }
