@@ -92,6 +92,16 @@ const CASES = {
     '  x = 1',
     '}',
   ],
+  'destructured rows': [11, "const { rows } = await db.query('select v from t')", 'x = rows[0].v + rows.length'],
+  "a cursor's tuple": [10, 'cur.execute("select id, v from t")', 'x = cur.fetchone()[1]'],
+  'a row whose only column is null': [
+    1,
+    'update t set v = null',
+    'cur.execute("select v from t")',
+    'row = cur.fetchone()',
+    'x = 1 if row and row[0] is None else 0',
+  ],
+  "Go's durations": [120, 'rdb.SetNX(ctx, "k", 1, 2*time.Minute)', 'x = TTL k'],
   'a destructured item': [10, `const { Item: it } = await doc.get({TableName: 'd', ${KEY}}).promise()`, 'x = it?.v'],
   'a destructured query': [
     11,

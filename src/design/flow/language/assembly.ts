@@ -68,6 +68,8 @@ export class Assembly {
   readonly walked = new Set<string>();
   readonly missingArrows: MissingArrow[] = [];
   readonly queues = new Map<string, string>();
+  /** The lines that send a message with a partition key or a message group. */
+  readonly keyedSends: (number | undefined)[] = [];
   /** The box of each side effect. */
   readonly calls = new Map<string, string>();
   /** The calls that the flow's rules name. */

@@ -26,7 +26,7 @@ import {
 } from './clients/services.ts';
 import { ADVISORY_LOCK, compileLock, compilePublish, NAMED_LOCK, readCall } from './services.ts';
 import { destructured, isIdle, plainStatement, statusIn } from './service-code.ts';
-import { COUNT_FIELDS, sqlInCall, withoutTransactionCall } from './clients/sql.ts';
+import { completeResult, sqlInCall, takeFetch, withoutTransactionCall } from './clients/sql.ts';
 import { constantOf } from './constants.ts';
 import { compileSql } from './sql.ts';
 import { Tokens } from './tokens.ts';
@@ -97,6 +97,7 @@ export class Body {
   private readonly guard: Guard;
   private last: Fallible | undefined = undefined;
   private readonly transactions: Transactions;
+  private sentences: readonly Sentence[] = [];
   private hasProblems = false;
   /** Those around the current statement, the outermost first. */
   private cleanups: readonly Cleanup[] = [];
@@ -121,6 +122,7 @@ export class Body {
   /** Compiles a whole operation, which succeeds if it reaches its end. */
   compile(sentences: readonly Sentence[]): void {
     const { out } = this;
+    this.sentences = sentences;
     out.silentStep(true).leads = true;
     this.block(sentences);
     out.source = { ...out.source, row: undefined };
@@ -153,7 +155,9 @@ export class Body {
     const text = out.isExpanding ? written.text : withoutCommandObject(plainStatement(written.text));
     const sentence = { ...written, text };
     const parts =
-      destructured(text, '_whole')?.map((part) => ({ ...sentence, text: part })) ?? takePipeline(sentence, rest);
+      destructured(text, '_whole')?.map((part) => ({ ...sentence, text: part })) ??
+      takePipeline(sentence, rest) ??
+      takeFetch(sentence, rest);
     if (parts) this.block(parts);
     else if (OPENER.test(text)) this.compound(withListedActions(sentence), rest);
     else this.simple(withoutTransactionCall(text));
@@ -415,8 +419,8 @@ export class Body {
       if (receive) return compileReceive(out, receive);
       const text = this.withReplies(withoutSdkCall(out, value));
       if (this.command(text, targets)) {
-        if (value !== right && targets.length === 1)
-          for (const field of COUNT_FIELDS) out.assign(`${targets[0]}.${field}`, ROW_COUNT);
+        if (value !== right && targets.length === 1 && !ADVISORY_LOCK.test(text))
+          completeResult(out, targets[0]!, this.sentences);
         return;
       }
       if (!out.lookUp(text.split(' ')[0]!.toLowerCase())) refuseOtherCommands(text);

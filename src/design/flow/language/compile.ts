@@ -93,6 +93,7 @@ export function compileStatements(source: Source, boxes: Boxes): Compilation {
   if (problems.length === 0) {
     for (const [draft, trigger] of triggers) guard(draft.line, () => checkFed(assembly, draft, trigger));
     checkClients(assembly, guard);
+    for (const line of assembly.keyedSends) guard(line, () => checkKeyedSend(assembly));
     for (const { text, line } of [...given.invariants, ...own.invariants])
       guard(line, () => invariants.push(readInvariant(assembly, source.service, { text, line })));
   }
@@ -289,6 +290,15 @@ function checkClients({ operations, requests }: Assembly, guard: Guard): void {
       });
     }
   }
+}
+
+/** A message's key only matters to a consumer, whose heading alone decides the order here. */
+function checkKeyedSend({ operations }: Assembly): void {
+  if (operations.some(({ trigger }) => trigger.kind === 'message'))
+    throw new UserError(
+      "The checker doesn't order messages by their keys.",
+      'Leave the key out. If the messages share one, write "consumer of orders, single writer:".',
+    );
 }
 
 /** A consumer that never runs would break nothing. */

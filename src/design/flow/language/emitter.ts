@@ -52,6 +52,8 @@ export class Emitter implements Names {
   readonly composed = new Set<string>();
   /** The variables with a reply of DynamoDB, whose SDKs wrap an item in `Item` or `Attributes`. */
   readonly itemReplies = new Set<string>();
+  /** For each result of a SQL driver, the variables of its columns in order. */
+  readonly tuples = new Map<string, readonly string[]>();
   /** The variables with a whole hash from Redis. */
   readonly hashes = new Set<string>();
   /** Whether a queue starts the operation. */
@@ -230,6 +232,9 @@ export class Emitter implements Names {
     if (this.itemReplies.has(reply)) return this.lookUp(reply + field);
     const [owner = '', key] = name.split('.');
     if (key && this.hashes.has(owner)) return apply('field', this.lookUp(owner)!, constant(key));
+    const column = name === `${owner}.${key}` && this.tuples.get(owner)?.[Number(key)];
+    if (column) return this.lookUp(column);
+    if (owner === 'rows' && key && this.known.has(`_${name}`)) return this.lookUp(`_${name}`);
     if (this.known.has(`message.${name}`)) return this.lookUp(`message.${name}`);
     if (this.parameters.has(name) || name === '_request') return { kind: 'argument', name };
     const fixed = this.authoredAt === undefined ? undefined : this.assembly.constants.get(name);

@@ -13,6 +13,9 @@ export interface Sentence extends SourceLine {
   readonly children: Sentence[];
 }
 
+export const mentions = (sentences: readonly Sentence[], pattern: RegExp): boolean =>
+  sentences.some(({ text, children }) => text.search(pattern) >= 0 || mentions(children, pattern));
+
 /** The text with what is in quotation marks blanked out, so that a search finds only its own words. */
 export const unquoted = (text: string): string =>
   text.replace(/'[^']*'|"[^"]*"/g, (quoted) => '~'.repeat(quoted.length));

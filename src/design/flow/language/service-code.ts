@@ -24,6 +24,7 @@ const REWRITES: readonly (readonly [RegExp, string])[] = [
 export function plainStatement(written: string): string {
   return REWRITES.reduce((text, [pattern, plain]) => replaceUnquoted(text, pattern, plain), written)
     .replace(DECLARATION, '')
+    .replace(/^(?=res\.(?:sendS|s)tatus\()/, 'reply ')
     .replace(/^(\w+): (?:number|string|boolean) =/, '$1 =')
     .replace(/^(\w+)([+-])\2$/, '$1 $2= 1')
     .replace(/("[^"]*"|[\w.]+)\.equals\(([^()]+)\)/g, '($1 == $2)');
@@ -37,7 +38,7 @@ export const isIdle = (text: string): boolean =>
 export function statusIn(result: string): string | undefined {
   const name = /^http\.?status\.?(\w+)$/i.exec(result)?.[1]!.replaceAll('_', '');
   if (name) return Object.keys(STATUSES).find((code) => STATUSES[code] === name.toLowerCase());
-  return /(?:^\(?|\bstatus(?:_?code)?['"]? ?[(:=] ?)([1-5]\d\d)\b/i.exec(result)?.[1];
+  return /(?:^\(?|\b(?:send)?status(?:_?code)?['"]? ?[(:=] ?)([1-5]\d\d)\b/i.exec(result)?.[1];
 }
 
 const STATUSES: Readonly<Record<string, string>> = {
@@ -56,8 +57,8 @@ const STATUSES: Readonly<Record<string, string>> = {
   503: 'serviceunavailable',
 };
 
-/** DynamoDB's SDKs wrap what they have read. A flow's variable stands for both the reply and what is inside. */
-const WRAPPER = /^\.(?:items?|attributes)$/i;
+/** SDKs and drivers wrap what they have read. A flow's variable stands for both the reply and what is inside. */
+const WRAPPER = /^\.(?:items?|attributes|rows)$/i;
 
 /**
  * The plain assignments that `{a, b: c} = x` or `[a, , b] = x` stands for.
@@ -71,7 +72,9 @@ export function destructured(text: string, temporary: string): readonly string[]
     return bindings.map(([name, path]) => `${name} = ${value.replace(/[()]/g, '')}${path}`);
   const owner = bindings.find(([, path]) => WRAPPER.test(path))?.[0] ?? temporary;
   const others = bindings.filter(([name]) => name !== owner);
-  return [`${owner} = ${value}`, ...others.map(([name, path]) => `${name} = ${owner}${path}`)];
+  // In a flow, "rows" by itself is the count of the last statement.
+  const whole = owner === 'rows' ? '_rows' : owner;
+  return [`${whole} = ${value}`, ...others.map(([name, path]) => `${name} = ${whole}${path}`)];
 }
 
 function bindingsIn(pattern: string, path: string): readonly (readonly [name: string, path: string])[] {

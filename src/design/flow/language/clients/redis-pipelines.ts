@@ -1,7 +1,7 @@
 /** The objects in which clients collect the commands between MULTI and EXEC. */
 import { UserError } from '../../../../shared/util/user-error.ts';
 import { bracketed } from '../arguments.ts';
-import { replaceUnquoted, type Sentence } from '../outline.ts';
+import { mentions, replaceUnquoted, type Sentence } from '../outline.ts';
 import { plainStatement } from '../service-code.ts';
 
 const START = /^(\w+) ?= ?(\w+)\.(pipeline|multi)\(([^()]*)\)$/i;
@@ -14,7 +14,7 @@ const CHAIN = /^(?:([\w, ]+?) ?= ?)?(\w+) ?\.multi\(\)( ?\..+?) ?\.exec\(\)$/;
 export function takePipeline(start: Sentence, rest: Sentence[]): readonly Sentence[] | undefined {
   const [, name, client, kind, options = ''] = START.exec(start.text.replace(/^with (.+) as (\w+):$/, '$2 = $1')) ?? [];
   if (name === undefined) return chainIn(start);
-  if (kind === 'pipeline' && has(rest, `${name}.watch(`)) {
+  if (kind === 'pipeline' && mentions(rest, new RegExp(`^${name}\\.watch\\(`))) {
     // After a WATCH, redis-py sends each command at once, until multi().
     rest.splice(0, rest.length, ...renamed(rest, new RegExp(`\\b${name}\\.`)));
     return [];
@@ -33,9 +33,6 @@ export function takePipeline(start: Sentence, rest: Sentence[]): readonly Senten
   const queued = commands.map((command) => ({ ...command, text: client + command.text.slice(name.length) }));
   return transactionOf(start, queued, end, names);
 }
-
-const has = (sentences: readonly Sentence[], call: string): boolean =>
-  sentences.some(({ text, children }) => text.startsWith(call) || has(children, call));
 
 const renamed = (sentences: readonly Sentence[], client: RegExp): Sentence[] =>
   sentences.map((each) => ({

@@ -3,13 +3,13 @@ import { UserError } from '../../../../shared/util/user-error.ts';
 import { isInMemory } from '../../stores.ts';
 import { bracketed, entryOf, itemsOf } from '../arguments.ts';
 import type { Emitter } from '../emitter.ts';
-import { masked, unquoted, type Sentence } from '../outline.ts';
+import { masked, mentions, unquoted, type Sentence } from '../outline.ts';
 
 const LUA_CALL = /\bredis\.call\( ?['"](\w+)['"],? ?/gi;
 const CLIENT_CALL = /(?<![\w.])(?:(?:this|self)\.)?(r|rdb|jedis|client|cache|\w*redis\w*)\.(\w+)(?=\()/gi;
 const QUOTED_FLAG = /^['"](nx|xx|ex|px|gt|lt|keepttl)['"]$/i;
 
-export const isLua = ({ text, children }: Sentence): boolean => text.search(LUA_CALL) >= 0 || children.some(isLua);
+export const isLua = (script: Sentence): boolean => mentions([script], LUA_CALL);
 
 /** Rewrites each call with `redis` as its client and the operands of redis-cli, as in `redis.set(k, 1, NX)`. */
 export function withPlainRedisCalls(out: Emitter, written: string): string {
@@ -21,7 +21,7 @@ export function withPlainRedisCalls(out: Emitter, written: string): string {
       'Write the key or the value itself, as in "hits:{user}".',
     );
   const { boxes } = out.assembly;
-  let text = written.replace(LUA_CALL, 'redis.$1(');
+  let text = withoutGoDurations(written.replace(LUA_CALL, 'redis.$1('));
   if (!boxes.all.some(isInMemory) || /\bTableName\b/.test(written)) return text;
   const calls = [...unquoted(text).matchAll(CLIENT_CALL)];
   for (const { 0: head, 1: client = '', 2: command = '', index } of calls.toReversed()) {
@@ -36,6 +36,19 @@ export function withPlainRedisCalls(out: Emitter, written: string): string {
   }
   return text;
 }
+
+/** In go-redis, `Set` and `SetNX` end with a TTL such as `10*time.Second`, or with 0 for none. */
+const withoutGoDurations = (text: string): string =>
+  text
+    .replace(
+      /(?:(\d+) ?\* ?)?time\.(Millisecond|Second|Minute|Hour)\b/g,
+      (_, amount = '1', unit: string) => `${String(amount)} ${unit}`,
+    )
+    .replace(
+      /\.Set(NX)?\((ctx, .+), ([^,]+)\)$/,
+      (_, nx: string | undefined, operands: string, ttl: string) =>
+        `.set(${[operands, nx, ttl !== '0' && `EX ${ttl}`].filter(Boolean).join(', ')})`,
+    );
 
 /** Clients take options and fields as quoted words, lists, maps or builders. */
 function operandsFor(command: string, argument: string, position: number): readonly string[] {

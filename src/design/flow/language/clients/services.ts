@@ -59,7 +59,8 @@ export function withoutSdkCall(out: Emitter, text: string): string {
   return asPublish(out, text) ?? asProviderCall(out, text) ?? text;
 }
 
-function asPublish({ assembly }: Emitter, text: string): string | undefined {
+function asPublish(out: Emitter, text: string): string | undefined {
+  const { assembly } = out;
   const [, broker = '', rest] = SEND.exec(text) ?? [];
   if (rest === undefined) return undefined;
   const written = bodyAndOptionsOf(rest);
@@ -70,6 +71,7 @@ function asPublish({ assembly }: Emitter, text: string): string | undefined {
     if (/^(?:messagebody|body|value|)$/i.test(name) && plain.startsWith('{') && !body) body = plain;
     else if (/^(?:queueurl|queue|topic|)$/i.test(name) && /^['"]?[\w-]+['"]?$/.test(value) && !queue) queue = value;
     else if (/^messagededuplicationid$/i.test(name)) deduplication = `, deduplication id ${value}`;
+    else if (/^(?:key|messagegroupid)$/i.test(name)) assembly.keyedSends.push(out.source.line);
     else
       throw new UserError(
         `The checker doesn't take "${item}" in a send.`,
@@ -81,7 +83,13 @@ function asPublish({ assembly }: Emitter, text: string): string | undefined {
 
 function bodyAndOptionsOf(text: string): readonly string[] {
   const items = itemsOf(text.startsWith('(') ? text : `(${text.replace(/^(?:to )?([\w-]+) /i, '$1, ')})`) ?? [text];
-  return /^\{ ?QueueUrl\b/i.test(items[0] ?? '') ? spread(items) : items;
+  if (!/^\{ ?(?:QueueUrl\b|topic\b.*\bmessages\b)/i.test(items[0] ?? '')) return items;
+  // KafkaJS takes a list of messages.
+  return spread(items).flatMap((item) => {
+    const [name, value] = entryOf(item);
+    const messages = name === 'messages' ? itemsOf(value) : undefined;
+    return messages?.length === 1 ? spread(messages) : item;
+  });
 }
 
 function asProviderCall(out: Emitter, text: string): string | undefined {

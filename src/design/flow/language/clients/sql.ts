@@ -1,5 +1,7 @@
 /** SQL as a driver takes it: in quotation marks, with the values of its placeholders after it. */
 import { itemsOf } from '../arguments.ts';
+import { ROW_COUNT, type Emitter } from '../emitter.ts';
+import { mentions, type Sentence } from '../outline.ts';
 
 const CALL =
   /^(?!log|console)\w+\.\w+\( ?(?:ctx, )?f?("""|["'`]) ?((?:select .+ from |insert |update \S+ set |delete from |with \S+ as |(?:begin|commit|rollback)\b(?![:-])).*?);? ?\1 ?(?:,(.*?))?\)(?:\.fetchone\(\))?$/i;
@@ -19,5 +21,25 @@ export const withoutTransactionCall = (text: string): string =>
     .replace(/^(?:\w+ = )?(?:db|conn|connection|tx|txn)\.(begin|commit|rollback)\(\)$/i, '$1')
     .replace(/^defer \w+\.rollback\(\)$/i, 'pass');
 
-/** Where drivers put the number of rows in their result. */
-export const COUNT_FIELDS = ['rowcount', 'affectedrows', 'length', 'rows.length'];
+/**
+ * Joins a cursor's `execute` with the `fetchone` after it.
+ * @param rest the sentences after it, from which it takes that one
+ */
+export function takeFetch(sentence: Sentence, rest: Sentence[]): readonly Sentence[] | undefined {
+  const [, names, index] = /^\(?([\w, ]+?)\)? = \w+\.fetchone\(\)(\[\d\])?$/.exec(rest[0]?.text ?? '') ?? [];
+  if (names === undefined || sqlInCall(sentence.text) === undefined) return undefined;
+  const fetch = rest.shift()!;
+  const query = { ...sentence, text: `${index ? 'fetched' : names.replace(/,$/, '')} = ${sentence.text}` };
+  return index ? [query, { ...fetch, text: `${names} = fetched${index}` }] : [query];
+}
+
+/** Gives a driver's result its number of rows. If the operation reads its fields, it's a row even with one column. */
+export function completeResult(out: Emitter, name: string, operation: readonly Sentence[]): void {
+  const { into } = out.instructions.findLast((each) => 'query' in each)!;
+  out.tuples.set(
+    name,
+    into.map((index) => out.assembly.variables[index]!).filter((each) => each !== name),
+  );
+  for (const field of ['rowcount', 'affectedrows', 'length', 'rows.length']) out.assign(`${name}.${field}`, ROW_COUNT);
+  if (mentions(operation, new RegExp(`\\b${name}\\??[.[]`, 'i'))) out.assign(name, out.expression('rows > 0 or null'));
+}
