@@ -20,13 +20,17 @@ export class Witness extends Actor<S3Message, S3Note> {
     if (message.type === 'change') {
       const { key, version } = message;
       state.versions = { ...state.versions, [key]: Math.max(version, state.versions[key] ?? 0) };
-      this.context.send(from, { type: 'noted', key, version });
+      this.context.send(from, { ...message, type: 'noted' });
     }
     if (message.type === 'check')
       this.context.send(from, {
         type: 'checked',
         task: message.task,
-        isLatest: state.versions[message.key] === message.version,
+        isLatest: this.isLatest(message.key, message.version),
       });
+  }
+
+  protected isLatest(key: string, version: number): boolean {
+    return this.state.versions[key] === version;
   }
 }

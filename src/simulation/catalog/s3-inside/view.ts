@@ -80,7 +80,7 @@ export function summaryOf(node: Node<unknown>): string {
   if (life instanceof S3Client) return summaryOfApplication(life);
   if (life instanceof FrontEnd) return `${Object.keys(life.state.cache).length} cached`;
   if (life instanceof QuorumWitness) {
-    const latest = Math.max(life.state.floor, ...life.state.versions.values());
+    const latest = Math.max(life.state.floor, ...Object.values(life.state.versions));
     return life.state.recovery ? 'recovering' : latest === 0 ? 'no writes' : `latest is #${latest}`;
   }
   const { nodes } = chainOn(disk);
