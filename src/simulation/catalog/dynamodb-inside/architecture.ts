@@ -34,7 +34,7 @@ import { ABOUT } from './about.ts';
 import { insideParameters } from './parameters.ts';
 import { sayRecord } from './phrases.ts';
 import { STEPS } from './steps.ts';
-import { copyLeft, remarkOn, roleOf } from './view.ts';
+import { remarkOn, roleOf } from './view.ts';
 
 type Moment = PicturedMoment<InsideMessage>;
 
@@ -110,8 +110,11 @@ function healthOfGroup(moment: Moment): Remark[] {
 function copies({ simulator: { nodes }, nameOf }: Moment): Remark[] {
   return STORAGE_NODES.flatMap((node): Remark[] => {
     const { life } = nodes[node]!;
-    const left = life instanceof StorageNode && copyLeft(life);
-    return left ? [{ text: `${nameOf(node)} will have ${left}`, tone: 'active' }] : [];
+    if (!(life instanceof StorageNode) || !life.state.copy) return [];
+    const { of, partsLeft, idleSeconds } = life.state.copy;
+    // A part comes every second while there is a leader to send it.
+    if (idleSeconds > 1) return [{ text: `The copy to ${nameOf(node)} has stalled`, tone: 'warning' }];
+    return [{ text: `${nameOf(node)} will have the ${of} in ${partsLeft} s`, tone: 'active' }];
   });
 }
 

@@ -108,11 +108,6 @@ function remarkOnApplication({ state: { attempt, call, last } }: Application, { 
   return { text: last ? `${word(last.key)} = ${last.value ?? 'nothing'}` : 'idle', tone: 'plain' };
 }
 
-/** How much longer a node's copy takes; undefined if it is making none. */
-export function copyLeft({ state: { copy } }: StorageNode): string | undefined {
-  return copy ? `the ${copy.of} in ${copy.partsLeft} s` : undefined;
-}
-
 export const describeNode = describeByRole(
   roleOf,
   {

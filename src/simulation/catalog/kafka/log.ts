@@ -52,6 +52,8 @@ function producerOf(moment: Moment): LogClient {
     const detail = `${recordName(sequence)} acknowledged`;
     if (copies === 0) return logLabel('✗ lost', 'bad', detail);
     if (hasLeader && !holders.includes(leader)) return logLabel('✗ not on the leader', 'bad', detail);
+    const offline = holders.filter((id) => nodes[id]!.status === 'crashed').length;
+    if (offline > 0) return logLabel(`${counted(copies, 'copy', 'copies')}, ${offline} offline`, 'warning', detail);
     return logLabel(counted(copies, 'copy', 'copies'), copies === 1 ? 'warning' : 'good', detail);
   });
   const rejected = notesUntil<KafkaNote>(moment).flatMap(({ note }) => (note.note === 'rejected' ? note.sequence : []));
