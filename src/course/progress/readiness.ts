@@ -100,8 +100,9 @@ function countingAttempts(past: readonly PastInterview[]): Attempt[] {
     for (const challenge of challenges) {
       // Scenarios share their deep dives.
       const key = challenge.dive ?? `${scenarioKey}/${challenge.id}`;
-      const before = seen.get(key) ?? seen.get(scenarioKey);
-      const isFresh = before === undefined || daysUntil(at, before) >= MIN_DAYS_BETWEEN;
+      const isFresh = [seen.get(key), seen.get(scenarioKey)].every(
+        (before) => before === undefined || daysUntil(at, before) >= MIN_DAYS_BETWEEN,
+      );
       if (wasMissed(challenge) || (isChecked(challenge) && isFresh && !isGuided))
         counting.set(key, { ...challenge, scenario });
       seen.set(key, at);

@@ -1,5 +1,11 @@
 import assert from 'node:assert/strict';
-import { answeredInRound, questionsIn, resultsOf, roundsOf } from '../../../src/course/progress/assessment.ts';
+import {
+  answeredInRound,
+  latestResults,
+  questionsIn,
+  resultsOf,
+  roundsOf,
+} from '../../../src/course/progress/assessment.ts';
 import type { Assessment } from '../../../src/course/pack/model.ts';
 import { merged, NO_PROGRESS, type Progress } from '../../../src/course/progress/progress.ts';
 import { answering, topic } from '../practice/topics.ts';
@@ -25,6 +31,26 @@ describe('an assessment', () => {
     assert.deepEqual([roundsOf(begun, assessment), resultsOf(begun, assessment)], [0, []]);
     const finished = answeredInRound(begun, assessment, questions[0]!, false, 2);
     assert.deepEqual([roundsOf(finished, assessment), resultsOf(finished, assessment)], [1, [0.5]]);
+  });
+
+  it("gives its latest result to its module's topics", () => {
+    const [inside, outside] = ['a', 'b'].map((topicId) => ({ packId: 'core', topicId }));
+    const modules = [{ assessment, topics: [inside] }, { topics: [outside] }];
+    const resultOf = latestResults(round(round(NO_PROGRESS, false, 10), true, 20), modules);
+    assert.deepEqual([inside, outside].map(resultOf), [0.5, undefined]);
+  });
+
+  it('stores the ends of its rounds under their released id', () =>
+    assert.ok('core/assessments/basics/rounds' in round(NO_PROGRESS, true, 10).items));
+
+  it("takes an earlier version's round for finished from 80% of today's questions, wherever the new ones are", () => {
+    const { questions: ten } = topic('ten', 10);
+    const earlier = answering({ ...assessment, questions: ten }, '+'.repeat(10), 1);
+    const withNew = (count) => ({ ...assessment, questions: [...topic('new', count).questions, ...ten] });
+    assert.deepEqual(
+      [2, 3].map((count) => roundsOf(earlier, withNew(count))),
+      [1, 0],
+    );
   });
 
   it('asks the same questions again if there are no others', () => {

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
-import { masteryOf } from '../../../src/course/progress/mastery.ts';
+import { countMastered, masteryOf } from '../../../src/course/progress/mastery.ts';
+import { skipped } from '../../../src/course/progress/path.ts';
 import { answered, NO_PROGRESS, questionKey, rated } from '../../../src/course/progress/progress.ts';
 
 const NOON = new Date(2026, 0, 5, 12).getTime();
@@ -55,6 +56,29 @@ describe('mastery of a topic', () => {
       { exercises: [{ exerciseId: 'code' }], core: { exercises: ['code'] } },
     ])
       assert.equal(masteryOf(after(right('q')), { ...topic, ...more }).state, 'in-progress');
+  });
+
+  it('needs every question, and misses only those that were answered', () => {
+    const longer = { ...topic, questions: [...topic.questions, { questionId: 'r', kind: 'choice' }] };
+    assert.deepEqual(masteryOf(NO_PROGRESS, longer), { state: 'new', missed: 0 });
+    assert.deepEqual(masteryOf(after(right('q')), longer), { state: 'in-progress', missed: 0 });
+    assert.deepEqual(masteryOf(after(right('q'), wrong('r'), right('r', 1)), longer), {
+      state: 'in-progress',
+      missed: 1,
+    });
+  });
+
+  it('takes a solved drill if there is no quiz', () => {
+    assert.deepEqual(masteryOf(after(wrong('q')), topicWith('flow')), { state: 'in-progress', missed: 1 });
+    assert.equal(masteryOf(after(right('q')), topicWith('flow')).state, 'done');
+  });
+
+  it("isn't won by skipping", () =>
+    assert.equal(masteryOf(skipped(NO_PROGRESS, [keyOf('q')], NOON), topic).state, 'skipped'));
+
+  it('is counted over the required topics', () => {
+    const others = [{ topicId: 'b' }, { topicId: 'c' }, { optional: true }].map((each) => ({ ...topic, ...each }));
+    assert.deepEqual(countMastered(after(right('q')), [topic, ...others]), { done: 1, of: 3 });
   });
 
   it("doesn't take the rating “hard” for a wrong answer", () =>

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { designReadiness, weakestSubjects } from '../../../src/course/progress/readiness.ts';
+import { behavioralReadiness, designReadiness, weakestSubjects } from '../../../src/course/progress/readiness.ts';
 
 /** An interview with one challenge. */
 const mock = (day: number, standing: string, { questionId = 'd0', isGuided = false, own, ...challenge } = {}) => ({
@@ -51,8 +51,45 @@ describe('the weakest subjects', () => {
 
   it("leave out what wasn't checked", () => assert.deepEqual(after(mock(1, 'not checked')), []));
 
+  it('put the one with fewer successes first in a tie', () => {
+    const past = [
+      mock(1, 'unsolved'),
+      mock(3, 'held', { id: 'b' }),
+      mock(5, 'unsolved', { id: 'c', subject: 'Races' }),
+    ];
+    assert.deepEqual(after(...past), ['Races: 1', 'Hot keys: 1']);
+  });
+
+  it('count a miss in a guided round, and right after a success', () => {
+    assert.deepEqual(after(mock(1, 'unsolved', { isGuided: true })), ['Hot keys: 1']);
+    assert.deepEqual(after(mock(1, 'held'), mock(1, 'unsolved')), ['Hot keys: 1']);
+  });
+
+  it("aren't cleared by an unchecked or a guided attempt", () => {
+    for (const later of [mock(3, 'not checked'), mock(3, 'held', { isGuided: true })])
+      assert.deepEqual(after(mock(1, 'unsolved'), later), ['Hot keys: 1']);
+  });
+
+  it('take a deep dive for the same one in every scenario', () => {
+    const dive = (day, standing, more) => mock(day, standing, { dive: 'hot', questionId: `d${day}`, ...more });
+    assert.deepEqual(after(dive(1, 'unsolved'), dive(3, 'held')), []);
+    assert.deepEqual(after(dive(1, 'unsolved'), dive(2, 'held')), ['Hot keys: 1']);
+    assert.deepEqual(after(dive(1, 'unsolved'), dive(3, 'held', { own: 'A kiosk' }), dive(4, 'held')), ['Hot keys: 1']);
+  });
+
+  it("aren't cleared right after the review of the same scenario", () =>
+    assert.deepEqual(after(mock(1, 'unsolved'), mock(5, 'held', { id: 'b' }), mock(5, 'held')), ['Hot keys: 1']));
+
   it('keep a subject until it is solved days later', () => {
     assert.deepEqual(after(mock(1, 'unsolved'), mock(1, 'held')), ['Hot keys: 1']);
     assert.deepEqual(after(mock(1, 'unsolved'), mock(3, 'held')), []);
   });
+});
+
+describe('readiness for a behavioral round', () => {
+  it('takes a story for each principle, up to eight', () =>
+    assert.deepEqual(
+      [0, 3, 16].map((principles) => behavioralReadiness([], principles)),
+      [undefined, { done: 0, of: 3 }, { done: 0, of: 8 }],
+    ));
 });

@@ -15,14 +15,18 @@ const SAFE = flow('update stock set n = n - 1 where id = 1 and n > 0');
 const UNSAFE = flow('update stock set n = n - 1 where id = 1');
 const INVALID = flow('update unknown set n = 0');
 
-const outcomeOf = (...flows) =>
+const resultOf = (...flows) =>
   checkRace(
     { kind: 'race' },
     { text: ['flowchart LR', 'users[Users] --> api[API] --> db[(PostgreSQL)]', ...flows.flat()].join('\n') },
-  ).outcome;
+  );
+const outcomeOf = (...flows) => resultOf(...flows).outcome;
 
 describe('the race check of a drawing with several flows', () => {
   it('holds if all are safe', () => assert.equal(outcomeOf(SAFE, SAFE), 'held'));
   it('stays open if a later one could not be checked', () => assert.equal(outcomeOf(SAFE, INVALID), 'open'));
+  it('leaves none out without a question', () => assert.deepEqual(resultOf(SAFE, SAFE).notChecked, []));
+  it('names the first that could not be checked', () =>
+    assert.match(resultOf(INVALID, flow('update other set n = 0')).fact, /"unknown"/));
   it('breaks if any is unsafe', () => assert.equal(outcomeOf(SAFE, INVALID, UNSAFE), 'broke'));
 });

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { Binding } from '../../../../src/design/checks/challenges/binding.ts';
 import { playChallenge } from '../../../../src/design/checks/challenges/play.ts';
 import { judgeSizing } from '../../../../src/design/checks/challenges/sizing.ts';
+import { expectText } from '../../../harness/expected.ts';
 import { loadWith } from './loads.ts';
 
 const sizingOf = (...load) => judgeSizing(new Binding(loadWith(...load)));
@@ -24,6 +25,14 @@ describe('a fleet for a load that needs ten servers', () => {
     assert.deepEqual(
       [9, 11, 100].map((servers) => playChallenge(loadWith({ servers })).outcome),
       ['broke', 'held', 'oversized'],
+    ));
+
+  it("isn't judged if it's overloaded", () => assert.equal(sizingOf({ servers: 9 }), undefined));
+
+  it('needs a whole server for part of one', () =>
+    assert.deepEqual(
+      [109, 110].map((servers) => sizingOf({ servers }, {}, { rate: 105 }).verdict),
+      ['generous', 'oversized'],
     ));
 
   it("needn't count on full batches", () =>
@@ -49,4 +58,16 @@ describe('the pace of a job', () => {
 
   it('gets a question above 90% of the capacity', () =>
     assert.deepEqual([playAt(45).sizing.verdict, playAt(46).sizing.verdict], ['sound', 'tight']));
+});
+
+describe("the interviewer's remark", () => {
+  it('has the arithmetic of each verdict', () => {
+    const fleets = [12, 18, 50, 200].map((servers) => sizingOf({ servers }, {}, { rate: 105 }));
+    const fixed = [200, 105].map((rate) => sizingOf({}, { takes: { rate, servers: 1 } }));
+    const lines = [...fleets, ...fixed].flatMap(({ verdict, fact, followUp }) => [
+      `${verdict}: ${fact}`,
+      ...Object.values(followUp ?? {}).map((text) => `  ${String(text)}`),
+    ]);
+    return expectText(new URL('sizing.txt', import.meta.url), lines);
+  });
 });
