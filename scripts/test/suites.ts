@@ -36,8 +36,8 @@ const RUNTIMES = 'test/runtimes/**/*.test.ts';
 /** The scenario in test/host/scenarios.ts that the smoke suite opens. */
 const SMOKE = 'smoke';
 
-/** Browser tests that `npm test` runs: the crawl, and short ones whose code it doesn't reach. */
-const QUICK_BROWSER_TESTS = [CRAWL, 'test/webviews/bridge.test.ts', 'test/webviews/whiteboard/run.test.ts'];
+/** Browser tests that `npm test` runs: the crawl, and a short one whose code it doesn't reach. */
+const QUICK_BROWSER_TESTS = [CRAWL, 'test/webviews/bridge.test.ts'];
 
 /** A single job, so that it runs once however many suites need it. */
 const BUILD_ALL = toolJob(BUILD, [

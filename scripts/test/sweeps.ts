@@ -10,18 +10,20 @@ export const WHOLE_COURSE = 'test/authoring/check/core-pack.test.ts';
 /** Every lesson, exercise, scenario or simulation. */
 const ALL_CONTENT = [
   'course/grader/{capstone,exercises}',
-  'authoring/check/deep-dives',
+  'authoring/check/{challenges,deep-dives}',
   'course/interview/deep-dives/core',
   'course/mistakes/record',
-  'course/pack/{first-screen,schema,symptoms}',
-  'course/practice/{cards,learners}',
+  'course/pack/{core-pack,first-screen,schema,symptoms}',
+  'course/practice/{cards,learners,question-bank}',
   'course/progress/built-in-path',
   'design/checks/paths/drawings',
+  'design/drawing/reading/examples',
+  'design/flow/{play/schedule,questions}',
   'engine/protocols/checkpoints',
   'hosts/language-server/{completion,formatting}',
   'course/pack/legacy/guides/{samples,translate}',
   'simulation/catalog/{answers,checkpoints,contract,faults,flaws,impossible-commands,known-searches,labels}',
-  'simulation/catalog/{narration,sweeps,kit/predictions,kit/vocabulary}',
+  'simulation/catalog/{main-views,narration,sweeps,kit/predictions,kit/vocabulary}',
   'simulation/playground/monkey/monkey',
   'simulation/scenario/{library,print,recorded,reference}',
   'simulation/simulators/simulators',
@@ -32,7 +34,9 @@ const ALL_CONTENT = [
 
 /** Many seeds, exhaustive searches, long runs and inputs at their limits. */
 const LONG_RUNS = [
-  'design/report/{answers,explanations,properties}',
+  'design/checks/{challenges/play,paths/properties}',
+  'design/flow/engine/{recorded,reduction}',
+  'design/report/{answers,explanations,properties,steady-state}',
   'engine/check/{effort,consistency/budget,consistency/definitions,import/import,search/partial-order}',
   'engine/check/linearizability/{direct,exhaustive,long-histories,random}',
   'engine/check/transactions/{database,exhaustive,scale}',
@@ -51,10 +55,10 @@ const LONG_RUNS = [
 
 /** Real processes, threads, compilers and servers. */
 const PROGRAMS = [
-  'authoring/check/simulations',
-  'course/grader/{escape,grader,search,worker-grader}',
+  'authoring/check/{diagrams,simulations}',
+  'course/grader/{escape,grader,search,shortened,worker-grader}',
   'hosts/assistant-tools/{designs,tools}',
-  'hosts/cli/{check-history,dsim,dsim-bin,grade,judge-design,mcp,serve}',
+  'hosts/cli/{check-history,dsim,dsim-bin,grade,judge-design,mcp,repeat,serve}',
   'hosts/language-server/process',
   'hosts/vscode/{authoring/check-worker,measuring-thread,scenario/programs,search-thread}',
   'programs/{own-code/remote-session,own-code/worker-pool,runtime/launch,services/cluster,services/perform}',
@@ -68,8 +72,8 @@ const PROGRAMS = [
 
 /** Whole interviews and other long journeys in a stand-in for VS Code. */
 const JOURNEYS = [
-  'hosts/vscode/panels/interview/interview-flow',
-  'hosts/vscode/{activate,experience/experience}',
+  'hosts/vscode/panels/{interview/any-question,interview/interview-flow,simulation/guided}',
+  'hosts/vscode/{activate,experience/experience,exploration}',
   'transcripts/{design-round,detours,editor,menus,verdicts}',
 ];
 

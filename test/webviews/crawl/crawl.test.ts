@@ -8,7 +8,7 @@ import { readFileSync } from 'node:fs';
 import { inProject } from '../../../scripts/lib/project.ts';
 import { isPuzzle } from '../../../src/course/pack/core.ts';
 import { SIMULATORS } from '../../harness/simulators.ts';
-import { playFlashSaleIn } from '../../host/ui/flash-sale.ts';
+import { playFlashSaleIn, press } from '../../host/ui/flash-sale.ts';
 import { startCrawler } from './crawler.ts';
 
 const { pack } = JSON.parse(readFileSync(inProject('dist/course.json'), 'utf8')).result;
@@ -62,14 +62,17 @@ describe('the course in its panels', () => {
     await page.locator('figure.figure .pane').waitFor();
   });
 
-  it('a mock interview, from its start to its review', async () => {
+  // test/host/ui/interview.test.ts also plays it to its end, in the real editor.
+  const isWhole = wanted?.includes('design-levels') ?? true;
+  it(`a mock interview, ${isWhole ? 'from its start to its review' : 'up to its first stage'}`, async () => {
     await crawler.parts.panels.interview.open(
       { interview: 'design', scenario: { packId, topicId: 'design-levels', questionId: 'flash-sale' } },
       1,
     );
     await crawler.visit();
-    await playFlashSaleIn(crawler.page.mainFrame(), crawler.look);
-    await crawler.look('the review');
+    if (isWhole) await playFlashSaleIn(crawler.page.mainFrame(), crawler.look);
+    else await press(crawler.page.mainFrame(), 'Start');
+    await crawler.look('at the end');
   });
 
   crawls('technical round', 'pages', '', 'page', () => crawler.run('mockInterview', { round: 'technical' }));
