@@ -176,9 +176,6 @@ export type Question = Loaded<WrittenQuestion> & {
 
 type OpenQuestion = Extract<Question, { rubric: unknown }>;
 
-/** How good answers differ by the level of the candidate. */
-export type Levels = NonNullable<OpenQuestion['levels']>;
-
 /** A number that a candidate estimates: a product of other numbers, which may be their own earlier estimates. */
 export type Estimate = OpenQuestion['estimates'][number];
 

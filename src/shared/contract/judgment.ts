@@ -14,8 +14,6 @@ export const Confirmations = v.object({
 });
 export type Confirmations = v.InferOutput<typeof Confirmations>;
 
-export const NOTHING_CONFIRMED: Confirmations = { paths: {}, answers: {} };
-
 export interface Judgment {
   /** `flawed` if any finding counts; otherwise `open` while any question has no answer. */
   readonly outcome: 'sound' | 'flawed' | 'open';

@@ -156,7 +156,7 @@ export const ReviewedPoint = v.object({
 });
 export type ReviewedPoint = v.InferOutput<typeof ReviewedPoint>;
 
-export { Grade, GRADES } from './scorecard.ts';
+export { GRADES } from './scorecard.ts';
 
 /** For each point of a rubric, whether the answer covers it; null until it is marked. */
 const Marks = v.array(v.nullable(v.boolean()));

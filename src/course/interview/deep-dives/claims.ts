@@ -10,8 +10,6 @@ export interface Claims {
   readonly estimates: ReadonlyMap<string, number>;
 }
 
-export const NO_CLAIMS: Claims = { roles: undefined, estimates: new Map() };
-
 export function rolesIn(design: string): Claims['roles'] {
   const { boxes, arrows } = readDesign(design);
   if (arrows.length === 0) return undefined;

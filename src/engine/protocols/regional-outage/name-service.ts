@@ -14,8 +14,6 @@ import { FIRST_PLAN } from './planner.ts';
 /** Safeguards against old plans. */
 export type Guard = 'none' | 'fence' | 'keep-current';
 
-export const GUARDS: readonly Guard[] = ['none', 'fence', 'keep-current'];
-
 interface Endpoint {
   /** The plan that its record points to. */
   readonly plan: PlanNumber;

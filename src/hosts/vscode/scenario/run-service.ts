@@ -3,7 +3,6 @@
  * started for it.
  */
 import { isAbsolute } from 'node:path';
-import type * as vscode from 'vscode';
 import type { Scene } from '../../../engine/scene/scene.ts';
 import { yieldToEventLoop } from '../../../shared/os/platform.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
@@ -206,6 +205,3 @@ export class RunService implements Disposable {
     ));
   }
 }
-
-/** The file that a scenario's text comes from; undefined if there is none. */
-export type Origin = vscode.Uri | undefined;

@@ -1,6 +1,6 @@
 /** Shows requests and the read model's lag. */
 import type { ElementsView, OperationView, SeriesView } from '../../../shared/contract/elements.ts';
-import { dollars, upcast, type Recorded } from '../../../engine/protocols/event-sourcing/account.ts';
+import { dollars } from '../../../engine/protocols/event-sourcing/account.ts';
 import { formatRequest } from '../../../engine/protocols/event-sourcing/client.ts';
 import type { BankMessage, BankNote } from '../../../engine/protocols/event-sourcing/messages.ts';
 import { HANDLERS, HISTORY, READ_MODEL, STORE } from '../../../engine/protocols/event-sourcing/system.ts';
@@ -9,8 +9,6 @@ import type { TracedMoment } from '../kit/definition.ts';
 import { linksThrough } from '../kit/links.ts';
 import { notesUntil, type Noted } from '../kit/notes.ts';
 import { bankParameters } from './parameters.ts';
-
-const SIGNS = { deposited: '+', withdrawn: '−', declined: '×' } as const;
 
 export function bankElements(moment: TracedMoment<BankMessage>): Partial<ElementsView> {
   const notes = notesUntil<BankNote>(moment);
@@ -22,8 +20,6 @@ export function bankElements(moment: TracedMoment<BankMessage>): Partial<Element
     series: [lag],
   };
 }
-
-export const markOf = ({ event }: Recorded): string => `${SIGNS[upcast(event).type]}${upcast(event).amount}`;
 
 function requestsIn(notes: readonly Noted<BankNote>[], hasTokens: boolean): Iterable<OperationView> {
   const requests = new Map<string, OperationView>();

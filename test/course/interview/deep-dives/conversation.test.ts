@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import * as v from 'valibot';
-import { NO_CLAIMS, type Claims } from '../../../../src/course/interview/deep-dives/claims.ts';
+import type { Claims } from '../../../../src/course/interview/deep-dives/claims.ts';
 import { answerDive, startDive, startingWith } from '../../../../src/course/interview/deep-dives/conversation.ts';
 import { recordOfDive } from '../../../../src/course/interview/challenges/record.ts';
 import { hasOnlyMiscalculated, outcomeOf } from '../../../../src/course/interview/deep-dives/outcome.ts';
@@ -8,6 +8,7 @@ import { DiveState, NONE_OF_THESE, stepOf } from '../../../../src/course/intervi
 import type { DiveMove } from '../../../../src/shared/contract/dives.ts';
 import { UserError } from '../../../../src/shared/util/user-error.ts';
 import { choice, DIVE, sampleDive } from '../../pack/deep-dives/sample.ts';
+import { NO_CLAIMS } from './mocks.ts';
 
 const pick = (id: string): DiveMove => ({ kind: 'pick', id });
 const number = (text: string): DiveMove => ({ kind: 'number', text });

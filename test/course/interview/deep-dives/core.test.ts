@@ -1,7 +1,6 @@
 /** Plays the built-in course's deep dives, as each scenario fills them in. */
 import assert from 'node:assert/strict';
 import { giveawaysIn } from '../../../../src/authoring/check/deep-dives.ts';
-import { NO_CLAIMS } from '../../../../src/course/interview/deep-dives/claims.ts';
 import { answerDive, startDive } from '../../../../src/course/interview/deep-dives/conversation.ts';
 import { outcomeOf } from '../../../../src/course/interview/deep-dives/outcome.ts';
 import { NONE_OF_THESE, probeOf, stepOf } from '../../../../src/course/interview/deep-dives/state.ts';
@@ -9,7 +8,7 @@ import { divesOf, withoutRepeats, type Dive, type Probe } from '../../../../src/
 import { corePack } from '../../pack/loaded.ts';
 import type { DiveMove, DiveOutcome, DiveStep } from '../../../../src/shared/contract/dives.ts';
 import { shuffled } from '../../../../src/shared/util/shuffle.ts';
-import { repeatsInTenth } from './mocks.ts';
+import { repeatsInTenth, NO_CLAIMS } from './mocks.ts';
 import { choicesIn, successByRule } from './tells.ts';
 
 type Options = DiveStep['options'];

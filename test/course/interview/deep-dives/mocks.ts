@@ -1,13 +1,14 @@
 /** Plays the deep dives of whole mocks, and measures what repeats. */
 import type { Agenda } from '../../../../src/course/interview/challenges/agenda.ts';
 import { advance, makeMove, openDive, type Round } from '../../../../src/course/interview/challenges/round.ts';
-import { NO_CLAIMS } from '../../../../src/course/interview/deep-dives/claims.ts';
 import { historyOf, type History } from '../../../../src/course/interview/deep-dives/history.ts';
 import { stepOf } from '../../../../src/course/interview/deep-dives/state.ts';
 import { roomIn } from '../../../../src/course/interview/stages/timetable.ts';
 import type { Dive } from '../../../../src/course/pack/deep-dives/dive.ts';
 import { shuffled } from '../../../../src/shared/util/shuffle.ts';
 import { expertMove } from '../interviewee.ts';
+
+export const NO_CLAIMS = { roles: undefined, estimates: new Map() };
 
 export const NO_ROUND: Round = { design: '', challenges: [], dives: [] };
 

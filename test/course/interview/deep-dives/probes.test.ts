@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
-import { NO_CLAIMS } from '../../../../src/course/interview/deep-dives/claims.ts';
 import { startDive } from '../../../../src/course/interview/deep-dives/conversation.ts';
 import { answerProbe, askNext, nextProbe } from '../../../../src/course/interview/deep-dives/probes.ts';
 import { stepOf } from '../../../../src/course/interview/deep-dives/state.ts';
 import { sampleDive } from '../../pack/deep-dives/sample.ts';
+import { NO_CLAIMS } from './mocks.ts';
 
 const dive = sampleDive({ estimates: { backlog: 'peak' } });
 const [flow, draw, b, a, backlog] = dive.approaches[1].probes;

@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict';
 import { recordOfDive } from '../../../../src/course/interview/challenges/record.ts';
-import { NO_CLAIMS } from '../../../../src/course/interview/deep-dives/claims.ts';
 import { startDive } from '../../../../src/course/interview/deep-dives/conversation.ts';
 import {
   answerAloud,
@@ -11,6 +10,7 @@ import {
 import { outcomeOf } from '../../../../src/course/interview/deep-dives/outcome.ts';
 import { stepOf } from '../../../../src/course/interview/deep-dives/state.ts';
 import { sampleDive } from '../../pack/deep-dives/sample.ts';
+import { NO_CLAIMS } from './mocks.ts';
 
 const dive = sampleDive();
 const WORDS = 'I would let them wait in line.';

@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import { NOTHING_CONFIRMED } from '../../../../src/shared/contract/judgment.ts';
 import { canTake, hasImpossibleClaim, suits } from '../../../../src/design/checks/paths/abilities.ts';
 import { box, GUESSED, model } from './models.ts';
 import { duty } from './shop.ts';
@@ -15,7 +14,7 @@ const conditions = {
 
 function judgment(cdn: string, api: string, answers = {}) {
   const text = `flowchart LR\n  users --> cdn["CDN<br/>${cdn}"] --> api["API<br/>${api}"] --> db[(PostgreSQL)]`;
-  return judgeDesign(text, conditions, { ...NOTHING_CONFIRMED, answers });
+  return judgeDesign(text, conditions, { paths: {}, answers });
 }
 
 describe('a label', () => {

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { counts, NOTHING_CONFIRMED } from '../../../../src/shared/contract/judgment.ts';
+import { counts } from '../../../../src/shared/contract/judgment.ts';
 import { assess } from '../../../../src/design/checks/assess.ts';
 import { checksOf } from '../../../../src/course/pack/design-checks.ts';
 import { examples } from '../../../harness/expected.ts';
@@ -10,7 +10,7 @@ import { judgeDesign } from './judged.ts';
 describe("drawings for the course's design questions", () => {
   examples(new URL('./drawings.txt', import.meta.url), function* (drawing, title) {
     const [id, quality] = title.split(/, |: /);
-    const judgment = judgeDesign(drawing, questions.get(id).conditions, NOTHING_CONFIRMED);
+    const judgment = judgeDesign(drawing, questions.get(id).conditions, { paths: {}, answers: {} });
     // Rewriting the file must not be able to accept a wrong verdict.
     const { outcome, reason } = assess({ text: drawing }, checksOf(scenarios.get(id)));
     assert.notEqual(outcome, quality === 'good' ? 'flawed' : 'sound', reason);
@@ -23,7 +23,7 @@ describe("drawings for the course's design questions", () => {
 
   for (const [id, { design, conditions }] of questions)
     it(`finds the solution of ${id} sound, without any question`, () => {
-      const { outcome, questions: asked, reason } = judgeDesign(design, conditions, NOTHING_CONFIRMED);
+      const { outcome, questions: asked, reason } = judgeDesign(design, conditions, { paths: {}, answers: {} });
       assert.deepEqual(
         asked.filter(({ answer }) => !answer).map(({ text }) => text),
         [],

@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import { Session } from 'node:inspector/promises';
 import type { Conditions } from '../../../../src/shared/contract/conditions.ts';
-import { NOTHING_CONFIRMED } from '../../../../src/shared/contract/judgment.ts';
 import { withConditions } from '../../../../src/design/checks/conditions.ts';
 import { withChanges } from '../../../../src/design/drawing/model/changes.ts';
 import { runnable } from '../../../../src/design/drawing/model/model.ts';
@@ -45,7 +44,8 @@ describe('the model of a design', () => {
       chart('foo --> bar --> baz'),
     ];
     const parses = await parsesDuring(() => {
-      for (const text of drawings) assert.match(judgeDesign(text, CONDITIONS, NOTHING_CONFIRMED).text!, /\d servers/);
+      for (const text of drawings)
+        assert.match(judgeDesign(text, CONDITIONS, { paths: {}, answers: {} }).text!, /\d servers/);
     });
     assert.equal(parses, drawings.length);
   });

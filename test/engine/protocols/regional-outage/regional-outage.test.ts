@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { HostManager } from '../../../../src/engine/protocols/regional-outage/host-manager.ts';
 import { LoadBalancer } from '../../../../src/engine/protocols/regional-outage/load-balancer.ts';
 import type { OutageNote } from '../../../../src/engine/protocols/regional-outage/messages.ts';
-import { GUARDS, type Guard, NameService } from '../../../../src/engine/protocols/regional-outage/name-service.ts';
+import { type Guard, NameService } from '../../../../src/engine/protocols/regional-outage/name-service.ts';
 import { outageSystem } from '../../../../src/engine/protocols/regional-outage/system.ts';
 import { itemsOf } from '../../../../src/engine/protocols/past.ts';
 import { MINUTE, SECOND } from '../../../../src/engine/sim/time.ts';
@@ -30,7 +30,7 @@ describe('the DNS automation of a region', () => {
   });
 
   it('never loses the endpoint with either protection', () => {
-    for (const guard of GUARDS.filter((each) => each !== 'none')) {
+    for (const guard of ['fence', 'keep-current']) {
       for (let second = 1_200; second < 1_260; second += 5) {
         const { endpoint, notes } = region(25, stalledUntil(second), guard);
         assert.ok(!endpoint.isEmpty && endpoint.plan >= 24, `${guard}, ${second} s: plan ${endpoint.plan}`);

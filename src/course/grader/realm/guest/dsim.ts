@@ -61,5 +61,3 @@ export function createDsim(intrinsics: Intrinsics, host: HostBridge, lives: Live
 
   return { module: freeze({ __esModule: true, sleep: freeze(sleep) }), store, context };
 }
-
-export type Dsim = ReturnType<typeof createDsim>;
