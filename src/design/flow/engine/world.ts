@@ -218,7 +218,9 @@ export function ownAttempt(world: World, position: number): Attempt {
   const attempt = { ...world.attempts[position]! };
   attempt.variables = attempt.variables.slice();
   if (attempt.transactions.length > 0) attempt.transactions = attempt.transactions.map((each) => ({ ...each }));
-  world.attempts = world.attempts.with(position, attempt);
+  const attempts = world.attempts.slice();
+  attempts[position] = attempt;
+  world.attempts = attempts;
   return attempt;
 }
 
@@ -297,10 +299,16 @@ const rankOf = (attempt: Attempt): number =>
 
 const byRank = (one: Attempt, other: Attempt): number => rankOf(one) - rankOf(other);
 
-/** Most of these lists are in order already, and sorting even a short one is slow. */
+/** An insertion sort, since these lists are short and mostly in order, and the built-in sort is slow to start. */
 function inOrder<Item>(items: readonly Item[], compare: (one: Item, other: Item) => number): readonly Item[] {
-  for (let at = 1; at < items.length; at++) if (compare(items[at - 1]!, items[at]!) > 0) return items.toSorted(compare);
-  return items;
+  if (items.length < 2) return items;
+  const sorted = items.slice();
+  for (let next = 1; next < items.length; next++) {
+    let at = next;
+    for (; at > 0 && compare(sorted[at - 1]!, items[next]!) > 0; at--) sorted[at] = sorted[at - 1]!;
+    sorted[at] = items[next]!;
+  }
+  return sorted;
 }
 
 function pushAll(values: readonly number[], into: Fingerprints): void {

@@ -5,18 +5,8 @@ import { within } from '../engine/liveness.ts';
 import { FAILURES, type Expression, type Failure, type Label, type Step } from '../engine/program.ts';
 import { itemsOf } from './arguments.ts';
 import { apply, constant } from './assembly.ts';
-import { readCondition, withoutStatusTest, type Condition } from './conditions.ts';
-import { compileQuery, isQuery } from './dynamodb-query.ts';
-import { compileWriteTransaction, withListedActions } from './dynamodb-transactions.ts';
-import { compileItemCall, isItemCall, readItemCall } from './dynamodb.ts';
-import { LAST_ERROR, ROW_COUNT, type Emitter, type Guard } from './emitter.ts';
-import { withoutSubscripts } from './fields.ts';
-import { readLoop, type Loop } from './loops.ts';
-import { OPENER, outlineOf, splitAt, type Sentence } from './outline.ts';
-import { isLua, nestedCallIn, withPlainRedisCalls } from './clients/redis.ts';
 import { takePipeline } from './clients/redis-pipelines.ts';
-import { compileRedis } from './redis-steps.ts';
-import { COMMAND_NAMES, keysOf, refuseOtherCommands, takeCommand } from './redis.ts';
+import { isLua, nestedCallIn, withPlainRedisCalls } from './clients/redis.ts';
 import {
   ACKNOWLEDGMENT,
   compileReceive,
@@ -24,10 +14,20 @@ import {
   withoutCommandObject,
   withoutSdkCall,
 } from './clients/services.ts';
-import { ADVISORY_LOCK, compileLock, compilePublish, NAMED_LOCK, readCall } from './services.ts';
-import { destructured, isIdle, plainStatement, statusIn } from './service-code.ts';
 import { completeResult, sqlInCall, takeFetch, withoutTransactionCall } from './clients/sql.ts';
+import { readCondition, withoutStatusTest, type Condition } from './conditions.ts';
 import { constantOf } from './constants.ts';
+import { compileQuery, isQuery } from './dynamodb-query.ts';
+import { compileWriteTransaction, withListedActions } from './dynamodb-transactions.ts';
+import { compileItemCall, isItemCall, readItemCall } from './dynamodb.ts';
+import { LAST_ERROR, ROW_COUNT, type Emitter, type Guard } from './emitter.ts';
+import { withoutSubscripts } from './fields.ts';
+import { readLoop, type Loop } from './loops.ts';
+import { OPENER, outlineOf, splitAt, type Sentence } from './outline.ts';
+import { compileRedis } from './redis-steps.ts';
+import { COMMAND_NAMES, keysOf, refuseOtherCommands, takeCommand } from './redis.ts';
+import { destructured, isIdle, plainStatement, statusIn } from './service-code.ts';
+import { ADVISORY_LOCK, compileLock, compilePublish, NAMED_LOCK, readCall } from './services.ts';
 import { compileSql } from './sql.ts';
 import { Tokens } from './tokens.ts';
 import { BEGIN, Transactions } from './transactions.ts';

@@ -20,16 +20,21 @@ export const mentions = (sentences: readonly Sentence[], pattern: RegExp): boole
 export const unquoted = (text: string): string =>
   text.replace(/'[^']*'|"[^"]*"/g, (quoted) => '~'.repeat(quoted.length));
 
-export const replaceUnquoted = (text: string, { source }: RegExp, replacement: string): string =>
-  text.replace(new RegExp(`('[^']*'|"[^"]*")|${source}`, 'g'), (_, quoted?: string) => quoted ?? replacement);
+export const replaceUnquoted = (text: string, pattern: RegExp, replacement: string): string =>
+  text.search(pattern) < 0
+    ? text
+    : text.replace(
+        new RegExp(`('[^']*'|"[^"]*")|${pattern.source}`, 'g'),
+        (_, quoted?: string) => quoted ?? replacement,
+      );
 
 /** The text with whatever is in quotes or parentheses blanked out. */
 export function masked(text: string): string {
   let depth = 0;
-  return unquoted(text).replace(/./g, (character) => {
-    if (character === ')') depth--;
-    const shown = depth > 0 ? '~' : character;
-    if (character === '(') depth++;
+  return unquoted(text).replace(/[()]|[^()]+/g, (part) => {
+    if (part === ')') depth--;
+    const shown = depth > 0 ? '~'.repeat(part.length) : part;
+    if (part === '(') depth++;
     return shown;
   });
 }

@@ -176,6 +176,7 @@ export class Tokens {
   }
 
   private has(phrase: string, ahead: number): boolean {
+    if (phrase[0] !== this.peek(ahead)?.value[0]) return false;
     return phrase.includes(' ')
       ? phrase.split(' ').every((word, at) => this.is(word, ahead + at))
       : this.is(phrase, ahead);
