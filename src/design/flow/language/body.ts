@@ -154,11 +154,10 @@ export class Body {
     const { out } = this;
     const text = out.isExpanding ? written.text : withoutCommandObject(plainStatement(written.text));
     const sentence = { ...written, text };
-    const parts =
-      destructured(text, '_whole')?.map((part) => ({ ...sentence, text: part })) ??
-      takePipeline(sentence, rest) ??
-      takeFetch(sentence, rest);
-    if (parts) this.block(parts);
+    const assignments = destructured(text, '_whole');
+    const parts = takePipeline(sentence, rest) ?? takeFetch(sentence, rest);
+    if (assignments) for (const each of assignments) this.statement({ ...sentence, text: each }, []);
+    else if (parts) this.block(parts);
     else if (OPENER.test(text)) this.compound(withListedActions(sentence), rest);
     else this.simple(withoutTransactionCall(text));
   }
