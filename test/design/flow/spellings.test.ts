@@ -37,6 +37,8 @@ const CASES = {
   ],
   "Jedis's options": [60, 'jedis.set("k", "1", SetParams.setParams().nx().ex(60));', 'x = jedis.ttl("k")'],
   'go-redis': [1, 'x, err := rdb.Incr(ctx, "k").Result()', 'if err != nil {', '  return http.StatusConflict', '}'],
+  'a variable called err': [1, 'err = 5', 'if err != nil: x = 1'],
+  'a key that looks like SQL': [1, 'x = redis.incr("commit")'],
   'several keys': [2, 'r.set("k", 1)', 'x = r.delete("k", "h", "l")'],
   'a key in a variable': [1, 'k = "n:1"', 'redis.incr(k)', 'x = GET n:1'],
   'a map of fields': [

@@ -419,7 +419,7 @@ export class Body {
       const text = this.withReplies(withoutSdkCall(out, value));
       if (this.command(text, targets)) {
         if (value !== right && targets.length === 1 && !ADVISORY_LOCK.test(text))
-          completeResult(out, targets[0]!, this.sentences);
+          completeResult(out, targets[0], this.sentences);
         return;
       }
       if (!out.lookUp(text.split(' ')[0]!.toLowerCase())) refuseOtherCommands(text);

@@ -108,6 +108,7 @@ export interface Condition {
 export function readCondition(written: string, variables: ReadonlySet<string>, isMySql: boolean): Condition {
   let text = withoutErrorCodes(written, variables).replace(/['"]Item['"] (not )?in (\w+)/g, '($1$2.item)');
   if (/[A-Z]/.test(text)) for (const [name, words] of EXCEPTIONS) text = replaceUnquoted(text, name, words);
+  if (text === 'err != nil' && !variables.has('err')) text = 'error';
   const catches: Failure[] = [];
   for (const [pattern, meaning, failures] of isMySql ? [MYSQL_SERIALIZATION, ...PHRASES] : PHRASES) {
     const match = pattern.exec(unquoted(text));

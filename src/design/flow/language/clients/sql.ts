@@ -4,7 +4,7 @@ import { ROW_COUNT, type Emitter } from '../emitter.ts';
 import { mentions, type Sentence } from '../outline.ts';
 
 const CALL =
-  /^(?!log|console)\w+\.\w+\( ?(?:ctx, )?f?("""|["'`]) ?((?:select .+ from |insert |update \S+ set |delete from |with \S+ as |(?:begin|commit|rollback)\b(?![:-])).*?);? ?\1 ?(?:,(.*?))?\)(?:\.fetchone\(\))?$/i;
+  /^(?!log|console|redis|cache)\w+\.\w+\( ?(?:ctx, )?f?("""|["'`]) ?((?:select |insert |update \S+ set |delete from |with \S+ as |(?:begin|commit|rollback)\b(?![:-])).*?);? ?\1 ?(?:,(.*?))?\)(?:\.fetchone\(\))?$/i;
 
 /** Rewrites `db.query('select … $1', [id])` as `select … $1 using id`. Undefined if the text is no such call. */
 export function sqlInCall(text: string): string | undefined {
