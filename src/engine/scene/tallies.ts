@@ -40,8 +40,8 @@ type ByNode<T> = (T | undefined)[];
 
 export class RunningTallies<Message> implements Tallies {
   private readonly happened = new Map<string, ByNode<Occurrences>>();
-  /** By fate, type and unit. */
-  private readonly counted = new Map<string, ByNode<number>>();
+  /** By unit, fate and type. A key put together from the three would be the slowest part of a step. */
+  private readonly counted = { messages: byFate(), bytes: byFate() };
   private readonly nodes: number;
   private readonly typeOf: (message: Message) => string;
   private readonly weighs: boolean;
@@ -75,7 +75,7 @@ export class RunningTallies<Message> implements Tallies {
         name,
         places.map((each) => each && { ...each }),
       );
-    for (const [key, places] of this.counted) copy.counted.set(key, [...places]);
+    for (const unit of ['messages', 'bytes'] as const) copy.counted[unit] = byFate(this.counted[unit]);
     return copy;
   }
 
@@ -84,7 +84,7 @@ export class RunningTallies<Message> implements Tallies {
     const type = this.typeOf(message);
     const add = (unit: Measured['unit'], amount: number) => {
       for (const counted of [null, type]) {
-        const places = placesOf(this.counted, keyOf({ what: fate, type: counted, unit }));
+        const places = placesOf(this.counted[unit][fate], counted);
         places[node] = (places[node] ?? 0) + amount;
       }
     };
@@ -96,8 +96,8 @@ export class RunningTallies<Message> implements Tallies {
     return sum(chosen(this.happened.get(name), nodes).map(({ count }) => count));
   }
 
-  messages(which: Measured, nodes: readonly NodeId[] | undefined): number {
-    return sum(chosen(this.counted.get(keyOf(which)), nodes));
+  messages({ unit, what, type }: Measured, nodes: readonly NodeId[] | undefined): number {
+    return sum(chosen(this.counted[unit][what].get(type), nodes));
   }
 
   time(which: 'first' | 'last', name: string, nodes: readonly NodeId[] | undefined): Micros | undefined {
@@ -107,11 +107,17 @@ export class RunningTallies<Message> implements Tallies {
   }
 }
 
-function keyOf({ what, type, unit }: Measured): string {
-  return `${what} ${unit}${type === null ? '' : ` ${type}`}`;
+/** The type null stands for all messages. */
+type ByFate = Readonly<Record<MessageFate, Map<string | null, ByNode<number>>>>;
+
+/** Empty counts, or a copy of these. */
+function byFate(counts?: ByFate): ByFate {
+  const copyOf = (fate: MessageFate): ByFate[MessageFate] =>
+    new Map(Array.from(counts?.[fate] ?? [], ([type, places]) => [type, [...places]]));
+  return { sent: copyOf('sent'), delivered: copyOf('delivered'), lost: copyOf('lost') };
 }
 
-function placesOf<T>(map: Map<string, ByNode<T>>, name: string): ByNode<T> {
+function placesOf<Name, T>(map: Map<Name, ByNode<T>>, name: Name): ByNode<T> {
   let places = map.get(name);
   if (!places) map.set(name, (places = []));
   return places;
