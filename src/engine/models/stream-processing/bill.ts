@@ -32,9 +32,11 @@ export function bookOn(disk: { get(key: string): unknown }): Book {
 
 /** The results for which the advertiser pays. */
 export function billedIn(entries: readonly Entry[], { output, readsUncommitted }: BillOptions): readonly Entry[] {
-  if (output === 'upserts')
-    return entries.filter((entry) => !entries.some((other) => other.window === entry.window && isNewer(other, entry)));
-  return readsUncommitted ? entries : entries.filter(({ state }) => state === 'committed');
+  if (output !== 'upserts') return readsUncommitted ? entries : entries.filter(({ state }) => state === 'committed');
+  const newest = new Map<Entry['window'], Entry>();
+  const isReplaced = (entry: Entry): boolean => isNewer(newest.get(entry.window) ?? entry, entry);
+  for (const entry of entries) if (!isReplaced(entry)) newest.set(entry.window, entry);
+  return entries.filter((entry) => !isReplaced(entry));
 }
 
 const isNewer = (one: Result, other: Result): boolean =>
