@@ -4,7 +4,7 @@ import path from 'node:path';
 import type { Frame } from 'playwright-core';
 import type { Workbench } from '../harness/workbench.ts';
 import { playFlashSale } from '../host/ui/flash-sale.ts';
-import { drawn, openFile } from '../host/ui/learner.ts';
+import { drawn, openFile, runDesign } from '../host/ui/learner.ts';
 import { closeSideBar } from './side-bar.ts';
 
 /** Each box after the one that calls it. */
@@ -26,7 +26,7 @@ async function openShop(workbench: Workbench): Promise<Frame> {
   await writeFile(path.join(workbench.workspace!, 'shop.mmd'), start);
   await closeSideBar(workbench);
   await openFile(workbench, 'shop.mmd');
-  await workbench.page.getByText('Run This Design').click();
+  await runDesign(workbench);
   return drawn(workbench, 'Design: shop.mmd');
 }
 

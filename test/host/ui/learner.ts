@@ -73,6 +73,15 @@ export async function openFile(workbench: Window, name: string): Promise<void> {
   });
 }
 
+/** Clicks the open drawing's code lens. A click can get lost while VS Code is still refreshing its lenses. */
+export async function runDesign({ page }: Window): Promise<void> {
+  const tab = page.locator('.tab', { hasText: 'Design: ' }).first();
+  await insist('Running the design', async () => {
+    if (!(await tab.isVisible())) await page.getByText('Run This Design').click({ timeout: LIST_PATIENCE_MS });
+    await tab.waitFor({ timeout: LIST_PATIENCE_MS });
+  });
+}
+
 /** The panel of this title, once it shows something. */
 export async function drawn(workbench: Window, name: string): Promise<Frame> {
   const frame = await workbench.webview(name);
