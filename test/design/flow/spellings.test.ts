@@ -39,6 +39,9 @@ const CASES = {
   'go-redis': [1, 'x, err := rdb.Incr(ctx, "k").Result()', 'if err != nil {', '  return http.StatusConflict', '}'],
   'a variable called err': [1, 'err = 5', 'if err != nil: x = 1'],
   'a key that looks like SQL': [1, 'x = redis.incr("commit")'],
+  '// divides by a variable': [2, 'n = 3', 'x = (9 - 2) // n'],
+  '// before another word is a comment': [7, 'x = (9 - 2) // TODO'],
+  "a driver's result called rows": [11, "rows = db.query('select v from t')", 'x = rows[0].v + rows.length'],
   'several keys': [2, 'r.set("k", 1)', 'x = r.delete("k", "h", "l")'],
   'a key in a variable': [1, 'k = "n:1"', 'redis.incr(k)', 'x = GET n:1'],
   'a map of fields': [
@@ -139,6 +142,11 @@ describe('a spelling in a flow', () => {
       const { verdict, summary } = reportOn([...lines, 'SET result :x'], `get(result) = ${value}`);
       assert.equal(verdict, 'safe', summary);
     });
+
+  it("a replica's client can read an old value", () => {
+    const lines = ['update t set v = 1', "x = replica.query('select v from t where id = $1', [1])", 'SET k :x'];
+    assert.equal(reportOn(lines, 'get(k) = 1').verdict, 'unsafe');
+  });
 
   it('an invariant names an item by both of its keys', () =>
     assert.equal(reportOn(["PutItem d {pk: 'a', sk: 2, v: 3}"], "d['a', 2].v = MAX_TRIES").verdict, 'safe'));

@@ -412,6 +412,8 @@ export class Body {
         ?.toLowerCase()
         .replace(/\]?\[/g, '.')
         .match(/[\w.]+/g) ?? [];
+    // A driver's result must not replace the count of the last statement.
+    if (value !== right && targets[0] === 'rows') targets[0] = '_rows';
     if (targets.length === 0 && ((out.isExpanding && this.internal(value)) || this.control(value))) return;
     try {
       const receive = readReceive(written);

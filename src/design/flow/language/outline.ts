@@ -74,17 +74,19 @@ function continues(before: string, line: string): boolean {
 
 /** After a time or a difference, Python's `// 60` divides. Anywhere else, `//` begins a comment. */
 const FLOOR_DIVISION =
-  /(?<=\b(?:now|time|elapsed)(?:\(\))?\)*|\w(?:\(\))? - \w+\)) \/\/ (?=(?:\d+|[A-Z_]+)(?:\s*$|[),}]| [*#]))/g;
+  /(?<=\b(?:now|time|elapsed)(?:\(\))?\)*|\w(?:\(\))? - \w+\)) \/\/ (?=(\w+)(?:\s*$|[),}]| [*#]))/g;
 
 /** The statements of the lines, each on one line, without remarks and numbering. */
 export function joined(lines: readonly SourceLine[]): readonly SourceLine[] {
   const statements: SourceLine[] = [];
+  const isNumber = (word: string): boolean =>
+    /^\d+$/.test(word) || statements.some(({ text }) => new RegExp(`^ *${word} ?= ?\\d`).test(text));
   for (const { text: written, line } of lines) {
     const plain = written
       .replace(/[“”]/g, '"')
       .replace(/[‘’]/g, "'")
       .replaceAll('\t', '  ')
-      .replace(FLOOR_DIVISION, ' div ')
+      .replace(FLOOR_DIVISION, (sign, divisor: string) => (isNumber(divisor) ? ' div ' : sign))
       .replace(/\/\*.*?\*\/ ?/g, '')
       .replace(/^( *)(?:\d+[.)]|[-*•]) /, '$1');
     const text = plain

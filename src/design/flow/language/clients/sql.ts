@@ -4,7 +4,7 @@ import { ROW_COUNT, type Emitter } from '../emitter.ts';
 import { mentions, type Sentence } from '../outline.ts';
 
 const CALL =
-  /^(?!log|console|redis|cache)\w+\.\w+\( ?(?:ctx, )?f?("""|["'`]) ?((?:select |insert |update \S+ set |delete from |with \S+ as |(?:begin|commit|rollback)\b(?![:-])).*?);? ?\1 ?(?:,(.*?))?\)(?:\.fetchone\(\))?$/i;
+  /^(?:db|pg|pool|client|conn(?:ection)?|cur(?:sor)?|session|txn?|trx|jdbc\w*|primary|replica)\.(?!prepare)\w+\( ?(?:ctx, )?f?("""|["'`]) ?((?:select |insert |update \S+ set |delete from |with \S+ as |(?:begin|commit|rollback)\b(?![:-])).*?);? ?\1 ?(?:,(.*?))?\)(?:\.fetchone\(\))?$/i;
 
 /** Rewrites `db.query('select … $1', [id])` as `select … $1 using id`. Undefined if the text is no such call. */
 export function sqlInCall(text: string): string | undefined {
@@ -12,7 +12,8 @@ export function sqlInCall(text: string): string | undefined {
   const values = itemsOf(`(${rest})`);
   if (sql === undefined || !values) return undefined;
   const listed = (values.length === 1 && itemsOf(values[0]!)) || values;
-  return listed.length > 0 ? `${sql} using ${listed.join(', ')}` : sql;
+  const statement = /^replica/i.test(text) ? `${sql} on replica` : sql;
+  return listed.length > 0 ? `${statement} using ${listed.join(', ')}` : statement;
 }
 
 /** Rewrites `tx = db.begin()` and `conn.commit()` as SQL. A deferred rollback is what every `return` does anyway. */
