@@ -30,7 +30,7 @@ const { values, positionals } = parseArgs({
 
 function chosenSuites(): readonly SuiteName[] {
   if (values.all) return [...quickSuites, ...integrationSuites];
-  if (values.changed) return ['lint', 'typecheck', 'node-pin', 'unit', 'browser', 'runtimes'];
+  if (values.changed) return ['layout', 'lint-changed', 'typecheck', 'node-pin', 'unit', 'browser', 'runtimes'];
   if (positionals.length === 0) return quickSuites;
   return positionals.flatMap((name) => {
     const known = name === 'integration' ? integrationSuites : suiteNames.find((candidate) => candidate === name);

@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs';
 import { scenarios, type Scenario } from '../../test/host/scenarios.ts';
 import { inProject } from '../lib/project.ts';
 import { WITH_FEWER_COLLECTIONS } from '../lib/run.ts';
+import { changedFilesIfKnown } from './changed-files.ts';
 import { dependsOn } from './dependencies.ts';
 import { browserTests, drawsSeeds, isCampaign, nodeTests, opensEditor, testFiles } from './files.ts';
 import {
@@ -52,7 +53,9 @@ const BUILD_ALL = toolJob(BUILD, [
 ]);
 
 const definitions = {
-  lint,
+  layout: () => [toolJob('layout', ['node_modules/oxfmt/bin/oxfmt', '--check'])],
+  lint: () => [lintJob('lint', [])],
+  'lint-changed': lintChanged,
   /** Checks all texts for readers against scripts/vocabulary.txt and American English. */
   spelling: () => [toolJob('spelling', ['node_modules/cspell/bin.mjs', 'lint', '--no-progress', '--no-summary'])],
   typecheck: () => [toolJob('typecheck', ['scripts/typecheck.ts'])],
@@ -84,13 +87,30 @@ export type SuiteName = keyof typeof definitions;
 export const suiteNames = Object.keys(definitions) as readonly SuiteName[];
 
 /** `npm test`: the rules of every layer, real content in every panel, and a look at the real editor. */
-export const quickSuites: readonly SuiteName[] = ['lint', 'typecheck', 'unit', 'build', 'panels', 'smoke'];
+export const quickSuites: readonly SuiteName[] = [
+  'layout',
+  'lint-changed',
+  'typecheck',
+  'unit',
+  'build',
+  'panels',
+  'smoke',
+];
 
 /** All else that `.ci/run` runs. */
-export const integrationSuites: readonly SuiteName[] = ['spelling', 'sweeps', 'package', 'runtimes', 'host', 'browser'];
+export const integrationSuites: readonly SuiteName[] = [
+  'lint',
+  'spelling',
+  'sweeps',
+  'package',
+  'runtimes',
+  'host',
+  'browser',
+];
 
 export function suiteOf(name: SuiteName, options: SuiteOptions = {}): Suite {
-  return { name, jobs: withInstallations(definitions[name](options)), mayBeEmpty: options.changed !== undefined };
+  const mayBeEmpty = options.changed !== undefined || name === 'lint-changed';
+  return { name, jobs: withInstallations(definitions[name](options)), mayBeEmpty };
 }
 
 /** Runs the given test files, with the last build. */
@@ -102,13 +122,20 @@ export function filesSuite(files: readonly string[], options: SuiteOptions): Sui
   return { name: 'files', jobs: withInstallations(fileJobs(files, { ...options, timeout: 10 * MINUTE })) };
 }
 
-/** Checks the layout of all files, and the lint rules for changed files, or for all. */
-function lint({ changed }: SuiteOptions): readonly Job[] {
-  const layout = toolJob('layout', ['node_modules/oxfmt/bin/oxfmt', '--check']);
+/** Without any files, the linter checks all of them. */
+function lintJob(name: string, files: readonly string[]): Job {
+  return toolJob(
+    name,
+    ['node_modules/oxlint/bin/oxlint', '--no-error-on-unmatched-pattern', ...files],
+    WITH_FEWER_COLLECTIONS,
+  );
+}
+
+/** Lints everything if the changes are unknown, or too many for a command line. */
+function lintChanged({ changed = changedFilesIfKnown() }: SuiteOptions): readonly Job[] {
   const files = changed?.filter((file) => /\.tsx?$/.test(file) && existsSync(inProject(file)));
-  // Without any files, the linter would check all of them.
-  if (files?.length === 0) return [layout];
-  return [layout, toolJob('lint', ['node_modules/oxlint/bin/oxlint', ...(files ?? [])], WITH_FEWER_COLLECTIONS)];
+  if (files?.length === 0) return [];
+  return [{ ...lintJob('lint-changed', files && files.length <= MAX_CHANGED ? files : []), partOf: 'lint' }];
 }
 
 /** More files than this reach every transcript anyway, and might not fit into the environment. */

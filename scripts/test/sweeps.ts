@@ -9,7 +9,7 @@ export const WHOLE_COURSE = 'test/authoring/check/core-pack.test.ts';
 
 /** Every lesson, exercise, scenario or simulation. */
 const ALL_CONTENT = [
-  'course/grader/{capstone,exercises}',
+  'course/grader/{capstone,exercises,languages/idioms}',
   'authoring/check/{challenges,deep-dives}',
   'course/interview/deep-dives/core',
   'course/mistakes/record',
@@ -19,7 +19,7 @@ const ALL_CONTENT = [
   'design/checks/paths/drawings',
   'design/drawing/reading/examples',
   'design/flow/{play/schedule,questions}',
-  'engine/protocols/checkpoints',
+  'engine/protocols/{checkpoints,golden-runs}',
   'hosts/language-server/{completion,formatting}',
   'course/pack/legacy/guides/{samples,translate}',
   'simulation/catalog/{answers,checkpoints,contract,faults,flaws,impossible-commands,known-searches,labels}',

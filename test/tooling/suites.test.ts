@@ -70,6 +70,17 @@ describe('the suites of CI', () => {
     assert.deepEqual(['src/design/checks/assess.ts', 'src/shared/util/text.ts'].map(picks), [true, false]);
   });
 
+  it('lint changed code in the quick tests, and all code once in CI', () => {
+    const linted = (names, file) =>
+      withoutRepeats(names.map((name) => suiteOf(name, { changed: [file] }))).flatMap(({ jobs }) =>
+        jobs.map(({ name }) => name),
+      );
+    assert.deepEqual(linted(['lint-changed'], 'README.md'), []);
+    assert.deepEqual(linted(['lint-changed'], 'src/extension.ts'), ['lint-changed']);
+    assert.deepEqual(linted(['lint-changed', 'lint'], 'src/extension.ts'), ['lint']);
+    assert.ok(integration.includes('lint'));
+  });
+
   it('install no compiler for the quick tests', () => {
     const installed = new Set(quick.filter((name) => name.startsWith('install ')));
     assert.deepEqual(installed, new Set(['install VS Code', 'install Chromium']));
