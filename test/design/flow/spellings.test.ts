@@ -148,6 +148,9 @@ describe('a spelling in a flow', () => {
     assert.equal(reportOn(lines, 'get(k) = 1').verdict, 'unsafe');
   });
 
+  it("another Redis client isn't taken for the primary's", () =>
+    assert.equal(reportOn(['x = redisReplica.get("k")', 'INCR k'], 'get(k) = 1').verdict, 'invalid'));
+
   it('an invariant names an item by both of its keys', () =>
     assert.equal(reportOn(["PutItem d {pk: 'a', sk: 2, v: 3}"], "d['a', 2].v = MAX_TRIES").verdict, 'safe'));
 

@@ -6,7 +6,7 @@ import type { Emitter } from '../emitter.ts';
 import { masked, mentions, unquoted, type Sentence } from '../outline.ts';
 
 const LUA_CALL = /\bredis\.call\( ?['"](\w+)['"],? ?/gi;
-const CLIENT_CALL = /(?<![\w.])(?:(?:this|self)\.)?(r|rdb|jedis|client|cache|\w*redis\w*)\.(\w+)(?=\()/gi;
+const CLIENT_CALL = /(?<![\w.])(?:(?:this|self)\.)?(r|rdb|jedis|client|cache|redis(?:_?client)?)\.(\w+)(?=\()/gi;
 const QUOTED_FLAG = /^['"](nx|xx|ex|px|gt|lt|keepttl)['"]$/i;
 
 export const isLua = (script: Sentence): boolean => mentions([script], LUA_CALL);
@@ -82,7 +82,7 @@ export function nestedCallIn(text: string): Record<'before' | 'call' | 'after', 
     if (isWhole || end === index) continue;
     if (/\b(?:and|or|else)\b|&&|\|\||\?/i.test(unquoted(before)) || / if .* else /.test(unquoted(after)))
       throw new UserError(
-        'A Redis call behind a condition on its line may not run.',
+        'This Redis call is inside a conditional expression, so it may not run.',
         'Put it under an "if" of its own.',
       );
     return { before, call, after };
