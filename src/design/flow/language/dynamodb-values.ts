@@ -3,7 +3,6 @@ import { UserError } from '../../../shared/util/user-error.ts';
 import type { Expression } from '../engine/program.ts';
 import { bracketed, entryOf } from './arguments.ts';
 import { apply, constant } from './assembly.ts';
-import { plainDynamoCall } from './clients/dynamodb.ts';
 import type { Emitter } from './emitter.ts';
 import type { Parser } from './expressions.ts';
 import { unquoted } from './outline.ts';
@@ -32,7 +31,7 @@ function typedValue(parser: Parser): Expression | undefined {
 
 /** A parser for a call, with its ExpressionAttributeNames filled in and its ExpressionAttributeValues bound. */
 export function parserForCall(out: Emitter, written: string, form: string): Parser {
-  const [rest, values] = withoutMap(plainDynamoCall(written), 'ExpressionAttributeValues');
+  const [rest, values] = withoutMap(written, 'ExpressionAttributeValues');
   const [text, names] = withoutMap(rest, 'ExpressionAttributeNames');
   const named = text.replace(/(?<!\w)#\w+/g, (name) => names.get(name)?.replace(/['"]/g, '') ?? name);
   const parser = out.parser(named, form);

@@ -12,7 +12,7 @@ import { attributeValue, parserForCall } from './dynamodb-values.ts';
 import { ROW_COUNT, type Emitter } from './emitter.ts';
 import type { Parser } from './expressions.ts';
 import { columnOf, queryOn } from './queries.ts';
-import { bind, describeFor, noteResult } from './sql.ts';
+import { bind, describeFor, noteResult, replacing } from './sql.ts';
 import { Tokens } from './tokens.ts';
 
 type Verb = 'get' | 'put' | 'update' | 'delete' | 'check';
@@ -95,7 +95,7 @@ export function attributesOf({ columns, readColumns }: Table): readonly Expressi
 }
 
 export function readItemCall(out: Emitter, text: string): ItemCall {
-  const parser = parserForCall(out, text, FORM);
+  const parser = parserForCall(out, plainDynamoCall(text), FORM);
   const { tokens } = parser;
   const verb = takeVerb(tokens)!;
   const table = readTable(out, tokens);
@@ -266,14 +266,13 @@ export function compileItemCall(out: Emitter, call: ItemCall, targets: readonly 
     if (usesItem(value)) require(apply('not', apply('is', value, constant(null))), 'invalid value');
   if (returns === 'old') readItem();
   const values = table.columns.map((_, column) => fields.get(column) ?? constant(null));
-  const replaced = table.columns.map((_, index): Assignment => [index, { kind: 'column', scope: 1, index }]);
   // An update creates the item if it's missing.
   if (verb === 'put' || verb === 'update')
     emit({
       kind: 'insert',
       query: queryOn(table, 0, undefined),
       values,
-      onConflict: { set: verb === 'put' ? replaced : [] },
+      onConflict: replacing(verb === 'put' ? [...table.columns.keys()] : []),
       into: [],
     });
   if (verb === 'update') emit({ kind: 'update', query: { ...itemOf(call), lock: 'update' }, set, into: [] });

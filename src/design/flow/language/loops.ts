@@ -1,7 +1,7 @@
 /** Reads the heading of a loop, which the compiler unrolls. */
 import { UserError } from '../../../shared/util/user-error.ts';
 
-export const MAX_ROUNDS = 5;
+const MAX_ROUNDS = 5;
 
 const COUNTED = [
   /^for (?<variable>\w+) in (?<first>\w+) ?\.\. ?(?<last>\w+)$/i,

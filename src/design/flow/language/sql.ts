@@ -258,7 +258,8 @@ export function parseInsert(
   });
 }
 
-const replacing = (columns: readonly number[]): Conflict => ({
+/** Gives these columns of an existing row the values of the new one. */
+export const replacing = (columns: readonly number[]): Conflict => ({
   set: columns.map((index) => [index, { kind: 'column', scope: 1, index }]),
 });
 

@@ -1,4 +1,4 @@
-/** SQL as a driver takes it: in quotation marks, with the values of its placeholders after it. */
+/** SQL as a driver takes it: in quotation marks, followed by its bind parameters. */
 import { itemsOf } from '../arguments.ts';
 import { ROW_COUNT, type Emitter } from '../emitter.ts';
 import { mentions, type Sentence } from '../outline.ts';
