@@ -58,9 +58,7 @@ export function coordinatedCluster<Message extends CommitMessage>(
   const rowOf = (node: Node<Message>): TableRow => {
     const own = recordCells(standingOf(node, subject?.transaction));
     const isAwaited = node.id === subject?.coordinator && !own[1] && tiers[1].some(doubtOf);
-    const cells = isAwaited
-      ? own.with(1, { ...remark(node.status === 'crashed' ? 'unreachable' : 'none yet'), isOpen: true })
-      : own;
+    const cells = isAwaited ? own.with(1, { ...remark('none yet'), isOpen: true }) : own;
     return {
       name: moment.nameOf(node.id),
       node: node.id,
@@ -114,10 +112,15 @@ function describeCoordinator(
     const vote = message as VotingMessage;
     return vote.type === 'vote' && vote.transaction === transaction ? [[from, vote.yes] as const] : [];
   });
+  // The table has the log's truth. The card shows what the participants can find out.
+  const decision: Cell | null =
+    node.status === 'crashed'
+      ? { ...remark('unreachable', 'bad'), isOpen: true }
+      : decisionCell(standingOf(node, transaction));
   return {
     detail: transaction,
     caption: null,
-    fields: [{ label: 'decision', cell: decisionCell(standingOf(node, transaction)) }],
+    fields: [{ label: 'decision', cell: decision }],
     ...(votes && { tally: tallyOfVotes(new Map(votes), participants.length) }),
   };
 }

@@ -12,14 +12,14 @@ export function notesUntil<Note>({
   return trace.notesUntil(step) as readonly Noted<Note>[];
 }
 
-/** The note of this name that the moment's own step wrote. */
-export function noteOfStep<Note extends { readonly note: string }, Name extends Note['note']>(
-  { trace, step }: Pick<TracedMoment<unknown>, 'trace' | 'step'>,
-  name: Name,
-): Extract<Note, { readonly note: Name }> | undefined {
+/** The notes that the moment's own step wrote: the first of each name. */
+export function notesOfStep<Note extends { readonly note: string }>({
+  trace,
+  step,
+}: Pick<TracedMoment<unknown>, 'trace' | 'step'>): { readonly [Each in Note as Each['note']]?: Each } {
   const events = step === 0 ? [] : trace.eventsOf(step);
-  const found = events.find(({ kind, payload }) => kind === 'note' && (payload as Note).note === name);
-  return found?.payload as Extract<Note, { readonly note: Name }> | undefined;
+  const notes = events.flatMap(({ kind, payload }) => (kind === 'note' ? [payload as Note] : []));
+  return Object.fromEntries(notes.toReversed().map((note) => [note.note, note])) as never;
 }
 
 /** The message that began the moment's step, if one did. */

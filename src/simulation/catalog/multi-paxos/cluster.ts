@@ -6,7 +6,7 @@ import { MultiPaxosServer } from '../../../engine/protocols/multi-paxos/server.t
 import type { Node } from '../../../engine/sim/node.ts';
 import type { NameOf, PicturedMoment } from '../kit/definition.ts';
 import { counted } from '../kit/format.ts';
-import { actorAt, noteOfStep, notesUntil } from '../kit/notes.ts';
+import { actorAt, notesOfStep, notesUntil } from '../kit/notes.ts';
 import { latestIndexes, networkView, remark, tallyOf, timerOf, type NodeLook } from '../kit/views/network.ts';
 import { formatValue } from './format.ts';
 import { multiPaxosReasoning, slotsOfStep } from './reasoning.ts';
@@ -71,7 +71,7 @@ function describeClient({ id }: Server, calls: readonly Call[], nameOf: NameOf):
 function slotTable(servers: readonly Server[], moment: Moment): NetworkTable {
   const { nameOf } = moment;
   const isCurrent = slotsOfStep(moment);
-  const takeover = noteOfStep<MultiPaxosNote, 'took-over'>(moment, 'took-over');
+  const takeover = notesOfStep<MultiPaxosNote>(moment)['took-over'];
   const logs = servers.map(slotsOf);
   const slots = latestIndexes(Math.max(...logs.map((log) => log?.last ?? 0)));
   const rowOf = ({ id, life }: Server, position: number): TableRow => {

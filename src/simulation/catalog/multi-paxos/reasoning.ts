@@ -5,18 +5,15 @@ import type { MultiPaxosMessage, MultiPaxosNote, Slot } from '../../../engine/pr
 import { MultiPaxosServer } from '../../../engine/protocols/multi-paxos/server.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
-import { actorAt, noteOfStep } from '../kit/notes.ts';
+import { actorAt, notesOfStep } from '../kit/notes.ts';
 import { check, remark } from '../kit/views/network.ts';
 
 type Moment = PicturedMoment<MultiPaxosMessage>;
 
-const noted = <Name extends MultiPaxosNote['note']>(moment: Moment, name: Name) =>
-  noteOfStep<MultiPaxosNote, Name>(moment, name);
-
 export function multiPaxosReasoning(moment: Moment): Reasoning | undefined {
   const { nameOf, simulator } = moment;
   const actor = actorAt(moment);
-  const takeover = noted(moment, 'took-over');
+  const { 'took-over': takeover, chosen: choice } = notesOfStep<MultiPaxosNote>(moment);
   if (takeover) {
     const { ballot, promises, adopted, holes } = takeover;
     const lines = [
@@ -28,7 +25,6 @@ export function multiPaxosReasoning(moment: Moment): Reasoning | undefined {
     ];
     return { title: `${nameOf(actor!.id)} takes over`, lines: lines.flatMap((line) => line || []) };
   }
-  const choice = noted(moment, 'chosen');
   if (choice && actor?.life instanceof MultiPaxosServer) {
     const { executed } = actor.life.replica.state;
     return {
@@ -51,11 +47,7 @@ export function multiPaxosReasoning(moment: Moment): Reasoning | undefined {
 
 /** The slots that the step has accepted, found chosen, or taken over from the promises. */
 export function slotsOfStep(moment: Moment): (server: NodeId, slot: Slot) => boolean {
-  const [takeover, choice, acceptance] = [
-    noted(moment, 'took-over'),
-    noted(moment, 'chosen'),
-    noted(moment, 'accepted'),
-  ];
+  const { 'took-over': takeover, chosen: choice, accepted: acceptance } = notesOfStep<MultiPaxosNote>(moment);
   if (takeover) return (server, slot) => takeover.promises.includes(server) && takeover.adopted.includes(slot);
   if (choice) return (server, slot) => choice.acceptors.includes(server) && slot === choice.slot;
   return (server, slot) => server === actorAt(moment)?.id && slot === acceptance?.slot;

@@ -13,7 +13,7 @@ import { arrivalAt, notesUntil, type Noted } from '../kit/notes.ts';
 import { networkView, remark, tallyOf, type NodeLook } from '../kit/views/network.ts';
 import { choicesIn, type Choice } from './choices.ts';
 import { stateOf, type NodeState } from './node-state.ts';
-import { named, paxosReasoning, reportsOfStep } from './reasoning.ts';
+import { named, paxosReasoning, reportsOfStep, type Report } from './reasoning.ts';
 import { PAXOS_WORDS } from './words.ts';
 
 type Moment = PicturedMoment<PaxosMessage>;
@@ -26,6 +26,7 @@ export function paxosCluster(moment: Moment): NetworkView {
   const { nodes } = moment.simulator;
   const { proposers, acceptors, learners } = ensembleOf(nodes.map(({ name }) => rolesByName(name)));
   const notes = notesUntil<PaxosNote>(moment);
+  const reports = reportsOfStep(moment);
   const isApart = proposers.every((proposer) => !acceptors.includes(proposer));
   const describeNode = (node: Node<PaxosMessage>): NodeLook => {
     const state = stateOf(node);
@@ -47,8 +48,8 @@ export function paxosCluster(moment: Moment): NetworkView {
       notes.some(({ node, note }) => node === to && PAXOS_WORDS.isSettledBy!(note, message)),
     tiers: isApart ? [proposers, acceptors, learners].flatMap((tier) => (tier.length > 0 ? [[...tier]] : [])) : [],
     voters: { nodes: [...acceptors], noun: 'acceptors' },
-    table: ballotTable(notes, acceptors, moment),
-    reasoning: paxosReasoning(moment),
+    table: ballotTable(notes, acceptors, reports, moment),
+    reasoning: paxosReasoning(moment, reports),
     legend: [
       { sign: 'filled', text: 'accepted' },
       { sign: 'open', text: 'promised' },
@@ -111,9 +112,14 @@ function describeLearner({ learner }: NodeState): Partial<NodeLook> {
   return { fields: [{ label: 'learned', cell: learner?.learned ? remark(learner.learned.value, 'good') : null }] };
 }
 
-function ballotTable(notes: Notes, acceptors: readonly NodeId[], moment: Moment): NetworkTable {
+function ballotTable(
+  notes: Notes,
+  acceptors: readonly NodeId[],
+  reports: readonly Report[],
+  moment: Moment,
+): NetworkTable {
   const { nameOf } = moment;
-  const isCurrent = cellsOfStep(moment);
+  const isCurrent = cellsOfStep(reports, moment);
   const choices = choicesIn(notes, majority(acceptors.length));
   const byBallot = groupBy(notes, ({ note }) => ('ballot' in note ? note.ballot : undefined));
   const ballots = [...byBallot.keys()].filter((ballot) => ballot !== undefined).sort((one, other) => one - other);
@@ -135,9 +141,8 @@ function ballotTable(notes: Notes, acceptors: readonly NodeId[], moment: Moment)
 }
 
 /** An acceptor's answer in this step, or the promises that a proposer reads, with the acceptances that they report. */
-function cellsOfStep(moment: Moment): (acceptor: NodeId, ballot: number) => boolean {
+function cellsOfStep(reports: readonly Report[], moment: Moment): (acceptor: NodeId, ballot: number) => boolean {
   const arrival = arrivalAt(moment);
-  const reports = reportsOfStep(moment);
   if (!arrival || !('ballot' in arrival.message)) return () => false;
   const { to, message } = arrival;
   const isRequest = message.type === 'prepare' || message.type === 'accept';

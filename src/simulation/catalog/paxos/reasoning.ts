@@ -1,12 +1,13 @@
 /** Spells out the checks that an acceptor or a proposer makes in a step, with the ballots that it compares. */
 import type { Reasoning } from '../../../shared/contract/views/network.ts';
+import { groupBy } from '../../../shared/util/group-by.ts';
 import { listed } from '../../../shared/util/text.ts';
 import type { Proposal } from '../../../engine/protocols/paxos/ballots.ts';
 import type { PaxosMessage, PaxosNote } from '../../../engine/protocols/paxos/messages.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
 import type { Envelope } from '../../../engine/sim/trace.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
-import { arrivalAt, noteOfStep, notesUntil } from '../kit/notes.ts';
+import { arrivalAt, notesOfStep, notesUntil } from '../kit/notes.ts';
 import { check, phases, remark } from '../kit/views/network.ts';
 
 type Moment = PicturedMoment<PaxosMessage>;
@@ -19,10 +20,8 @@ export interface Report {
 
 export const named = ({ ballot, value }: Proposal): string => `#${ballot} ${value}`;
 
-const noted = <Name extends PaxosNote['note']>(moment: Moment, name: Name) => noteOfStep<PaxosNote, Name>(moment, name);
-
-export function paxosReasoning(moment: Moment): Reasoning | undefined {
-  return ofAcceptor(moment) ?? ofProposer(moment) ?? ofBallot(moment);
+export function paxosReasoning(moment: Moment, reports: readonly Report[]): Reasoning | undefined {
+  return ofAcceptor(moment) ?? ofProposer(reports, moment) ?? ofBallot(moment);
 }
 
 function ofAcceptor(moment: Moment): Reasoning | undefined {
@@ -30,11 +29,7 @@ function ofAcceptor(moment: Moment): Reasoning | undefined {
   if (arrival?.message.type !== 'prepare' && arrival?.message.type !== 'accept') return undefined;
   const { type, ballot } = arrival.message;
   const title = `${moment.nameOf(arrival.to)} checks ${type} #${ballot}`;
-  const [refusal, promise, acceptance] = [
-    noted(moment, 'refused'),
-    noted(moment, 'promised'),
-    noted(moment, 'accepted'),
-  ];
+  const { refused: refusal, promised: promise, accepted: acceptance } = notesOfStep<PaxosNote>(moment);
   if (refusal)
     return {
       title,
@@ -60,30 +55,33 @@ function ofAcceptor(moment: Moment): Reasoning | undefined {
   );
 }
 
-function ofProposer(moment: Moment): Reasoning | undefined {
-  const proposal = noted(moment, 'proposes');
-  const reports = reportsOfStep(moment);
+function ofProposer(reports: readonly Report[], moment: Moment): Reasoning | undefined {
+  const proposal = notesOfStep<PaxosNote>(moment).proposes;
   if (!proposal || reports.length === 0) return undefined;
   const { nameOf } = moment;
   const proposer = nameOf(arrivalAt(moment)!.to);
   const highest = Math.max(...reports.map(({ accepted }) => accepted?.ballot ?? 0));
-  const witnesses = reports.filter(({ accepted }) => accepted?.ballot === highest);
-  const found = witnesses[0]?.accepted;
+  const byBallot = groupBy(reports, ({ accepted }) => accepted?.ballot ?? 0);
+  const findings = Array.from(byBallot, ([ballot, same]) => {
+    const names = listed(
+      same.map(({ acceptor }) => nameOf(acceptor)),
+      'and',
+    );
+    const { accepted } = same[0]!;
+    return remark(
+      `${names} had ${accepted ? named(accepted) : 'nothing'}`,
+      ballot === highest && accepted ? 'warning' : 'plain',
+    );
+  });
   return {
     title: `${proposer} reads the promises`,
     lines: [
-      remark('Any two majorities share an acceptor'),
-      found
-        ? remark(
-            `${listed(
-              witnesses.map(({ acceptor }) => nameOf(acceptor)),
-              'and',
-            )} had ${named(found)}`,
-            'warning',
-          )
-        : remark('No promise reports a value', 'good'),
+      ...findings,
+      remark('Majorities overlap, so a chosen value would be among these'),
       remark(
-        proposal.adopted ? `It may be chosen, so ${proposer} adopts it` : `${proposer} proposes ${proposal.value}`,
+        proposal.adopted
+          ? `${proposer} can’t rule out that ${proposal.value} is chosen, and adopts it`
+          : `${proposer} proposes ${proposal.value}`,
         'active',
       ),
     ],
@@ -93,7 +91,7 @@ function ofProposer(moment: Moment): Reasoning | undefined {
 /** The promises from which a proposer picks its value in this step, if it does. */
 export function reportsOfStep(moment: Moment): Report[] {
   const { trace, step } = moment;
-  const ballot = noted(moment, 'proposes')?.ballot;
+  const ballot = notesOfStep<PaxosNote>(moment).proposes?.ballot;
   const began = notesUntil<PaxosNote>(moment).findLast(
     ({ note }) => note.note === 'prepares' && note.ballot === ballot,
   );

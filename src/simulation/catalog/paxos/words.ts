@@ -46,7 +46,7 @@ export const PAXOS_WORDS = wordsFrom<PaxosMessage, PaxosNote>({
         contentOf({ ballot, 'accepted before': accepted ? formatProposal(accepted) : 'nothing' }),
       arrives: ({ message: { ballot, accepted }, sender, receiver }) => [
         accepted
-          ? `${sender} has promised to accept nothing below ballot ${ballot}. It reports that it has accepted ${formatProposal(accepted)}. ${receiver} must propose the value that was accepted in the highest ballot any promise reports.`
+          ? `${sender} has already accepted ${formatProposal(accepted)}. ${receiver} must propose the value of the highest ballot that any promise reports.`
           : `${sender} has promised to accept nothing below ballot ${ballot}. It reports no accepted value. ${receiver} needs promises from a majority.`,
         paper('section 2.2, phase 1b'),
       ],
@@ -112,7 +112,7 @@ export const PAXOS_WORDS = wordsFrom<PaxosMessage, PaxosNote>({
         accepted
           ? [
               `${node} promises ballot ${ballot}, and reports ${formatProposal(accepted)}`,
-              `From now on ${node} accepts nothing below ballot ${ballot}, even after a crash. The proposer has to heed its report.`,
+              `From now on ${node} accepts nothing below ballot ${ballot}, even after a crash. Its report tells the proposer which value may be chosen.`,
               paper('section 2.2, phase 1b'),
             ]
           : [

@@ -10,7 +10,7 @@ import type { Node } from '../../../engine/sim/node.ts';
 import type { Envelope } from '../../../engine/sim/trace.ts';
 import type { NameOf, PicturedMoment } from '../kit/definition.ts';
 import { counted } from '../kit/format.ts';
-import { actorAt, arrivalAt, noteOfStep, notesUntil, type Noted } from '../kit/notes.ts';
+import { actorAt, arrivalAt, notesOfStep, notesUntil, type Noted } from '../kit/notes.ts';
 import { networkView, remark, tallyOf, timerOf, type NodeLook } from '../kit/views/network.ts';
 import { abbreviateCommand, abbreviateEntry, formatResult } from './format.ts';
 import { holdersOf, leaderOf, logTable } from './log-table.ts';
@@ -85,10 +85,10 @@ function describeServer(node: Node<RaftMessage>, moment: Moment): NodeLook {
 /** A leader shows its votes as it wins, and then the copies of the entry that it is about to commit. */
 function tallyOfLeader(leader: RaftServer, moment: Moment): Tally | undefined {
   const isActing = actorAt(moment)?.id === leader.context.node;
-  const election = isActing && noteOfStep<RaftNote, 'leader'>(moment, 'leader');
+  const election = isActing && notesOfStep<RaftNote>(moment).leader;
   if (election) return tallyAmong(leader, election.votes, 'vote');
   const { log, state } = leader;
-  const hasCommitted = isActing && noteOfStep<RaftNote, 'committed'>(moment, 'committed') !== undefined;
+  const hasCommitted = isActing && notesOfStep<RaftNote>(moment).committed !== undefined;
   if (log.lastIndex === state.commitIndex && !hasCommitted) return undefined;
   const index = hasCommitted ? state.commitIndex : log.lastIndex;
   return tallyAmong(leader, holdersOf(leader, index), 'copy', 'copies');

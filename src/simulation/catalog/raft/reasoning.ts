@@ -9,7 +9,7 @@ import { isUpToDate, type LogEnd } from '../../../engine/protocols/raft/votes.ts
 import type { Node } from '../../../engine/sim/node.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
-import { actorAt, arrivalAt, noteOfStep } from '../kit/notes.ts';
+import { actorAt, arrivalAt, notesOfStep } from '../kit/notes.ts';
 import { check, remark } from '../kit/views/network.ts';
 import { abbreviateEntry } from './format.ts';
 import { entryAt, holdersOf } from './log-table.ts';
@@ -19,8 +19,6 @@ type Message<Type> = Extract<RaftMessage, { readonly type: Type }>;
 type Server = Node<RaftMessage> & { readonly life: RaftServer };
 
 const WAITS = remark('It waits for a majority', 'active');
-
-const noted = <Name extends RaftNote['note']>(moment: Moment, name: Name) => noteOfStep<RaftNote, Name>(moment, name);
 
 export function raftReasoning(moment: Moment): Reasoning {
   const server = actorAt(moment);
@@ -38,7 +36,8 @@ function ofStep(server: Server, moment: Moment): Reasoning | undefined {
   if (message?.type === 'AppendEntries') return ofAppend(server, arrival!.from, message, moment);
   const name = moment.nameOf(server.id);
   const { currentTerm } = server.life.state;
-  const won = noted(moment, 'leader');
+  const notes = notesOfStep<RaftNote>(moment);
+  const won = notes.leader;
   if (won)
     return {
       title: `${name} counts its votes`,
@@ -47,21 +46,21 @@ function ofStep(server: Server, moment: Moment): Reasoning | undefined {
         remark(`It leads term ${currentTerm}, and sends heartbeats`, 'active'),
       ],
     };
-  if (noted(moment, 'election'))
+  if (notes.election)
     return {
       title: `${name} becomes a candidate`,
       lines: [
-        ...(arrival ? [] : [remark('Its timer ran out before a heartbeat came', 'bad')]),
+        ...(arrival ? [] : [remark('No heartbeat came within its timeout', 'bad')]),
         remark(`It moves from term ${currentTerm - 1} to term ${currentTerm}`, 'active'),
         remark('It votes for itself, and asks the others', 'active'),
       ],
     };
-  if (noted(moment, 'stepped-down'))
+  if (notes['stepped-down'])
     return {
       title: `${name} compares the terms`,
       lines: [remark(`Term ${currentTerm} is later than its own`, 'bad'), remark('It becomes a follower', 'active')],
     };
-  const commit = noted(moment, 'committed');
+  const commit = notes.committed;
   if (commit?.role === 'leader') return ofCommit(server, commit.last, moment);
   const { state, log, elections } = server.life;
   if (state.role === 'candidate' && message?.type === 'RequestVoteReply')
@@ -69,7 +68,7 @@ function ofStep(server: Server, moment: Moment): Reasoning | undefined {
       title: `${name} counts its votes`,
       lines: [remark(`Only ${share(server, elections.state.votes, moment)} so far`, 'bad'), WAITS],
     };
-  const isCounting = noted(moment, 'appended') || (message?.type === 'AppendEntriesReply' && message.success);
+  const isCounting = notes.appended || (message?.type === 'AppendEntriesReply' && message.success);
   if (state.role !== 'leader' || !isCounting || log.lastIndex === state.commitIndex) return undefined;
   // A majority alone doesn't commit an entry of an earlier term.
   if (log.lastTerm !== currentTerm) return undefined;
@@ -80,7 +79,7 @@ function ofStep(server: Server, moment: Moment): Reasoning | undefined {
 }
 
 function ofVote(voter: Server, from: NodeId, request: Message<'RequestVote'>, moment: Moment): Reasoning | undefined {
-  const vote = noted(moment, 'vote');
+  const { vote } = notesOfStep<RaftNote>(moment);
   if (!vote) return undefined;
   const { nameOf } = moment;
   const { log, state } = voter.life;
@@ -116,13 +115,9 @@ function ofAppend(
   if (term < follower.life.state.currentTerm)
     return {
       title,
-      lines: [staleTerm(term, follower), remark('It rejects the message, and tells its term', 'active')],
+      lines: [staleTerm(term, follower), remark('It rejects it, and replies with its term', 'active')],
     };
-  const [stepsDown, mismatch, append] = [
-    noted(moment, 'stepped-down'),
-    noted(moment, 'mismatch'),
-    noted(moment, 'appended'),
-  ];
+  const { 'stepped-down': stepsDown, mismatch, appended: append } = notesOfStep<RaftNote>(moment);
   if (!stepsDown && !mismatch && !append) return undefined;
   const stored = append && entries.slice(append.first - prevLogIndex - 1).map((each) => abbreviateEntry(each, nameOf));
   const lines = [
@@ -145,11 +140,7 @@ function ofCommit(leader: Server, index: number, moment: Moment): Reasoning | un
     title: `${moment.nameOf(leader.id)} counts the copies of entry ${index}`,
     lines: [
       remark(`${share(leader, holdersOf(leader.life, index), moment)} have it`, 'good'),
-      check(
-        entry.term === currentTerm,
-        `It’s from this term, ${currentTerm}`,
-        `It’s from an earlier term, ${entry.term}`,
-      ),
+      check(entry.term === currentTerm, 'It’s from the leader’s own term', 'It’s from an earlier term'),
       remark('The leader commits it', 'active'),
     ],
   };
@@ -171,13 +162,16 @@ function ofTimers({ simulator, nameOf }: Moment): Reasoning {
         remark('A later term will make it step down'),
       ],
     };
+  const leftover = simulator.messagesInFlight().find(({ message }) => message.type === 'AppendEntries');
+  const withoutLeader = leftover
+    ? `${nameOf(leftover.from)}’s last heartbeats are still on their way`
+    : 'No heartbeats come, so the timers run down';
   return {
     title: 'Election timers',
     lines: [
-      latest
-        ? remark(`${nameOf(latest.id)}’s heartbeats restart them`, 'good')
-        : remark('No heartbeats come, so they run down', 'warning'),
-      remark('One that runs out starts an election'),
+      latest ? remark(`${nameOf(latest.id)} keeps sending heartbeats`, 'good') : remark(withoutLeader, 'warning'),
+      remark('Each heartbeat restarts a timer, with a new random timeout'),
+      remark('The first to time out runs for leader'),
     ],
   };
 }

@@ -45,7 +45,12 @@ export function Graph({ view, time, measure }: ViewProps<NetworkView> & { readon
   );
   useClock(time, (now) => frame.current?.toggleAttribute('data-between-steps', now > view.time), [view.time]);
   return (
-    <div ref={frame} class="network-graph" style={{ minHeight: `${least}px` }}>
+    <div
+      ref={frame}
+      class="network-graph"
+      data-has-current={view.flights.some(({ weight }) => weight === 'current') || undefined}
+      style={{ minHeight: `${least}px` }}
+    >
       {regions.map((region, place) => (
         <RegionFrame key={`${region.side} ${region.group}`} region={region} area={layout.areas[place]!} />
       ))}

@@ -1,4 +1,7 @@
-/** The messages: each is an arrow with a capsule that stays in place, and a dot that travels with the clock. */
+/**
+ * The messages: each is an arrow with a capsule that stays in place. A dot travels along it with the clock, and the
+ * arrow is solid only as far as the dot has come.
+ */
 import type { ReadonlySignal } from '@preact/signals';
 import { useRef } from 'preact/hooks';
 import { progress } from '../../time.ts';
@@ -9,7 +12,7 @@ import { pointOn, type Line, type Route } from './routes.ts';
 
 const HEAD = 9;
 /** A dot keeps this share of its way from both ends, where it would crowd the nodes and the arrowheads. */
-const INSET = 0.1;
+const INSET = 0.12;
 
 /** A routine message has no line, so a tail shows where it comes from. */
 const TAIL = 'M0 -3L-22 0L0 3z';
@@ -25,6 +28,11 @@ export function headOf({ end, bend, ...line }: Line): string {
   const base = 1 - HEAD / Math.max(HEAD, Math.hypot(end.x - start.x, end.y - start.y));
   const corners = [end, along(start, end, base, HEAD / 2), along(start, end, base, -HEAD / 2)];
   return `M${corners.map(format).join('L')}z`;
+}
+
+/** Takes the place of the arrowhead of a message that was lost. */
+function crossAt({ x, y }: Point): string {
+  return `M${format({ x: x - 5, y: y - 5 })}l10 10m0 -10l-10 10`;
 }
 
 function attributesOf({ flight: { id, fate, weight, isDelayed, isRefusal, hue } }: Route) {
@@ -47,12 +55,12 @@ export function Wires({ routes, time }: { readonly routes: readonly Route[]; rea
       for (const [place, route] of drawn.entries()) {
         const { start, end, flight } = route;
         if (flight.fate !== 'in flight') continue;
-        const at = pointOn(route, INSET + (1 - 2 * INSET) * progress(flight, now));
+        const share = INSET + (1 - 2 * INSET) * progress(flight, now);
         const angle = (Math.atan2(end.y - start.y, end.x - start.x) * 180) / Math.PI;
-        layer.current?.children[place]?.lastElementChild?.setAttribute(
-          'transform',
-          `translate(${format(at)}) rotate(${angle.toFixed(0)})`,
-        );
+        const dot = layer.current?.children[place]?.lastElementChild;
+        dot?.setAttribute('transform', `translate(${format(pointOn(route, share))}) rotate(${angle.toFixed(0)})`);
+        if (flight.weight !== 'routine')
+          dot?.previousElementSibling?.setAttribute('stroke-dasharray', `${share.toFixed(3)} 1`);
       }
     },
     [routes],
@@ -61,22 +69,30 @@ export function Wires({ routes, time }: { readonly routes: readonly Route[]; rea
     <g ref={layer}>
       {drawn.map((route) => (
         <g key={route.flight.id} class="network-wire" {...attributesOf(route)}>
-          {route.flight.weight !== 'routine' && (
-            <>
-              <path class="catch" d={pathOf(route)} />
-              <path class="network-line" d={pathOf(route)} />
-              <path class="network-head" d={headOf(route)} />
-            </>
+          {route.flight.weight !== 'routine' && <path class="catch" d={pathOf(route)} />}
+          <path class="network-line" d={pathOf(route)} />
+          {route.flight.fate === 'lost' ? (
+            <path class="network-cross" d={crossAt(route.end)} />
+          ) : (
+            <path class="network-head" d={headOf(route)} />
           )}
-          {route.flight.fate === 'in flight' && (
-            <g class="network-dot">
-              {route.flight.weight === 'routine' && <path d={TAIL} />}
-              <circle r={route.flight.weight === 'routine' ? 3 : 4.5} />
-            </g>
-          )}
+          {route.flight.fate === 'in flight' && <Traveler route={route} />}
         </g>
       ))}
     </g>
+  );
+}
+
+function Traveler({ route }: { readonly route: Route }) {
+  const isRoutine = route.flight.weight === 'routine';
+  return (
+    <>
+      {!isRoutine && <path class="network-trail" d={pathOf(route)} pathLength={1} />}
+      <g class="network-dot">
+        {isRoutine && <path d={TAIL} />}
+        <circle r={isRoutine ? 3 : 4.5} />
+      </g>
+    </>
   );
 }
 
