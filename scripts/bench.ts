@@ -5,6 +5,7 @@
  *   node scripts/bench.ts            a short set
  *   node scripts/bench.ts NAME …     the files whose names begin with these
  *   node scripts/bench.ts --all
+ *   node scripts/bench.ts views --only raft,cap    these simulators
  */
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -17,13 +18,19 @@ import { testFiles } from './test/files.ts';
 export type LeaveOut = (what: string, why: string) => void;
 
 interface Benchmark {
-  readonly default: (leaveOut: LeaveOut) => Promise<readonly Row[]> | Iterable<Row> | AsyncIterable<Row>;
+  readonly default: (
+    leaveOut: LeaveOut,
+    only?: readonly string[],
+  ) => Promise<readonly Row[]> | Iterable<Row> | AsyncIterable<Row>;
 }
 
 /** These need no build, browser or compiler. */
 const SHORT_SET = ['aging', 'design', 'flows', 'raft', 'seek'];
 
-const { values, positionals } = parseArgs({ allowPositionals: true, options: { all: { type: 'boolean' } } });
+const { values, positionals } = parseArgs({
+  allowPositionals: true,
+  options: { all: { type: 'boolean' }, only: { type: 'string' } },
+});
 const all = testFiles('test/bench/*.bench.ts').map((file) => path.basename(file, '.bench.ts'));
 
 function chosen(): readonly string[] {
@@ -48,7 +55,8 @@ function printRow({ name, unit, ours, floor, ratio, spread }: Row): void {
 async function measure(file: string): Promise<void> {
   try {
     const benchmark = (await import(pathToFileURL(inProject(file)).href)) as Benchmark;
-    const rows = await benchmark.default((what, why) => console.log(`Not measured: ${what}. ${why}`));
+    const leaveOut: LeaveOut = (what, why) => console.log(`Not measured: ${what}. ${why}`);
+    const rows = await benchmark.default(leaveOut, values.only?.split(','));
     for await (const row of rows) printRow(row);
   } catch (error) {
     console.error(`Failed: ${file}.`, error);

@@ -138,6 +138,7 @@ async function nextFrame(page: Page): Promise<void> {
 }
 
 function rowsOf({ name: setting }: Setting, what: string, times: readonly number[]): Row[] {
+  if (times.length === 0) throw new Error(`The page has drawn no frame of ${setting}, ${what}.`);
   const sorted = [...times].sort((a, b) => a - b);
   const at = (share: number): number => sorted[Math.min(sorted.length - 1, Math.floor(share * sorted.length))] ?? NaN;
   return Object.entries({ median: 0.5, '99th percentile': 0.99 }).map(([name, share]) => ({

@@ -62,6 +62,7 @@ export async function openPanel<C extends PanelContract>(browser: Browser, optio
   const { server, origin } = await serve(panel, loaded, () => channel.firstState());
   const violations: string[] = [];
   let triesPolicy = false;
+  let isClosed = false;
   let { kept = {} } = options;
   const page = await newTab(browser, origin);
   await page.setViewportSize({ width, height });
@@ -87,8 +88,11 @@ export async function openPanel<C extends PanelContract>(browser: Browser, optio
     port: {
       postMessage: async (message: HostMessage) => {
         // As one string: compiling a large state as a script would take the browser long, and it would keep the code.
-        await page.evaluate((text) => window.postMessage(JSON.parse(text), window.origin), JSON.stringify(message));
-        return true;
+        await page
+          .evaluate((text) => window.postMessage(JSON.parse(text), window.origin), JSON.stringify(message))
+          // A playing panel can be closed while an answer is on its way.
+          .catch((error: unknown) => assert.ifError(isClosed ? undefined : error));
+        return !isClosed;
       },
       onDidReceiveMessage: (listener) => {
         receive = listener;
@@ -153,6 +157,7 @@ export async function openPanel<C extends PanelContract>(browser: Browser, optio
     expectNoSidewaysScroll,
     audit: (within = 'html') => expectAccessibleInThemes(within).then(expectNoSidewaysScroll),
     close: async () => {
+      isClosed = true;
       channel.dispose();
       await page.close();
       server.close();

@@ -63,7 +63,7 @@ export async function scriptPerFrame(browser: Browser, page: Page, work: () => P
   const { traceEvents } = JSON.parse((await browser.stopTracing()).toString()) as { traceEvents: TraceEntry[] };
   const frames = framesOf(traceEvents);
   const [first] = frames;
-  if (first === undefined) throw new Error('The page has drawn no frame.');
+  if (first === undefined) return [];
   const script = traceEvents
     .filter(({ name, ph, pid, tid }) => ph === 'X' && pid === first.pid && tid === first.tid && SCRIPT.has(name))
     .sort((a, b) => a.ts - b.ts);
