@@ -47,8 +47,9 @@ export function tellingAt(run: Run, step: number, moment: () => RunMoment<unknow
   const milestone = milestones.findLast((each) => each.step <= step)?.step ?? 0;
   const news = definition.milestone ? milestone : Math.max(milestone, latestNews(trace, step));
   const latest = news > 0 ? sentenceOf(run, news) : null;
-  // A pause usually falls after some heartbeat, which nobody stopped to see.
-  const isQuiet = isOver && latest !== null && !matters(definition, trace, step);
+  // A pause usually falls after some heartbeat, which nobody stopped to see. One may even share the instant of the news.
+  const timeOf = (each: number): number => trace.at(trace.firstEvent(each)).time;
+  const isQuiet = latest !== null && (isOver || timeOf(news) === timeOf(step)) && !matters(definition, trace, step);
   return { now: isQuiet ? latest : sentenceOf(run, step), latest, milestones };
 }
 

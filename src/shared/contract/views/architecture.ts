@@ -112,6 +112,15 @@ const Shard = v.object({
 });
 export type Shard = v.InferOutput<typeof Shard>;
 
+/** A stretch of the run in which the service's availability didn't change, such as the wait for an election. */
+const Phase = v.object({
+  ...Remark.entries,
+  duration: v.string(),
+  /** How its latest requests turned out. */
+  outcomes: v.array(Remark),
+});
+export type Phase = v.InferOutput<typeof Phase>;
+
 export const ArchitectureView = v.object({
   kind: v.literal('architecture'),
   zones: v.array(Zone),
@@ -124,6 +133,8 @@ export const ArchitectureView = v.object({
   flights: v.array(Flight),
   cuts: v.array(Cut),
   shards: v.array(Shard),
+  /** The latest ones, oldest first, drawn as a strip below the zones. */
+  phases: v.exactOptional(v.array(Phase)),
   /** Figures of the whole run, such as "2 cold starts". */
   gauges: v.array(Remark),
 });

@@ -33,6 +33,7 @@ import {
 } from '../kit/views/architecture.ts';
 import { ABOUT } from './about.ts';
 import { insideParameters } from './parameters.ts';
+import { phasesOfLeadership } from './phases.ts';
 import { sayRecord } from './phrases.ts';
 import { STEPS } from './steps.ts';
 import { remarkOn, roleOf } from './view.ts';
@@ -45,6 +46,7 @@ export const architectureOfDynamo = architectureView<InsideMessage, InsideNote>(
   zones: THREE_ZONES,
   aboutZone: ABOUT.zone,
   tiers,
+  phases: phasesOfLeadership,
   gauges: (moment) => [...healthOfGroup(moment), ...copies(moment), ...overload(moment)],
   ...STEPS,
 });
@@ -102,7 +104,8 @@ function crashedAsLeader(node: NodeId, moment: Moment): boolean {
 }
 
 function stateOfStorage({ life, disk }: Node<InsideMessage>, now: Micros): BoxState {
-  const records = disk.get('contents') ? recordsOn(disk).slice(-SHOWN_RECORDS) : [];
+  if (!disk.get('contents')) return {};
+  const records = recordsOn(disk).slice(-SHOWN_RECORDS);
   const items = records.map(({ value, chosen }): Remark =>
     chosen ? { text: `${sayRecord(value)} ✓`, tone: 'good' } : { text: sayRecord(value), tone: 'active' },
   );

@@ -60,10 +60,6 @@ export const STEPS: RequestLook<InsideMessage, InsideNote> = {
         });
       case 'chosen':
         return ofRecord(note.value, { text: 'Two of three logs have the record on disk.', isCommit: true });
-      case 'elected':
-        return serviceEvent(`${nameOf(node)} is elected, and waits for the old lease to expire.`, 'warning');
-      case 'takes-over':
-        return serviceEvent(`${nameOf(node)} begins to serve.`);
       case 'drops-election':
         return serviceEvent(`${nameOf(node)} starts no election: a peer still hears the leader.`);
       case 'replaced':
@@ -77,7 +73,7 @@ export const STEPS: RequestLook<InsideMessage, InsideNote> = {
         });
       case 'failed':
         return of(note, {
-          ends: note.willRetry ? { text: 'failed, SDK retries', tone: 'warning' } : { text: 'failed', tone: 'bad' },
+          ends: note.willRetry ? { text: 'failed', tone: 'warning' } : { text: 'gave up', tone: 'bad' },
           ...(note.why === 'no-router' && { text: 'No answer comes from the router.', tone: 'warning' }),
         });
       default:

@@ -1,4 +1,4 @@
-/** S3 as one would draw it: front ends above the disks with the data, and the services with the metadata. */
+/** S3 as one would draw it: front ends above the services with the metadata, and the disks with the data. */
 import type { NodeIcon } from '../../../shared/contract/node-icon.ts';
 import type { About } from '../../../shared/contract/views/architecture.ts';
 import type { Remark } from '../../../shared/contract/views/cluster.ts';
@@ -64,11 +64,11 @@ function tiers(moment: Moment): TierLook[] {
   const plain = (text: string): Remark => ({ text, tone: 'plain' });
   const summarized = (node: S3Node): Partial<BoxLook> => ({ remark: plain(summaryOf(node)) });
   const regional = (node: S3Node): Partial<BoxLook> => ({ ...summarized(node), zone: null });
-  const holding = (prefix: string, entry: Entry | undefined): Remark => {
+  const holding = (prefix: string, entry: Entry | undefined, isNumbered = false): Remark => {
     if (!entry) return plain(`${prefix} empty`);
     const text = `${prefix} ${contentOf(entry.data, notes)}`;
     return entry.data === current?.data
-      ? plain(hasWitness ? `${text} (#${entry.version})` : text)
+      ? plain(hasWitness && isNumbered ? `${text} (#${entry.version})` : text)
       : { text: `${text}, stale`, tone: 'warning' };
   };
   const boxes = (fleet: readonly NodeId[], icon: NodeIcon, about: About, stateOf = summarized): BoxLook[] =>
@@ -81,10 +81,7 @@ function tiers(moment: Moment): TierLook[] {
     // The cache is current again by the end of the request, which would hide what the witnesses prevented.
     const wasStale = check?.node === id && check.note.note === 'cache-checked' && !check.note.isLatest;
     return {
-      remark:
-        wasStale && remark.tone === 'plain' && current
-          ? { text: `was stale, now ${contentOf(current.data, notes)}`, tone: 'good' }
-          : remark,
+      remark: wasStale && remark.tone === 'plain' ? { text: 'cache was stale', tone: 'warning' } : remark,
     };
   };
   const uploads = uploadsOf(key, current, moment);
@@ -101,7 +98,7 @@ function tiers(moment: Moment): TierLook[] {
     return { remark: plain(`${summaryOf(node)}${length > 0 ? `, has #${length}` : ''}`) };
   };
   const index = ({ disk }: S3Node): Partial<BoxLook> => ({
-    remark: holding(`${moment.nameOf.word(key) || 'index'}:`, entriesOn(disk)[key]),
+    remark: holding(`${moment.nameOf.word(key) || 'index'}:`, entriesOn(disk)[key], true),
   });
   const subsystems = nodes.filter(isSubsystem).map((node): BoxLook => ({
     node: node.id,
@@ -113,7 +110,6 @@ function tiers(moment: Moment): TierLook[] {
   return [
     { title: 'Applications', boxes: boxes(APPLICATIONS, 'client', ABOUT.application, regional) },
     { title: 'Front ends', boxes: [...boxes(FRONT_ENDS, 'service', ABOUT.frontEnd, frontEnd), ...subsystems.slice(1)] },
-    { title: 'Disks', isCompact: true, legend, boxes: boxes(DISKS, 'object-store', ABOUT.disk, shards) },
     { title: 'Witnesses', boxes: boxes(WITNESSES, 'cache', ABOUT.witness) },
     {
       title: 'Journal',
@@ -123,6 +119,7 @@ function tiers(moment: Moment): TierLook[] {
       ],
     },
     { title: 'Index', boxes: [...boxes(INDEX, 'database', ABOUT.index, index), ...subsystems.slice(0, 1)] },
+    { title: 'Disks', isCompact: true, legend, boxes: boxes(DISKS, 'object-store', ABOUT.disk, shards) },
   ];
 }
 

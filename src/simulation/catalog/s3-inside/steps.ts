@@ -25,6 +25,11 @@ export function contentOf(task: string, notes: readonly Written[]): string {
   return (put?.note === 'called' && put.value) || '?';
 }
 
+function contentOfWrite(version: number, notes: readonly Written[]): string {
+  const write = notes.findLast(({ note }) => note.note === 'written' && note.version === version)?.note;
+  return write?.note === 'written' ? contentOf(write.data, notes) : `write #${version}`;
+}
+
 type Written = Pick<Noted<InsideNote>, 'node' | 'note'>;
 
 /** A commit that comes after its application has moved on surprises everyone, so it is told apart from the request. */
@@ -57,7 +62,9 @@ export const STEPS: RequestLook<InsideMessage, InsideNote> = {
           { isRetry: true },
         );
       case 'store':
-        return step(message.data, `It stores ${CODE.shards} shards, of which any ${CODE.needed} rebuild the object.`);
+        return step(message.data, `It stores ${CODE.shards} shards, of which any ${CODE.needed} rebuild the object.`, {
+          word: 'store shards',
+        });
       case 'append':
         return step(message.entry.data, `It sends the new index entry to the head, ${receiver}.`);
       case 'records': {
@@ -69,20 +76,22 @@ export const STEPS: RequestLook<InsideMessage, InsideNote> = {
         return step(message.task, `The tail tells the witnesses of write #${message.version}.`);
       case 'write-entry':
         return step(message.task, 'The entry goes to the index replicas.');
-      case 'check':
-        return step(message.task, `It has #${message.version} cached, and asks the witnesses about it.`, {
+      case 'check': {
+        const cached = contentOfWrite(message.version, earlier);
+        return step(message.task, `It has ${cached} cached, and asks the witnesses whether that is the latest write.`, {
           tone: 'active',
-          word: 'is my cache current?',
+          word: `is ${cached} still current?`,
         });
+      }
       case 'lookup':
         return message.key === null
           ? undefined
-          : step(message.task, 'It reads the entry from a majority of the index.', { word: 'lookup' });
+          : step(message.task, 'It reads the entry from a majority of the index.', { word: 'read index' });
       case 'entries':
         return FRONT_ENDS.includes(to) ? {} : undefined;
       case 'fetch':
         return FRONT_ENDS.includes(from)
-          ? { text: `It fetches the entry’s shards, and needs any ${CODE.needed}.` }
+          ? { text: `It fetches the entry’s shards, and needs any ${CODE.needed}.`, word: 'fetch shards' }
           : {};
       case 'response': {
         const task = `${to}.${message.serial}`;
@@ -130,7 +139,7 @@ export const STEPS: RequestLook<InsideMessage, InsideNote> = {
           note.task,
           note.isLatest
             ? 'Two witnesses know of no later write: the cache is current.'
-            : 'A witness says that the cached entry is stale.',
+            : 'A witness knows of a later write, so the cache may be stale.',
           note.isLatest
             ? { tone: 'good', word: 'yes', isAnswer: true }
             : { tone: 'warning', word: 'no, it’s stale', isAnswer: true },

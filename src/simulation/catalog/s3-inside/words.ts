@@ -106,7 +106,16 @@ export const INSIDE_WORDS = wordsFrom<InsideMessage, InsideNote>({
   },
   notes: {
     called: notes.called,
-    answered: notes.answered,
+    answered: {
+      ...notes.answered,
+      happens: (note, node, nameOf) =>
+        note.value === null
+          ? notes.answered.happens(note, node, nameOf)
+          : [
+              `${node} gets ${note.value}`,
+              'The front end took the version from an index entry, and rebuilt it from the shards.',
+            ],
+    },
     'backs-off': notes['backs-off'],
     'timed-out': {
       meaning: 'An attempt gets no answer in time.',

@@ -12,6 +12,7 @@ import type { ViewProps } from '../props.ts';
 import { useSize } from '../size.ts';
 import { Arrows } from './arrows.tsx';
 import { layOut, NARROW, type Rectangle } from './layout.ts';
+import { Phases } from './phases.tsx';
 import { Shards } from './shards.tsx';
 import { drawnSteps, nodesOf } from './steps.ts';
 import { describeBox, faultOf } from './text.ts';
@@ -58,7 +59,8 @@ export function Diagram({ view, time, request, lit }: DiagramProps) {
           <Items items={view.tiers[row]!.legend!} />
         </div>
       ))}
-      {view.shards.length > 0 && <Shards shards={view.shards} style={styleOf(layout.shards)} />}
+      {view.shards.length > 0 && <Shards shards={view.shards} style={styleOf(layout.strip)} />}
+      {view.phases && <Phases phases={view.phases} style={styleOf(layout.strip)} />}
       {view.tiers.flatMap(({ boxes, isCompact }) =>
         boxes.map((box) => (
           <KeptBox

@@ -22,12 +22,12 @@ export interface Layout {
   readonly groups: readonly (Rectangle & { readonly title: string })[];
   /** Beside a compact tier, by its row. */
   readonly legends: ReadonlyMap<number, Rectangle>;
-  /** Below the zones. It has room for a parent and two children, so that a split moves nothing. */
-  readonly shards: Rectangle;
+  /** Below the zones, for shards or phases. */
+  readonly strip: Rectangle;
   /** The width of a column with its gutter. */
   readonly pitch: number;
-  /** The height of the gutter between two rows. */
-  readonly gutter: number;
+  /** The height of the gutter above each row. */
+  readonly gutters: readonly number[];
 }
 
 const MARGIN = 6;
@@ -38,17 +38,22 @@ const MAX_GROWTH = 1.35;
 /** A box that shrinks further cuts off its second line. */
 const LEGIBLE_GROWTH = 0.76;
 const MAX_WIDTH = 190;
+/** Room for a parent and two children, so that a split moves nothing. */
 const SHARDS = 108;
+const PHASES = 72;
+/** The first gutters' shares of the spare height. Arrows change columns there, and questions need room for words. */
+const GUTTER_SHARES = [0, 2, 5];
 const STACKED_ITEMS = 3;
 
 /** A column below this width has no room for icons. */
 export const NARROW = 122;
 
-export function layOut(
-  { zones, tiers, shards: stream }: Pick<ArchitectureView, 'zones' | 'tiers' | 'shards'>,
-  width: number,
-  height: number,
-): Layout {
+type Drawn = Pick<ArchitectureView, 'zones' | 'tiers' | 'shards' | 'phases'>;
+
+const stripOf = ({ shards, phases }: Drawn): number => (shards.length > 0 ? SHARDS : phases ? PHASES : 0);
+
+export function layOut(view: Drawn, width: number, height: number): Layout {
+  const { zones, tiers } = view;
   // Requests mostly begin in the first zone, so the regional boxes stand next to it.
   const regional = Number(
     tiers.some((tier) => tier.legend || (isZoned(tier) && tier.boxes.some(({ zone }) => zone === null))),
@@ -56,9 +61,9 @@ export function layOut(
   const columns = Math.max(zones.length + regional, ...tiers.map((tier) => (isZoned(tier) ? 1 : tier.boxes.length)));
   const pitch = width / columns;
   const inset = Math.max(pitch < NARROW ? 8 : 13, (pitch - MAX_WIDTH) / 2);
-  const below = stream.length > 0 ? SHARDS : 0;
-  const shards = { left: MARGIN, top: height - below, width: width - 2 * MARGIN, height: below };
-  const { rows, gutter } = rowsOf(tiers, shards.top);
+  const below = stripOf(view);
+  const strip = { left: MARGIN, top: height - below, width: width - 2 * MARGIN, height: below };
+  const { rows, gutters } = rowsOf(tiers, strip.top);
   const legends = new Map<number, Rectangle>();
   const places = new Map<number, Place>();
   const groups: Layout['groups'][number][] = [];
@@ -86,7 +91,7 @@ export function layOut(
     }
   });
   const [first, last] = [rows[tiers.findIndex(isZoned)], rows[tiers.findLastIndex(isZoned)]];
-  if (!first || !last) return { places, zones: [], groups, legends, shards, pitch, gutter };
+  if (!first || !last) return { places, zones: [], groups, legends, strip, pitch, gutters };
   const top = first.top - MARGIN;
   const frame = { top, width: pitch - 2 * (inset - MARGIN + 1), height: last.top + last.height + ZONE_NAME - top };
   return {
@@ -94,11 +99,13 @@ export function layOut(
     zones: zones.map((_, zone) => ({ ...frame, left: (zone + regional) * pitch + inset - MARGIN + 1 })),
     groups,
     legends,
-    shards,
+    strip,
     pitch,
-    gutter,
+    gutters,
   };
 }
+
+const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 
 const isZoned = ({ boxes }: Tier): boolean => boxes.some(({ zone }) => zone !== null);
 
@@ -112,28 +119,33 @@ function neededBy({ boxes, isCompact, legend }: Tier): number {
 }
 
 /** The height below which the picture has to scroll. */
-export function leastHeightOf({ tiers, shards }: Pick<ArchitectureView, 'tiers' | 'shards'>): number {
-  const rows = tiers.reduce((sum, tier) => sum + neededBy(tier) * (tier.legend ? 1 : LEGIBLE_GROWTH), 0);
-  return Math.ceil(
-    MARGIN + rows + (tiers.length - 1) * GUTTER.least + ZONE_NAME + 2 + (shards.length > 0 ? SHARDS : 0),
-  );
+export function leastHeightOf(view: Drawn): number {
+  const { tiers } = view;
+  const rows = sum(tiers.map((tier) => neededBy(tier) * (tier.legend ? 1 : LEGIBLE_GROWTH)));
+  return Math.ceil(MARGIN + rows + (tiers.length - 1) * GUTTER.least + ZONE_NAME + 2 + stripOf(view));
 }
 
 /** In a low picture the gutters shrink first, and in a high one the boxes grow first. */
-function rowsOf(tiers: readonly Tier[], height: number): { rows: Pick<Rectangle, 'top' | 'height'>[]; gutter: number } {
-  const sumOf = (some: readonly Tier[]): number => some.reduce((sum, tier) => sum + neededBy(tier), 0);
+function rowsOf(
+  tiers: readonly Tier[],
+  height: number,
+): { rows: Pick<Rectangle, 'top' | 'height'>[]; gutters: number[] } {
+  const sumOf = (some: readonly Tier[]): number => sum(some.map(neededBy));
   // The lines of a tier with a legend have a fixed height.
   const needed = sumOf(tiers.filter(({ legend }) => !legend));
   const room = height - MARGIN - ZONE_NAME - 2 - sumOf(tiers.filter(({ legend }) => legend));
   const gaps = Math.max(1, tiers.length - 1);
   const growthWith = (gutter: number): number => (room - gaps * gutter) / needed;
   const growth = Math.max(0.5, Math.min(MAX_GROWTH, growthWith(GUTTER.least), Math.max(1, growthWith(GUTTER.usual))));
-  const gutter = Math.max(GUTTER.least, Math.min(GUTTER.most, (room - needed * growth) / gaps));
-  let top = MARGIN + Math.max(0, room - needed * growth - gaps * gutter) / 2;
+  // Every gutter has its least height, and they share what is left.
+  const shares = tiers.map((_, row) => GUTTER_SHARES[row] ?? 1);
+  const spare = Math.max(0, room - needed * growth - gaps * GUTTER.least) / Math.max(1, sum(shares));
+  const gutters = shares.map((share) => share && Math.min(GUTTER.most, GUTTER.least + share * spare));
+  let top = MARGIN + Math.max(0, room - needed * growth - sum(gutters)) / 2;
   const rows = tiers.map((tier, row) => {
-    const placed = { top, height: neededBy(tier) * (tier.legend ? 1 : growth) };
-    top += placed.height + gutter + (row === tiers.findLastIndex(isZoned) ? ZONE_NAME : 0);
+    const placed = { top: top + gutters[row]!, height: neededBy(tier) * (tier.legend ? 1 : growth) };
+    top = placed.top + placed.height + (row === tiers.findLastIndex(isZoned) ? ZONE_NAME : 0);
     return placed;
   });
-  return { rows, gutter };
+  return { rows, gutters };
 }

@@ -1,5 +1,5 @@
 /** The architecture view in words. */
-import type { ArchitectureView, Box, Shard, Step } from '../../../../src/shared/contract/views/architecture.ts';
+import type { ArchitectureView, Box, Phase, Shard, Step } from '../../../../src/shared/contract/views/architecture.ts';
 import type { Remark } from '../../../../src/shared/contract/views/cluster.ts';
 import { isLost } from './steps.ts';
 
@@ -7,6 +7,7 @@ export function describeArchitecture({
   zones,
   tiers,
   shards,
+  phases = [],
   requests,
   events,
   gauges,
@@ -19,6 +20,7 @@ export function describeArchitecture({
       ...(legend.length > 0 ? [`${title} hold ${legend.map(inBrackets).join(' ')}`] : []),
     ]),
     ...shards.map(describeShard),
+    ...phases.map(describePhase),
     ...requests.map(({ title, result }) => `${title}: ${result?.text ?? 'under way'}`),
     ...steps.map((step, place) => [`${skipped + place + 1}.`, step.text, ...tagsOf(step).map(inBrackets)].join(' ')),
     ...events.map(({ time, text }) => `At ${time}: ${text}`),
@@ -42,6 +44,11 @@ function describeShard({ name, range, keys, isClosed, records, remark }: Shard):
     ({ text, key, isCheckpoint }) => `[${text}, key ${key}${isCheckpoint ? ', checkpoint' : ''}]`,
   );
   return [name, `(${[...facts, remark.text].join(', ')})`, ...cells].join(' ');
+}
+
+function describePhase({ text, duration, outcomes }: Phase): string {
+  const results = outcomes.map((each) => `[${each.text} ${each.tone === 'good' ? 'succeeded' : 'failed'}]`);
+  return [`${text} (${duration})`, ...results].join(' ');
 }
 
 export function faultOf({ status, wasLeader }: Box): Remark | undefined {

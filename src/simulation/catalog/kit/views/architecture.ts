@@ -4,6 +4,7 @@ import type {
   ArchitectureView,
   Box,
   Cut,
+  Phase,
   ServiceEvent,
   Shard,
   Zone,
@@ -59,6 +60,7 @@ export interface ArchitectureLook<Message, Note> extends RequestLook<Message, No
   readonly aboutZone: About;
   tiers(moment: PicturedMoment<Message>): readonly TierLook[];
   shards?(moment: PicturedMoment<Message>): Shard[];
+  phases?(moment: PicturedMoment<Message>): Phase[];
   gauges?(moment: PicturedMoment<Message>): readonly Remark[];
 }
 
@@ -94,6 +96,7 @@ export function architectureView<Message, Note>(
       events: happenings.map((each) => eventOf(each, look.zones, all, moment)),
       cuts,
       shards: look.shards?.(moment) ?? [],
+      ...(look.phases && { phases: look.phases(moment) }),
       gauges: [...(look.gauges?.(moment) ?? [])],
     };
   };
