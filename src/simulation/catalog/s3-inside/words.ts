@@ -108,9 +108,9 @@ export const INSIDE_WORDS = wordsFrom<InsideMessage, InsideNote>({
     called: notes.called,
     answered: {
       ...notes.answered,
-      happens: (note, node, nameOf) =>
+      happens: (note, node, ...rest) =>
         note.value === null
-          ? notes.answered.happens(note, node, nameOf)
+          ? notes.answered.happens(note, node, ...rest)
           : [
               `${node} gets ${note.value}`,
               'The front end took the version from an index entry, and rebuilt it from the shards.',
