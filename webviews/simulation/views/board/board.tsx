@@ -1,5 +1,6 @@
 /** The board view. CSS places the cards, and the arrows follow where they turn out to be. */
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { sharing } from '../../../../src/shared/contract/changes.ts';
 import type { BoardView } from '../../../../src/shared/contract/views/board.ts';
 import { useClock } from '../clock.ts';
 import { measurer } from '../measure.ts';
@@ -28,9 +29,11 @@ export function Board({
   // The state is here, above `Touchable`, which has to list the messages again once they are drawn.
   const [outlines, setOutlines] = useState<Outlines>([]);
   useLayoutEffect(() => {
-    const found = outlinesIn(frame.current!);
-    if (JSON.stringify(found) !== JSON.stringify(outlines)) setOutlines(found);
-  });
+    // A new observer reports once between the browser's own layout and its paint, so measuring forces no layout.
+    const observer = new ResizeObserver(() => setOutlines((before) => sharing(before, outlinesIn(frame.current!))));
+    for (const card of frame.current!.querySelectorAll('[data-card]')) observer.observe(card);
+    return () => observer.disconnect();
+  }, [view.cards, view.grid, view.narrowGrid, view.ring, size]);
   useClock(time, (now) => frame.current?.toggleAttribute('data-between-steps', now > view.time), [view.time]);
   const isNarrow = size.width < NARROWEST_WIDE;
   const { routes, arrows } = linesOf(view, new Map(outlines), size, measure);

@@ -22,16 +22,19 @@ export function Network({ view, time }: ViewProps<NetworkView>) {
   const measure = useMemo(measurer, []);
   const { table, reasoning, legend } = view;
   const side = Math.min(WIDEST_TABLE, width * SHARE);
-  const fitsBeside =
-    table !== undefined &&
-    width >= NARROWEST_SIDE_BY_SIDE &&
-    widthOf(fitted(table, side - PADDING, measure), measure) <= side;
+  // Most steps leave the table as it is, and Preact skips an element that it has seen before.
+  const [fitsBeside, drawnTable] = useMemo(() => {
+    if (!table) return [false, null];
+    const beside = fitted(table, side - PADDING, measure);
+    const fits = width >= NARROWEST_SIDE_BY_SIDE && widthOf(beside, measure) <= side;
+    return [fits, <Table key="table" table={fits ? beside : fitted(table, width, measure)} />];
+  }, [table, width]);
   return (
     <div ref={frame} class="network" data-beside={fitsBeside || undefined} style={{ '--side': `${side}px` }}>
       <Graph view={view} time={time} measure={measure} />
       {(table || legend.length > 0) && (
         <div class="network-side">
-          {table && <Table table={fitted(table, fitsBeside ? side - PADDING : width, measure)} />}
+          {drawnTable}
           {reasoning && fitsBeside && <Checks reasoning={reasoning} />}
           <Legend entries={legend} />
         </div>
