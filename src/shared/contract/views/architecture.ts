@@ -4,6 +4,7 @@
  */
 import * as v from 'valibot';
 import { NodeIcon } from '../node-icon.ts';
+import { Arrow as BoardArrow, BoardView } from './board.ts';
 import { Remark } from './cluster.ts';
 
 const position = v.pipe(v.number(), v.integer(), v.minValue(0));
@@ -95,22 +96,13 @@ export type Cut = v.InferOutput<typeof Cut>;
 const ServiceEvent = v.object({ ...Remark.entries, time: v.string() });
 export type ServiceEvent = v.InferOutput<typeof ServiceEvent>;
 
-/** A shard of a stream, drawn as a row below the boxes that store it. */
-const Shard = v.object({
-  name: v.string(),
-  /** The shard's share of all hashes, from 0 to 1. */
-  range: v.object(span),
-  /** The partition keys in that range, each with its hash. */
-  keys: v.array(v.object({ name: v.string(), hash: v.number() })),
-  isChild: v.boolean(),
-  isClosed: v.boolean(),
-  /** How many records came before the first one here. */
-  skipped: position,
-  records: v.array(v.object({ ...Remark.entries, key: v.string(), isCheckpoint: v.boolean() })),
-  /** Who reads it. */
-  remark: Remark,
+/** A drawing made for one service, which takes the place of the rows of tiers. */
+const Sketch = v.object({
+  board: BoardView,
+  /** The arrows of each of the view's requests. */
+  paths: v.array(v.array(BoardArrow)),
 });
-export type Shard = v.InferOutput<typeof Shard>;
+export type Sketch = v.InferOutput<typeof Sketch>;
 
 /** A stretch of the run in which the service's availability didn't change, such as the wait for an election. */
 const Phase = v.object({
@@ -132,9 +124,9 @@ export const ArchitectureView = v.object({
   events: v.array(ServiceEvent),
   flights: v.array(Flight),
   cuts: v.array(Cut),
-  shards: v.array(Shard),
   /** The latest ones, oldest first, drawn as a strip below the zones. */
   phases: v.exactOptional(v.array(Phase)),
+  sketch: v.exactOptional(Sketch),
   /** Figures of the whole run, such as "2 cold starts". */
   gauges: v.array(Remark),
 });

@@ -23,6 +23,8 @@ const Grid = v.object({
   isDense: v.exactOptional(v.boolean()),
   /** Set if messages only run between its rows, so that its columns need little room between them. */
   isStacked: v.exactOptional(v.boolean()),
+  /** Set if each card fills its area, and only empty rows and columns make room for arrows. It needs `heights`. */
+  isFilled: v.exactOptional(v.boolean()),
 });
 export type Grid = v.InferOutput<typeof Grid>;
 
@@ -65,12 +67,22 @@ const Graph = v.object({
 });
 export type Graph = v.InferOutput<typeof Graph>;
 
+/** A part of all hashes, from 0 to 1, with the keys that fall into it. */
+const KeyRange = v.object({ ...span, keys: v.array(v.object({ name: v.string(), hash: v.number() })) });
+export type KeyRange = v.InferOutput<typeof KeyRange>;
+
 const Card = v.object({
   id: v.string(),
   title: v.string(),
   node: v.exactOptional(v.number()),
-  /** A box by default. A label has no outline. */
-  shape: v.exactOptional(v.picklist(['disc', 'label'])),
+  zone: v.exactOptional(v.number()),
+  /**
+   * A box by default. A label has no outline, and neither has a row, whose title stands before its shelf. A chip is a
+   * minor part. A cell is a record that an arrow can point at, or without a title, a free place for one.
+   */
+  shape: v.exactOptional(v.picklist(['disc', 'label', 'row', 'chip', 'cell'])),
+  /** Makes it a frame behind other cards, from the top left area to the bottom right one. Its own area has its title. */
+  covers: v.exactOptional(v.tuple([v.string(), v.string()])),
   tone: v.exactOptional(tone),
   /** Whether it has crashed, is paused, or isn't needed. */
   isIdle: v.exactOptional(v.boolean()),
@@ -79,6 +91,7 @@ const Card = v.object({
   lines: v.array(Remark),
   timer,
   shelves: v.exactOptional(v.array(Shelf)),
+  range: v.exactOptional(KeyRange),
   chart: v.exactOptional(Chart),
   graph: v.exactOptional(Graph),
   grid: v.exactOptional(Grid),
@@ -86,7 +99,14 @@ const Card = v.object({
 export type Card = v.InferOutput<typeof Card>;
 
 /** An arrow that stays, between two card IDs. It gives way to the messages between them. */
-const Arrow = v.object({ from: v.string(), to: v.string(), ...Remark.entries, isDashed: v.boolean() });
+export const Arrow = v.object({
+  from: v.string(),
+  to: v.string(),
+  ...Remark.entries,
+  isDashed: v.boolean(),
+  /** Set for the arrows that tell the picture's story. One that goes back along a bold arrow runs beside it. */
+  isBold: v.exactOptional(v.boolean()),
+});
 export type Arrow = v.InferOutput<typeof Arrow>;
 
 export const BoardView = v.object({

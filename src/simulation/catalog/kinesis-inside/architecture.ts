@@ -11,12 +11,13 @@ import {
 } from '../../../engine/protocols/kinesis-inside/fleet.ts';
 import type { StreamMessage, StreamNote } from '../../../engine/protocols/kinesis-inside/messages.ts';
 import { StorageNode } from '../../../engine/protocols/kinesis-inside/storage-node.ts';
+import { MILLISECOND } from '../../../engine/sim/time.ts';
 import type { TracedMoment } from '../kit/definition.ts';
 import { counted, formatDuration } from '../kit/format.ts';
 import { notesUntil } from '../kit/notes.ts';
 import { architectureView, boxesOf, THREE_ZONES } from '../kit/views/architecture.ts';
 import { ABOUT } from './about.ts';
-import { shardsAt } from './shards.ts';
+import { sketchOfKinesis } from './sketch.ts';
 import { STREAM_STEPS } from './steps.ts';
 import { duplicatesIn, stateOf } from './view.ts';
 
@@ -39,7 +40,7 @@ export const streamArchitecture = architectureView<StreamMessage, StreamNote>({
       { title: 'Storage', boxes: inEachZone(STORAGE_NODES, 'log', ABOUT.storage) },
     ];
   },
-  shards: shardsAt,
+  sketch: sketchOfKinesis,
   gauges(moment) {
     const { nodes } = moment.simulator;
     const duplicates = {
@@ -64,5 +65,10 @@ function delayOf(moment: TracedMoment<StreamMessage>): readonly Remark[] {
   if (end?.note.note !== 'processed') return [];
   const { record } = end.note;
   const start = notes.find(({ note }) => note.note === 'submitted' && note.record === record)!;
-  return [{ text: `r${record} from put to consumer: ${formatDuration(end.at - start.at)}`, tone: 'plain' }];
+  return [
+    {
+      text: `r${record} from put to consumer: ${formatDuration(Math.round((end.at - start.at) / MILLISECOND) * MILLISECOND)}`,
+      tone: 'plain',
+    },
+  ];
 }

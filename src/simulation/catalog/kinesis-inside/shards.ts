@@ -1,8 +1,7 @@
 /** The stream as its users think of it: a row of records for each shard. */
-import type { Shard } from '../../../shared/contract/views/architecture.ts';
+import type { Card } from '../../../shared/contract/views/board.ts';
 import type { Remark } from '../../../shared/contract/views/cluster.ts';
-import { Consumer } from '../../../engine/protocols/kinesis-inside/consumer.ts';
-import { CHILDREN, CONSUMERS, KEYS, LEASES, PARENT } from '../../../engine/protocols/kinesis-inside/fleet.ts';
+import { CHILDREN, KEYS, LEASES, PARENT } from '../../../engine/protocols/kinesis-inside/fleet.ts';
 import {
   SPLIT,
   type StoredRecord,
@@ -12,46 +11,28 @@ import {
 import type { Lease } from '../../../engine/protocols/kinesis/lease-table.ts';
 import type { ShardId } from '../../../engine/protocols/kinesis/messages.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
-import { inWords } from '../kit/format.ts';
 import { notesUntil } from '../kit/notes.ts';
+import { remark } from '../kit/views/network.ts';
+import { cellsOf } from '../kit/views/sketch.ts';
 import { streamSettings } from './parameters.ts';
 
-const MAX_RECORDS = 4;
+type Moment = PicturedMoment<StreamMessage>;
+
+export interface Stream {
+  readonly records: readonly StoredRecord[];
+  readonly shards: readonly ShardId[];
+}
 
 /** Each key is drawn in the middle of its child's range. */
 const HASHED_KEYS = KEYS.map((name, place) => ({ name, hash: (place + 0.5) / KEYS.length }));
 
-type Moment = PicturedMoment<StreamMessage>;
+/** A shard has one cell below each front end. */
+export const cellIdsOf = (shard: ShardId): string[] => [0, 1, 2].map((place) => `shard${shard}-${place}`);
 
-export function shardsAt(moment: Moment): Shard[] {
-  const { records, isSplit } = streamAt(moment);
-  const leases = (moment.simulator.nodes[LEASES]!.disk.get('leases') as readonly Lease[] | undefined) ?? [];
-  const shardOf = (id: ShardId, from: number, until: number): Shard => {
-    const own = records.filter(({ shard }) => shard === id);
-    const lease = leases.find(({ shard }) => shard === id);
-    return {
-      name: `Shard ${id}`,
-      range: { from, until },
-      keys: HASHED_KEYS.filter(({ hash }) => from <= hash && hash < until),
-      isChild: id !== PARENT,
-      isClosed: id === PARENT && isSplit,
-      skipped: Math.max(0, own.length - MAX_RECORDS),
-      records: own.slice(-MAX_RECORDS).map((each) => ({
-        ...(records.find(({ record }) => record === each.record) === each
-          ? { text: `#${each.sequence} r${each.record}`, tone: 'plain' }
-          : { text: `#${each.sequence} r${each.record} again`, tone: 'bad' }),
-        key: each.key,
-        isCheckpoint: each.sequence === lease?.position,
-      })),
-      remark: readerOf(id, leases, moment),
-    };
-  };
-  const children = CHILDREN.map((id, place) => shardOf(id, place / CHILDREN.length, (place + 1) / CHILDREN.length));
-  return [shardOf(PARENT, 0, 1), ...(isSplit ? children : [])];
-}
+export const rowOf = (shard: ShardId): string[] => [`shard${shard}`, ...cellIdsOf(shard)];
 
 /** What leaders have committed, which stays true while their nodes are down. */
-function streamAt(moment: Moment): { records: StoredRecord[]; isSplit: boolean } {
+export function streamAt(moment: Moment): Stream {
   const bySequence = new Map<number, StoredRecord>();
   let isSplit = false;
   for (const { note } of notesUntil<StreamNote>(moment)) {
@@ -59,27 +40,55 @@ function streamAt(moment: Moment): { records: StoredRecord[]; isSplit: boolean }
     if (note.record === SPLIT) isSplit = true;
     else bySequence.set(note.sequence, note);
   }
-  return { records: [...bySequence.values()].sort((one, other) => one.sequence - other.sequence), isSplit };
+  return {
+    records: [...bySequence.values()].sort((one, other) => one.sequence - other.sequence),
+    shards: isSplit ? [PARENT, ...CHILDREN] : [PARENT],
+  };
 }
 
-function readerOf(id: ShardId, leases: readonly Lease[], { simulator: { nodes }, nameOf, values }: Moment): Remark {
-  if (leases.some(({ shard, isEnd }) => shard === id && isEnd)) return { text: 'read to its end', tone: 'good' };
-  const readers = CONSUMERS.flatMap((node) => {
-    const { life } = nodes[node]!;
-    return life instanceof Consumer && life.state.tasks.has(id) ? { node, isStalled: life.state.isStalled } : [];
-  });
-  if (readers.length > 0) {
-    const names = inWords(
-      readers.map(({ node }) => nameOf(node)),
-      'and',
-    );
-    return readers.every(({ isStalled }) => isStalled)
-      ? { text: `${names} is stalled`, tone: 'warning' }
-      : { text: `read by ${names}`, tone: 'plain' };
-  }
-  const waits = id !== PARENT && leases.some(({ shard, isEnd }) => shard === PARENT && !isEnd);
-  return {
-    text: waits && streamSettings(values).parentsFirst ? `waits for shard ${PARENT}` : 'no reader',
-    tone: 'warning',
+export const leasesAt = ({ simulator }: Moment): readonly Lease[] =>
+  (simulator.nodes[LEASES]!.disk.get('leases') as readonly Lease[] | undefined) ?? [];
+
+export function shardCards(moment: Moment, { records, shards }: Stream): Card[] {
+  const leases = leasesAt(moment);
+  const isParentRead = leases.some(({ shard, isEnd }) => shard === PARENT && isEnd);
+  const standingOf = (id: ShardId): Remark[] => {
+    if (shards.length === 1) return [remark('key range')];
+    if (id === PARENT) return [isParentRead ? remark('closed, read', 'good') : remark('closed', 'warning')];
+    return !isParentRead && streamSettings(moment.values).parentsFirst ? [remark('waits', 'warning')] : [];
   };
+  return shards.flatMap((id, place): Card[] => {
+    const [from, until] = id === PARENT ? [0, 1] : [(place - 1) / CHILDREN.length, place / CHILDREN.length];
+    const checkpoint = leases.find(({ shard }) => shard === id)?.position;
+    const cellOf = (each: StoredRecord): Omit<Card, 'id'> => {
+      const isDuplicate = records.find(({ record }) => record === each.record) !== each;
+      return {
+        title: `Record r${each.record}`,
+        tone: isDuplicate ? 'bad' : 'good',
+        lines: [
+          remark(
+            `${each.sequence === checkpoint ? '⚑ ' : ''}#${each.sequence} ${isDuplicate ? 'duplicate' : `key ${each.key}`}`,
+          ),
+        ],
+      };
+    };
+    const ids = cellIdsOf(id);
+    return [
+      {
+        id: rowOf(id)[0]!,
+        title: `${id === PARENT ? '' : '↳ '}Shard ${id}`,
+        shape: 'label',
+        isIdle: id === PARENT && shards.length > 1,
+        lines: standingOf(id),
+        range: { from, until, keys: HASHED_KEYS.filter(({ hash }) => from <= hash && hash < until) },
+      },
+      ...cellsOf(
+        ids,
+        records
+          .filter(({ shard }) => shard === id)
+          .slice(-ids.length)
+          .map(cellOf),
+      ),
+    ];
+  });
 }

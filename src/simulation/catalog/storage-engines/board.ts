@@ -2,14 +2,15 @@
 import type { Arrow, BoardView, Card, Shelf } from '../../../shared/contract/views/board.ts';
 import type { Remark } from '../../../shared/contract/views/cluster.ts';
 import { BTreeEngine, MAX_PAGES } from '../../../engine/models/storage-engines/btree.ts';
+import { CONNECTIONS } from '../../../engine/models/storage-engines/clients.ts';
 import { sizeOf, type Run } from '../../../engine/models/storage-engines/lsm-tree.ts';
 import { BUFFER, LsmEngine, MAX_RUNS } from '../../../engine/models/storage-engines/lsm.ts';
 import type { StorageMessage } from '../../../engine/models/storage-engines/messages.ts';
 import { ROWS, ROWS_PER_PAGE } from '../../../engine/models/storage-engines/settings.ts';
 import type { Node } from '../../../engine/sim/node.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
-import { counted, formatDuration, percent, whole } from '../kit/format.ts';
-import { arrow, boardView, idOf, nodeCard, shelfOf, spanning } from '../kit/views/board.ts';
+import { formatDuration, percent, whole } from '../kit/format.ts';
+import { arrow, boardView, boldArrow, filledGrid, idOf, nodeCard, shelfOf, spanning } from '../kit/views/board.ts';
 import { remark } from '../kit/views/network.ts';
 import { writeAmplification } from './amplification.ts';
 import { APP, FIRST_ENGINE, loadOf, secondsOf, throughputAt } from './log.ts';
@@ -22,14 +23,16 @@ interface Drawing {
   readonly arrows: readonly Arrow[];
 }
 
-/** The places of a level below level 0. Its files share them by their sizes. */
+/** The places of the last level. Its files share them by their sizes. */
 const PLACES = 24;
+/** Waiting writes are drawn as blocks, up to the number that the app's connections allow. */
+const QUEUE_PLACES = 20;
 
 export function boardOfStorage(moment: Moment): BoardView {
   const engines = moment.simulator.nodes.slice(FIRST_ENGINE);
   const drawings = engines.map((engine): Drawing => {
     const { life } = engine;
-    if (life instanceof LsmEngine) return { cards: [lsmCard(moment, engine, life)], arrows: [] };
+    if (life instanceof LsmEngine) return drawLsm(moment, engine, life);
     return life instanceof BTreeEngine
       ? drawBTree(moment, engine, life)
       : { cards: [nodeCard(moment, engine.id)], arrows: [] };
@@ -38,9 +41,26 @@ export function boardOfStorage(moment: Moment): BoardView {
   const ids = engines.map(({ id }) => idOf(id));
   return boardView(moment, {
     cards: [app, ...drawings.flatMap(({ cards }) => cards)],
-    grid: { rows: [spanning(app.id, ids.length), ids], isDense: true },
-    arrows: drawings.flatMap(({ arrows }) => arrows),
+    grid: filledGrid([3, 2].slice(0, ids.length), [[1.5, ...spanning(app.id, ids.length)], [1], [20, ...ids]]),
+    arrows: [...ids.map((id) => boldArrow(app.id, id, 'active')), ...drawings.flatMap(({ arrows }) => arrows)],
   });
+}
+
+function rowCard(
+  id: string,
+  title: string,
+  places: number,
+  records: Shelf['records'],
+  parts: Partial<Card> = {},
+): Card {
+  return { id, title, shape: 'row', lines: [], shelves: [{ ...shelfOf(places, { records: [] }), records }], ...parts };
+}
+
+function queueCard(id: string, { state }: LsmEngine | BTreeEngine, tone: Remark['tone']): Card {
+  const waiting = state.jobs.reduce((sum, job) => sum + (job.kind === 'write' ? job.writes.length : 0), 0);
+  const length = Math.ceil(QUEUE_PLACES * Math.min(1, waiting / CONNECTIONS));
+  const blocks = Array.from({ length }, (_, column) => ({ column, text: '', tone }));
+  return rowCard(id, `${whole(waiting)} waiting`, QUEUE_PLACES, blocks, { tone: tone === 'bad' ? tone : 'plain' });
 }
 
 function headOf(
@@ -56,56 +76,114 @@ function headOf(
   };
 }
 
-function lsmCard(moment: Moment, engine: Node<StorageMessage>, tree: LsmEngine): Card {
-  const { table, flush } = tree.state;
+/** A write stall is a chain: writes wait for room in level 0, and level 0 waits for the only compactor. */
+function drawLsm(moment: Moment, engine: Node<StorageMessage>, tree: LsmEngine): Drawing {
+  const { levels, isStalled } = tree;
+  const { table, flush, compacting } = tree.state;
   const longest = Math.max(0, ...secondsOf(moment, engine.id - FIRST_ENGINE).map((second) => second.longest));
-  const memtable: Shelf = {
-    ...shelfOf(1, {
-      name: 'Memtable',
-      records: [{ column: 0, text: '', tone: 'active', fill: Math.min(1, table.size / BUFFER) }],
+  // The levels between the first and the last form a staircase, beside the compactor.
+  const stairs = Math.max(1, levels.length - 2);
+  const columns = [3, ...Array.from({ length: stairs }, () => 3.3 / stairs), 0.8, 4.6];
+  const across = (height: number, id: string) => [height, ...spanning(id, columns.length)] as const;
+  const grid = filledGrid(columns, [
+    across(2.5, 'queue'),
+    [4.5],
+    across(2.2, 'memtable'),
+    [4.5],
+    across(2.5, 'level0'),
+    [4.5],
+    ...Array.from({ length: stairs }, (_, stair) => {
+      const id = stair + 2 < levels.length ? `level${stair + 1}` : '.';
+      return [7.5 / stairs, ...spanning(id, stair + 2), ...spanning('.', stairs - stair), 'compactor'] as const;
     }),
-    note: tree.isStalled
-      ? remark('✗ blocked: level 0 is full', 'bad')
-      : flush
-        ? remark('↓ flushing', 'active')
-        : remark(`${table.size} of ${BUFFER} rows`),
-  };
+    [2],
+    across(2.5, `level${levels.length - 1}`),
+  ]);
   const head = headOf(moment, engine, tree);
-  return nodeCard(moment, engine.id, {
+  const card = nodeCard(moment, engine.id, {
     ...head,
-    lines: [...head.lines, remark(`longest wait ${formatDuration(longest)}`)],
-    ...(tree.isStalled && { value: remark('✗ writes are stalled', 'bad') }),
-    shelves: [memtable, ...tree.levels.map((runs, level) => levelShelf(tree, runs, level))],
+    lines: [...head.lines, ...(isStalled ? [] : [remark(`longest wait ${formatDuration(longest)}`)])],
+    ...(isStalled && { value: remark('✗ write stall', 'bad') }),
+    grid,
   });
+  const rows = {
+    column: 0,
+    text: '',
+    detail: `${table.size} of ${BUFFER} rows`,
+    fill: Math.min(1, table.size / BUFFER),
+  };
+  const merge = compacting?.merge;
+  return {
+    cards: [
+      card,
+      queueCard('queue', tree, isStalled ? 'bad' : 'active'),
+      rowCard('memtable', 'Memtable', 1, [{ ...rows, tone: 'active' }]),
+      ...levels.map((runs, level) => levelCard(tree, runs, level)),
+      compactorCard(compacting),
+    ],
+    arrows: [
+      isStalled ? boldArrow('queue', 'memtable', 'bad', '✗ blocked', true) : boldArrow('queue', 'memtable', 'active'),
+      isStalled
+        ? boldArrow('memtable', 'level0', 'bad', '✗ can’t flush', true)
+        : boldArrow('memtable', 'level0', flush ? 'active' : 'plain', flush ? 'flush' : ''),
+      ...(isStalled && merge?.level !== 0 ? [boldArrow('level0', 'compactor', 'bad', 'waits its turn', true)] : []),
+      ...(merge
+        ? [
+            boldArrow(`level${merge.level}`, 'compactor', 'warning'),
+            boldArrow('compactor', `level${merge.into}`, 'warning'),
+          ]
+        : [arrow('level0', 'compactor')]),
+    ],
+  };
 }
 
 const pagesIn = (runs: readonly Run[]): number => Math.ceil(sizeOf(runs) / ROWS_PER_PAGE);
 
-function levelShelf(tree: LsmEngine, runs: readonly Run[], level: number): Shelf {
-  const { compacting } = tree.state;
-  const isMerging = compacting?.merge.level === level;
+function levelCard(tree: LsmEngine, runs: readonly Run[], level: number): Card {
   const isFull = level === 0 && tree.isStalled;
-  const tone = isFull ? 'bad' : isMerging ? 'warning' : 'plain';
+  const merge = tree.state.compacting?.merge;
+  const tone = isFull ? 'bad' : merge?.level === level || merge?.into === level ? 'warning' : 'plain';
+  const [id, title] = [`level${level}`, `Level ${level}`];
+  if (level === 0) {
+    const files = runs.map((_, column): Shelf['records'][number] => ({ column, text: '', tone }));
+    return rowCard(id, isFull ? `${title} full` : title, Math.max(runs.length, MAX_RUNS), files, {
+      tone: isFull ? 'bad' : 'plain',
+    });
+  }
   let column = 0;
-  const records = runs.toReversed().map((run): Shelf['records'][number] => {
+  const files = runs.toReversed().map((run): Shelf['records'][number] => {
     // A file's width grows with the root of its size, because each level is several times as large as the one above.
-    const span = level === 0 ? 1 : Math.max(1, Math.round(PLACES * Math.sqrt(run.keys.length / ROWS)));
+    const span = Math.max(1, Math.round(PLACES * Math.sqrt(run.keys.length / ROWS)));
     column += span;
-    return { column: column - span, span, text: '', tone, ...(span > 5 && { detail: `${pagesIn([run])} pages` }) };
+    return {
+      column: column - span,
+      span,
+      text: '',
+      tone,
+      ...(span > PLACES / 2 && { detail: `${pagesIn([run])} pages` }),
+    };
   });
-  const files = level === 0 ? `${runs.length} of ${MAX_RUNS} files` : counted(runs.length, 'file');
-  return {
-    ...shelfOf(Math.max(column, level === 0 ? MAX_RUNS : PLACES), { records: [] }),
-    name: `Level ${level}: ${isFull ? `full, ${files}` : files}`,
-    records,
-    ...(isFull && compacting && { note: remark(`waits for level ${compacting.merge.level}’s compaction`, 'bad') }),
-    ...(isMerging && { note: progressOf(compacting) }),
-  };
+  const depth = level / (tree.levels.length - 1);
+  const places = Math.round(PLACES * depth * depth);
+  return rowCard(id, title, Math.max(column, places, 3), files);
 }
 
-function progressOf({ merge, result, left }: NonNullable<LsmEngine['state']['compacting']>): Remark {
-  const done = 1 - left / (pagesIn(merge.inputs) + pagesIn([result]));
-  return remark(`↓ compacting: ${percent(done)}`, 'warning');
+function compactorCard(compacting: LsmEngine['state']['compacting']): Card {
+  const card = { id: 'compactor', title: 'Compaction' };
+  if (!compacting) return { ...card, isIdle: true, lines: [remark('idle')] };
+  const { merge, result, left } = compacting;
+  const fill = 1 - left / (pagesIn(merge.inputs) + pagesIn([result]));
+  return {
+    ...card,
+    title: 'Compacting',
+    tone: 'warning',
+    lines: [],
+    shelves: [
+      shelfOf(1, {
+        records: [{ column: 0, text: '', detail: `level ${merge.level}: ${percent(fill)}`, tone: 'warning', fill }],
+      }),
+    ],
+  };
 }
 
 /** The model has only the leaves. The inner pages are always in memory, and one card stands for them. */
@@ -113,17 +191,17 @@ function drawBTree(moment: Moment, engine: Node<StorageMessage>, tree: BTreeEngi
   const cached = [...tree.state.pages].sort(([one], [other]) => one - other);
   const leaves = Array.from({ length: MAX_PAGES }, (_, place): Card => {
     const id = `leaf${place}`;
-    const [number, page] = cached[place] ?? [];
-    if (!page) return { id, title: 'free', isIdle: true, lines: [remark('slot')] };
-    const state = page.isDirty ? remark('dirty', 'warning') : remark('clean');
-    return { id, title: `#${number}`, tone: state.tone, lines: [state] };
+    const [, page] = cached[place] ?? [];
+    if (!page) return { id, title: '', shape: 'chip', isIdle: true, lines: [remark('free')] };
+    const state = page.isDirty ? remark('dirty page', 'warning') : remark('clean page');
+    return { id, title: '', shape: 'chip', tone: state.tone, lines: [state] };
   });
-  const root: Card = { id: 'root', title: 'Root', lines: [remark('and inner pages')] };
+  const root: Card = { id: 'root', title: 'Root', lines: [] };
   const pages = ROWS / ROWS_PER_PAGE;
   const disk: Card = {
     id: 'disk',
     title: 'Disk',
-    lines: [remark('a changed row rewrites its page')],
+    lines: [remark('rewrites whole pages')],
     shelves: [
       {
         ...shelfOf(PLACES, { records: [] }),
@@ -137,16 +215,33 @@ function drawBTree(moment: Moment, engine: Node<StorageMessage>, tree: BTreeEngi
   };
   const card = nodeCard(moment, engine.id, {
     ...headOf(moment, engine, tree),
-    grid: {
-      rows: [spanning(root.id, MAX_PAGES), leaves.map(({ id }) => id), spanning(disk.id, MAX_PAGES)],
-      isDense: true,
-    },
+    grid: filledGrid(
+      leaves.map(() => 1),
+      [
+        [3, ...spanning('backlog', MAX_PAGES)],
+        [3],
+        [3, '.', ...spanning(root.id, MAX_PAGES - 2)],
+        [5],
+        [5, ...leaves.map(({ id }) => id)],
+        [5],
+        [7, ...spanning(disk.id, MAX_PAGES)],
+      ],
+    ),
   });
   return {
-    cards: [card, root, ...leaves, disk],
-    arrows: leaves.flatMap(({ id, tone, isIdle }) => [
-      ...(isIdle ? [] : [arrow(root.id, id)]),
-      ...(tone === 'warning' ? [arrow(id, disk.id, tone)] : []),
-    ]),
+    cards: [
+      card,
+      queueCard('backlog', tree, card.value?.tone === 'warning' ? 'warning' : 'active'),
+      root,
+      ...leaves,
+      disk,
+    ],
+    arrows: [
+      arrow('backlog', root.id),
+      ...leaves.flatMap(({ id, tone, isIdle }) => [
+        ...(isIdle ? [] : [arrow(root.id, id)]),
+        ...(tone === 'warning' ? [arrow(id, disk.id, tone)] : []),
+      ]),
+    ],
   };
 }

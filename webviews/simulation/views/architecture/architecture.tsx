@@ -1,14 +1,17 @@
 /** The architecture view: the diagram, and beside it the steps of a request. */
 import { useState } from 'preact/hooks';
 import type { About, ArchitectureView } from '../../../../src/shared/contract/views/architecture.ts';
+import { Board } from '../board/board.tsx';
 import { Toned } from '../cluster/parts.tsx';
 import type { ViewProps } from '../props.ts';
+import type { Target } from '../targets.ts';
 import { Touchable, type Touch } from '../touch.tsx';
 import { AboutDialog } from './about.tsx';
 import { Diagram } from './diagram.tsx';
 import { leastHeightOf } from './layout.ts';
 import { architectureMenu } from './menus.ts';
 import { Requests } from './requests.tsx';
+import { boardOf, SKETCH_HEIGHT } from './sketch.ts';
 
 interface ArchitectureProps extends ViewProps<ArchitectureView> {
   readonly label: string;
@@ -21,17 +24,21 @@ export function Architecture({ view, time, label, touch }: ArchitectureProps) {
   const [lit, setLit] = useState<number | null>(null);
   // A pick lasts until another request begins.
   const [pick, setPick] = useState<{ readonly id: number; readonly latest: number } | null>(null);
-  const { requests, events, gauges } = view;
+  const [wantsSteps, setWantsSteps] = useState(false);
+  const { requests, events, gauges, sketch } = view;
   const latest = requests.at(-1);
   const drawn = requests.find(({ id }) => id === pick?.id && pick.latest === latest!.id) ?? latest;
-  const picture = (
-    <Touchable
-      label={label}
-      touch={touch && { ...touch, menuOf: (target) => architectureMenu(target, view, touch, setAbout) }}
-    >
-      <Diagram view={view} time={time} request={drawn} lit={lit !== null && drawn?.steps[lit] ? lit : null} />
+  const step = lit !== null && drawn?.steps[lit] ? lit : null;
+  const menus = touch && { ...touch, menuOf: (target: Target) => architectureMenu(target, view, touch, setAbout) };
+  const picture = sketch ? (
+    <Board view={boardOf(sketch, requests, drawn, step)} time={time} label={label} touch={menus} />
+  ) : (
+    <Touchable label={label} touch={menus}>
+      <Diagram view={view} time={time} request={drawn} lit={step} />
     </Touchable>
   );
+  // A sketch says in its own labels what happened, so its list of steps waits until the learner asks for it.
+  const isFolded = sketch !== undefined && !wantsSteps;
   const figures = gauges.map((gauge, position) => <Toned key={position} remark={gauge} />);
   if (!touch)
     return (
@@ -49,16 +56,22 @@ export function Architecture({ view, time, label, touch }: ArchitectureProps) {
     );
   return (
     <div class="architecture-view">
-      <div class="architecture-parts" style={`--least-height:${leastHeightOf(view)}px`}>
+      <div
+        class="architecture-parts"
+        data-folded={isFolded || undefined}
+        style={`--least-height:${sketch ? SKETCH_HEIGHT : leastHeightOf(view)}px`}
+      >
         {picture}
         <div class="architecture-side">
-          <Requests
-            requests={requests}
-            drawn={drawn}
-            onPick={(id) => setPick({ id, latest: latest!.id })}
-            onPoint={setLit}
-          />
-          {events.length > 0 && (
+          {!isFolded && (
+            <Requests
+              requests={requests}
+              drawn={drawn}
+              onPick={(id) => setPick({ id, latest: latest!.id })}
+              onPoint={setLit}
+            />
+          )}
+          {!isFolded && events.length > 0 && (
             <ul class="architecture-events" aria-label="Events in the service">
               {events.map(({ time: at, text, tone }) => (
                 <li key={`${at} ${text}`} class={`cluster-${tone}`}>
@@ -67,7 +80,22 @@ export function Architecture({ view, time, label, touch }: ArchitectureProps) {
               ))}
             </ul>
           )}
-          <div class="architecture-gauges">{figures}</div>
+          <div class="architecture-gauges">
+            {figures}
+            {sketch && (
+              <button
+                type="button"
+                class="architecture-fold"
+                aria-expanded={wantsSteps}
+                onClick={() => {
+                  setWantsSteps(!wantsSteps);
+                  setPick(null);
+                }}
+              >
+                {wantsSteps ? 'Hide steps' : 'Show steps'}
+              </button>
+            )}
+          </div>
         </div>
       </div>
       {about && <AboutDialog about={about} onClose={() => setAbout(null)} />}

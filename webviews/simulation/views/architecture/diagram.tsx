@@ -13,7 +13,6 @@ import { useSize } from '../size.ts';
 import { Arrows } from './arrows.tsx';
 import { layOut, NARROW, type Rectangle } from './layout.ts';
 import { Phases } from './phases.tsx';
-import { Shards } from './shards.tsx';
 import { drawnSteps, nodesOf } from './steps.ts';
 import { describeBox, faultOf } from './text.ts';
 
@@ -59,7 +58,6 @@ export function Diagram({ view, time, request, lit }: DiagramProps) {
           <Items items={view.tiers[row]!.legend!} />
         </div>
       ))}
-      {view.shards.length > 0 && <Shards shards={view.shards} style={styleOf(layout.strip)} />}
       {view.phases && <Phases phases={view.phases} style={styleOf(layout.strip)} />}
       {view.tiers.flatMap(({ boxes, isCompact }) =>
         boxes.map((box) => (

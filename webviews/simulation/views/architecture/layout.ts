@@ -22,7 +22,7 @@ export interface Layout {
   readonly groups: readonly (Rectangle & { readonly title: string })[];
   /** Beside a compact tier, by its row. */
   readonly legends: ReadonlyMap<number, Rectangle>;
-  /** Below the zones, for shards or phases. */
+  /** Below the zones, for phases. */
   readonly strip: Rectangle;
   /** The width of a column with its gutter. */
   readonly pitch: number;
@@ -38,8 +38,6 @@ const MAX_GROWTH = 1.35;
 /** A box that shrinks further cuts off its second line. */
 const LEGIBLE_GROWTH = 0.76;
 const MAX_WIDTH = 190;
-/** Room for a parent and two children, so that a split moves nothing. */
-const SHARDS = 108;
 const PHASES = 72;
 /** The first gutters' shares of the spare height. Arrows change columns there, and questions need room for words. */
 const GUTTER_SHARES = [0, 2, 5];
@@ -48,9 +46,9 @@ const STACKED_ITEMS = 3;
 /** A column below this width has no room for icons. */
 export const NARROW = 122;
 
-type Drawn = Pick<ArchitectureView, 'zones' | 'tiers' | 'shards' | 'phases'>;
+type Drawn = Pick<ArchitectureView, 'zones' | 'tiers' | 'phases'>;
 
-const stripOf = ({ shards, phases }: Drawn): number => (shards.length > 0 ? SHARDS : phases ? PHASES : 0);
+const stripOf = ({ phases }: Drawn): number => (phases ? PHASES : 0);
 
 export function layOut(view: Drawn, width: number, height: number): Layout {
   const { zones, tiers } = view;

@@ -1,13 +1,14 @@
 /** The architecture view in words. */
-import type { ArchitectureView, Box, Phase, Shard, Step } from '../../../../src/shared/contract/views/architecture.ts';
+import type { ArchitectureView, Box, Phase, Step } from '../../../../src/shared/contract/views/architecture.ts';
 import type { Remark } from '../../../../src/shared/contract/views/cluster.ts';
+import { describeCells } from '../board/text.ts';
 import { isLost } from './steps.ts';
 
 export function describeArchitecture({
   zones,
   tiers,
-  shards,
   phases = [],
+  sketch,
   requests,
   events,
   gauges,
@@ -19,8 +20,8 @@ export function describeArchitecture({
       `${title}: ${boxes.map(describeBox).join('; ')}`,
       ...(legend.length > 0 ? [`${title} hold ${legend.map(inBrackets).join(' ')}`] : []),
     ]),
-    ...shards.map(describeShard),
     ...phases.map(describePhase),
+    ...(sketch ? describeCells(sketch.board) : []),
     ...requests.map(({ title, result }) => `${title}: ${result?.text ?? 'under way'}`),
     ...steps.map((step, place) => [`${skipped + place + 1}.`, step.text, ...tagsOf(step).map(inBrackets)].join(' ')),
     ...events.map(({ time, text }) => `At ${time}: ${text}`),
@@ -34,16 +35,6 @@ export function describeBox(box: Box): string {
   const remarks = [faultOf(box)?.text ?? box.trouble, box.remark?.text].filter(Boolean).join(', ');
   const items = (box.items ?? []).filter(({ text }) => text !== '');
   return [box.name, ...(remarks ? [`(${remarks})`] : []), ...items.map(inBrackets)].join(' ');
-}
-
-export const sayRange = ({ from, until }: Shard['range']): string => `${100 * from}–${100 * until}%`;
-
-function describeShard({ name, range, keys, isClosed, records, remark }: Shard): string {
-  const facts = [`hashes ${sayRange(range)}`, ...keys.map((key) => `key ${key.name}`), ...(isClosed ? ['closed'] : [])];
-  const cells = records.map(
-    ({ text, key, isCheckpoint }) => `[${text}, key ${key}${isCheckpoint ? ', checkpoint' : ''}]`,
-  );
-  return [name, `(${[...facts, remark.text].join(', ')})`, ...cells].join(' ');
 }
 
 function describePhase({ text, duration, outcomes }: Phase): string {

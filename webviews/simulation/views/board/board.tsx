@@ -44,11 +44,12 @@ export function Board({
           <CardGrid grid={(isNarrow && view.narrowGrid) || view.grid} cards={view.cards} time={time} />
           {view.ring && <CardRing ids={view.ring} cards={view.cards} time={time} />}
           <svg class="network-lines">
-            {arrows.map(({ arrow: { tone, isDashed }, isCovered, ...line }, place) => (
+            {arrows.map(({ arrow: { tone, isDashed, isBold }, isCovered, ...line }, place) => (
               <g
                 key={place}
                 class="board-arrow"
                 data-tone={tone}
+                data-bold={isBold}
                 data-dashed={isDashed || undefined}
                 data-covered={isCovered || undefined}
               >
@@ -59,12 +60,13 @@ export function Board({
             <Wires routes={routes} time={time} />
           </svg>
           {arrows.map(
-            ({ arrow: { text, tone }, label: box, isCovered }, place) =>
+            ({ arrow: { text, tone, isBold }, label: box, isCovered }, place) =>
               box && (
                 <span
                   key={place}
                   class="network-link-label board-arrow"
                   data-tone={tone}
+                  data-bold={isBold}
                   data-covered={isCovered || undefined}
                   style={styleOf(box)}
                 >

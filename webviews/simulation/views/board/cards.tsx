@@ -1,7 +1,7 @@
 /** The board's cards, in a grid or a ring, and the rows of records in them. */
 import type { ReadonlySignal } from '@preact/signals';
 import { useRef } from 'preact/hooks';
-import type { Card, Grid, Shelf } from '../../../../src/shared/contract/views/board.ts';
+import type { Card, Grid, KeyRange, Shelf } from '../../../../src/shared/contract/views/board.ts';
 import { useClock } from '../clock.ts';
 import { TimerArc } from '../network/node.tsx';
 import { ThresholdChart } from './chart.tsx';
@@ -16,7 +16,7 @@ interface Shared {
 const MAX_LARGE_DISCS = 20;
 
 export function CardGrid({
-  grid: { rows, columns, heights, isDense, isStacked },
+  grid: { rows, columns, heights, isDense, isStacked, isFilled },
   cards,
   time,
 }: Shared & { readonly grid: Grid }) {
@@ -27,16 +27,24 @@ export function CardGrid({
   };
   const ids = new Set(rows.flat());
   return (
-    <div class="board-grid" style={style} data-dense={isDense || undefined} data-stacked={isStacked || undefined}>
+    <div
+      class="board-grid"
+      style={style}
+      data-dense={isDense || undefined}
+      data-stacked={isStacked || undefined}
+      data-filled={isFilled}
+    >
       {cards.map(
         (card) =>
-          ids.has(card.id) && (
-            <CardBox key={card.id} card={card} place={{ gridArea: card.id }} cards={cards} time={time} />
+          ids.has(card.covers?.[0] ?? card.id) && (
+            <CardBox key={card.id} card={card} place={{ gridArea: areaOf(card) }} cards={cards} time={time} />
           ),
       )}
     </div>
   );
 }
+
+const areaOf = ({ id, covers }: Card): string => covers?.map((corner) => `${corner} / ${corner}`).join(' / ') ?? id;
 
 export function CardRing({ ids, cards, time }: Shared & { readonly ids: readonly string[] }) {
   return (
@@ -58,19 +66,22 @@ function CardBox({
   cards,
   time,
 }: Shared & { readonly card: Card; readonly place: Record<string, string> }) {
-  const { id, title, node, shape, tone = 'plain', isIdle, value, lines, timer, shelves, chart, graph, grid } = card;
+  const { id, title, node, zone, shape, covers, tone = 'plain', isIdle } = card;
+  const { value, lines, timer, shelves, range, chart, graph, grid } = card;
   return (
     <div
       class="board-card"
       style={place}
       data-card={id}
       data-node={node}
+      data-zone={zone}
       data-shape={shape}
+      data-frame={covers && ''}
       data-tone={tone}
       data-idle={isIdle || undefined}
       data-holds={Boolean(shelves ?? chart ?? graph ?? grid) || undefined}
     >
-      <div class="board-head">
+      <div class="board-head" style={covers && { gridArea: id }} data-card={covers && `${id} title`}>
         <strong>{title}</strong>
         {value && <b data-tone={value.tone}>{value.text}</b>}
         {lines.map((line, position) => (
@@ -84,6 +95,7 @@ function CardBox({
       {shelves?.map((shelf, position) => (
         <ShelfRow key={position} shelf={shelf} time={time} />
       ))}
+      {range && <RangeBar range={range} />}
       {chart && <ThresholdChart chart={chart} />}
       {graph && <MetricGraph graph={graph} />}
     </div>
@@ -140,6 +152,19 @@ function ShelfRow({ shelf, time }: Pick<Shared, 'time'> & { readonly shelf: Shel
           </span>,
         ];
       })}
+    </div>
+  );
+}
+
+function RangeBar({ range: { from, until, keys } }: { readonly range: KeyRange }) {
+  return (
+    <div class="board-range">
+      <i style={{ left: `${100 * from}%`, right: `${100 * (1 - until)}%` }} />
+      {keys.map(({ name, hash }) => (
+        <b key={name} style={{ left: `${100 * hash}%` }}>
+          {name}
+        </b>
+      ))}
     </div>
   );
 }

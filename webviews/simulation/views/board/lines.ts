@@ -18,6 +18,11 @@ export interface DrawnArrow extends Line {
 const MARGIN = 3;
 /** The two directions between two cards run this far from the middle. */
 const LANE = 8;
+/** An arrow that goes back along a bold one runs this share of a card's width from it. */
+const RETURN_LANE = 0.38;
+/** On a shorter arrow, a bold label would hide that the line is dashed. */
+const SHORTEST_LABELED = 44;
+const BOLD_PADDING = 18;
 /** Cards that face each other for this long are joined by a horizontal or vertical line. */
 const LEAST_FACING = 36;
 
@@ -31,7 +36,9 @@ export function linesOf(
   const areDrawn = (...ids: string[]): boolean => ids.every((id) => outlines.has(id));
   const line = (from: string, to: string, aside: number): Line =>
     lineBetween(outlines.get(from)!, outlines.get(to)!, aside);
-  const taken: Box[] = [...outlines.values()];
+  // A frame, or a card with a filled grid, is the ground on which arrows run.
+  const grounds = new Set(cards.flatMap(({ id, covers, grid }) => (covers || grid?.isFilled ? id : [])));
+  const taken: Box[] = [...outlines].flatMap(([id, outline]) => (grounds.has(id) ? [] : outline));
   const routes = routesAlong(
     flights.filter(({ from, to }) => areDrawn(idOf(from), idOf(to))),
     ({ from, to }) => line(idOf(from), idOf(to), LANE),
@@ -48,9 +55,17 @@ export function linesOf(
     );
   const drawn = arrows
     .filter((arrow) => areDrawn(arrow.from, arrow.to) && messagesOn(arrow).every(({ fate }) => fate === 'arrived'))
+    .toSorted((one, other) => Number(other.isBold ?? false) - Number(one.isBold ?? false))
     .map((arrow): DrawnArrow => {
-      const way = line(arrow.from, arrow.to, 0);
-      const label = arrow.text ? freePlace(way, measure(arrow.text) + 6, [0, 13, -13, 26, -26], taken, room) : null;
+      const isReturn =
+        !arrow.isBold && arrows.some(({ from, to, isBold }) => isBold && from === arrow.to && to === arrow.from);
+      const narrowest = Math.min(outlines.get(arrow.from)!.width, outlines.get(arrow.to)!.width);
+      const way = line(arrow.from, arrow.to, isReturn ? RETURN_LANE * narrowest : 0);
+      const width = measure(arrow.text) + (arrow.isBold ? BOLD_PADDING : 6);
+      const beside = width / 2 + MARGIN;
+      const isShort = arrow.isBold && arrow.isDashed && Math.abs(way.end.y - way.start.y) < SHORTEST_LABELED;
+      const asides = isReturn ? [beside] : isShort ? [beside + 6, -beside - 6, 0] : [0, 13, -13, 26, -26];
+      const label = arrow.text ? freePlace(way, width, asides, taken, room) : null;
       if (label) taken.push(label);
       return { ...way, arrow, label, isCovered: messagesOn(arrow).length > 0 };
     });
@@ -72,7 +87,8 @@ export function lineBetween(from: Outline, to: Outline, aside: number): Line {
 function facing(one: Outline, other: Outline, axis: 'x' | 'y', extent: 'width' | 'height'): number | undefined {
   const first = Math.max(one[axis], other[axis]);
   const last = Math.min(one[axis] + one[extent], other[axis] + other[extent]);
-  return last - first >= LEAST_FACING && !(one.isRound && other.isRound) ? (first + last) / 2 : undefined;
+  const least = Math.min(LEAST_FACING, one[extent], other[extent]);
+  return last - first >= least && !(one.isRound && other.isRound) ? (first + last) / 2 : undefined;
 }
 
 function leaving(box: Outline, start: Point, end: Point): Point {

@@ -1,4 +1,4 @@
-import type { BoardView, Card, Graph, Shelf } from '../../../../src/shared/contract/views/board.ts';
+import type { BoardView, Card, Graph, KeyRange, Shelf } from '../../../../src/shared/contract/views/board.ts';
 import { formatValue } from '../../elements/values.ts';
 
 /** The board view in words. Routine messages and arrows without a label are left out. */
@@ -16,10 +16,31 @@ export function describeBoard({ cards, arrows, flights, legend }: BoardView): re
   ];
 }
 
-function describeCard({ title, value, lines, shelves = [], chart, graph }: Card): string {
+/** Each row of cells, after the card that it begins with. */
+export function describeCells({ cards, grid }: BoardView): readonly string[] {
+  const rows = grid.rows.map((row) => row.flatMap((id) => cards.find((card) => card.id === id) ?? []));
+  const lines = rows.flatMap((row) => {
+    const cells = row.filter(({ shape }) => shape === 'cell');
+    const filled = cells.filter(({ title }) => title !== '').map((cell) => `[${describeCard(cell)}]`);
+    return cells.length > 0 ? [describeCard(row[0]!), ...filled].join(' ') : [];
+  });
+  return [...new Set(lines)];
+}
+
+function describeRange({ from, until, keys }: KeyRange): string {
+  return joined([`hashes ${100 * from}–${100 * until}%`, ...keys.map(({ name }) => `key ${name}`)], ', ');
+}
+
+function describeCard({ title, value, lines, shelves = [], range, chart, graph }: Card): string {
   const remarks = [value, ...lines, ...(chart?.bands ?? []), chart?.crossing].map((each) => each?.text);
   return joined(
-    [title, joined([...remarks, ...shelves.map(describeShelf), graph && describeGraph(graph)], '; ')],
+    [
+      title,
+      joined(
+        [...remarks, ...shelves.map(describeShelf), range && describeRange(range), graph && describeGraph(graph)],
+        '; ',
+      ),
+    ],
     ': ',
   );
 }

@@ -6,7 +6,7 @@ import type {
   Cut,
   Phase,
   ServiceEvent,
-  Shard,
+  Sketch,
   Zone,
 } from '../../../../shared/contract/views/architecture.ts';
 import type { Remark } from '../../../../shared/contract/views/cluster.ts';
@@ -59,8 +59,8 @@ export interface ArchitectureLook<Message, Note> extends RequestLook<Message, No
   readonly zones: readonly string[];
   readonly aboutZone: About;
   tiers(moment: PicturedMoment<Message>): readonly TierLook[];
-  shards?(moment: PicturedMoment<Message>): Shard[];
   phases?(moment: PicturedMoment<Message>): Phase[];
+  sketch?(moment: PicturedMoment<Message>, view: ArchitectureView): Sketch;
   gauges?(moment: PicturedMoment<Message>): readonly Remark[];
 }
 
@@ -87,7 +87,7 @@ export function architectureView<Message, Note>(
       status: moment.simulator.nodes[box.node]!.status,
       ...(troubles.has(box.node) && { trouble: troubles.get(box.node)! }),
     });
-    return {
+    const view: ArchitectureView = {
       kind: 'architecture',
       zones,
       tiers: tiers.map(({ boxes, ...tier }) => ({ isCompact: false, ...tier, boxes: boxes.map(complete) })),
@@ -95,10 +95,10 @@ export function architectureView<Message, Note>(
       ...traced,
       events: happenings.map((each) => eventOf(each, look.zones, all, moment)),
       cuts,
-      shards: look.shards?.(moment) ?? [],
       ...(look.phases && { phases: look.phases(moment) }),
       gauges: [...(look.gauges?.(moment) ?? [])],
     };
+    return look.sketch ? { ...view, sketch: look.sketch(moment, view) } : view;
   };
 }
 

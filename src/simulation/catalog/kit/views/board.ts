@@ -1,5 +1,5 @@
 /** Builds the board view. A simulation lays out its cards and names its messages, and this adds the faults. */
-import type { Arrow, BoardView, Card, Shelf } from '../../../../shared/contract/views/board.ts';
+import type { Arrow, BoardView, Card, Grid, Shelf } from '../../../../shared/contract/views/board.ts';
 import type { Remark } from '../../../../shared/contract/views/cluster.ts';
 import type { LogLabel, LogRow, LogView } from '../../../../shared/contract/views/log.ts';
 import type { NodeId } from '../../../../engine/sim/process.ts';
@@ -53,6 +53,20 @@ export function nodeCard(moment: PicturedMoment<unknown>, id: NodeId, parts: Par
 
 export function arrow(from: string, to: string, tone: Remark['tone'] = 'plain', text = '', isDashed = false): Arrow {
   return { from, to, tone, text, isDashed };
+}
+
+export function boldArrow(from: string, to: string, tone: Remark['tone'], text = '', isDashed = false): Arrow {
+  return { ...arrow(from, to, tone, text, isDashed), isBold: true };
+}
+
+/** A grid whose cards fill their areas. Each row is its relative height, and then its areas, if it isn't a gap. */
+export function filledGrid(columns: number[], rows: readonly (readonly [height: number, ...areas: string[]])[]): Grid {
+  return {
+    rows: rows.map(([, ...areas]) => columns.map((_, column) => areas[column] ?? '.')),
+    columns,
+    heights: rows.map(([height]) => height),
+    isFilled: true,
+  };
 }
 
 /** A label in one line. */

@@ -1,0 +1,74 @@
+/** What the sketches of services have in common. Each zone is a lane, so a retry through another zone crosses nothing. */
+import type { ArchitectureView, Sketch, Step, TracedRequest } from '../../../../shared/contract/views/architecture.ts';
+import type { Arrow, Card } from '../../../../shared/contract/views/board.ts';
+import type { Remark } from '../../../../shared/contract/views/cluster.ts';
+import type { NodeId } from '../../../../engine/sim/process.ts';
+import type { PicturedMoment } from '../definition.ts';
+import { boardView, nodeCard, type BoardSketch } from './board.ts';
+
+/** A message of a request that has arrived or is lost. */
+export interface Hop extends Pick<Step, 'attempt' | 'tone'> {
+  readonly sender: NodeId;
+  readonly receiver: NodeId;
+  readonly isLost: boolean;
+}
+
+export function sketchOf<Message>(
+  moment: PicturedMoment<Message>,
+  { requests, flights }: ArchitectureView,
+  parts: BoardSketch<Message>,
+  pathOf: (request: TracedRequest) => readonly Arrow[],
+): Sketch {
+  const board = boardView(moment, parts);
+  return {
+    // Heartbeats would hide the request. What has landed is part of its path.
+    board: { ...board, flights: board.flights.filter(({ id }) => flights.some(({ message }) => message === id)) },
+    paths: requests.map((request) =>
+      pathOf(request).filter(
+        (one, place, all) => all.findLastIndex(({ from, to }) => from === one.from && to === one.to) === place,
+      ),
+    ),
+  };
+}
+
+export function hopsOf({ steps }: TracedRequest): Hop[] {
+  return steps.flatMap(({ arrows, attempt, tone }) =>
+    arrows.flatMap(({ fate, ...ends }) =>
+      fate === 'in flight' ? [] : { ...ends, attempt, tone, isLost: fate === 'lost' },
+    ),
+  );
+}
+
+/** The color that keeps a retry apart from the first attempt. */
+export const toneOfAttempt = (attempt: number): Remark['tone'] => (attempt === 0 ? 'active' : 'warning');
+
+export const ZONE_IDS = ['zone0', 'zone1', 'zone2'];
+
+export function zoneCards({ zones }: ArchitectureView, coversOf: (zone: number) => [string, string]): Card[] {
+  return zones.map(({ name, status }, zone) => ({
+    id: ZONE_IDS[zone]!,
+    zone,
+    title: status === 'up' ? name : `${name}: ${status}`,
+    shape: 'label',
+    covers: coversOf(zone),
+    tone: status === 'up' ? 'plain' : status === 'down' ? 'bad' : 'warning',
+    lines: [],
+  }));
+}
+
+/** A minor part. It has no room for a fault's words, so a sign stands before its title. */
+export function chipOf(moment: PicturedMoment<unknown>, node: NodeId, parts: Partial<Card> = {}): Card {
+  const card = nodeCard(moment, node, { shape: 'chip', ...parts });
+  return card.isIdle ? { ...card, title: `${card.tone === 'bad' ? '✗' : '‖'} ${card.title}`.trim(), lines: [] } : card;
+}
+
+/** The latest records as cells, and free places after them. */
+export function cellsOf(ids: readonly string[], records: readonly Omit<Card, 'id'>[]): Card[] {
+  const latest = records.slice(-ids.length);
+  return ids.map((id, place) => ({ id, shape: 'cell', ...(latest[place] ?? { title: '', lines: [], isIdle: true }) }));
+}
+
+/** The cell that shows one of so many records, unless it is too old. */
+export function cellAt(ids: readonly string[], position: number, count: number): string | undefined {
+  return position < 0 ? undefined : ids[position - Math.max(0, count - ids.length)];
+}

@@ -1,0 +1,65 @@
+/** The arrows of an order: each attempt from the shop through a front end and a worker to its charge. */
+import type { TracedRequest } from '../../../shared/contract/views/architecture.ts';
+import type { Arrow } from '../../../shared/contract/views/board.ts';
+import {
+  CALLER,
+  FRONT_ENDS,
+  ORIGIN,
+  PAYMENTS,
+  PLACEMENT,
+  WORKERS,
+} from '../../../engine/protocols/lambda-inside/fleet.ts';
+import type { InvokeNote } from '../../../engine/protocols/lambda-inside/messages.ts';
+import type { Noted } from '../kit/notes.ts';
+import { arrow, boldArrow, idOf } from '../kit/views/board.ts';
+import { cellAt, hopsOf, toneOfAttempt, type Hop } from '../kit/views/sketch.ts';
+
+export const CHARGE_CELLS = ['charge0', 'charge1', 'charge2'];
+
+/** @param charges the order of each charge so far */
+export function pathOfOrder(
+  request: TracedRequest,
+  notes: readonly Noted<InvokeNote>[],
+  charges: readonly number[],
+): Arrow[] {
+  const first = notes.findLastIndex(({ event }) => event === request.id);
+  const { order } = notes[first]!.note as Extract<InvokeNote, { note: 'invoked' }>;
+  const own = notes.slice(first).filter(({ note }) => 'order' in note && note.order === order);
+  const hops = hopsOf(request);
+  const isThrottled = own.some(({ note }) => note.note === 'answered' && note.outcome === 'throttled');
+  const arrowOf = (hop: Hop): Arrow | [] => {
+    const { sender, receiver, attempt, isLost } = hop;
+    const [from, to] = [idOf(sender), idOf(receiver)];
+    const forward = (text: string): Arrow => boldArrow(from, to, toneOfAttempt(attempt), text, isLost);
+    if (sender === CALLER) return forward(attempt === 0 ? 'invoke' : 'retry');
+    if (receiver === CALLER) {
+      if (isLost) return arrow(from, to, 'bad', '✗ lost', true);
+      if (hop.tone === 'good') return arrow(from, to, 'good', '✓ result');
+      return arrow(from, to, 'bad', isThrottled && attempt === hops.at(-1)!.attempt ? '✗ throttled' : '✗ error');
+    }
+    if (FRONT_ENDS.includes(sender) && WORKERS.includes(receiver)) {
+      const isCold = hops.some(
+        (each) => each.attempt === attempt && each.sender === PLACEMENT && each.receiver === receiver,
+      );
+      return forward(isCold ? 'cold start' : 'warm start');
+    }
+    if (receiver === ORIGIN) return boldArrow(from, to, 'warning', 'download', isLost);
+    if (receiver !== PAYMENTS) return [];
+    return isLost ? boldArrow(from, to, 'bad', '✗ charge lost', true) : chargeOf(hop);
+  };
+  const chargeOf = (hop: Hop): Arrow => {
+    const earlier = hops.filter(({ receiver, isLost }) => receiver === PAYMENTS && !isLost).indexOf(hop);
+    const position = charges.flatMap((each, place) => (each === order ? place : []))[earlier];
+    const cell = cellAt(CHARGE_CELLS, position ?? -1, charges.length) ?? idOf(PAYMENTS);
+    if (earlier === 0) return boldArrow(idOf(hop.sender), cell, toneOfAttempt(hop.attempt), 'charge');
+    return position === undefined
+      ? boldArrow(idOf(hop.sender), cell, 'good', 'deduplicated')
+      : boldArrow(idOf(hop.sender), cell, 'bad', 'charge again');
+  };
+  const silences = own.flatMap(({ node, note }) =>
+    note.note === 'timed-out' && (node === CALLER || FRONT_ENDS.includes(node))
+      ? arrow(idOf(note.peer), idOf(node), 'bad', '✗ no reply', true)
+      : [],
+  );
+  return [...hops.flatMap(arrowOf), ...silences];
+}

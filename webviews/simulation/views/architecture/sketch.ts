@@ -1,0 +1,42 @@
+/** Puts a request's arrows on a service's sketch. */
+import type { Sketch, TracedRequest } from '../../../../src/shared/contract/views/architecture.ts';
+import type { Arrow, BoardView, Card } from '../../../../src/shared/contract/views/board.ts';
+import { nodesOf } from './steps.ts';
+import { toneOf } from './text.ts';
+
+/** The height below which a sketch has to scroll. */
+export const SKETCH_HEIGHT = 300;
+
+/** @param lit the step under the pointer, which is then drawn alone, with its number */
+export function boardOf(
+  { board, paths }: Sketch,
+  requests: readonly TracedRequest[],
+  drawn: TracedRequest | undefined,
+  lit: number | null,
+): BoardView {
+  if (!drawn) return board;
+  if (lit === null) {
+    // The minor parts that a request has used light up, unless that would distract from its failure.
+    const used = nodesOf(drawn.steps.some(({ tone }) => tone === 'bad') ? [] : drawn.steps);
+    const isUsed = ({ shape, node, tone = 'plain' }: Card): boolean =>
+      shape === 'chip' && tone === 'plain' && node !== undefined && used.has(node);
+    return {
+      ...board,
+      cards: board.cards.map((card) => (isUsed(card) ? { ...card, tone: 'active' } : card)),
+      arrows: [...board.arrows, ...paths[requests.indexOf(drawn)]!],
+    };
+  }
+  const step = drawn.steps[lit]!;
+  const tone = toneOf(step);
+  const idOf = (node: number): string => board.cards.find((card) => card.node === node)?.id ?? '';
+  const arrows = step.arrows.map(({ sender, receiver, fate }, place): Arrow => ({
+    from: idOf(sender),
+    to: idOf(receiver),
+    text: place === 0 ? String(drawn.skipped + lit + 1) : '',
+    tone,
+    isDashed: fate !== 'arrived',
+    isBold: true,
+  }));
+  const cards = board.cards.map((card) => (card.node === step.node && !card.isIdle ? { ...card, tone } : card));
+  return { ...board, cards, arrows, flights: [] };
+}
