@@ -83,16 +83,15 @@ export function tallyOfVotes(votes: ReadonlyMap<number, boolean>, voters: number
   };
 }
 
-/** A second inquiry means that the first got no answer. */
-export function hasAskedInVain(
+/** How often they have asked for the decision. A second inquiry means that the first got no answer. */
+export function inquiriesOf(
   moment: TracedMoment<unknown>,
   askers: readonly NodeId[],
   transaction: TransactionId,
-): boolean {
-  const inquiries = notesUntil<CommitNote>(moment).filter(
+): number {
+  return notesUntil<CommitNote>(moment).filter(
     ({ node, note }) => note.note === 'in-doubt' && note.transaction === transaction && askers.includes(node),
-  );
-  return inquiries.length > 1;
+  ).length;
 }
 
 export function outcomeOf({ hasCommitted, hasAborted }: Standing): Remark | null {

@@ -34,12 +34,12 @@ interface CoordinatedOptions<Message> extends Pick<NetworkOptions<Message>, 'wor
 
 /** Two pasts fit what the participants have seen, and each rules out one way forward. */
 const BLOCKED: Reasoning = {
-  title: 'They can’t see the coordinator’s log',
+  title: 'What did the coordinator log?',
   cases: [
-    { text: 'If it has “commit”', consequence: 'the others will commit, so none may abort alone' },
-    { text: 'If it has no commit', consequence: 'the others will abort, so none may commit alone' },
+    { text: 'It logged “commit”', consequence: 'Aborting alone would be wrong' },
+    { text: 'It logged nothing', consequence: 'Committing alone would be wrong' },
   ],
-  lines: [remark('No peer knows either, so all wait. So does any transaction that needs their locks', 'active')],
+  lines: [remark('They can’t tell, so they wait. No other transaction gets their locks', 'active')],
   isLasting: true,
 };
 
@@ -58,7 +58,9 @@ export function coordinatedCluster<Message extends CommitMessage>(
   const rowOf = (node: Node<Message>): TableRow => {
     const own = recordCells(standingOf(node, subject?.transaction));
     const isAwaited = node.id === subject?.coordinator && !own[1] && tiers[1].some(doubtOf);
-    const cells = isAwaited ? own.with(1, { ...remark('none yet'), isOpen: true }) : own;
+    const cells = isAwaited
+      ? own.with(1, { ...remark(node.status === 'crashed' ? '?' : 'none yet'), isOpen: true })
+      : own;
     return {
       name: moment.nameOf(node.id),
       node: node.id,
@@ -67,7 +69,11 @@ export function coordinatedCluster<Message extends CommitMessage>(
   };
   // Without a precommit in their logs, nothing tells the participants how far the coordinator got.
   const isOrphaned =
-    !hasPrecommit && subject && nodes[subject.coordinator]!.status === 'crashed' && tiers[1].every(doubtOf);
+    !hasPrecommit &&
+    subject &&
+    nodes[subject.coordinator]!.status === 'crashed' &&
+    tiers[1].every(doubtOf) &&
+    tiers[1].some((node) => options.isBlocked(node, subject.transaction));
   return networkView<Message>(moment, {
     words,
     labelOf,
@@ -112,7 +118,7 @@ function describeCoordinator(
     const vote = message as VotingMessage;
     return vote.type === 'vote' && vote.transaction === transaction ? [[from, vote.yes] as const] : [];
   });
-  // The table has the log's truth. The card shows what the participants can find out.
+  // The table keeps a logged decision in view. The card shows what the participants can find out.
   const decision: Cell | null =
     node.status === 'crashed'
       ? { ...remark('unreachable', 'bad'), isOpen: true }

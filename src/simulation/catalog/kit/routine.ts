@@ -10,6 +10,9 @@ export type RoutineRules<Message = unknown> = Pick<
 /** How many notes back to look for one that settles a message. A late message is seldom that late. */
 const MAX_NOTES_BACK = 60;
 
+/** How many steps back to look for the same news. The copies of a broadcast land close together. */
+const MAX_STEPS_BACK = 12;
+
 export function isRoutineMessage<Message>(rules: RoutineRules<Message>, trace: TraceView, envelope: Envelope): boolean {
   if (!rules.isRoutineMessage) return rules.isRoutine?.(trace.at(envelope.id)) ?? false;
   const origin = originOf(trace, envelope);
@@ -30,11 +33,13 @@ export function matters(rules: RoutineRules, trace: TraceView, step: number): bo
       case 'note':
         return !rules.isRoutine?.(event);
       case 'deliver':
-        return !isRoutineMessage(rules, trace, event.payload as Envelope) && !isLate(rules, trace, event);
+        return isRoutineMessage(rules, trace, event.payload as Envelope)
+          ? isLastOfCrashed(trace, event.payload as Envelope, step)
+          : !isLate(rules, trace, event) && !isEcho(trace, step);
       case 'lose':
       case 'blocked':
       case 'refused':
-        return !isRoutineLoss(rules, trace, event.payload as Envelope);
+        return !isRoutineLoss(rules, trace, event.payload as Envelope) && !isEcho(trace, step);
       case 'timer':
         return !rules.isRoutine?.(event);
       case 'start':
@@ -45,6 +50,35 @@ export function matters(rules: RoutineRules, trace: TraceView, step: number): bo
         return position === 0;
     }
   });
+}
+
+/** Whether a step only repeats a recent one: another copy gets the same answer, or a crashed node misses one more. */
+function isEcho(trace: TraceView, step: number): boolean {
+  const news = newsOf(trace, step);
+  if (news === undefined) return false;
+  for (let earlier = step - 1; earlier > Math.max(0, step - MAX_STEPS_BACK); earlier--)
+    if (newsOf(trace, earlier) === news) return true;
+  return false;
+}
+
+/** What a step without notes amounts to, whichever node takes it. */
+function newsOf(trace: TraceView, step: number): string | undefined {
+  const [first, ...rest] = trace.eventsOf(step);
+  if (first?.kind !== 'deliver' && first?.kind !== 'refused') return undefined;
+  const envelope = first.payload as Envelope;
+  if (first.kind === 'refused') return JSON.stringify([envelope.to, envelope.message]);
+  if (rest.length === 0 || rest.some(({ kind }) => kind !== 'send')) return undefined;
+  return JSON.stringify([trace.stepOf(envelope.id), ...rest.map(({ payload }) => (payload as Envelope).message)]);
+}
+
+/** After the last heartbeat of a crashed node, the others' timers race. */
+function isLastOfCrashed(trace: TraceView, { id, from, arrivesAt }: Envelope, step: number): boolean {
+  return (
+    trace.inputsUntil(step).some((input) => input.kind === 'crash' && input.node === from && input.id > id) &&
+    trace
+      .eventsOf(trace.stepOf(id))
+      .every(({ kind, payload }) => kind !== 'send' || (payload as Envelope).arrivesAt <= arrivesAt)
+  );
 }
 
 function isLate({ isSettledBy }: RoutineRules, trace: TraceView, { id, payload }: TraceEvent): boolean {

@@ -8,7 +8,7 @@ import { groupBy } from '../../../shared/util/group-by.ts';
 import {
   describeParticipant,
   doubtOf,
-  hasAskedInVain,
+  inquiriesOf,
   heardBy,
   subjectOf,
   tallyOfVotes,
@@ -65,7 +65,7 @@ export function paxosCommitCluster(moment: Moment): NetworkView {
     describeNode: (node) =>
       node.id < count
         ? describeServer(node)
-        : describeParticipant(node, subject, (transaction) => hasAskedInVain(moment, [node.id], transaction)),
+        : describeParticipant(node, subject, (transaction) => inquiriesOf(moment, [node.id], transaction) > 1),
     tiers: [servers, managers].map((tier) => tier.map(({ id }) => id)),
     voters: { nodes: servers.map(({ id }) => id), noun: 'acceptors' },
     table: {

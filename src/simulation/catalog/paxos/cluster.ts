@@ -7,7 +7,8 @@ import type { AcceptorRecord, PaxosMessage, PaxosNote } from '../../../engine/pr
 import type { Node } from '../../../engine/sim/node.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
 import { groupBy } from '../../../shared/util/group-by.ts';
-import type { PicturedMoment } from '../kit/definition.ts';
+import { listed } from '../../../shared/util/text.ts';
+import type { NameOf, PicturedMoment } from '../kit/definition.ts';
 import { counted } from '../kit/format.ts';
 import { arrivalAt, notesUntil, type Noted } from '../kit/notes.ts';
 import { networkView, remark, tallyOf, type NodeLook } from '../kit/views/network.ts';
@@ -126,7 +127,7 @@ function ballotTable(
   const kept = new Set([...choices.map(({ ballot }) => ballot), ...ballots.toReversed()].slice(0, MAX_BALLOTS));
   const rowOf = (ballot: number): TableRow => {
     const own = byBallot.get(ballot)!;
-    const verdict = verdictOn(ballot, choices);
+    const verdict = verdictOn(ballot, choices) ?? overlapIn(ballot, own, choices, acceptors.length, nameOf);
     const cells = acceptors.map((acceptor) => {
       const cell = cellOf(
         ballot,
@@ -169,6 +170,21 @@ function verdictOn(ballot: number, choices: readonly Choice[]): Remark | undefin
   return choice === choices[0]
     ? remark(`✓ a majority accepted: ${choice.value} is chosen`, 'good')
     : remark(`✗ a second value is chosen: ${choice.value}`, 'bad');
+}
+
+/** The acceptors through which a later ballot hears of the chosen value, if some of its majority never saw that. */
+function overlapIn(
+  ballot: number,
+  own: Notes,
+  [choice]: readonly Choice[],
+  acceptors: number,
+  nameOf: NameOf,
+): Remark | undefined {
+  const promises = own.flatMap(({ node, note }) => (note.note === 'promised' ? { node, ...note } : []));
+  if (!choice || choice.ballot >= ballot || promises.length < majority(acceptors)) return undefined;
+  const shared = promises.filter(({ accepted }) => accepted?.ballot === choice.ballot).map(({ node }) => nameOf(node));
+  if (shared.length === 0 || shared.length === promises.length) return undefined;
+  return remark(`${listed(shared, 'and')} ${shared.length > 1 ? 'are' : 'is'} in both majorities`, 'active');
 }
 
 function labelOf(message: PaxosMessage): string {

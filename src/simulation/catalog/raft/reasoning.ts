@@ -8,6 +8,7 @@ import { RaftServer } from '../../../engine/protocols/raft/server.ts';
 import { isUpToDate, type LogEnd } from '../../../engine/protocols/raft/votes.ts';
 import type { Node } from '../../../engine/sim/node.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
+import { MILLISECOND } from '../../../engine/sim/time.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { actorAt, arrivalAt, notesOfStep } from '../kit/notes.ts';
 import { check, remark } from '../kit/views/network.ts';
@@ -93,7 +94,7 @@ function ofVote(voter: Server, from: NodeId, request: Message<'RequestVote'>, mo
       remark(`It remembers no other vote in term ${vote.term}`, 'good'),
       check(
         isUpToDate(theirs, own),
-        `${nameOf(from)}’s log isn’t behind its own`,
+        `${nameOf(from)}’s log, with ${endOf(theirs)}, is as up-to-date as its own`,
         `${nameOf(from)} has ${endOf(theirs)}, but ${nameOf(voter.id)} has ${endOf(own)}`,
       ),
     ],
@@ -126,7 +127,9 @@ function ofAppend(
       remark(`Entry ${prevLogIndex} matches: T${prevLogTerm} in both logs`, 'good'),
     mismatch && remark(`It lacks the leader’s entry ${mismatch.index}`, 'bad'),
     mismatch && remark('It rejects the message, and the leader goes back', 'active'),
-    append && append.truncated > 0 && remark(`Entry ${append.first} has another term, so it’s dropped`, 'bad'),
+    append &&
+      append.truncated > 0 &&
+      remark(`Its entry ${append.first} isn’t from T${entryAt(follower, append.first)!.term}, so it drops it`, 'bad'),
     stored && remark(`It stores ${stored.length > 2 ? `${stored.length} entries` : listed(stored, 'and')}`, 'active'),
   ];
   return { title, lines: lines.flatMap((line) => line || []) };
@@ -146,7 +149,8 @@ function ofCommit(leader: Server, index: number, moment: Moment): Reasoning | un
   };
 }
 
-function ofTimers({ simulator, nameOf }: Moment): Reasoning {
+function ofTimers(moment: Moment): Reasoning {
+  const { simulator, nameOf } = moment;
   const [latest, ...earlier] = simulator.nodes
     .filter((node) => isServer(node))
     .filter(({ life }) => life.state.role === 'leader')
@@ -163,15 +167,38 @@ function ofTimers({ simulator, nameOf }: Moment): Reasoning {
       ],
     };
   const leftover = simulator.messagesInFlight().find(({ message }) => message.type === 'AppendEntries');
-  const withoutLeader = leftover
-    ? `${nameOf(leftover.from)}’s last heartbeats are still on their way`
-    : 'No heartbeats come, so the timers run down';
+  if (!latest && !leftover) return ofRace(moment);
   return {
     title: 'Election timers',
     lines: [
-      latest ? remark(`${nameOf(latest.id)} keeps sending heartbeats`, 'good') : remark(withoutLeader, 'warning'),
+      latest
+        ? remark(`${nameOf(latest.id)} keeps sending heartbeats`, 'good')
+        : remark(`${nameOf(leftover!.from)}’s last heartbeats are still on their way`, 'warning'),
       remark('Each heartbeat restarts a timer, with a new random timeout'),
       remark('The first to time out runs for leader'),
+    ],
+  };
+}
+
+function ofRace({ simulator: { nodes, now }, nameOf }: Moment): Reasoning {
+  const timers = nodes
+    .filter((node) => isServer(node) && node.status === 'up')
+    .flatMap((node) => {
+      const timer = node.timerNamed('election');
+      return timer?.isSet ? { name: nameOf(node.id), left: Math.round((timer.firesAt - now) / MILLISECOND) } : [];
+    })
+    .sort((one, other) => one.left - other.left);
+  return {
+    title: 'Election timers',
+    lines: [
+      remark('Without a leader, they run down', 'warning'),
+      ...timers
+        .slice(0, 2)
+        .map(({ name, left }, place) =>
+          place === 0
+            ? remark(`${name} has the least time left: ${left} ms`, 'active')
+            : remark(`${name} is next, with ${left} ms`),
+        ),
     ],
   };
 }

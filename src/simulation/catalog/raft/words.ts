@@ -423,7 +423,7 @@ export const RAFT_WORDS = wordsFrom<RaftMessage, RaftNote>({
         truncated > 0
           ? [
               `${node} replaces its log from index ${first} on`,
-              `Where logs conflict, the leader's wins, so ${node} drops ${counted(truncated, 'entry', 'entries')}. That is safe as long as every leader has all committed entries.`,
+              `Where logs conflict, the leader's wins, so ${node} drops ${counted(truncated, 'entry', 'entries')}. That is safe if voters only elect a server with every committed entry.`,
               paper('section 5.3'),
             ]
           : [

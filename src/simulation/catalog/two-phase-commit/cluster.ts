@@ -1,7 +1,7 @@
 /** Two-phase commit in the network view. */
 import type { NetworkView } from '../../../shared/contract/views/network.ts';
 import type { TwoPhaseMessage } from '../../../engine/protocols/two-phase-commit/messages.ts';
-import { hasAskedInVain, outcomeOf, standingOf, subjectOf } from '../atomic-commitment/cluster.ts';
+import { inquiriesOf, outcomeOf, standingOf, subjectOf } from '../atomic-commitment/cluster.ts';
 import { coordinatedCluster } from '../atomic-commitment/coordinated-cluster.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { twoPhaseParameters } from './parameters.ts';
@@ -16,7 +16,8 @@ export function twoPhaseCluster(moment: PicturedMoment<TwoPhaseMessage>): Networ
     isBlocked({ id }, transaction) {
       const isKnown = nodes.slice(coordinators).some((peer) => outcomeOf(standingOf(peer, transaction)) !== null);
       const isOrphaned = nodes[subjectOf(moment, transaction)!.coordinator]!.status === 'crashed';
-      return (isOrphaned && !isKnown) || hasAskedInVain(moment, [id], transaction);
+      // Until its timeout, a participant is only waiting for a decision that may be on its way.
+      return inquiriesOf(moment, [id], transaction) > (isOrphaned && !isKnown ? 0 : 1);
     },
   });
 }

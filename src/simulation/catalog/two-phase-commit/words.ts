@@ -125,6 +125,7 @@ export const TWO_PHASE_WORDS = wordsFrom<TwoPhaseMessage, TwoPhaseNote>({
     inquiry: {
       ...COMMON.inquiry,
       meaning: 'Asks what was decided.',
+      headline: ({ sender, receiver }) => `${sender} asks ${receiver} for the decision`,
       arrives: ({ message: { transaction }, sender, receiver, to }, nameOf) =>
         isCoordinator(nameOf.id(to))
           ? [
@@ -132,7 +133,7 @@ export const TWO_PHASE_WORDS = wordsFrom<TwoPhaseMessage, TwoPhaseNote>({
               mohan('3'),
             ]
           : [
-              `${sender} asks another participant. If ${receiver} knows the decision, it says so. If it hasn't voted, it aborts ${transaction}. If it is in doubt too, it can't help.`,
+              `If ${receiver} knows the decision, it says so. If it hasn't voted, it aborts ${transaction}. If it is in doubt too, it can't help.`,
               bernstein('7.4'),
             ],
     },

@@ -73,11 +73,25 @@ function belowClients(
 }
 
 /** Clockwise from the top. An even number of nodes has a pair at the top, which wastes less height. */
+function anglesOf(count: number): number[] {
+  const first = -Math.PI / 2 - (count % 2 === 0 ? Math.PI / count : 0);
+  return Array.from({ length: count }, (_, place) => first + (2 * Math.PI * place) / count);
+}
+
+/** Orders one side of a partition so that, in its own ring, each server stays nearest to its place in the whole ring. */
+export function turned(side: readonly number[], all: readonly number[]): number[] {
+  const [angles, homes] = [anglesOf(side.length), anglesOf(all.length)];
+  const nearness = (order: readonly number[]): number =>
+    order.reduce((sum, node, place) => sum + Math.cos(angles[place]! - homes[all.indexOf(node)]!), 0);
+  return side
+    .map((_, first) => [...side.slice(first), ...side.slice(0, first)])
+    .reduce((best, order) => (nearness(order) > nearness(best) + 0.01 ? order : best), [...side]);
+}
+
 function ring(nodes: readonly Footprint[], area: Box): Slot[] {
   if (nodes.length === 0) return [];
   const { width, height } = nodes[0]!;
-  const first = -Math.PI / 2 - (nodes.length % 2 === 0 ? Math.PI / nodes.length : 0);
-  const angles = nodes.map((_, place) => first + (2 * Math.PI * place) / nodes.length);
+  const angles = anglesOf(nodes.length);
   const [xs, ys] = [stretched(angles.map(Math.cos)), stretched(angles.map(Math.sin))];
   const most = height * Math.max(MAX_RADIUS, nodes.length / 4);
   const across = Math.min((area.width - width) / 2, most);

@@ -14,7 +14,7 @@ import { linksOf } from './links.ts';
 import { NodeFigure } from './node.tsx';
 import { styleOf } from './parts.tsx';
 import { regionsOf, type Region } from './regions.ts';
-import { routesOf } from './routes.ts';
+import { areCrowded, routesOf } from './routes.ts';
 import { Capsules, headOf, pathOf, Wires } from './wires.tsx';
 
 export function Graph({ view, time, measure }: ViewProps<NetworkView> & { readonly measure: Measure }) {
@@ -48,6 +48,7 @@ export function Graph({ view, time, measure }: ViewProps<NetworkView> & { readon
     <div
       ref={frame}
       class="network-graph"
+      data-crowded={areCrowded(view.flights) || undefined}
       data-has-current={view.flights.some(({ weight }) => weight === 'current') || undefined}
       style={{ minHeight: `${least}px` }}
     >

@@ -3,7 +3,7 @@
  * from step to step.
  */
 import type { NetworkNode, NetworkView } from '../../../../src/shared/contract/views/network.ts';
-import { inGrid, inRing, inRows, type Footprint, type Slot } from './arrangement.ts';
+import { inGrid, inRing, inRows, turned, type Footprint, type Slot } from './arrangement.ts';
 import type { Box, Size } from './geometry.ts';
 import type { Region } from './regions.ts';
 
@@ -189,14 +189,14 @@ function arrange(
       inside,
     );
   }
-  const [servers, clients] = (['server', 'client'] as const).map((wanted) =>
-    footprintsOf(
-      cast,
-      cast.nodes.flatMap(({ node, kind }) => (kind === wanted && nodes.includes(node) ? node : [])),
-      scale,
-    ),
-  );
-  return (isRing ? inRing : inGrid)(servers!, clients!, inside);
+  const ofKind = (wanted: NetworkNode['kind']): number[] =>
+    cast.nodes.flatMap(({ node, kind }) => (kind === wanted ? node : []));
+  const own = (ids: readonly number[]): number[] => ids.filter((node) => nodes.includes(node));
+  const servers = own(ofKind('server'));
+  const clients = footprintsOf(cast, own(ofKind('client')), scale);
+  return isRing
+    ? inRing(footprintsOf(cast, turned(servers, ofKind('server')), scale), clients, inside)
+    : inGrid(footprintsOf(cast, servers, scale), clients, inside);
 }
 
 function footprintsOf(cast: Cast, ids: readonly number[], scale: Scale): Footprint[] {

@@ -34,13 +34,17 @@ const ASIDES = [0, 13, -13, 26, -26];
 /** The step's own message is labeled even if that takes it further from its line. */
 const FAR_ASIDES = Array.from({ length: 29 }, (_, place) => Math.ceil(place / 2) * (place % 2 === 0 ? -13 : 13));
 
-/** With more messages than this, a broadcast of an earlier step keeps only one label. */
+/** With more messages than this, those of earlier steps recede further, and share a label if they say the same. */
 const MAX_LABELS = 5;
 
 const ORDER = { current: 0, normal: 1, routine: 2 };
 
 /** How far an arc between two cards of one row rises: at least, and for each pixel between its ends. */
 const ARC = { least: 50, perPixel: 0.24 };
+
+export function areCrowded(flights: readonly Flight[]): boolean {
+  return flights.filter(({ weight }) => weight !== 'routine').length > MAX_LABELS;
+}
 
 /** @param aside how far to the right of the line, looking from its start */
 export function pointOn({ start, end, bend }: Line, share: number, aside = 0): Point {
@@ -127,7 +131,7 @@ export function routesAlong(
   const lines = new Map(flights.map((flight) => [flight, lineOf(flight)]));
   const stopped = new Set<string>();
   const named = new Set<string>();
-  const isCrowded = flights.filter(({ weight }) => weight !== 'routine').length > MAX_LABELS;
+  const isCrowded = areCrowded(flights);
   // A capsule had better not hide its own arrowhead, or a partition.
   const spared = ({ end }: Line): Box[] => [boxAround(end, HEAD_ROOM, HEAD_ROOM), ...dividers.map(boxOf)];
   let isLabeled = false;
@@ -140,7 +144,7 @@ export function routesAlong(
       // The copies of a broadcast that end at one partition share a label.
       const key = `${flight.from} ${text}`;
       const isRepeated =
-        (line.end !== whole.end && stopped.has(key)) || (isCrowded && flight.weight === 'normal' && named.has(key));
+        (line.end !== whole.end && stopped.has(key)) || (isCrowded && flight.weight === 'normal' && named.has(text));
       if (line.end !== whole.end) stopped.add(key);
       const asides = { current: isLabeled ? FAR_ASIDES.slice(0, 9) : FAR_ASIDES, normal: ASIDES, routine: [] }[
         flight.weight
@@ -159,7 +163,7 @@ export function routesAlong(
           freePlace(line, width, asides, taken, room));
       if (capsule) {
         taken.push(capsule);
-        named.add(key);
+        named.add(text);
       }
       isLabeled ||= capsule !== null;
       return { ...line, flight, text, capsule };

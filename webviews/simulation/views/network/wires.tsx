@@ -57,10 +57,11 @@ export function Wires({ routes, time }: { readonly routes: readonly Route[]; rea
         if (flight.fate !== 'in flight') continue;
         const share = INSET + (1 - 2 * INSET) * progress(flight, now);
         const angle = (Math.atan2(end.y - start.y, end.x - start.x) * 180) / Math.PI;
-        const dot = layer.current?.children[place]?.lastElementChild;
+        const wire = layer.current?.children[place];
+        const dot = wire?.lastElementChild;
         dot?.setAttribute('transform', `translate(${format(pointOn(route, share))}) rotate(${angle.toFixed(0)})`);
-        if (flight.weight !== 'routine')
-          dot?.previousElementSibling?.setAttribute('stroke-dasharray', `${share.toFixed(3)} 1`);
+        if (flight.weight === 'routine') wire?.toggleAttribute('data-just-sent', now === flight.sentAt);
+        else dot?.previousElementSibling?.setAttribute('stroke-dasharray', `${share.toFixed(3)} 1`);
       }
     },
     [routes],
