@@ -308,7 +308,10 @@ const visits: Readonly<Record<string, (editor: Editor) => AsyncIterable<string>>
     yield* editor.asks('show', { question: 3 });
     yield* waitsFor(editor, 'answer', { ...words('I ask. I draw.'), design: 'flowchart LR\n  a --> b' });
     yield* editor.asks('retry');
-    yield* waitsFor(editor, 'answer', { ...words('I ask. I draw.'), design: SHOP.replace(' --> db[(Orders)]', '') });
+    yield* waitsFor(editor, 'answer', {
+      ...words('I ask. I draw.'),
+      design: SHOP.replace('db[(Orders)]', 'c[(Memcached)]'),
+    });
     yield* editor.asks('judge', { marks: [true, true] });
     yield* editor.reloads();
     yield* editor.asks('retry');

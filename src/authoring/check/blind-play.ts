@@ -2,6 +2,8 @@
 import { AS_DRAWN, NO_BOX, SOMETHING_ELSE, type Approach, type MechanismId } from '../../shared/contract/challenge.ts';
 import { shuffled } from '../../shared/util/shuffle.ts';
 import { variantsOf, type ChallengeInput, type RunChallenge } from '../../design/checks/challenges/challenge.ts';
+import { boxesFor } from '../../design/checks/challenges/needs.ts';
+import { readAsDrawn } from '../../design/drawing/model/read-model.ts';
 import { setUpChallenge } from '../../design/checks/challenges/setup.ts';
 
 /** What people draw for any question. */
@@ -52,13 +54,17 @@ function guess(challenge: RunChallenge, hasMechanisms: boolean, round: number): 
     items[shuffled(`${round} ${subject} ${challenge.id} ${round}`, items.length)[0]!]!;
   const numberFor = (id: string): string => String(pick(id, GUESSES) * (SCALES[id.split(' ')[0]!] ?? 1));
   const variant = round % variantsOf(challenge);
+  const model = readAsDrawn(STOCK_DRAWING);
   let approach: Approach = AS_DRAWN;
   for (;;) {
     const input = { text: STOCK_DRAWING, challenge, variant, approach };
     const { questions, mechanisms: offers } = setUpChallenge(input);
     const open = questions.filter(({ id }) => !Object.hasOwn(approach.answers, id));
     const answers = open.map(({ id, kind, options }) => {
-      const real = options.map((option) => option.id).filter((each) => each !== NO_BOX && each !== SOMETHING_ELSE);
+      // An answer that can't run would make any challenge look hard to guess.
+      const target = challenge.boxes.find((each) => each.id === id);
+      const runnable = kind === 'box' && target ? boxesFor(target, model) : options;
+      const real = runnable.map((each) => each.id).filter((each) => each !== SOMETHING_ELSE);
       return [id, kind === 'number' ? numberFor(id) : real.length > 0 ? pick(id, real) : NO_BOX] as const;
     });
     // Where a count of servers matters, it's one of the questions.

@@ -1,5 +1,5 @@
 /** Grades a scenario's loads and incidents as we grade exercises: wrong answers have to break, and right ones to hold. */
-import { AS_DRAWN, type ChallengeResult } from '../../shared/contract/challenge.ts';
+import { AS_DRAWN } from '../../shared/contract/challenge.ts';
 import type { Estimate } from '../../course/pack/model.ts';
 import { checkEstimates, type Quantity } from '../../course/practice/estimates.ts';
 import {
@@ -10,7 +10,7 @@ import {
   type RunChallenge,
 } from '../../design/checks/challenges/challenge.ts';
 import type { DesignPool } from '../../simulation/workers/worker-pool.ts';
-import type { Conclusion } from '../../design/checks/check.ts';
+import type { Conclusion, Result } from '../../design/checks/check.ts';
 import { withAmounts } from './amounts.ts';
 import { playBlindly } from './blind-play.ts';
 import { findUnfairness } from './fairness.ts';
@@ -95,7 +95,9 @@ export async function checkChallenge(packed: PackChallenge, pool: Pool, report: 
     const result = await play(input, pool);
     if (!result) return;
     const where = `in "${challenge.id}", variant ${input.variant + 1}`;
-    if (result.outcome !== expected) {
+    // A box that doesn't meet its `needs` can't hold either.
+    const outcome = result.setup.unmodeled && expected === 'broke' ? expected : result.outcome;
+    if (outcome !== expected) {
       const message = `${name} should ${expected === 'held' ? 'hold' : 'break'} ${where}. ${result.sizing?.fact ?? result.fact}`;
       report(file, at, message, 'Correct the design, or the numbers and goals of the challenge.');
     } else if (name === SOLUTION && challenge.kind === 'load') {
@@ -125,7 +127,7 @@ async function checkBlindPlay({ challenge, file, at }: PackChallenge, pool: Pool
 async function play(
   { text, challenge, variant, approach }: ChallengeInput,
   pool: Pool,
-): Promise<(Conclusion & Pick<ChallengeResult, 'sizing'>) | undefined> {
+): Promise<Result<'load' | 'incident'> | undefined> {
   const submission = { text, variant, approaches: { [challenge.id]: approach }, isConfirmed: true };
   return (await pool.assess(submission, [challenge]))?.results[0];
 }

@@ -20,7 +20,8 @@ export interface Place {
 }
 
 export interface Places {
-  readonly tables: Place;
+  /** `isStated` if the statements name the box. */
+  readonly tables: Place & { readonly isStated: boolean };
   readonly blocks: readonly (Place & { readonly name: string })[];
   /** What a queue on a path means for the statements. */
   readonly notes: readonly string[];
@@ -47,7 +48,7 @@ export function placesIn(text: string, boxes: Boxes, effect: IntendedEffect): Pl
   const isQueued = blocks.some(({ name, note }) => note !== undefined && written.some((each) => each.name === name));
   const isStated = sectionsOf(codeOf(block)).homes.length > 0 && home !== undefined;
   return {
-    tables: { box: home, options: isStated ? [home] : stores },
+    tables: { box: home, options: isStated ? [home] : stores, isStated },
     blocks,
     notes: [...(isQueued ? [QUEUED] : []), ...tellWorkers(assembly, effect)],
   };

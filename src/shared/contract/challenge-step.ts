@@ -49,6 +49,7 @@ const Setup = v.object({
     }),
   ),
   obstacle: v.exactOptional(text),
+  unmodeled: v.exactOptional(v.object({ reason: text, question: text })),
 });
 
 export const Prediction = v.picklist(['held', 'broke']);

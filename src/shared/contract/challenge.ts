@@ -113,6 +113,17 @@ export function tellGivens({ limits = [], givens }: Pick<ChallengeSetup, 'limits
   return [...limits.map(({ subject, value }) => `${subject}: ${value}.`), ...givens];
 }
 
+/** A box that the candidate has named for a role in which we can't run it. It is never a failure. */
+export interface Unmodeled {
+  readonly reason: string;
+  /** What the interviewer asks instead of a run. */
+  readonly question: string;
+}
+
+export function tellUnmodeled({ reason, question }: Unmodeled): string {
+  return `${reason} An interviewer would ask: “${question}”`;
+}
+
 /** Everything that a run will rest on. Starting the run confirms it. */
 export interface ChallengeSetup {
   readonly situation: string;
@@ -128,6 +139,8 @@ export interface ChallengeSetup {
   readonly mechanisms: readonly MechanismOffer[];
   /** Why it can't be played yet, and what to do. */
   readonly obstacle?: string;
+  /** Why it can't be played with these answers at all. */
+  readonly unmodeled?: Unmodeled;
 }
 
 /** What an interviewer makes of the numbers in a design that has served its users. */
@@ -140,7 +153,7 @@ export const Sizing = v.object({
 export type Sizing = v.InferOutput<typeof Sizing>;
 
 export interface ChallengeResult {
-  /** `unchecked` after "Something else", or with an obstacle. `oversized` has hurt no user, but is no solution. */
+  /** `unchecked` after "Something else", with an unmodeled box, or with an obstacle. `oversized` has hurt no user, but is no solution. */
   readonly outcome: 'held' | 'oversized' | 'broke' | 'unchecked';
   readonly sizing?: Sizing;
   /** What was measured, or why nothing was. It claims no more than that. */

@@ -58,11 +58,11 @@ export interface Responsibility {
   readonly unless: readonly string[];
   /** What names a way that only works beside a better one, as an asynchronous replica beside a synchronous one. */
   readonly doubts: readonly string[];
-  /** The kinds of boxes that can do it. Missing for a technique, which any box may use. */
+  /** The kinds of boxes that usually do it. Missing for a technique, which any box may use. */
   readonly by?: readonly Role[];
   /** The kinds that do it without saying so, as a database keeps data. */
   readonly evident: readonly Role[];
-  /** Whether it's what the question is about, so that a drawing without a trace of it has a gap. */
+  /** Whether it's what the question is about, so that a mock asks about a drawing without a trace of it. */
   readonly crux?: boolean;
   /** Seconds. A box that only runs, or is only fed, less often than this doesn't do it. */
   readonly within?: number;

@@ -15,7 +15,7 @@ export const Confirmations = v.object({
 export type Confirmations = v.InferOutput<typeof Confirmations>;
 
 export interface Judgment {
-  /** `flawed` if any finding counts; otherwise `open` while any question has no answer. */
+  /** `flawed` if any finding counts; otherwise `open` while any question has no answer, or one that we can't check. */
   readonly outcome: 'sound' | 'flawed' | 'open';
   /** One sentence. */
   readonly reason: string;
@@ -51,6 +51,8 @@ export interface DesignQuestion {
   readonly options: readonly { readonly id: string; readonly label: string }[];
   /** The option that holds, and who says so. Missing while the question is open. */
   readonly answer?: { readonly option: string; readonly source: 'drawing' | 'candidate' };
+  /** Whether it's open because the drawing has none of the usual answers, so that it may hide a gap. */
+  readonly isPressing?: true;
 }
 
 export type { Area };
@@ -76,6 +78,9 @@ export interface Finding {
   /** Whether a run shows it: under the load alone, or in this failure of its first box. */
   readonly shownBy?: 'load' | FailureName;
 }
+
+/** Whether it only says that we can't check an answer. */
+export const isUnchecked = ({ kind }: Finding): boolean => kind === 'unchecked';
 
 /** Whether it is a flaw. What rests on our assumptions is only a remark. */
 export const counts = ({ restsOn }: Finding): boolean => restsOn !== 'assumptions';

@@ -36,6 +36,7 @@ const BOOKING = {
   },
 };
 const PLAIN = 'users[Users] --> api[API] --> db[(PostgreSQL)]';
+const DENIED = PLAIN.replace('API', 'API: no conditional write');
 const LABELED = PLAIN.replace('API', 'API: conditional write');
 const flow = (...steps) => ['flow', ...steps, 'reply', 'end flow'].map((line) => `%% ${line}`);
 const SAFE = flow('update seat in db');
@@ -64,7 +65,7 @@ describe('the verdict on a drawing and its flow', () => {
   });
 
   it('needs no label for what a safe flow shows', () => {
-    assert.equal(verdict([PLAIN]).outcome, 'flawed');
+    assert.equal(verdict([PLAIN]).outcome, 'open');
     assert.equal(verdict([PLAIN, ...SAFE], true).outcome, 'sound');
   });
 
@@ -84,8 +85,11 @@ describe('the verdict on a drawing and its flow', () => {
   });
 
   it("waives no responsibility for a flow that can't be read, and lists that flow as not checked", () => {
-    const { reason, notChecked, flow: report } = verdict([PLAIN, ...flow('juggle seat')]);
-    assert.deepEqual([reason, report.verdict], ['Nothing gives a seat to one buyer.', 'invalid']);
+    const { reason, notChecked, flow: report } = verdict([DENIED, ...flow('juggle seat')]);
+    assert.deepEqual(
+      [reason, report.verdict],
+      ['Nothing gives a seat to one buyer, going by what the drawing says at API.', 'invalid'],
+    );
     assert.match(notChecked.join(), /last seat/);
   });
 
@@ -111,19 +115,19 @@ describe('the verdict on a drawing and its flow', () => {
   });
 
   describe('with another responsibility', () => {
-    const withOther = (lines, crux) =>
-      verdict(lines, true, { ...BOOKING, responsibilities: [{ ...ONE_HOLDER, id: 'other', does: 'counts', crux }] });
+    const withOther = (lines) =>
+      verdict(lines, true, { ...BOOKING, responsibilities: [{ ...ONE_HOLDER, id: 'other', does: 'counts' }] });
 
     it('names its gap before an unsafe flow', () => {
-      assert.equal(withOther([PLAIN, ...RACY], true).reason, 'Nothing counts.');
+      assert.match(withOther([DENIED, ...RACY]).reason, /^Nothing counts/);
     });
 
     it('names an unsafe flow before its open question', () => {
-      assert.equal(withOther([PLAIN, ...RACY], false).outcome, 'flawed');
+      assert.equal(withOther([PLAIN, ...RACY]).outcome, 'flawed');
     });
 
     it('names its open question before a missing flow', () => {
-      assert.match(withOther([PLAIN], false).reason, /one open question/);
+      assert.match(withOther([PLAIN]).reason, /one open question/);
     });
   });
 
@@ -166,13 +170,13 @@ describe('what a result rests on', () => {
   });
 
   it("leaves the verdict open if it's our reading of a drawing that can't run, until that is confirmed", () => {
-    const text = drawn('start[Start] --> think{Decide} --> stop[End]');
+    const text = drawn('start[Start] --> think{Decide, no conditional write} --> stop[End]');
     const outcomeOf = (isConfirmed) => assess({ text, isConfirmed }, checksOf({ conditions: BOOKING })).outcome;
     assert.deepEqual([false, true].map(outcomeOf), ['open', 'flawed']);
   });
 
   it('is the drawing once its author has confirmed an import', () => {
-    const text = drawn(PLAIN, '%% to check: We guessed the ends.');
+    const text = drawn(DENIED, '%% to check: We guessed the ends.');
     assert.equal(assess({ text, isConfirmed: true }, checksOf({ conditions: BOOKING })).outcome, 'flawed');
   });
 });

@@ -60,7 +60,11 @@ function Answer({ step: { kind, unit, canHint, canCorrect }, isSpoken, text, mov
         </Button>
         {canHint && <Other onClick={() => move({ kind: 'hint' })}>Hint</Other>}
         <Other onClick={() => move({ kind: 'pass' })}>I don't know</Other>
-        {canCorrect && <Other onClick={() => move({ kind: 'correct' })}>That's not what I did</Other>}
+        {canCorrect && (
+          <Other onClick={() => move({ kind: 'correct' })}>
+            {kind === 'draw' ? 'Another box does that' : "That's not what I did"}
+          </Other>
+        )}
       </div>
     </form>
   );

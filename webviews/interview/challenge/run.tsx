@@ -33,7 +33,10 @@ export function Run(props: ChallengeProps & { readonly trial: TrialView }) {
   const hasHeld = trial.result?.outcome === 'held';
   const isWalk = trial.kind === 'walk';
   // What the walk-through has settled isn't asked again, but a fix may change it.
-  const settled = useMemo(() => (isWalk ? [] : questions.filter(isNamedBox).map(({ id }) => id)), []);
+  const settled = useMemo(
+    () => (isWalk || trial.setup.unmodeled ? [] : questions.filter(isNamedBox).map(({ id }) => id)),
+    [],
+  );
   const isSettled = (question: ChallengeQuestion): boolean => settled.includes(question.id) && isNamedBox(question);
   const ask = (question: ChallengeQuestion) => (
     <Question key={question.id} question={question} move={move} isSpoken={trial.isSpoken === true} />

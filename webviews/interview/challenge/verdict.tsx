@@ -14,21 +14,22 @@ const OUTCOMES = {
   unchecked: { sign: '–', words: 'Not checked' },
 } as const;
 
-const STAYS_UNCHECKED = "We can't run that, so this challenge stays unchecked. That isn't a failure.";
-const STAYS_BROKEN = "We can't run that, so the last result stands.";
+const FLAW = { sign: '✗', words: 'The design has a flaw' } as const;
 
 /** The latest result and the hint. It takes the focus from the button that asked for them. */
-export function Result({ trial: { result, hint, runs, isRunning } }: { readonly trial: TrialView }) {
+export function Result({ trial: { kind, result, hint, runs, isRunning } }: { readonly trial: TrialView }) {
   const said = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => void (isRunning || said.current?.focus()), [runs, isRunning, hint]);
   if (!result && hint === undefined) return null;
+  // The check of the boxes runs nothing that could break.
+  const outcome = kind === 'boxes' && result?.outcome === 'broke' ? FLAW : OUTCOMES[result?.outcome ?? 'unchecked'];
   return (
     <div ref={said} class="challenge-said" tabIndex={-1}>
       {result && (
         <div class={`challenge-result challenge-${result.outcome}`}>
           <p>
             <strong>
-              <span aria-hidden="true">{OUTCOMES[result.outcome].sign}</span> {OUTCOMES[result.outcome].words}
+              <span aria-hidden="true">{outcome.sign}</span> {outcome.words}
             </strong>
             {remarkOn(result)}
           </p>
@@ -143,9 +144,9 @@ export function Verdict({ view, trial, move, isOther, isBusy }: VerdictProps) {
         </Button>
       </Ask>
     );
-  if (isOther || setup.questions.some(({ answer }) => answer?.value === SOMETHING_ELSE))
+  if (isOther || setup.unmodeled || setup.questions.some(({ answer }) => answer?.value === SOMETHING_ELSE))
     return (
-      <Ask text={result && result.outcome !== 'unchecked' ? STAYS_BROKEN : STAYS_UNCHECKED}>
+      <Ask text={tellUnrunnable(trial)}>
         <Button onClick={making({ kind: 'discuss' })}>Continue</Button>
       </Ask>
     );
@@ -169,6 +170,13 @@ export function Verdict({ view, trial, move, isOther, isBusy }: VerdictProps) {
       </span>
     </Ask>
   );
+}
+
+function tellUnrunnable({ setup: { unmodeled }, result }: TrialView): string {
+  const cause = unmodeled ? `${unmodeled.reason} So` : "We can't run that, so";
+  return result && result.outcome !== 'unchecked'
+    ? `${cause} the last result stands.`
+    : `${cause} this challenge stays unchecked. That isn't a failure.`;
 }
 
 function obstacleOf({ kind, setup, result }: TrialView): string | undefined {

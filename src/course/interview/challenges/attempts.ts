@@ -6,7 +6,13 @@ import {
   type ChallengeMove,
   type TrialView,
 } from '../../../shared/contract/challenge-step.ts';
-import { Approach, AS_DRAWN, type Standing } from '../../../shared/contract/challenge.ts';
+import {
+  Approach,
+  AS_DRAWN,
+  tellUnmodeled,
+  type Standing,
+  type Unmodeled,
+} from '../../../shared/contract/challenge.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import { headingOf, isOnlyFailover, unsafeOf, type ChallengeRecord, type Heading } from './record.ts';
 import type { Trial } from './trials.ts';
@@ -66,6 +72,7 @@ export function moveInTrial(trial: Trial, state: TrialState, move: ChallengeMove
       const setup = trial.setUp({ text, variant, approach });
       if (!hasChanged(state, text) && !isFromEarlierScenario(trial, state, setup))
         throw new UserError('Nothing has changed since the last run.', 'Fix it, or move on.');
+      if (setup.unmodeled) throw new UserError(setup.unmodeled.reason, 'Continue, and explain it in words.');
       if (setup.obstacle !== undefined) throw new UserError(setup.obstacle);
       const predicted = move.predicted ?? openPrediction(state);
       return { ...state, running: { text, approach, predicted, conditions: conditionsOf(setup) } };
@@ -175,11 +182,12 @@ export function recordOfTrial(
 }
 
 /** The record of a trial that the candidate has left for an approach that we can't run. A failure stands. */
-export function recordOfUnrunnable(trial: Trial, state: TrialState): ChallengeRecord {
+export function recordOfUnrunnable(trial: Trial, state: TrialState, unmodeled?: Unmodeled): ChallengeRecord {
   const record = recordOfTrial(trial, state);
   const broken = state.attempts.findLast(isBroken)?.result;
+  const fact = unmodeled ? tellUnmodeled(unmodeled) : "You proposed an approach that we can't run.";
   return broken === undefined
-    ? { ...record, standing: 'not checked', fact: "You proposed an approach that we can't run." }
+    ? { ...record, standing: 'not checked', fact }
     : { ...record, fact: `${mistakeIn(broken)} Then you proposed an approach that we can't run.` };
 }
 

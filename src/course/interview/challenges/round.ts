@@ -193,9 +193,9 @@ function moveInDive(agenda: Agenda, round: Round, move: ChallengeMove): Round {
 
 /** Asks in words what we can't run: in the deep dive that has its approaches, or else as a single question. */
 function discuss(agenda: Agenda, round: Round, { trial, state }: OpenTrial): Round {
-  const closed = close(round, recordOfUnrunnable(trial, state));
-  const { situation } = trial.setUp({ ...state, text: round.design });
-  const opening = `Then tell me in words. ${situation}`;
+  const { situation, unmodeled } = trial.setUp({ ...state, text: round.design });
+  const closed = close(round, recordOfUnrunnable(trial, state, unmodeled));
+  const opening = `Then tell me in words. ${situation}${unmodeled ? ` ${unmodeled.question}` : ''}`;
   const isRace = trial.kind === 'race';
   const dive = divesBesides(agenda, round.challenges).find((each) =>
     isRace ? trial.settles?.[each.dive]?.approaches?.length : each.dive === trial.dive,
@@ -203,7 +203,10 @@ function discuss(agenda: Agenda, round: Round, { trial, state }: OpenTrial): Rou
   if (dive)
     return {
       ...closed,
-      open: { kind: 'dive', state: beginDive(agenda, closed, dive.dive, isRace ? { opening } : undefined) },
+      open: {
+        kind: 'dive',
+        state: beginDive(agenda, closed, dive.dive, isRace || unmodeled ? { opening } : undefined),
+      },
     };
   if (trial.fix === undefined) return closed;
   const asked = askInWords(trial.title, opening, trial.fix, ['Solves the problem, in this way or in another one.']);

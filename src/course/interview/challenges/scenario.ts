@@ -73,8 +73,8 @@ function withEarlierAnswers(challenge: RunChallenge, stages: Stages): RunChallen
 }
 
 /**
- * After a scenario's challenges, the boxes only come up if the drawing still shows a flaw. Once they have, they stay on
- * the agenda, so that a fix doesn't end the challenge.
+ * After a scenario's challenges, the boxes only come up if the drawing shows a flaw, or may hide one. Once they have, they
+ * stay on the agenda, so that a fix doesn't end the challenge.
  */
 function challengeOfFlaw({ scenario: { question }, entries, state }: Interview): Planned[] {
   const design = state.design || entries[0]?.design;
@@ -86,7 +86,10 @@ function challengeOfFlaw({ scenario: { question }, entries, state }: Interview):
 
 /** The agenda is made again for every event and view. */
 const flawFinderFor = memoized((question: WrittenQuestion) =>
-  cacheRecent((text) => assess({ text }, [boxesCheckOf(question)]).outcome === 'flawed'),
+  cacheRecent((text) => {
+    const { outcome, results } = assess({ text }, [boxesCheckOf(question)]);
+    return outcome === 'flawed' || results[0].judgment.questions.some(({ isPressing }) => isPressing);
+  }),
 );
 
 /** The incidents come from the drawing as it was handed in, so that no fix makes one disappear. */

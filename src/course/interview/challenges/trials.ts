@@ -2,7 +2,7 @@
 import type { TrialResult, TrialView } from '../../../shared/contract/challenge-step.ts';
 import type { Approach, ChallengeQuestion, ChallengeSetup } from '../../../shared/contract/challenge.ts';
 import type { FlowTask } from '../../../shared/contract/flow.ts';
-import { counts, type DesignQuestion } from '../../../shared/contract/judgment.ts';
+import { counts, isUnchecked, type DesignQuestion } from '../../../shared/contract/judgment.ts';
 import type { Playback } from '../../../shared/contract/live.ts';
 import { variantsOf, type RaceChallenge, type RunChallenge } from '../../../design/checks/challenges/challenge.ts';
 import { Binding } from '../../../design/checks/challenges/binding.ts';
@@ -90,7 +90,7 @@ export function trialOfBoxes(check: PathsCheck): Trial {
     variants: 1,
     setUp(input) {
       const [{ judgment }] = assess(submissionFor(check, input), [check]).results;
-      const { questions, operations, sizes, outcome, reason } = judgment;
+      const { questions, operations, sizes, outcome, reason, findings } = judgment;
       return {
         ...setup,
         questions: questions.map(asChallengeQuestion),
@@ -101,7 +101,7 @@ export function trialOfBoxes(check: PathsCheck): Trial {
           hops: hops.map((hop) => ({ ...hop, waits: true })),
         })),
         givens: sizes,
-        ...(outcome === 'open' && { obstacle: reason }),
+        ...(outcome === 'open' && !findings.some(isUnchecked) && { obstacle: reason }),
         ...(questions.some(({ answer }) => !answer) && { obstacle: 'Answer the questions first.' }),
       };
     },

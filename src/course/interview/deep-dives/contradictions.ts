@@ -18,7 +18,7 @@ export function lacks({ roles }: Claims, wanted: readonly Role[]): boolean {
 export function againstDrawing({ needs }: Approach, claims: Claims): Contradiction | undefined {
   if (!lacks(claims, needs)) return undefined;
   const boxes = listed(needs, 'or').replace('cdn', 'CDN');
-  const text = `That isn't what you drew: I see no ${boxes} in your design. Show me where it goes.`;
+  const text = `I see no ${boxes} in your design. Show me where it goes.`;
   return { with: 'drawing', text, isResolved: false };
 }
 

@@ -23,6 +23,7 @@ import {
 } from './state.ts';
 
 const NOT_MINE = "That's not what I did.";
+const ANOTHER_BOX = 'Another box does that.';
 
 export interface DiveContext {
   /** As they are now, after any change to the drawing. */
@@ -75,7 +76,7 @@ export function answerDive(dive: Dive, state: DiveState, made: DiveMove, context
   const move = checkedMove(made, stepOf(dive, state));
   const probe = probeOf(dive, state);
   if (move.kind === 'hint') return hinted(state, probe?.hint ?? dive.hint);
-  if (move.kind === 'correct')
+  if (move.kind === 'correct' && state.phase !== 'drawing')
     return isAtFlaw(state) ? afterDisowning(dive, state, context.claims) : afterCorrection(dive, state);
   if (move.kind === 'say' && context.isSpoken) return { ...typed(state, move.text), isUnread: true };
   if (move.kind === 'say' || move.kind === 'aloud' || move.kind === 'self') {
@@ -177,6 +178,8 @@ function afterWeakApproach(
 
 function afterRedrawing(dive: Dive, state: DiveState, move: DiveMove, claims: Claims): DiveState {
   const approach = approachOf(dive, state);
+  // The candidate's word settles it, but nothing has checked that box in this role.
+  if (move.kind === 'correct') return withCommonApproach(dive, said(state, 'candidate', ANOTHER_BOX), claims);
   if (move.kind === 'pass')
     return firstProbe(dive, said(state, 'candidate', "I'll leave the drawing as it is."), claims);
   if (approach && againstDrawing(approach, claims))

@@ -94,8 +94,10 @@ function stepInPhase(dive: Dive, state: DiveState): DiveStep | undefined {
       const options = [...approachesOf(dive, state).map(({ id, says }) => ({ id, text: says })), SOMETHING_ELSE];
       return { kind: 'approach', question: WHICH_APPROACH, options, canHint: false };
     }
-    case 'drawing':
-      return { kind: 'draw', question: state.contradictions.at(-1)?.text ?? '', options: [], canHint: false };
+    case 'drawing': {
+      const question = state.contradictions.at(-1)?.text ?? '';
+      return { kind: 'draw', question, options: [], canHint: false, canCorrect: true };
+    }
     case 'probe': {
       if (!probe || probe.kind === 'flow') return undefined;
       const unit = probe.kind === 'number' && { unit: probe.unit };

@@ -36,7 +36,9 @@ export function ownDrawingOf({ challenges, design }: Interview): ShownDrawing {
   const broke = challenges.filter(({ broken }) => broken);
   const record = broke.find(({ defining }) => defining) ?? worstFirst(broke)[0];
   if (!record) return { text: design, boxes: [], title: 'Your design' };
-  return { ...record.broken!, title: `Your design when it broke in “${record.title}”` };
+  // A gap, a wrong box or an oversized fleet is a flaw too, but no run broke on it.
+  const hasBroken = record.kind === 'race' || record.broken!.boxes.length > 0;
+  return { ...record.broken!, title: `Your design ${hasBroken ? 'when it broke ' : ''}in “${record.title}”` };
 }
 
 export function strongDrawingOf({ scenario: { question } }: Interview): ShownDrawing | undefined {

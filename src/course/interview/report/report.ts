@@ -14,6 +14,14 @@ import { nextPractice } from './next-practice.ts';
 import { tellUntested } from './untested.ts';
 import { MARKERS, tellMarker, tellStanding, toneOf } from './wording.ts';
 
+const MISTAKE_LABELS: Readonly<Record<ChallengeRecord['kind'], string>> = {
+  load: 'What broke',
+  incident: 'What broke',
+  race: 'Bug found',
+  boxes: 'Flaw found',
+  dive: 'What went wrong',
+};
+
 /**
  * The review of a design interview. Undefined for a technical round, and for an interview that ended with the verdict
  * of an earlier version.
@@ -69,7 +77,7 @@ function viewOfChallenge(record: ChallengeRecord): ReportedChallenge {
   // A dive's slips stand among its answers.
   const isFlawed = !dive || ['after pushback', 'with help', 'never'].includes(dive.found ?? '');
   const mistakes = (isFlawed ? [mistake ?? [], laterMistakes].flat() : []).filter((each) => !isTold(each));
-  const label = dive ? 'What went wrong' : kind === 'race' ? 'Bug found' : 'What broke';
+  const label = MISTAKE_LABELS[kind];
   return {
     id,
     title,

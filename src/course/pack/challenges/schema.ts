@@ -55,9 +55,14 @@ const Allowed = v.strictObject({
 const Target = v.strictObject({
   id: slug('Names the box within the challenge.'),
   ask: text('Such as "Which box holds the stock count?"', 150),
-  by: list(v.picklist(ROLES), 'The kinds of boxes that it can be.', 1, ROLES.length),
+  by: list(
+    v.picklist(ROLES),
+    'The kinds of boxes that its limits are about. Any other leaves the challenge unchecked.',
+    1,
+    ROLES.length,
+  ),
   words: words('Terms on its label, the most telling first. They only propose an answer.'),
-  needs: optional(Need, 'What the named box has to be. Any other breaks the challenge.'),
+  needs: optional(Need, 'What the named box has to be. Any other leaves the challenge unchecked.'),
   apartFrom: v.exactOptional(slug('The id of a box that has to be another one in the drawing.')),
   takes: v.optional(described(Capacity, 'Its limits. It has no others.'), {}),
   inMemory: optional(Capacity, 'Its limits instead, if it is a cache.'),

@@ -63,7 +63,9 @@ const Responsibility = v.strictObject({
   words: v.optional(labelWords('What usually stands on the box that does it, or on its arrows.'), []),
   unless: v.optional(labelWords("What names a way of doing it that doesn't work."), []),
   doubts: v.optional(labelWords('What names a way that only works beside a better one.'), []),
-  by: v.exactOptional(roles('The kinds of boxes that can do it. Leave it out for a technique that any box may use.')),
+  by: v.exactOptional(
+    roles('The kinds of boxes that usually do it. Leave it out for a technique that any box may use.'),
+  ),
   evident: v.optional(roles('The kinds of boxes that do it without saying so.'), []),
   crux: v.exactOptional(
     v.pipe(v.boolean(), v.description("Whether it's what the question is about, so that every good drawing shows it.")),

@@ -24,7 +24,9 @@ export function checkChallenge(challenge: RunChallenge, context: Context): Found
   const reason =
     outcome === 'broke' && basis === 'stated'
       ? `It breaks in the challenge "${challenge.title}".`
-      : `The drawing shows no answer to the challenge "${challenge.title}".`;
+      : setup.unmodeled
+        ? `We can’t check the answer to the challenge "${challenge.title}".`
+        : `The drawing shows no answer to the challenge "${challenge.title}".`;
   return { ...played, setup, basis, reason, outcome: outcome === 'broke' ? outcome : 'open' };
 }
 

@@ -1,5 +1,5 @@
 /** Puts a challenge on a drawing: names its boxes, finds its routes, and settles their capacities. */
-import type { ChallengeQuestion, MechanismId } from '../../../shared/contract/challenge.ts';
+import type { ChallengeQuestion, MechanismId, Unmodeled } from '../../../shared/contract/challenge.ts';
 import { affirms } from '../../drawing/model/mentions.ts';
 import type { Component, DesignModel } from '../../drawing/model/model.ts';
 import { readAsDrawn } from '../../drawing/model/read-model.ts';
@@ -29,7 +29,9 @@ export class Layout {
   readonly routes: readonly Route[] = [];
   /** How the box that fails over replicates. */
   readonly replication: Replication | undefined;
-  /** Why a box can't do what the candidate says it does, and why a mechanism gives wrong answers. */
+  /** Why it can't run on the boxes that are named, which may still be right. */
+  readonly unmodeled: Unmodeled | undefined;
+  /** Why a mechanism gives wrong answers, or lacks the box that it needs. */
   readonly objections: string[] = [];
   /** What the candidate stated, what follows from it, and what was capped or left out. */
   readonly notes: string[] = [];
@@ -44,10 +46,11 @@ export class Layout {
     this.asking = new Questions(this.model, approach.answers);
     this.targets = this.asking.askBoxes(boxes);
     const chosen = choices.flatMap((choice) => this.asking.askChoice(choice) ?? []);
+    this.unmodeled = this.asking.unmodeled[0];
     if (this.targets.size < boxes.length) return;
+    [this.unmodeled] = boxes.flatMap((target) => mismatchOf(this.targets.get(target.id)!, target, chosen) ?? []);
     this.paths = traffic.map((each) => routeOf(each, traffic, this.targets, this.model, approach));
     if (chosen.length < choices.length) return;
-    this.objections.push(...boxes.flatMap((target) => mismatchOf(this.targets.get(target.id)!, target, chosen) ?? []));
     for (const { label, numbers, means } of chosen) {
       this.numbers.define(numbers);
       this.notes.push(`You chose “${label}”. ${this.numbers.fill(means)}`);

@@ -1,6 +1,7 @@
-/** Checks that the boxes which a candidate names can do what their answers claim. */
+/** Which of the boxes that a candidate names can run with a challenge's limits. */
+import type { Unmodeled } from '../../../shared/contract/challenge.ts';
 import { affirms } from '../../drawing/model/mentions.ts';
-import type { Component } from '../../drawing/model/model.ts';
+import type { Component, DesignModel } from '../../drawing/model/model.ts';
 import type { Need, Option, Target } from './challenge.ts';
 import { roleIn } from './roles.ts';
 
@@ -14,15 +15,41 @@ export function isShownAs(box: Component, { by, words, unless }: Omit<Need, 'wha
   return !affirms(box.words.slice(0, 1), unless) && (by.includes(roleIn(box)) || affirms(box.words, words));
 }
 
-/** Why a box can't be its target, or can't do a chosen option. Undefined if it can. */
-export function mismatchOf(box: Component, target: Target, chosen: readonly Option[]): string | undefined {
+/** The boxes that a target's limits can stand for. */
+export function boxesFor({ by, needs, instead = [] }: Target, { components }: DesignModel): readonly Component[] {
+  const all = [...components.values()];
+  const fitting = all.filter((each) => by.includes(roleIn(each)));
+  // SNS is drawn as a topic, but also sends text messages.
+  const substitutes =
+    fitting.length === 0 && by.every((role) => role === 'outside service')
+      ? all.filter((each) => affirms(each.words, needs?.words ?? []))
+      : [];
+  // A kind that we only guessed rules nothing out.
+  return [
+    ...new Set([
+      ...fitting,
+      ...substitutes,
+      ...all.filter((each) => instead.some((kind) => kind.by.includes(roleIn(each)))),
+      ...all.filter(({ kindOrigin, role }) => kindOrigin === 'assumed' && role !== 'client'),
+    ]),
+  ];
+}
+
+/**
+ * Why a box may not be its target, or may not do a chosen option. Undefined if the drawing shows that it can. A label
+ * without the usual terms may name a product that we don't know, so this is never a flaw.
+ */
+export function mismatchOf(box: Component, target: Target, chosen: readonly Option[]): Unmodeled | undefined {
   const claims = [
-    ...chosen.map(({ label, needs }) => ({ claim: `You chose “${label}”.`, need: needs?.[target.id] })),
-    { claim: `We asked “${target.ask}”`, need: target.needs },
+    ...chosen.map(({ label, needs }) => ({ claim: `“${label}”`, need: needs?.[target.id] })),
+    { claim: 'This', need: target.needs },
   ];
   for (const { claim, need } of claims) {
     if (need && !meets(box, need))
-      return `${claim} That needs ${need.what}, and your drawing doesn’t show ${box.name} as one.`;
+      return {
+        reason: `${claim} needs ${need.what}, and we don’t recognize ${box.name} as one.`,
+        question: `How do you use ${box.name} as ${need.what}?`,
+      };
   }
   return undefined;
 }

@@ -1,5 +1,5 @@
 /** Runs a load or an incident on a candidate's drawing, and says what was measured. */
-import { NO_BOX, SOMETHING_ELSE, type ChallengeResult } from '../../../shared/contract/challenge.ts';
+import { NO_BOX, SOMETHING_ELSE, tellUnmodeled, type ChallengeResult } from '../../../shared/contract/challenge.ts';
 import { listed } from '../../../shared/util/text.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
 import { Trial } from '../../report/trial.ts';
@@ -31,6 +31,7 @@ export function playChallenge(input: ChallengeInput): ChallengeResult {
   const binding = new Binding(input);
   const answered = (value: string) => binding.questions.find(({ answer }) => answer?.value === value);
   if (answered(SOMETHING_ELSE)) return withoutRun('unchecked', 'We can’t run this approach.');
+  if (binding.unmodeled) return withoutRun('unchecked', tellUnmodeled(binding.unmodeled));
   const gap = answered(NO_BOX);
   if (gap) return withoutRun('broke', `You had no box for this: “${gap.text}”`);
   const obstacle = obstacleIn(binding, input.approach);

@@ -7,6 +7,7 @@ import {
   type ChallengeOption,
   type ChallengeQuestion,
   type MechanismId,
+  type Unmodeled,
 } from '../../../shared/contract/challenge.ts';
 import type { Role } from '../../../shared/contract/conditions.ts';
 import { KINDS, settingsOf } from '../../run/kinds.ts';
@@ -16,7 +17,8 @@ import { affirms, clausesOf } from '../../drawing/model/mentions.ts';
 import { titleOf, type Component, type DesignModel } from '../../drawing/model/model.ts';
 import type { Choice, Option, Target } from './challenge.ts';
 import { parseAmount, secondsIn, unitOf, type Use } from '../mechanisms.ts';
-import { meets } from './needs.ts';
+import { unmodeled } from '../unusual-boxes.ts';
+import { boxesFor, meets } from './needs.ts';
 import { peersOf } from './peers.ts';
 import { roleIn } from './roles.ts';
 
@@ -58,6 +60,23 @@ export function askAboutStandby(box: Component, answers: Approach['answers']): C
   };
 }
 
+/** Whether a store in memory is the source of truth, or only a view of the log that feeds it. */
+export function askAboutReplay(store: Component, log: Component, answers: Approach['answers']): ChallengeQuestion {
+  const id = `replay ${store.id}`;
+  const options = [
+    { id: NO_BOX, label: 'Nothing does' },
+    { id: log.id, label: `A replay of ${log.name}` },
+  ];
+  const value = options.find((each) => each.id === answers[id])?.id;
+  return {
+    id,
+    kind: 'choice',
+    text: `If ${store.name} loses writes in a failover, what restores them?`,
+    options,
+    ...(value && { answer: { value, source: 'candidate' } }),
+  };
+}
+
 function whenConfirms({ name }: Component): string {
   return `When does ${name} confirm a write?`;
 }
@@ -66,8 +85,15 @@ export function optionFor(box: Component, model: DesignModel): ChallengeOption {
   return { id: box.id, label: titleOf(box, model) };
 }
 
+/** Every box of the drawing, the usual answers first. */
+export function optionsFor(usual: readonly Component[], model: DesignModel): readonly ChallengeOption[] {
+  return [...new Set([...usual, ...model.components.values()])].map((box) => optionFor(box, model));
+}
+
 export class Questions {
   readonly asked: ChallengeQuestion[] = [];
+  /** About the answers that name a box which can't run in that role. */
+  readonly unmodeled: Unmodeled[] = [];
   private readonly model: DesignModel;
   private readonly answers: ReadonlyMap<string, string>;
 
@@ -90,26 +116,16 @@ export class Questions {
     );
   }
 
-  private askBox({ id, ask, by, words, box, needs, proposed, instead = [] }: Target): Component | undefined {
+  /**
+   * The box that is named. The candidate may name any, but one that can't run is only noted in `unmodeled`.
+   * @param able those that can run as the target
+   */
+  askBox(target: Target, able = boxesFor(target, this.model)): Component | undefined {
+    const { id, ask, by, words, box, needs, proposed } = target;
     const { model } = this;
     const pinned = box === undefined ? undefined : model.components.get(box);
     if (pinned) return pinned;
-    const all = [...model.components.values()];
-    const fitting = all.filter((each) => by.includes(roleIn(each)));
-    // SNS is drawn as a topic, but also sends text messages.
-    const substitutes =
-      fitting.length === 0 && by.every((role) => role === 'outside service')
-        ? all.filter((each) => affirms(each.words, needs?.words ?? []))
-        : [];
-    // A kind that we only guessed rules nothing out.
-    const able = [
-      ...new Set([
-        ...fitting,
-        ...substitutes,
-        ...all.filter((each) => instead.some((kind) => kind.by.includes(roleIn(each)))),
-        ...all.filter(({ kindOrigin, role }) => kindOrigin === 'assumed' && role !== 'client'),
-      ]),
-    ];
+    const fitting = [...model.components.values()].filter((each) => by.includes(roleIn(each)));
     // "Geo index" is likelier to have the data than "Location service" or "Location queue".
     const likely = needs
       ? by.flatMap((role) => fitting.filter((each) => roleIn(each) === role && meets(each, needs)))
@@ -119,17 +135,19 @@ export class Questions {
     const stores = needs && isStore(by[0]!) ? likely.filter((each) => isStore(roleIn(each))) : [];
     const named = namedIn(stores) ?? namedIn(likely);
     const likeliest = named ?? (isOneTier(fitting, model) ? fitting[0] : undefined);
-    const options = [...able.map((each) => optionFor(each, model)), { id: NO_BOX, label: 'None of my boxes' }, OTHER];
+    const proposal = proposed ?? likeliest?.id;
+    const answer = this.answers.get(id) ?? '';
+    const isBoxless = answer === NO_BOX || answer === SOMETHING_ELSE;
+    const chosen = isBoxless ? undefined : (model.components.get(answer) ?? model.components.get(proposal ?? ''));
+    const isAble = chosen === undefined || able.includes(chosen);
     const hasTier = fitting.some((each) => peersOf(each, model).length > 0);
-    const advice =
-      fitting.length === 0
-        ? 'If yours isn’t listed, select it on the board and change its kind.'
-        : hasTier
-          ? 'If several do, pick one.'
-          : undefined;
-    return model.components.get(
-      this.ask({ id, kind: 'box', text: ask, options, ...(advice && { advice }) }, proposed ?? likeliest?.id) ?? NO_BOX,
-    );
+    const advice = [hasTier && 'If several do, pick one.', chosen && adviceOn(chosen, target, isAble)]
+      .filter(Boolean)
+      .join(' ');
+    const options = [...optionsFor(able, model), { id: NO_BOX, label: 'None of my boxes' }, OTHER];
+    this.ask({ id, kind: 'box', text: ask, options, ...(advice && { advice }) }, proposal);
+    if (!isAble) this.unmodeled.push(unmodeled(chosen));
+    return isAble ? chosen : undefined;
   }
 
   askChoice({ id, ask, options, proposed }: Choice): Option | undefined {
@@ -202,6 +220,14 @@ export class Questions {
     this.asked.push(value === undefined ? question : { ...question, answer: { value, source } });
     return value;
   }
+}
+
+/** What the candidate should know about how we read a box, before it decides a challenge. */
+function adviceOn(box: Component, { inMemory, instead = [] }: Target, isAble: boolean): string | undefined {
+  const remedy = 'If we misread the box, select it on the board and change its kind.';
+  if (!isAble) return `${unmodeled(box).reason} You’ll explain it in words instead. ${remedy}`;
+  const hasLimitsByKind = inMemory !== undefined || instead.length > 0;
+  return hasLimitsByKind ? `The kind of box (${roleIn(box)}) decides its limits. ${remedy}` : undefined;
 }
 
 function isStore(role: Role): boolean {

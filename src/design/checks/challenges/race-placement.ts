@@ -12,9 +12,10 @@ import { readDesign } from '../../drawing/reading/read-design.ts';
 import { Boxes } from '../../flow/boxes.ts';
 import { traitsOf } from '../../flow/capabilities.ts';
 import { placesIn, type Place } from '../../flow/places.ts';
-import { askAboutStandby, idOfStandby, optionFor } from './questions.ts';
+import { unmodeled } from '../unusual-boxes.ts';
+import { askAboutReplay, askAboutStandby, idOfStandby, optionFor, optionsFor } from './questions.ts';
 import { proposeForRace } from './race-paths.ts';
-import { primaryOf, sharedStore } from './race-tables.ts';
+import { namedForTables, primaryOf, sharedStore, storesIn } from './race-tables.ts';
 import { operationsOf, TABLES, tablesApartIn, tablesOf, type Race, type RaceOperation } from './race.ts';
 import { chainTo, routeOf, type Route } from './routes.ts';
 import { obstacleOfQuestions } from './setup.ts';
@@ -71,19 +72,36 @@ export function setUpRace(race: Race & { readonly task: FlowTask }, text: string
       ...(box !== undefined && { answer }),
     };
   };
+  const stores = storesIn(model);
+  // Unless the statements name the box of the tables, the candidate may name any.
+  const askTables = (label: string, box: string | undefined): ChallengeQuestion => {
+    const question = ask(TABLES, label, { ...tables, box });
+    return tables.isStated ? question : { ...question, options: optionsFor(stores, model) };
+  };
+  const named = tables.isStated ? undefined : namedForTables(race, model, approach.answers);
+  const apart = tablesApartIn(race).map((table) => boxOfTable(table, race, model, approach));
+  const unusual = [named, ...apart].find((box) => box && !stores.includes(box));
+  if (unusual)
+    return { ...setup, questions: [askTables('Tables in', named?.id ?? tables.box)], unmodeled: unmodeled(unusual) };
   const doubt = tables.options.length > 1 ? doubtAbout(race, model, approach) : undefined;
   const store = model.components.get(tables.box ?? '');
-  const isAsked = store && doubt === undefined && race.task.faults.includes('failover') && mayLag(store, boxes);
-  const standby = isAsked ? [askAboutStandby(store, approach.answers)] : [];
-  const obstacle = doubt === undefined ? obstacleOfQuestions(standby) : 'First choose the box for the tables, above.';
+  const failsOver = store && doubt === undefined && race.task.faults.includes('failover');
+  const standby = failsOver && mayLag(store, boxes) ? [askAboutStandby(store, approach.answers)] : [];
+  const log = failsOver ? logBehind(store, boxes, model) : undefined;
+  const replay = store && log ? [askAboutReplay(store, log, approach.answers)] : [];
+  const isReplayed = log !== undefined && replay[0]?.answer?.value === log.id;
+  const obstacle =
+    doubt === undefined ? obstacleOfQuestions([...standby, ...replay]) : 'First choose the box for the tables, above.';
   return {
     ...setup,
     questions: [
-      doubt === undefined ? ask(TABLES, 'Tables in', tables) : ask(TABLES, doubt, { ...tables, box: undefined }),
+      doubt === undefined ? askTables('Tables in', tables.box) : askTables(doubt, undefined),
       ...standby,
+      ...replay,
       ...blocks.map((block) => ask(RUNS + block.name, `“${block.name}” on`, block)),
     ].filter(({ options }) => options.length > 0),
     givens: notes,
+    ...(isReplayed && { unmodeled: { ...unmodeled(log), reason: `We can’t simulate a rebuild from ${log.name}.` } }),
     ...(obstacle !== undefined && { obstacle }),
   };
 }
@@ -92,6 +110,14 @@ export function setUpRace(race: Race & { readonly task: FlowTask }, text: string
 function mayLag(store: Component, boxes: Boxes): boolean {
   const { isDurable, losesWrites } = traitsOf(boxes.get(store.id)!);
   return isDurable && losesWrites && isUnstated(store);
+}
+
+/** The log whose consumer fills a store in memory. A search never replays it, so a failover there would look like a loss. */
+function logBehind(store: Component, boxes: Boxes, { components }: DesignModel): Component | undefined {
+  if (traitsOf(boxes.get(store.id)!).isDurable) return undefined;
+  const feeds = ({ id, kind }: Component): boolean =>
+    kind === 'log' && boxes.get(id) !== undefined && boxes.reaches(id, store.id);
+  return [...components.values()].find(feeds);
 }
 
 function isUnstated({ drawnSettings }: Component): boolean {

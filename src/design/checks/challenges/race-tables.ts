@@ -3,12 +3,30 @@ import type { Approach } from '../../../shared/contract/challenge.ts';
 import { listed } from '../../../shared/util/text.ts';
 import { affirms } from '../../drawing/model/mentions.ts';
 import type { Component, Connection, DesignModel } from '../../drawing/model/model.ts';
+import { readDesign } from '../../drawing/reading/read-design.ts';
+import { Boxes } from '../../flow/boxes.ts';
+import { can } from '../../flow/capabilities.ts';
 import type { Target } from './challenge.ts';
 import { peersOf, replicates } from './peers.ts';
 import { operationsOf, TABLES, tablesOf, type Race } from './race.ts';
 import { roleIn } from './roles.ts';
 
 const STORES = ['database', 'cache'] as const;
+
+/** The boxes on which the search can keep tables. */
+export function storesIn({ components, source }: DesignModel): readonly Component[] {
+  const reading = readDesign(source?.text ?? '');
+  // A flow also knows stores that a run leaves out, such as ZooKeeper.
+  const inFlow = reading.isDesign ? new Boxes(reading) : undefined;
+  return [...components.values()].filter(
+    ({ id, kind }) => inFlow?.does(id, 'compare-and-set') || (kind !== undefined && can(kind, 'compare-and-set')),
+  );
+}
+
+/** The box that the candidate has named for the tables, or else for a load on the same data. */
+export function namedForTables(race: Race, model: DesignModel, answers: Approach['answers']): Component | undefined {
+  return model.components.get(answers[TABLES] ?? answers[race.sameAs?.[TABLES] ?? ''] ?? '');
+}
 
 /** @param taken the boxes that other questions have given another job */
 export function askForTables(race: Race, model: DesignModel, taken: readonly Component[]): Target {

@@ -9,6 +9,8 @@ import { isSideCache } from './caches.ts';
 import { tierOf } from './peers.ts';
 import { bothWays, propose } from './proposal.ts';
 
+const WORKFLOW_ENGINES = ['temporal', 'cadence', 'step functions', 'durable functions', 'camunda', 'workflow engine'];
+
 export interface Route<Of extends Operation = Traffic> {
   readonly traffic: Of;
   /** The ids of its boxes in order, as the candidate has named them or we propose them. A box can come again. */
@@ -130,5 +132,5 @@ function hopsAlong(visits: readonly string[], walked: readonly Stop[], { connect
 
 /** Whether it stores a write and answers, before anybody takes the work from there. */
 function buffers({ role, words }: Component): boolean {
-  return holdsData(role) || affirms(words.slice(0, 1), ['temporal', 'step functions', 'camunda', 'workflow engine']);
+  return holdsData(role) || affirms(words.slice(0, 1), WORKFLOW_ENGINES);
 }

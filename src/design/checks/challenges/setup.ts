@@ -23,7 +23,7 @@ import { tellBurstWindow, tellWindow } from './timeline.ts';
 
 export function setUpChallenge(input: ChallengeInput): ChallengeSetup {
   const binding = new Binding(input);
-  const { challenge, numbers, questions, paths, routes, uses } = binding;
+  const { challenge, numbers, questions, paths, routes, uses, unmodeled } = binding;
   const obstacle = obstacleIn(binding, input.approach);
   const preface = challenge.kind === 'load' && isVaried(challenge, input.variant) ? 'Let’s change the numbers. ' : '';
   return {
@@ -44,12 +44,14 @@ export function setUpChallenge(input: ChallengeInput): ChallengeSetup {
     ],
     mechanisms: offersIn(binding),
     ...(obstacle !== undefined && { obstacle }),
+    ...(unmodeled && { unmodeled }),
   };
 }
 
-/** Why a challenge has no result yet. "Something else" and "no box" need no further answers. */
+/** Why a challenge has no result yet. "Something else", "no box" and an unmodeled box need no further answers. */
 export function obstacleIn(binding: Binding, { mechanisms }: Approach): string | undefined {
-  const { questions, paths } = binding;
+  const { questions, paths, unmodeled } = binding;
+  if (unmodeled) return undefined;
   if (questions.some(({ answer }) => answer?.value === SOMETHING_ELSE || answer?.value === NO_BOX)) return undefined;
   const obstacle = obstacleOnPaths(paths) ?? obstacleOfQuestions(questions);
   if (obstacle !== undefined) return obstacle;

@@ -184,7 +184,9 @@ export class Testbed {
     const { incident } = binding.challenge;
     const hasQuota = binding.boxes.some((box) => binding.capacityOf(box).quota !== undefined);
     const slowest = incident?.fault === 'slow' ? binding.incidentTime : this.slowestCall;
-    return incident || hasQuota ? Math.min(NEVER, REDELIVERY + 3 * slowest * SECOND) : NEVER;
+    // A message that came back before the candidate's own timeout would never get to their fallback.
+    const timeouts = binding.uses.flatMap(({ mechanism, value }) => (mechanism === 'timeout' ? value + SECOND : []));
+    return incident || hasQuota ? Math.min(NEVER, Math.max(REDELIVERY + 3 * slowest * SECOND, ...timeouts)) : NEVER;
   }
 
   /** Each operation has users of its own, with their own rate and skew. */
@@ -286,6 +288,8 @@ export class Testbed {
     return [
       ...(isQueue ? [] : [this.addHidden(`backlog ${buffer.id} ${stop.box.id}`, buffer, 'queue', {})]),
       ...pacers.map((each) => this.addHidden(`pacer ${each.id}`, buffer, 'service', this.pacedAt(paceOf(each)!))),
+      // A workflow engine also makes the call, and so can time out and fall back, which a queue can't.
+      ...(buffer.role === 'server' ? [this.addHidden(`worker ${buffer.id}`, buffer, 'service', {})] : []),
     ];
   }
 

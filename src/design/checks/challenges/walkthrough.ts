@@ -9,7 +9,7 @@ import { readAsDrawn } from '../../drawing/model/read-model.ts';
 import type { Choice, Operation, RunChallenge, Target } from './challenge.ts';
 import { Questions } from './questions.ts';
 import { proposeForRace, withTables } from './race-paths.ts';
-import { askForTables, primaryOf, sharedStore } from './race-tables.ts';
+import { askForTables, namedForTables, primaryOf, sharedStore, storesIn } from './race-tables.ts';
 import { operationsOf, TABLES, type Race } from './race.ts';
 import { pathOf, routeOf, type Route } from './routes.ts';
 import { obstacleOnPaths, obstacleOfQuestions } from './setup.ts';
@@ -94,11 +94,14 @@ function askTables(
   { answers }: Approach,
 ): Component | undefined {
   const shared = boxes.find(({ id }) => id === race.sameAs?.[TABLES]);
-  if (shared && !Object.hasOwn(answers, TABLES)) {
-    const named = targets.get(shared.id);
+  const named = shared && targets.get(shared.id);
+  // A box that a load can't run on is still where the candidate keeps the data.
+  const unusual = shared && !named ? namedForTables(race, model, answers) : undefined;
+  if (shared && !unusual && !Object.hasOwn(answers, TABLES)) {
     const store = named && sharedStore(race, model, { [shared.id]: named.id });
     if (store || !named) return store;
   }
-  const box = questions.askBoxes([askForTables(race, model, [...targets.values()])]).get(TABLES);
+  const target = askForTables(race, model, [...targets.values()]);
+  const box = questions.askBox({ ...target, ...(unusual && { proposed: unusual.id }) }, storesIn(model));
   return box && primaryOf(box, model);
 }

@@ -1,4 +1,4 @@
-/** Which kinds of boxes can do which jobs. A label can't change that. */
+/** Which kinds of boxes usually do which jobs. A candidate may name any other, which we then can't check. */
 import type { Responsibility, Role } from '../../../shared/contract/conditions.ts';
 import { affirms, listsTechnique } from '../../drawing/model/mentions.ts';
 import type { Component, DesignModel } from '../../drawing/model/model.ts';
@@ -13,7 +13,7 @@ const STATEFUL: Readonly<Record<string, readonly Role[]>> = {
 /** What only a box that stores or decides can claim. */
 const CLAIMS_OF_STATE = ['conditional write', 'source of truth', 'system of record', 'quorum', 'outbox', 'fencing'];
 
-/** Whether a candidate may name this box. A server or a gateway can keep in memory whatever a cache can. */
+/** Whether we know how this kind of box does the job. A server or a gateway can keep in memory whatever a cache can. */
 export function canTake({ by, words }: Responsibility, box: Component): boolean {
   const { role } = box;
   if (by) return by.includes(role) || (['server', 'gateway'].includes(role) && by.includes('cache'));
@@ -27,6 +27,17 @@ export function canTake({ by, words }: Responsibility, box: Component): boolean 
 export function suits({ by = [], evident, words }: Responsibility, box: Component): boolean {
   if ([...by, ...evident].includes(box.role)) return true;
   return box.role === 'outside service' ? listsTechnique(words, 'idempotency key') : !onlyForwards(box);
+}
+
+/** Whether the job is to keep data, so that memory alone can't do it. */
+export function needsDurability({ by = [], evident }: Responsibility): boolean {
+  return !by.includes('cache') && evident.some((role) => role === 'database' || role === 'object store');
+}
+
+/** Whether it's a cache, and the drawing says nothing about a disk or a synchronous replica. */
+export function isVolatile({ role, kindOrigin, drawnSettings, words }: Component): boolean {
+  const mayPersist = drawnSettings.synchronous || affirms(words, ['aof', 'fsync', 'persist*', 'durable']);
+  return role === 'cache' && kindOrigin === 'drawn' && !mayPersist;
 }
 
 /** Whether a label claims what its box can't do. Then no label of that drawing settles anything. */

@@ -1,6 +1,6 @@
 /** The judge's findings as the result of a check. They rest on labels and answers, so it can break but never hold. */
 import type { Conditions } from '../../../shared/contract/conditions.ts';
-import { counts, type Finding, type Judgment } from '../../../shared/contract/judgment.ts';
+import { counts, isUnchecked, type Finding, type Judgment } from '../../../shared/contract/judgment.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import { runnable } from '../../drawing/model/model.ts';
 import { readModel } from '../../drawing/model/read-model.ts';
@@ -16,7 +16,10 @@ export function checkPaths(check: PathsCheck, context: Context): Found<'paths'> 
   const judgment = judge(withoutReplaced(check, replacing).conditions, context);
   const { outcome, reason, findings } = judgment;
   const common = { reason, notChecked: [TAKEN_ON_TRUST], judgment };
-  if (outcome === 'open') return { ...common, outcome, basis: 'read', fact: reason };
+  if (outcome === 'open') {
+    const unchecked = findings.filter(isUnchecked).map(({ statement }) => statement);
+    return { ...common, outcome, basis: 'read', fact: unchecked.join(' ') || reason };
+  }
   if (outcome === 'sound')
     return { ...common, outcome: 'unchecked', basis: 'read', fact: 'We took your word for what each box does.' };
   // If the drawing can't run, we may not have understood its boxes.

@@ -2,6 +2,7 @@
 import type { FailureName, Role } from '../../../shared/contract/conditions.ts';
 import { affirms } from '../../drawing/model/mentions.ts';
 import type { Component, DesignModel } from '../../drawing/model/model.ts';
+import { isVolatile, needsDurability } from './abilities.ts';
 import type { RawFinding } from './findings.ts';
 import { areTwins } from './paths.ts';
 import type { Walkthrough } from './walkthrough.ts';
@@ -9,13 +10,23 @@ import type { Walkthrough } from './walkthrough.ts';
 type Check = (walkthrough: Walkthrough) => readonly RawFinding[];
 
 /** In the order in which their findings are listed. */
-export const CHECKS: readonly Check[] = [gaps, missingPaths, singlePointsOfFailure];
+export const CHECKS: readonly Check[] = [gaps, unusualBoxes, missingPaths, singlePointsOfFailure];
 
 function gaps({ assignments }: Walkthrough): readonly RawFinding[] {
   return assignments.flatMap(({ responsibility, question: { answer }, component, deniedAt }): RawFinding | [] => {
     if (component || !answer) return [];
     const restsOn = answer.source === 'candidate' ? 'reading' : 'drawing';
     return { kind: 'gap', subject: responsibility.id, restsOn, evidence: { responsibility, component: deniedAt } };
+  });
+}
+
+function unusualBoxes({ assignments }: Walkthrough): readonly RawFinding[] {
+  return assignments.flatMap(({ responsibility, component, isUnusual }): RawFinding | [] => {
+    if (!component || !isUnusual) return [];
+    const about = { subject: responsibility.id, evidence: { responsibility, component } };
+    return needsDurability(responsibility) && isVolatile(component)
+      ? { ...about, kind: 'volatile', restsOn: 'reading' }
+      : { ...about, kind: 'unchecked', restsOn: 'assumptions' };
   });
 }
 

@@ -5,15 +5,17 @@ import { notesIn } from '../../drawing/board/notes.ts';
 import { holdsData, type DesignModel, type Connection, type Component } from '../../drawing/model/model.ts';
 import { affirms, clausesOf, denies, type Clauses } from '../../drawing/model/mentions.ts';
 import { termsIn } from '../../drawing/reading/vocabulary.ts';
-import { canTake, hasImpossibleClaim, suits } from './abilities.ts';
+import { canTake, hasImpossibleClaim, isVolatile, needsDurability, suits } from './abilities.ts';
 import type { PathFinder } from './paths.ts';
 import { isFedByPubSub, isNeverAwaited, writeBehindCache } from './write-behind.ts';
 
 export type Evidence =
   /** Each of these may be the one, and the clearest come first. */
   | { readonly says: 'taken'; readonly boxes: readonly Component[] }
-  /** `against` is the box that says so. Without one, no box is left that could do it. */
-  | { readonly says: 'missing'; readonly against?: Component | undefined }
+  /** `against` is the box that says so. */
+  | { readonly says: 'missing'; readonly against: Component }
+  /** The drawing has none of the usual answers. That is either a gap, or a design that the author didn't think of. */
+  | { readonly says: 'unseen' }
   | { readonly says: 'unclear' };
 
 /**
@@ -56,13 +58,20 @@ export function evidenceFor(
     const text = allSaidAbout(box, model);
     return affirms(text, responsibility.doubts) || (mindsDenial && denies(text, responsibility.words));
   });
-  if (doubtful) return takers.length > 0 ? { says: 'unclear' } : { says: 'missing', against: doubtful };
+  if (doubtful) {
+    if (takers.length > 0) return { says: 'unclear' };
+    // "Memory only" at a cache says nothing about the log beside it.
+    const stores = boxes.filter(({ role }) => holdsData(role));
+    const hasOtherStore = responsibility.by && stores.includes(doubtful) && stores.length > 1;
+    return hasOtherStore ? { says: 'unseen' } : { says: 'missing', against: doubtful };
+  }
   const lateBy = (ways: 'every' | 'some') =>
     takers.map((box) => delayBefore(box, responsibility.within ?? Infinity, ways, model));
   if (takers.length > 0 && responsibility.within !== undefined && lateBy('some').every(Boolean)) {
     // An arrow into a store may be a query, so one slow way of several proves nothing.
     const late = lateBy('every');
-    return late.every(Boolean) ? { says: 'missing', against: late[0] } : { says: 'unclear' };
+    if (!late.every(Boolean)) return { says: 'unclear' };
+    return hasQuickConsumer(responsibility.within, model) ? { says: 'unseen' } : { says: 'missing', against: late[0]! };
   }
   if (takers.length > 0) {
     const isDurable = responsibility.evident.includes('database');
@@ -81,14 +90,35 @@ export function evidenceFor(
   if (notes.some(({ text }) => affirms(clausesOf(text), responsibility.words))) return { says: 'unclear' };
   // "Editor with a CRDT" may only be a client's name, but it is reason enough to ask.
   if (responsibility.crux)
-    return { says: boxes.some(({ words }) => affirms(words, responsibility.words)) ? 'unclear' : 'missing' };
-  if (responsibility.regions !== undefined) return { says: regions === 0 ? 'unclear' : 'missing' };
+    return { says: boxes.some(({ words }) => affirms(words, responsibility.words)) ? 'unclear' : 'unseen' };
+  if (responsibility.regions !== undefined) return { says: regions === 0 ? 'unclear' : 'unseen' };
   const isSpare = (box: Component): boolean => (responsibility.by?.includes(box.role) ?? true) && !busy.has(box.id);
   // We may have the kind of a box wrong, except that a cache is no durable store.
   const isMisread = (box: Component): boolean =>
     (box.kindOrigin === 'assumed' || responsibility.evident.length === 0 || !box.kind) &&
     affirms(ownWords(box), responsibility.words);
-  return { says: !responsibility.by || boxes.some((box) => isSpare(box) || isMisread(box)) ? 'unclear' : 'missing' };
+  if (!responsibility.by || boxes.some((box) => isSpare(box) || isMisread(box))) return { says: 'unclear' };
+  const cache = needsDurability(responsibility) ? onlyCacheIn(model) : undefined;
+  return cache ? { says: 'missing', against: cache } : { says: 'unseen' };
+}
+
+/** The cache that has all of a drawing's data. A server that doesn't call it may have a disk of its own. */
+function onlyCacheIn(model: DesignModel): Component | undefined {
+  const boxes = [...model.components.values()];
+  const keepsNothing = (box: Component): boolean => {
+    if (box.role === 'server') return calledBy(box.id, model).some(isVolatile);
+    if (box.role === 'outside service') return affirms(box.words, ['payment provider']);
+    return isVolatile(box) || ['client', 'gateway', 'cdn', 'pub/sub'].includes(box.role);
+  };
+  return boxes.every(keepsNothing) ? boxes.find(isVolatile) : undefined;
+}
+
+/** Whether a server consumes a queue in time, as a stream processor does beside a nightly batch job. */
+function hasQuickConsumer(seconds: number, model: DesignModel): boolean {
+  return model.connections.some(({ from, to }) => {
+    const [queue, consumer] = [model.components.get(from)!, model.components.get(to)!];
+    return queue.role === 'queue' && consumer.role === 'server' && !delayBefore(consumer, seconds, 'every', model);
+  });
 }
 
 /** Whether a database is named for other data, as "Status" and "MySQL counter" are, and "PostgreSQL" isn't. */

@@ -8,6 +8,7 @@ import { formatNumber } from '../../../shared/util/numbers.ts';
 import type { Limit } from '../../report/capacity/limits.ts';
 import type { Component } from '../../drawing/model/model.ts';
 import { about } from '../../report/words.ts';
+import { questionAbout } from '../unusual-boxes.ts';
 
 interface Wording {
   readonly area: Area;
@@ -33,6 +34,22 @@ const WORDINGS = {
     details: responsibility.otherwise,
     followUp: `What in your design ${responsibility.does}, and what happens without it?`,
     remedy: responsibility.remedy,
+  }),
+
+  volatile: ({ responsibility, component }: { responsibility: Responsibility; component: Component }) => ({
+    area: responsibility.area,
+    headline: `Nothing ${responsibility.does}: the data in ${component.name} is only in memory.`,
+    details: responsibility.otherwise,
+    followUp: questionAbout(component),
+    remedy: responsibility.remedy,
+  }),
+
+  unchecked: ({ responsibility, component }: { responsibility: Responsibility; component: Component }) => ({
+    area: responsibility.area,
+    headline: `You named ${component.name} as the box that ${responsibility.does}, which we can’t check.`,
+    details: `An interviewer would ask: “${questionAbout(component)}”`,
+    followUp: questionAbout(component),
+    remedy: 'It may well work, so prepare that answer.',
   }),
 
   path: ({ operation, component, does }: { operation: string; component?: Component; does?: string }) => ({

@@ -2,6 +2,7 @@
 import type { Conditions } from '../../../shared/contract/conditions.ts';
 import {
   counts,
+  isUnchecked,
   type Confirmations,
   type DesignQuestion,
   type Finding,
@@ -88,5 +89,7 @@ function outcomeOf(
   const open = questions.filter(({ answer }) => !answer).length;
   const subject = open === 1 ? 'one open question' : `${open} open questions`;
   if (open > 0) return { outcome: 'open', reason: `The verdict depends on ${subject}.` };
+  const unchecked = findings.find(isUnchecked);
+  if (unchecked) return { outcome: 'open', reason: unchecked.headline };
   return { outcome: 'sound', reason: 'Every responsibility has a box.' };
 }

@@ -1,4 +1,5 @@
 /** Who takes each responsibility of a question: what the candidate has answered, or else what the drawing says. */
+import { NO_BOX } from '../../../shared/contract/challenge.ts';
 import type { Conditions, Responsibility } from '../../../shared/contract/conditions.ts';
 import type { Confirmations, DesignQuestion } from '../../../shared/contract/judgment.ts';
 import { affirms } from '../../drawing/model/mentions.ts';
@@ -8,9 +9,6 @@ import { canTake } from './abilities.ts';
 import { evidenceFor, type Evidence } from './evidence.ts';
 import { areTwins, type PathFinder } from './paths.ts';
 import type { Assignment } from './walkthrough.ts';
-
-/** The option for "nothing does". A box's id can't contain a space. */
-const NOTHING = 'no box';
 
 /** @param finders by the name of the operation */
 export function assignResponsibilities(
@@ -37,7 +35,8 @@ function assign(
   evidence: Evidence,
   answer: string | undefined,
 ): Assignment {
-  const able = [...model.components.values()].filter(
+  const boxes = [...model.components.values()];
+  const usual = boxes.filter(
     (component) =>
       canTake(responsibility, component) || (responsibility.regions !== undefined && component.role === 'server'),
   );
@@ -46,20 +45,30 @@ function assign(
     text: `Which box ${responsibility.does}?`,
     operations: responsibility.operations,
     options: [
-      ...able.map((component) => ({ id: component.id, label: titleOf(component, model) })),
-      { id: NOTHING, label: 'Nothing does' },
+      ...[...new Set([...usual, ...boxes])].map((component) => ({
+        id: component.id,
+        label: titleOf(component, model),
+      })),
+      { id: NO_BOX, label: 'Nothing does' },
     ],
   };
   const settled = (component: Component | undefined, source: 'drawing' | 'candidate'): Assignment => ({
     responsibility,
-    question: { ...question, answer: { option: component?.id ?? NOTHING, source } },
+    question: { ...question, answer: { option: component?.id ?? NO_BOX, source } },
     component,
     isCertain: true,
   });
 
-  const chosen = able.find(({ id }) => id === answer);
-  if (chosen || answer === NOTHING) return settled(chosen, 'candidate');
+  // A server can stand in for a cache, but where the drawing shows no trace of that, it's only a claim.
+  const isUnusual = (box: Component): boolean =>
+    !usual.includes(box) || (evidence.says === 'unseen' && responsibility.by?.includes(box.role) === false);
+  const chosen = boxes.find(({ id }) => id === answer);
+  // What a question says about the load of the usual box needn't be true of another kind.
+  if (chosen && isUnusual(chosen)) return { ...settled(chosen, 'candidate'), isCertain: false, isUnusual: true };
+  if (chosen || answer === NO_BOX) return settled(chosen, 'candidate');
   if (evidence.says === 'unclear') return { responsibility, question, isCertain: false };
+  if (evidence.says === 'unseen')
+    return { responsibility, question: { ...question, isPressing: true }, isCertain: false };
   if (evidence.says === 'missing') return { ...settled(undefined, 'drawing'), deniedAt: evidence.against };
   const component = likeliest(responsibility, withoutReplicas(responsibility, evidence.boxes, model), finders[0]);
   const isCertain = evidence.boxes.every((other) => other === component || areTwins(component, other));

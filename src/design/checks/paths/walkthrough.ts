@@ -19,6 +19,8 @@ export interface Assignment {
   readonly component?: Component | undefined;
   /** Whether no other component could be meant, so that what is true of this one counts. */
   readonly isCertain: boolean;
+  /** Whether the candidate has named a kind of box that we don't know in this role. */
+  readonly isUnusual?: true;
   /** If nothing does it: the component at which the drawing says so. */
   readonly deniedAt?: Component | undefined;
 }

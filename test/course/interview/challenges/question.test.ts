@@ -65,6 +65,14 @@ describe('"Something else" in a race', () => {
   it('poses the race in words', () =>
     assert.match(viewOfChallenge(agenda, play(agenda, DISCUSS)).task.step.question, /Two fans want one seat\./u));
 
+  it('asks about a box that no run can model, and keeps that question for the review', () => {
+    const unmodeled = { reason: 'We can’t simulate Kafka.', question: 'How long is it retained?' };
+    const logged = agendaWith([], { challenges: [{ ...RACE, setUp: () => ({ ...RACE.setUp(), unmodeled }) }] });
+    const { open, challenges } = play(logged, DISCUSS);
+    assert.match(open.answer.question, /one seat\. How long is it retained\?$/u);
+    assert.equal(challenges[0].fact, 'We can’t simulate Kafka. An interviewer would ask: “How long is it retained?”');
+  });
+
   it('does that in the deep dive that lists its approaches, if there is one', () => {
     const settling = agendaWith([sampleDive()], {
       challenges: [{ ...RACE, settles: { backlogs: { approaches: [{}] } } }],

@@ -100,6 +100,9 @@ describe('a deep dive', () => {
     assert.equal(summary(play([...BUFFER, { roles: ['queue'] }, CHECK, ...ALL_RIGHT], { roles: [] })), 'held');
   });
 
+  it('leaves an approach unchecked if the candidate says that another box does it', () =>
+    assert.equal(summary(play([...BUFFER, { kind: 'correct' }, ...ALL_RIGHT], { roles: [] })), 'not checked'));
+
   it('points out an estimate that is off by more than a factor of 3', () => {
     const counts = [300, 301].map(
       (peak) => play(BUFFER, { estimates: new Map([['peak', peak]]) }).contradictions.length,

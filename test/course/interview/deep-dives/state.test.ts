@@ -19,7 +19,7 @@ describe('the step of a deep dive', () => {
 
   it('asks about the latest contradiction while redrawing, without a hint', () => {
     const step = stepAt({ phase: 'drawing', contradictions: [{ text: 'Earlier.' }, { text: 'No queue.' }] });
-    assert.deepEqual(step, { kind: 'draw', question: 'No queue.', options: [], canHint: false });
+    assert.deepEqual(step, { kind: 'draw', question: 'No queue.', options: [], canHint: false, canCorrect: true });
   });
 
   it('lists all approaches, the weak ones too, with "Something else" last and no hint', () => {

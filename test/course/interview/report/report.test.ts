@@ -110,6 +110,17 @@ describe('the review of a design interview', () => {
     assert.deepEqual([text, boxes], ['first', ['db']]);
   });
 
+  it('says that the drawing broke only if something ran on it', () => {
+    const titleWith = (kind, boxes) => {
+      const challenges = [{ ...DEFINING, kind, title: 'It', broken: { text: 'first', boxes } }];
+      return ownDrawingOf(finished([]).interview().with({ challenges })).title;
+    };
+    assert.deepEqual(
+      [titleWith('load', ['db']), titleWith('boxes', [])],
+      ['Your design when it broke in “It”', 'Your design in “It”'],
+    );
+  });
+
   it('keeps its words if version 4 has stored it', () => {
     const challenges = [
       { ...DEFINING, standing: 'fixed when asked' },

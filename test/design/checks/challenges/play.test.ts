@@ -118,6 +118,12 @@ describe('a load on a hot key', () => {
     assertOutcome('broke', hotRow({}), PLAIN, { answers: { row: 'no box' } });
   });
 
+  it('takes any drawn box as an answer, and leaves one unchecked that the limits are not about', () => {
+    const { outcome, fact } = play(hotRow({}), `${PLAIN}\napi --> log[[Kafka]]`, { answers: { row: 'log' } });
+    assert.equal(outcome, 'unchecked');
+    assert.match(fact, /^We can’t simulate Kafka in this role\. An interviewer would ask: “When is a write to Kafka/);
+  });
+
   it('plays on the drawn boxes only', () => {
     const { boxes, flows } = play(hotRow({}), PLAIN, using(['rate-limit', 'api', '5'])).playback.seconds.at(-1);
     assert.deepEqual(
@@ -142,8 +148,9 @@ describe('what a box has to be', () => {
   const answers = { lists: 'box', how: 'kept' };
 
   for (const [box, outcome] of [
-    ['[API]', 'broke'],
-    ['[(MySQL)]', 'broke'],
+    ['[API]', 'unchecked'],
+    ['[(MySQL)]', 'unchecked'],
+    ['[(S3)]', 'unchecked'],
     ['[(Cassandra)]', 'held'],
     ['[API, lists in memory]', 'held'],
     ['[Foo]', 'held'],
@@ -153,10 +160,10 @@ describe('what a box has to be', () => {
         assertOutcome(outcome, challenge, `u[Users] --> box${box}`, { answers });
     });
 
-  it('is named when it breaks', () =>
+  it('is asked about if the drawing doesn’t show it', () =>
     assert.equal(
       play(byOption, 'u[Users] --> box[API]', { answers }).fact,
-      'You chose “It keeps them”. That needs a store, and your drawing doesn’t show API as one.',
+      '“It keeps them” needs a store, and we don’t recognize API as one. An interviewer would ask: “How do you use API as a store?”',
     ));
 
   it("can't be two boxes that have to be apart", () => {
@@ -589,6 +596,15 @@ describe('a fallback', () => {
 
   it("breaks an operation that can't have one", () =>
     assert.match(play(slow({}), drawing, guarded).fact, /can’t do without Twilio/));
+
+  for (const caller of ['q[[SQS]] --> w[Worker]', 'w[Temporal]'])
+    it(`starts after a long timeout behind ${caller}`, () => {
+      const challenge = slow({ fallback: true });
+      const queued = { ...challenge, traffic: [traffic('page', 5, ['provider'], { goals: { done: 15 } })] };
+      const down = { ...queued, seconds: 60, incident: { box: 'provider', fault: 'down', seconds: 40 } };
+      const approach = using(['timeout', 'p', '10 s'], ['fallback', 'p']);
+      assertOutcome('held', down, `u[Users] --> api[API] --> ${caller} --> p[Twilio]`, approach);
+    });
 
   it('needs the box that stands in', () => {
     const challenge = slow({ fallback: { what: 'a second provider', by: ['outside service'], words: [], unless: [] } });

@@ -57,6 +57,36 @@ describe('where a race runs', () => {
     );
   });
 
+  it('offers every box for the tables, and runs only on those that can write conditionally', () => {
+    const setupWith = (tables) =>
+      seen(`${QUEUED}\nw --> files[(S3)]`, 'u api q w db', `work:\n${COUNT}`, { answers: { tables } }).setup;
+    assert.deepEqual(
+      setupWith('db').questions[0].options.map(({ id }) => id),
+      ['db', 'files', 'u', 'api', 'q', 'w'],
+    );
+    assert.deepEqual(
+      ['db', 'files', 'q', 'w'].map((box) => setupWith(box).unmodeled?.reason),
+      [undefined, undefined, 'We can’t simulate Kafka in this role.', 'We can’t simulate Worker in this role.'],
+    );
+  });
+
+  it("doesn't move the tables away from the box that a load has named, if that can't run", () => {
+    const more = { sameAs: { tables: 'orders' }, answers: { tables: undefined, orders: 'q' } };
+    assert.match(seen(QUEUED, 'u api q w db', `work:\n${COUNT}`, more).setup.unmodeled.reason, /Kafka/);
+  });
+
+  it('asks what restores a store in memory that a log feeds, and leaves a replay unchecked', () => {
+    const setupWith = (answer, drawing = QUEUED.replace('PostgreSQL', 'Redis')) =>
+      seen(drawing, 'u api q w db', `work:\n${COUNT}`, { faults: ['failover'], answers: { 'replay db': answer } })
+        .setup;
+    assert.equal(setupWith().obstacle, 'Still open: If Redis loses writes in a failover, what restores them?');
+    assert.equal(setupWith(undefined, QUEUED).obstacle, undefined);
+    assert.deepEqual(
+      ['q', 'no box'].map((answer) => setupWith(answer).unmodeled?.reason),
+      ['We can’t simulate a rebuild from Kafka.', undefined],
+    );
+  });
+
   it("has the queue deliver a worker's requests, and no client call it", () => {
     const { places, calls, setup } = seen(QUEUED, 'u api q w db', `work:\n${COUNT}`);
     assert.deepEqual([places, setup.questions[1].unit, calls], ['db w', 'behind Kafka', ['q w', 'w db']]);

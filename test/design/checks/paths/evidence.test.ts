@@ -67,7 +67,7 @@ describe('the box that takes a responsibility', () => {
     rules(
       [KEEP, duty('audit', 'keeps a history', { by: ['database'], words: ['history'] })],
       [
-        ['is missing if the only store has another one', PLAIN, NOTHING],
+        ['is asked for if the only store has another one', PLAIN, ASKED],
         ['may be a second store', `${PLAIN}\napi --> other[(MySQL)]`, ASKED],
       ],
     );
@@ -139,14 +139,14 @@ describe('the box that takes a responsibility', () => {
       [
         ['is a server if two regions are drawn', `${framed('A')}\n${framed('B')}`, 'A'],
         ['is a server if labels name two continents', 'users[Users] --> a[API Virginia] & b[API Tokyo]', 'a'],
-        ['is missing if one region is drawn', framed('A'), NOTHING],
+        ['is asked for if one region is drawn, which may stand for several', framed('A'), ASKED],
         ['is in doubt if only the users are in two places', 'a[EU users] & b[US users] --> api[API]', ASKED],
       ],
     );
   });
 
   it("rests on the drawing if that has the gap, and on our reading if it's the candidate's answer", () => {
-    assert.equal(judge(API).findings[0].restsOn, 'drawing');
+    assert.equal(judge(`${API} --> r[(Redis)]`).findings[0].restsOn, 'drawing');
     assert.equal(judge(PLAIN, { answers: { keep: NOTHING } }).findings[0].restsOn, 'reading');
   });
 
@@ -225,9 +225,9 @@ describe('the evidence for a responsibility', () => {
         { api: 'limit', queue: 'no limit' },
         'unclear',
       ],
-      ['is missing without a queue', STORED, {}, 'missing'],
+      ['is unseen without a queue', STORED, {}, 'unseen'],
       ['is unclear if another kind of box has the words', STORED, { db: 'limit' }, 'unclear'],
-      ['is missing if only a client is named so', STORED, { users: 'Limit checker' }, 'missing'],
+      ['is unseen if only a client is named so', STORED, { users: 'Limit checker' }, 'unseen'],
       ["doesn't make a cache a rival", 'api --> queue; api --> cache', { api: 'limit', cache: 'limit' }, 'taken queue'],
     ]);
   });
@@ -237,7 +237,18 @@ describe('the evidence for a responsibility', () => {
     says(KEEP, [
       ['is any store if it has no operations', STORED, { db: 'browse DB' }, 'taken db', { operations: [] }],
       ["leaves out another operation's store", `${STORED}; api --> db2`, { db: 'browse' }, 'taken db2'],
-      ['is missing if only a cache has the words', 'users --> cache', { cache: 'orders' }, 'missing'],
+      ['is missing if only a cache has the words', 'users --> cache', { cache: 'orders' }, 'missing cache'],
+      ['is missing if the servers only have a cache', 'users --> api --> cache', {}, 'missing cache'],
+      ['is unseen if that cache has a disk', 'users --> api --> cache', { cache: 'AOF' }, 'unseen'],
+      ['is unseen if a log feeds the cache', 'users --> queue --> job --> cache', {}, 'unseen'],
+      [
+        'is unseen if only that cache is in doubt',
+        'queue --> job --> cache',
+        { cache: 'best effort' },
+        'unseen',
+        { doubts: ['best effort'] },
+      ],
+      ['is unseen if a server may have its own disk', 'users --> api --> cache; api --> job', {}, 'unseen'],
       ['is unclear if we guessed that cache', 'users --> cache', { cache: { label: 'orders', ...GUESSED } }, 'unclear'],
       [
         'is unclear if runs leave out the box with the words',
@@ -245,7 +256,7 @@ describe('the evidence for a responsibility', () => {
         { job: { label: 'orders', kind: undefined } },
         'unclear',
       ],
-      ['is missing if a guessed box lacks the words', 'users --> cache', { cache: GUESSED }, 'missing'],
+      ['is unseen if a guessed box lacks the words', 'users --> cache', { cache: GUESSED }, 'unseen'],
       ['is against a write-behind cache', 'users --> cache -->|hourly| db', {}, 'missing cache'],
       ["is unclear if a cache's arrow has the words", `${STORED}; api -->|orders| cache`, {}, 'unclear'],
       ['has no rival in a queue', `${STORED}; api --> queue`, { queue: 'orders' }, 'taken db'],
@@ -287,6 +298,7 @@ describe('the evidence for a responsibility', () => {
         { ...JOB, job2: 'limit' },
         'unclear',
       ],
+      ['is unseen if another server consumes a queue in time', 'api -->|hourly| job; queue --> job2', JOB, 'unseen'],
       ['is unclear without any box', STORED, {}, 'unclear'],
     ]);
   });
@@ -299,9 +311,9 @@ describe('the evidence for a responsibility', () => {
         { api: { frame: 'Europe' }, db: { frame: 'Oregon' } },
         'taken api',
       ],
-      ['counts two places on one continent once', 'api --> db', { api: 'Ireland', db: 'Frankfurt' }, 'missing'],
-      ["doesn't add a region to its continent", 'api --> db', { api: { label: 'EU', region: 'A' } }, 'missing'],
-      ['needs three if the question says so', 'api --> db', { api: 'EU', db: 'US' }, 'missing', { regions: 3 }],
+      ['counts two places on one continent once', 'api --> db', { api: 'Ireland', db: 'Frankfurt' }, 'unseen'],
+      ["doesn't add a region to its continent", 'api --> db', { api: { label: 'EU', region: 'A' } }, 'unseen'],
+      ['needs three if the question says so', 'api --> db', { api: 'EU', db: 'US' }, 'unseen', { regions: 3 }],
       [
         'has an evident box before the servers',
         'cache --> api',

@@ -30,9 +30,10 @@ describe('judging a drawing', () => {
       assert.deepEqual(openIn(judge(stray)), ['keep']);
     });
 
-    it('finds a gap if the drawing has no trace of what the question is about', () => {
+    it('presses the question if the drawing has no trace of what it is about', () => {
       const crux = { responsibilities: [{ ...ONCE, crux: true }] };
-      assert.deepEqual(flawsIn(judge(PLAIN, crux)), ['gap once']);
+      const { outcome, questions } = judge(PLAIN, crux);
+      assert.deepEqual([outcome, questions[0].isPressing], ['open', true]);
       assert.equal(judge(PLAIN, { ...crux, answers: { once: 'api' } }).outcome, 'sound');
     });
 
@@ -55,9 +56,18 @@ describe('judging a drawing', () => {
       assert.deepEqual(flawsIn(judge(PLAIN, { ...twice, answers: { once: 'no box' } })), ['gap once']);
     });
 
-    it("doesn't let a candidate name a cache as the durable store", () => {
+    it('neither fails nor passes a log that the candidate names as the durable store', () => {
+      const logged = 'users[Users] --> api[API] --> log[[Kafka]] --> w[Worker] --> cache[(Redis)]';
+      const judgment = judge(logged, { answers: { keep: 'log' } });
+      assert.deepEqual(
+        [flawsIn(judgment), judgment.outcome, judgment.reason],
+        [[], 'open', 'You named Kafka as the box that keeps the orders, which we can’t check.'],
+      );
+    });
+
+    it('finds a flaw if the candidate names a cache as the durable store', () => {
       const judgment = judge('users[Users] --> api[API] --> cache[(Redis)]', { answers: { keep: 'cache' } });
-      assert.deepEqual(flawsIn(judgment), ['gap keep']);
+      assert.deepEqual(flawsIn(judgment), ['volatile keep']);
     });
 
     it('asks again if the box of an answer has been deleted', () => {
@@ -303,7 +313,7 @@ describe('judging a drawing', () => {
     it('names what keeps the load off before an open question, but after a flaw', () => {
       const reasonWith = (once) => judge(PLAIN, { given: { users: 'gibberish' }, responsibilities: [once] }).reason;
       assert.match(reasonWith(ONCE), /^We can't put the load on this drawing\. Can't read "gibberish"/);
-      assert.equal(reasonWith({ ...ONCE, crux: true }), 'Nothing stops a second charge.');
+      assert.match(reasonWith({ ...ONCE, unless: ['api'] }), /^Nothing stops a second charge/);
     });
   });
 

@@ -9,10 +9,7 @@ const assigned = (drawn, responsibilities, answers = {}, goals = []) =>
 const takerIn = (drawn, responsibility) => assigned(drawn, [responsibility])[0].component?.id;
 
 describe('the question about a responsibility', () => {
-  const optionsFor = (responsibility) =>
-    assigned(model(`${STORED}; api --> cdn`), [responsibility])[0].question.options.map(({ id }) => id);
-
-  it('offers the boxes that can take it, by their titles', () => {
+  it('offers every box by its title, the usual ones first', () => {
     const [{ question }] = assigned(model(STORED, { db: { name: 'Ledger' } }), [KEEP]);
     assert.deepEqual(question, {
       id: 'keep',
@@ -20,16 +17,24 @@ describe('the question about a responsibility', () => {
       operations: ['order'],
       options: [
         { id: 'db', label: 'Ledger' },
+        { id: 'users', label: 'users' },
+        { id: 'api', label: 'api' },
         { id: 'no box', label: 'Nothing does' },
       ],
       answer: { option: 'db', source: 'drawing' },
     });
   });
 
-  it('offers servers, too, if regions can do the job', () => {
+  it('takes a server for a cache only if the drawing suggests that', () => {
+    const count = duty('count', 'counts', { by: ['cache'], words: ['counter'] });
+    const isUnusual = (said) => assigned(model(STORED, said), [count], { count: 'api' })[0].isUnusual;
+    assert.deepEqual([{}, { api: 'counter' }].map(isUnusual), [true, undefined]);
+  });
+
+  it('takes a server for unusual, unless regions can do the job', () => {
     const near = duty('near', 'serves nearby', { by: ['cdn'] });
-    assert.deepEqual(optionsFor(near), ['cdn', 'no box']);
-    assert.deepEqual(optionsFor({ ...near, regions: 2 }), ['api', 'cdn', 'no box']);
+    const isUnusual = (responsibility) => assigned(model(STORED), [responsibility], { near: 'api' })[0].isUnusual;
+    assert.deepEqual([near, { ...near, regions: 2 }].map(isUnusual), [true, undefined]);
   });
 
   it("is settled by the candidate's answer, whatever the drawing says", () => {

@@ -29,8 +29,11 @@ describe('a drawing outside an interview', () => {
     );
   });
 
-  it('has a problem if it stores nothing', async () => {
-    assert.match((await findingsOf('users --> api')).problems.join(), /^Nothing keeps the writes durably/);
+  it('has a problem if it has only a cache', async () => {
+    assert.match(
+      (await findingsOf('users --> api --> c[(Memcached)]')).problems.join(),
+      /^Nothing keeps the writes durably/,
+    );
   });
 
   it('is assessed once, and the panel hears when that has ended', async () => {
@@ -39,7 +42,7 @@ describe('a drawing outside an interview', () => {
       async () => (log.push('started'), localPool()),
       () => log.push('ended'),
     );
-    const answer = answerWith('users --> api');
+    const answer = answerWith('users --> api --> c[(Memcached)]');
     log.push(own.current(answer, question).verdict);
     await own.final(answer, question);
     assert.deepEqual(

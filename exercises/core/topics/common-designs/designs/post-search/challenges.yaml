@@ -18,7 +18,7 @@ challenges:
     boxes:
       - { id: index, ask: Which box finds the posts that contain a word?, by: [database, cache, server], needs: { what: an inverted index, words: [index, inverted, posting, lucene, elastic*, opensearch, solr, vespa, gin, full text, shard, search] }, words: [inverted, elasticsearch, opensearch, search index] }
     traffic:
-      - { name: post, does: writes, rate: posts, reaches: [index], words: [ingest*, indexer, indexing, index worker, cdc], goals: { errors: 0.01, p99: 1, kept: true } }
+      - { name: post, does: writes, rate: posts, reaches: [index], words: [ingest*, indexer, indexing, index worker, change data capture], goals: { errors: 0.01, p99: 1, kept: true } }
     incident: { box: index, fault: down, seconds: outage }
     because:
       fallback: A post that skips the index never shows up in a search.
