@@ -91,13 +91,10 @@ describe('Kinesis’s picture', () => {
     const commands = ['put', 'put B', 'split', 'put B', 'put'].map((command) => `producer does "${command}"`);
     const played = kinesis(commands.join(' '));
     assert.deepEqual(played.broken, []);
-    assert.deepEqual(
-      (await shownIn(played)).match(/^Shard \d.*/gm).map((row) => row.replace(/Consumer \d/, 'one')),
-      [
-        'Shard 1 (hashes 0–100%, key A, key B, closed, read to its end) [#1 r1, key A] [#2 r2, key B, checkpoint]',
-        'Shard 2 (hashes 0–50%, key A, read by one) [#4 r4, key A, checkpoint]',
-        'Shard 3 (hashes 50–100%, key B, read by one) [#3 r3, key B, checkpoint]',
-      ],
-    );
+    assert.deepEqual((await shownIn(played)).match(/Shard \d:.*/g), [
+      'Shard 1: all read; hashes 0–100%, key A, key B [Record r1: #1 key A] [Record r2: ⚑ #2 key B]',
+      'Shard 2: hashes 0–50%, key A [Record r4: ⚑ #4 key A]',
+      'Shard 3: hashes 50–100%, key B [Record r3: ⚑ #3 key B]',
+    ]);
   });
 });

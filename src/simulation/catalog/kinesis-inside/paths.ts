@@ -1,36 +1,31 @@
 /** The arrows of a put: each attempt from the producer through a front end to the record that it left. */
 import type { TracedRequest } from '../../../shared/contract/views/architecture.ts';
 import type { Arrow } from '../../../shared/contract/views/board.ts';
-import { FRONT_ENDS, PARENT, PRODUCER, STORAGE_NODES } from '../../../engine/protocols/kinesis-inside/fleet.ts';
+import { FRONT_ENDS, PRODUCER, STORAGE_NODES } from '../../../engine/protocols/kinesis-inside/fleet.ts';
 import { SPLIT, type StreamNote } from '../../../engine/protocols/kinesis-inside/messages.ts';
 import type { Noted } from '../kit/notes.ts';
 import { arrow, boldArrow, idOf } from '../kit/views/board.ts';
-import { cellAt, hopsOf, toneOfAttempt, type Hop } from '../kit/views/sketch.ts';
-import { cellIdsOf, type Stream } from './shards.ts';
+import { hopsOf, toneOfAttempt, type Hop } from '../kit/views/sketch.ts';
+import { cardOfRecord, STREAM, type Stream } from './shards.ts';
 
-export const STREAM = 'stream';
-
-export function pathOfPut(request: TracedRequest, notes: readonly Noted<StreamNote>[], { records }: Stream): Arrow[] {
+export function pathOfPut(request: TracedRequest, notes: readonly Noted<StreamNote>[], stream: Stream): Arrow[] {
   const first = notes.findLastIndex(({ event }) => event === request.id);
   const { record } = notes[first]!.note as Extract<StreamNote, { note: 'submitted' }>;
   const own = notes.slice(first).flatMap(({ note }) => ('record' in note && note.record === record ? note : []));
   const commits = own.filter((note) => note.note === 'committed');
-  const committing = request.steps.filter(({ isCommit }) => isCommit).map(({ attempt }) => attempt);
-  const ofParent = records.filter(({ shard }) => shard === PARENT);
   const hops = hopsOf(request);
+  const commitOf = commitsByAttempt(request, hops, commits);
   const name = record === SPLIT ? 'split' : `r${record}`;
 
-  /** An arrow to a child's record would cross its parent's row, so it ends at the stream's edge. */
   const storingOf = ({ sender, attempt, isLost }: Hop): Arrow => {
     const [from, tone] = [idOf(sender), toneOfAttempt(attempt)];
-    const commit = commits[committing.indexOf(attempt)];
+    const commit = commitOf.get(attempt);
     if (isLost) return boldArrow(from, STREAM, 'bad', '✗ lost', true);
     if (!commit) return boldArrow(from, STREAM, tone, 'uncommitted', true);
     if (record === SPLIT) return boldArrow(from, STREAM, tone, 'committed');
-    const position = ofParent.findIndex(({ sequence }) => sequence === commit.sequence);
-    const cell = cellAt(cellIdsOf(PARENT), position, ofParent.length) ?? STREAM;
+    const cell = cardOfRecord(stream, commit);
     return commit.sequence === commits[0]!.sequence
-      ? boldArrow(from, cell, tone, `commit #${commit.sequence}`)
+      ? boldArrow(from, cell, tone, 'commit')
       : boldArrow(from, cell, 'bad', 'commit again');
   };
 
@@ -52,7 +47,29 @@ export function pathOfPut(request: TracedRequest, notes: readonly Noted<StreamNo
       ];
     }
     if (receiver === PRODUCER)
-      return [isLost ? arrow(from, to, 'bad', '✗ reply lost', true) : arrow(from, to, 'good', '✓ reply')];
-    return FRONT_ENDS.includes(sender) && STORAGE_NODES.includes(receiver) ? [storingOf(hop)] : [];
+      return [isLost ? arrow(from, to, 'bad', '✗ lost', true) : arrow(from, to, 'good', '✓ reply')];
+    return isToStorage(hop) ? [storingOf(hop)] : [];
   });
+}
+
+const isToStorage = ({ sender, receiver }: Hop): boolean =>
+  FRONT_ENDS.includes(sender) && STORAGE_NODES.includes(receiver);
+
+/** A new leader can commit an attempt that the producer has given up, so each commit goes to the latest one still open. */
+function commitsByAttempt<Commit>(
+  { steps }: TracedRequest,
+  hops: readonly Hop[],
+  commits: readonly Commit[],
+): Map<number, Commit> {
+  const arrived = hops.filter((hop) => isToStorage(hop) && !hop.isLost);
+  const found = new Map<number, Commit>();
+  // A long request has lost its first steps.
+  for (const [place, step] of steps
+    .filter(({ isCommit }) => isCommit)
+    .toReversed()
+    .entries()) {
+    const put = arrived.findLast(({ attempt }) => attempt <= step.attempt && !found.has(attempt));
+    if (put) found.set(put.attempt, commits.at(-1 - place)!);
+  }
+  return found;
 }

@@ -12,8 +12,9 @@ import type { Lease } from '../../../engine/protocols/kinesis/lease-table.ts';
 import type { ShardId } from '../../../engine/protocols/kinesis/messages.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { notesUntil } from '../kit/notes.ts';
+import { filledGrid } from '../kit/views/board.ts';
 import { remark } from '../kit/views/network.ts';
-import { cellsOf } from '../kit/views/sketch.ts';
+import { cellAt, cellsOf } from '../kit/views/sketch.ts';
 import { streamSettings } from './parameters.ts';
 
 type Moment = PicturedMoment<StreamMessage>;
@@ -26,10 +27,19 @@ export interface Stream {
 /** Each key is drawn in the middle of its child's range. */
 const HASHED_KEYS = KEYS.map((name, place) => ({ name, hash: (place + 0.5) / KEYS.length }));
 
-/** A shard has one cell below each front end. */
-export const cellIdsOf = (shard: ShardId): string[] => [0, 1, 2].map((place) => `shard${shard}-${place}`);
+/** The ID of the frame around all shards. */
+export const STREAM = 'stream';
 
-export const rowOf = (shard: ShardId): string[] => [`shard${shard}`, ...cellIdsOf(shard)];
+const cellIdsOf = (shard: ShardId): string[] => [0, 1, 2, 3].map((place) => `cell${shard}-${place}`);
+
+/** The IDs of a shard's name and of its log. */
+export const rowOf = (shard: ShardId): [name: string, log: string] => [`shard${shard}`, `log${shard}`];
+
+/** Where an arrow meets a record. After a split it would cross other rows, so it ends at the stream's edge. */
+export function cardOfRecord({ records, shards }: Stream, { sequence }: StoredRecord): string {
+  const position = shards.length > 1 ? -1 : records.findIndex((each) => each.sequence === sequence);
+  return cellAt(cellIdsOf(PARENT), position, records.length) ?? STREAM;
+}
 
 /** What leaders have committed, which stays true while their nodes are down. */
 export function streamAt(moment: Moment): Stream {
@@ -54,7 +64,7 @@ export function shardCards(moment: Moment, { records, shards }: Stream): Card[] 
   const isParentRead = leases.some(({ shard, isEnd }) => shard === PARENT && isEnd);
   const standingOf = (id: ShardId): Remark[] => {
     if (shards.length === 1) return [remark('key range')];
-    if (id === PARENT) return [isParentRead ? remark('closed, read', 'good') : remark('closed', 'warning')];
+    if (id === PARENT) return [isParentRead ? remark('all read', 'good') : remark('closed', 'warning')];
     return !isParentRead && streamSettings(moment.values).parentsFirst ? [remark('waits', 'warning')] : [];
   };
   return shards.flatMap((id, place): Card[] => {
@@ -75,12 +85,25 @@ export function shardCards(moment: Moment, { records, shards }: Stream): Card[] 
     const ids = cellIdsOf(id);
     return [
       {
-        id: rowOf(id)[0]!,
+        id: rowOf(id)[0],
         title: `${id === PARENT ? '' : '↳ '}Shard ${id}`,
         shape: 'label',
         isIdle: id === PARENT && shards.length > 1,
         lines: standingOf(id),
         range: { from, until, keys: HASHED_KEYS.filter(({ hash }) => from <= hash && hash < until) },
+      },
+      {
+        id: rowOf(id)[1],
+        title: '',
+        shape: 'label',
+        lines: [],
+        grid: {
+          ...filledGrid(
+            ids.map(() => 1),
+            [[1, ...ids]],
+          ),
+          isDense: true,
+        },
       },
       ...cellsOf(
         ids,

@@ -108,9 +108,9 @@ export const STREAM_WORDS = wordsFrom<StreamMessage, StreamNote>({
     processed: {
       meaning: 'A consumer processes a record.',
       fields: STORED,
-      happens: ({ record }, node) => [
-        `${node} processes ${recordName(record)}`,
-        'Until the next checkpoint, a successor would repeat this.',
+      happens: ({ record, sequence }, node) => [
+        `${node} processes #${sequence}, record ${recordName(record)}`,
+        'Delivery is at least once: a producer’s retry repeats a record, and so does a crash before the next checkpoint.',
       ],
     },
     checkpointed: {

@@ -48,13 +48,18 @@ export function pathOfOrder(
     return isLost ? boldArrow(from, to, 'bad', '✗ charge lost', true) : chargeOf(hop);
   };
   const chargeOf = (hop: Hop): Arrow => {
-    const earlier = hops.filter(({ receiver, isLost }) => receiver === PAYMENTS && !isLost).indexOf(hop);
-    const position = charges.flatMap((each, place) => (each === order ? place : []))[earlier];
+    const from = idOf(hop.sender);
+    // A long request has lost its first steps, so charges are matched from the last one.
+    const arrived = hops.filter(({ receiver, isLost }) => receiver === PAYMENTS && !isLost);
+    const result = own
+      .flatMap(({ note }) => (note.note === 'charged' || note.note === 'deduplicated' ? note : []))
+      .at(arrived.indexOf(hop) - arrived.length);
+    if (result?.note !== 'charged') return boldArrow(from, idOf(PAYMENTS), 'good', result && 'deduplicated');
+    const position = charges.flatMap((each, place) => (each === order ? place : []))[result.times - 1];
     const cell = cellAt(CHARGE_CELLS, position ?? -1, charges.length) ?? idOf(PAYMENTS);
-    if (earlier === 0) return boldArrow(idOf(hop.sender), cell, toneOfAttempt(hop.attempt), 'charge');
-    return position === undefined
-      ? boldArrow(idOf(hop.sender), cell, 'good', 'deduplicated')
-      : boldArrow(idOf(hop.sender), cell, 'bad', 'charge again');
+    return result.times === 1
+      ? boldArrow(from, cell, toneOfAttempt(hop.attempt), 'charge')
+      : boldArrow(from, cell, 'bad', 'charge again');
   };
   const silences = own.flatMap(({ node, note }) =>
     note.note === 'timed-out' && (node === CALLER || FRONT_ENDS.includes(node))

@@ -9,7 +9,7 @@ import type { StorageMessage } from '../../../engine/models/storage-engines/mess
 import { ROWS, ROWS_PER_PAGE } from '../../../engine/models/storage-engines/settings.ts';
 import type { Node } from '../../../engine/sim/node.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
-import { formatDuration, percent, whole } from '../kit/format.ts';
+import { counted, formatDuration, percent, whole } from '../kit/format.ts';
 import { arrow, boardView, boldArrow, filledGrid, idOf, nodeCard, shelfOf, spanning } from '../kit/views/board.ts';
 import { remark } from '../kit/views/network.ts';
 import { writeAmplification } from './amplification.ts';
@@ -59,8 +59,8 @@ function rowCard(
 function queueCard(id: string, { state }: LsmEngine | BTreeEngine, tone: Remark['tone']): Card {
   const waiting = state.jobs.reduce((sum, job) => sum + (job.kind === 'write' ? job.writes.length : 0), 0);
   const length = Math.ceil(QUEUE_PLACES * Math.min(1, waiting / CONNECTIONS));
-  const blocks = Array.from({ length }, (_, column) => ({ column, text: '', tone }));
-  return rowCard(id, `${whole(waiting)} waiting`, QUEUE_PLACES, blocks, { tone: tone === 'bad' ? tone : 'plain' });
+  const blocks = Array.from({ length }, (_, column) => ({ column, text: '', tone: 'active' as const }));
+  return rowCard(id, `${whole(waiting)} waiting`, QUEUE_PLACES, blocks, { tone });
 }
 
 function headOf(
@@ -116,15 +116,19 @@ function drawLsm(moment: Moment, engine: Node<StorageMessage>, tree: LsmEngine):
   return {
     cards: [
       card,
-      queueCard('queue', tree, isStalled ? 'bad' : 'active'),
-      rowCard('memtable', 'Memtable', 1, [{ ...rows, tone: 'active' }]),
+      queueCard('queue', tree, isStalled ? 'bad' : 'plain'),
+      rowCard('memtable', 'Memtable', 1, [
+        isStalled
+          ? { column: 0, text: '', detail: 'takes no writes', tone: 'bad', state: 'open' }
+          : { ...rows, tone: 'active' },
+      ]),
       ...levels.map((runs, level) => levelCard(tree, runs, level)),
       compactorCard(compacting),
     ],
     arrows: [
       isStalled ? boldArrow('queue', 'memtable', 'bad', '✗ blocked', true) : boldArrow('queue', 'memtable', 'active'),
       isStalled
-        ? boldArrow('memtable', 'level0', 'bad', '✗ can’t flush', true)
+        ? boldArrow('memtable', 'level0', 'bad', '✗ no room', true)
         : boldArrow('memtable', 'level0', flush ? 'active' : 'plain', flush ? 'flush' : ''),
       ...(isStalled && merge?.level !== 0 ? [boldArrow('level0', 'compactor', 'bad', 'waits its turn', true)] : []),
       ...(merge
@@ -145,7 +149,11 @@ function levelCard(tree: LsmEngine, runs: readonly Run[], level: number): Card {
   const tone = isFull ? 'bad' : merge?.level === level || merge?.into === level ? 'warning' : 'plain';
   const [id, title] = [`level${level}`, `Level ${level}`];
   if (level === 0) {
-    const files = runs.map((_, column): Shelf['records'][number] => ({ column, text: '', tone }));
+    const files = runs.map((_, column): Shelf['records'][number] => ({
+      column,
+      text: String(column + 1),
+      tone,
+    }));
     return rowCard(id, isFull ? `${title} full` : title, Math.max(runs.length, MAX_RUNS), files, {
       tone: isFull ? 'bad' : 'plain',
     });
@@ -160,7 +168,7 @@ function levelCard(tree: LsmEngine, runs: readonly Run[], level: number): Card {
       span,
       text: '',
       tone,
-      ...(span > PLACES / 2 && { detail: `${pagesIn([run])} pages` }),
+      detail: counted(pagesIn([run]), 'page'),
     };
   });
   const depth = level / (tree.levels.length - 1);
@@ -229,13 +237,7 @@ function drawBTree(moment: Moment, engine: Node<StorageMessage>, tree: BTreeEngi
     ),
   });
   return {
-    cards: [
-      card,
-      queueCard('backlog', tree, card.value?.tone === 'warning' ? 'warning' : 'active'),
-      root,
-      ...leaves,
-      disk,
-    ],
+    cards: [card, queueCard('backlog', tree, card.value?.tone ?? 'plain'), root, ...leaves, disk],
     arrows: [
       arrow('backlog', root.id),
       ...leaves.flatMap(({ id, tone, isIdle }) => [

@@ -18,8 +18,11 @@ export function describeBoard({ cards, arrows, flights, legend }: BoardView): re
 
 /** Each row of cells, after the card that it begins with. */
 export function describeCells({ cards, grid }: BoardView): readonly string[] {
-  const rows = grid.rows.map((row) => row.flatMap((id) => cards.find((card) => card.id === id) ?? []));
-  const lines = rows.flatMap((row) => {
+  const cardsOf = (ids: readonly string[]): Card[] =>
+    [...new Set(ids)]
+      .flatMap((id) => cards.filter((card) => card.id === id))
+      .flatMap((card) => [card, ...cardsOf(card.grid?.rows.flat() ?? [])]);
+  const lines = grid.rows.map(cardsOf).flatMap((row) => {
     const cells = row.filter(({ shape }) => shape === 'cell');
     const filled = cells.filter(({ title }) => title !== '').map((cell) => `[${describeCard(cell)}]`);
     return cells.length > 0 ? [describeCard(row[0]!), ...filled].join(' ') : [];

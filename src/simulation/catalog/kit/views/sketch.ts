@@ -48,7 +48,7 @@ export function zoneCards({ zones }: ArchitectureView, coversOf: (zone: number) 
   return zones.map(({ name, status }, zone) => ({
     id: ZONE_IDS[zone]!,
     zone,
-    title: status === 'up' ? name : `${name}: ${status}`,
+    title: status === 'up' ? name : `✗ ${name}`,
     shape: 'label',
     covers: coversOf(zone),
     tone: status === 'up' ? 'plain' : status === 'down' ? 'bad' : 'warning',

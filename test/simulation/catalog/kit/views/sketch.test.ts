@@ -1,0 +1,78 @@
+import assert from 'node:assert/strict';
+import { play } from '../../inside.ts';
+
+/** The latest request's arrows, and those that stay, by the titles of their ends. A cell is named with its state. */
+async function arrowsOf(system: string, steps: string): Promise<string[]> {
+  const [{ sketch }] = await play(`system ${system} until 1500ms at 100ms { ${steps} }`).views();
+  const nameOf = (id: string): string => {
+    const { title, shape, lines } = sketch.board.cards.find((card) => card.id === id);
+    return shape === 'cell' ? `[${title} ${lines[0].text.replace('⚑ ', '')}]` : title || id;
+  };
+  return [...sketch.paths.at(-1), ...sketch.board.arrows].map(
+    ({ from, to, text }) => `${nameOf(from)} → ${nameOf(to)}: ${text}`,
+  );
+}
+
+describe('Lambda’s sketch', () => {
+  const lambda = (steps: string, settings = '') => arrowsOf(`lambda-inside { invocations 0 ${settings} }`, steps);
+  const CRASH = 'app does "invoke" wait until charged happens crash worker-a';
+
+  it('leads each attempt to a charge of its own', async () =>
+    assert.deepEqual(await lambda(CRASH), [
+      'Shop → Front end A: invoke',
+      'Front end A → Worker A: cold start',
+      'Worker A → [Order 1 charged]: charge',
+      'Front end A → Shop: ✗ error',
+      'Shop → Front end B: retry',
+      'Front end B → Worker B: cold start',
+      'Worker B → [Order 1 charged again]: charge again',
+      'Front end B → Shop: ✓ result',
+      'Worker A → Front end A: ✗ no reply',
+    ]));
+
+  it('draws no second charge if the idempotency key is known', async () =>
+    assert.ok((await lambda(CRASH, 'idempotency on')).includes('Worker B → Payments: deduplicated')));
+
+  it('tells a warm start and a throttled call from a cold start', async () => {
+    assert.equal(
+      (await lambda('app does "invoke" wait 400ms app does "invoke"'))[1],
+      'Front end A → Worker A: warm start',
+    );
+    assert.deepEqual(await lambda('app does "burst"'), [
+      'Shop → Front end A: invoke',
+      'Front end A → Shop: ✗ throttled',
+    ]);
+  });
+});
+
+describe('Kinesis’s sketch', () => {
+  const kinesis = (steps: string) =>
+    arrowsOf('kinesis-inside { records 0, reading by-enhanced-fan-out }', `producer does "put" ${steps}`);
+
+  it('leads each attempt to the record that it left, and on to its reader', async () =>
+    assert.deepEqual(await kinesis('wait until committed happens crash front-a'), [
+      'Producer → Front end A: put r1',
+      'Front end A → Producer: ✗ no reply',
+      'Front end A → [Record r1 #1 key A]: commit',
+      'Producer → Front end B: retry r1',
+      'Front end B → [Record r1 #2 duplicate]: commit again',
+      'Front end B → Producer: ✓ reply',
+      '[Record r1 #1 key A] → Consumer 1: read',
+      '[Record r1 #2 duplicate] → Consumer 1: read again',
+    ]));
+
+  it('draws no commit for a put without a quorum', async () => {
+    const arrows = await kinesis('crash storage-b, storage-c');
+    assert.ok(arrows.includes('Front end A → stream: uncommitted'));
+    assert.deepEqual(
+      arrows.filter((each) => each.includes('Record')),
+      [],
+    );
+  });
+
+  it('shows a successor reading the same record again', async () =>
+    assert.deepEqual((await kinesis('wait until processed happens crash c1')).slice(-2), [
+      '[Record r1 #1 key A] → Consumer 1: read',
+      '[Record r1 #1 key A] → Consumer 2: read again',
+    ]));
+});
