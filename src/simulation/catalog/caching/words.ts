@@ -7,7 +7,7 @@ import { CACHE } from '../../../engine/models/caching/system.ts';
 import { batchLabel, batchTimer, secondTimer } from '../kit/batches.ts';
 import type { Field, NameOf } from '../kit/definition.ts';
 import { wordsFrom } from '../kit/dictionary.ts';
-import { counted, formatDuration } from '../kit/format.ts';
+import { formatDuration } from '../kit/format.ts';
 import { number, text } from '../kit/vocabulary.ts';
 import { CACHING_FIELDS, roleOf, ROLES } from './view.ts';
 
@@ -207,9 +207,9 @@ export const CACHING_WORDS = wordsFrom<CachingMessage, CachingNote>({
     stampede: {
       meaning: 'Ten or more queries for one key are at the database at the same time.',
       fields: [text('key', 'The key.'), number('queries', 'How many queries.')],
-      happens: ({ key, queries }, node, { word }) => [
+      happens: ({ key }, node, { word }) => [
         `Cache stampede on ${word(key)}`,
-        `${node} has ${counted(queries, 'query', 'queries')} for the same row. Every reader that missed sent its own query, although one would be enough.`,
+        `Every reader that misses sends its own query, although one would be enough. ${node} does the same work for each of them.`,
         LEASES,
       ],
     },

@@ -76,6 +76,7 @@ export function boardOfItems(moment: Moment): BoardView {
     ],
     messages: {
       words: TRANSACTION_WORDS,
+      isRefusal: (message) => message.type === 'prepared' && message.outcomes.some(({ reason }) => reason !== 'None'),
       labelOf(message) {
         const { label } = TRANSACTION_WORDS.describeMessage(message, moment.nameOf);
         return message.type === 'prepared' ? `T${message.task}: ${label}` : label;

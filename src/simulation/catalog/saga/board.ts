@@ -147,20 +147,29 @@ function serviceCard(moment: Moment, id: NodeId, order: OrderId, notes: Notes): 
     return logLabel('', STEPS.some(({ undo }) => undo === note.action) ? 'warning' : 'good', note.action);
   });
   return nodeCard(moment, id, {
-    lines: [totalsOf(moment, id, order)],
+    ...totalsOf(moment, id, order),
     shelves: [shelfOf(Math.min(3, Math.max(2, boxes.length)), { records: inOrder(boxes) })],
   });
 }
 
-function totalsOf({ simulator, values }: Moment, id: NodeId, order: OrderId): Remark {
+function totalsOf({ simulator, values }: Moment, id: NodeId, order: OrderId): Partial<Card> {
   const ledger = readable<LedgerEntry>(simulator.nodes[id]!.disk.log);
-  const own = ledger.filter((entry) => entry.order === order);
-  const times = (action: Action, noun: string): string =>
-    countOf(own, action) === 0 ? `no ${noun}` : counted(countOf(own, action), noun);
-  if (id === SHIPPING) return remark(times('ship', 'parcel'));
-  if (id === PAYMENT) return remark(`${times('charge', 'charge')}, ${times('refund', 'refund')}`);
+  const times = (action: Action): number =>
+    countOf(
+      ledger.filter((entry) => entry.order === order),
+      action,
+    );
+  if (id === SHIPPING) return { value: remark(times('ship') === 0 ? 'no parcel' : counted(times('ship'), 'parcel')) };
+  if (id === PAYMENT) return { value: balanceOf(times('charge') - times('refund')) };
   const { free, onHold } = countItems(ledger, sagaParameters(values).items);
-  return remark(`${free} free, ${onHold} reserved`, onHold > 0 ? 'warning' : 'plain');
+  return { value: remark(`${free} free`), lines: onHold > 0 ? [remark(`${onHold} reserved`, 'warning')] : [] };
+}
+
+/** The model has no prices, so money is counted in charges that weren't refunded. */
+function balanceOf(charges: number): Remark {
+  if (charges < 0) return remark(counted(-charges, 'extra refund'), 'bad');
+  if (charges > 1) return remark(`paid ${charges} times`, 'bad');
+  return remark(charges === 0 ? 'nothing paid' : 'paid once');
 }
 
 function labelOf(message: SagaMessage): string | undefined {

@@ -10,7 +10,7 @@ import { flightsAt, remark, type NetworkOptions } from './network.ts';
 export interface BoardSketch<Message>
   extends Pick<BoardView, 'cards' | 'grid' | 'narrowGrid' | 'ring'>, Partial<Pick<BoardView, 'arrows' | 'legend'>> {
   /** Left out if no messages are drawn. */
-  readonly messages?: Pick<NetworkOptions<Message>, 'words' | 'labelOf'>;
+  readonly messages?: Pick<NetworkOptions<Message>, 'words' | 'labelOf' | 'isRefusal'>;
 }
 
 /** More cuts than this would hide the picture. The cards still say who is cut off. */
