@@ -23,8 +23,6 @@ export type About = v.InferOutput<typeof About>;
 const Box = v.object({
   node: v.number(),
   name: v.string(),
-  /** Stands for the name in a compact tier. */
-  shortName: v.exactOptional(v.string()),
   icon: NodeIcon,
   /** Null for a box outside the zones. */
   zone: v.nullable(position),
@@ -38,18 +36,15 @@ const Box = v.object({
   remark: v.exactOptional(Remark),
   /** What it holds: log entries, shards, microVMs. */
   items: v.exactOptional(v.array(Remark)),
-  countdown: v.exactOptional(v.object({ name: v.string(), ...span })),
   /** The broken links that its zone's trouble doesn't explain, in words. */
   trouble: v.exactOptional(v.string()),
 });
 export type Box = v.InferOutput<typeof Box>;
 
-/** A compact tier has several small boxes in each zone, under its title. */
 const Tier = v.object({
   title: v.string(),
-  isCompact: v.boolean(),
   boxes: v.array(Box),
-  /** For a compact tier whose boxes stack their items: what each line is. A box leaves a line that it lacks empty. */
+  /** What each of its boxes' items is. A box leaves an item that it lacks empty. */
   legend: v.exactOptional(v.array(Remark)),
 });
 export type Tier = v.InferOutput<typeof Tier>;
@@ -99,6 +94,8 @@ export type ServiceEvent = v.InferOutput<typeof ServiceEvent>;
 /** A drawing made for one service, which takes the place of the rows of tiers. */
 const Sketch = v.object({
   board: BoardView,
+  /** The height below which it has to scroll, if that is more than usual. */
+  leastHeight: v.exactOptional(v.number()),
   /** The arrows of each of the view's requests. */
   paths: v.array(v.array(BoardArrow)),
 });
@@ -124,7 +121,7 @@ export const ArchitectureView = v.object({
   events: v.array(ServiceEvent),
   flights: v.array(Flight),
   cuts: v.array(Cut),
-  /** The latest ones, oldest first, drawn as a strip below the zones. */
+  /** The latest ones, oldest first. */
   phases: v.exactOptional(v.array(Phase)),
   sketch: v.exactOptional(Sketch),
   /** Figures of the whole run, such as "2 cold starts". */

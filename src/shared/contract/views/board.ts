@@ -78,9 +78,10 @@ const Card = v.object({
   zone: v.exactOptional(v.number()),
   /**
    * A box by default. A label has no outline, and neither has a row, whose title stands before its shelf. A chip is a
-   * minor part. A cell is a record that an arrow can point at, or without a title, a free place for one.
+   * minor part. A cell is a record that an arrow can point at, or without a title, a free place for one. A group
+   * is a service above its replicas, and a span is a stretch of time.
    */
-  shape: v.exactOptional(v.picklist(['disc', 'label', 'row', 'chip', 'cell'])),
+  shape: v.exactOptional(v.picklist(['disc', 'label', 'row', 'chip', 'cell', 'group', 'span'])),
   /** Makes it a frame behind other cards, from the top left area to the bottom right one. Its own area has its title. */
   covers: v.exactOptional(v.tuple([v.string(), v.string()])),
   tone: v.exactOptional(tone),

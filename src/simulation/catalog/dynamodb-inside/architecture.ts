@@ -1,4 +1,4 @@
-/** DynamoDB as one would draw it: routers above the partition's replicas, with the map and the control plane aside. */
+/** DynamoDB's parts with their states, and the health of the partition's group. */
 import type { NodeIcon } from '../../../shared/contract/node-icon.ts';
 import type { About } from '../../../shared/contract/views/architecture.ts';
 import type { Remark } from '../../../shared/contract/views/cluster.ts';
@@ -13,14 +13,12 @@ import {
   STORAGE_NODES,
   zoneOf,
 } from '../../../engine/protocols/dynamodb-inside/layout.ts';
-import { LEASE, LEASE_WAIT } from '../../../engine/protocols/dynamodb-inside/lease.ts';
 import type { InsideMessage, InsideNote } from '../../../engine/protocols/dynamodb-inside/messages.ts';
 import { Metadata } from '../../../engine/protocols/dynamodb-inside/metadata.ts';
 import { recordsOn } from '../../../engine/protocols/dynamodb-inside/properties.ts';
 import { StorageNode } from '../../../engine/protocols/dynamodb-inside/storage-node.ts';
 import type { Node } from '../../../engine/sim/node.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
-import type { Micros } from '../../../engine/sim/time.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { counted, percent } from '../kit/format.ts';
 import { notesUntil } from '../kit/notes.ts';
@@ -35,17 +33,17 @@ import { ABOUT } from './about.ts';
 import { insideParameters } from './parameters.ts';
 import { phasesOfLeadership } from './phases.ts';
 import { sayRecord } from './phrases.ts';
+import { SHOWN_RECORDS, sketchOfDynamo } from './sketch.ts';
 import { STEPS } from './steps.ts';
 import { remarkOn, roleOf } from './view.ts';
 
 type Moment = PicturedMoment<InsideMessage>;
 
-const SHOWN_RECORDS = 3;
-
 export const architectureOfDynamo = architectureView<InsideMessage, InsideNote>({
   zones: THREE_ZONES,
   aboutZone: ABOUT.zone,
   tiers,
+  sketch: sketchOfDynamo,
   phases: phasesOfLeadership,
   gauges: (moment) => [...healthOfGroup(moment), ...copies(moment), ...overload(moment)],
   ...STEPS,
@@ -53,7 +51,7 @@ export const architectureOfDynamo = architectureView<InsideMessage, InsideNote>(
 
 function tiers(moment: Moment): TierLook[] {
   const {
-    simulator: { nodes, now },
+    simulator: { nodes },
     values,
     nameOf,
   } = moment;
@@ -67,8 +65,10 @@ function tiers(moment: Moment): TierLook[] {
   const oldLeaders = STORAGE_NODES.filter((node) => crashedAsLeader(node, moment));
   const storage = (node: NodeId): BoxLook => {
     const about = nodes[node]!.disk.get('contents') === 'B-tree' ? ABOUT.storage : ABOUT.spare;
-    const state = stateOfStorage(nodes[node]!, now);
-    const isSuccessor = oldLeaders.length > 0 && state.countdown?.name === 'lease';
+    const state = stateOfStorage(nodes[node]!);
+    const { life } = nodes[node]!;
+    const isSuccessor =
+      oldLeaders.length > 0 && life instanceof StorageNode && life.member.lease.state.phase === 'held';
     return {
       ...box(node, 'database', about, zoneOf(node)),
       ...state,
@@ -103,19 +103,13 @@ function crashedAsLeader(node: NodeId, moment: Moment): boolean {
   return (latest?.node ?? FIRST_ROUTE.leader) === node;
 }
 
-function stateOfStorage({ life, disk }: Node<InsideMessage>, now: Micros): BoxState {
+function stateOfStorage({ life, disk }: Node<InsideMessage>): BoxState {
   if (!disk.get('contents')) return {};
   const records = recordsOn(disk).slice(-SHOWN_RECORDS);
   const items = records.map(({ value, chosen }): Remark =>
     chosen ? { text: `${sayRecord(value)} ✓`, tone: 'good' } : { text: sayRecord(value), tone: 'active' },
   );
-  if (!(life instanceof StorageNode)) return { items };
-  const { isLeader, lease, paxos } = life.member;
-  const { phase } = lease.state;
-  if (phase !== 'held' && phase !== 'waiting') return { items, isLeader };
-  const until = now + lease.state.until - paxos.context.now();
-  const [name, length] = phase === 'held' ? ['lease', LEASE] : ['wait for the old lease', LEASE_WAIT];
-  return { items, isLeader, countdown: { name, from: until - length, until } };
+  return life instanceof StorageNode ? { items, isLeader: life.member.isLeader } : { items };
 }
 
 function healthOfGroup(moment: Moment): Remark[] {

@@ -36,7 +36,7 @@ export function phasesOfLeadership(moment: PicturedMoment<InsideMessage>): Phase
     const { leader, outcomes } = stretches.at(-1)!;
     if (note === null || note.note === 'lease-expired' || note.note === 'preempted') {
       if (node === leader) begin(at, null, 'No leader', 'bad');
-    } else if (note.note === 'elected') begin(at, node, 'Wait for the old lease', 'warning');
+    } else if (note.note === 'elected') begin(at, node, 'Lease wait', 'warning');
     else if (note.note === 'takes-over') begin(at, node, `${nameOf(node)} leads`, 'good');
     else if (note.note === 'called')
       failures.set(node, () => outcomes.push({ text: `attempt ${note.attempt}`, tone: 'bad' }));

@@ -13,31 +13,43 @@ export const STEPS: RequestLook<InsideMessage, InsideNote> = {
     const [sender, receiver] = [nameOf(from), nameOf(to)];
     switch (message.type) {
       case 'request':
-        return of(message, { text: `${receiver} authenticates it and checks the rate limit.` });
+        return of(message, {
+          text: `${receiver} authenticates it and checks the rate limit.`,
+          word: OPERATIONS[message.command.op],
+        });
       case 'lookup':
         return of(message, {
           text: message.isMiss
             ? `Cache miss: the router has to wait for ${receiver}.`
             : `The router refreshes its cached route from ${receiver}, without waiting.`,
+          ...(message.isMiss && { word: 'cache miss' }),
         });
       case 'forward':
         return of(message, {
           text: message.isEventual
             ? `Any replica will do: it asks ${receiver}.`
             : `It needs the partition’s leader, and asks ${receiver}.`,
+          word: message.isEventual ? 'any replica' : 'to the leader',
         });
       case 'Accept':
-        return ofRecord(message.value, { text: `${sender} logs the write, and sends the record to its peers.` });
+        return ofRecord(message.value, {
+          text: `${sender} logs the write, and sends the record to its peers.`,
+          word: 'replicate',
+        });
       case 'result':
-        return of(message, { text: `${sender} ${ANSWERS[message.basis]}.` });
+        return of(message, { text: `${sender} ${ANSWERS[message.basis].text}.`, word: ANSWERS[message.basis].word });
       case 'refusal': {
         const why = message.why === 'not-leader' ? 'it isn’t the leader' : FAILURES[message.why];
-        return of(message, { text: `${sender} refuses: ${why}.`, tone: 'warning' });
+        return of(message, { text: `${sender} refuses: ${why}.`, tone: 'warning', word: 'refused' });
       }
       case 'response':
-        return of(message, { text: `${receiver} gets 200 OK.` });
+        return of(message, { text: `${receiver} gets 200 OK.`, word: '200 OK' });
       case 'error':
-        return of(message, { text: `${receiver} gets an error: ${FAILURES[message.why]}.`, tone: 'warning' });
+        return of(message, {
+          text: `${receiver} gets an error: ${FAILURES[message.why]}.`,
+          tone: 'warning',
+          word: 'error',
+        });
       case 'Heartbeat':
       case 'HeartbeatReply':
       case 'lookups':
@@ -82,8 +94,10 @@ export const STEPS: RequestLook<InsideMessage, InsideNote> = {
   },
 };
 
+const OPERATIONS = { get: 'GetItem', set: 'PutItem', add: 'UpdateItem' };
+
 const ANSWERS = {
-  quorum: 'acknowledges the write',
-  lease: 'holds a lease, so it answers without asking its peers',
-  copy: 'answers from its own copy, which may be behind',
+  quorum: { text: 'acknowledges the write', word: 'committed' },
+  lease: { text: 'holds a lease, so it answers without asking its peers', word: 'has lease' },
+  copy: { text: 'answers from its own copy, which may be behind', word: 'own copy' },
 };

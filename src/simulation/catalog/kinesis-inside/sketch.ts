@@ -74,8 +74,8 @@ function gridOf({ shards }: Stream, aside: number): Grid {
 export function sketchOfKinesis(moment: Moment, view: ArchitectureView): Sketch {
   const stream = streamAt(moment);
   const notes = notesUntil<StreamNote>(moment);
-  const { countdown } = stateOf(moment.simulator.nodes[PRODUCER]!, moment.nameOf);
   const reads = latestReads(notes);
+  const timeout = moment.simulator.nodes[PRODUCER]!.timerNamed('timeout');
   const checkpoints = leasesAt(moment).flatMap(({ position }) => (position > 0 ? `#${position}` : []));
   return sketchOf(
     moment,
@@ -89,7 +89,9 @@ export function sketchOfKinesis(moment: Moment, view: ArchitectureView): Sketch 
         nodeCard(
           moment,
           PRODUCER,
-          countdown && { lines: [remark('times out in')], timer: { from: countdown.from, until: countdown.until } },
+          timeout?.isSet
+            ? { lines: [remark('times out in')], timer: { from: timeout.setAt, until: timeout.firesAt } }
+            : {},
         ),
         ...FRONT_ENDS.map((node) => nodeCard(moment, node)),
         COPIES,

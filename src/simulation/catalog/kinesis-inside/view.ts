@@ -54,19 +54,12 @@ function standingOf({ state: { isStalled, tasks }, isCheckpointDue }: Consumer):
   return remarking(tasks.size > 0 ? `reads shard ${[...tasks.keys()].join(', ')}` : 'no lease');
 }
 
-/** Shows that a node is waiting, while nothing else moves. */
-function countdownOf(node: Node<unknown>, name: string): BoxState {
-  const timer = node.timerNamed(name);
-  return timer?.isSet ? { countdown: { name, from: timer.setAt, until: timer.firesAt } } : {};
-}
-
 export function stateOf(node: Node<unknown>, nameOf: NameOf): BoxState {
   const { id, life, disk } = node;
   if (id === SHARD_MAP) return remarking(`→ ${nameOf(mapEntryIn(disk).leader)}`);
   if (CONSUMERS.includes(id))
     return {
       ...(life instanceof Consumer && standingOf(life)),
-      ...countdownOf(node, 'checkpoint'),
       items: itemsOf(processedIn(disk)),
     };
   if (life instanceof FrontEnd)
@@ -75,7 +68,7 @@ export function stateOf(node: Node<unknown>, nameOf: NameOf): BoxState {
     return { isLeader: life.isLeader, ...remarking(life.isLeader ? 'leader' : 'replica'), items: logOf(life) };
   if (life instanceof Producer) {
     const { length } = life.state.buffer;
-    if (length > 0) return { ...remarking('awaits a reply'), ...countdownOf(node, 'timeout') };
+    if (length > 0) return remarking('awaits a reply');
     return remarking(`${acknowledgedIn(disk).length} acknowledged`);
   }
   if (!(life instanceof LeaseTable)) return {};

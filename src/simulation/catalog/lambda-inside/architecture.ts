@@ -27,9 +27,7 @@ export const invokeArchitecture = architectureView<InvokeMessage, InvokeNote>({
   tiers({ simulator, values }) {
     const { hasJournal, loadsOnDemand } = invokeSettings(values);
     const { box, inEachZone } = boxesOf((node) => stateOf(simulator.nodes[node]!));
-    const caches = CACHES.flatMap((nodes, zone) =>
-      nodes.map((node, place) => ({ ...box(node, 'cache', ABOUT.cache), zone, shortName: String(place + 1) })),
-    );
+    const caches = CACHES.flatMap((nodes, zone) => nodes.map((node) => ({ ...box(node, 'cache', ABOUT.cache), zone })));
     return [
       {
         title: 'Your services',
@@ -51,7 +49,6 @@ export const invokeArchitecture = architectureView<InvokeMessage, InvokeNote>({
       },
       {
         title: loadsOnDemand ? 'Chunk cache' : 'Code',
-        isCompact: true,
         boxes: [...(loadsOnDemand ? caches : []), box(ORIGIN, 'object-store', ABOUT.origin)],
       },
     ];

@@ -1,8 +1,7 @@
-/** S3 as one would draw it: front ends above the services with the metadata, and the disks with the data. */
+/** S3's parts, each with what it has of the object in the latest request. */
 import type { NodeIcon } from '../../../shared/contract/node-icon.ts';
 import type { About } from '../../../shared/contract/views/architecture.ts';
 import type { Remark } from '../../../shared/contract/views/cluster.ts';
-import { newerOf } from '../../../engine/protocols/s3-inside/index-replica.ts';
 import { journalOn } from '../../../engine/protocols/s3-inside/journal-node.ts';
 import {
   APPLICATIONS,
@@ -16,7 +15,6 @@ import {
   zoneOf,
 } from '../../../engine/protocols/s3-inside/layout.ts';
 import type { InsideMessage, InsideNote } from '../../../engine/protocols/s3-inside/messages.ts';
-import { FrontEnd } from '../../../engine/protocols/s3/front-end.ts';
 import { entriesOn } from '../../../engine/protocols/s3/index-server.ts';
 import type { Entry } from '../../../engine/protocols/s3/messages.ts';
 import { shardOn } from '../../../engine/protocols/s3/shard-store.ts';
@@ -28,6 +26,8 @@ import { notesUntil } from '../kit/notes.ts';
 import { architectureView, THREE_ZONES, type BoxLook, type TierLook } from '../kit/views/architecture.ts';
 import { ABOUT } from './about.ts';
 import { insideParameters } from './parameters.ts';
+import { cachedBy, shownAt, staleVersionOf } from './shown.ts';
+import { sketchOfS3 } from './sketch.ts';
 import { contentOf, STEPS } from './steps.ts';
 import { uploadsOf } from './uploads.ts';
 import { isSubsystem, summaryOf } from './view.ts';
@@ -39,22 +39,10 @@ export const architectureOfS3 = architectureView<InsideMessage, InsideNote>({
   zones: THREE_ZONES,
   aboutZone: ABOUT.zone,
   tiers,
+  sketch: sketchOfS3,
   gauges,
   ...STEPS,
 });
-
-/** The object that the boxes show, which is that of the latest request. */
-interface Shown {
-  readonly key: string;
-  readonly current: Entry | null;
-}
-
-function shownAt(moment: Moment): Shown {
-  const latest = notesUntil<InsideNote>(moment).findLast(({ note }) => note.note === 'called')?.note;
-  const key = latest?.note === 'called' ? latest.key : '';
-  const current = INDEX.map((node) => entriesOn(moment.simulator.nodes[node]!.disk)[key] ?? null).reduce(newerOf);
-  return { key, current };
-}
 
 function tiers(moment: Moment): TierLook[] {
   const { nodes } = moment.simulator;
@@ -75,18 +63,13 @@ function tiers(moment: Moment): TierLook[] {
     nodes
       .filter((node) => fleet.includes(node.id) && !isSubsystem(node))
       .map((node) => ({ node: node.id, icon, about, zone: zoneOf(node.id), ...stateOf(node) }));
-  const check = notes.findLast(({ note }) => note.note === 'cache-checked' || note.note === 'called');
-  const frontEnd = ({ id, life }: S3Node): Partial<BoxLook> => {
-    const remark = holding('cache:', life instanceof FrontEnd ? life.state.cache[key]?.entry : undefined);
-    // The cache is current again by the end of the request, which would hide what the witnesses prevented.
-    const wasStale = check?.node === id && check.note.note === 'cache-checked' && !check.note.isLatest;
-    return {
-      remark: wasStale && remark.tone === 'plain' ? { text: 'cache was stale', tone: 'warning' } : remark,
-    };
+  const frontEnd = ({ id }: S3Node): Partial<BoxLook> => {
+    const remark = holding('cache:', cachedBy(moment, id, key));
+    const wasStale = remark.tone === 'plain' && staleVersionOf(moment, id) !== undefined;
+    return { remark: wasStale ? { text: `${remark.text}, was stale`, tone: 'warning' } : remark };
   };
   const uploads = uploadsOf(key, current, moment);
-  const shards = ({ name, disk }: S3Node): Partial<BoxLook> => ({
-    shortName: name.toUpperCase(),
+  const shards = ({ disk }: S3Node): Partial<BoxLook> => ({
     items: uploads.map(({ data, content, standing: { tone } }) => {
       const shard = shardOn(disk, data);
       return { text: shard ? `${content}·${shard.place + 1}` : '', tone };
@@ -119,7 +102,7 @@ function tiers(moment: Moment): TierLook[] {
       ],
     },
     { title: 'Index', boxes: [...boxes(INDEX, 'database', ABOUT.index, index), ...subsystems.slice(0, 1)] },
-    { title: 'Disks', isCompact: true, legend, boxes: boxes(DISKS, 'object-store', ABOUT.disk, shards) },
+    { title: 'Disks', legend, boxes: boxes(DISKS, 'object-store', ABOUT.disk, shards) },
   ];
 }
 

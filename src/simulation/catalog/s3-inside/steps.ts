@@ -25,7 +25,8 @@ export function contentOf(task: string, notes: readonly Written[]): string {
   return (put?.note === 'called' && put.value) || '?';
 }
 
-function contentOfWrite(version: number, notes: readonly Written[]): string {
+/** What the write with this number wrote. */
+export function contentOfWrite(version: number, notes: readonly Written[]): string {
   const write = notes.findLast(({ note }) => note.note === 'written' && note.version === version)?.note;
   return write?.note === 'written' ? contentOf(write.data, notes) : `write #${version}`;
 }
@@ -53,20 +54,22 @@ export const STEPS: RequestLook<InsideMessage, InsideNote> = {
     const receiver = nameOf(to);
     switch (message.type) {
       case 'put':
-      case 'get':
+      case 'get': {
+        const isFirst = earlier.findLast(({ node }) => node === from)?.note.note === 'called';
         return step(
           `${from}.${message.serial}`,
-          earlier.findLast(({ node }) => node === from)?.note.note === 'called'
-            ? `The ${message.type.toUpperCase()} goes to ${receiver}.`
-            : `The SDK retries, through ${receiver}.`,
-          { isRetry: true },
+          isFirst ? `The ${message.type.toUpperCase()} goes to ${receiver}.` : `The SDK retries, through ${receiver}.`,
+          { isRetry: true, word: isFirst ? (message.type === 'put' ? `PUT ${message.value}` : 'GET') : 'retry' },
         );
+      }
       case 'store':
         return step(message.data, `It stores ${CODE.shards} shards, of which any ${CODE.needed} rebuild the object.`, {
           word: 'store shards',
         });
       case 'append':
-        return step(message.entry.data, `It sends the new index entry to the head, ${receiver}.`);
+        return step(message.entry.data, `It sends the new index entry to the head, ${receiver}.`, {
+          word: 'new entry',
+        });
       case 'records': {
         const entry = message.records.at(-1)?.entry;
         if (!entry || entry.version <= message.published) return {};
@@ -75,7 +78,11 @@ export const STEPS: RequestLook<InsideMessage, InsideNote> = {
       case 'change':
         return step(message.task, `The tail tells the witnesses of write #${message.version}.`);
       case 'write-entry':
-        return step(message.task, 'The entry goes to the index replicas.');
+        return step(
+          message.task,
+          'The entry goes to the index replicas.',
+          FRONT_ENDS.includes(from) ? { word: 'new entry' } : {},
+        );
       case 'check': {
         const cached = contentOfWrite(message.version, earlier);
         return step(message.task, `It has ${cached} cached, and asks the witnesses whether that is the latest write.`, {
@@ -95,11 +102,10 @@ export const STEPS: RequestLook<InsideMessage, InsideNote> = {
           : {};
       case 'response': {
         const task = `${to}.${message.serial}`;
-        if (message.status === 503) return step(task, `${receiver} gets 503 Service Unavailable.`, { tone: 'warning' });
-        return step(
-          task,
-          `${receiver} gets ${message.value ?? (message.status === 200 ? '200 OK' : '404 Not Found')}.`,
-        );
+        if (message.status === 503)
+          return step(task, `${receiver} gets 503 Service Unavailable.`, { tone: 'warning', word: '503' });
+        const word = message.value ?? (message.status === 200 ? '200 OK' : '404 Not Found');
+        return step(task, `${receiver} gets ${word}.`, { word });
       }
       case 'availability':
       case 'ping':

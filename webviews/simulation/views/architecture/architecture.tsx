@@ -59,7 +59,7 @@ export function Architecture({ view, time, label, touch }: ArchitectureProps) {
       <div
         class="architecture-parts"
         data-folded={isFolded || undefined}
-        style={`--least-height:${sketch ? SKETCH_HEIGHT : leastHeightOf(view)}px`}
+        style={`--least-height:${sketch ? (sketch.leastHeight ?? SKETCH_HEIGHT) : leastHeightOf(view)}px`}
       >
         {picture}
         <div class="architecture-side">

@@ -27,12 +27,7 @@ export function Arrows({ layout, request, lit, flights, cuts, time }: ArrowsProp
   const router = new Router(layout);
   const routed = steps.map(({ arrows }, step) =>
     arrows.flatMap((arrow) => {
-      const route = router.route(
-        arrow.sender,
-        arrow.receiver,
-        step,
-        arrows.filter(({ sender }) => sender === arrow.sender).length > 1,
-      );
+      const route = router.route(arrow.sender, arrow.receiver, step);
       return route ? { ...arrow, route } : [];
     }),
   );
@@ -61,8 +56,6 @@ export function Arrows({ layout, request, lit, flights, cuts, time }: ArrowsProp
         <g key={step} class={classOf(step)}>
           {arrows
             .filter((arrow) => !isCut(arrow))
-            // Where arrows share a trunk, one that got through is drawn on top.
-            .sort((one, other) => Number(other.fate === 'lost') - Number(one.fate === 'lost'))
             .map(({ sender, receiver, route, fate }) => (
               <Line key={`${sender} ${receiver}`} route={route} fate={fate} />
             ))}
@@ -82,7 +75,7 @@ export function Arrows({ layout, request, lit, flights, cuts, time }: ArrowsProp
             <g key={`number ${step}`} class={`architecture-number ${classOf(step)}`}>
               <rect {...number.box} rx={RADIUS} />
               <text {...centerOf(number.box)}>
-                {[request!.skipped + all.indexOf(steps[step]!) + 1, number.word].filter(Boolean).join(' · ')}
+                {`${request!.skipped + all.indexOf(steps[step]!) + 1} ${number.word}`.trim()}
               </text>
             </g>
           ),

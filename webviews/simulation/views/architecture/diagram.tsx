@@ -1,18 +1,15 @@
-/** Draws the zones and boxes of an architecture, with a request's arrows above them. */
-import type { ReadonlySignal } from '@preact/signals';
+/** Draws an architecture that has no sketch, such as a pack's: its zones and boxes, with a request's arrows above them. */
 import { Crown, Scissors } from 'lucide-preact';
 import { useRef } from 'preact/hooks';
 import type { ArchitectureView, Box, TracedRequest } from '../../../../src/shared/contract/views/architecture.ts';
 import type { Remark } from '../../../../src/shared/contract/views/cluster.ts';
 import { memo } from '../../../kit/memo.tsx';
 import { ICONS } from '../icons.ts';
-import { progressOf } from '../cluster/layout.ts';
 import { Toned } from '../cluster/parts.tsx';
 import type { ViewProps } from '../props.ts';
 import { useSize } from '../size.ts';
 import { Arrows } from './arrows.tsx';
 import { layOut, NARROW, type Rectangle } from './layout.ts';
-import { Phases } from './phases.tsx';
 import { drawnSteps, nodesOf } from './steps.ts';
 import { describeBox, faultOf } from './text.ts';
 
@@ -47,27 +44,13 @@ export function Diagram({ view, time, request, lit }: DiagramProps) {
           </div>
         );
       })}
-      {layout.groups.map((group, position) => (
-        <div key={`group ${position}`} class="architecture-group" style={styleOf(group)}>
-          {group.title}
-        </div>
-      ))}
-      {Array.from(layout.legends, ([row, rectangle]) => (
-        <div key={`legend ${row}`} class="architecture-legend" style={styleOf(rectangle)}>
-          <strong>{view.tiers[row]!.title}</strong>
-          <Items items={view.tiers[row]!.legend!} />
-        </div>
-      ))}
-      {view.phases && <Phases phases={view.phases} style={styleOf(layout.strip)} />}
-      {view.tiers.flatMap(({ boxes, isCompact }) =>
+      {view.tiers.flatMap(({ boxes }) =>
         boxes.map((box) => (
           <KeptBox
             key={`box ${box.node}`}
             box={box}
             place={layout.places.get(box.node)!}
-            isSmall={isCompact && box.zone !== null}
             isIdle={busy !== undefined && !busy.has(box.node)}
-            time={time}
           />
         )),
       )}
@@ -91,10 +74,8 @@ const styleOf = ({ left, top, width, height }: Rectangle): string =>
 interface BoxProps {
   readonly box: Box;
   readonly place: Rectangle;
-  readonly isSmall: boolean;
   /** Whether the drawn request passes it by. */
   readonly isIdle: boolean;
-  readonly time: ReadonlySignal<number>;
 }
 
 /** A fence around a box that has lost more links than can be drawn. */
@@ -120,8 +101,8 @@ function Items({ items }: { readonly items: readonly Remark[] }) {
   );
 }
 
-function DrawnBox({ box, place, isSmall, isIdle, time }: BoxProps) {
-  const { node, name, shortName = name, icon, isLeader, items = [], countdown } = box;
+function DrawnBox({ box, place, isIdle }: BoxProps) {
+  const { node, name, icon, isLeader, items = [] } = box;
   const fault = faultOf(box);
   const remark = fault ?? box.remark;
   const Icon = isLeader ? Crown : ICONS[icon];
@@ -132,33 +113,17 @@ function DrawnBox({ box, place, isSmall, isIdle, time }: BoxProps) {
       title={describeBox(box)}
       data-node={node}
       data-icon={icon}
-      data-small={isSmall}
       data-leader={isLeader}
       data-idle={isIdle || undefined}
     >
-      {isSmall ? (
-        <strong>
-          {remark?.tone === 'bad' || remark?.tone === 'warning' ? (
-            <Toned remark={{ ...remark, text: '' }} />
-          ) : (
-            shortName
-          )}
-        </strong>
-      ) : (
-        <strong>
-          <Icon size={13} /> {name}
-        </strong>
-      )}
-      {remark && !isSmall && <Toned remark={remark} />}
+      <strong>
+        <Icon size={13} /> {name}
+      </strong>
+      {remark && <Toned remark={remark} />}
       {items.length > 0 && <Items items={items} />}
-      {countdown && <Countdown span={countdown} time={time} />}
     </div>
   );
 }
 
 /** A step changes one box of dozens. */
-const KeptBox = memo(DrawnBox, ({ box, place, isIdle, time }) => [JSON.stringify(box), styleOf(place), isIdle, time]);
-
-function Countdown({ span, time }: Pick<BoxProps, 'time'> & { readonly span: NonNullable<Box['countdown']> }) {
-  return <i class="architecture-countdown" style={{ scale: `${1 - progressOf(span, time.value)} 1` }} />;
-}
+const KeptBox = memo(DrawnBox, ({ box, place, isIdle }) => [JSON.stringify(box), styleOf(place), isIdle]);

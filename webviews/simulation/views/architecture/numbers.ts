@@ -6,10 +6,9 @@ import { pointAt, type Point, type Route } from './routes.ts';
 import { isLost } from './steps.ts';
 
 export const RADIUS = 9;
-const LETTER = 6;
+const LETTER = 6.8;
 /** A number may cover this much of a box's edge, where the box has no text. */
 const EDGE = 9;
-const LONG = 40;
 
 type Routed = Arrow & { readonly route: Route };
 
@@ -41,7 +40,7 @@ export function placeNumbers(
   // Those with a word need more room, so they choose first.
   for (const step of steps.toSorted((one, other) => wordOf(other, layout).length - wordOf(one, layout).length)) {
     const word = wordOf(step, layout);
-    const width = 2 * RADIUS + (word ? (word.length + 3) * LETTER : 0);
+    const width = 2 * RADIUS + (word ? (word.length + 2) * LETTER : 0);
     const boxes = spotsFor(step, routed[steps.indexOf(step)]!, layout, width).map(([x, y]) =>
       boxAround({ x, y }, width, 2 * RADIUS),
     );
@@ -71,7 +70,10 @@ function spotsFor({ node, isCommit }: Step, arrows: readonly Routed[], { places 
   const onBox = edgesOf(places.get(node)?.cell, size);
   if (arrows.length > 0 && !isCommit)
     return [
-      ...(size > 2 * RADIUS ? arrows.toReversed().flatMap(({ route }) => levelMiddlesOf(route)) : []),
+      // A question to a whole tier is named where it's answered.
+      ...(size > 2 * RADIUS && arrows.length > 1
+        ? arrows.flatMap(({ receiver }) => edgesOf(places.get(receiver)?.cell, size))
+        : []),
       ...arrows.map(({ route: [start, turn] }): Point => [
         start![0],
         start![1] + Math.sign(turn![1] - start![1]) * (RADIUS - 3),
@@ -81,14 +83,6 @@ function spotsFor({ node, isCommit }: Step, arrows: readonly Routed[], { places 
       ...arrows.flatMap(({ route }) => [0.5, 0.35, 0.65, 0.2, 0.8].map((share) => pointAt(route, share))),
     ];
   return onBox;
-}
-
-/** Words read best on a long level stretch of their own arrow. */
-function levelMiddlesOf(route: Route): Point[] {
-  return route.slice(1).flatMap(([x, y], leg): Point[] => {
-    const [fromX, fromY] = route[leg]!;
-    return fromY === y && Math.abs(x - fromX) > LONG ? [[(x + fromX) / 2, y]] : [];
-  });
 }
 
 function edgesOf(cell: Rectangle | undefined, size: number): Point[] {

@@ -18,7 +18,7 @@ export class Router {
   }
 
   /** Undefined unless both ends are drawn. The arrows of one step share their way as far as they can. */
-  route(sender: number, receiver: number, step: number, isFanOut = false): Route | undefined {
+  route(sender: number, receiver: number, step: number): Route | undefined {
     const { places, pitch } = this.layout;
     const [from, to] = [places.get(sender), places.get(receiver)];
     if (!from || !to || from === to) return undefined;
@@ -26,7 +26,6 @@ export class Router {
     const isAlone = from.width > from.cell.width - 3 && to.width > to.cell.width - 3;
     if (isAlone && down === 0 && Math.abs(right) === 1)
       return [this.side(from, right > 0, step), this.side(to, right < 0, step)];
-    if (isFanOut && down > 1) return this.branch(from, to, step);
     // The gutter between two columns, on the receiver's side that faces the sender.
     const border = right > 0 ? to.column : to.column + 1;
     const lane = (): number => border * pitch - alternating(this.turnAt(`column ${border}`, step)) * LANE;
@@ -39,18 +38,6 @@ export class Router {
     const [end, into] = this.port(to, down === 0 ? leavesBelow : !leavesBelow, -Math.sign(right), step);
     if (Math.abs(down) <= 1) return [start, out, [into[0], out[1]], end];
     return [start, out, [lane(), out[1]], [lane(), into[1]], into, end];
-  }
-
-  /** The arrows to a whole tier further down share a trunk beside their sender, and part only above that tier. */
-  private branch(from: Place, to: Place, step: number): Route {
-    const { pitch, strip } = this.layout;
-    const isLast = (from.column + 1) * pitch > strip.width;
-    const isRight = !isLast && this.turnAt(`trunk ${from.row} ${from.column}`, step) % 2 === 0;
-    const border = from.column + Number(isRight);
-    const x = border * pitch - alternating(this.turnAt(`column ${border}`, step)) * LANE;
-    const start = this.side(from, isRight, step);
-    const [end, into] = this.port(to, false, 0, step);
-    return [start, [x, start[1]], [x, into[1]], into, end];
   }
 
   /** Where an arrow touches the left or right side of a box. */
@@ -76,11 +63,10 @@ export class Router {
     const slot = toward === 0 ? turn - 0.5 : toward * (2.5 - turn);
     const x = middle + slot * Math.min(PORT, width / 6);
     const y = isBelow ? cell.top + cell.height : cell.top;
-    const height = this.layout.gutters[gutter] ?? 0;
-    const lane = toward === 0 ? 0 : (alternating(this.turnAt(`row ${gutter}`, step)) * height) / 5;
+    const lane = toward === 0 ? 0 : (alternating(this.turnAt(`row ${gutter}`, step)) * this.layout.gutter) / 6;
     return [
       [x, y],
-      [x, y + ((isBelow ? 1 : -1) * height) / 2 + lane],
+      [x, y + ((isBelow ? 1 : -1) * this.layout.gutter) / 2 + lane],
     ];
   }
 

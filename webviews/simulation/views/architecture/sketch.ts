@@ -1,7 +1,7 @@
 /** Puts a request's arrows on a service's sketch. */
 import type { Sketch, TracedRequest } from '../../../../src/shared/contract/views/architecture.ts';
 import type { Arrow, BoardView, Card } from '../../../../src/shared/contract/views/board.ts';
-import { nodesOf } from './steps.ts';
+import { isTrouble, nodesOf } from './steps.ts';
 import { toneOf } from './text.ts';
 
 /** The height below which a sketch has to scroll. */
@@ -17,9 +17,13 @@ export function boardOf(
   if (!drawn) return board;
   if (lit === null) {
     // The minor parts that a request has used light up, unless that would distract from its failure.
-    const used = nodesOf(drawn.steps.some(({ tone }) => tone === 'bad') ? [] : drawn.steps);
-    const isUsed = ({ shape, node, tone = 'plain' }: Card): boolean =>
-      shape === 'chip' && tone === 'plain' && node !== undefined && used.has(node);
+    const used = nodesOf(drawn.steps.some(isTrouble) ? [] : drawn.steps);
+    const isUsed = ({ shape, node, tone = 'plain', shelves }: Card): boolean =>
+      shape === 'chip' &&
+      (shelves?.[0]?.records.every(({ text }) => text === '') ?? true) &&
+      tone === 'plain' &&
+      node !== undefined &&
+      used.has(node);
     return {
       ...board,
       cards: board.cards.map((card) => (isUsed(card) ? { ...card, tone: 'active' } : card)),

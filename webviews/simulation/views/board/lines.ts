@@ -18,10 +18,11 @@ export interface DrawnArrow extends Line {
 const MARGIN = 3;
 /** The two directions between two cards run this far from the middle. */
 const LANE = 8;
-/** An arrow that goes back along a bold one runs this share of a card's width from it. */
+/** An arrow that goes back along a bold one runs this share of their cards' common width from it. */
 const RETURN_LANE = 0.38;
 /** On a shorter arrow, a bold label would hide that the line is dashed. */
 const SHORTEST_LABELED = 44;
+const ARC_DEPTH = 44;
 const BOLD_PADDING = 18;
 /** Cards that face each other for this long are joined by a horizontal or vertical line. */
 const LEAST_FACING = 36;
@@ -34,11 +35,13 @@ export function linesOf(
 ): { readonly routes: Route[]; readonly arrows: DrawnArrow[] } {
   const idOf = (node: number): string => cards.find((card) => card.node === node)!.id;
   const areDrawn = (...ids: string[]): boolean => ids.every((id) => outlines.has(id));
-  const line = (from: string, to: string, aside: number): Line =>
-    lineBetween(outlines.get(from)!, outlines.get(to)!, aside);
   // A frame, or a card with a filled grid, is the ground on which arrows run.
   const grounds = new Set(cards.flatMap(({ id, covers, grid }) => (covers || grid?.isFilled ? id : [])));
   const taken: Box[] = [...outlines].flatMap(([id, outline]) => (grounds.has(id) ? [] : outline));
+  const solid = [...taken];
+  const line = (from: string, to: string, aside: number): Line =>
+    arcAround(outlines.get(from)!, outlines.get(to)!, grounds.size > 0 ? solid : []) ??
+    lineBetween(outlines.get(from)!, outlines.get(to)!, aside);
   const routes = routesAlong(
     flights.filter(({ from, to }) => areDrawn(idOf(from), idOf(to))),
     ({ from, to }) => line(idOf(from), idOf(to), LANE),
@@ -59,17 +62,32 @@ export function linesOf(
     .map((arrow): DrawnArrow => {
       const isReturn =
         !arrow.isBold && arrows.some(({ from, to, isBold }) => isBold && from === arrow.to && to === arrow.from);
-      const narrowest = Math.min(outlines.get(arrow.from)!.width, outlines.get(arrow.to)!.width);
-      const way = line(arrow.from, arrow.to, isReturn ? RETURN_LANE * narrowest : 0);
+      const shared = sharedWidth(outlines.get(arrow.from)!, outlines.get(arrow.to)!);
+      const way = line(arrow.from, arrow.to, isReturn ? RETURN_LANE * shared : 0);
       const width = measure(arrow.text) + (arrow.isBold ? BOLD_PADDING : 6);
       const beside = width / 2 + MARGIN;
-      const isShort = arrow.isBold && arrow.isDashed && Math.abs(way.end.y - way.start.y) < SHORTEST_LABELED;
+      const isShort =
+        arrow.isBold &&
+        arrow.isDashed &&
+        Math.hypot(way.end.x - way.start.x, way.end.y - way.start.y) < SHORTEST_LABELED;
       const asides = isReturn ? [beside] : isShort ? [beside + 6, -beside - 6, 0] : [0, 13, -13, 26, -26];
       const label = arrow.text ? freePlace(way, width, asides, taken, room) : null;
       if (label) taken.push(label);
       return { ...way, arrow, label, isCovered: messagesOn(arrow).length > 0 };
     });
   return { routes, arrows: drawn };
+}
+
+/** Undefined unless another card of their row stands between two cards. The line then swings below the row. */
+function arcAround(from: Box, to: Box, cards: readonly Box[]): Line | undefined {
+  const [left, right] = from.x < to.x ? [from, to] : [to, from];
+  const isBetween = ({ x, y }: Box): boolean => y === from.y && x > left.x && x < right.x;
+  if (from.y !== to.y || !cards.some(isBetween)) return undefined;
+  const [start, end] = [from, to].map((box): Point => ({ x: centerOf(box).x, y: box.y + box.height + MARGIN })) as [
+    Point,
+    Point,
+  ];
+  return { start, end, bend: { x: (start.x + end.x) / 2, y: start.y + ARC_DEPTH } };
 }
 
 /** From the outline of one card to that of the other. */
@@ -81,6 +99,11 @@ export function lineBetween(from: Outline, to: Outline, aside: number): Line {
   ];
   const [start, end] = [along(a, b, 0, aside), along(a, b, 1, aside)];
   return { start: leaving(from, start, end), end: leaving(to, end, start) };
+}
+
+/** The width over which two cards face each other. A slanted line's lanes have to be closer, to meet both cards. */
+function sharedWidth(one: Box, other: Box): number {
+  return Math.max(LEAST_FACING, Math.min(one.x + one.width, other.x + other.width) - Math.max(one.x, other.x));
 }
 
 /** The middle of the stretch that two boxes share on an axis. */

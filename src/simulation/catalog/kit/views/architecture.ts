@@ -26,7 +26,7 @@ export const THREE_ZONES = ['Zone A', 'Zone B', 'Zone C'];
 export type BoxLook = Omit<Box, 'name' | 'about' | 'status' | 'trouble'> & { readonly about: About };
 
 /** The part of a box that changes during a run. */
-export type BoxState = Pick<Box, 'isLeader' | 'remark' | 'items' | 'countdown'>;
+export type BoxState = Pick<Box, 'isLeader' | 'remark' | 'items'>;
 
 /** The mark of something that is no step of a request. */
 export const serviceEvent = (text: string, tone: Remark['tone'] = 'plain'): Mark => ({ event: { text, tone } });
@@ -50,7 +50,6 @@ export function boxesOf(stateOf: (node: NodeId) => BoxState) {
 /** A row. Boxes without a zone stand to the left of the zones, or side by side if the row has no others. */
 export interface TierLook {
   readonly title: string;
-  readonly isCompact?: boolean;
   readonly boxes: readonly BoxLook[];
   readonly legend?: Remark[];
 }
@@ -90,7 +89,7 @@ export function architectureView<Message, Note>(
     const view: ArchitectureView = {
       kind: 'architecture',
       zones,
-      tiers: tiers.map(({ boxes, ...tier }) => ({ isCompact: false, ...tier, boxes: boxes.map(complete) })),
+      tiers: tiers.map(({ boxes, ...tier }) => ({ ...tier, boxes: boxes.map(complete) })),
       abouts,
       ...traced,
       events: happenings.map((each) => eventOf(each, look.zones, all, moment)),

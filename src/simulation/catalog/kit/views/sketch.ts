@@ -1,13 +1,19 @@
 /** What the sketches of services have in common. Each zone is a lane, so a retry through another zone crosses nothing. */
-import type { ArchitectureView, Sketch, Step, TracedRequest } from '../../../../shared/contract/views/architecture.ts';
+import type {
+  ArchitectureView,
+  Box,
+  Sketch,
+  Step,
+  TracedRequest,
+} from '../../../../shared/contract/views/architecture.ts';
 import type { Arrow, Card } from '../../../../shared/contract/views/board.ts';
 import type { Remark } from '../../../../shared/contract/views/cluster.ts';
 import type { NodeId } from '../../../../engine/sim/process.ts';
 import type { PicturedMoment } from '../definition.ts';
-import { boardView, nodeCard, type BoardSketch } from './board.ts';
+import { boardView, filledGrid, nodeCard, type BoardSketch } from './board.ts';
 
 /** A message of a request that has arrived or is lost. */
-export interface Hop extends Pick<Step, 'attempt' | 'tone'> {
+export interface Hop extends Pick<Step, 'attempt' | 'tone' | 'word'> {
   readonly sender: NodeId;
   readonly receiver: NodeId;
   readonly isLost: boolean;
@@ -16,27 +22,35 @@ export interface Hop extends Pick<Step, 'attempt' | 'tone'> {
 export function sketchOf<Message>(
   moment: PicturedMoment<Message>,
   { requests, flights }: ArchitectureView,
-  parts: BoardSketch<Message>,
+  { leastHeight, ...parts }: BoardSketch<Message> & Pick<Sketch, 'leastHeight'>,
   pathOf: (request: TracedRequest) => readonly Arrow[],
 ): Sketch {
   const board = boardView(moment, parts);
+  const isCut = ({ from, to }: Arrow): boolean =>
+    board.arrows.some((each) => each.isDashed && [from, to].includes(each.from) && [from, to].includes(each.to));
   return {
+    ...(leastHeight && { leastHeight }),
     // Heartbeats would hide the request. What has landed is part of its path.
     board: { ...board, flights: board.flights.filter(({ id }) => flights.some(({ message }) => message === id)) },
     paths: requests.map((request) =>
       pathOf(request).filter(
-        (one, place, all) => all.findLastIndex(({ from, to }) => from === one.from && to === one.to) === place,
+        (one, place, all) =>
+          !isCut(one) && all.findLastIndex(({ from, to }) => from === one.from && to === one.to) === place,
       ),
     ),
   };
 }
 
 export function hopsOf({ steps }: TracedRequest): Hop[] {
-  return steps.flatMap(({ arrows, attempt, tone }) =>
+  return steps.flatMap(({ arrows, attempt, tone, word }) =>
     arrows.flatMap(({ fate, ...ends }) =>
-      fate === 'in flight' ? [] : { ...ends, attempt, tone, isLost: fate === 'lost' },
+      fate === 'in flight' ? [] : { ...ends, attempt, tone, isLost: fate === 'lost', ...(word && { word }) },
     ),
   );
+}
+
+export function boxOf({ tiers }: ArchitectureView, node: NodeId): Box | undefined {
+  return tiers.flatMap(({ boxes }) => boxes).find((box) => box.node === node);
 }
 
 /** The color that keeps a retry apart from the first attempt. */
@@ -56,10 +70,27 @@ export function zoneCards({ zones }: ArchitectureView, coversOf: (zone: number) 
   }));
 }
 
-/** A minor part. It has no room for a fault's words, so a sign stands before its title. */
+/** A minor part. It has no room for a fault's words, so a sign stands before its title, or in place of a letter. */
 export function chipOf(moment: PicturedMoment<unknown>, node: NodeId, parts: Partial<Card> = {}): Card {
   const card = nodeCard(moment, node, { shape: 'chip', ...parts });
-  return card.isIdle ? { ...card, title: `${card.tone === 'bad' ? '✗' : '‖'} ${card.title}`.trim(), lines: [] } : card;
+  return card.isIdle
+    ? {
+        ...card,
+        title: `${card.tone === 'bad' ? '✗' : '‖'} ${card.title.length > 1 ? card.title : ''}`.trim(),
+        lines: [],
+      }
+    : card;
+}
+
+/** Cards side by side, in no box. */
+export function rowCard(id: string, ids: readonly string[], widths = ids.map(() => 1)): Card {
+  return {
+    id,
+    title: '',
+    shape: 'label',
+    lines: [],
+    grid: filledGrid(widths, [[1, ...ids]]),
+  };
 }
 
 /** The latest records as cells, and free places after them. */

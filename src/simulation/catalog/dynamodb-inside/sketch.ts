@@ -1,0 +1,154 @@
+/** DynamoDB as a teacher would draw it: a lane for each zone down to its replica, above the phases of the leadership. */
+import type { ArchitectureView, Box, Phase, Sketch } from '../../../shared/contract/views/architecture.ts';
+import type { Card } from '../../../shared/contract/views/board.ts';
+import {
+  APPLICATIONS,
+  AUTOADMIN,
+  FIRST_ROUTE,
+  FLEET,
+  METADATA,
+  neighborOf,
+  ROUTERS,
+} from '../../../engine/protocols/dynamodb-inside/layout.ts';
+import { LEASE_WAIT } from '../../../engine/protocols/dynamodb-inside/lease.ts';
+import type { InsideMessage } from '../../../engine/protocols/dynamodb-inside/messages.ts';
+import { StorageNode } from '../../../engine/protocols/dynamodb-inside/storage-node.ts';
+import type { NodeId } from '../../../engine/sim/process.ts';
+import type { PicturedMoment } from '../kit/definition.ts';
+import { boldArrow, filledGrid, idOf, nodeCard, shelfOf, spanning } from '../kit/views/board.ts';
+import { remark } from '../kit/views/network.ts';
+import { boxOf, chipOf, rowCard, sketchOf, ZONE_IDS, zoneCards } from '../kit/views/sketch.ts';
+import { pathOfAttempt } from './paths.ts';
+import { INSIDE_WORDS } from './words.ts';
+
+type Moment = PicturedMoment<InsideMessage>;
+
+export const SHOWN_RECORDS = 3;
+
+const SPARES = FIRST_ROUTE.members.map(neighborOf);
+
+const LABELS: Partial<Record<InsideMessage['type'], string>> = {
+  request: 'request',
+  lookup: 'lookup',
+  forward: 'forward',
+  Accept: 'replicate',
+  result: 'result',
+  refusal: 'refusal',
+  response: '200 OK',
+  error: 'error',
+};
+
+const lanes = ([a, b, c]: readonly string[]): string[] => [a!, '.', b!, b!, '.', c!];
+const [ANA, BEN] = APPLICATIONS.map(idOf) as [string, string];
+const [ROUTER_ROW, REPLICA_ROW, SPARE_ROW] = [ROUTERS, FIRST_ROUTE.members, SPARES].map((nodes) =>
+  lanes(nodes.map(idOf)),
+);
+
+const GRID = filledGrid(
+  [1.35, 2, 0.95, 1, 1, 0.95, 2],
+  [
+    [3, '.', ...spanning(ANA, 3), ...spanning(BEN, 3)],
+    [4],
+    [3, idOf(METADATA), ...ROUTER_ROW!],
+    [4.6],
+    [7.5, idOf(FLEET), ...REPLICA_ROW!],
+    [3.2],
+    [2, idOf(AUTOADMIN), ...SPARE_ROW!],
+    [1.5, '.', ...lanes(ZONE_IDS)],
+    [0.5],
+    [4.8, ...spanning('phases', 7)],
+  ],
+);
+
+/** The lanes need the whole width, so the parts beside them move up to the applications. */
+const NARROW_GRID = filledGrid(
+  [2, 0.3, 1, 1, 0.3, 2],
+  [
+    [3, ...spanning('top', 6)],
+    [3],
+    [2.2, ...ROUTER_ROW!],
+    [3],
+    [6.2, ...REPLICA_ROW!],
+    [2.4],
+    [2, ...SPARE_ROW!],
+    [1.5, ...lanes(ZONE_IDS)],
+    [3.8, ...spanning('phases', 6)],
+  ],
+);
+
+export function sketchOfDynamo(moment: Moment, view: ArchitectureView): Sketch {
+  const stated = (node: NodeId): Partial<Card> => {
+    const { status, remark: state } = boxOf(view, node)!;
+    if (status !== 'up') return {};
+    return { lines: [state!], ...((state!.tone === 'bad' || state!.tone === 'warning') && { tone: state!.tone }) };
+  };
+  const aside = [METADATA, FLEET].filter((node) => boxOf(view, node));
+  const coldRouters = ROUTERS.filter((node) => stated(node).tone === 'warning');
+  return sketchOf(
+    moment,
+    view,
+    {
+      cards: [
+        ...zoneCards(view, (zone) => [idOf(ROUTERS[zone]!), ZONE_IDS[zone]!]),
+        ...[...APPLICATIONS, ...ROUTERS].map((node) => nodeCard(moment, node, stated(node))),
+        ...FIRST_ROUTE.members.map((node) => replicaCard(moment, boxOf(view, node)!)),
+        ...SPARES.map((node) => spareCard(moment, boxOf(view, node)!)),
+        ...aside.map((node) => chipOf(moment, node, stated(node))),
+        chipOf(moment, AUTOADMIN),
+        rowCard('top', [...APPLICATIONS, ...aside, AUTOADMIN].map(idOf), [1.1, 1, ...aside.map(() => 1.35), 0.85]),
+        ...phaseCards(view.phases!),
+      ],
+      leastHeight: 360,
+      grid: GRID,
+      narrowGrid: NARROW_GRID,
+      arrows: coldRouters.map((node) => boldArrow(idOf(node), idOf(METADATA), 'warning', 'cache misses')),
+      messages: { words: INSIDE_WORDS, labelOf: ({ type }) => LABELS[type] },
+    },
+    pathOfAttempt,
+  );
+}
+
+function replicaCard(moment: Moment, { node, status, isLeader, wasLeader, remark: role, items = [] }: Box): Card {
+  const records = items.map(({ text, tone }, column) => ({ text, tone, column }));
+  const shelves = [shelfOf(SHOWN_RECORDS, { records })];
+  if (status !== 'up') return nodeCard(moment, node, { lines: wasLeader ? [remark('was leader')] : [], shelves });
+  return nodeCard(moment, node, {
+    ...(isLeader ? { value: { ...role!, text: `★ ${role!.text}` } } : { lines: [role!] }),
+    ...(role!.tone !== 'plain' && { tone: role!.tone }),
+    ...waitOf(moment, node),
+    shelves,
+  });
+}
+
+/** A successor counts down its wait for the old lease. */
+function waitOf({ simulator: { nodes, now } }: Moment, node: NodeId): Pick<Card, 'timer'> {
+  const { life } = nodes[node]!;
+  if (!(life instanceof StorageNode) || life.member.lease.state.phase !== 'waiting') return {};
+  const until = now + life.member.lease.state.until - life.member.paxos.context.now();
+  return { timer: { from: until - LEASE_WAIT, until } };
+}
+
+function spareCard(moment: Moment, { node, isLeader, remark: role, items }: Box): Card {
+  return chipOf(moment, node, {
+    lines: [isLeader ? { ...role!, text: `★ ${role!.text}` } : role!],
+    ...(items && { tone: 'active' }),
+  });
+}
+
+function phaseCards(phases: readonly Phase[]): Card[] {
+  const cards = phases.map(({ text, tone, duration, outcomes }, place): Card => ({
+    id: `phase${place}`,
+    title: text,
+    value: remark(duration),
+    tone,
+    lines: outcomes.map((each) => ({ ...each, text: `${each.tone === 'good' ? '✓' : '✗'} ${each.text}` })),
+    shape: 'span',
+  }));
+  return [
+    rowCard(
+      'phases',
+      cards.map(({ id }) => id),
+    ),
+    ...cards,
+  ];
+}

@@ -1,0 +1,33 @@
+/** The arrows of a request. Each fleet behind the front ends takes one arrow, however many of its nodes are asked. */
+import type { TracedRequest } from '../../../shared/contract/views/architecture.ts';
+import type { Arrow } from '../../../shared/contract/views/board.ts';
+import { APPLICATIONS, DISKS, INDEX, JOURNAL, WITNESSES } from '../../../engine/protocols/s3-inside/layout.ts';
+import type { NodeId } from '../../../engine/sim/process.ts';
+import { arrow, boldArrow, idOf } from '../kit/views/board.ts';
+import { toneOfAttempt } from '../kit/views/sketch.ts';
+
+const FLEETS = Object.entries({ disks: DISKS, index: INDEX, journal: JOURNAL, witnesses: WITNESSES });
+
+const cardOf = (node: NodeId): string => FLEETS.find(([, nodes]) => nodes.includes(node))?.[0] ?? idOf(node);
+
+export function pathOfRequest({ steps }: TracedRequest): Arrow[] {
+  const last = steps.at(-1)?.attempt ?? 0;
+  const hasAnswer = steps.some(({ arrows: [first] }) => first && WITNESSES.includes(first.sender));
+  return steps.flatMap(({ arrows, attempt, tone, word = '' }): Arrow | [] => {
+    const landed = arrows.filter(({ fate }) => fate !== 'in flight');
+    const [first] = landed;
+    if (!first || attempt < last - 1) return [];
+    const [from, to] = [cardOf(first.sender), cardOf(first.receiver)];
+    if (from === to) return [];
+    const lost = landed.filter(({ fate }) => fate === 'lost').length;
+    if (lost === arrows.length) return boldArrow(from, to, 'bad', '✗ lost', true);
+    if (APPLICATIONS.includes(first.receiver) || from === 'witnesses')
+      return tone === 'warning' ? arrow(from, to, 'bad', `✗ ${word}`) : arrow(from, to, 'good', `✓ ${word}`);
+    if (lost > 0) return boldArrow(from, to, 'warning', `${word}: ${arrows.length - lost} of ${arrows.length}`);
+    // What follows the witnesses' answer is the same in every GET, so it stays in the background.
+    const isUsual = from === 'journal' || (hasAnswer && (to === 'index' || to === 'disks'));
+    return isUsual
+      ? arrow(from, to, 'plain', word)
+      : boldArrow(from, to, toneOfAttempt(attempt - steps[0]!.attempt), word);
+  });
+}

@@ -1,0 +1,46 @@
+/** The object that S3's picture is about, which is that of the latest request, and what the caches have of it. */
+import { newerOf } from '../../../engine/protocols/s3-inside/index-replica.ts';
+import { INDEX } from '../../../engine/protocols/s3-inside/layout.ts';
+import type { InsideMessage, InsideNote } from '../../../engine/protocols/s3-inside/messages.ts';
+import { FrontEnd } from '../../../engine/protocols/s3/front-end.ts';
+import { entriesOn } from '../../../engine/protocols/s3/index-server.ts';
+import type { Entry } from '../../../engine/protocols/s3/messages.ts';
+import type { NodeId } from '../../../engine/sim/process.ts';
+import type { Envelope } from '../../../engine/sim/trace.ts';
+import type { PicturedMoment } from '../kit/definition.ts';
+import { notesUntil } from '../kit/notes.ts';
+
+type Moment = PicturedMoment<InsideMessage>;
+
+export interface Shown {
+  readonly key: string;
+  readonly current: Entry | null;
+}
+
+export function shownAt(moment: Moment): Shown {
+  const latest = notesUntil<InsideNote>(moment).findLast(({ note }) => note.note === 'called')?.note;
+  const key = latest?.note === 'called' ? latest.key : '';
+  const current = INDEX.map((node) => entriesOn(moment.simulator.nodes[node]!.disk)[key] ?? null).reduce(newerOf);
+  return { key, current };
+}
+
+export function cachedBy({ simulator }: Moment, node: NodeId, key: string): Entry | undefined {
+  const { life } = simulator.nodes[node]!;
+  return life instanceof FrontEnd ? life.state.cache[key]?.entry : undefined;
+}
+
+/**
+ * The version that the witnesses have found stale in the latest request, if this front end asked. Its cache is current
+ * again by the end of the request, which would hide what they prevented.
+ */
+export function staleVersionOf(moment: Moment, node: NodeId): number | undefined {
+  const check = notesUntil<InsideNote>(moment).findLast(
+    ({ note }) => note.note === 'cache-checked' || note.note === 'called',
+  );
+  if (check?.node !== node || check.note.note !== 'cache-checked' || check.note.isLatest) return undefined;
+  for (let event = moment.trace.at(check.event); event.cause !== null; event = moment.trace.at(event.cause)) {
+    const message = event.kind === 'send' ? (event.payload as Envelope<InsideMessage>).message : undefined;
+    if (message?.type === 'check') return message.version;
+  }
+  return undefined;
+}

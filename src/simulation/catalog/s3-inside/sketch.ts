@@ -1,0 +1,179 @@
+/** S3 as a teacher would draw it: front ends with their caches, above the metadata's services and the disks. */
+import type { ArchitectureView, Sketch } from '../../../shared/contract/views/architecture.ts';
+import type { Card, Grid, Shelf } from '../../../shared/contract/views/board.ts';
+import {
+  APPLICATIONS,
+  CONFIGURATION,
+  DISKS,
+  FRONT_ENDS,
+  INDEX,
+  JOURNAL,
+  WITNESSES,
+  zoneOf,
+} from '../../../engine/protocols/s3-inside/layout.ts';
+import type { InsideMessage, InsideNote } from '../../../engine/protocols/s3-inside/messages.ts';
+import { chainOn } from '../../../engine/protocols/s3-inside/configuration.ts';
+import { QuorumWitness } from '../../../engine/protocols/s3-inside/witness.ts';
+import { shardOn } from '../../../engine/protocols/s3/shard-store.ts';
+import { ZONE_LETTERS } from '../../../engine/protocols/zones.ts';
+import type { NodeId } from '../../../engine/sim/process.ts';
+import type { PicturedMoment } from '../kit/definition.ts';
+import { notesUntil } from '../kit/notes.ts';
+import { filledGrid, idOf, nodeCard, shelfOf, spanning } from '../kit/views/board.ts';
+import { remark } from '../kit/views/network.ts';
+import { boxOf, chipOf, rowCard, sketchOf, ZONE_IDS, zoneCards } from '../kit/views/sketch.ts';
+import { insideParameters } from './parameters.ts';
+import { pathOfRequest } from './paths.ts';
+import { cachedBy, shownAt, staleVersionOf, type Shown } from './shown.ts';
+import { contentOf, contentOfWrite } from './steps.ts';
+import { uploadsOf } from './uploads.ts';
+import { isSubsystem, summaryOf } from './view.ts';
+import { INSIDE_WORDS } from './words.ts';
+
+type Moment = PicturedMoment<InsideMessage>;
+
+const LABELS: Partial<Record<InsideMessage['type'], string>> = {
+  put: 'PUT',
+  get: 'GET',
+  append: 'new entry',
+  check: 'still current?',
+  response: 'response',
+};
+
+export function sketchOfS3(moment: Moment, view: ArchitectureView): Sketch {
+  const shown = shownAt(moment);
+  const { hasWitness } = insideParameters(moment.values);
+  const minor = moment.simulator.nodes.filter((node) => isSubsystem(node) || node.id === CONFIGURATION);
+  const isCommitted = view.requests.at(-1)?.steps.some(({ isCommit }) => isCommit) ?? false;
+  const latest = shown.current && contentOf(shown.current.data, notesUntil<InsideNote>(moment));
+  return sketchOf(
+    moment,
+    view,
+    {
+      cards: [
+        rowCard('clients', APPLICATIONS.map(idOf)),
+        ...APPLICATIONS.map((node) => nodeCard(moment, node, { lines: [boxOf(view, node)!.remark!] })),
+        rowCard('fronts', FRONT_ENDS.map(idOf)),
+        ...FRONT_ENDS.map((node) => frontEndCard(moment, node, shown)),
+        ...fleetCards(moment, 'index', 'Index', INDEX, {
+          value: remark(latest ? `${moment.nameOf.word(shown.key)} → ${latest}` : 'empty'),
+          ...(isCommitted && { tone: 'good', lines: [remark('✓ commit', 'good')] }),
+        }),
+        ...(hasWitness ? [...journalCards(moment), ...witnessCards(moment, shown)] : []),
+        ...(minor.length > 0
+          ? [
+              rowCard(
+                'minor',
+                minor.map(({ id }) => idOf(id)),
+              ),
+            ]
+          : []),
+        ...minor.map((node) => chipOf(moment, node.id, { lines: isSubsystem(node) ? [remark(summaryOf(node))] : [] })),
+        ...diskCards(moment, view, shown),
+      ],
+      leastHeight: 360,
+      grid: gridOf([1, 0.16, 1, 0.16, 1.2, 0.05, 2.1], hasWitness),
+      narrowGrid: gridOf([1.15, 0.1, 1, 0.1, 1.2, 0, 3.4], hasWitness),
+      messages: { words: INSIDE_WORDS, labelOf: ({ type }) => LABELS[type] },
+    },
+    pathOfRequest,
+  );
+}
+
+function gridOf(columns: number[], hasWitness: boolean): Grid {
+  const metadata = hasWitness ? ['index', '.', 'journal', '.', 'witnesses'] : spanning('index', 5);
+  return filledGrid(columns, [
+    [2.6, ...spanning('clients', 7)],
+    [3.6],
+    [5.8, ...spanning('fronts', 7)],
+    [7],
+    [11, ...metadata, '.', 'disks'],
+    [2, ...spanning('minor', 5), '.', 'disks'],
+  ]);
+}
+
+function frontEndCard(moment: Moment, node: NodeId, shown: Shown): Card {
+  const notes = notesUntil<InsideNote>(moment);
+  const entry = cachedBy(moment, node, shown.key);
+  const replaced = staleVersionOf(moment, node);
+  const isStale = entry !== undefined && entry.data !== shown.current?.data;
+  const records: Omit<Shelf['records'][number], 'column'>[] = [];
+  if (replaced) records.push({ text: contentOfWrite(replaced, notes), tone: 'bad', state: 'void' });
+  if (entry && entry.version !== replaced)
+    records.push({
+      text: contentOf(entry.data, notes),
+      tone: isStale ? 'bad' : replaced ? 'good' : 'plain',
+    });
+  return nodeCard(moment, node, {
+    lines: moment.simulator.nodes[node]!.status === 'up' ? [remark('cache')] : [],
+    ...((isStale || replaced) && {
+      tone: 'warning',
+      lines: [remark(isStale ? 'stale cache' : 'cache was stale', 'warning')],
+    }),
+    shelves: [shelfOf(Math.max(1, records.length), { records: records.map((each, column) => ({ ...each, column })) })],
+  });
+}
+
+/** A service with a replica in each zone. */
+function fleetCards(moment: Moment, id: string, title: string, nodes: readonly NodeId[], parts: Partial<Card>): Card[] {
+  return [
+    { ...rowCard(id, nodes.map(idOf)), title, shape: 'group', ...parts },
+    ...nodes.map((node) => chipOf(moment, node, { title: ZONE_LETTERS[zoneOf(node)]! })),
+  ];
+}
+
+function journalCards(moment: Moment): Card[] {
+  const chain = chainOn(moment.simulator.nodes[CONFIGURATION]!.disk).nodes;
+  return fleetCards(moment, 'journal', 'Journal', JOURNAL, {
+    value: remark(
+      chain.map((node) => ZONE_LETTERS[zoneOf(node)]).join('→'),
+      chain.length < JOURNAL.length ? 'warning' : 'plain',
+    ),
+  });
+}
+
+function witnessCards(moment: Moment, shown: Shown): Card[] {
+  const versions = WITNESSES.map((node) => {
+    const { life } = moment.simulator.nodes[node]!;
+    return life instanceof QuorumWitness ? (life.state.versions[shown.key] ?? 0) : 0;
+  });
+  const version = Math.max(...versions);
+  const value = remark(
+    version > 0 ? `latest: ${contentOfWrite(version, notesUntil<InsideNote>(moment))}` : 'no writes',
+  );
+  return fleetCards(moment, 'witnesses', 'Witnesses', WITNESSES, {
+    value,
+    ...(FRONT_ENDS.some((node) => staleVersionOf(moment, node)) && { tone: 'active' }),
+  });
+}
+
+/** Each disk shows the number of its shard of each upload, in the order and the colors of the legend above. */
+function diskCards(moment: Moment, view: ArchitectureView, { key, current }: Shown): Card[] {
+  const uploads = uploadsOf(key, current, moment);
+  const inZone = (zone: number): NodeId[] => DISKS.filter((node) => zoneOf(node) === zone);
+  const disk = (node: NodeId): Card => {
+    const { name, disk: store } = moment.simulator.nodes[node]!;
+    const records = uploads.flatMap(({ data, standing: { tone } }, column) => {
+      const shard = shardOn(store, data);
+      return shard ? { column, text: String(shard.place + 1), tone } : [];
+    });
+    return chipOf(moment, node, {
+      title: name.toUpperCase(),
+      shelves: [shelfOf(Math.max(1, uploads.length), { records })],
+    });
+  };
+  return [
+    {
+      id: 'disks',
+      title: 'Disks',
+      shape: 'group',
+      lines: uploads.map(({ content, standing }) => ({ ...standing, text: `${content}: ${standing.text}` })),
+      grid: filledGrid(
+        [1.25, 1, 1, 1],
+        ZONE_IDS.map((id, zone) => [1, id, ...inZone(zone).map(idOf)]),
+      ),
+    },
+    ...zoneCards(view, (zone) => [ZONE_IDS[zone]!, idOf(inZone(zone).at(-1)!)]),
+    ...DISKS.map(disk),
+  ];
+}
