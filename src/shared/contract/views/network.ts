@@ -96,8 +96,8 @@ export type NetworkTable = v.InferOutput<typeof NetworkTable>;
 /** A rule applied to the values in the picture: what a node checks, and what it then does. */
 const Reasoning = v.object({
   title: v.string(),
-  /** What may be the case, side by side above the lines, each with what follows from it. */
-  cases: v.exactOptional(v.array(v.object({ text: v.string(), consequence: v.string() }))),
+  /** What may have happened, above the lines: each a chain of events, with what follows from it. */
+  cases: v.exactOptional(v.array(v.object({ events: v.array(Remark), consequence: v.string() }))),
   /** A good one is a check that passes, a bad one is a check that fails, and an active one is what follows. */
   lines: v.array(Remark),
   /** Whether it holds beyond its step, and so stays once the clock moves on. */

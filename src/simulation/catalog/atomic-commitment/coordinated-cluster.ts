@@ -13,6 +13,7 @@ import {
   describeParticipant,
   doubtOf,
   heardBy,
+  inquiriesOf,
   recordCells,
   recordTable,
   standingOf,
@@ -34,12 +35,18 @@ interface CoordinatedOptions<Message> extends Pick<NetworkOptions<Message>, 'wor
 
 /** Two pasts fit what the participants have seen, and each rules out one way forward. */
 const BLOCKED: Reasoning = {
-  title: 'What did the coordinator log?',
+  title: 'A participant can’t tell these apart',
   cases: [
-    { text: 'It logged “commit”', consequence: 'Aborting alone would be wrong' },
-    { text: 'It logged nothing', consequence: 'Committing alone would be wrong' },
+    {
+      events: [remark('votes arrive'), remark('logs commit', 'good'), remark('crash', 'bad')],
+      consequence: 'Then aborting alone would be wrong',
+    },
+    {
+      events: [remark('crash', 'bad'), remark('votes are lost'), remark('no commit', 'warning')],
+      consequence: 'Then committing alone would be wrong',
+    },
   ],
-  lines: [remark('They can’t tell, so they wait. No other transaction gets their locks', 'active')],
+  lines: [remark('In both, it voted yes and heard nothing. So it waits, and keeps its locks', 'active')],
   isLasting: true,
 };
 
@@ -73,7 +80,11 @@ export function coordinatedCluster<Message extends CommitMessage>(
     subject &&
     nodes[subject.coordinator]!.status === 'crashed' &&
     tiers[1].every(doubtOf) &&
-    tiers[1].some((node) => options.isBlocked(node, subject.transaction));
+    inquiriesOf(
+      moment,
+      tiers[1].map(({ id }) => id),
+      subject.transaction,
+    ) > 0;
   return networkView<Message>(moment, {
     words,
     labelOf,

@@ -8,7 +8,7 @@ import type { Envelope, EventId } from '../../../engine/sim/trace.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { counted } from '../kit/format.ts';
 import { arrivalAt, type Noted } from '../kit/notes.ts';
-import { latestIndexes, remark } from '../kit/views/network.ts';
+import { commitBar, latestIndexes, remark } from '../kit/views/network.ts';
 import { abbreviateCommand, abbreviateEntry } from './format.ts';
 import { termOn } from './view.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
@@ -36,13 +36,9 @@ export function logTable(moment: Moment, notes: readonly Noted<RaftNote>[]): Net
     const repair = repairOf(id, notes, moment);
     const cells = indexes.map((index) => {
       const cell = cellOf(server, index, commitIndex, leader, moment);
-      return (
-        cell && {
-          ...cell,
-          ...(index === repair?.index && repair.dropped && { replaces: repair.dropped }),
-          ...(isCurrent(server, index) && { isCurrent: true }),
-        }
-      );
+      if (!isCurrent(server, index))
+        return cell && { ...cell, ...(index === repair?.index && repair.dropped && { replaces: repair.dropped }) };
+      return cell && { ...cell, isCurrent: true, ...(repair?.step === moment.step && comparisonAt(index, repair)) };
     });
     const missing = server === leader ? missingCommit(server, servers, indexes) : undefined;
     if (missing) verdicts.push(remark(`✗ ${name} leads without committed entry ${missing}`, 'bad'));
@@ -54,7 +50,7 @@ export function logTable(moment: Moment, notes: readonly Noted<RaftNote>[]): Net
       node: id,
       ...(life instanceof RaftServer && life.state.role !== 'follower' && { hue: life.state.currentTerm }),
       cells,
-      ...(commitIndex >= Math.max(1, indexes[0]! - 1) && { bar: commitIndex - indexes[0]! + 1 }),
+      ...commitBar(commitIndex, indexes),
     };
   });
   // The verdicts follow all the logs, which so keep their places.
@@ -145,11 +141,18 @@ function missingCommit(leader: Server, servers: readonly Server[], indexes: read
 }
 
 interface Repair {
+  readonly step: number;
   readonly index: number;
   /** The command that stood at that index, if it's known. */
   readonly dropped: string | undefined;
   /** As in "2 conflicting entries". */
   readonly count: string;
+}
+
+/** In the step of a repair, the two entries that were compared with the leader's say how that came out. */
+function comparisonAt(index: number, repair: Repair): Pick<Cell, 'footnote'> {
+  if (index > repair.index) return {};
+  return { footnote: index < repair.index ? '✓ match' : `✗ was ${repair.dropped ?? 'different'}` };
 }
 
 /** It stays until the server's next append. */
@@ -163,6 +166,7 @@ function repairOf(server: number, notes: readonly Noted<RaftNote>[], moment: Mom
   const { first: index, truncated } = last.note;
   const earlier = appendBefore(last.event, index);
   return {
+    step: moment.trace.stepOf(last.event),
     index,
     dropped: earlier && commandStoredBy(earlier.event, index, moment),
     count: counted(truncated, 'conflicting entry', 'conflicting entries'),

@@ -63,19 +63,22 @@ function ofStep(server: Server, moment: Moment): Reasoning | undefined {
     };
   const commit = notes.committed;
   if (commit?.role === 'leader') return ofCommit(server, commit.last, moment);
-  const { state, log, elections } = server.life;
-  if (state.role === 'candidate' && message?.type === 'RequestVoteReply')
-    return {
-      title: `${name} counts its votes`,
-      lines: [remark(`Only ${share(server, elections.state.votes, moment)} so far`, 'bad'), WAITS],
-    };
+  const { state, log } = server.life;
+  if (state.role === 'candidate' && message?.type === 'RequestVoteReply') return ofCount(server, moment);
   const isCounting = notes.appended || (message?.type === 'AppendEntriesReply' && message.success);
   if (state.role !== 'leader' || !isCounting || log.lastIndex === state.commitIndex) return undefined;
   // A majority alone doesn't commit an entry of an earlier term.
   if (log.lastTerm !== currentTerm) return undefined;
   return {
     title: `${name} counts the copies of entry ${log.lastIndex}`,
-    lines: [remark(`Only on ${share(server, holdersOf(server.life, log.lastIndex), moment)} so far`, 'bad'), WAITS],
+    lines: [remark(`Only ${share(server, holdersOf(server.life, log.lastIndex), moment)} so far`, 'bad'), WAITS],
+  };
+}
+
+function ofCount(candidate: Server, moment: Moment): Reasoning {
+  return {
+    title: `${moment.nameOf(candidate.id)} counts its votes`,
+    lines: [remark(`Only ${share(candidate, candidate.life.elections.state.votes, moment)} so far`, 'bad'), WAITS],
   };
 }
 
@@ -122,9 +125,13 @@ function ofAppend(
   if (!stepsDown && !mismatch && !append) return undefined;
   const stored = append && entries.slice(append.first - prevLogIndex - 1).map((each) => abbreviateEntry(each, nameOf));
   const lines = [
-    remark(`${nameOf(from)} leads term ${term}${stepsDown ? `, so ${nameOf(follower.id)} steps down` : ''}`, 'good'),
+    (stepsDown || !append?.truncated) &&
+      remark(`${nameOf(from)} leads term ${term}${stepsDown ? `, so ${nameOf(follower.id)} steps down` : ''}`, 'good'),
     entryAt(follower, prevLogIndex)?.term === prevLogTerm &&
-      remark(`Entry ${prevLogIndex} matches: T${prevLogTerm} in both logs`, 'good'),
+      remark(
+        `Entry ${prevLogIndex} matches: T${prevLogTerm} in both logs${append?.truncated ? `. If it didn’t, ${nameOf(from)} would try an earlier one` : ''}`,
+        'good',
+      ),
     mismatch && remark(`It lacks the leader’s entry ${mismatch.index}`, 'bad'),
     mismatch && remark('It rejects the message, and the leader goes back', 'active'),
     append &&
@@ -142,7 +149,7 @@ function ofCommit(leader: Server, index: number, moment: Moment): Reasoning | un
   return {
     title: `${moment.nameOf(leader.id)} counts the copies of entry ${index}`,
     lines: [
-      remark(`${share(leader, holdersOf(leader.life, index), moment)} have it`, 'good'),
+      remark(`${share(leader, holdersOf(leader.life, index), moment)} have confirmed it`, 'good'),
       check(entry.term === currentTerm, 'It’s from the leader’s own term', 'It’s from an earlier term'),
       remark('The leader commits it', 'active'),
     ],
@@ -167,6 +174,10 @@ function ofTimers(moment: Moment): Reasoning {
       ],
     };
   const leftover = simulator.messagesInFlight().find(({ message }) => message.type === 'AppendEntries');
+  const candidate = simulator.nodes
+    .filter((node) => isServer(node))
+    .find(({ life }) => life.state.role === 'candidate');
+  if (!latest && candidate) return ofCount(candidate, moment);
   if (!latest && !leftover) return ofRace(moment);
   return {
     title: 'Election timers',

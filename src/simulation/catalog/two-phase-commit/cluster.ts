@@ -16,8 +16,11 @@ export function twoPhaseCluster(moment: PicturedMoment<TwoPhaseMessage>): Networ
     isBlocked({ id }, transaction) {
       const isKnown = nodes.slice(coordinators).some((peer) => outcomeOf(standingOf(peer, transaction)) !== null);
       const isOrphaned = nodes[subjectOf(moment, transaction)!.coordinator]!.status === 'crashed';
-      // Until its timeout, a participant is only waiting for a decision that may be on its way.
-      return inquiriesOf(moment, [id], transaction) > (isOrphaned && !isKnown ? 0 : 1);
+      const isAsking = moment.simulator
+        .messagesInFlight()
+        .some(({ from, message }) => from === id && message.type === 'inquiry');
+      // A participant is only waiting until it has asked for the decision in vain.
+      return inquiriesOf(moment, [id], transaction) > (isOrphaned && !isKnown && !isAsking ? 0 : 1);
     },
   });
 }

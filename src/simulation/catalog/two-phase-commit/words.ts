@@ -133,7 +133,7 @@ export const TWO_PHASE_WORDS = wordsFrom<TwoPhaseMessage, TwoPhaseNote>({
               mohan('3'),
             ]
           : [
-              `If ${receiver} knows the decision, it says so. If it hasn't voted, it aborts ${transaction}. If it is in doubt too, it can't help.`,
+              `A peer that is in doubt too stays silent. ${receiver} can help only if it knows the decision, or hasn't voted on ${transaction}.`,
               bernstein('7.4'),
             ],
     },

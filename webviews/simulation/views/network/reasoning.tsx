@@ -8,10 +8,17 @@ export function Checks({ reasoning: { title, cases, lines, isLasting } }: { read
       <strong>{title}</strong>
       {cases && (
         <div class="network-cases">
-          {cases.map(({ text, consequence }) => (
-            <span key={text}>
-              <b>{text}</b> {consequence}
-            </span>
+          {cases.map(({ events, consequence }) => (
+            <div key={consequence}>
+              <p>
+                {events.map(({ text, tone }) => (
+                  <b key={text} data-tone={tone}>
+                    {text}
+                  </b>
+                ))}
+              </p>
+              {consequence}
+            </div>
           ))}
         </div>
       )}

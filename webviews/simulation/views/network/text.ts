@@ -48,7 +48,7 @@ function describeTable({ title, columns, rows }: NetworkTable): string[] {
 
 function describeReasoning({ title, cases = [], lines }: Reasoning): string {
   const parts = [
-    ...cases.map(({ text, consequence }) => `${text}, ${consequence}`),
+    ...cases.map(({ events, consequence }) => `${events.map(({ text }) => text).join(' → ')}: ${consequence}`),
     ...lines.map(({ text, tone }) => `${SIGNS[tone]} ${text}`),
   ];
   return `${title}: ${parts.join('; ')}`;

@@ -1,6 +1,13 @@
 /** Builds the network view. A simulation describes its nodes and names its messages, and this adds the faults. */
 import type { Remark } from '../../../../shared/contract/views/cluster.ts';
-import type { Flight, NetworkNode, NetworkView, Reasoning, Tally } from '../../../../shared/contract/views/network.ts';
+import type {
+  Flight,
+  NetworkNode,
+  NetworkView,
+  Reasoning,
+  TableRow,
+  Tally,
+} from '../../../../shared/contract/views/network.ts';
 import type { Node } from '../../../../engine/sim/node.ts';
 import { waitsAtNode } from '../../../../engine/sim/objections.ts';
 import type { Micros } from '../../../../engine/sim/time.ts';
@@ -181,4 +188,10 @@ export function latestIndexes(last: number): number[] {
   const end = Math.max(MIN_INDEXES, last + 1);
   const length = Math.min(MAX_INDEXES, end);
   return Array.from({ length }, (_, offset) => end - length + 1 + offset);
+}
+
+/** The bar after a log's last committed entry, to spread into its row, unless that lies before the indexes shown. */
+export function commitBar(commitIndex: number, indexes: readonly number[]): Pick<TableRow, 'bar'> {
+  const bar = commitIndex - indexes[0]! + 1;
+  return commitIndex > 0 && bar >= 0 ? { bar: Math.min(bar, indexes.length) } : {};
 }

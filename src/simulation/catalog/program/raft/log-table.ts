@@ -2,7 +2,7 @@
 import type { Cell, NetworkTable, TableRow } from '../../../../shared/contract/views/network.ts';
 import type { Node } from '../../../../engine/sim/node.ts';
 import type { NameOf } from '../../kit/definition.ts';
-import { latestIndexes, remark } from '../../kit/views/network.ts';
+import { commitBar, latestIndexes, remark } from '../../kit/views/network.ts';
 import { entryAt, lengthOf, logOf, raftStateOf, type Log } from './state.ts';
 
 const LONGEST_COMMAND = 9;
@@ -33,8 +33,7 @@ export function logTable(
       node: server.id,
       ...(state && state.role !== 'follower' && { hue: state.term }),
       cells,
-      ...(commitIndex !== undefined &&
-        commitIndex >= Math.max(1, indexes[0]! - 1) && { bar: Math.min(commitIndex - indexes[0]! + 1, cells.length) }),
+      ...commitBar(commitIndex ?? 0, indexes),
       ...(verdict && { verdict }),
     };
   };
