@@ -30,6 +30,7 @@ const SIGNS: readonly (readonly [sign: string, meaning: string])[] = [
   ['Slots and a line', 'The votes or copies so far. The node can go on once they reach the line'],
   ['Dashed outline', 'The node has crashed or is paused'],
   ['Capsule on an arrow', 'A message. The blue one belongs to this step, and a red one was lost'],
+  ['Dot on an arrow', 'How far a message has come. The rest of its way is dotted'],
   ['Small dot', 'A routine message, such as a heartbeat'],
   ['Red dashed line', 'A partition, or a link that is cut. With an arrowhead, only that direction is'],
   ['Amber dashed line', 'A message that is held up, or a link whose latency, loss or order has changed'],

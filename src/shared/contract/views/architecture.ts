@@ -104,7 +104,7 @@ export type Sketch = v.InferOutput<typeof Sketch>;
 /** A stretch of the run in which the service's availability didn't change, such as the wait for an election. */
 const Phase = v.object({
   ...Remark.entries,
-  duration: v.string(),
+  duration: v.number(),
   /** How its latest requests turned out. */
   outcomes: v.array(Remark),
 });

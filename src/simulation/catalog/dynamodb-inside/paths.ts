@@ -1,16 +1,47 @@
 /** The arrows of one attempt: down to a replica, across to its peers, and back up. */
 import type { TracedRequest } from '../../../shared/contract/views/architecture.ts';
 import type { Arrow } from '../../../shared/contract/views/board.ts';
-import { APPLICATIONS, ROUTERS } from '../../../engine/protocols/dynamodb-inside/layout.ts';
+import { APPLICATIONS, ROUTERS, STORAGE_NODES } from '../../../engine/protocols/dynamodb-inside/layout.ts';
+import type { InsideNote } from '../../../engine/protocols/dynamodb-inside/messages.ts';
+import type { Noted } from '../kit/notes.ts';
 import { arrow, boldArrow, idOf } from '../kit/views/board.ts';
 import { hopsOf } from '../kit/views/sketch.ts';
 
-export function pathOfAttempt(request: TracedRequest): Arrow[] {
+/** A retry is drawn with the way down of the first attempt, which shows where that failed. */
+export function pathOfAttempt(
+  request: TracedRequest,
+  all: readonly TracedRequest[],
+  notes: readonly Noted<InsideNote>[],
+): Arrow[] {
+  const calls = notes.flatMap(({ event, node, note }) =>
+    note.note === 'called' && event <= request.id ? { event, node, attempt: note.attempt } : [],
+  );
+  const { node: client, attempt } = calls.at(-1)!;
+  if (attempt === 1) return arrowsOf(request);
+  const began = calls.findLast((call) => call.node === client && call.attempt === 1)!;
+  const first = all.find(({ id }) => id === began.event);
+  const failed = (first ? arrowsOf(first) : [])
+    .filter(({ from, isBold }) => isBold && [client, ...ROUTERS].map(idOf).includes(from))
+    .map((each): Arrow => ({ ...each, tone: 'bad' }));
+  const retry = arrowsOf(request).map((each) =>
+    each.from === idOf(client) ? { ...each, text: `attempt ${attempt}` } : each,
+  );
+  return [...failed, ...retry];
+}
+
+function arrowsOf(request: TracedRequest): Arrow[] {
   return hopsOf(request).flatMap(({ sender, receiver, tone, word, isLost }): Arrow | [] => {
     if (word === undefined) return [];
     const [from, to] = [idOf(sender), idOf(receiver)];
     const isReply = APPLICATIONS.includes(receiver) || (ROUTERS.includes(receiver) && !APPLICATIONS.includes(sender));
-    if (isLost) return (isReply ? arrow : boldArrow)(from, to, 'bad', '✗ lost', true);
+    if (isLost)
+      return (isReply ? arrow : boldArrow)(
+        from,
+        to,
+        'bad',
+        isReply ? '✗ lost' : STORAGE_NODES.includes(sender) ? '✗ no ack' : '✗ no reply',
+        true,
+      );
     if (!isReply) return boldArrow(from, to, 'active', word);
     return tone === 'warning' ? arrow(from, to, 'bad', `✗ ${word}`) : arrow(from, to, 'good', `✓ ${word}`);
   });

@@ -4,9 +4,8 @@ import type { Remark } from '../../../shared/contract/views/cluster.ts';
 import { FIRST_ROUTE } from '../../../engine/protocols/dynamodb-inside/layout.ts';
 import type { InsideMessage, InsideNote } from '../../../engine/protocols/dynamodb-inside/messages.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
-import { MILLISECOND, SECOND, type Micros } from '../../../engine/sim/time.ts';
+import type { Micros } from '../../../engine/sim/time.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
-import { formatDuration } from '../kit/format.ts';
 import { notesUntil } from '../kit/notes.ts';
 
 /** A whole failover, with the phase before it. */
@@ -36,7 +35,7 @@ export function phasesOfLeadership(moment: PicturedMoment<InsideMessage>): Phase
     const { leader, outcomes } = stretches.at(-1)!;
     if (note === null || note.note === 'lease-expired' || note.note === 'preempted') {
       if (node === leader) begin(at, null, 'No leader', 'bad');
-    } else if (note.note === 'elected') begin(at, node, 'Lease wait', 'warning');
+    } else if (note.note === 'elected') begin(at, node, 'Waiting out the old lease', 'warning');
     else if (note.note === 'takes-over') begin(at, node, `${nameOf(node)} leads`, 'good');
     else if (note.note === 'called')
       failures.set(node, () => outcomes.push({ text: `attempt ${note.attempt}`, tone: 'bad' }));
@@ -50,13 +49,7 @@ export function phasesOfLeadership(moment: PicturedMoment<InsideMessage>): Phase
   return stretches.slice(-MAX_PHASES).map(({ from, text, tone, outcomes }, place, shown) => ({
     text,
     tone,
-    duration: roughly((shown[place + 1]?.from ?? simulator.now) - from),
+    duration: (shown[place + 1]?.from ?? simulator.now) - from,
     outcomes: outcomes.slice(-MAX_OUTCOMES),
   }));
-}
-
-/** The last phase grows with every frame, and more digits would flicker. */
-function roughly(duration: Micros): string {
-  const unit = duration < 10 * SECOND ? 100 * MILLISECOND : SECOND;
-  return formatDuration(Math.round(duration / unit) * unit);
 }

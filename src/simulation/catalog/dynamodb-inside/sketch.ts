@@ -11,10 +11,12 @@ import {
   ROUTERS,
 } from '../../../engine/protocols/dynamodb-inside/layout.ts';
 import { LEASE_WAIT } from '../../../engine/protocols/dynamodb-inside/lease.ts';
-import type { InsideMessage } from '../../../engine/protocols/dynamodb-inside/messages.ts';
+import type { InsideMessage, InsideNote } from '../../../engine/protocols/dynamodb-inside/messages.ts';
 import { StorageNode } from '../../../engine/protocols/dynamodb-inside/storage-node.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
+import { SECOND } from '../../../engine/sim/time.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
+import { notesUntil } from '../kit/notes.ts';
 import { boldArrow, filledGrid, idOf, nodeCard, shelfOf, spanning } from '../kit/views/board.ts';
 import { remark } from '../kit/views/network.ts';
 import { boxOf, chipOf, rowCard, sketchOf, ZONE_IDS, zoneCards } from '../kit/views/sketch.ts';
@@ -72,7 +74,7 @@ const NARROW_GRID = filledGrid(
     [2.4],
     [2, ...SPARE_ROW!],
     [1.5, ...lanes(ZONE_IDS)],
-    [3.8, ...spanning('phases', 6)],
+    [4.6, ...spanning('phases', 6)],
   ],
 );
 
@@ -104,7 +106,7 @@ export function sketchOfDynamo(moment: Moment, view: ArchitectureView): Sketch {
       arrows: coldRouters.map((node) => boldArrow(idOf(node), idOf(METADATA), 'warning', 'cache misses')),
       messages: { words: INSIDE_WORDS, labelOf: ({ type }) => LABELS[type] },
     },
-    pathOfAttempt,
+    (request) => pathOfAttempt(request, view.requests, notesUntil<InsideNote>(moment)),
   );
 }
 
@@ -139,15 +141,18 @@ function phaseCards(phases: readonly Phase[]): Card[] {
   const cards = phases.map(({ text, tone, duration, outcomes }, place): Card => ({
     id: `phase${place}`,
     title: text,
-    value: remark(duration),
+    value: remark(`${(duration / SECOND).toFixed(1)} s`),
     tone,
     lines: outcomes.map((each) => ({ ...each, text: `${each.tone === 'good' ? '✓' : '✗'} ${each.text}` })),
     shape: 'span',
   }));
+  // The strip is to scale, as far as a short phase keeps room for its words.
+  const widths = phases.map(({ duration }) => Math.min(2, Math.max(1.3, duration / SECOND)));
   return [
     rowCard(
       'phases',
       cards.map(({ id }) => id),
+      widths,
     ),
     ...cards,
   ];

@@ -10,9 +10,19 @@ const FLEETS = Object.entries({ disks: DISKS, index: INDEX, journal: JOURNAL, wi
 
 const cardOf = (node: NodeId): string => FLEETS.find(([, nodes]) => nodes.includes(node))?.[0] ?? idOf(node);
 
-export function pathOfRequest({ steps }: TracedRequest): Arrow[] {
+/** A GET that finds its cache stale is drawn with the PUT that made it so, in place of its usual reads. */
+export function pathOfRequest(request: TracedRequest, all: readonly TracedRequest[]): Arrow[] {
+  const own = arrowsOf(request);
+  if (!own.some(({ from, tone }) => from === 'witnesses' && tone === 'bad')) return own;
+  const write = all.findLast(({ id, steps }) => id < request.id && steps.some(({ isCommit }) => isCommit));
+  const earlier = (write ? arrowsOf(write) : [])
+    .filter(({ to }) => to !== 'disks' && !APPLICATIONS.map(idOf).includes(to))
+    .map(({ from, to, text }, place) => boldArrow(from, to, 'good', place === 0 ? `earlier: ${text}` : text));
+  return [...earlier, ...own.filter(({ to, tone }) => tone === 'warning' || (to !== 'index' && to !== 'disks'))];
+}
+
+function arrowsOf({ steps }: TracedRequest): Arrow[] {
   const last = steps.at(-1)?.attempt ?? 0;
-  const hasAnswer = steps.some(({ arrows: [first] }) => first && WITNESSES.includes(first.sender));
   return steps.flatMap(({ arrows, attempt, tone, word = '' }): Arrow | [] => {
     const landed = arrows.filter(({ fate }) => fate !== 'in flight');
     const [first] = landed;
@@ -24,9 +34,7 @@ export function pathOfRequest({ steps }: TracedRequest): Arrow[] {
     if (APPLICATIONS.includes(first.receiver) || from === 'witnesses')
       return tone === 'warning' ? arrow(from, to, 'bad', `✗ ${word}`) : arrow(from, to, 'good', `✓ ${word}`);
     if (lost > 0) return boldArrow(from, to, 'warning', `${word}: ${arrows.length - lost} of ${arrows.length}`);
-    // What follows the witnesses' answer is the same in every GET, so it stays in the background.
-    const isUsual = from === 'journal' || (hasAnswer && (to === 'index' || to === 'disks'));
-    return isUsual
+    return from === 'journal'
       ? arrow(from, to, 'plain', word)
       : boldArrow(from, to, toneOfAttempt(attempt - steps[0]!.attempt), word);
   });

@@ -76,7 +76,7 @@ export function sketchOfS3(moment: Moment, view: ArchitectureView): Sketch {
       narrowGrid: gridOf([1.15, 0.1, 1, 0.1, 1.2, 0, 3.4], hasWitness),
       messages: { words: INSIDE_WORDS, labelOf: ({ type }) => LABELS[type] },
     },
-    pathOfRequest,
+    (request) => pathOfRequest(request, view.requests),
   );
 }
 
@@ -124,11 +124,9 @@ function fleetCards(moment: Moment, id: string, title: string, nodes: readonly N
 
 function journalCards(moment: Moment): Card[] {
   const chain = chainOn(moment.simulator.nodes[CONFIGURATION]!.disk).nodes;
+  const letters = chain.map((node) => ZONE_LETTERS[zoneOf(node)]).join('→');
   return fleetCards(moment, 'journal', 'Journal', JOURNAL, {
-    value: remark(
-      chain.map((node) => ZONE_LETTERS[zoneOf(node)]).join('→'),
-      chain.length < JOURNAL.length ? 'warning' : 'plain',
-    ),
+    lines: [chain.length < JOURNAL.length ? remark(`chain ${letters}`, 'warning') : remark('orders writes')],
   });
 }
 
@@ -152,20 +150,20 @@ function diskCards(moment: Moment, view: ArchitectureView, { key, current }: Sho
   const uploads = uploadsOf(key, current, moment);
   const inZone = (zone: number): NodeId[] => DISKS.filter((node) => zoneOf(node) === zone);
   const disk = (node: NodeId): Card => {
-    const { name, disk: store } = moment.simulator.nodes[node]!;
+    const { disk: store } = moment.simulator.nodes[node]!;
     const records = uploads.flatMap(({ data, standing: { tone } }, column) => {
       const shard = shardOn(store, data);
       return shard ? { column, text: String(shard.place + 1), tone } : [];
     });
     return chipOf(moment, node, {
-      title: name.toUpperCase(),
+      title: '',
       shelves: [shelfOf(Math.max(1, uploads.length), { records })],
     });
   };
   return [
     {
       id: 'disks',
-      title: 'Disks',
+      title: 'Shards on disks',
       shape: 'group',
       lines: uploads.map(({ content, standing }) => ({ ...standing, text: `${content}: ${standing.text}` })),
       grid: filledGrid(

@@ -37,9 +37,9 @@ export function describeBox(box: Box): string {
   return [box.name, ...(remarks ? [`(${remarks})`] : []), ...items.map(inBrackets)].join(' ');
 }
 
-function describePhase({ text, duration, outcomes }: Phase): string {
+function describePhase({ text, outcomes }: Phase): string {
   const results = outcomes.map((each) => `[${each.text} ${each.tone === 'good' ? 'succeeded' : 'failed'}]`);
-  return [`${text} (${duration})`, ...results].join(' ');
+  return [text, ...results].join(' ');
 }
 
 export function faultOf({ status, wasLeader }: Box): Remark | undefined {

@@ -70,7 +70,7 @@ export function linesOf(
         arrow.isBold &&
         arrow.isDashed &&
         Math.hypot(way.end.x - way.start.x, way.end.y - way.start.y) < SHORTEST_LABELED;
-      const asides = isReturn ? [beside] : isShort ? [beside + 6, -beside - 6, 0] : [0, 13, -13, 26, -26];
+      const asides = isReturn ? [beside, beside + 13] : isShort ? [beside + 6, -beside - 6, 0] : [0, 13, -13, 26, -26];
       const label = arrow.text ? freePlace(way, width, asides, taken, room) : null;
       if (label) taken.push(label);
       return { ...way, arrow, label, isCovered: messagesOn(arrow).length > 0 };
