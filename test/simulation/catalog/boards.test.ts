@@ -35,7 +35,7 @@ describe('the board of a saga', () => {
   it('keeps what the orchestrator knows apart from what a service did', async () => {
     const words = await wordsAfter(saga('c1 does "buy" wait 25ms crash orchestrator'));
     assert.match(words, /^Charge: waiting…$/m);
-    assert.match(words, /^payment: 1 charge/m);
+    assert.match(words, /^payment: paid once/m);
   });
 
   it('marks a second charge only if the retry isn’t recognized', async () => {

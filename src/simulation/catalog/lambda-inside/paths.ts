@@ -2,6 +2,7 @@
 import type { TracedRequest } from '../../../shared/contract/views/architecture.ts';
 import type { Arrow } from '../../../shared/contract/views/board.ts';
 import {
+  ASSIGNERS,
   CALLER,
   FRONT_ENDS,
   ORIGIN,
@@ -61,8 +62,9 @@ export function pathOfOrder(
       ? boldArrow(from, cell, toneOfAttempt(hop.attempt), 'charge')
       : boldArrow(from, cell, 'bad', 'charge again');
   };
+  // A front end gets over a silent assignment node by itself.
   const silences = own.flatMap(({ node, note }) =>
-    note.note === 'timed-out' && (node === CALLER || FRONT_ENDS.includes(node))
+    note.note === 'timed-out' && (node === CALLER || FRONT_ENDS.includes(node)) && !ASSIGNERS.includes(note.peer)
       ? arrow(idOf(note.peer), idOf(node), 'bad', '✗ no reply', true)
       : [],
   );

@@ -1,31 +1,17 @@
 /** Lambda as a teacher would draw it: a lane for each zone from the shop down to its charges, and the helpers aside. */
 import type { ArchitectureView, Sketch } from '../../../shared/contract/views/architecture.ts';
-import type { Card, Grid, Shelf } from '../../../shared/contract/views/board.ts';
-import { Assigner } from '../../../engine/protocols/lambda-inside/assigner.ts';
-import { Counting } from '../../../engine/protocols/lambda-inside/counting.ts';
+import type { Card, Grid } from '../../../shared/contract/views/board.ts';
 import { chargesIn } from '../../../engine/protocols/lambda-inside/customer.ts';
-import {
-  ASSIGNERS,
-  CACHES,
-  CALLER,
-  COUNTING,
-  FRONT_ENDS,
-  JOURNAL,
-  ORIGIN,
-  PAYMENTS,
-  PLACEMENT,
-  WORKERS,
-} from '../../../engine/protocols/lambda-inside/fleet.ts';
+import { CALLER, FRONT_ENDS, PAYMENTS, WORKERS } from '../../../engine/protocols/lambda-inside/fleet.ts';
 import { orderOf, type InvokeMessage, type InvokeNote } from '../../../engine/protocols/lambda-inside/messages.ts';
 import { Worker } from '../../../engine/protocols/lambda-inside/worker.ts';
-import { ZONE_LETTERS } from '../../../engine/protocols/zones.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { notesUntil } from '../kit/notes.ts';
 import { filledGrid, idOf, nodeCard, shelfOf, spanning } from '../kit/views/board.ts';
 import { remark } from '../kit/views/network.ts';
-import { cellsOf, chipOf, sketchOf, ZONE_IDS, zoneCards } from '../kit/views/sketch.ts';
-import { invokeSettings } from './parameters.ts';
+import { cellsOf, hopsOf, sketchOf, ZONE_IDS, zoneCards } from '../kit/views/sketch.ts';
+import { helperCards, HELPERS } from './helpers.ts';
 import { CHARGE_CELLS, pathOfOrder } from './paths.ts';
 import { stateOf } from './view.ts';
 import { INVOKE_WORDS } from './words.ts';
@@ -49,17 +35,17 @@ const LABELS: Partial<Record<InvokeMessage['type'], string>> = {
 };
 
 function gridOf(aside: number): Grid {
-  const lanes = (nodes: readonly NodeId[]): string[] => ['helpers', ...nodes.map(idOf)];
+  const lanes = (nodes: readonly NodeId[]): string[] => [HELPERS, ...nodes.map(idOf)];
   return filledGrid(
     [aside, 1, 1, 1],
     [
-      [4, 'helpers', ...spanning(idOf(CALLER), 3)],
-      [4.5, 'helpers'],
-      [1, 'helpers', ...ZONE_IDS],
+      [4, HELPERS, ...spanning(idOf(CALLER), 3)],
+      [4.5, HELPERS],
+      [1, HELPERS, ...ZONE_IDS],
       [3.5, ...lanes(FRONT_ENDS)],
-      [6, 'helpers'],
+      [6, HELPERS],
       [7.5, ...lanes(WORKERS)],
-      [6, 'helpers'],
+      [6, HELPERS],
       [6.5, idOf(PAYMENTS), ...CHARGE_CELLS],
     ],
   );
@@ -71,8 +57,13 @@ export function sketchOfLambda(moment: Moment, view: ArchitectureView): Sketch {
   const orders = view.requests
     .slice(-SHOWN_ORDERS)
     .map(({ title, result }) =>
-      result ? remark(`${title}: ${result.text}`, result.tone) : remark(`${title}: waiting`),
+      result
+        ? remark(`${title}: ${result.text}`, result.tone)
+        : remark(`calls the function for ${title.toLowerCase()}`),
     );
+  const hops = view.requests.slice(-1).flatMap(hopsOf);
+  const hasCharged = (worker: NodeId): boolean =>
+    hops.some(({ sender, receiver, isLost }) => sender === worker && receiver === PAYMENTS && !isLost);
   return sketchOf(
     moment,
     view,
@@ -81,21 +72,22 @@ export function sketchOfLambda(moment: Moment, view: ArchitectureView): Sketch {
         ...zoneCards(view, (zone) => [ZONE_IDS[zone]!, idOf(WORKERS[zone]!)]),
         nodeCard(moment, CALLER, { lines: orders }),
         ...FRONT_ENDS.map((node) => nodeCard(moment, node)),
-        ...WORKERS.map((node) => workerCard(moment, node)),
+        ...WORKERS.map((node) => workerCard(moment, node, hasCharged(node))),
         ...paymentCards(moment, charges),
         ...helperCards(moment),
       ],
-      grid: gridOf(0.9),
-      narrowGrid: gridOf(1.25),
+      grid: gridOf(0.72),
+      narrowGrid: gridOf(1.2),
       messages: { words: INVOKE_WORDS, labelOf: ({ type }) => LABELS[type] },
     },
     (request) => pathOfOrder(request, notes, charges),
   );
 }
 
-function workerCard(moment: Moment, node: NodeId): Card {
+function workerCard(moment: Moment, node: NodeId, hasCharged: boolean): Card {
   const { life } = moment.simulator.nodes[node]!;
-  if (!(life instanceof Worker)) return nodeCard(moment, node);
+  if (!(life instanceof Worker))
+    return nodeCard(moment, node, { lines: hasCharged ? [remark('after the charge', 'bad')] : [] });
   const { vms, starts, executions } = life.state;
   const ready = Array.from(vms, (vm) => {
     const [call] = [...executions].find(([, execution]) => execution.vm === vm) ?? [];
@@ -137,91 +129,4 @@ function paymentCards(moment: Moment, charges: readonly number[]): Card[] {
     }),
     ...cellsOf(CHARGE_CELLS, entries),
   ];
-}
-
-/** The services that admit a call and find it a microVM. The payload passes none of them. */
-function helperCards(moment: Moment): Card[] {
-  const { hasJournal, loadsOnDemand } = invokeSettings(moment.values);
-  const group = (id: string, title: string, rows: readonly (readonly string[])[]): Card => ({
-    id,
-    title,
-    shape: 'chip',
-    lines: [],
-    grid: filledGrid(
-      rows[0]!.map(() => 1),
-      rows.map((row) => [1, ...row]),
-    ),
-  });
-  const caches = CACHES.map((nodes, zone): Card[] => [
-    { id: `caches${zone}`, title: ZONE_LETTERS[zone]!, shape: 'label', lines: [] },
-    ...nodes.map((node) =>
-      chipOf(moment, node, { title: '', tone: stateOf(moment.simulator.nodes[node]!).remark?.tone ?? 'plain' }),
-    ),
-  ]);
-  const [counting, journal, placement, origin] = [COUNTING, JOURNAL, PLACEMENT, ORIGIN].map(idOf) as [
-    string,
-    string,
-    string,
-    string,
-  ];
-  return [
-    {
-      id: 'helpers',
-      title: '',
-      shape: 'label',
-      lines: [],
-      grid: filledGrid(
-        [1, 1.3],
-        [
-          [4.5, counting, counting],
-          [7, 'assigners', 'assigners'],
-          [1.8, hasJournal ? journal : placement, placement],
-          loadsOnDemand ? [6, 'caches', 'caches'] : [6],
-          [1.8, origin, origin],
-        ],
-      ),
-    },
-    countingCard(moment),
-    group(
-      'assigners',
-      hasJournal ? 'Assignment' : 'Worker managers',
-      ASSIGNERS.map((node) => [idOf(node)]),
-    ),
-    ...ASSIGNERS.map((node, zone) => assignerCard(moment, node, ZONE_LETTERS[zone]!)),
-    ...[...(hasJournal ? [JOURNAL] : []), PLACEMENT, ORIGIN].map((node) => chipOf(moment, node)),
-    ...(loadsOnDemand
-      ? [
-          group(
-            'caches',
-            'Chunk cache',
-            caches.map((row) => row.map(({ id }) => id)),
-          ),
-          ...caches.flat(),
-        ]
-      : []),
-  ];
-}
-
-/** A place for each unit of the concurrency quota. */
-function countingCard(moment: Moment): Card {
-  const { life } = moment.simulator.nodes[COUNTING]!;
-  if (!(life instanceof Counting)) return chipOf(moment, COUNTING);
-  const { quota } = invokeSettings(moment.values);
-  const { size } = life.state.calls;
-  const tone = size < quota ? 'active' : 'bad';
-  const records: Shelf['records'] = Array.from({ length: size }, (_, column) => ({ column, text: '', tone }));
-  return chipOf(moment, COUNTING, {
-    lines: [remark(`concurrency ${size}/${quota}`, size < quota ? 'plain' : 'bad')],
-    shelves: [shelfOf(Math.max(quota, size), { records })],
-  });
-}
-
-function assignerCard(moment: Moment, node: NodeId, letter: string): Card {
-  const { life } = moment.simulator.nodes[node]!;
-  if (!(life instanceof Assigner)) return chipOf(moment, node, { title: letter });
-  const known = [...life.state.vms.keys()];
-  return chipOf(moment, node, {
-    title: life.role === 'leader' ? `★ ${letter}` : letter,
-    lines: known.length === 0 ? [] : [remark(`knows ${known.length > 2 ? known.length : known.join(', ')}`)],
-  });
 }

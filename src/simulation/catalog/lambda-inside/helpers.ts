@@ -1,0 +1,105 @@
+/** The side of Lambda's sketch: the services that admit a call and find it a microVM. The payload passes none of them. */
+import type { Card, Shelf } from '../../../shared/contract/views/board.ts';
+import { Assigner } from '../../../engine/protocols/lambda-inside/assigner.ts';
+import { Counting } from '../../../engine/protocols/lambda-inside/counting.ts';
+import {
+  ASSIGNERS,
+  CACHES,
+  COUNTING,
+  JOURNAL,
+  ORIGIN,
+  PLACEMENT,
+} from '../../../engine/protocols/lambda-inside/fleet.ts';
+import type { InvokeMessage } from '../../../engine/protocols/lambda-inside/messages.ts';
+import { ZONE_LETTERS } from '../../../engine/protocols/zones.ts';
+import type { PicturedMoment } from '../kit/definition.ts';
+import { filledGrid, idOf, shelfOf } from '../kit/views/board.ts';
+import { remark } from '../kit/views/network.ts';
+import { chipOf } from '../kit/views/sketch.ts';
+import { invokeSettings } from './parameters.ts';
+import { stateOf } from './view.ts';
+
+type Moment = PicturedMoment<InvokeMessage>;
+
+export const HELPERS = 'helpers';
+
+export function helperCards(moment: Moment): Card[] {
+  const { hasJournal, loadsOnDemand } = invokeSettings(moment.values);
+  const [counting, journal, placement, origin] = [idOf(COUNTING), idOf(JOURNAL), idOf(PLACEMENT), idOf(ORIGIN)];
+  return [
+    {
+      id: HELPERS,
+      title: '',
+      shape: 'label',
+      lines: [],
+      grid: filledGrid(
+        [1, 1.3],
+        [
+          [3.5, counting, counting],
+          [0.5],
+          [1.5, 'finding', 'finding'],
+          [3.5, 'assigners', 'assigners'],
+          [2, hasJournal ? journal : placement, placement],
+          loadsOnDemand ? [5, 'caches', 'caches'] : [5],
+          [2, origin, origin],
+          [2],
+        ],
+      ),
+    },
+    countingCard(moment),
+    { id: 'finding', title: '', shape: 'label', lines: [remark('To find a microVM:')] },
+    ...assignerCards(moment, hasJournal ? 'Assignment' : 'Worker managers'),
+    ...[...(hasJournal ? [JOURNAL] : []), PLACEMENT, ORIGIN].map((node) => chipOf(moment, node)),
+    ...(loadsOnDemand ? cacheCards(moment) : []),
+  ];
+}
+
+function groupOf(id: string, title: string, rows: readonly (readonly Card[])[]): Card[] {
+  const grid = filledGrid(
+    rows[0]!.map(() => 1),
+    rows.map((row) => [1, ...row.map((card) => card.id)]),
+  );
+  return [{ id, title, shape: 'chip', lines: [], grid }, ...rows.flat()];
+}
+
+/** A place for each unit of the concurrency quota. */
+function countingCard(moment: Moment): Card {
+  const { life } = moment.simulator.nodes[COUNTING]!;
+  if (!(life instanceof Counting)) return chipOf(moment, COUNTING);
+  const { quota } = invokeSettings(moment.values);
+  const { size } = life.state.calls;
+  const tone = size < quota ? 'active' : 'bad';
+  const records: Shelf['records'] = Array.from({ length: size }, (_, column) => ({ column, text: '', tone }));
+  return chipOf(moment, COUNTING, {
+    lines: [remark(`concurrency ${size}/${quota}`, size < quota ? 'plain' : 'bad')],
+    shelves: [shelfOf(Math.max(quota, size), { records })],
+  });
+}
+
+/** What each node knows only matters while they differ, as after a crash. */
+function assignerCards(moment: Moment, title: string): Card[] {
+  const lives = ASSIGNERS.map((node) => moment.simulator.nodes[node]!.life).map((life) =>
+    life instanceof Assigner ? life : undefined,
+  );
+  const known = lives.map((life) => life && [...life.state.vms.keys()]);
+  const differ = new Set(known.map((vms) => vms?.join())).size > 1;
+  const chips = ASSIGNERS.map((node, zone) => {
+    const vms = (differ && known[zone]) || [];
+    return chipOf(moment, node, {
+      title: `${lives[zone]?.role === 'leader' ? '★ ' : ''}${ZONE_LETTERS[zone]}`,
+      lines: vms.length > 0 ? [remark(`has ${vms.length > 1 ? vms.length : vms[0]}`, 'good')] : [],
+    });
+  });
+  return groupOf('assigners', title, [chips]);
+}
+
+/** A row of nodes for each zone. */
+function cacheCards(moment: Moment): Card[] {
+  const rows = CACHES.map((nodes, zone): Card[] => [
+    { id: `caches${zone}`, title: ZONE_LETTERS[zone]!, shape: 'label', lines: [] },
+    ...nodes.map((node) =>
+      chipOf(moment, node, { title: '', tone: stateOf(moment.simulator.nodes[node]!).remark?.tone ?? 'plain' }),
+    ),
+  ]);
+  return groupOf('caches', 'Chunk cache', rows);
+}
