@@ -125,19 +125,25 @@ describe('the grader', () => {
       );
     });
 
+    /** Signals the child once the endless case has begun. A signal that came sooner would leave it to run into the limit. */
+    async function outcomeAfter(signal: NodeJS.Signals): Promise<Verdict['outcome']> {
+      const { promise: begun, resolve } = Promise.withResolvers<void>();
+      const running = grader.grade(request(ENDLESS, `'it': (t) => t.learner.call('run'),`), {
+        onEvent: ({ kind }) => void (kind === 'case-started' && resolve()),
+      });
+      await begun;
+      const [pid] = await childProcesses();
+      process.kill(pid!, signal);
+      return (await running).outcome;
+    }
+
     it('a killed process as a crash', async () => {
-      const running = grade(ENDLESS, three, LONG);
-      const [pid] = await untilChildProcesses((count) => count === 1);
-      process.kill(pid ?? 0, 'SIGKILL');
-      const { outcome } = await running;
+      const outcome = await outcomeAfter('SIGKILL');
       assert.match(outcome.kind === 'crashed' ? outcome.message : '', /ended unexpectedly \(signal SIGKILL\)/);
     });
 
-    it('an interruption as the end of the time, even if the process has no handler for it just then', async () => {
-      const running = grade(ENDLESS, `'it': (t) => t.learner.call('run'),`, LONG);
-      const [pid] = await untilChildProcesses((count) => count === 1);
-      process.kill(pid!, 'SIGINT');
-      assert.equal((await running).outcome.kind, 'timed-out');
+    it('an interruption as the end of the time', async () => {
+      assert.equal((await outcomeAfter('SIGINT')).kind, 'timed-out');
     });
 
     it('when it is cancelled, before and during a run', async () => {
