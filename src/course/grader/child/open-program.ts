@@ -1,12 +1,14 @@
 /** Makes the learner's code ready to run, in whatever language it is written. */
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import type { Sandbox } from '../job/sandbox.ts';
 import type { Job } from '../messages.ts';
 import { compileProgram } from '../realm/context-runtime.ts';
 import { processProgram, ProgramEnded } from '../realm/program-runtime.ts';
 import type { Program } from '../realm/runtime.ts';
 import { openLineExchange } from './line-exchange.ts';
 import { Repeated } from './repeatable.ts';
+import { stoppable } from './stop.ts';
 
 export interface OpenProgram {
   readonly program: Program;
@@ -16,6 +18,8 @@ export interface OpenProgram {
   readonly debugPort?: number | undefined;
   /** Finds out whether it behaves the same in every run, if it might not. */
   readonly repeated?: Repeated;
+  /** Makes a call in which that process is to stop its debugger. */
+  readonly stopIn?: Sandbox['stopIn'];
   close(): void;
 }
 
@@ -32,8 +36,10 @@ export function openProgram(
     const { pid, read, exchange, close } = openLineExchange(command, script);
     const files = new Map(sources.map(({ path }) => [join(command.folder, path), path]));
     // Under a debugger, each case runs only once.
-    if (root !== null)
-      return { program: processProgram(exchange, entry, files), pid, debugPort: portIn(read()), close };
+    if (root !== null) {
+      const { marking, stopIn } = stoppable(exchange);
+      return { program: processProgram(marking, entry, files), pid, debugPort: portIn(read()), stopIn, close };
+    }
     const repeated = new Repeated();
     return { program: processProgram(repeated.watch(exchange), entry, files), pid, repeated, close };
   }

@@ -19,7 +19,7 @@ import { checkRepeats } from './repeat-check.ts';
 export function openSandbox(job: Job, onProgram: (pid: number, debugPort: number | undefined) => void): Sandbox {
   // The grader interrupts the child at the limit. If the grader is gone, the child ends the run itself.
   const end = job.seconds === null ? null : performance.now() + longestRun(job.seconds, 2 * PATIENCE.alone) * 1_000;
-  const { program: opened, pid, debugPort, repeated, close } = openProgram(job);
+  const { program: opened, pid, debugPort, repeated, stopIn, close } = openProgram(job);
   const program =
     job.program || job.memory === null
       ? opened
@@ -47,6 +47,7 @@ export function openSandbox(job: Job, onProgram: (pid: number, debugPort: number
       return isOver;
     },
     watchRejections,
+    ...(stopIn && { stopIn }),
     ...(repeated && { checkRepeats: (...run) => checkRepeats(repeated, program, ...run) }),
     close() {
       close();

@@ -4,8 +4,25 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Sandbox } from '../job/sandbox.ts';
 import type { Job } from '../messages.ts';
+import type { Exchange } from '../realm/program-runtime.ts';
 
-/** A program in another language has a debugger of its own, which this process can't reach. */
+/** A program in another language has a debugger of its own, which only it can reach. So its event says where to stop. */
+export function stoppable(exchange: Exchange): Pick<Sandbox, 'stopIn'> & { readonly marking: Exchange } {
+  let stops = false;
+  return {
+    marking(line) {
+      const marked = stops ? `${line.slice(0, -1)},"stop":true}` : line;
+      stops = false;
+      return exchange(marked);
+    },
+    stopIn(_, call) {
+      stops = true;
+      return call();
+    },
+  };
+}
+
+/** For TypeScript, this process sets a breakpoint itself. */
 export function stoppingFor({ root, program }: Job): Pick<Sandbox, 'stopIn'> {
   if (root === null || program) return {};
   // Only a child that is being debugged may use the inspector.

@@ -6,7 +6,7 @@ import { commandId } from '../commands.ts';
 import { requireComputer } from '../computer.ts';
 import { inBackground } from '../errors.ts';
 import type { VsCode } from '../host.ts';
-import { DEBUGGERS, TYPESCRIPT_DEBUGGER } from './debuggers.ts';
+import { debuggerFor } from './debuggers.ts';
 import type { Debugging } from './run.ts';
 
 /**
@@ -19,7 +19,7 @@ export function debugging(vscode: VsCode, log: vscode.LogOutputChannel, failed?:
     const { l10n, extensions } = vscode;
     requireComputer(vscode, l10n.t('Debugging'));
     if (folder.scheme !== 'file') throw new UserError(l10n.t('Only exercises in a folder on disk can be debugged.'));
-    const chosen = language ? DEBUGGERS[language.id] : TYPESCRIPT_DEBUGGER;
+    const chosen = debuggerFor(language);
     const extension = chosen?.extensions.map((id) => extensions.getExtension(id)).find((each) => each !== undefined);
     if (!chosen || !extension) {
       const message = chosen

@@ -8,6 +8,8 @@ export interface EditorDebugger {
   readonly extensions: readonly [string, ...string[]];
   /** Asks the extension for the program or package that has to run with the learner's code. */
   readonly toolOf?: (api: unknown) => Promise<string | undefined>;
+  /** Whether a run can make it stop in the failing call. Java and Go give a program no way to do that. */
+  readonly stopsInCall?: true;
   /** Creates the configuration with which VS Code attaches. @param root the learner's folder */
   readonly attach: (
     address: DebugAddress,
@@ -26,6 +28,7 @@ interface GoTools {
 export const TYPESCRIPT_DEBUGGER: EditorDebugger = {
   title: 'JavaScript Debugger',
   extensions: ['ms-vscode.js-debug', 'ms-vscode.js-debug-nightly'],
+  stopsInCall: true,
   attach: ({ host, port }) => ({
     type: 'node',
     address: host,
@@ -39,6 +42,7 @@ export const DEBUGGERS: Readonly<Record<string, EditorDebugger>> = {
   python: {
     title: 'Python Debugger',
     extensions: ['ms-python.debugpy'],
+    stopsInCall: true,
     toolOf: async (api) => {
       const debugpy = await (api as PythonDebugger).debug.getDebuggerPackagePath();
       return debugpy && path.dirname(debugpy);
@@ -71,3 +75,8 @@ export const DEBUGGERS: Readonly<Record<string, EditorDebugger>> = {
     }),
   },
 };
+
+/** @param language undefined for TypeScript */
+export function debuggerFor(language: { readonly id: string } | undefined): EditorDebugger | undefined {
+  return language ? DEBUGGERS[language.id] : TYPESCRIPT_DEBUGGER;
+}

@@ -19,6 +19,7 @@ import { wordingFor } from '../exercises/pack-content.ts';
 import type { Rounds } from '../exercises/rounds.ts';
 import { saveSources } from '../exercises/sources.ts';
 import type { VsCode } from '../host.ts';
+import { debuggerFor } from './debuggers.ts';
 import type { FailingRuns } from './failing-runs.ts';
 import type { ExerciseItems, GradableCopy } from './items.ts';
 import { hasFailingRun, MESSAGE_CONTEXT } from './messages.ts';
@@ -167,7 +168,7 @@ async function grade(
     const asked = { ...request, ...only };
     const debug = await debugging?.(run, copy, request.language, stop);
     // A rehearsal without the debugger finds the number of the call in which the test fails.
-    const canStop = debug && only && !only.replay && !request.language;
+    const canStop = debug && only && !only.replay && debuggerFor(request.language)?.stopsInCall;
     const rehearsal = canStop ? await grader.grade(asked, { signal: stop.signal }) : undefined;
     const stopAt = rehearsal?.cases[0]?.callCount;
     const verdict = await grader.grade(asked, debug ? { ...options, debug: { ...debug, stopAt } } : options);

@@ -75,6 +75,10 @@ def call(event: dict[str, Any]) -> dict[str, Any]:
         if event.get("optional"):
             return {}
         raise AttributeError(f"There is no {'function' if on is None else 'method'} {name}.")
+    if "stop" in event:
+        from . import debugger
+
+        debugger.stop_in(target)
     return outcome(invoke(target, event["values"]), event, _returns_nothing(getattr(target, "__func__", target)))
 
 

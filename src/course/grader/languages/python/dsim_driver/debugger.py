@@ -1,13 +1,14 @@
-"""Waits for a debugger before anything of the solution runs."""
+"""Waits for a debugger before anything of the solution runs, and stops it in a call."""
 
 from __future__ import annotations
 
 import contextlib
+import inspect
 import os
 import sys
 import time
 import types
-from typing import Iterator
+from typing import Any, Callable, Iterator
 
 
 def wait(packages: str) -> None:
@@ -20,6 +21,20 @@ def wait(packages: str) -> None:
         _, port = debugpy.listen(("127.0.0.1", 0))
     os.write(1, f"Waiting for a debugger at 127.0.0.1:{port}\n".encode())
     debugpy.wait_for_client()
+
+
+def stop_in(function: Callable[..., Any]) -> None:
+    """Stops at the first statement of the function's next call. That of a coroutine runs later, in its task."""
+    import pydevd  # It comes with debugpy, whose own `breakpoint()` can only stop in its caller.
+
+    code = getattr(inspect.unwrap(function), "__code__", None)
+
+    def watch(frame: types.FrameType, event: str, _: Any) -> None:
+        if event == "call" and frame.f_code is code:
+            sys.setprofile(None)
+            pydevd.settrace(suspend=True, trace_only_current_thread=True, stop_at_frame=frame)
+
+    sys.setprofile(watch)
 
 
 @contextlib.contextmanager
