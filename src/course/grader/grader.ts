@@ -126,7 +126,11 @@ class ProcessGrader implements Grader {
     builder: EventSink,
   ): Promise<GradingOutcome> {
     const { signal, debug } = options;
+    const { cores = 1 } = this.options;
     if (this.disposed || signal?.aborted) return { kind: 'cancelled' };
+    const kind: ChildKind = { memory: debug ? null : request.limits.memory, startsPrograms: Boolean(request.language) };
+    // Children take about as long to start as the code takes to compile.
+    if (!debug) this.fillSpares(kind, Math.min(cores, parts.length));
     const preparing = prepare(request, {
       programBuilder: this.programBuilder,
       onSlowMachine: this.options.onSlowMachine ?? ON_SLOW_MACHINE,
@@ -142,10 +146,9 @@ class ProcessGrader implements Grader {
     }
     if ('outcome' in prepared) return this.disposed ? { kind: 'cancelled' } : prepared.outcome;
     const { job } = prepared;
-    const kind: ChildKind = { memory: job.memory, startsPrograms: job.program !== null };
     /** Children that have run a part. Their code is compiled by now, so they run the next part faster than new ones. */
     const used: Spare[] = [];
-    const sideBySide = new SideBySide(parts, this.options.cores ?? 1, options, (part, sink, stopped) =>
+    const sideBySide = new SideBySide(parts, cores, options, (part, sink, stopped) =>
       runWithSecondTry(part, sink, (open, events, isSecond) => {
         const patience = isSecond ? PATIENCE.alone : PATIENCE.usual;
         const supervision = { signal: stopped, debug, patience, limits: debug ? undefined : request.limits };
@@ -156,7 +159,8 @@ class ProcessGrader implements Grader {
         return isSecond ? this.turns.alone(work) : this.turns.together(work);
       }),
     );
-    const follow = sideBySide.follow.bind(sideBySide);
+    const needsAll = request.isolated && !job.untilFailure && cores > 1;
+    const follow = (needsAll ? sideBySide.followLongestFirst : sideBySide.follow).bind(sideBySide);
     try {
       if (request.isolated) return await runIsolated(parts, job.untilFailure, builder, follow);
       return await runParts(parts, builder, follow);
@@ -295,9 +299,16 @@ class ProcessGrader implements Grader {
 
   private keepWarm(kind: ChildKind): void {
     const wanted = Math.min(this.options.cores ?? 1, MAX_WARM);
-    const ready = this.spares.filter((spare) => isSame(spare.kind, kind)).length;
-    if (this.disposed || this.options.warm === false || ready >= wanted) return;
-    this.keep({ child: this.spawn(kind, false), kind, runs: 0 });
+    if (this.disposed || this.options.warm === false) return;
+    this.fillSpares(kind, Math.min(this.sparesOf(kind) + 1, wanted));
+  }
+
+  private fillSpares(kind: ChildKind, count: number): void {
+    while (this.sparesOf(kind) < count) this.keep({ child: this.spawn(kind, false), kind, runs: 0 });
+  }
+
+  private sparesOf(kind: ChildKind): number {
+    return this.spares.filter((spare) => isSame(spare.kind, kind)).length;
   }
 
   /** The next run is usually of the same kind. Children of other kinds are ended. */

@@ -48,32 +48,45 @@ export class SideBySide {
     return begun.outcome;
   }
 
+  /**
+   * Like `follow`, for a caller that needs only the whole verdict. After the first part, which shows whether the code
+   * runs at all, its core also takes the longest parts first. The short ones then keep every core busy until the end.
+   */
+  async followLongestFirst(part: Part, sink: EventSink): Promise<GradingOutcome> {
+    while (this.hasWork && this.waiting.includes(part)) await this.runAhead();
+    return this.follow(part, sink);
+  }
+
   /** Cancels the parts that the caller hasn't asked for, and waits for their end. */
   async stop(): Promise<void> {
     this.stopping.abort();
     await Promise.all(this.otherCores);
   }
 
-  /** Takes urgent parts first, and then those from the end, where an exercise has its longest cases. */
   private async workAhead(): Promise<void> {
+    while (this.hasWork) await this.runAhead();
+  }
+
+  private get hasWork(): boolean {
+    return this.waiting.length > 0 && !this.signal.aborted;
+  }
+
+  /** Runs an urgent part, or else the last one, because an exercise has its longest cases at the end. */
+  private async runAhead(): Promise<void> {
     const isUrgent = (id: string): boolean => this.urgent?.cases.includes(id) ?? false;
-    while (!this.signal.aborted) {
-      const urgent = this.waiting.findIndex((each) => each.some(isUrgent));
-      const part = urgent < 0 ? this.waiting.pop() : this.waiting.splice(urgent, 1)[0];
-      if (!part) return;
-      const events: GradeEvent[] = [];
-      const handleEvent = (event: GradeEvent): void => {
-        const sink = this.sinks.get(part);
-        if (sink) return sink.handleEvent(event);
-        events.push(event);
-        if (event.kind === 'case-ended' && isUrgent(event.result.id))
-          this.urgent?.onResult(withShortTexts(event.result));
-      };
-      const outcome = this.run(part, { handleEvent }, this.signal);
-      this.begun.set(part, { outcome, events });
-      // The caller gets the error when it asks for this part.
-      await outcome.catch(() => undefined);
-    }
+    const urgent = this.waiting.findIndex((each) => each.some(isUrgent));
+    const part = urgent < 0 ? this.waiting.pop()! : this.waiting.splice(urgent, 1)[0]!;
+    const events: GradeEvent[] = [];
+    const handleEvent = (event: GradeEvent): void => {
+      const sink = this.sinks.get(part);
+      if (sink) return sink.handleEvent(event);
+      events.push(event);
+      if (event.kind === 'case-ended' && isUrgent(event.result.id)) this.urgent?.onResult(withShortTexts(event.result));
+    };
+    const outcome = this.run(part, { handleEvent }, this.signal);
+    this.begun.set(part, { outcome, events });
+    // The caller gets the error when it asks for this part.
+    await outcome.catch(() => undefined);
   }
 }
 

@@ -42,7 +42,7 @@ async function played(input: string): Promise<string[]> {
     log.push(
       isOn('flags')
         ? args
-            .slice(0, -1)
+            .filter((each) => each !== import.meta.filename)
             .join(' ')
             .replace(import.meta.dirname, '<folder>')
         : `start child ${id}`,

@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import { restoreClassNames } from '../../../src/course/grader/inspect.ts';
 import { request, sourceGrader } from './support.ts';
 
 describe('everyday TypeScript', () => {
@@ -44,9 +43,5 @@ describe('everyday TypeScript', () => {
         'a1 return: f(9) throws Error: late',
       ],
     );
-  });
-
-  it('has its values written alike in Node 20', () => {
-    assert.equal(restoreClassNames('Object(1) [ Object(0) [Map] {} ]'), '[ Map(0) {} ]');
   });
 });

@@ -7,7 +7,7 @@ import type { GradeOptions, GradingOutcome } from '../../../src/course/grader/ve
 const COMPLETED: GradingOutcome = { kind: 'completed' };
 
 /** Runs the cases a to d, each as a part that prints while it loads, and ends when the test says so. */
-function running(cores: number, options: GradeOptions = {}) {
+function running(cores: number, options: GradeOptions = {}, follow = 'follow') {
   const parts = [...'abcd'].map((id) => [id]);
   const begun: string[] = [];
   const heard: string[] = [];
@@ -24,7 +24,7 @@ function running(cores: number, options: GradeOptions = {}) {
     return outcome;
   });
   const handleEvent = (event) => event.kind !== 'case-started' && heard.push(event.text ?? event.result.id);
-  const outcome = runParts(parts, { handleEvent }, (part, sink) => sideBySide.follow(part, sink));
+  const outcome = runParts(parts, { handleEvent }, (part, sink) => sideBySide[follow](part, sink));
   const end = async (ids: string, how = COMPLETED) => {
     for (const id of ids) {
       ends.get(id)!(how);
@@ -41,6 +41,14 @@ describe('parts that run side by side', () => {
     await end('d');
     assert.deepEqual([begun.slice(2), heard], [['c'], ['loaded']]);
     await end('abc');
+    assert.deepEqual([await outcome, begun.length, heard], [COMPLETED, 4, ['loaded', ...'abcd']]);
+  });
+
+  it('can all be taken from the end after the first, and are still reported in their order', async () => {
+    const { begun, heard, end, outcome } = running(2, {}, 'followLongestFirst');
+    await end('a');
+    assert.deepEqual(begun, ['d', 'a', 'c']);
+    await end('cbd');
     assert.deepEqual([await outcome, begun.length, heard], [COMPLETED, 4, ['loaded', ...'abcd']]);
   });
 

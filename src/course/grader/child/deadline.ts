@@ -1,6 +1,9 @@
 import { createContext, Script } from 'node:vm';
 import { TimeUp } from '../realm/time-up.ts';
 
+const script = new Script('work()');
+const context = createContext({ work: undefined });
+
 /**
  * Runs synchronous work until it ends, the time is over or the process is interrupted.
  * @param seconds null for no limit
@@ -9,7 +12,8 @@ import { TimeUp } from '../realm/time-up.ts';
 export function withDeadline(work: () => void, seconds: number | null): void {
   if (seconds === null) return work();
   try {
-    new Script('work()').runInContext(createContext({ work }), {
+    context['work'] = work;
+    script.runInContext(context, {
       timeout: Math.max(1, Math.ceil(seconds * 1_000)),
       breakOnSigint: true,
     });
@@ -18,5 +22,7 @@ export function withDeadline(work: () => void, seconds: number | null): void {
     throw code === 'ERR_SCRIPT_EXECUTION_TIMEOUT' || code === 'ERR_SCRIPT_EXECUTION_INTERRUPTED'
       ? new TimeUp('The work timed out.')
       : error;
+  } finally {
+    context['work'] = undefined;
   }
 }

@@ -4,29 +4,42 @@ import { decode } from '../realm/wire.ts';
 import type { Call, Thrown } from './api.ts';
 import { ExpectationError } from './failures.ts';
 
-/** A task as a test sees it. @param name of the called function @param wait lets time pass until the task ends */
-export function createCall<Value>(task: Task, name: string, wait: () => void): Call<Value> {
-  return {
-    wait,
-    get state() {
-      return task.settled?.kind ?? 'pending';
-    },
-    get isAwaited() {
-      return task.isAwaited;
-    },
-    get value() {
-      const { settled } = task;
-      if (!settled)
-        throw new ExpectationError(`${name} has not settled yet: its promise is still pending.`, { at: name });
-      return valueOf<Value>(settled);
-    },
-    get error() {
-      return task.settled?.kind === 'threw' ? thrownBy(task.settled.error) : undefined;
-    },
-    whenReturned(done) {
-      task.whenSettled((settled) => done(valueOf<Value>(settled)));
-    },
-  };
+/** A task as a test sees it. */
+export class TaskCall<Value> implements Call<Value> {
+  readonly wait: () => void;
+  private readonly task: Task;
+  private readonly name: string;
+
+  /** @param name of the called function @param wait lets time pass until the task ends */
+  constructor(task: Task, name: string, wait: () => void) {
+    this.task = task;
+    this.name = name;
+    this.wait = wait;
+  }
+
+  get state(): Call['state'] {
+    return this.task.settled?.kind ?? 'pending';
+  }
+
+  get isAwaited(): boolean {
+    return this.task.isAwaited;
+  }
+
+  get value(): Value {
+    const { name } = this;
+    const { settled } = this.task;
+    if (!settled)
+      throw new ExpectationError(`${name} has not settled yet: its promise is still pending.`, { at: name });
+    return valueOf<Value>(settled);
+  }
+
+  get error(): Thrown | undefined {
+    const { settled } = this.task;
+    return settled?.kind === 'threw' ? thrownBy(settled.error) : undefined;
+  }
+
+  readonly whenReturned = (done: (value: Value) => void): void =>
+    this.task.whenSettled((settled) => done(valueOf<Value>(settled)));
 }
 
 /**

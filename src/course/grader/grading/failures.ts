@@ -1,4 +1,4 @@
-import { inspectValue } from '../inspect.ts';
+import { inspect } from 'node:util';
 import { GradingError } from '../realm/grading-error.ts';
 import { LearnerError } from '../realm/learner-error.ts';
 
@@ -61,5 +61,5 @@ export function reasonOf(failure: unknown, aside = /\d+/g): string | undefined {
 export function show(value: unknown): string {
   return typeof value === 'string'
     ? value
-    : inspectValue(value, { depth: 8, breakLength: 80, maxArrayLength: 50, maxStringLength: 1_000 });
+    : inspect(value, { depth: 8, breakLength: 80, maxArrayLength: 50, maxStringLength: 1_000 });
 }

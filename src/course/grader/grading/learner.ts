@@ -3,7 +3,7 @@ import type { Life } from '../realm/life.ts';
 import type { Task } from '../realm/task.ts';
 import { HeldRef, MachineRef } from '../realm/wire.ts';
 import type { Call, Held, Learner, LearnerObject } from './api.ts';
-import { createCall } from './calls.ts';
+import { TaskCall } from './calls.ts';
 import type { CreatedObject } from './journal-entry.ts';
 import type { Journal } from './journal.ts';
 
@@ -47,7 +47,7 @@ function asSeen(values: readonly unknown[]): readonly unknown[] {
 
 /** @param task its value is the handle */
 function createHeld<Value>(place: Place, life: Life, task: Task, name: string): Held<Value> {
-  const valueOf = <Result>(read: Task): Result => createCall<Result>(read, name, () => place.wait(read, name)).value;
+  const valueOf = <Result>(read: Task): Result => new TaskCall<Result>(read, name, () => place.wait(read, name)).value;
   const handle = valueOf<number>(task);
   return new HeldRef(handle, () => valueOf<Value>(life.held(handle)));
 }
@@ -76,7 +76,7 @@ function createObject(
       const name = `${className}.${property}`;
       place.called(name);
       const task = life.get(handle, property);
-      return createCall<Value>(task, name, () => place.wait(task, name)).value;
+      return new TaskCall<Value>(task, name, () => place.wait(task, name)).value;
     },
   };
 }
@@ -98,7 +98,7 @@ function createCallers(
       journal?.end(call, settled);
       if (settled.kind === 'threw') place.threw?.(settled.error, prefix + name);
     });
-    return createCall<Value>(task, prefix + name, () => place.wait(task, prefix + name));
+    return new TaskCall<Value>(task, prefix + name, () => place.wait(task, prefix + name));
   };
   const attempt = <Value>(name: string, ...values: unknown[]): Call<Value> => {
     const call = start<Value>(name, ...values);

@@ -1,4 +1,4 @@
-import { inspectValue } from '../inspect.ts';
+import { inspect } from 'node:util';
 import type { Plain } from '../../../engine/sim/process.ts';
 
 /** A value as plain data that can leave the process. Anything else becomes a description. */
@@ -13,5 +13,5 @@ export function plainOf(value: unknown): Plain {
   if (Array.isArray(value)) return value.map(plainOf);
   if (typeof value === 'object' && Object.getPrototypeOf(value) === Object.prototype)
     return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, plainOf(item)]));
-  return inspectValue(value, { depth: 4, breakLength: Infinity });
+  return inspect(value, { depth: 4, breakLength: Infinity });
 }

@@ -1,5 +1,5 @@
 /** Values and durations in words, for the stories of failures. */
-import { inspectValue } from '../inspect.ts';
+import { inspect } from 'node:util';
 import { listed } from '../../../shared/util/text.ts';
 import type { UnsyncedWrite } from '../realm/life.ts';
 import type { SimulationOptions } from './api.ts';
@@ -8,7 +8,7 @@ const MAX_LETTERS = 200;
 
 /** A value on one line, shortened if it is long. */
 export function shown(value: unknown): string {
-  const text = inspectValue(value, {
+  const text = inspect(value, {
     depth: 4,
     compact: true,
     breakLength: Infinity,

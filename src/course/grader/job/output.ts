@@ -1,5 +1,4 @@
 import { format } from 'node:util';
-import { restoreClassNames } from '../inspect.ts';
 import type { RealmOutput } from '../realm/host-bridge.ts';
 import type { Frame, GradeEvent } from '../verdict.ts';
 
@@ -43,7 +42,7 @@ export class Output implements RealmOutput {
   }
 
   print(values: readonly unknown[], frame: Frame | undefined, label: string): void {
-    const text = shortened((label === '' ? '' : `[${label}] `) + restoreClassNames(format(...values)));
+    const text = shortened((label === '' ? '' : `[${label}] `) + format(...values));
     const printed: Printed = { kind: 'output', text, ...(frame && { location: placeOf(this.refine(frame)) }) };
     if (!this.beginning.isFull) {
       this.beginning.add(text);

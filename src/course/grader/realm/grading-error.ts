@@ -1,5 +1,18 @@
-/** An exception that says something about the learner's code. It ends the test case, and nothing may wrap it. */
-export abstract class GradingError extends Error {}
+/** An `Error` that records no stack. Recording one takes longer than a whole event of a run. */
+const StacklessError = class {
+  readonly message: string;
+
+  constructor(message: string) {
+    this.message = message;
+  }
+} as unknown as new (message: string) => Error;
+Object.setPrototypeOf(StacklessError.prototype, Error.prototype);
+
+/**
+ * An exception that says something about the learner's code, for which the grader's own stack doesn't matter. It ends
+ * the test case, and nothing may wrap it.
+ */
+export abstract class GradingError extends StacklessError {}
 
 /** The test uses the grading API wrongly. That isn't the learner's fault. */
 export class Misuse extends GradingError {}

@@ -50,7 +50,9 @@ export class Life {
   private lastPromise = 0;
   /** The keys of all unsynced writes, the oldest first. */
   private unsynced: string[] = [];
-  /** How many of them each running `store.sync()` covers, by its promise. */
+  /** How many writes have reached the disk. */
+  private synced = 0;
+  /** How many writes had been made when each running `store.sync()` began, by its promise. */
   private readonly syncs = new Map<number, number>();
   /** The method that waits for each promise, and for each timer. If its code hangs after the wait, it is named. */
   private readonly waiting = new Map<number | string, string | undefined>();
@@ -157,14 +159,14 @@ export class Life {
   }
 
   startSync(promise: number): void {
-    this.syncs.set(promise, this.unsynced.length);
+    this.syncs.set(promise, this.synced + this.unsynced.length);
     this.waiting.set(promise, this.realm.entered);
     this.machine.setTimer(`${SYNC_TIMER}${promise}`, this.machine.syncTime?.() ?? SYNC_MICROS);
   }
 
   /** The writes that a crash would undo now. */
   unsyncedWrites(): readonly UnsyncedWrite[] {
-    const syncing = Math.max(0, ...this.syncs.values());
+    const syncing = Math.max(0, ...this.syncs.values()) - this.synced;
     return this.unsynced.map((key, position) => ({ key, isSyncing: position < syncing }));
   }
 
@@ -198,11 +200,11 @@ export class Life {
 
   /** A sync covers only the writes before its call. */
   private finishSync(promise: number): void {
-    const synced = this.syncs.get(promise) ?? 0;
+    const covered = Math.max(0, (this.syncs.get(promise) ?? 0) - this.synced);
     this.syncs.delete(promise);
-    this.machine.store.sync(this.unsynced.length - synced);
-    this.unsynced.splice(0, synced);
-    for (const [other, count] of this.syncs) this.syncs.set(other, Math.max(0, count - synced));
+    this.machine.store.sync(this.unsynced.length - covered);
+    this.unsynced.splice(0, covered);
+    this.synced += covered;
   }
 
   private enter(name: string, call: (guest: GuestBridge) => WireOutcome): Task {

@@ -42,8 +42,8 @@ export interface Exercise extends Given {
   readonly inLanguages: ReadonlyMap<string, Given>;
   /** Whether cases may be missing that only the instructor has. */
   readonly isForStudents: boolean;
-  /** The other exercises of its pack and of the built-in one, to recognize a mix-up. */
-  readonly others: readonly Pick<ExerciseFile, 'id' | 'exports'>[];
+  /** The other exercises of its pack and of the built-in one, to recognize a mix-up. Reading them takes a while. */
+  others(): readonly Pick<ExerciseFile, 'id' | 'exports'>[];
 }
 
 /**
@@ -76,7 +76,7 @@ export async function findExercise(name: string, builtInPack: string): Promise<E
     request: await exerciseToGrade(files, { ...value, exerciseId: id, folder: '' }, nodeFiles(sharing)),
     ...(await givenIn(files)),
     isForStudents: isStudentsEdition(packOf(folder)),
-    others: [...new Set([packOf(folder), path.resolve(builtInPack)])].flatMap((pack) => otherExercises(pack, id)),
+    others: () => [...new Set([packOf(folder), path.resolve(builtInPack)])].flatMap((pack) => otherExercises(pack, id)),
   };
 }
 
@@ -114,7 +114,7 @@ async function has(files: PackFiles, folder: string, name: string): Promise<bool
   return (await files.list(folder)).some((entry) => entry.name === name);
 }
 
-function otherExercises(pack: string, ownId: string): Exercise['others'] {
+function otherExercises(pack: string, ownId: string): ReturnType<Exercise['others']> {
   return [...exercisesOf(pack)].flatMap(([id, folder]) => {
     const { value } = validate(ExerciseFile, parseJson(readFileSync(path.join(folder, 'exercise.json'), 'utf8')));
     return value && id !== ownId ? [{ id, exports: value.exports }] : [];

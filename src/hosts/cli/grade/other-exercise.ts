@@ -11,8 +11,9 @@ const LIST = /^export\s*\{([^}]*)\}/gm;
 export function otherExerciseIn(sources: readonly SourceFile[], { request, others }: Exercise): string | null {
   const files = sources.map(({ path, text }) => ({ path, names: exportsOf(text) }));
   if (files.some(({ names }) => request.exports.every((name) => names.has(name)))) return null;
+  const candidates = others();
   for (const { path, names } of files) {
-    const fitting = others.filter(({ exports }) => exports.every((name) => names.has(name)));
+    const fitting = candidates.filter(({ exports }) => exports.every((name) => names.has(name)));
     const [first] = fitting;
     if (first)
       return `${path} exports ${listed(first.exports)}. This looks like the exercise ${fitting.map(({ id }) => id).join(' or ')}.`;

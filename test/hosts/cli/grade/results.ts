@@ -26,7 +26,7 @@ export const EXERCISE: Exercise = {
   solutions: [],
   inLanguages: new Map(),
   isForStudents: false,
-  others: [],
+  others: () => [],
 };
 
 const passed = (id: string): CaseResult => ({ id, state: 'passed', message: '', durationMs: 1 });

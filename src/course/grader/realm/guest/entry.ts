@@ -43,6 +43,18 @@ export function createGuest(
     return `p${id}`;
   };
 
+  /** Recording a stack takes longer than a whole event, and says nothing while no learner code is running. */
+  const withoutStack = (makeError: () => unknown): unknown => {
+    const { Error, set } = intrinsics;
+    const limit = Error.stackTraceLimit;
+    set(Error, 'stackTraceLimit', 0);
+    try {
+      return makeError();
+    } finally {
+      set(Error, 'stackTraceLimit', limit);
+    }
+  };
+
   type Callable = (...values: unknown[]) => unknown;
 
   const exported = (life: Life, name: string): Callable => {
@@ -127,12 +139,8 @@ export function createGuest(
     },
     settle: (id, deferred, outcome) => {
       lives.enter(id);
-      // Learner code may not have received the promise yet. Then it is created here.
-      void lives.promise(deferred);
-      const settler = lives.takeSettler(deferred);
-      if (!settler) return;
-      if (codec.isThrown(outcome)) settler.reject(codec.held(outcome));
-      else settler.resolve(codec.held(outcome));
+      const isThrown = codec.isThrown(outcome);
+      lives.settle(deferred, isThrown, isThrown ? withoutStack(() => codec.held(outcome)) : codec.held(outcome));
     },
   };
 }

@@ -7,7 +7,7 @@
  * learner could have patched, no iteration protocol, tables without a prototype, host functions in constants only.
  */
 export function captureIntrinsics() {
-  const { apply, construct, defineProperty, getPrototypeOf } = Reflect;
+  const { apply, construct, defineProperty, getPrototypeOf, set } = Reflect;
   const uncurry =
     <Self, Values extends unknown[], Result>(method: (this: Self, ...values: Values) => Result) =>
     (self: Self, ...values: Values): Result =>
@@ -22,6 +22,7 @@ export function captureIntrinsics() {
     construct,
     defineProperty,
     getPrototypeOf,
+    set,
     create: Object.create,
     freeze: Object.freeze,
     keys: Object.keys,

@@ -8,7 +8,8 @@ export interface Timer {
   readonly every: number;
 }
 
-export interface Settler {
+interface Deferred {
+  readonly promise: Promise<unknown>;
   readonly resolve: (value: unknown) => void;
   readonly reject: (reason: unknown) => void;
 }
@@ -20,8 +21,9 @@ export interface Life {
   readonly id: number;
   readonly modules: Table<{ exports: Record<string, unknown> }>;
   readonly timers: Table<Timer>;
-  readonly promises: Table<Promise<unknown>>;
-  readonly settlers: Table<Settler>;
+  /** The host's promises have negative numbers. A table would turn those into text, so they are kept without the sign. */
+  readonly hostPromises: Table<Deferred>;
+  readonly ownPromises: Table<Deferred>;
   readonly objects: Table<object>;
   /** The last id that was given out. Each life counts from 0, so a repeated life gives the same ids. */
   lastId: number;
@@ -44,14 +46,37 @@ export function createLives(intrinsics: Intrinsics, host: HostBridge) {
     return current;
   };
 
+  const deferredAt = (id: number): Deferred => {
+    const deferreds = id > 0 ? now().ownPromises : now().hostPromises;
+    return (deferreds[id > 0 ? id : 0 - id] ??= defer());
+  };
+
+  const defer = (): Deferred => {
+    let resolve!: Deferred['resolve'];
+    let reject!: Deferred['reject'];
+    const promise = new NativePromise<unknown>((onValue, onError) => {
+      resolve = onValue;
+      reject = onError;
+    });
+    return { promise, resolve, reject };
+  };
+
+  const ignoreRejection = async (promise: Promise<unknown>): Promise<void> => {
+    try {
+      await promise;
+    } catch {
+      // Catching it is all that it takes.
+    }
+  };
+
   return {
     begin(id: number): void {
       lives[id] = {
         id,
         modules: table(),
         timers: table(),
-        promises: table(),
-        settlers: table(),
+        hostPromises: table(),
+        ownPromises: table(),
         objects: table(),
         lastId: 0,
         lastTimer: 0,
@@ -72,35 +97,19 @@ export function createLives(intrinsics: Intrinsics, host: HostBridge) {
     present: (): Life | undefined => current,
     nextId: (): number => ++now().lastId,
     nextTimer: (): number => ++now().lastTimer,
+    promise: (id: number): Promise<unknown> => deferredAt(id).promise,
     /**
-     * The promise that the host settles under this number. It may be rejected before anybody awaits it. That isn't the
-     * learner's mistake, so it is never reported as unhandled.
+     * Settles the promise with this number. It may be rejected before anybody awaits it. That isn't the learner's
+     * mistake, so it is never reported as unhandled.
      */
-    promise(id: number): Promise<unknown> {
-      const life = now();
-      const known = life.promises[id];
-      if (known) return known;
-      const promise = new NativePromise<unknown>((resolve, reject) => {
-        life.settlers[id] = { resolve, reject };
-      });
-      life.promises[id] = promise;
-      void (async () => {
-        try {
-          await promise;
-        } catch {
-          // Ignored, see above.
-        }
-      })();
-      return promise;
-    },
-    /** Removes and returns a promise's settler; undefined if the promise is settled already. */
-    takeSettler(id: number): Settler | undefined {
-      const life = now();
-      const settler = life.settlers[id];
-      delete life.settlers[id];
+    settle(id: number, isRejected: boolean, value: unknown): void {
+      // Learner code may not have received the promise yet. Then it is created here.
+      const { promise, resolve, reject } = deferredAt(id);
       // Positive numbers belong to the guest's own promises. The host never mentions them again.
-      if (id > 0) delete life.promises[id];
-      return settler;
+      if (id > 0) delete now().ownPromises[id];
+      if (!isRejected) return resolve(value);
+      void ignoreRejection(promise);
+      reject(value);
     },
     /** Calls a function that has no caller to catch its errors, such as a timer's. */
     run(callback: (...values: unknown[]) => unknown, values: unknown[], describe: (thrown: unknown) => string): void {

@@ -172,7 +172,7 @@ export class Storefront {
         { at, hint: 'A reader that is woken has to check its own token, and keep waiting until its own deadline.' },
       );
     shop.expectNoDrop(product, question.seen, cents);
-    const sales = this.sales.flat().filter(({ sale }) => sale.product === product);
+    const sales = this.salesOf(product);
     const first = sales.find(({ sale }) => sale.cents === FIRST_PRICE)!;
     const release = RELEASES.find((each) => cents >= valueOf(first.sale, each)) ?? this.failForgotten(product, cents);
     const sumOf = (some: typeof sales, by: Release): number =>
@@ -269,6 +269,13 @@ export class Storefront {
           : 'Has the new table caught up in every partition when it goes live, and does start() go on with it afterward?',
       },
     );
+  }
+
+  /** Every answer needs them, and `flat` is slow. */
+  private salesOf(product: string): { readonly sale: Sale; readonly due: number }[] {
+    const found = [];
+    for (const sales of this.sales) for (const each of sales) if (each.sale.product === product) found.push(each);
+    return found;
   }
 
   private saleOf({ partition, offset }: Token): { readonly due: number } | undefined {

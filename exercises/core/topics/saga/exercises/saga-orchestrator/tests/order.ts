@@ -39,11 +39,11 @@ export class Order {
   private readonly lines: { readonly text: string; times: number }[] = [];
 
   get isCompleted(): boolean {
-    return this.effects.join() === STEPS.join();
+    return this.hasGone(STEPS);
   }
 
   get isWhole(): boolean {
-    return WAYS.some((way) => way.join() === this.effects.join());
+    return WAYS.some((way) => this.hasGone(way));
   }
 
   get story(): string {
@@ -51,12 +51,20 @@ export class Order {
   }
 
   allows(action: Action): boolean {
-    return WAYS.some((way) => [...this.effects, action].every((each, place) => each === way[place]));
+    return WAYS.some((way) => way[this.effects.length] === action && this.isOn(way));
   }
 
   tell(text: string): void {
     const last = this.lines.at(-1);
     if (last?.text === text) last.times++;
     else this.lines.push({ text, times: 1 });
+  }
+
+  private isOn(way: readonly Action[]): boolean {
+    return this.effects.every((each, place) => each === way[place]);
+  }
+
+  private hasGone(way: readonly Action[]): boolean {
+    return way.length === this.effects.length && this.isOn(way);
   }
 }
