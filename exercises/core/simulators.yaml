@@ -23,7 +23,7 @@ sections:
         title: Two-phase commit
         about: Crash the coordinator at the wrong moment, and leave the participants blocked.
         motif: votes
-        presets: [two-phase-commit]
+        presets: [two-phase-commit, locked-out]
         next: [atomic-commitment/impatient-hotel, atomic-commitment/moment-of-commit]
       - id: three-phase-commit
         title: Three-phase commit

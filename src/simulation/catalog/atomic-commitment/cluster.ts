@@ -45,6 +45,14 @@ export function subjectOf(moment: TracedMoment<unknown>, blocking?: TransactionI
   return { transaction: note.transaction!, coordinator: node, participants: note.participants!, began: event };
 }
 
+/** The latest transaction that a coordinator began. */
+export function latestOf(moment: TracedMoment<unknown>, coordinator: NodeId): Subject | undefined {
+  const found = notesUntil<CommitNote>(moment).findLast(
+    ({ node, note }) => note.note === 'began' && node === coordinator,
+  );
+  return found && subjectOf(moment, found.note.transaction);
+}
+
 /** The transaction for which a node holds its locks, according to its log. */
 export function doubtOf({ disk }: Node<unknown>): TransactionId | undefined {
   return [...ledgerOf(readable(disk.log))].find(([, standing]) => isInDoubt(standing))?.[0];

@@ -7,6 +7,7 @@ import type { ThreePhaseMessage } from '../../../engine/protocols/three-phase-co
 import type { TwoPhaseMessage } from '../../../engine/protocols/two-phase-commit/messages.ts';
 import type { Node } from '../../../engine/sim/node.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
+import { arrivalAt, notesUntil } from '../kit/notes.ts';
 import { networkView, phases, remark, type NetworkOptions, type NodeLook } from '../kit/views/network.ts';
 import {
   decisionCell,
@@ -14,6 +15,7 @@ import {
   doubtOf,
   heardBy,
   inquiriesOf,
+  latestOf,
   recordCells,
   recordTable,
   standingOf,
@@ -35,18 +37,18 @@ interface CoordinatedOptions<Message> extends Pick<NetworkOptions<Message>, 'wor
 
 /** Two pasts fit what the participants have seen, and each rules out one way forward. */
 const BLOCKED: Reasoning = {
-  title: 'A participant can’t tell these apart',
+  title: 'What did the coordinator do?',
   cases: [
     {
-      events: [remark('votes arrive'), remark('logs commit', 'good'), remark('crash', 'bad')],
+      events: [remark('got all votes'), remark('logged commit', 'good'), remark('crashed', 'bad')],
       consequence: 'Then aborting alone would be wrong',
     },
     {
-      events: [remark('crash', 'bad'), remark('votes are lost'), remark('no commit', 'warning')],
+      events: [remark('crashed', 'bad'), remark('missed a vote'), remark('will abort', 'warning')],
       consequence: 'Then committing alone would be wrong',
     },
   ],
-  lines: [remark('In both, it voted yes and heard nothing. So it waits, and keeps its locks', 'active')],
+  lines: [remark('Both look the same to every participant, so asking a peer can’t help', 'active')],
   isLasting: true,
 };
 
@@ -66,7 +68,7 @@ export function coordinatedCluster<Message extends CommitMessage>(
     const own = recordCells(standingOf(node, subject?.transaction));
     const isAwaited = node.id === subject?.coordinator && !own[1] && tiers[1].some(doubtOf);
     const cells = isAwaited
-      ? own.with(1, { ...remark(node.status === 'crashed' ? '?' : 'none yet'), isOpen: true })
+      ? own.with(1, { ...remark(node.status === 'crashed' ? 'hidden' : 'none yet'), isOpen: true })
       : own;
     return {
       name: moment.nameOf(node.id),
@@ -90,18 +92,34 @@ export function coordinatedCluster<Message extends CommitMessage>(
     labelOf,
     describeNode: (node) =>
       node.id < coordinators
-        ? describeCoordinator(node, subject, moment)
+        ? describeCoordinator(node, subject?.coordinator === node.id ? subject : latestOf(moment, node.id), moment)
         : describeParticipant(node, subject, (transaction) => options.isBlocked(node, transaction)),
     tiers: tiers.map((tier) => tier.map(({ id }) => id)),
     table: recordTable(
       subject,
       hasPrecommit ? ['Vote', 'Precommit', 'Decision'] : ['Vote', 'Decision'],
-      nodes.map(rowOf),
+      nodes.filter(({ id }) => id >= coordinators || id === (subject?.coordinator ?? id)).map(rowOf),
     ),
-    reasoning: isOrphaned
-      ? BLOCKED
-      : subject && (options.recoveryOf?.(subject) ?? progressOf(subject, hasPrecommit, moment)),
+    reasoning:
+      ofLockedOut(moment) ??
+      (isOrphaned ? BLOCKED : subject && (options.recoveryOf?.(subject) ?? progressOf(subject, hasPrecommit, moment))),
   });
+}
+
+/** A prepare that arrives while another transaction holds the locks. */
+function ofLockedOut(moment: PicturedMoment<CommitMessage>): Reasoning | undefined {
+  const arrival = arrivalAt(moment);
+  if (arrival?.message.type !== 'prepare') return undefined;
+  const { transaction } = arrival.message;
+  const holder = doubtOf(moment.simulator.nodes[arrival.to]!);
+  if (holder === undefined || holder === transaction) return undefined;
+  return {
+    title: `${moment.nameOf(arrival.to)} checks ${transaction}`,
+    lines: [
+      remark(`${holder} still holds its locks`, 'bad'),
+      remark(`It votes no, which aborts ${transaction}`, 'active'),
+    ],
+  };
 }
 
 function progressOf(subject: Subject, hasPrecommit: true | undefined, moment: PicturedMoment<unknown>): Reasoning {
@@ -123,17 +141,21 @@ function describeCoordinator(
   subject: Subject | undefined,
   moment: PicturedMoment<unknown>,
 ): NodeLook {
-  if (subject?.coordinator !== node.id) return { caption: null, fields: [{ label: 'decision', cell: null }] };
+  if (!subject) return { caption: null, fields: [{ label: 'decision', cell: null }] };
   const { transaction, participants } = subject;
   const votes = heardBy(moment, subject)?.flatMap(({ from, message }) => {
     const vote = message as VotingMessage;
     return vote.type === 'vote' && vote.transaction === transaction ? [[from, vote.yes] as const] : [];
   });
+  // With presumed abort, the log has no record of that decision.
+  const hasAborted = notesUntil<{ note: string; transaction?: TransactionId; decision?: string }>(moment).some(
+    (each) => each.node === node.id && each.note.transaction === transaction && each.note.decision === 'abort',
+  );
   // The table keeps a logged decision in view. The card shows what the participants can find out.
   const decision: Cell | null =
     node.status === 'crashed'
       ? { ...remark('unreachable', 'bad'), isOpen: true }
-      : decisionCell(standingOf(node, transaction));
+      : (decisionCell(standingOf(node, transaction)) ?? (hasAborted ? remark('abort', 'bad') : null));
   return {
     detail: transaction,
     caption: null,

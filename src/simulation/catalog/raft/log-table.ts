@@ -7,7 +7,7 @@ import type { Node } from '../../../engine/sim/node.ts';
 import type { Envelope, EventId } from '../../../engine/sim/trace.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { counted } from '../kit/format.ts';
-import { arrivalAt, type Noted } from '../kit/notes.ts';
+import { actorAt, arrivalAt, notesOfStep, type Noted } from '../kit/notes.ts';
 import { commitBar, latestIndexes, remark } from '../kit/views/network.ts';
 import { abbreviateCommand, abbreviateEntry } from './format.ts';
 import { termOn } from './view.ts';
@@ -36,9 +36,15 @@ export function logTable(moment: Moment, notes: readonly Noted<RaftNote>[]): Net
     const repair = repairOf(id, notes, moment);
     const cells = indexes.map((index) => {
       const cell = cellOf(server, index, commitIndex, leader, moment);
-      if (!isCurrent(server, index))
-        return cell && { ...cell, ...(index === repair?.index && repair.dropped && { replaces: repair.dropped }) };
-      return cell && { ...cell, isCurrent: true, ...(repair?.step === moment.step && comparisonAt(index, repair)) };
+      const footnote = comparisonAt(index, server, leader, repair, moment);
+      return (
+        cell && {
+          ...cell,
+          ...(index === repair?.index && repair.dropped && repair.step !== moment.step && { replaces: repair.dropped }),
+          ...(isCurrent(server, index) && { isCurrent: true }),
+          ...(footnote && { footnote }),
+        }
+      );
     });
     const missing = server === leader ? missingCommit(server, servers, indexes) : undefined;
     if (missing) verdicts.push(remark(`✗ ${name} leads without committed entry ${missing}`, 'bad'));
@@ -68,9 +74,10 @@ function entriesOfStep(notes: readonly Noted<RaftNote>[], moment: Moment) {
   return (server: Server, index: number): boolean =>
     own.some(({ node, note }) => {
       if (note.note === 'appended') {
-        const isCompared = note.truncated > 0 && index === append?.prevLogIndex;
+        const isCompared = note.truncated > 0 && index === note.first - 1;
         return [node, append?.from].includes(server.id) && (isCompared || (index >= note.first && index <= note.last));
       }
+      if (note.note === 'mismatch') return [node, append?.from].includes(server.id) && index === note.index;
       const { life } = simulator.nodes[node]!;
       if (note.note !== 'committed' || note.role !== 'leader' || !(life instanceof RaftServer)) return false;
       return index === note.last && holdersOf(life, index).includes(server.id);
@@ -111,12 +118,8 @@ function cellOf(
   if (index <= log.start) return remark('snapshot');
   const entry = entryAt(server, index);
   if (!entry) return remark('damaged', 'warning');
-  // An entry past the end of the leader's log goes too, if the logs differ at that end.
-  const compared = Math.min(index, leader?.disk.log.length ?? 0);
-  const [own, leaders] = [entryAt(server, compared), leader && entryAt(leader, compared)];
-  const conflicts = own !== undefined && leaders !== undefined && own.term !== leaders.term;
   return {
-    ...remark(abbreviateEntry(entry, nameOf), conflicts ? 'bad' : 'plain'),
+    ...remark(abbreviateEntry(entry, nameOf), conflictsAt(server, leader, index) ? 'bad' : 'plain'),
     tag: `T${entry.term}`,
     hue: entry.term,
     isOpen: index > commitIndex,
@@ -149,10 +152,29 @@ interface Repair {
   readonly count: string;
 }
 
-/** In the step of a repair, the two entries that were compared with the leader's say how that came out. */
-function comparisonAt(index: number, repair: Repair): Pick<Cell, 'footnote'> {
-  if (index > repair.index) return {};
-  return { footnote: index < repair.index ? '✓ match' : `✗ was ${repair.dropped ?? 'different'}` };
+/** Where the leader compares a conflicting log with its own: how that came out in this step, or where it will next. */
+function comparisonAt(
+  index: number,
+  server: Server,
+  leader: Server | undefined,
+  repair: Repair | undefined,
+  moment: Moment,
+): string | undefined {
+  if (repair?.step === moment.step)
+    return { [repair.index - 1]: '✓ match', [repair.index]: `was ${repair.dropped ?? 'other'}` }[index];
+  const { mismatch } = notesOfStep<RaftNote>(moment);
+  if (mismatch && actorAt(moment) === server) return index === mismatch.index ? '✗ no match' : undefined;
+  if (!(leader?.life instanceof RaftServer) || !conflictsAt(server, leader, server.disk.log.length)) return undefined;
+  const previous = leader.life.replication.state.nextIndex[server.id]! - 1;
+  if (previous === 0) return index === 1 ? '▲ resend' : undefined;
+  return index === previous ? '▲ next check' : undefined;
+}
+
+/** An entry past the end of the leader's log goes too, if the logs differ at that end. */
+function conflictsAt(server: Server, leader: Server | undefined, index: number): boolean {
+  const compared = Math.min(index, leader?.disk.log.length ?? 0);
+  const [own, leaders] = [entryAt(server, compared), leader && entryAt(leader, compared)];
+  return own !== undefined && leaders !== undefined && own.term !== leaders.term;
 }
 
 /** It stays until the server's next append. */

@@ -38,6 +38,13 @@ function ofStep(server: Server, moment: Moment): Reasoning | undefined {
   const name = moment.nameOf(server.id);
   const { currentTerm } = server.life.state;
   const notes = notesOfStep<RaftNote>(moment);
+  if (
+    message?.type === 'AppendEntriesReply' &&
+    !message.success &&
+    message.index > 0 &&
+    server.life.state.role === 'leader'
+  )
+    return ofBackUp(server, arrival!.from, moment);
   const won = notes.leader;
   if (won)
     return {
@@ -123,23 +130,39 @@ function ofAppend(
     };
   const { 'stepped-down': stepsDown, mismatch, appended: append } = notesOfStep<RaftNote>(moment);
   if (!stepsDown && !mismatch && !append) return undefined;
+  const own = entryAt(follower, prevLogIndex);
+  const matched = append && entryAt(follower, append.first - 1);
   const stored = append && entries.slice(append.first - prevLogIndex - 1).map((each) => abbreviateEntry(each, nameOf));
   const lines = [
     (stepsDown || !append?.truncated) &&
       remark(`${nameOf(from)} leads term ${term}${stepsDown ? `, so ${nameOf(follower.id)} steps down` : ''}`, 'good'),
-    entryAt(follower, prevLogIndex)?.term === prevLogTerm &&
+    append && matched && remark(`Entry ${append.first - 1} matches: T${matched.term} in both logs`, 'good'),
+    mismatch &&
       remark(
-        `Entry ${prevLogIndex} matches: T${prevLogTerm} in both logs${append?.truncated ? `. If it didn’t, ${nameOf(from)} would try an earlier one` : ''}`,
-        'good',
+        own
+          ? `Entry ${mismatch.index} differs: T${own.term} here, T${prevLogTerm} at ${nameOf(from)}`
+          : `It lacks the leader’s entry ${mismatch.index}`,
+        'bad',
       ),
-    mismatch && remark(`It lacks the leader’s entry ${mismatch.index}`, 'bad'),
-    mismatch && remark('It rejects the message, and the leader goes back', 'active'),
+    mismatch && remark('It rejects it, so the leader backs up', 'active'),
     append &&
       append.truncated > 0 &&
       remark(`Its entry ${append.first} isn’t from T${entryAt(follower, append.first)!.term}, so it drops it`, 'bad'),
     stored && remark(`It stores ${stored.length > 2 ? `${stored.length} entries` : listed(stored, 'and')}`, 'active'),
   ];
   return { title, lines: lines.flatMap((line) => line || []) };
+}
+
+function ofBackUp(leader: Server, follower: NodeId, { nameOf }: Moment): Reasoning {
+  const next = leader.life.replication.state.nextIndex[follower]!;
+  return {
+    title: `${nameOf(leader.id)} backs up`,
+    lines: [
+      remark(`${nameOf(follower)}’s log didn’t match`, 'bad'),
+      remark(`It lowers ${nameOf(follower)}’s next index to ${next}`, 'active'),
+      remark(next > 1 ? `It resends from there, after entry ${next - 1}` : 'It resends its whole log', 'active'),
+    ],
+  };
 }
 
 function ofCommit(leader: Server, index: number, moment: Moment): Reasoning | undefined {

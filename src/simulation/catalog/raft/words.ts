@@ -137,7 +137,7 @@ export const RAFT_MESSAGES: RaftEntries['messages'] = {
         ];
       return index > 0
         ? [
-            `${sender} doesn't have the entry before these. ${receiver} goes back to index ${index} and tries again.`,
+            `The logs differ before these entries. ${receiver} goes back to index ${index} and tries again.`,
             paper('section 5.3'),
           ]
         : [`${sender} is already in term ${term}, so ${receiver}'s time as leader is over.`, paper('section 5.1')];
@@ -423,7 +423,7 @@ export const RAFT_WORDS = wordsFrom<RaftMessage, RaftNote>({
         truncated > 0
           ? [
               `${node} replaces its log from index ${first} on`,
-              `Where logs conflict, the leader's wins, so ${node} drops ${counted(truncated, 'entry', 'entries')}. That is safe if voters only elect a server with every committed entry.`,
+              `Where logs conflict, the leader's wins, so ${node} drops ${counted(truncated, 'entry', 'entries')}. Raft's voting rule makes that safe: a leader has every committed entry.`,
               paper('section 5.3'),
             ]
           : [
@@ -436,8 +436,8 @@ export const RAFT_WORDS = wordsFrom<RaftMessage, RaftNote>({
       meaning: "A follower can't append the leader's entries because the one before them is missing.",
       fields: [number('index', 'The index of the missing entry.')],
       happens: ({ index }, node) => [
-        `${node} can't append the entries yet`,
-        `${node}'s log doesn't have the leader's entry at index ${index}, so ${node} must not append what follows it.`,
+        `${node}'s log doesn't match at index ${index}`,
+        'A follower appends entries only after one that it shares with the leader. That keeps logs identical up to any entry that they share.',
         paper('section 5.3'),
       ],
     },
