@@ -44,6 +44,9 @@ if (values['save-times']) {
   process.exit();
 }
 
+// A test's page is closed before most of its optimized code has paid for itself.
+process.env['CHROMIUM_JS_FLAGS'] ??= '--invocation-count-for-maglev=5000 --invocation-count-for-turbofan=50000';
+
 const options = { ...values, changed: values.changed ? changedFiles() : undefined };
 const areFiles = positionals.some((name) => name.endsWith('.test.ts'));
 const { jobs, total } = await runSuites(

@@ -80,12 +80,13 @@ function remedy(): string {
 }
 
 /**
- * A headless browser that doesn't use the network or the GPU.
+ * A headless browser that doesn't use the network or the GPU. `CHROMIUM_JS_FLAGS` holds flags for its V8.
  * @param sharesRenderer whether the tabs of a site run in one process, which then compiles each script only once
  */
 export async function launchChromium({ sharesRenderer = false } = {}): Promise<Browser> {
   // scripts/mutants.ts records what each page executes, and V8 counts that by process.
   const recorder = channel('chromium');
+  const jsFlags = process.env['CHROMIUM_JS_FLAGS'];
   const browser = await chromium.launch({
     executablePath: await ensureChromium(),
     args: [
@@ -97,6 +98,7 @@ export async function launchChromium({ sharesRenderer = false } = {}): Promise<B
       '--disable-component-update',
       '--disable-sync',
       ...(sharesRenderer && !recorder.hasSubscribers ? ['--process-per-site'] : []),
+      ...(jsFlags ? [`--js-flags=${jsFlags}`] : []),
     ],
   });
   recorder.publish(browser);

@@ -10,6 +10,9 @@ export type Environment = Readonly<Record<string, string>>;
 /** Shared with the processes that tests start. */
 const compileCache = path.join(cacheFolder, 'compiled');
 
+/** Most code here runs only briefly. With V8's default threshold, optimizing it takes a quarter of the CPU time. */
+const OPTIMIZE_LATER = '--invocation-count-for-turbofan=30000';
+
 /** They end with this process. */
 export class Workers {
   private readonly env: Environment;
@@ -33,6 +36,7 @@ export class Workers {
   private start(): ChildProcess {
     const worker = fork(inProject('test/harness/mocha-worker.ts'), {
       cwd: root,
+      execArgv: [...process.execArgv, OPTIMIZE_LATER],
       env: { NODE_COMPILE_CACHE: compileCache, ...process.env, ...this.env },
       stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
     });

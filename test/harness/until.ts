@@ -2,7 +2,10 @@
 import { setTimeout } from 'node:timers/promises';
 
 /** After this many attempts, prints what it is waiting for. Successful waits need fewer. */
-const OFTEN = 500;
+const OFTEN = 100;
+
+/** Queries of a page keep a core busy, so the pauses between them grow. */
+const pauseAfter = (attempts: number): number => Math.min(60, 10 * 1.2 ** (attempts - 1));
 
 /**
  * Repeats a query until it has an answer. If none ever comes, the test's own timeout ends it, after this has printed
@@ -18,6 +21,6 @@ export async function until<Answer>(
     if (answer !== false && answer !== null && answer !== undefined)
       return answer as Exclude<Answer, false | null | undefined>;
     if (asked === OFTEN) console.log(`Still waited for: ${typeof what === 'string' ? what : await what()}`);
-    await setTimeout(10);
+    await setTimeout(pauseAfter(asked));
   }
 }

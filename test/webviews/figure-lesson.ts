@@ -14,5 +14,6 @@ export async function lessonOf(scene: string) {
     askFigure: ({ method, params }) => run.ask(method, params),
   };
   const state = async () => ({ ...lesson.state, html, scenarios: [], figures });
-  return { panel: 'lesson', contract: lessonContract, model: { state, restoreData: () => ({}), methods }, run };
+  const model = { state, restoreData: () => ({}), methods };
+  return { panel: 'lesson', contract: lessonContract, model, run, fastForward: true };
 }

@@ -33,7 +33,7 @@ describe('a figure in a lesson', () => {
     };
     const state = async () => ({ ...visited.state, html, scenarios: [], figures });
     const model = { state, restoreData: () => ({}), methods };
-    const panel = await open({ panel: 'lesson', contract: lessonContract, model, ...view });
+    const panel = await open({ panel: 'lesson', contract: lessonContract, model, fastForward: true, ...view });
     const figure = panel.page.getByRole('figure', { name: 'The vote' });
     return {
       ...panel,

@@ -37,6 +37,8 @@ export interface PanelOptions<C extends PanelContract> {
   readonly width?: number;
   readonly height?: number;
   readonly reducedMotion?: boolean;
+  /** Speeds up the clock by which a story moves to its next page. It still shows each step, but with fewer frames. */
+  readonly fastForward?: boolean;
   /** The data that VS Code kept from an earlier page (`PanelPage.kept`). The extension passes its layout on. */
   readonly kept?: Kept;
 }
@@ -52,6 +54,7 @@ export type PanelPage = Awaited<ReturnType<typeof openPanel>>;
 declare const window: { readonly origin: string; postMessage(message: unknown, origin: string): void };
 
 const BLANK = 'blank';
+const FAST_CLOCK = '{ const now = performance.now.bind(performance); performance.now = () => 10 * now(); }';
 const dist = new URL('../../dist/webviews/', import.meta.url);
 const types: Readonly<Record<string, string>> = { js: 'text/javascript', css: 'text/css' };
 
@@ -105,7 +108,7 @@ export async function openPanel<C extends PanelContract>(browser: Browser, optio
   await page.exposeFunction('sendToExtension', (message: string) => receive(JSON.parse(message)));
   await page.exposeFunction('keepState', (state: string) => (kept = JSON.parse(state) as Kept));
   await page.exposeFunction('reportViolation', (violation: string) => violations.push(violation));
-  await page.addInitScript(webviewScript(theme));
+  await page.addInitScript([webviewScript(theme), options.fastForward ? FAST_CLOCK : ''].join(';'));
   await page.goto(`${origin}/`);
   await page.locator('h1').waitFor();
   // A learner has found the first button by then, and so may a test.

@@ -1,9 +1,9 @@
 /** A browser for the tests of a suite, and the panels that they open in it. */
 import assert from 'node:assert/strict';
-import { setTimeout } from 'node:timers/promises';
 import type { Browser, Page } from 'playwright-core';
 import { launchChromium } from '../../scripts/lib/chromium.ts';
 import type { PanelContract } from '../../src/shared/contract/protocol.ts';
+import { until } from '../harness/until.ts';
 import { openPanel, type PanelOptions, type PanelPage } from './panel-page.ts';
 
 /** Lets a page draw this many frames, so that everything that moves moves on. */
@@ -48,12 +48,18 @@ export function panelOpener(): <C extends PanelContract>(options: PanelOptions<C
 
 /** Tries until it holds. If it never does, the test's own time limit ends this. */
 export async function eventually(check: () => void | Promise<void>): Promise<void> {
-  for (;;) {
-    try {
-      return await check();
-    } catch (error) {
-      if (!(error instanceof assert.AssertionError)) throw error;
-      await setTimeout(10);
-    }
-  }
+  let failure = '';
+  await until(
+    async () => {
+      try {
+        await check();
+        return true;
+      } catch (error) {
+        if (!(error instanceof assert.AssertionError)) throw error;
+        failure = error.message;
+        return false;
+      }
+    },
+    async () => failure,
+  );
 }

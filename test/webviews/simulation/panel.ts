@@ -132,7 +132,7 @@ export function simulationPanels() {
     show(await sessionAt(400_000, 'raft'), view, options);
   function showScene(scenario: string, view?: View, options?: ModelOptions): Promise<Panel> {
     const { session, scene } = played(scenario);
-    return show(session, view, { scene, ...options });
+    return show(session, { fastForward: true, ...view }, { scene, ...options });
   }
   return { show, showModel, showLeader, showScene };
 }

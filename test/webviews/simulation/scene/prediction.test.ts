@@ -12,7 +12,7 @@ describe('the simulation panel: predicting first', () => {
     const region = panel.region('Predict first');
     await useByKeyboard(panel.button('Predict first'));
     await panel.sees('The run pauses when');
-    await panel.play(1);
+    await panel.play(10);
     await region.getByText(QUESTION).waitFor();
     await panel.button('Play').waitFor();
     await useByKeyboard(region.getByRole('radio').first(), 'Space');
@@ -28,7 +28,7 @@ describe('the simulation panel: predicting first', () => {
     const panel = await show(createSession('raft', { seed: 1 }));
     const nextCandidate = async (): Promise<string> => {
       await panel.sees('The run pauses when');
-      await panel.play(1);
+      await panel.play(10);
       return (await panel.region('Predict first').getByText(QUESTION).textContent())!.slice(0, 2);
     };
     await panel.button('Predict first').click();

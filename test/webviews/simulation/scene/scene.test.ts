@@ -45,7 +45,7 @@ describe('the simulation panel: scenes', () => {
       await press('Home');
       await untilStep(0);
       for (const text of ['Nobody leads.', 'By which majority?']) {
-        await play(1);
+        await play(10);
         if (text === 'Nobody leads.') await untilText('At 0.001 s');
         await region('Scene').getByText(text).waitFor();
         await button('Play').waitFor();
