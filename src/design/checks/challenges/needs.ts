@@ -16,7 +16,10 @@ export function isShownAs(box: Component, { by, words, unless }: Omit<Need, 'wha
 }
 
 /** The boxes that a target's limits can stand for. */
-export function boxesFor({ by, needs, instead = [] }: Target, { components }: DesignModel): readonly Component[] {
+export function boxesFor(
+  { by, needs, inMemory, instead = [] }: Target,
+  { components }: DesignModel,
+): readonly Component[] {
   const all = [...components.values()];
   const fitting = all.filter((each) => by.includes(roleIn(each)));
   // SNS is drawn as a topic, but also sends text messages.
@@ -24,13 +27,15 @@ export function boxesFor({ by, needs, instead = [] }: Target, { components }: De
     fitting.length === 0 && by.every((role) => role === 'outside service')
       ? all.filter((each) => affirms(each.words, needs?.words ?? []))
       : [];
-  // A kind that we only guessed rules nothing out.
+  // A kind that we only guessed rules nothing out, unless the kind would decide the limits.
+  const hasOneSetOfLimits = inMemory === undefined && instead.length === 0;
+  const guessed = all.filter(({ kindOrigin, role }) => kindOrigin === 'assumed' && role !== 'client');
   return [
     ...new Set([
       ...fitting,
       ...substitutes,
       ...all.filter((each) => instead.some((kind) => kind.by.includes(roleIn(each)))),
-      ...all.filter(({ kindOrigin, role }) => kindOrigin === 'assumed' && role !== 'client'),
+      ...(hasOneSetOfLimits ? guessed : []),
     ]),
   ];
 }

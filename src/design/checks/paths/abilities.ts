@@ -14,8 +14,9 @@ const STATEFUL: Readonly<Record<string, readonly Role[]>> = {
 const CLAIMS_OF_STATE = ['conditional write', 'source of truth', 'system of record', 'quorum', 'outbox', 'fencing'];
 
 /** Whether we know how this kind of box does the job. A server or a gateway can keep in memory whatever a cache can. */
-export function canTake({ by, words }: Responsibility, box: Component): boolean {
-  const { role } = box;
+export function canTake(responsibility: Responsibility, box: Component): boolean {
+  const [{ by, words }, { role }] = [responsibility, box];
+  if (isTooVolatile(responsibility, box)) return false;
   if (by) return by.includes(role) || (['server', 'gateway'].includes(role) && by.includes('cache'));
   const able = Object.entries(STATEFUL).flatMap(([technique, roles]) =>
     listsTechnique(words, technique) ? roles : [],
@@ -29,15 +30,16 @@ export function suits({ by = [], evident, words }: Responsibility, box: Componen
   return box.role === 'outside service' ? listsTechnique(words, 'idempotency key') : !onlyForwards(box);
 }
 
-/** Whether the job is to keep data, so that memory alone can't do it. */
-export function needsDurability({ by = [], evident }: Responsibility): boolean {
-  return !by.includes('cache') && evident.some((role) => role === 'database' || role === 'object store');
+/** Whether the job is to keep data, and the box has it only in memory. */
+export function isTooVolatile({ by = [], evident }: Responsibility, box: Component): boolean {
+  const keepsData = evident.some((role) => role === 'database' || role === 'object store');
+  return keepsData && !by.includes('cache') && isVolatile(box);
 }
 
-/** Whether it's a cache, and the drawing says nothing about a disk or a synchronous replica. */
-export function isVolatile({ role, kindOrigin, drawnSettings, words }: Component): boolean {
+/** Whether its data is in memory, and the drawing says nothing about a disk or a synchronous replica. */
+export function isVolatile({ role, kind, kindOrigin, drawnSettings, words }: Component): boolean {
   const mayPersist = drawnSettings.synchronous || affirms(words, ['aof', 'fsync', 'persist*', 'durable']);
-  return role === 'cache' && kindOrigin === 'drawn' && !mayPersist;
+  return (kind === 'in-memory-store' || (role === 'cache' && kindOrigin === 'drawn')) && !mayPersist;
 }
 
 /** Whether a label claims what its box can't do. Then no label of that drawing settles anything. */

@@ -2,7 +2,7 @@
 import type { FailureName, Role } from '../../../shared/contract/conditions.ts';
 import { affirms } from '../../drawing/model/mentions.ts';
 import type { Component, DesignModel } from '../../drawing/model/model.ts';
-import { isVolatile, needsDurability } from './abilities.ts';
+import { isTooVolatile } from './abilities.ts';
 import type { RawFinding } from './findings.ts';
 import { areTwins } from './paths.ts';
 import type { Walkthrough } from './walkthrough.ts';
@@ -24,7 +24,7 @@ function unusualBoxes({ assignments }: Walkthrough): readonly RawFinding[] {
   return assignments.flatMap(({ responsibility, component, isUnusual }): RawFinding | [] => {
     if (!component || !isUnusual) return [];
     const about = { subject: responsibility.id, evidence: { responsibility, component } };
-    return needsDurability(responsibility) && isVolatile(component)
+    return isTooVolatile(responsibility, component)
       ? { ...about, kind: 'volatile', restsOn: 'reading' }
       : { ...about, kind: 'unchecked', restsOn: 'assumptions' };
   });

@@ -5,7 +5,7 @@ import { notesIn } from '../../drawing/board/notes.ts';
 import { holdsData, type DesignModel, type Connection, type Component } from '../../drawing/model/model.ts';
 import { affirms, clausesOf, denies, type Clauses } from '../../drawing/model/mentions.ts';
 import { termsIn } from '../../drawing/reading/vocabulary.ts';
-import { canTake, hasImpossibleClaim, isVolatile, needsDurability, suits } from './abilities.ts';
+import { canTake, hasImpossibleClaim, isTooVolatile, isVolatile, suits } from './abilities.ts';
 import type { PathFinder } from './paths.ts';
 import { isFedByPubSub, isNeverAwaited, writeBehindCache } from './write-behind.ts';
 
@@ -31,11 +31,12 @@ export function evidenceFor(
   otherWords: readonly string[] = [],
 ): Evidence {
   const boxes = [...model.components.values()];
+  const lasting = boxes.filter((box) => !isTooVolatile(responsibility, box));
   const named = namedBoxes(responsibility, model);
   // A "likes queue" is no evidence that posts are queued.
   const isForOthers = (box: Component): boolean =>
     finders.length > 0 && finders.every((finder) => finder.isForeign(box));
-  const evident = boxes.filter((box) => responsibility.evident.includes(box.role) && !isForOthers(box));
+  const evident = lasting.filter((box) => responsibility.evident.includes(box.role) && !isForOthers(box));
   const regions = responsibility.regions === undefined ? 0 : regionsIn(boxes);
   const spread = regions >= (responsibility.regions ?? Infinity) ? boxes.filter(({ role }) => role === 'server') : [];
   const claims = [named.labeled, named.called, evident, spread];
@@ -97,8 +98,8 @@ export function evidenceFor(
   const isMisread = (box: Component): boolean =>
     (box.kindOrigin === 'assumed' || responsibility.evident.length === 0 || !box.kind) &&
     affirms(ownWords(box), responsibility.words);
-  if (!responsibility.by || boxes.some((box) => isSpare(box) || isMisread(box))) return { says: 'unclear' };
-  const cache = needsDurability(responsibility) ? onlyCacheIn(model) : undefined;
+  if (!responsibility.by || lasting.some((box) => isSpare(box) || isMisread(box))) return { says: 'unclear' };
+  const cache = lasting.length < boxes.length ? onlyCacheIn(model) : undefined;
   return cache ? { says: 'missing', against: cache } : { says: 'unseen' };
 }
 

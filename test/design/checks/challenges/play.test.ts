@@ -166,6 +166,13 @@ describe('what a box has to be', () => {
       '“It keeps them” needs a store, and we don’t recognize API as one. An interviewer would ask: “How do you use API as a store?”',
     ));
 
+  it("isn't guessed if the kind decides the limits", () => {
+    const outcomeWith = (more) =>
+      play(challengeOf([{ ...target('lists', ['database']), ...more }], views), 'u[Users] --> box[Foo]', { answers })
+        .outcome;
+    assert.deepEqual([{}, { inMemory: { rate: 100 } }].map(outcomeWith), ['held', 'unchecked']);
+  });
+
   it("can't be two boxes that have to be apart", () => {
     const boxes = [target('old', ['database']), { ...target('new', ['database']), apartFrom: 'old' }];
     assert.match(

@@ -22,6 +22,7 @@ describe('the box that takes a responsibility', () => {
       [KEEP],
       [
         ['is the store whose label says so', `${PLAIN}\napi --> own[(MySQL: orders)]`, 'own'],
+        ['is not Redis, although a run takes a sorted set for a store', `${API} --> r[(Redis sorted set)]`, NOTHING],
         ['is not a store that is named for other data', `${API} --> db[(Nicknames)]`, ASKED],
         ['is not a store behind Pub/Sub', `${API} --> b[[Redis Pub/Sub]] --> w[Worker] --> db[(MySQL)]`, ASKED],
         ['is the store whose arrow says so', `${PLAIN}\napi -->|orders| own[(MySQL)]`, 'own'],
