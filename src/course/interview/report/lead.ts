@@ -70,12 +70,18 @@ function tellDefining(record: ChallengeRecord): string {
 
 /** A good start must not hide a bad rest. */
 function tellOthers(others: readonly ChallengeRecord[]): string {
-  const missed = worstFirst(others);
+  // "Who does what" says nothing about what is wrong, so a flaw in the boxes is spelled out.
+  const gap = others.find(({ kind, standing }) => kind === 'boxes' && standing === 'unsolved');
+  const missed = worstFirst(others).filter((each) => each !== gap);
   const tell = (isUnsolved: boolean, what: string): string[] => {
     const some = missed.filter(({ standing }) => (standing === 'unsolved') === isUnsolved);
     return some.length === 0 ? [] : [`${listed(some.map(({ title }) => `“${title}”`))} ${what}.`];
   };
-  return [...tell(true, 'stayed unsolved'), ...tell(false, 'took help or another try')].join(' ');
+  return [
+    ...tell(true, 'stayed unsolved'),
+    ...tell(false, 'took help or another try'),
+    ...(gap ? [gap.fact] : []),
+  ].join(' ');
 }
 
 function tellHelp({ dive, isPicked, mistake }: ChallengeRecord): string {

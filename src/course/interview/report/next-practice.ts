@@ -18,7 +18,10 @@ export function nextPractice(interview: Interview, estimates: readonly CheckedEs
   const missed = worstFirst(challenges);
   const lead = definingIn(challenges);
   const defining = missed.find((each) => each === lead) ?? missed.find((each) => each.defining);
-  const worst = (!state.hasCountingReview && defining) || missed[0];
+  // A slip in a follow-up matters less than a design that is still broken.
+  const isSlip = defining?.dive?.found === 'at once' && defining.standing !== 'unsolved';
+  const broken = isSlip ? missed.find(({ dive, standing }) => !dive && standing === 'unsolved') : undefined;
+  const worst = (!state.hasCountingReview && (broken ?? defining)) || missed[0];
   if (worst) {
     const [subject, exercise] = [subjectOf(worst), exerciseFor(worst, interview)];
     const advice = state.hasCountingReview ? undefined : adviceFor(worst, interview);

@@ -91,6 +91,18 @@ describe('the review of a design interview', () => {
   it('names the other challenges that stayed unsolved beside a good start', () =>
     assert.equal(reportOn(DEFINING, OTHER).lead.others, '“Title 1” stayed unsolved.'));
 
+  it('spells out a flaw in the boxes, since its title says nothing', () =>
+    assert.equal(
+      reportOn(DEFINING, { ...OTHER, kind: 'boxes', fact: 'Nothing keeps it.' }).lead.others,
+      'Nothing keeps it.',
+    ));
+
+  it('has a design that is still broken practiced before a slip in the defining problem’s follow-ups', () => {
+    const nextAfter = (found) => reportOn(dived('fixed with a hint', found), OTHER).next.text;
+    assert.match(nextAfter('at once'), /^Subject 1/);
+    assert.match(nextAfter('with help'), /^Subject 0/);
+  });
+
   it('is green only for a run that held at once, and says who marked a deep dive', () => {
     const { challenges } = reportOn(DEFINING, dived('held', 'at once'), { ...OTHER, standing: 'fixed when asked' });
     assert.deepEqual(
