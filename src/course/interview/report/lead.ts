@@ -70,8 +70,8 @@ function tellDefining(record: ChallengeRecord): string {
 
 /** A good start must not hide a bad rest. */
 function tellOthers(others: readonly ChallengeRecord[]): string {
-  // "Who does what" says nothing about what is wrong, so a flaw in the boxes is spelled out.
-  const gap = others.find(({ kind, standing }) => kind === 'boxes' && standing === 'unsolved');
+  // "Who does what" says nothing about what is wrong, so a flaw that the boxes still have is spelled out.
+  const gap = others.find(({ kind, fact, mistake }) => kind === 'boxes' && fact === mistake);
   const missed = worstFirst(others).filter((each) => each !== gap);
   const tell = (isUnsolved: boolean, what: string): string[] => {
     const some = missed.filter(({ standing }) => (standing === 'unsolved') === isUnsolved);

@@ -93,7 +93,8 @@ describe('the review of a design interview', () => {
 
   it('spells out a flaw in the boxes, since its title says nothing', () =>
     assert.equal(
-      reportOn(DEFINING, { ...OTHER, kind: 'boxes', fact: 'Nothing keeps it.' }).lead.others,
+      reportOn(DEFINING, { ...OTHER, kind: 'boxes', fact: 'Nothing keeps it.', mistake: 'Nothing keeps it.' }).lead
+        .others,
       'Nothing keeps it.',
     ));
 
