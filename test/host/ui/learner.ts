@@ -81,6 +81,11 @@ export async function openFile(workbench: Window, name: string): Promise<void> {
   });
 }
 
+export async function closeEditors(workbench: Window): Promise<void> {
+  await workbench.command('View: Close All Editor Groups');
+  await workbench.page.locator('.editor-group-container .tab').first().waitFor({ state: 'detached' });
+}
+
 /** Clicks the open drawing's code lens. A click can get lost while VS Code is still refreshing its lenses. */
 export async function runDesign({ page }: Window): Promise<void> {
   const tab = page.locator('.tab', { hasText: 'Design: ' }).first();

@@ -1,54 +1,131 @@
+/** What a candidate has written outlives reloads, crashes and a change of folder, in both editions. */
 import assert from 'node:assert/strict';
-import { mkdirSync } from 'node:fs';
+import { mkdtempSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { openWithoutNode, openWorkbench } from '../../harness/workbench.ts';
-import { chooseInterview, drawn } from './learner.ts';
+import { chooseInterview, drawn, title } from './learner.ts';
 
 /** Work is saved every 400 ms, and a browser writes it a moment later. */
 const SAVING_MS = 2_000;
 
-for (const [edition, open] of Object.entries({ 'with Node': openWorkbench, 'in a browser': openWithoutNode }))
-  describe(`an unfinished interview, ${edition}`, () => {
-    let window;
-    const interview = () => drawn(window, 'Mock interview: design');
-    const notes = async () => (await interview()).getByRole('textbox', { name: 'Sum up the requirements' });
-    const write = async (text: string): Promise<void> => {
-      await (await notes()).fill(text);
-      await setTimeout(SAVING_MS);
-    };
-    const resume = () => chooseInterview(window, 'Resume: Design a URL shortener');
-    const isWhole = async (text: string): Promise<void> => {
-      assert.equal(await (await notes()).inputValue(), text);
-      await (await interview()).getByText('Links never expire.').waitFor();
-      await (await interview()).locator('.figure-box', { hasText: 'Database' }).waitFor();
-    };
+const EDITIONS = {
+  'with a server': () => openWorkbench({ viewport: { width: 1280, height: 800 } }),
+  'in a browser': () => openWithoutNode(),
+};
 
+for (const [edition, open] of Object.entries(EDITIONS))
+  describe(`a window ${edition}`, () => {
+    let window;
     before(async () => {
       window = await open();
-      await chooseInterview(window, 'URL shortener', 'tinyurl');
-      const page = await interview();
-      await page.getByRole('button', { name: 'Start', exact: true }).click();
-      await page.getByRole('textbox', { name: 'A clarifying question' }).fill('Do links expire?');
-      await page.getByRole('button', { name: 'Ask', exact: true }).click();
-      await page.getByRole('button', { name: 'Start with users' }).click();
     });
     after(() => window.close());
 
-    it('is whole after a reload', async () => {
-      await write('Before the reload.');
-      await window.reload();
-      // Without a folder, VS Code restores no tabs.
-      if (!window.workspace) await resume();
-      await isWhole('Before the reload.');
+    /** Where there are folders, the window comes back in another one. */
+    const kill = () => window.kill(window.workspace && mkdtempSync(path.join(window.workspace, 'other-')));
+
+    describe("has a candidate's own work, which", () => {
+      const stories = () => drawn(window, 'Behavioral questions');
+      const action = async () => (await stories()).getByRole('textbox', { name: 'Action', exact: true });
+      const editor = () => window.page.locator('.editor-instance .monaco-editor');
+      const tab = () => window.page.locator('.tab', { hasText: 'Action' });
+      const editBeside = async () => {
+        await (await stories()).getByRole('button', { name: 'Open in an editor: Action' }).click();
+        await editor().locator('.view-line').first().waitFor();
+        await window.page.locator('.editor-instance .monaco-editor.focused').waitFor();
+      };
+      const shows = async (text: string) =>
+        (await stories()).waitForFunction(
+          (wanted) => [...document.querySelectorAll('textarea')].some(({ value }) => value === wanted),
+          text,
+        );
+
+      it('is the same in the panel and in an editor, which closes without a question', async () => {
+        await window.command(title('Open Story Bank'));
+        await (await stories()).getByRole('button', { name: 'New story' }).click();
+        await (await action()).pressSequentially('I traced it.');
+        await editBeside();
+        await window.page.keyboard.type(' I fixed it.');
+        await shows('I traced it. I fixed it.');
+        await (await action()).fill('I led it.');
+        await editor().getByText('I led it.').waitFor();
+        await editor().click();
+        await window.page.keyboard.type(' Twice.');
+        await tab().click({ button: 'middle' });
+        await tab().waitFor({ state: 'detached' });
+        await shows('I led it. Twice.');
+      });
+
+      it('survives a reload in the middle of a sentence', async () => {
+        await editBeside();
+        await window.page.keyboard.type(' And');
+        await window.reload();
+        // Without a folder, VS Code restores no tabs.
+        if (!window.workspace) {
+          await window.command(title('Open Story Bank'));
+          await (await stories()).getByRole('button', { name: 'Untitled story' }).click();
+        }
+        await shows('I led it. Twice. And');
+        await tab().waitFor({ state: 'detached' });
+      });
+
+      it('survives a killed window, and with a server a change of folder', async () => {
+        await window.command(title('Rehearse a Project Deep Dive'));
+        const project = await drawn(window, 'A system that you built');
+        await project.getByLabel('What is the system called?').fill('Webhooks');
+        await project.getByRole('tab', { name: 'Drawing' }).click();
+        await project.getByRole('button', { name: 'Start with users, an API and a database' }).click();
+        await project.locator('.react-flow__node', { hasText: 'Database' }).waitFor();
+        await setTimeout(SAVING_MS);
+        await kill();
+        await window.command(title('Rehearse a Project Deep Dive'));
+        await window.page.locator('.quick-input-list').getByText('Webhooks').click();
+        const again = await drawn(window, 'A system that you built');
+        await again.getByRole('tab', { name: 'Drawing' }).click();
+        await again.locator('.react-flow__node', { hasText: 'Database' }).waitFor();
+        await window.command(title('Open Story Bank'));
+        await (await stories()).getByRole('button', { name: 'Untitled story' }).click();
+        assert.equal(await (await action()).inputValue(), 'I led it. Twice. And');
+      });
     });
 
-    it('can be resumed after the window was killed, in another folder where there are folders', async () => {
-      await write('Before the crash.');
-      const folder = window.workspace && path.join(window.workspace, 'other');
-      if (folder) mkdirSync(folder);
-      await window.kill(folder);
-      await resume();
-      await isWhole('Before the crash.');
+    describe('has an unfinished interview, which', () => {
+      const interview = () => drawn(window, 'Mock interview: design');
+      const notes = async () => (await interview()).getByRole('textbox', { name: 'Sum up the requirements' });
+      const write = async (text: string): Promise<void> => {
+        await (await notes()).fill(text);
+        await setTimeout(SAVING_MS);
+      };
+      const resume = () => chooseInterview(window, 'Resume: Design a URL shortener');
+      const isWhole = async (text: string): Promise<void> => {
+        assert.equal(await (await notes()).inputValue(), text);
+        await (await interview()).getByText('Links never expire.').waitFor();
+        await (await interview()).locator('.figure-box', { hasText: 'Database' }).waitFor();
+      };
+
+      before(async () => {
+        await chooseInterview(window, 'URL shortener', 'tinyurl');
+        const page = await interview();
+        await page.getByRole('button', { name: 'Start', exact: true }).click();
+        await page.getByRole('textbox', { name: 'A clarifying question' }).fill('Do links expire?');
+        await page.getByRole('button', { name: 'Ask', exact: true }).click();
+        await page.getByRole('button', { name: 'Start with users' }).click();
+      });
+
+      it('is whole after a reload', async () => {
+        await write('Before the reload.');
+        await window.reload();
+        // Without a folder, VS Code restores no tabs.
+        if (!window.workspace) await resume();
+        await isWhole('Before the reload.');
+      });
+
+      it('can be resumed after the window was killed, in another folder where there are folders', async () => {
+        await write('Before the crash.');
+        await kill();
+        await resume();
+        await isWhole('Before the crash.');
+      });
     });
   });
