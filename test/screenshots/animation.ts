@@ -67,12 +67,11 @@ async function* playRequest(workbench: Workbench): AsyncGenerator<number, void> 
     .first()
     .click();
   await frame.getByRole('button', { name: 'Pause', exact: true }).click();
-  const request = frame.locator('.architecture-request').last();
-  for (let steps = 0, shown = 0; steps < 40; steps++) {
-    const count = await request.locator('li').count();
-    if (await request.locator('> button .cluster-good').isVisible()) return void (yield TO_READ);
-    if (count > shown) yield STEP * 0.6;
-    shown = count;
+  for (let steps = 0, shown = ''; steps < 40; steps++) {
+    if ((await frame.locator('.sentence-title').innerText()).includes('is told')) return void (yield TO_READ);
+    const labels = (await frame.locator('.network-capsule[data-weight=current]').allInnerTexts()).join();
+    if (labels !== '' && labels !== shown) yield STEP * 0.6;
+    shown = labels;
     await press(frame, 'Step forward', 1);
   }
   throw new Error('The request got no answer.');

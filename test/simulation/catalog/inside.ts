@@ -25,3 +25,9 @@ export function playScene(scene, seed = 1) {
     },
   };
 }
+
+/** The arrows of a view's latest request, as in "Ana → Router A: PutItem". */
+export function arrowsIn({ sketch: { board, paths } }) {
+  const titleOf = (id) => board.cards.find((card) => card.id === id).title;
+  return paths.at(-1).map(({ from, to, text }) => `${titleOf(from)} → ${titleOf(to)}${text && `: ${text}`}`);
+}

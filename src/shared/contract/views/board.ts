@@ -79,9 +79,9 @@ const Card = v.object({
   /**
    * A box by default. A label has no outline, and neither has a row, whose title stands before its shelf. A chip is a
    * minor part. A cell is a record that an arrow can point at, or without a title, a free place for one. A group
-   * is a service above its replicas, and a span is a stretch of time.
+   * is a service above its replicas, and a span is a stretch of time, and a bracket names several spans.
    */
-  shape: v.exactOptional(v.picklist(['disc', 'label', 'row', 'chip', 'cell', 'group', 'span'])),
+  shape: v.exactOptional(v.picklist(['disc', 'label', 'row', 'chip', 'cell', 'group', 'span', 'bracket'])),
   /** Makes it a frame behind other cards, from the top left area to the bottom right one. Its own area has its title. */
   covers: v.exactOptional(v.tuple([v.string(), v.string()])),
   tone: v.exactOptional(tone),
@@ -107,6 +107,8 @@ export const Arrow = v.object({
   isDashed: v.boolean(),
   /** Set for the arrows that tell the picture's story. One that goes back along a bold arrow runs beside it. */
   isBold: v.exactOptional(v.boolean()),
+  /** Moves one that goes back along a bold arrow to the other side of it. */
+  isMirrored: v.exactOptional(v.boolean()),
 });
 export type Arrow = v.InferOutput<typeof Arrow>;
 

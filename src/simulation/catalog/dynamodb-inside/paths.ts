@@ -23,10 +23,9 @@ export function pathOfAttempt(
   const failed = (first ? arrowsOf(first) : [])
     .filter(({ from, isBold }) => isBold && [client, ...ROUTERS].map(idOf).includes(from))
     .map((each): Arrow => ({ ...each, tone: 'bad' }));
-  const retry = arrowsOf(request).map((each) =>
-    each.from === idOf(client) ? { ...each, text: `attempt ${attempt}` } : each,
-  );
-  return [...failed, ...retry];
+  const named = (arrows: readonly Arrow[], name: (word: string) => string): Arrow[] =>
+    arrows.map((each) => (each.from === idOf(client) && !each.isDashed ? { ...each, text: name(each.text) } : each));
+  return [...named(failed, (word) => `${word}, attempt 1`), ...named(arrowsOf(request), () => `attempt ${attempt}`)];
 }
 
 function arrowsOf(request: TracedRequest): Arrow[] {

@@ -49,7 +49,7 @@ const [ROUTER_ROW, REPLICA_ROW, SPARE_ROW] = [ROUTERS, FIRST_ROUTE.members, SPAR
 const GRID = filledGrid(
   [1.35, 2, 0.95, 1, 1, 0.95, 2],
   [
-    [3, '.', ...spanning(ANA, 3), ...spanning(BEN, 3)],
+    [2.6, '.', ...spanning(ANA, 3), ...spanning(BEN, 3)],
     [4],
     [3, idOf(METADATA), ...ROUTER_ROW!],
     [4.6],
@@ -57,8 +57,7 @@ const GRID = filledGrid(
     [3.2],
     [2, idOf(AUTOADMIN), ...SPARE_ROW!],
     [1.5, '.', ...lanes(ZONE_IDS)],
-    [0.5],
-    [4.8, ...spanning('phases', 7)],
+    [7.6, ...spanning('phases', 7)],
   ],
 );
 
@@ -74,7 +73,7 @@ const NARROW_GRID = filledGrid(
     [2.4],
     [2, ...SPARE_ROW!],
     [1.5, ...lanes(ZONE_IDS)],
-    [4.6, ...spanning('phases', 6)],
+    [7, ...spanning('phases', 6)],
   ],
 );
 
@@ -100,7 +99,7 @@ export function sketchOfDynamo(moment: Moment, view: ArchitectureView): Sketch {
         rowCard('top', [...APPLICATIONS, ...aside, AUTOADMIN].map(idOf), [1.1, 1, ...aside.map(() => 1.35), 0.85]),
         ...phaseCards(view.phases!),
       ],
-      leastHeight: 360,
+      leastHeight: 380,
       grid: GRID,
       narrowGrid: NARROW_GRID,
       arrows: coldRouters.map((node) => boldArrow(idOf(node), idOf(METADATA), 'warning', 'cache misses')),
@@ -141,19 +140,34 @@ function phaseCards(phases: readonly Phase[]): Card[] {
   const cards = phases.map(({ text, tone, duration, outcomes }, place): Card => ({
     id: `phase${place}`,
     title: text,
-    value: remark(`${(duration / SECOND).toFixed(1)} s`),
+    value: remark(inSeconds(duration)),
     tone,
     lines: outcomes.map((each) => ({ ...each, text: `${each.tone === 'good' ? '✓' : '✗'} ${each.text}` })),
     shape: 'span',
   }));
-  // The strip is to scale, as far as a short phase keeps room for its words.
-  const widths = phases.map(({ duration }) => Math.min(2, Math.max(1.3, duration / SECOND)));
+  const end = phases.findLastIndex(({ tone }) => tone !== 'good');
+  const start = phases.findLastIndex(({ tone }, place) => place < end && tone === 'good') + 1;
+  const outage = phases.slice(start, end + 1).reduce((sum, { duration }) => sum + duration, 0);
+  const grid = filledGrid(
+    // The strip is to scale, as far as a short phase keeps room for its words.
+    phases.map(({ duration }) => Math.min(2, Math.max(1.3, duration / SECOND))),
+    [
+      [1, ...phases.map((_, place) => (place >= start && place <= end ? 'outage' : '.'))],
+      [2, ...cards.map(({ id }) => id)],
+    ],
+  );
   return [
-    rowCard(
-      'phases',
-      cards.map(({ id }) => id),
-      widths,
-    ),
+    { id: 'phases', title: '', shape: 'label', lines: [], grid },
+    {
+      id: 'outage',
+      title: '',
+      shape: 'bracket',
+      tone: 'bad',
+      lines: [],
+      value: remark(`No writes for ${inSeconds(outage)}`, 'bad'),
+    },
     ...cards,
   ];
 }
+
+const inSeconds = (duration: number): string => `${(duration / SECOND).toFixed(1)} s`;

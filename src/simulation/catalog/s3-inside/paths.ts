@@ -10,15 +10,19 @@ const FLEETS = Object.entries({ disks: DISKS, index: INDEX, journal: JOURNAL, wi
 
 const cardOf = (node: NodeId): string => FLEETS.find(([, nodes]) => nodes.includes(node))?.[0] ?? idOf(node);
 
-/** A GET that finds its cache stale is drawn with the PUT that made it so, in place of its usual reads. */
+/** A GET that finds its cache stale is drawn with the PUT that made it so, which takes the room of its read of the index. */
 export function pathOfRequest(request: TracedRequest, all: readonly TracedRequest[]): Arrow[] {
   const own = arrowsOf(request);
-  if (!own.some(({ from, tone }) => from === 'witnesses' && tone === 'bad')) return own;
+  if (!own.some(({ from, tone }) => from === 'witnesses' && tone === 'warning')) return own;
   const write = all.findLast(({ id, steps }) => id < request.id && steps.some(({ isCommit }) => isCommit));
   const earlier = (write ? arrowsOf(write) : [])
     .filter(({ to }) => to !== 'disks' && !APPLICATIONS.map(idOf).includes(to))
     .map(({ from, to, text }, place) => boldArrow(from, to, 'good', place === 0 ? `earlier: ${text}` : text));
-  return [...earlier, ...own.filter(({ to, tone }) => tone === 'warning' || (to !== 'index' && to !== 'disks'))];
+  const rest = own.flatMap((each): Arrow | [] => {
+    if (each.to === 'disks' && each.tone === 'active') return { ...each, text: 'fetch the latest' };
+    return each.to === 'index' && each.tone === 'active' ? [] : each;
+  });
+  return [...earlier, ...rest];
 }
 
 function arrowsOf({ steps }: TracedRequest): Arrow[] {
@@ -31,7 +35,8 @@ function arrowsOf({ steps }: TracedRequest): Arrow[] {
     if (from === to) return [];
     const lost = landed.filter(({ fate }) => fate === 'lost').length;
     if (lost === arrows.length) return boldArrow(from, to, 'bad', '✗ lost', true);
-    if (APPLICATIONS.includes(first.receiver) || from === 'witnesses')
+    if (from === 'witnesses') return { ...arrow(from, to, tone, word), isMirrored: true };
+    if (APPLICATIONS.includes(first.receiver))
       return tone === 'warning' ? arrow(from, to, 'bad', `✗ ${word}`) : arrow(from, to, 'good', `✓ ${word}`);
     if (lost > 0) return boldArrow(from, to, 'warning', `${word}: ${arrows.length - lost} of ${arrows.length}`);
     return from === 'journal'

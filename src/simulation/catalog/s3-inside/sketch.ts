@@ -102,7 +102,7 @@ function frontEndCard(moment: Moment, node: NodeId, shown: Shown): Card {
   if (entry && entry.version !== replaced)
     records.push({
       text: contentOf(entry.data, notes),
-      tone: isStale ? 'bad' : replaced ? 'good' : 'plain',
+      tone: isStale ? 'bad' : 'good',
     });
   return nodeCard(moment, node, {
     lines: moment.simulator.nodes[node]!.status === 'up' ? [remark('cache')] : [],
@@ -153,7 +153,9 @@ function diskCards(moment: Moment, view: ArchitectureView, { key, current }: Sho
     const { disk: store } = moment.simulator.nodes[node]!;
     const records = uploads.flatMap(({ data, standing: { tone } }, column) => {
       const shard = shardOn(store, data);
-      return shard ? { column, text: String(shard.place + 1), tone } : [];
+      return shard
+        ? { column, text: String(shard.place + 1), tone, ...(tone === 'warning' && ({ state: 'open' } as const)) }
+        : [];
     });
     return chipOf(moment, node, {
       title: '',
@@ -164,6 +166,7 @@ function diskCards(moment: Moment, view: ArchitectureView, { key, current }: Sho
     {
       id: 'disks',
       title: 'Shards on disks',
+      ...(uploads.some(({ standing }) => standing.tone === 'warning') && { tone: 'warning' }),
       shape: 'group',
       lines: uploads.map(({ content, standing }) => ({ ...standing, text: `${content}: ${standing.text}` })),
       grid: filledGrid(

@@ -62,15 +62,20 @@ export function linesOf(
     .map((arrow): DrawnArrow => {
       const isReturn =
         !arrow.isBold && arrows.some(({ from, to, isBold }) => isBold && from === arrow.to && to === arrow.from);
+      const side = arrow.isMirrored ? -1 : 1;
       const shared = sharedWidth(outlines.get(arrow.from)!, outlines.get(arrow.to)!);
-      const way = line(arrow.from, arrow.to, isReturn ? RETURN_LANE * shared : 0);
+      const way = line(arrow.from, arrow.to, isReturn ? side * RETURN_LANE * shared : 0);
       const width = measure(arrow.text) + (arrow.isBold ? BOLD_PADDING : 6);
       const beside = width / 2 + MARGIN;
       const isShort =
         arrow.isBold &&
         arrow.isDashed &&
         Math.hypot(way.end.x - way.start.x, way.end.y - way.start.y) < SHORTEST_LABELED;
-      const asides = isReturn ? [beside, beside + 13] : isShort ? [beside + 6, -beside - 6, 0] : [0, 13, -13, 26, -26];
+      const asides = isReturn
+        ? [side * beside, side * (beside + 13)]
+        : isShort
+          ? [beside + 6, -beside - 6, 0]
+          : [0, 13, -13, 26, -26];
       const label = arrow.text ? freePlace(way, width, asides, taken, room) : null;
       if (label) taken.push(label);
       return { ...way, arrow, label, isCovered: messagesOn(arrow).length > 0 };

@@ -1,0 +1,46 @@
+import assert from 'node:assert/strict';
+import { arrowsIn, play } from './inside.ts';
+
+const STALE = `until 2s
+  at 10ms { app1 does "put photo v1" }
+  at 500ms { app2 does "get photo" }
+  at 1s { app1 does "put photo v2" }
+  at 1500ms { app2 does "get photo" }`;
+
+function cacheOfB({ sketch }) {
+  const { lines, shelves } = sketch.board.cards.find(({ title }) => title === 'Front end B');
+  return [lines[0].text, ...shelves[0].records.map(({ text, state }) => (state === 'void' ? `${text}, struck` : text))];
+}
+
+describe('the picture of S3', () => {
+  it('draws a GET that finds its cache stale with the PUT that made it so', async () => {
+    const [view] = await play(`system s3-inside ${STALE}`).views();
+    assert.deepEqual(arrowsIn(view), [
+      'App 1 → Front end A: earlier: PUT v2',
+      'Front end A → Journal: new entry',
+      'Journal → Witnesses',
+      'Journal → Index',
+      'App 2 → Front end B: GET',
+      'Front end B → Witnesses: is v1 still current?',
+      'Witnesses → Front end B: no, it’s stale',
+      'Front end B → Shards on disks: fetch the latest',
+      'Front end B → App 2: ✓ v2',
+    ]);
+    assert.deepEqual(cacheOfB(view), ['cache was stale', 'v1, struck', 'v2']);
+  });
+
+  it('shows the stale entry that the design before 2020 keeps', async () => {
+    const [view] = await play(`system s3-inside { cache unchecked } ${STALE}`).views();
+    assert.deepEqual(cacheOfB(view), ['stale cache', 'v1']);
+  });
+
+  it('counts the disks that a fetch has reached', async () => {
+    const [view] = await play(
+      `system s3-inside until 1s at 10ms { app1 does "put photo v1" } at 500ms { crash 'Zone C' app2 does "get photo" }`,
+    ).views();
+    assert.ok(
+      arrowsIn(view).includes('Front end B → Shards on disks: fetch shards: 6 of 9'),
+      arrowsIn(view).join('\n'),
+    );
+  });
+});
