@@ -48,7 +48,7 @@ const BLOCKED: Reasoning = {
       consequence: 'Then committing alone would be wrong',
     },
   ],
-  lines: [remark('Both look the same to every participant, so asking a peer can’t help', 'active')],
+  lines: [remark('No participant can tell which, so peers can’t help. Without an answer, all are blocked', 'active')],
   isLasting: true,
 };
 
@@ -68,7 +68,7 @@ export function coordinatedCluster<Message extends CommitMessage>(
     const own = recordCells(standingOf(node, subject?.transaction));
     const isAwaited = node.id === subject?.coordinator && !own[1] && tiers[1].some(doubtOf);
     const cells = isAwaited
-      ? own.with(1, { ...remark(node.status === 'crashed' ? 'hidden' : 'none yet'), isOpen: true })
+      ? own.with(1, { ...remark(node.status === 'crashed' ? 'none, unseen' : 'none yet'), isOpen: true })
       : own;
     return {
       name: moment.nameOf(node.id),

@@ -44,9 +44,9 @@ export function raftCluster(moment: Moment): NetworkView {
     describeNode: (node) =>
       node.kind === 'client' ? describeClient(node, notes, moment) : describeServer(node, moment),
     labelOf: (message, { id }) =>
-      `${labelOf(message, nameOf)}${id === arrivalAt(moment)?.id ? precedingOf(message) : ''}`,
+      `${labelOf(message, nameOf)}${id === arrivalAt(moment)?.id ? precedingOf(message, moment) : ''}`,
     isObsolete: (envelope) => isObsolete(envelope, moment),
-    isMinor: (message) => message.type === 'AppendEntriesReply' && message.success,
+    isMinor: (message) => message.type === 'AppendEntriesReply' && (message.success || message.index > 0),
     // During a change of membership, two majorities count.
     ...(!isJoint(configuration) && { voters: { nodes: voters, noun: 'servers' } }),
     table,
@@ -147,8 +147,9 @@ function isObsolete({ from, to, message }: Envelope<RaftMessage>, { simulator }:
 }
 
 /** The entry that a follower has to have before it takes an append. There is only room for it on the one that arrives. */
-function precedingOf(message: RaftMessage): string {
-  if (message.type !== 'AppendEntries' || message.entries.length === 0 || message.prevLogIndex === 0) return '';
+function precedingOf(message: RaftMessage, moment: Moment): string {
+  if (message.type !== 'AppendEntries' || message.prevLogIndex === 0) return '';
+  if (message.entries.length === 0 && !notesOfStep<RaftNote>(moment).mismatch) return '';
   return ` after entry ${message.prevLogIndex}, T${message.prevLogTerm}`;
 }
 

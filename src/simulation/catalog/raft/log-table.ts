@@ -163,11 +163,11 @@ function comparisonAt(
   if (repair?.step === moment.step)
     return { [repair.index - 1]: '✓ match', [repair.index]: `was ${repair.dropped ?? 'other'}` }[index];
   const { mismatch } = notesOfStep<RaftNote>(moment);
-  if (mismatch && actorAt(moment) === server) return index === mismatch.index ? '✗ no match' : undefined;
+  if (mismatch && actorAt(moment) === server) return index === mismatch.index ? '✗ differs' : undefined;
   if (!(leader?.life instanceof RaftServer) || !conflictsAt(server, leader, server.disk.log.length)) return undefined;
   const previous = leader.life.replication.state.nextIndex[server.id]! - 1;
   if (previous === 0) return index === 1 ? '▲ resend' : undefined;
-  return index === previous ? '▲ next check' : undefined;
+  return index === previous ? '▲ next try' : undefined;
 }
 
 /** An entry past the end of the leader's log goes too, if the logs differ at that end. */

@@ -72,6 +72,17 @@ function ofStep(server: Server, moment: Moment): Reasoning | undefined {
   if (commit?.role === 'leader') return ofCommit(server, commit.last, moment);
   const { state, log } = server.life;
   if (state.role === 'candidate' && message?.type === 'RequestVoteReply') return ofCount(server, moment);
+  if (
+    state.role === 'leader' &&
+    message?.type === 'AppendEntriesReply' &&
+    message.success &&
+    log.lastIndex === state.commitIndex &&
+    message.index > 0
+  )
+    return {
+      title: `${name} notes how far ${moment.nameOf(arrival!.from)} is`,
+      lines: [remark(`Their logs agree through entry ${message.index}`, 'good')],
+    };
   const isCounting = notes.appended || (message?.type === 'AppendEntriesReply' && message.success);
   if (state.role !== 'leader' || !isCounting || log.lastIndex === state.commitIndex) return undefined;
   // A majority alone doesn't commit an entry of an earlier term.
@@ -160,7 +171,10 @@ function ofBackUp(leader: Server, follower: NodeId, { nameOf }: Moment): Reasoni
     lines: [
       remark(`${nameOf(follower)}’s log didn’t match`, 'bad'),
       remark(`It lowers ${nameOf(follower)}’s next index to ${next}`, 'active'),
-      remark(next > 1 ? `It resends from there, after entry ${next - 1}` : 'It resends its whole log', 'active'),
+      remark(
+        next > 1 ? `It resends what follows entry ${next - 1}` : 'It resends its whole log',
+        'active',
+      ),
     ],
   };
 }

@@ -52,7 +52,9 @@ function Row({ row: { name, hue, cells, bar, verdict } }: { readonly row: TableR
         <>
           <span class="network-row-name" />
           {cells.map((cell, column) => (
-            <small key={column}>{cell?.footnote}</small>
+            <small key={column} data-tone={cell?.tone} data-current={cell?.isCurrent}>
+              {cell?.footnote}
+            </small>
           ))}
         </>
       )}
