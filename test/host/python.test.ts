@@ -57,6 +57,10 @@ describe('an exercise in Python', function () {
       const line = solution.split('\n').findIndex((each) => each.includes('sent.counter'));
       const seen = await firstStop(code, line, 'sent.counter', () => parts.testing.debugFailingRun(failedItem));
       assert.deepEqual(seen, ['lamport-clocks/solution.py', line + 1, '1']);
+      // Without a network, there is a failing call to stop in.
+      const called = items.itemOf(folder())!.children.get('receive-rule')!;
+      const stop = await firstStop(code, undefined, 'sent.counter', () => parts.testing.debugFailingRun(called));
+      assert.deepEqual(stop, ['lamport-clocks/solution.py', line + 1, '10']);
     }
 
     await type(code, solution);
@@ -83,15 +87,20 @@ async function exitCodeOf(command: string, item: vscode.TestItem): Promise<numbe
   return ended;
 }
 
-/** Debugs until a breakpoint is hit for the first time. @returns its file, its line, and the value of an expression */
+/**
+ * Debugs until the first stop.
+ * @param line of a breakpoint, if there is to be one
+ * @returns the stop's file, its line, and the value of an expression
+ */
 async function firstStop(
   file: vscode.Uri,
-  line: number,
+  line: number | undefined,
   expression: string,
   debug: () => Promise<void>,
 ): Promise<readonly unknown[]> {
-  const breakpoint = new vscode.SourceBreakpoint(new vscode.Location(file, new vscode.Position(line, 0)));
-  vscode.debug.addBreakpoints([breakpoint]);
+  const breakpoints =
+    line === undefined ? [] : [new vscode.SourceBreakpoint(new vscode.Location(file, new vscode.Position(line, 0)))];
+  vscode.debug.addBreakpoints(breakpoints);
   const seen: unknown[] = [];
   const look = async (session: vscode.DebugSession, threadId: number): Promise<void> => {
     const { stackFrames } = (await session.customRequest('stackTrace', { threadId })) as {
@@ -102,7 +111,7 @@ async function firstStop(
       result: string;
     };
     seen.push(frame?.source.path.split('/').slice(-2).join('/'), frame?.line, result);
-    vscode.debug.removeBreakpoints([breakpoint]);
+    vscode.debug.removeBreakpoints(breakpoints);
     await session.customRequest('continue', { threadId });
   };
   const tracker = vscode.debug.registerDebugAdapterTrackerFactory('debugpy', {
@@ -116,6 +125,6 @@ async function firstStop(
     return seen;
   } finally {
     tracker.dispose();
-    vscode.debug.removeBreakpoints([breakpoint]);
+    vscode.debug.removeBreakpoints(breakpoints);
   }
 }
