@@ -1,5 +1,6 @@
 /** Says that the run is stuck, why, and what would help. */
 import { WarningIcon } from '../../kit/icons.tsx';
+import { currentExperiment } from '../experiments/selection.ts';
 import type { SimulationModel } from '../model/model.ts';
 import { PreventButton } from './violation-ways.tsx';
 
@@ -11,9 +12,11 @@ export function Stuck({ model }: { readonly model: SimulationModel }) {
   const { stuck } = model.view.value;
   // A simulator's picture already shows who waits, and needs the room.
   const isBrief = model.isLive.value && !model.look.tools.value;
+  // The remedy would contradict the task of an experiment that is under way.
+  const isTask = currentExperiment(model)?.finding === null;
   return (
     <div class="stuck" role="status">
-      {stuck && isBrief && (
+      {stuck && isBrief && !isTask && (
         <p class="stuck-brief">
           <strong>No progress.</strong> To continue: {stuck.remedy}
         </p>

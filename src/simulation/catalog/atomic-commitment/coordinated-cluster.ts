@@ -36,16 +36,15 @@ interface CoordinatedOptions<Message> extends Pick<NetworkOptions<Message>, 'wor
 }
 
 /** Two pasts fit what the participants have seen, and each rules out one way forward. */
-const BLOCKED: Reasoning = {
-  title: 'What did the coordinator do?',
+const BLOCKED: Omit<Reasoning, 'title'> = {
   cases: [
     {
       events: [remark('got all votes'), remark('logged commit', 'good'), remark('crashed', 'bad')],
-      consequence: 'Then aborting alone would be wrong',
+      consequence: 'This? Then aborting alone is wrong',
     },
     {
       events: [remark('crashed', 'bad'), remark('missed a vote'), remark('will abort', 'warning')],
-      consequence: 'Then committing alone would be wrong',
+      consequence: 'Or this? Then committing alone is wrong',
     },
   ],
   lines: [remark('No participant can tell which, so peers can’t help. Without an answer, all are blocked', 'active')],
@@ -68,7 +67,7 @@ export function coordinatedCluster<Message extends CommitMessage>(
     const own = recordCells(standingOf(node, subject?.transaction));
     const isAwaited = node.id === subject?.coordinator && !own[1] && tiers[1].some(doubtOf);
     const cells = isAwaited
-      ? own.with(1, { ...remark(node.status === 'crashed' ? 'none, unseen' : 'none yet'), isOpen: true })
+      ? own.with(1, { ...remark(node.status === 'crashed' ? 'no record' : 'none yet'), isOpen: true })
       : own;
     return {
       name: moment.nameOf(node.id),
@@ -102,7 +101,9 @@ export function coordinatedCluster<Message extends CommitMessage>(
     ),
     reasoning:
       ofLockedOut(moment) ??
-      (isOrphaned ? BLOCKED : subject && (options.recoveryOf?.(subject) ?? progressOf(subject, hasPrecommit, moment))),
+      (isOrphaned
+        ? { ...BLOCKED, title: `What did ${moment.nameOf(subject.coordinator)} do?` }
+        : subject && (options.recoveryOf?.(subject) ?? progressOf(subject, hasPrecommit, moment))),
   });
 }
 

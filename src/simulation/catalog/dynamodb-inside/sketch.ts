@@ -140,7 +140,7 @@ function phaseCards(phases: readonly Phase[]): Card[] {
   const cards = phases.map(({ text, tone, duration, outcomes }, place): Card => ({
     id: `phase${place}`,
     title: text,
-    value: remark(inSeconds(duration)),
+    value: remark(`${inSeconds(duration)}${tone === 'warning' ? ', as the old leader may still serve' : ''}`),
     tone,
     lines: outcomes.map((each) => ({ ...each, text: `${each.tone === 'good' ? '✓' : '✗'} ${each.text}` })),
     shape: 'span',

@@ -46,6 +46,7 @@ export function raftCluster(moment: Moment): NetworkView {
     labelOf: (message, { id }) =>
       `${labelOf(message, nameOf)}${id === arrivalAt(moment)?.id ? precedingOf(message, moment) : ''}`,
     isObsolete: (envelope) => isObsolete(envelope, moment),
+    isRefusal: (message) => message.type === 'AppendEntriesReply' && !message.success && message.index > 0,
     isMinor: (message) => message.type === 'AppendEntriesReply' && (message.success || message.index > 0),
     // During a change of membership, two majorities count.
     ...(!isJoint(configuration) && { voters: { nodes: voters, noun: 'servers' } }),

@@ -35,8 +35,9 @@ export function logTable(moment: Moment, notes: readonly Noted<RaftNote>[]): Net
     const commitIndex = life ? commitIndexOf(server) : lastCommitOf(id, notes);
     const repair = repairOf(id, notes, moment);
     const cells = indexes.map((index) => {
-      const cell = cellOf(server, index, commitIndex, leader, moment);
       const footnote = comparisonAt(index, server, leader, repair, moment);
+      const cell =
+        cellOf(server, index, commitIndex, leader, moment) ?? (footnote ? { ...remark(''), isOpen: true } : null);
       return (
         cell && {
           ...cell,
@@ -123,7 +124,7 @@ function cellOf(
     tag: `T${entry.term}`,
     hue: entry.term,
     isOpen: index > commitIndex,
-    ...(isRetry(entry, entryAt(server, index - 1)) && { footnote: 'a retry' }),
+    ...(isRetry(entry, entryAt(server, index - 1)) && { footnote: 'duplicate' }),
   };
 }
 
@@ -163,11 +164,12 @@ function comparisonAt(
   if (repair?.step === moment.step)
     return { [repair.index - 1]: '✓ match', [repair.index]: `was ${repair.dropped ?? 'other'}` }[index];
   const { mismatch } = notesOfStep<RaftNote>(moment);
-  if (mismatch && actorAt(moment) === server) return index === mismatch.index ? '✗ differs' : undefined;
+  if (mismatch && actorAt(moment) === server)
+    return index === mismatch.index ? (entryAt(server, index) ? '✗ differs' : '✗ missing') : undefined;
   if (!(leader?.life instanceof RaftServer) || !conflictsAt(server, leader, server.disk.log.length)) return undefined;
   const previous = leader.life.replication.state.nextIndex[server.id]! - 1;
   if (previous === 0) return index === 1 ? '▲ resend' : undefined;
-  return index === previous ? '▲ next try' : undefined;
+  return index === previous ? '▲ compare' : undefined;
 }
 
 /** An entry past the end of the leader's log goes too, if the logs differ at that end. */

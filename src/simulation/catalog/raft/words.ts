@@ -137,7 +137,7 @@ export const RAFT_MESSAGES: RaftEntries['messages'] = {
         ];
       return index > 0
         ? [
-            `The logs differ before these entries. ${receiver} goes back to index ${index} and tries again.`,
+            `${sender} names index ${index} as the first that may be wrong. ${receiver} backs up, and resends from there.`,
             paper('section 5.3'),
           ]
         : [`${sender} is already in term ${term}, so ${receiver}'s time as leader is over.`, paper('section 5.1')];

@@ -31,7 +31,7 @@ export interface NetworkOptions<Message> extends Partial<
   /** For messages that belong together, such as those of a ballot. */
   hueOf?(message: Message): number | undefined;
   isRefusal?(message: Message): boolean;
-  /** Whether it says less than the message that it answers, as an ack does. It leaves as a dot, and that one stands for the step. */
+  /** Whether it says less than the message that it answers, as an ack does. That one stands for the step, and this leaves as a dot, unless it's a refusal. */
   isMinor?(message: Message): boolean;
   /** Whether it can no longer change anything, as a vote after the election can't. It is then only a dot. */
   isObsolete?(envelope: Envelope<Message>): boolean;
@@ -155,7 +155,7 @@ export function flightsAt<Message>(
   const current = sent.length > 0 ? sent : flights.filter(({ id, label }) => id === began && label !== '');
   return flights
     .map((flight): Flight => (current.includes(flight) ? { ...flight, weight: 'current' } : flight))
-    .map((flight): Flight => (minor.includes(flight) ? { ...flight, weight: 'routine' } : flight))
+    .map((flight): Flight => (minor.includes(flight) && !flight.isRefusal ? { ...flight, weight: 'routine' } : flight))
     .filter(
       ({ fate, weight }) => fate === 'in flight' || weight === 'current' || (fate === 'lost' && weight === 'normal'),
     );
