@@ -8,7 +8,7 @@ export interface EditorDebugger {
   readonly extensions: readonly [string, ...string[]];
   /** Asks the extension for the program or package that has to run with the learner's code. */
   readonly toolOf?: (api: unknown) => Promise<string | undefined>;
-  /** Whether a run can make it stop in the failing call. Java and Go give a program no way to do that. */
+  /** Whether a run can make it stop in the failing call. */
   readonly stopsInCall?: true;
   /** Creates the configuration with which VS Code attaches. @param root the learner's folder */
   readonly attach: (
