@@ -20,6 +20,7 @@ import { notesUntil } from '../kit/notes.ts';
 import { boldArrow, filledGrid, idOf, nodeCard, shelfOf, spanning } from '../kit/views/board.ts';
 import { remark } from '../kit/views/network.ts';
 import { boxOf, chipOf, rowCard, sketchOf, ZONE_IDS, zoneCards } from '../kit/views/sketch.ts';
+import { insideParameters } from './parameters.ts';
 import { pathOfAttempt } from './paths.ts';
 import { INSIDE_WORDS } from './words.ts';
 
@@ -84,6 +85,7 @@ export function sketchOfDynamo(moment: Moment, view: ArchitectureView): Sketch {
     return { lines: [state!], ...((state!.tone === 'bad' || state!.tone === 'warning') && { tone: state!.tone }) };
   };
   const aside = [METADATA, FLEET].filter((node) => boxOf(view, node));
+  const { hasMemDs } = insideParameters(moment.values);
   const coldRouters = ROUTERS.filter((node) => stated(node).tone === 'warning');
   return sketchOf(
     moment,
@@ -91,7 +93,9 @@ export function sketchOfDynamo(moment: Moment, view: ArchitectureView): Sketch {
     {
       cards: [
         ...zoneCards(view, (zone) => [idOf(ROUTERS[zone]!), ZONE_IDS[zone]!]),
-        ...[...APPLICATIONS, ...ROUTERS].map((node) => nodeCard(moment, node, stated(node))),
+        ...APPLICATIONS.map((node) => nodeCard(moment, node, stated(node))),
+        // With MemDS, a router's cache is only news while it's cold.
+        ...ROUTERS.map((node) => nodeCard(moment, node, hasMemDs && !coldRouters.includes(node) ? {} : stated(node))),
         ...FIRST_ROUTE.members.map((node) => replicaCard(moment, boxOf(view, node)!)),
         ...SPARES.map((node) => spareCard(moment, boxOf(view, node)!)),
         ...aside.map((node) => chipOf(moment, node, stated(node))),
@@ -140,7 +144,7 @@ function phaseCards(phases: readonly Phase[]): Card[] {
   const cards = phases.map(({ text, tone, duration, outcomes }, place): Card => ({
     id: `phase${place}`,
     title: text,
-    value: remark(`${inSeconds(duration)}${tone === 'warning' ? ', as the old leader may still serve' : ''}`),
+    value: remark(`${inSeconds(duration)}${tone === 'warning' ? ', as it may still be in use' : ''}`),
     tone,
     lines: outcomes.map((each) => ({ ...each, text: `${each.tone === 'good' ? '✓' : '✗'} ${each.text}` })),
     shape: 'span',
@@ -149,8 +153,8 @@ function phaseCards(phases: readonly Phase[]): Card[] {
   const start = phases.findLastIndex(({ tone }, place) => place < end && tone === 'good') + 1;
   const outage = phases.slice(start, end + 1).reduce((sum, { duration }) => sum + duration, 0);
   const grid = filledGrid(
-    // The strip is to scale, as far as a short phase keeps room for its words.
-    phases.map(({ duration }) => Math.min(2, Math.max(1.3, duration / SECOND))),
+    // The strip is roughly to scale, but each phase keeps room for its words.
+    phases.map(({ duration, tone }) => Math.min(2, Math.max(1.35, duration / SECOND)) + Number(tone === 'warning')),
     [
       [1, ...phases.map((_, place) => (place >= start && place <= end ? 'outage' : '.'))],
       [2, ...cards.map(({ id }) => id)],

@@ -227,7 +227,9 @@ export const INSIDE_WORDS = wordsFrom<InsideMessage, InsideNote>({
       fields: [...CALL, number('value', 'The item’s value.')],
       happens: ({ command, value, attempt }, node, { word }) => [
         `${node} is told that ${word(command.key)} = ${value ?? 'nothing'}`,
-        attempt > 1 ? `The SDK retried after each failure, and it took ${attempt} attempts.` : 'The first attempt succeeded.',
+        attempt > 1
+          ? `The SDK retried after each failure, and it took ${attempt} attempts.`
+          : 'The first attempt succeeded.',
       ],
     },
     failed: {

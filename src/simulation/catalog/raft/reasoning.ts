@@ -80,8 +80,8 @@ function ofStep(server: Server, moment: Moment): Reasoning | undefined {
     message.index > 0
   )
     return {
-      title: `${name} notes how far ${moment.nameOf(arrival!.from)} is`,
-      lines: [remark(`Their logs agree through entry ${message.index}`, 'good')],
+      title: `${name} tracks its followers`,
+      lines: [remark(`${moment.nameOf(arrival!.from)} has confirmed its log through entry ${message.index}`, 'good')],
     };
   const isCounting = notes.appended || (message?.type === 'AppendEntriesReply' && message.success);
   if (state.role !== 'leader' || !isCounting || log.lastIndex === state.commitIndex) return undefined;
@@ -115,7 +115,7 @@ function ofVote(voter: Server, from: NodeId, request: Message<'RequestVote'>, mo
       remark(`It remembers no other vote in term ${vote.term}`, 'good'),
       check(
         isUpToDate(theirs, own),
-        `${nameOf(from)}’s log, with ${endOf(theirs)}, is as up-to-date as its own`,
+        `${nameOf(from)}’s log, with ${endOf(theirs)}, is at least as up-to-date`,
         `${nameOf(from)} has ${endOf(theirs)}, but ${nameOf(voter.id)} has ${endOf(own)}`,
       ),
     ],
@@ -171,10 +171,7 @@ function ofBackUp(leader: Server, follower: NodeId, { nameOf }: Moment): Reasoni
     lines: [
       remark(`${nameOf(follower)}’s log didn’t match`, 'bad'),
       remark(`It lowers ${nameOf(follower)}’s next index to ${next}`, 'active'),
-      remark(
-        next > 1 ? `It resends what follows entry ${next - 1}` : 'It resends its whole log',
-        'active',
-      ),
+      remark(next > 1 ? `It resends what follows entry ${next - 1}` : 'It resends its whole log', 'active'),
     ],
   };
 }

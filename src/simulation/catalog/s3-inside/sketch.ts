@@ -3,6 +3,7 @@ import type { ArchitectureView, Sketch } from '../../../shared/contract/views/ar
 import type { Card, Grid, Shelf } from '../../../shared/contract/views/board.ts';
 import {
   APPLICATIONS,
+  CODE,
   CONFIGURATION,
   DISKS,
   FRONT_ENDS,
@@ -149,6 +150,13 @@ function witnessCards(moment: Moment, shown: Shown): Card[] {
 function diskCards(moment: Moment, view: ArchitectureView, { key, current }: Shown): Card[] {
   const uploads = uploadsOf(key, current, moment);
   const inZone = (zone: number): NodeId[] => DISKS.filter((node) => zoneOf(node) === zone);
+  const up = DISKS.map((node) => moment.simulator.nodes[node]!).filter(
+    ({ status, disk: store }) => status === 'up' && current && shardOn(store, current.data),
+  ).length;
+  const shortage =
+    current &&
+    up < CODE.shards &&
+    remark(`${up} of ${CODE.shards} left, ${CODE.needed} needed`, up < CODE.needed ? 'bad' : 'warning');
   const disk = (node: NodeId): Card => {
     const { disk: store } = moment.simulator.nodes[node]!;
     const records = uploads.flatMap(({ data, standing: { tone } }, column) => {
@@ -166,6 +174,7 @@ function diskCards(moment: Moment, view: ArchitectureView, { key, current }: Sho
     {
       id: 'disks',
       title: 'Shards on disks',
+      ...(shortage && { value: shortage }),
       ...(uploads.some(({ standing }) => standing.tone === 'warning') && { tone: 'warning' }),
       shape: 'group',
       lines: uploads.map(({ content, standing }) => ({ ...standing, text: `${content}: ${standing.text}` })),

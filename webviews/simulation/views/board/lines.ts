@@ -19,7 +19,7 @@ const MARGIN = 3;
 /** The two directions between two cards run this far from the middle. */
 const LANE = 8;
 /** An arrow that goes back along a bold one runs this share of their cards' common width from it. */
-const RETURN_LANE = 0.38;
+const RETURN_LANE = 0.44;
 /** On a shorter arrow, a bold label would hide that the line is dashed. */
 const SHORTEST_LABELED = 44;
 const ARC_DEPTH = 44;
