@@ -24,17 +24,22 @@ describe('the steps that matter', () => {
   });
 
   it('tell once that several followers reject a stale leader', async () => {
-    const session = createSession('raft');
+    const [N1, CLIENT] = [0, 5];
+    const session = createSession('raft', { clients: 1 });
+    await networkWhen(session, /n1 becomes leader/);
+    await session.act({
+      kind: 'partition',
+      groups: [
+        [N1, CLIENT],
+        [1, 2, 3, 4],
+      ],
+    });
+    await session.act({ kind: 'command', node: CLIENT, command: 'set x 1' });
     await networkWhen(session, /becomes leader/);
-    const { nodes } = await session.snapshot();
-    const isLeader = ({ role }) => role === 'leader';
-    const groups = [nodes.filter(isLeader), nodes.filter((node) => !isLeader(node))];
-    await session.act({ kind: 'partition', groups: groups.map((group) => group.map(({ id }) => id)) });
-    await networkWhen(session, /becomes leader/);
-    const heartbeat = new RegExp(`${groups[0][0].name} sends heartbeats`);
-    while (
-      !heartbeat.test((await session.seek({ step: (await session.snapshot()).cursor.step + 1 })).telling.now.title)
-    );
+    const [{ id: leader }] = (await session.snapshot()).nodes.filter(({ id, role }) => role === 'leader' && id !== N1);
+    await session.seek({ time: (await session.snapshot()).cursor.time + 30_000 });
+    // The new leader stays away, so that the old one can only learn of its term from a rejection.
+    await session.act({ kind: 'crash', node: leader });
     await session.act({ kind: 'heal' });
     const titles = await stepsUntil(session, /steps down/);
     assert.equal(titles.filter((title) => title.includes('rejects')).length, 1, titles.join('\n'));
