@@ -47,7 +47,7 @@ const BLOCKED: Omit<Reasoning, 'title'> = {
       consequence: 'Or this? Then committing alone is wrong',
     },
   ],
-  lines: [remark('No participant can tell which, so peers can’t help. Without an answer, all are blocked', 'active')],
+  lines: [remark('No participant can tell which, so a timeout settles nothing. They are blocked', 'active')],
   isLasting: true,
 };
 
@@ -67,11 +67,12 @@ export function coordinatedCluster<Message extends CommitMessage>(
     const own = recordCells(standingOf(node, subject?.transaction));
     const isAwaited = node.id === subject?.coordinator && !own[1] && tiers[1].some(doubtOf);
     const cells = isAwaited
-      ? own.with(1, { ...remark(node.status === 'crashed' ? 'no record' : 'none yet'), isOpen: true })
+      ? own.with(1, { ...remark(heardBy(moment, subject) ? 'none yet' : 'no record'), isOpen: true })
       : own;
     return {
       name: moment.nameOf(node.id),
       node: node.id,
+      ...(isAwaited && node.status === 'crashed' && { verdict: remark('The participants can’t read this row', 'bad') }),
       cells: hasPrecommit ? cells.toSpliced(1, 0, precommitCell(node, subject)) : cells,
     };
   };

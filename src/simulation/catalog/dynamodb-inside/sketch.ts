@@ -58,7 +58,7 @@ const GRID = filledGrid(
     [3.2],
     [2, idOf(AUTOADMIN), ...SPARE_ROW!],
     [1.5, '.', ...lanes(ZONE_IDS)],
-    [7.6, ...spanning('phases', 7)],
+    [9.6, ...spanning('phases', 7)],
   ],
 );
 
@@ -74,7 +74,7 @@ const NARROW_GRID = filledGrid(
     [2.4],
     [2, ...SPARE_ROW!],
     [1.5, ...lanes(ZONE_IDS)],
-    [7, ...spanning('phases', 6)],
+    [9, ...spanning('phases', 6)],
   ],
 );
 
@@ -103,7 +103,7 @@ export function sketchOfDynamo(moment: Moment, view: ArchitectureView): Sketch {
         rowCard('top', [...APPLICATIONS, ...aside, AUTOADMIN].map(idOf), [1.1, 1, ...aside.map(() => 1.35), 0.85]),
         ...phaseCards(view.phases!),
       ],
-      leastHeight: 380,
+      leastHeight: 400,
       grid: GRID,
       narrowGrid: NARROW_GRID,
       arrows: coldRouters.map((node) => boldArrow(idOf(node), idOf(METADATA), 'warning', 'cache misses')),
@@ -144,7 +144,7 @@ function phaseCards(phases: readonly Phase[]): Card[] {
   const cards = phases.map(({ text, tone, duration, outcomes }, place): Card => ({
     id: `phase${place}`,
     title: text,
-    value: remark(`${inSeconds(duration)}${tone === 'warning' ? ', as it may still be in use' : ''}`),
+    value: remark(inSeconds(duration)),
     tone,
     lines: outcomes.map((each) => ({ ...each, text: `${each.tone === 'good' ? '✓' : '✗'} ${each.text}` })),
     shape: 'span',
@@ -152,12 +152,14 @@ function phaseCards(phases: readonly Phase[]): Card[] {
   const end = phases.findLastIndex(({ tone }) => tone !== 'good');
   const start = phases.findLastIndex(({ tone }, place) => place < end && tone === 'good') + 1;
   const outage = phases.slice(start, end + 1).reduce((sum, { duration }) => sum + duration, 0);
+  const isWaited = phases[end]?.tone === 'warning';
   const grid = filledGrid(
     // The strip is roughly to scale, but each phase keeps room for its words.
-    phases.map(({ duration, tone }) => Math.min(2, Math.max(1.35, duration / SECOND)) + Number(tone === 'warning')),
+    phases.map(({ duration }) => Math.min(2, Math.max(1.35, duration / SECOND))),
     [
       [1, ...phases.map((_, place) => (place >= start && place <= end ? 'outage' : '.'))],
       [2, ...cards.map(({ id }) => id)],
+      [0.9, ...phases.map((_, place) => (isWaited && place >= start - 1 && place <= end ? 'lease' : '.'))],
     ],
   );
   return [
@@ -169,6 +171,13 @@ function phaseCards(phases: readonly Phase[]): Card[] {
       tone: 'bad',
       lines: [],
       value: remark(`No writes for ${inSeconds(outage)}`, 'bad'),
+    },
+    {
+      id: 'lease',
+      title: 'The old leader’s lease: it may still be serving reads',
+      shape: 'chip',
+      tone: 'warning',
+      lines: [],
     },
     ...cards,
   ];

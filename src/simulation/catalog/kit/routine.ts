@@ -28,6 +28,7 @@ export function isRoutineLoss<Message>(rules: RoutineRules<Message>, trace: Trac
 
 /** Whether a step changes anything that a learner should be told. */
 export function matters(rules: RoutineRules, trace: TraceView, step: number): boolean {
+  if (isJoiningIn(trace, step)) return false;
   return trace.eventsOf(step).some((event, position) => {
     switch (event.kind) {
       case 'note':
@@ -59,6 +60,24 @@ function isEcho(trace: TraceView, step: number): boolean {
   for (let earlier = step - 1; earlier > Math.max(0, step - MAX_STEPS_BACK); earlier--)
     if (newsOf(trace, earlier) === news) return true;
   return false;
+}
+
+/** Whether a node's timer only makes it send what another node has just sent, such as the same inquiry. */
+function isJoiningIn(trace: TraceView, step: number): boolean {
+  const own = timedSendsOf(trace, step);
+  for (let earlier = step - 1; own && earlier > Math.max(0, step - MAX_STEPS_BACK); earlier--) {
+    const other = timedSendsOf(trace, earlier);
+    if (other?.sends === own.sends && other.node !== own.node) return true;
+  }
+  return false;
+}
+
+function timedSendsOf(trace: TraceView, step: number): { node: TraceEvent['node']; sends: string } | undefined {
+  const events = trace.eventsOf(step);
+  if (events[0]?.kind !== 'timer') return undefined;
+  const sends = events.flatMap(({ kind, payload }) => (kind === 'send' ? (payload as Envelope) : []));
+  if (sends.length === 0) return undefined;
+  return { node: events[0].node, sends: JSON.stringify(sends.map(({ to, message }) => [to, message])) };
 }
 
 /** What a step without notes amounts to, whichever node takes it. */

@@ -167,7 +167,7 @@ export function labelOf(message: RaftMessage, nameOf: NameOf): string {
     }
     case 'AppendEntriesReply':
       if (message.success) return 'ack';
-      return message.index > 0 ? 'log differs' : `rejected: term ${message.term}`;
+      return message.index > 0 ? `no match, try from ${message.index}` : `rejected: term ${message.term}`;
     case 'InstallSnapshotReply':
       return 'ack';
     case 'ClientRequest':

@@ -35,13 +35,14 @@ export function logTable(moment: Moment, notes: readonly Noted<RaftNote>[]): Net
     const commitIndex = life ? commitIndexOf(server) : lastCommitOf(id, notes);
     const repair = repairOf(id, notes, moment);
     const cells = indexes.map((index) => {
+      const dropped = repair?.dropped[index - repair.index];
       const footnote = comparisonAt(index, server, leader, repair, moment);
       const cell =
         cellOf(server, index, commitIndex, leader, moment) ?? (footnote ? { ...remark(''), isOpen: true } : null);
       return (
         cell && {
           ...cell,
-          ...(index === repair?.index && repair.dropped && repair.step !== moment.step && { replaces: repair.dropped }),
+          ...(dropped && repair!.step !== moment.step && { replaces: dropped }),
           ...(isCurrent(server, index) && { isCurrent: true }),
           ...(footnote && { footnote }),
         }
@@ -51,7 +52,13 @@ export function logTable(moment: Moment, notes: readonly Noted<RaftNote>[]): Net
     if (missing) verdicts.push(remark(`✗ ${name} leads without committed entry ${missing}`, 'bad'));
     else if (cells.some((cell) => cell?.tone === 'bad'))
       verdicts.push(remark(`✗ ${name}’s log conflicts with leader ${moment.nameOf(leader!.id)}’s`, 'bad'));
-    else if (repair) verdicts.push(remark(`${name} replaced ${repair.count}`, 'warning'));
+    else if (repair)
+      verdicts.push(
+        remark(
+          `${name} replaced ${counted(repair.dropped.length, 'conflicting entry', 'conflicting entries')}`,
+          'warning',
+        ),
+      );
     return {
       name,
       node: id,
@@ -147,10 +154,8 @@ function missingCommit(leader: Server, servers: readonly Server[], indexes: read
 interface Repair {
   readonly step: number;
   readonly index: number;
-  /** The command that stood at that index, if it's known. */
-  readonly dropped: string | undefined;
-  /** As in "2 conflicting entries". */
-  readonly count: string;
+  /** The commands that stood there and after it, as far as they're known. */
+  readonly dropped: readonly (string | undefined)[];
 }
 
 /** Where the leader compares a conflicting log with its own: how that came out in this step, or where it will next. */
@@ -161,8 +166,10 @@ function comparisonAt(
   repair: Repair | undefined,
   moment: Moment,
 ): string | undefined {
-  if (repair?.step === moment.step)
-    return { [repair.index - 1]: '✓ match', [repair.index]: `was ${repair.dropped ?? 'other'}` }[index];
+  if (repair?.step === moment.step) {
+    const dropped = repair.dropped[index - repair.index];
+    return index === repair.index - 1 ? '✓ match' : dropped && `was ${dropped}`;
+  }
   const { mismatch } = notesOfStep<RaftNote>(moment);
   if (mismatch && actorAt(moment) === server)
     return index === mismatch.index ? (entryAt(server, index) ? '✗ differs' : '✗ missing') : undefined;
@@ -188,13 +195,11 @@ function repairOf(server: number, notes: readonly Noted<RaftNote>[], moment: Mom
   const last = appendBefore(Infinity);
   if (last?.note.note !== 'appended' || last.note.truncated === 0) return undefined;
   const { first: index, truncated } = last.note;
-  const earlier = appendBefore(last.event, index);
-  return {
-    step: moment.trace.stepOf(last.event),
-    index,
-    dropped: earlier && commandStoredBy(earlier.event, index, moment),
-    count: counted(truncated, 'conflicting entry', 'conflicting entries'),
-  };
+  const dropped = Array.from({ length: truncated }, (_, offset) => {
+    const earlier = appendBefore(last.event, index + offset);
+    return earlier && commandStoredBy(earlier.event, index + offset, moment);
+  });
+  return { step: moment.trace.stepOf(last.event), index, dropped };
 }
 
 /** The log no longer has it, but the message that brought it does. */

@@ -155,10 +155,17 @@ function ofAppend(
           : `It lacks the leader’s entry ${mismatch.index}`,
         'bad',
       ),
-    mismatch && remark('It rejects it, so the leader backs up', 'active'),
+    mismatch &&
+      remark(
+        own ? `It replies with the start of its T${own.term} entries` : 'It replies with the end of its log',
+        'active',
+      ),
     append &&
       append.truncated > 0 &&
-      remark(`Its entry ${append.first} isn’t from T${entryAt(follower, append.first)!.term}, so it drops it`, 'bad'),
+      remark(
+        `Entry ${append.first} isn’t from T${entryAt(follower, append.first)!.term}, so it drops ${append.truncated > 1 ? 'the rest' : 'it'}`,
+        'bad',
+      ),
     stored && remark(`It stores ${stored.length > 2 ? `${stored.length} entries` : listed(stored, 'and')}`, 'active'),
   ];
   return { title, lines: lines.flatMap((line) => line || []) };
@@ -169,9 +176,11 @@ function ofBackUp(leader: Server, follower: NodeId, { nameOf }: Moment): Reasoni
   return {
     title: `${nameOf(leader.id)} backs up`,
     lines: [
-      remark(`${nameOf(follower)}’s log didn’t match`, 'bad'),
-      remark(`It lowers ${nameOf(follower)}’s next index to ${next}`, 'active'),
-      remark(next > 1 ? `It resends what follows entry ${next - 1}` : 'It resends its whole log', 'active'),
+      remark(`${nameOf(follower)}’s log may be wrong from index ${next} on`, 'bad'),
+      remark(
+        next > 1 ? `It resends from there, so entry ${next - 1} is compared next` : 'It resends its whole log',
+        'active',
+      ),
     ],
   };
 }

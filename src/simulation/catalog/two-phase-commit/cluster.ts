@@ -1,26 +1,42 @@
 /** Two-phase commit in the network view. */
 import type { NetworkView } from '../../../shared/contract/views/network.ts';
 import type { TwoPhaseMessage } from '../../../engine/protocols/two-phase-commit/messages.ts';
-import { inquiriesOf, outcomeOf, standingOf, subjectOf } from '../atomic-commitment/cluster.ts';
+import { doubtOf, heardBy, inquiriesOf, outcomeOf, standingOf, subjectOf } from '../atomic-commitment/cluster.ts';
 import { coordinatedCluster } from '../atomic-commitment/coordinated-cluster.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
+import { check, remark } from '../kit/views/network.ts';
 import { twoPhaseParameters } from './parameters.ts';
 import { TWO_PHASE_WORDS } from './words.ts';
 
 export function twoPhaseCluster(moment: PicturedMoment<TwoPhaseMessage>): NetworkView {
   const { nodes } = moment.simulator;
-  const { coordinators } = twoPhaseParameters(moment.values);
+  const { coordinators, cooperative } = twoPhaseParameters(moment.values);
   return coordinatedCluster(moment, {
     words: TWO_PHASE_WORDS,
     coordinators,
+    recoveryOf(subject) {
+      const { coordinator, transaction } = subject;
+      const isAwaited = nodes.some((node) => doubtOf(node) === transaction);
+      if (nodes[coordinator]!.status !== 'up' || heardBy(moment, subject) || !isAwaited) return undefined;
+      const { hasCommitted } = standingOf(nodes[coordinator]!, transaction);
+      return {
+        title: `${moment.nameOf(coordinator)} is back, and reads its log`,
+        lines: [
+          check(hasCommitted, `It has a commit record of ${transaction}`, `It has no commit record of ${transaction}`),
+          remark(`Participants unlock as they hear “${hasCommitted ? 'commit' : 'abort'}”`, 'active'),
+        ],
+        isLasting: true,
+      };
+    },
     isBlocked({ id }, transaction) {
       const isKnown = nodes.slice(coordinators).some((peer) => outcomeOf(standingOf(peer, transaction)) !== null);
       const isOrphaned = nodes[subjectOf(moment, transaction)!.coordinator]!.status === 'crashed';
-      const isAsking = moment.simulator
-        .messagesInFlight()
-        .some(({ from, message }) => from === id && message.type === 'inquiry');
-      // A participant is only waiting until it has asked for the decision in vain.
-      return inquiriesOf(moment, [id], transaction) > (isOrphaned && !isKnown && !isAsking ? 0 : 1);
+      const participants = nodes.slice(coordinators).map((node) => node.id);
+      // Before their timeout they are only waiting, and so is one that may yet hear from a peer.
+      const isAskingPeers =
+        cooperative && moment.simulator.messagesInFlight().some(({ message }) => message.type === 'inquiry');
+      const hasTimedOut = inquiriesOf(moment, participants, transaction) > 0 && !isAskingPeers;
+      return (isOrphaned && !isKnown && hasTimedOut) || inquiriesOf(moment, [id], transaction) > 1;
     },
   });
 }

@@ -23,6 +23,16 @@ describe('the steps that matter', () => {
     assert.equal(titles.filter((title) => title.startsWith('Not delivered')).length, 1, titles.join('\n'));
   });
 
+  it('tell once that several participants ask for the same decision', async () => {
+    const session = createSession('two-phase-commit');
+    await session.seek({ time: 1000 });
+    await session.act({ kind: 'command', node: 0, command: 'T1' });
+    await networkWhen(session, /votes yes/);
+    await session.act({ kind: 'crash', node: 0 });
+    await networkWhen(session, /in doubt/);
+    assert.deepEqual(await stepsUntil(session, /Not delivered/), []);
+  });
+
   it('tell once that several followers reject a stale leader', async () => {
     const [N1, CLIENT] = [0, 5];
     const session = createSession('raft', { clients: 1 });

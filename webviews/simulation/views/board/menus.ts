@@ -14,6 +14,7 @@ export function boardMenu(target: Target, { cards, arrows }: BoardView, touch: T
     const cuts = cards.flatMap(({ id, node, title }) =>
       node !== undefined && neighbors.includes(id) ? cutLink(target.id, node, title, faults) : [],
     );
-    return [...menu.items, ...cuts];
+    // A service's own menu may already offer the link to its leader.
+    return [...menu.items, ...cuts.filter((cut) => !menu.items.some(({ label }) => label === cut.label))];
   });
 }
