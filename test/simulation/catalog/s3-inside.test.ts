@@ -20,11 +20,12 @@ describe('the picture of S3', () => {
       'Front end A → Journal: new entry',
       'Journal → Witnesses',
       'Journal → Index',
-      'App 2 → Front end B: GET',
-      'Front end B → Witnesses: is v1 still current?',
-      'Witnesses → Front end B: no, it’s stale',
-      'Front end B → Shards on disks: fetch the latest',
-      'Front end B → App 2: ✓ v2',
+      'App 2 → Front end B: 1. GET',
+      'Front end B → Witnesses: 2. is v1 current?',
+      'Witnesses → Front end B: 3. no, stale',
+      'Front end B → Index: 4. look up',
+      'Front end B → Shards on disks: 5. fetch',
+      'Front end B → App 2: 6. v2 ✓',
     ]);
     assert.deepEqual(cacheOfB(view), ['cache was stale', 'v1, struck', 'v2']);
   });
@@ -38,9 +39,6 @@ describe('the picture of S3', () => {
     const [view] = await play(
       `system s3-inside until 1s at 10ms { app1 does "put photo v1" } at 500ms { crash 'Zone C' app2 does "get photo" }`,
     ).views();
-    assert.ok(
-      arrowsIn(view).includes('Front end B → Shards on disks: fetch shards: 6 of 9'),
-      arrowsIn(view).join('\n'),
-    );
+    assert.ok(arrowsIn(view).includes('Front end B → Shards on disks: 3. fetch: 6 of 9'), arrowsIn(view).join('\n'));
   });
 });

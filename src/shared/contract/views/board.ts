@@ -107,8 +107,6 @@ export const Arrow = v.object({
   isDashed: v.boolean(),
   /** Set for the arrows that tell the picture's story. One that goes back along a bold arrow runs beside it. */
   isBold: v.exactOptional(v.boolean()),
-  /** Moves one that goes back along a bold arrow to the other side of it. */
-  isMirrored: v.exactOptional(v.boolean()),
 });
 export type Arrow = v.InferOutput<typeof Arrow>;
 

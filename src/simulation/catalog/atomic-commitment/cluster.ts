@@ -26,9 +26,10 @@ export interface Subject {
 }
 
 /** The part of a note that all commit protocols share. */
-interface CommitNote {
+export interface CommitNote {
   readonly note: string;
   readonly transaction?: TransactionId;
+  readonly decision?: string;
   readonly participants?: readonly number[];
 }
 
@@ -104,7 +105,7 @@ export function inquiriesOf(
 
 export function outcomeOf({ hasCommitted, hasAborted }: Standing): Remark | null {
   if (hasCommitted) return remark('✓ committed', 'good');
-  return hasAborted ? remark('✗ aborted', 'bad') : null;
+  return hasAborted ? remark('✗ aborted') : null;
 }
 
 export function describeParticipant(

@@ -21,6 +21,7 @@ import {
   standingOf,
   subjectOf,
   tallyOfVotes,
+  type CommitNote,
   type Subject,
 } from './cluster.ts';
 
@@ -30,7 +31,9 @@ interface CoordinatedOptions<Message> extends Pick<NetworkOptions<Message>, 'wor
   readonly coordinators: number;
   /** Set if the logs have a record between the vote and the decision. */
   readonly hasPrecommit?: true;
-  /** How the participants get on without their coordinator, if they do. */
+  /** Whether a coordinator that restarts without a commit record answers abort. */
+  readonly presumesAbort?: boolean;
+  /** How a transaction goes on after its coordinator's crash, if it does. */
   recoveryOf?(subject: Subject): Reasoning | undefined;
   isBlocked(participant: Node<Message>, transaction: TransactionId): boolean;
 }
@@ -47,13 +50,13 @@ const BLOCKED: Omit<Reasoning, 'title'> = {
       consequence: 'Or this? Then committing alone is wrong',
     },
   ],
-  lines: [remark('No participant can tell which, so a timeout settles nothing. They are blocked', 'active')],
+  lines: [remark('No participant can tell which, so neither a timeout nor a peer helps', 'active')],
   isLasting: true,
 };
 
-const VOTING = 'Voting: each participant locks, logs “prepared” and votes';
+const VOTING = 'Voting: a participant that votes yes logs “prepared”, and locks';
 const PRECOMMIT = 'Precommit: all learn that every vote was yes';
-const DECISION = 'Decision: the coordinator logs it, and each participant that hears it unlocks';
+const DECISION = 'Decision: each participant that hears it unlocks';
 
 export function coordinatedCluster<Message extends CommitMessage>(
   moment: PicturedMoment<Message>,
@@ -62,7 +65,7 @@ export function coordinatedCluster<Message extends CommitMessage>(
   const { words, coordinators, hasPrecommit } = options;
   const { nodes } = moment.simulator;
   const tiers = [nodes.slice(0, coordinators), nodes.slice(coordinators)] as const;
-  const subject = subjectOf(moment, tiers[1].map(doubtOf).find(Boolean));
+  const subject = subjectOf(moment, tiers[1].map(doubtOf).find(Boolean) ?? latestNews(moment));
   const rowOf = (node: Node<Message>): TableRow => {
     const own = recordCells(standingOf(node, subject?.transaction));
     const isAwaited = node.id === subject?.coordinator && !own[1] && tiers[1].some(doubtOf);
@@ -92,7 +95,12 @@ export function coordinatedCluster<Message extends CommitMessage>(
     labelOf,
     describeNode: (node) =>
       node.id < coordinators
-        ? describeCoordinator(node, subject?.coordinator === node.id ? subject : latestOf(moment, node.id), moment)
+        ? describeCoordinator(
+            node,
+            subject?.coordinator === node.id ? subject : latestOf(moment, node.id),
+            options.presumesAbort ?? false,
+            moment,
+          )
         : describeParticipant(node, subject, (transaction) => options.isBlocked(node, transaction)),
     tiers: tiers.map((tier) => tier.map(({ id }) => id)),
     table: recordTable(
@@ -106,6 +114,12 @@ export function coordinatedCluster<Message extends CommitMessage>(
         ? { ...BLOCKED, title: `What did ${moment.nameOf(subject.coordinator)} do?` }
         : subject && (options.recoveryOf?.(subject) ?? progressOf(subject, hasPrecommit, moment))),
   });
+}
+
+/** The transaction that has begun or been decided last, so that the table stays with one that has just been resolved. */
+function latestNews(moment: PicturedMoment<unknown>): TransactionId | undefined {
+  return notesUntil<CommitNote>(moment).findLast(({ note }) => note.note === 'began' || note.note === 'decided')?.note
+    .transaction;
 }
 
 /** A prepare that arrives while another transaction holds the locks. */
@@ -141,6 +155,7 @@ function progressOf(subject: Subject, hasPrecommit: true | undefined, moment: Pi
 function describeCoordinator(
   node: Node<unknown>,
   subject: Subject | undefined,
+  presumesAbort: boolean,
   moment: PicturedMoment<unknown>,
 ): NodeLook {
   if (!subject) return { caption: null, fields: [{ label: 'decision', cell: null }] };
@@ -149,10 +164,12 @@ function describeCoordinator(
     const vote = message as VotingMessage;
     return vote.type === 'vote' && vote.transaction === transaction ? [[from, vote.yes] as const] : [];
   });
-  // With presumed abort, the log has no record of that decision.
-  const hasAborted = notesUntil<{ note: string; transaction?: TransactionId; decision?: string }>(moment).some(
-    (each) => each.node === node.id && each.note.transaction === transaction && each.note.decision === 'abort',
-  );
+  // With presumed abort, the log has no record of that decision, and a restart without a commit record makes it.
+  const hasAborted =
+    (presumesAbort && !votes) ||
+    notesUntil<CommitNote>(moment).some(
+      (each) => each.node === node.id && each.note.transaction === transaction && each.note.decision === 'abort',
+    );
   // The table keeps a logged decision in view. The card shows what the participants can find out.
   const decision: Cell | null =
     node.status === 'crashed'

@@ -10,24 +10,22 @@ const FLEETS = Object.entries({ disks: DISKS, index: INDEX, journal: JOURNAL, wi
 
 const cardOf = (node: NodeId): string => FLEETS.find(([, nodes]) => nodes.includes(node))?.[0] ?? idOf(node);
 
-/** A GET that finds its cache stale is drawn with the PUT that made it so, which takes the room of its read of the index. */
+/** A GET that finds its cache stale is drawn with the PUT that made it so. */
 export function pathOfRequest(request: TracedRequest, all: readonly TracedRequest[]): Arrow[] {
-  const own = arrowsOf(request);
+  const own = arrowsOf(request, true);
   if (!own.some(({ from, tone }) => from === 'witnesses' && tone === 'warning')) return own;
   const write = all.findLast(({ id, steps }) => id < request.id && steps.some(({ isCommit }) => isCommit));
-  const earlier = (write ? arrowsOf(write) : [])
+  const earlier = (write ? arrowsOf(write, false) : [])
     .filter(({ to }) => to !== 'disks' && !APPLICATIONS.map(idOf).includes(to))
     .map(({ from, to, text }, place) => boldArrow(from, to, 'good', place === 0 ? `earlier: ${text}` : text));
-  const rest = own.flatMap((each): Arrow | [] => {
-    if (each.to === 'disks' && each.tone === 'active') return { ...each, text: 'fetch the latest' };
-    return each.to === 'index' && each.tone === 'active' ? [] : each;
-  });
-  return [...earlier, ...rest];
+  return [...earlier, ...own];
 }
 
-function arrowsOf({ steps }: TracedRequest): Arrow[] {
+/** @param isNumbered whether a word follows its step's number, which tells the order of arrows that leave one card */
+function arrowsOf({ steps, skipped }: TracedRequest, isNumbered: boolean): Arrow[] {
   const last = steps.at(-1)?.attempt ?? 0;
-  return steps.flatMap(({ arrows, attempt, tone, word = '' }): Arrow | [] => {
+  return steps.flatMap(({ arrows, attempt, tone, word: name = '' }, place): Arrow | [] => {
+    const word = isNumbered && name ? `${skipped + place + 1}. ${name}` : name;
     const landed = arrows.filter(({ fate }) => fate !== 'in flight');
     const [first] = landed;
     if (!first || attempt < last - 1) return [];
@@ -35,9 +33,9 @@ function arrowsOf({ steps }: TracedRequest): Arrow[] {
     if (from === to) return [];
     const lost = landed.filter(({ fate }) => fate === 'lost').length;
     if (lost === arrows.length) return boldArrow(from, to, 'bad', '✗ lost', true);
-    if (from === 'witnesses') return { ...arrow(from, to, tone, word), isMirrored: true };
+    if (from === 'witnesses') return arrow(from, to, tone, word);
     if (APPLICATIONS.includes(first.receiver))
-      return tone === 'warning' ? arrow(from, to, 'bad', `✗ ${word}`) : arrow(from, to, 'good', `✓ ${word}`);
+      return tone === 'warning' ? arrow(from, to, 'bad', `${word} ✗`) : arrow(from, to, 'good', `${word} ✓`);
     if (lost > 0) return boldArrow(from, to, 'warning', `${word}: ${arrows.length - lost} of ${arrows.length}`);
     return from === 'journal'
       ? arrow(from, to, 'plain', word)

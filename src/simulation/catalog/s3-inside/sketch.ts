@@ -44,7 +44,7 @@ const LABELS: Partial<Record<InsideMessage['type'], string>> = {
 export function sketchOfS3(moment: Moment, view: ArchitectureView): Sketch {
   const shown = shownAt(moment);
   const { hasWitness } = insideParameters(moment.values);
-  const minor = moment.simulator.nodes.filter((node) => isSubsystem(node) || node.id === CONFIGURATION);
+  const minor = moment.simulator.nodes.filter(isSubsystem);
   const isCommitted = view.requests.at(-1)?.steps.some(({ isCommit }) => isCommit) ?? false;
   const latest = shown.current && contentOf(shown.current.data, notesUntil<InsideNote>(moment));
   return sketchOf(
@@ -69,12 +69,12 @@ export function sketchOfS3(moment: Moment, view: ArchitectureView): Sketch {
               ),
             ]
           : []),
-        ...minor.map((node) => chipOf(moment, node.id, { lines: isSubsystem(node) ? [remark(summaryOf(node))] : [] })),
+        ...minor.map((node) => chipOf(moment, node.id, { lines: [remark(summaryOf(node))] })),
         ...diskCards(moment, view, shown),
       ],
       leastHeight: 360,
-      grid: gridOf([1, 0.16, 1, 0.16, 1.2, 0.05, 2.1], hasWitness),
-      narrowGrid: gridOf([1.15, 0.1, 1, 0.1, 1.2, 0, 3.4], hasWitness),
+      grid: gridOf([1, 0.14, 1.75, 0, 0.9, 0, 1.85], hasWitness),
+      narrowGrid: gridOf([1, 0.12, 1.35, 0, 1.1, 0, 3.4], hasWitness),
       messages: { words: INSIDE_WORDS, labelOf: ({ type }) => LABELS[type] },
     },
     (request) => pathOfRequest(request, view.requests),
@@ -82,14 +82,14 @@ export function sketchOfS3(moment: Moment, view: ArchitectureView): Sketch {
 }
 
 function gridOf(columns: number[], hasWitness: boolean): Grid {
-  const metadata = hasWitness ? ['index', '.', 'journal', '.', 'witnesses'] : spanning('index', 5);
+  const metadata = hasWitness ? ['journal', '.', 'witnesses', '.', 'index'] : spanning('index', 5);
   return filledGrid(columns, [
     [2.6, ...spanning('clients', 7)],
     [3.6],
     [5.8, ...spanning('fronts', 7)],
     [7],
     [11, ...metadata, '.', 'disks'],
-    [2, ...spanning('minor', 5), '.', 'disks'],
+    [2.4, ...spanning('minor', 5), '.', 'disks'],
   ]);
 }
 
@@ -126,9 +126,17 @@ function fleetCards(moment: Moment, id: string, title: string, nodes: readonly N
 function journalCards(moment: Moment): Card[] {
   const chain = chainOn(moment.simulator.nodes[CONFIGURATION]!.disk).nodes;
   const letters = chain.map((node) => ZONE_LETTERS[zoneOf(node)]).join('→');
-  return fleetCards(moment, 'journal', 'Journal', JOURNAL, {
+  const journal = fleetCards(moment, 'journal', 'Journal', JOURNAL, {
     lines: [chain.length < JOURNAL.length ? remark(`chain ${letters}`, 'warning') : remark('orders writes')],
+    grid: filledGrid(
+      [1, 1, 1],
+      [
+        [1, ...spanning(idOf(CONFIGURATION), 3)],
+        [1, ...JOURNAL.map(idOf)],
+      ],
+    ),
   });
+  return [...journal, chipOf(moment, CONFIGURATION, { title: 'Config' })];
 }
 
 function witnessCards(moment: Moment, shown: Shown): Card[] {
@@ -179,7 +187,7 @@ function diskCards(moment: Moment, view: ArchitectureView, { key, current }: Sho
       shape: 'group',
       lines: uploads.map(({ content, standing }) => ({ ...standing, text: `${content}: ${standing.text}` })),
       grid: filledGrid(
-        [1.25, 1, 1, 1],
+        [1.35, 1, 1, 1],
         ZONE_IDS.map((id, zone) => [1, id, ...inZone(zone).map(idOf)]),
       ),
     },

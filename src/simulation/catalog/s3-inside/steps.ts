@@ -87,18 +87,18 @@ export const STEPS: RequestLook<InsideMessage, InsideNote> = {
         const cached = contentOfWrite(message.version, earlier);
         return step(message.task, `It has ${cached} cached, and asks the witnesses whether that is the latest write.`, {
           tone: 'active',
-          word: `is ${cached} still current?`,
+          word: `is ${cached} current?`,
         });
       }
       case 'lookup':
         return message.key === null
           ? undefined
-          : step(message.task, 'It reads the entry from a majority of the index.', { word: 'read index' });
+          : step(message.task, 'It reads the entry from a majority of the index.', { word: 'look up' });
       case 'entries':
         return FRONT_ENDS.includes(to) ? {} : undefined;
       case 'fetch':
         return FRONT_ENDS.includes(from)
-          ? { text: `It fetches the entry’s shards, and needs any ${CODE.needed}.`, word: 'fetch shards' }
+          ? { text: `It fetches the entry’s shards, and needs any ${CODE.needed}.`, word: 'fetch' }
           : {};
       case 'response': {
         const task = `${to}.${message.serial}`;
@@ -148,7 +148,7 @@ export const STEPS: RequestLook<InsideMessage, InsideNote> = {
             : 'A witness knows of a later write, so the cache may be stale.',
           note.isLatest
             ? { tone: 'good', word: 'yes', isAnswer: true }
-            : { tone: 'warning', word: 'no, it’s stale', isAnswer: true },
+            : { tone: 'warning', word: 'no, stale', isAnswer: true },
         );
       case 'cache-trusted':
         return step(note.task, 'It trusts its cached entry, and doesn’t ask the index.', {

@@ -5,19 +5,23 @@ import { doubtOf, heardBy, inquiriesOf, outcomeOf, standingOf, subjectOf } from 
 import { coordinatedCluster } from '../atomic-commitment/coordinated-cluster.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { check, remark } from '../kit/views/network.ts';
-import { twoPhaseParameters } from './parameters.ts';
+import { twoPhaseFlaw, twoPhaseParameters } from './parameters.ts';
 import { TWO_PHASE_WORDS } from './words.ts';
 
 export function twoPhaseCluster(moment: PicturedMoment<TwoPhaseMessage>): NetworkView {
   const { nodes } = moment.simulator;
   const { coordinators, cooperative } = twoPhaseParameters(moment.values);
+  // A flawed coordinator may answer otherwise than its log says.
+  const presumesAbort = twoPhaseFlaw(moment.values) === undefined;
   return coordinatedCluster(moment, {
     words: TWO_PHASE_WORDS,
     coordinators,
+    presumesAbort,
     recoveryOf(subject) {
       const { coordinator, transaction } = subject;
       const isAwaited = nodes.some((node) => doubtOf(node) === transaction);
-      if (nodes[coordinator]!.status !== 'up' || heardBy(moment, subject) || !isAwaited) return undefined;
+      if (!presumesAbort || nodes[coordinator]!.status !== 'up' || heardBy(moment, subject) || !isAwaited)
+        return undefined;
       const { hasCommitted } = standingOf(nodes[coordinator]!, transaction);
       return {
         title: `${moment.nameOf(coordinator)} is back, and reads its log`,
@@ -30,13 +34,15 @@ export function twoPhaseCluster(moment: PicturedMoment<TwoPhaseMessage>): Networ
     },
     isBlocked({ id }, transaction) {
       const isKnown = nodes.slice(coordinators).some((peer) => outcomeOf(standingOf(peer, transaction)) !== null);
-      const isOrphaned = nodes[subjectOf(moment, transaction)!.coordinator]!.status === 'crashed';
+      const subject = subjectOf(moment, transaction)!;
+      const isOrphaned = nodes[subject.coordinator]!.status === 'crashed';
+      const isBack = !isOrphaned && !heardBy(moment, subject);
       const participants = nodes.slice(coordinators).map((node) => node.id);
       // Before their timeout they are only waiting, and so is one that may yet hear from a peer.
       const isAskingPeers =
         cooperative && moment.simulator.messagesInFlight().some(({ message }) => message.type === 'inquiry');
       const hasTimedOut = inquiriesOf(moment, participants, transaction) > 0 && !isAskingPeers;
-      return (isOrphaned && !isKnown && hasTimedOut) || inquiriesOf(moment, [id], transaction) > 1;
+      return (isOrphaned && !isKnown && hasTimedOut) || (!isBack && inquiriesOf(moment, [id], transaction) > 1);
     },
   });
 }

@@ -38,10 +38,17 @@ export function linesOf(
   // A frame, or a card with a filled grid, is the ground on which arrows run.
   const grounds = new Set(cards.flatMap(({ id, covers, grid }) => (covers || grid?.isFilled ? id : [])));
   const taken: Box[] = [...outlines].flatMap(([id, outline]) => (grounds.has(id) ? [] : outline));
-  const solid = [...taken];
+  const frames = new Set(cards.flatMap(({ id, covers }) => (covers ? id : [])));
+  const solid = [...outlines].flatMap(([id, outline]) => (frames.has(id) ? [] : outline));
   const line = (from: string, to: string, aside: number): Line =>
-    arcAround(outlines.get(from)!, outlines.get(to)!, grounds.size > 0 ? solid : []) ??
-    lineBetween(outlines.get(from)!, outlines.get(to)!, aside);
+    grounds.size > 0
+      ? (arcAround(outlines.get(from)!, outlines.get(to)!, solid) ??
+        lineBetween(
+          nearEnd(outlines.get(from)!, outlines.get(to)!),
+          nearEnd(outlines.get(to)!, outlines.get(from)!),
+          aside,
+        ))
+      : lineBetween(outlines.get(from)!, outlines.get(to)!, aside);
   const routes = routesAlong(
     flights.filter(({ from, to }) => areDrawn(idOf(from), idOf(to))),
     ({ from, to }) => line(idOf(from), idOf(to), LANE),
@@ -62,20 +69,15 @@ export function linesOf(
     .map((arrow): DrawnArrow => {
       const isReturn =
         !arrow.isBold && arrows.some(({ from, to, isBold }) => isBold && from === arrow.to && to === arrow.from);
-      const side = arrow.isMirrored ? -1 : 1;
       const shared = sharedWidth(outlines.get(arrow.from)!, outlines.get(arrow.to)!);
-      const way = line(arrow.from, arrow.to, isReturn ? side * RETURN_LANE * shared : 0);
+      const way = line(arrow.from, arrow.to, isReturn ? RETURN_LANE * shared : 0);
       const width = measure(arrow.text) + (arrow.isBold ? BOLD_PADDING : 6);
       const beside = width / 2 + MARGIN;
       const isShort =
         arrow.isBold &&
         arrow.isDashed &&
         Math.hypot(way.end.x - way.start.x, way.end.y - way.start.y) < SHORTEST_LABELED;
-      const asides = isReturn
-        ? [side * beside, side * (beside + 13)]
-        : isShort
-          ? [beside + 6, -beside - 6, 0]
-          : [0, 13, -13, 26, -26];
+      const asides = isReturn ? [beside, beside + 13] : isShort ? [beside + 6, -beside - 6, 0] : [0, 13, -13, 26, -26];
       const label = arrow.text ? freePlace(way, width, asides, taken, room) : null;
       if (label) taken.push(label);
       return { ...way, arrow, label, isCovered: messagesOn(arrow).length > 0 };
@@ -93,6 +95,14 @@ function arcAround(from: Box, to: Box, cards: readonly Box[]): Line | undefined 
     Point,
   ];
   return { start, end, bend: { x: (start.x + end.x) / 2, y: start.y + ARC_DEPTH } };
+}
+
+/** The corner of a card that is nearest to a card of another row. A line between their middles would cross others. */
+function nearEnd(card: Outline, other: Outline): Outline {
+  if (facing(card, other, 'x', 'width') !== undefined || facing(card, other, 'y', 'height') !== undefined) return card;
+  const width = Math.min(card.width, 2 * LEAST_FACING);
+  const x = centerOf(other).x > centerOf(card).x ? card.x + card.width - width : card.x;
+  return { ...card, x, y: other.y > card.y ? card.y + card.height : card.y, width, height: 0 };
 }
 
 /** From the outline of one card to that of the other. */
