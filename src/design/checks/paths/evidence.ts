@@ -111,7 +111,9 @@ function onlyCacheIn(model: DesignModel): Component | undefined {
     if (box.role === 'outside service') return affirms(box.words, ['payment provider']);
     return isVolatile(box) || ['client', 'gateway', 'cdn', 'pub/sub'].includes(box.role);
   };
-  return boxes.every(keepsNothing) ? boxes.find(isVolatile) : undefined;
+  // Of several, the same one is named in whatever order they were drawn.
+  const [first] = boxes.filter(isVolatile).toSorted((one, other) => (one.name < other.name ? -1 : 1));
+  return boxes.every(keepsNothing) ? first : undefined;
 }
 
 /** Whether a server consumes a queue in time, as a stream processor does beside a nightly batch job. */
