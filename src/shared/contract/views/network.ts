@@ -59,6 +59,8 @@ export const Flight = v.object({
   from: index,
   to: index,
   label: v.string(),
+  /** Stands for the label where that has no room. */
+  shortLabel: v.exactOptional(v.string()),
   sentAt: v.number(),
   arrivesAt: v.number(),
   fate: v.picklist(['in flight', 'arrived', 'lost']),

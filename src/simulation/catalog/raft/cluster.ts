@@ -10,7 +10,7 @@ import type { Node } from '../../../engine/sim/node.ts';
 import type { Envelope } from '../../../engine/sim/trace.ts';
 import type { NameOf, PicturedMoment } from '../kit/definition.ts';
 import { counted } from '../kit/format.ts';
-import { actorAt, arrivalAt, notesOfStep, notesUntil, type Noted } from '../kit/notes.ts';
+import { actorAt, notesOfStep, notesUntil, type Noted } from '../kit/notes.ts';
 import { networkView, remark, tallyOf, timerOf, type NodeLook } from '../kit/views/network.ts';
 import { abbreviateCommand, abbreviateEntry, formatResult } from './format.ts';
 import { holdersOf, leaderOf, logTable } from './log-table.ts';
@@ -43,8 +43,8 @@ export function raftCluster(moment: Moment): NetworkView {
     words: RAFT_WORDS,
     describeNode: (node) =>
       node.kind === 'client' ? describeClient(node, notes, moment) : describeServer(node, moment),
-    labelOf: (message, { id }) =>
-      `${labelOf(message, nameOf)}${id === arrivalAt(moment)?.id ? precedingOf(message, moment) : ''}`,
+    labelOf: (message) => labelOf(message, nameOf),
+    detailOf: (message) => precedingOf(message, moment),
     isObsolete: (envelope) => isObsolete(envelope, moment),
     isRefusal: (message) => message.type === 'AppendEntriesReply' && !message.success && message.index > 0,
     isMinor: (message) => message.type === 'AppendEntriesReply' && (message.success || message.index > 0),
@@ -147,11 +147,11 @@ function isObsolete({ from, to, message }: Envelope<RaftMessage>, { simulator }:
   }
 }
 
-/** The entry that a follower has to have before it takes an append. There is only room for it on the one that arrives. */
-function precedingOf(message: RaftMessage, moment: Moment): string {
-  if (message.type !== 'AppendEntries' || message.prevLogIndex === 0) return '';
-  if (message.entries.length === 0 && !notesOfStep<RaftNote>(moment).mismatch) return '';
-  return ` after entry ${message.prevLogIndex}, T${message.prevLogTerm}`;
+/** The entry that a follower has to have before it takes an append. */
+function precedingOf(message: RaftMessage, moment: Moment): string | undefined {
+  if (message.type !== 'AppendEntries' || message.prevLogIndex === 0) return undefined;
+  if (message.entries.length === 0 && !notesOfStep<RaftNote>(moment).mismatch) return undefined;
+  return `after entry ${message.prevLogIndex}, T${message.prevLogTerm}`;
 }
 
 export function labelOf(message: RaftMessage, nameOf: NameOf): string {

@@ -137,8 +137,8 @@ export function routesAlong(
   let isLabeled = false;
   return flights
     .toSorted((one, other) => ORDER[one.weight] - ORDER[other.weight] || one.id - other.id)
-    .map((flight): Route => {
-      const whole = lines.get(flight)!;
+    .map(function routeOf(flight): Route {
+      const whole = lineOf(flight);
       const line = flight.fate === 'lost' ? dividers.reduce(stoppedAt, whole) : whole;
       const text = `${flight.fate === 'lost' ? 'lost: ' : flight.isDelayed ? '‖ ' : ''}${flight.label}`;
       // The copies of a broadcast that end at one partition share a label.
@@ -161,6 +161,8 @@ export function routesAlong(
         : (freePlace(line, width, first, [...taken, ...spared(line)], room, others) ??
           freePlace(line, width, asides, [...taken, ...spared(line)], room) ??
           freePlace(line, width, asides, taken, room));
+      const { shortLabel, ...rest } = flight;
+      if (!capsule && shortLabel) return routeOf({ ...rest, label: shortLabel });
       if (capsule) {
         taken.push(capsule);
         named.add(text);

@@ -28,6 +28,8 @@ export interface NetworkOptions<Message> extends Partial<
   describeNode(node: Node<Message>): NodeLook | undefined;
   /** A few words for the message's capsule. Undefined makes it a dot, like a heartbeat. */
   labelOf(message: Message, envelope: Envelope<Message>): string | undefined;
+  /** Follows the label of the message that has just arrived, where there is room for it. */
+  detailOf?(message: Message): string | undefined;
   /** For messages that belong together, such as those of a ballot. */
   hueOf?(message: Message): number | undefined;
   isRefusal?(message: Message): boolean;
@@ -104,11 +106,12 @@ export function flightsAt<Message>(
   {
     words,
     labelOf,
+    detailOf,
     hueOf,
     isRefusal,
     isMinor,
     isObsolete,
-  }: Pick<NetworkOptions<Message>, 'words' | 'labelOf' | 'hueOf' | 'isRefusal' | 'isMinor' | 'isObsolete'>,
+  }: Pick<NetworkOptions<Message>, 'words' | 'labelOf' | 'detailOf' | 'hueOf' | 'isRefusal' | 'isMinor' | 'isObsolete'>,
 ): Flight[] {
   const { simulator, trace, step } = moment;
   if (step === 0) return [];
@@ -119,11 +122,12 @@ export function flightsAt<Message>(
     const label = labelOf(message, envelope);
     const weight = isRoutine || label === undefined || isObsolete?.(envelope) ? 'routine' : 'normal';
     const hue = hueOf?.(message);
+    const detail = fate === 'arrived' && label ? detailOf?.(message) : undefined;
     return {
       id,
       from,
       to,
-      label: label ?? '',
+      ...(detail ? { label: `${label} ${detail}`, shortLabel: label! } : { label: label ?? '' }),
       sentAt,
       arrivesAt,
       fate,
