@@ -42,7 +42,7 @@ export function logTable(moment: Moment, notes: readonly Noted<RaftNote>[]): Net
       return (
         cell && {
           ...cell,
-          ...(dropped && repair!.step !== moment.step && { replaces: dropped }),
+          ...(dropped && repair.step !== moment.step && { replaces: dropped }),
           ...(isCurrent(server, index) && { isCurrent: true }),
           ...(footnote && { footnote }),
         }
