@@ -1,6 +1,10 @@
+import { readFileSync } from 'node:fs';
 import { expectText } from '../../harness/expected.ts';
 import { networkWhen } from '../../harness/network.ts';
+import { played } from '../../harness/played.ts';
 import { createSession } from '../../harness/sessions.ts';
+
+const DIVERGED = new URL('../../../exercises/core/simulators/raft/diverged.dsim', import.meta.url);
 
 const command = (node, text) => ({ kind: 'command', node, command: text });
 
@@ -26,6 +30,20 @@ const STORIES = {
     await session.act({ kind: 'heal' });
     yield ['The old leader’s log is repaired', await networkWhen(session, /replaces its log/)];
   },
+  async *'raft-rivals'() {
+    const session = createSession('raft', { nodes: 3 });
+    await session.seek({ time: 1000 });
+    for (const node of [0, 1]) await session.act({ kind: 'fire', node, timer: 'election' });
+    yield ['One of two candidates wins', await networkWhen(session, /becomes leader/)];
+  },
+  async *'raft-diverged'() {
+    const { session } = played(readFileSync(DIVERGED, 'utf8'));
+    await session.passTo(2_600_000);
+    await session.act({ kind: 'heal' });
+    yield ['The follower finds a conflict', await networkWhen(session, /doesn't match/)];
+    yield ['The leader backs up', await networkWhen(session, /hears that n1 rejected/)];
+    yield ['The follower replaces two entries', await networkWhen(session, /replaces its log/)];
+  },
   async *paxos() {
     const session = createSession('paxos', { learners: 0 });
     await session.seek({ time: 1000 });
@@ -47,12 +65,17 @@ const STORIES = {
     yield ['Slot 2 is chosen before slot 1', await networkWhen(session, /chosen in slot 2/)];
   },
   async *'two-phase-commit'() {
-    const session = createSession('two-phase-commit');
+    const session = createSession('two-phase-commit', { coordinators: 2 });
     await session.seek({ time: 1000 });
     await session.act(command(0, 'T1'));
     yield ['The first vote has arrived', await networkWhen(session, /receives vote yes/)];
     await session.act({ kind: 'crash', node: 0 });
     yield ['The participants are blocked', await networkWhen(session, /in doubt/)];
+    await session.act(command(1, 'T2'));
+    yield ['Another transaction is locked out', await networkWhen(session, /p\d aborts T2/)];
+    await networkWhen(session, /in doubt/);
+    await session.act({ kind: 'restart', node: 0 });
+    yield ['The coordinator’s log settles it', await networkWhen(session, /no record of T1/)];
   },
   async *'three-phase-commit'() {
     const session = createSession('three-phase-commit');

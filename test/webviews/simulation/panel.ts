@@ -5,11 +5,7 @@ import { inProject } from '../../../scripts/lib/project.ts';
 import type { PanelModel } from '../../../src/shared/contract/channel.ts';
 import { simulationContract } from '../../../src/shared/contract/simulation.ts';
 import { Throttle } from '../../../src/shared/contract/throttle.ts';
-import { sceneOf } from '../../../src/simulation/scenario/compile/compile.ts';
-import { sceneView } from '../../../src/simulation/scenario/moments.ts';
-import { sessionOf } from '../../../src/simulation/scenario/session.ts';
-import { carryOut } from '../../../src/simulation/scenario/trial.ts';
-import { createSession, restoreSession, type Session } from '../../harness/sessions.ts';
+import { createSession, type Session } from '../../harness/sessions.ts';
 import { until } from '../../harness/until.ts';
 import type { PanelOptions, PanelPage } from '../panel-page.ts';
 import { panelOpener } from '../panels.ts';
@@ -32,12 +28,7 @@ export async function sessionAt(time: number, ...opening: Parameters<typeof crea
 export const scenarioOf = (topic: string, name: string): string =>
   readFileSync(inProject(`exercises/core/topics/${topic}/scenarios/${name}.dsim`), 'utf8');
 
-/** A scenario's run, and what the panel tells about it. */
-export function played(scenario: string) {
-  const scene = sceneOf(scenario);
-  const run = carryOut(scene, scene.seeds.first);
-  return { session: restoreSession(sessionOf(scene, scene.seeds.first, run)), scene: sceneView(scene, run) };
-}
+export { played } from '../../harness/played.ts';
 
 function panelIn(opened: PanelPage) {
   const { page, button, sees, press, audit } = opened;

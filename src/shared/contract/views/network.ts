@@ -25,6 +25,8 @@ const Cell = v.object({
   /** Whether this step wrote it, or rests on it. */
   isCurrent: v.exactOptional(v.boolean()),
   isLock: v.exactOptional(v.boolean()),
+  /** Whether it was deleted or ruled out. It is struck out. */
+  isVoid: v.exactOptional(v.boolean()),
 });
 export type Cell = v.InferOutput<typeof Cell>;
 
@@ -95,13 +97,28 @@ const NetworkTable = v.object({
 });
 export type NetworkTable = v.InferOutput<typeof NetworkTable>;
 
+/** How a cell relates to the one above it. */
+const Link = v.object({ sign: v.picklist(['equal', 'unequal', 'unknown', 'down', 'up', 'lost']), ...Remark.entries });
+export type Link = v.InferOutput<typeof Link>;
+
+/** A row of a close-up, such as a log. */
+const Strip = v.object({
+  ...v.pick(TableRow, ['name', 'hue', 'cells', 'verdict']).entries,
+  /** One for each column. */
+  links: v.exactOptional(v.array(v.nullable(Link))),
+});
+export type Strip = v.InferOutput<typeof Strip>;
+
 /** A rule applied to the values in the picture: what a node checks, and what it then does. */
 const Reasoning = v.object({
   title: v.string(),
-  /** What may have happened, above the lines: each a chain of events, with what follows from it. */
-  cases: v.exactOptional(v.array(v.object({ events: v.array(Remark), consequence: v.string() }))),
-  /** A good one is a check that passes, a bad one is a check that fails, and an active one is what follows. */
-  lines: v.array(Remark),
+  /**
+   * A good one is a check that passes, a bad one is a check that fails, and an active one is what follows. Strips draw
+   * what their line says. They make a close-up, which takes the table's place where there is room for it.
+   */
+  lines: v.array(v.object({ ...Remark.entries, strips: v.exactOptional(v.array(Strip)) })),
+  /** The headings of the strips' columns. */
+  columns: v.exactOptional(v.array(v.string())),
   /** Whether it holds beyond its step, and so stays once the clock moves on. */
   isLasting: v.exactOptional(v.boolean()),
 });

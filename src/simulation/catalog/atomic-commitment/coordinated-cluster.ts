@@ -7,8 +7,9 @@ import type { ThreePhaseMessage } from '../../../engine/protocols/three-phase-co
 import type { TwoPhaseMessage } from '../../../engine/protocols/two-phase-commit/messages.ts';
 import type { Node } from '../../../engine/sim/node.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
-import { arrivalAt, notesUntil } from '../kit/notes.ts';
+import { notesUntil } from '../kit/notes.ts';
 import { networkView, phases, remark, type NetworkOptions, type NodeLook } from '../kit/views/network.ts';
+import { lockedOut, twoPasts } from './blocking.ts';
 import {
   decisionCell,
   describeParticipant,
@@ -38,22 +39,6 @@ interface CoordinatedOptions<Message> extends Pick<NetworkOptions<Message>, 'wor
   isBlocked(participant: Node<Message>, transaction: TransactionId): boolean;
 }
 
-/** Two pasts fit what the participants have seen, and each rules out one way forward. */
-const BLOCKED: Omit<Reasoning, 'title'> = {
-  cases: [
-    {
-      events: [remark('got all votes'), remark('logged commit', 'good'), remark('crashed', 'bad')],
-      consequence: 'This? Then aborting alone is wrong',
-    },
-    {
-      events: [remark('crashed', 'bad'), remark('missed a vote'), remark('will abort', 'warning')],
-      consequence: 'Or this? Then committing alone is wrong',
-    },
-  ],
-  lines: [remark('No participant can tell which, so neither a timeout nor a peer helps', 'active')],
-  isLasting: true,
-};
-
 const VOTING = 'Voting: a participant that votes yes logs “prepared”, and locks';
 const PRECOMMIT = 'Precommit: all learn that every vote was yes';
 const DECISION = 'Decision: each participant that hears it unlocks';
@@ -68,10 +53,10 @@ export function coordinatedCluster<Message extends CommitMessage>(
   const subject = subjectOf(moment, tiers[1].map(doubtOf).find(Boolean) ?? latestNews(moment));
   const rowOf = (node: Node<Message>): TableRow => {
     const own = recordCells(standingOf(node, subject?.transaction));
-    const isAwaited = node.id === subject?.coordinator && !own[1] && tiers[1].some(doubtOf);
-    const cells = isAwaited
-      ? own.with(1, { ...remark(heardBy(moment, subject) ? 'none yet' : 'no record'), isOpen: true })
-      : own;
+    const isUnlogged = node.id === subject?.coordinator && !own[1];
+    const isAwaited = isUnlogged && tiers[1].some(doubtOf);
+    const missing = isUnlogged && (heardBy(moment, subject) ? isAwaited && 'none yet' : 'no record');
+    const cells = missing ? own.with(1, { ...remark(missing), isOpen: true }) : own;
     return {
       name: moment.nameOf(node.id),
       node: node.id,
@@ -92,7 +77,7 @@ export function coordinatedCluster<Message extends CommitMessage>(
     ) > 0;
   return networkView<Message>(moment, {
     words,
-    labelOf,
+    labelOf: (message) => labelOf(message, coordinators > 1),
     describeNode: (node) =>
       node.id < coordinators
         ? describeCoordinator(
@@ -111,7 +96,7 @@ export function coordinatedCluster<Message extends CommitMessage>(
     reasoning:
       ofLockedOut(moment) ??
       (isOrphaned
-        ? { ...BLOCKED, title: `What did ${moment.nameOf(subject.coordinator)} do?` }
+        ? twoPasts(subject, moment)
         : subject && (options.recoveryOf?.(subject) ?? progressOf(subject, hasPrecommit, moment))),
   });
 }
@@ -122,20 +107,16 @@ function latestNews(moment: PicturedMoment<unknown>): TransactionId | undefined 
     .transaction;
 }
 
-/** A prepare that arrives while another transaction holds the locks. */
+/** For as long as the news is of a transaction that another one's locks keep out. */
 function ofLockedOut(moment: PicturedMoment<CommitMessage>): Reasoning | undefined {
-  const arrival = arrivalAt(moment);
-  if (arrival?.message.type !== 'prepare') return undefined;
-  const { transaction } = arrival.message;
-  const holder = doubtOf(moment.simulator.nodes[arrival.to]!);
-  if (holder === undefined || holder === transaction) return undefined;
-  return {
-    title: `${moment.nameOf(arrival.to)} checks ${transaction}`,
-    lines: [
-      remark(`${holder} still holds its locks`, 'bad'),
-      remark(`It votes no, which aborts ${transaction}`, 'active'),
-    ],
-  };
+  const news = notesUntil<CommitNote>(moment).findLast(({ note }) => note.transaction !== undefined)?.note.transaction;
+  const later = news === undefined ? undefined : subjectOf(moment, news);
+  const holder = later?.participants
+    .map((id) => doubtOf(moment.simulator.nodes[id]!))
+    .find((each) => each && each !== news);
+  return holder === undefined || moment.simulator.nodes[later!.coordinator]!.status !== 'up'
+    ? undefined
+    : lockedOut(holder, later!, moment);
 }
 
 function progressOf(subject: Subject, hasPrecommit: true | undefined, moment: PicturedMoment<unknown>): Reasoning {
@@ -174,7 +155,8 @@ function describeCoordinator(
   const decision: Cell | null =
     node.status === 'crashed'
       ? { ...remark('unreachable', 'bad'), isOpen: true }
-      : (decisionCell(standingOf(node, transaction)) ?? (hasAborted ? remark('abort', 'bad') : null));
+      : (decisionCell(standingOf(node, transaction)) ??
+        (hasAborted ? remark(votes ? 'abort' : 'presumed abort', 'bad') : null));
   return {
     detail: transaction,
     caption: null,
@@ -190,13 +172,14 @@ function precommitCell({ disk }: Node<unknown>, subject: Subject | undefined): C
   return has ? { ...remark('precommit'), hue: 2 } : null;
 }
 
-function labelOf(message: CommitMessage): string {
+/** @param isShared whether several coordinators run transactions, whose votes then have to be told apart */
+function labelOf(message: CommitMessage, isShared: boolean): string {
   switch (message.type) {
     case 'prepare':
     case 'precommit':
       return `${message.type} ${message.transaction}`;
     case 'vote':
-      return message.yes ? 'vote yes' : 'vote no';
+      return `${isShared ? `${message.transaction}: ` : ''}vote ${message.yes ? 'yes' : 'no'}`;
     case 'decision':
       return `${message.decision} ${message.transaction}`;
     case 'acknowledgement':

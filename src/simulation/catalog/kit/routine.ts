@@ -56,20 +56,23 @@ export function matters(rules: RoutineRules, trace: TraceView, step: number): bo
 /** Whether a step only repeats a recent one: another copy gets the same answer, or a crashed node misses one more. */
 function isEcho(trace: TraceView, step: number): boolean {
   const news = newsOf(trace, step);
-  if (news === undefined) return false;
-  for (let earlier = step - 1; earlier > Math.max(0, step - MAX_STEPS_BACK); earlier--)
-    if (newsOf(trace, earlier) === news) return true;
-  return false;
+  return news !== undefined && stepsBefore(step).some((earlier) => newsOf(trace, earlier) === news);
 }
 
 /** Whether a node's timer only makes it send what another node has just sent, such as the same inquiry. */
 function isJoiningIn(trace: TraceView, step: number): boolean {
   const own = timedSendsOf(trace, step);
-  for (let earlier = step - 1; own && earlier > Math.max(0, step - MAX_STEPS_BACK); earlier--) {
-    const other = timedSendsOf(trace, earlier);
-    if (other?.sends === own.sends && other.node !== own.node) return true;
-  }
-  return false;
+  return (
+    own !== undefined &&
+    stepsBefore(step).some((earlier) => {
+      const other = timedSendsOf(trace, earlier);
+      return other?.sends === own.sends && other.node !== own.node;
+    })
+  );
+}
+
+function stepsBefore(step: number): number[] {
+  return Array.from({ length: Math.min(step, MAX_STEPS_BACK) - 1 }, (_, back) => step - 1 - back);
 }
 
 function timedSendsOf(trace: TraceView, step: number): { node: TraceEvent['node']; sends: string } | undefined {

@@ -117,7 +117,10 @@ function describeClient({ id, life }: Node<RaftMessage>, notes: Notes, { nameOf,
   const queued = waiting.length > 0 ? `, +${waiting.length}` : '';
   if (pending)
     return { ...server, caption: remark(`${abbreviateCommand(pending, nameOf)}${queued} waiting…`, 'warning') };
-  const last = notes.findLast(({ node, note }) => node === id && note.note === 'completed')?.note;
+  const last = notes.findLast(({ node, note }) => node === id && ['invoked', 'completed'].includes(note.note))?.note;
+  // A client that has restarted no longer waits for its answer.
+  if (last?.note === 'invoked')
+    return { ...server, caption: remark(`${abbreviateCommand(last.command, nameOf)}: no reply`, 'warning') };
   return { ...server, caption: last?.note === 'completed' ? outcomeOf(last, nameOf) : remark('client') };
 }
 
@@ -128,16 +131,20 @@ function outcomeOf({ command, result }: Extract<RaftNote, { note: 'completed' }>
 }
 
 /** Whether the election or the leadership that the message belongs to is over. */
-function isObsolete({ from, to, message }: Envelope<RaftMessage>, { simulator }: Moment): boolean {
+function isObsolete({ from, to, message }: Envelope<RaftMessage>, moment: Moment): boolean {
+  const leader = leaderOf(moment);
   const plays = (node: number, role: Role): boolean => {
-    const { life } = simulator.nodes[node]!;
+    const { life } = moment.simulator.nodes[node]!;
     return !(life instanceof RaftServer) || life.state.role === role;
   };
   switch (message.type) {
     case 'RequestVote':
       return !plays(from, 'candidate');
     case 'RequestVoteReply':
-      return !plays(to, 'candidate');
+      return (
+        !plays(to, 'candidate') ||
+        (!message.voteGranted && leader !== undefined && termOn(leader.disk) === message.term)
+      );
     case 'AppendEntries':
       return !plays(from, 'leader');
     case 'AppendEntriesReply':

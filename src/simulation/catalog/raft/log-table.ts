@@ -4,12 +4,12 @@ import type { Cell, NetworkTable, TableRow } from '../../../shared/contract/view
 import type { Entry, RaftMessage, RaftNote } from '../../../engine/protocols/raft/messages.ts';
 import { RaftServer } from '../../../engine/protocols/raft/server.ts';
 import type { Node } from '../../../engine/sim/node.ts';
-import type { Envelope, EventId } from '../../../engine/sim/trace.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { counted } from '../kit/format.ts';
 import { actorAt, arrivalAt, notesOfStep, type Noted } from '../kit/notes.ts';
 import { commitBar, latestIndexes, remark } from '../kit/views/network.ts';
-import { abbreviateCommand, abbreviateEntry } from './format.ts';
+import { abbreviateEntry } from './format.ts';
+import { repairOf, type Repair } from './repair.ts';
 import { termOn } from './view.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
 
@@ -35,7 +35,7 @@ export function logTable(moment: Moment, notes: readonly Noted<RaftNote>[]): Net
     const commitIndex = life ? commitIndexOf(server) : lastCommitOf(id, notes);
     const repair = repairOf(id, notes, moment);
     const cells = indexes.map((index) => {
-      const dropped = repair?.dropped[index - repair.index];
+      const dropped = repair?.dropped[index - repair.index]?.text;
       const footnote = comparisonAt(index, server, leader, repair, moment);
       const cell =
         cellOf(server, index, commitIndex, leader, moment) ?? (footnote ? { ...remark(''), isOpen: true } : null);
@@ -114,7 +114,7 @@ export function entryAt({ disk: { log } }: Server, index: number): Entry | undef
   return index > log.start && index <= log.length ? (log.at(index - 1) as Entry | undefined) : undefined;
 }
 
-function cellOf(
+export function cellOf(
   server: Server,
   index: number,
   commitIndex: number,
@@ -151,13 +151,6 @@ function missingCommit(leader: Server, servers: readonly Server[], indexes: read
   return indexes.find((index) => earlier.some((server) => lacks(server, index)));
 }
 
-interface Repair {
-  readonly step: number;
-  readonly index: number;
-  /** The commands that stood there and after it, as far as they're known. */
-  readonly dropped: readonly (string | undefined)[];
-}
-
 /** Where the leader compares a conflicting log with its own: how that came out in this step, or where it will next. */
 function comparisonAt(
   index: number,
@@ -168,7 +161,7 @@ function comparisonAt(
 ): string | undefined {
   if (repair?.step === moment.step) {
     const dropped = repair.dropped[index - repair.index];
-    return index === repair.index - 1 ? '✓ match' : dropped && `was ${dropped}`;
+    return index === repair.index - 1 ? '✓ match' : dropped && `was ${dropped.text}`;
   }
   const { mismatch } = notesOfStep<RaftNote>(moment);
   if (mismatch && actorAt(moment) === server)
@@ -177,7 +170,7 @@ function comparisonAt(
   if (moment.simulator.network.isBlocked(leader.id, server.id)) return undefined;
   const previous = leader.life.replication.state.nextIndex[server.id]! - 1;
   if (previous === 0) return index === 1 ? '▲ resend' : undefined;
-  return index === previous ? '▲ compare' : undefined;
+  return index === previous ? '▲ check' : undefined;
 }
 
 /** An entry past the end of the leader's log goes too, if the logs differ at that end. */
@@ -185,29 +178,4 @@ function conflictsAt(server: Server, leader: Server | undefined, index: number):
   const compared = Math.min(index, leader?.disk.log.length ?? 0);
   const [own, leaders] = [entryAt(server, compared), leader && entryAt(leader, compared)];
   return own !== undefined && leaders !== undefined && own.term !== leaders.term;
-}
-
-/** It stays until the server's next append. */
-function repairOf(server: number, notes: readonly Noted<RaftNote>[], moment: Moment): Repair | undefined {
-  const appendBefore = (end: number, index = Infinity) =>
-    notes.findLast(
-      ({ node, event, note }) => node === server && event < end && note.note === 'appended' && note.first <= index,
-    );
-  const last = appendBefore(Infinity);
-  if (last?.note.note !== 'appended' || last.note.truncated === 0) return undefined;
-  const { first: index, truncated } = last.note;
-  const dropped = Array.from({ length: truncated }, (_, offset) => {
-    const earlier = appendBefore(last.event, index + offset);
-    return earlier && commandStoredBy(earlier.event, index + offset, moment);
-  });
-  return { step: moment.trace.stepOf(last.event), index, dropped };
-}
-
-/** The log no longer has it, but the message that brought it does. */
-function commandStoredBy(append: EventId, index: number, { trace, nameOf }: Moment): string | undefined {
-  const { kind, payload } = trace.at(trace.firstEvent(trace.stepOf(append)));
-  const message = kind === 'deliver' ? (payload as Envelope<RaftMessage>).message : undefined;
-  if (message?.type === 'ClientRequest') return abbreviateCommand(message.command, nameOf);
-  const entry = message?.type === 'AppendEntries' ? message.entries[index - message.prevLogIndex - 1] : undefined;
-  return entry && abbreviateEntry(entry, nameOf);
 }

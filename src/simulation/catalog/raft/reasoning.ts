@@ -12,7 +12,9 @@ import { MILLISECOND } from '../../../engine/sim/time.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { actorAt, arrivalAt, notesOfStep } from '../kit/notes.ts';
 import { check, remark } from '../kit/views/network.ts';
+import { ballotOf } from './ballot.ts';
 import { abbreviateEntry } from './format.ts';
+import { ofBackUp, ofMismatch, ofRepair } from './log-matching.ts';
 import { entryAt, holdersOf } from './log-table.ts';
 
 type Moment = PicturedMoment<RaftMessage>;
@@ -44,16 +46,14 @@ function ofStep(server: Server, moment: Moment): Reasoning | undefined {
     message.index > 0 &&
     server.life.state.role === 'leader'
   )
-    return ofBackUp(server, arrival!.from, moment);
+    return ofBackUp(
+      server,
+      moment.simulator.nodes[arrival!.from]!,
+      server.life.replication.state.nextIndex[arrival!.from]!,
+      moment,
+    );
   const won = notes.leader;
-  if (won)
-    return {
-      title: `${name} counts its votes`,
-      lines: [
-        remark(`${share(server, won.votes, moment)} voted for it`, 'good'),
-        remark(`It leads term ${currentTerm}, and sends heartbeats`, 'active'),
-      ],
-    };
+  if (won) return ofCount(server, won.votes, moment);
   if (notes.election)
     return {
       title: `${name} becomes a candidate`,
@@ -71,7 +71,8 @@ function ofStep(server: Server, moment: Moment): Reasoning | undefined {
   const commit = notes.committed;
   if (commit?.role === 'leader') return ofCommit(server, commit.last, moment);
   const { state, log } = server.life;
-  if (state.role === 'candidate' && message?.type === 'RequestVoteReply') return ofCount(server, moment);
+  if (state.role === 'candidate' && message?.type === 'RequestVoteReply')
+    return ofCount(server, server.life.elections.state.votes, moment);
   if (
     state.role === 'leader' &&
     message?.type === 'AppendEntriesReply' &&
@@ -93,10 +94,31 @@ function ofStep(server: Server, moment: Moment): Reasoning | undefined {
   };
 }
 
-function ofCount(candidate: Server, moment: Moment): Reasoning {
+function ofCount(candidate: Server, votes: readonly NodeId[], moment: Moment): Reasoning {
+  const { role, currentTerm } = candidate.life.state;
+  const hasWon = role === 'leader';
+  const ballot = ballotOf(candidate.life, votes, moment);
+  const voters = share(candidate, votes, moment);
   return {
     title: `${moment.nameOf(candidate.id)} counts its votes`,
-    lines: [remark(`Only ${share(candidate, candidate.life.elections.state.votes, moment)} so far`, 'bad'), WAITS],
+    ...(ballot && { columns: ballot.columns }),
+    lines: [
+      {
+        ...check(hasWon, `${voters} voted for it`, `Only ${voters} so far`),
+        ...(ballot && { strips: [ballot.own] }),
+      },
+      ...(ballot
+        ? [
+            {
+              ...remark(`Each server has one vote in term ${currentTerm}, so only one candidate can win`, 'warning'),
+              strips: ballot.rivals,
+            },
+          ]
+        : []),
+      hasWon
+        ? remark(`${moment.nameOf(candidate.id)} leads term ${currentTerm}, and sends heartbeats`, 'active')
+        : WAITS,
+    ],
   };
 }
 
@@ -129,10 +151,11 @@ function ofVote(voter: Server, from: NodeId, request: Message<'RequestVote'>, mo
 function ofAppend(
   follower: Server,
   from: NodeId,
-  { term, prevLogIndex, prevLogTerm, entries }: Message<'AppendEntries'>,
+  request: Message<'AppendEntries'>,
   moment: Moment,
 ): Reasoning | undefined {
-  const { nameOf } = moment;
+  const { nameOf, simulator } = moment;
+  const { term, prevLogIndex, entries } = request;
   const title = `${nameOf(follower.id)} checks ${nameOf(from)}’s ${entries.length > 0 ? 'append' : 'heartbeat'}`;
   if (term < follower.life.state.currentTerm)
     return {
@@ -140,49 +163,18 @@ function ofAppend(
       lines: [staleTerm(term, follower), remark('It rejects it, and replies with its term', 'active')],
     };
   const { 'stepped-down': stepsDown, mismatch, appended: append } = notesOfStep<RaftNote>(moment);
-  if (!stepsDown && !mismatch && !append) return undefined;
-  const own = entryAt(follower, prevLogIndex);
+  const leader = simulator.nodes[from]!;
+  if (mismatch) return ofMismatch(leader, follower, request, moment);
+  if (append?.truncated) return ofRepair(leader, follower, moment);
+  if (!stepsDown && !append) return undefined;
   const matched = append && entryAt(follower, append.first - 1);
   const stored = append && entries.slice(append.first - prevLogIndex - 1).map((each) => abbreviateEntry(each, nameOf));
   const lines = [
-    (stepsDown || !append?.truncated) &&
-      remark(`${nameOf(from)} leads term ${term}${stepsDown ? `, so ${nameOf(follower.id)} steps down` : ''}`, 'good'),
+    remark(`${nameOf(from)} leads term ${term}${stepsDown ? `, so ${nameOf(follower.id)} steps down` : ''}`, 'good'),
     append && matched && remark(`Entry ${append.first - 1} matches: T${matched.term} in both logs`, 'good'),
-    mismatch &&
-      remark(
-        own
-          ? `Entry ${mismatch.index} differs: T${own.term} here, T${prevLogTerm} at ${nameOf(from)}`
-          : `It lacks the leader’s entry ${mismatch.index}`,
-        'bad',
-      ),
-    mismatch &&
-      remark(
-        own ? `It replies with the start of its T${own.term} entries` : 'It replies with the end of its log',
-        'active',
-      ),
-    append &&
-      append.truncated > 0 &&
-      remark(
-        `Entry ${append.first} isn’t from T${entryAt(follower, append.first)!.term}, so it drops ${append.truncated > 1 ? 'the rest' : 'it'}`,
-        'bad',
-      ),
     stored && remark(`It stores ${stored.length > 2 ? `${stored.length} entries` : listed(stored, 'and')}`, 'active'),
   ];
   return { title, lines: lines.flatMap((line) => line || []) };
-}
-
-function ofBackUp(leader: Server, follower: NodeId, { nameOf }: Moment): Reasoning {
-  const next = leader.life.replication.state.nextIndex[follower]!;
-  return {
-    title: `${nameOf(leader.id)} backs up`,
-    lines: [
-      remark(`${nameOf(follower)}’s log may be wrong from index ${next} on`, 'bad'),
-      remark(
-        next > 1 ? `It resends from there, so entry ${next - 1} is compared next` : 'It resends its whole log',
-        'active',
-      ),
-    ],
-  };
 }
 
 function ofCommit(leader: Server, index: number, moment: Moment): Reasoning | undefined {
@@ -220,7 +212,7 @@ function ofTimers(moment: Moment): Reasoning {
   const candidate = simulator.nodes
     .filter((node) => isServer(node))
     .find(({ life }) => life.state.role === 'candidate');
-  if (!latest && candidate) return ofCount(candidate, moment);
+  if (!latest && candidate) return ofCount(candidate, candidate.life.elections.state.votes, moment);
   if (!latest && !leftover) return ofRace(moment);
   return {
     title: 'Election timers',

@@ -1,10 +1,10 @@
 /** Two-phase commit in the network view. */
 import type { NetworkView } from '../../../shared/contract/views/network.ts';
 import type { TwoPhaseMessage } from '../../../engine/protocols/two-phase-commit/messages.ts';
+import { twoPasts } from '../atomic-commitment/blocking.ts';
 import { doubtOf, heardBy, inquiriesOf, outcomeOf, standingOf, subjectOf } from '../atomic-commitment/cluster.ts';
 import { coordinatedCluster } from '../atomic-commitment/coordinated-cluster.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
-import { check, remark } from '../kit/views/network.ts';
 import { twoPhaseFlaw, twoPhaseParameters } from './parameters.ts';
 import { TWO_PHASE_WORDS } from './words.ts';
 
@@ -20,17 +20,9 @@ export function twoPhaseCluster(moment: PicturedMoment<TwoPhaseMessage>): Networ
     recoveryOf(subject) {
       const { coordinator, transaction } = subject;
       const isAwaited = nodes.some((node) => doubtOf(node) === transaction);
-      if (!presumesAbort || nodes[coordinator]!.status !== 'up' || heardBy(moment, subject) || !isAwaited)
-        return undefined;
-      const { hasCommitted } = standingOf(nodes[coordinator]!, transaction);
-      return {
-        title: `${moment.nameOf(coordinator)} is back, and reads its log`,
-        lines: [
-          check(hasCommitted, `It has a commit record of ${transaction}`, `It has no commit record of ${transaction}`),
-          remark(`Participants unlock as they hear “${hasCommitted ? 'commit' : 'abort'}”`, 'active'),
-        ],
-        isLasting: true,
-      };
+      const isBack = nodes[coordinator]!.status === 'up' && !heardBy(moment, subject);
+      const haveAllVoted = subject.participants.every((id) => standingOf(nodes[id]!, transaction).hasPrepared);
+      return presumesAbort && isBack && isAwaited && haveAllVoted ? twoPasts(subject, moment) : undefined;
     },
     isBlocked({ id }, transaction) {
       const isKnown = nodes.slice(coordinators).some((peer) => outcomeOf(standingOf(peer, transaction)) !== null);

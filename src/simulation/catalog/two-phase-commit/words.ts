@@ -48,7 +48,7 @@ const WHY_DECIDED: Reasons<DecisionReason> = {
     bernstein('7.4'),
   ],
   'not-able': (node, transaction) => [
-    `Another transaction holds ${node}'s resource, and ${node} is in doubt about it. It can't promise to commit ${transaction} too, so it aborts it before it votes.`,
+    `${node} is in doubt about an earlier transaction, which still holds the lock. It can't prepare ${transaction}, so it votes no.`,
     bernstein('7.4'),
   ],
   'asked-by-a-user': (node, transaction) => [
@@ -174,8 +174,8 @@ export const TWO_PHASE_WORDS = wordsFrom<TwoPhaseMessage, TwoPhaseNote>({
       meaning: 'A coordinator is asked about a transaction that it has no record of.',
       fields: [TRANSACTION],
       happens: ({ transaction, asked }, node, nameOf) => [
-        `${node} knows nothing about ${transaction}`,
-        `${nameOf(asked)} asks about a transaction that ${node} has no record of. ${node} has to remember a commit until everyone has acknowledged it. So a transaction without a record is presumed aborted.`,
+        `${node} has no record of ${transaction}, and answers abort`,
+        `${nameOf(asked)} asks for the decision. A commit would be in the log until everyone had acknowledged it, so no record means abort. This rule is called presumed abort.`,
         mohan('3'),
       ],
     },
@@ -200,8 +200,8 @@ export const TWO_PHASE_WORDS = wordsFrom<TwoPhaseMessage, TwoPhaseNote>({
                 mohan('2'),
               ]
             : [
-                `${node} recovers with nothing to tell`,
-                `${node}'s log has no commit that a participant may have missed. Any other open transaction is presumed aborted.`,
+                `${node} finds no unfinished commit in its log`,
+                'A commit is logged before any participant hears of it. So a transaction without a commit record is presumed aborted.',
                 mohan('3'),
               ];
         return transactions.length > 0

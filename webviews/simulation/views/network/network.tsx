@@ -5,8 +5,8 @@ import { measurer } from '../measure.ts';
 import type { ViewProps } from '../props.ts';
 import { useSize } from '../size.ts';
 import { Graph } from './graph.tsx';
-import { Checks } from './reasoning.tsx';
-import { fitted, widthOf } from './table-layout.ts';
+import { Checks, CloseUp } from './reasoning.tsx';
+import { fitted, hasRoomForCloseUp, widthOf } from './table-layout.ts';
 import { Legend, Table } from './table.tsx';
 
 const NARROWEST_SIDE_BY_SIDE = 540;
@@ -37,6 +37,7 @@ export function Network({ view, time }: ViewProps<NetworkView>) {
           {drawnTable}
           {reasoning && fitsBeside && <Checks reasoning={reasoning} />}
           <Legend entries={legend} />
+          {reasoning && fitsBeside && hasRoomForCloseUp(reasoning, side, measure) && <CloseUp reasoning={reasoning} />}
         </div>
       )}
     </div>

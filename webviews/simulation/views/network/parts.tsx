@@ -19,7 +19,7 @@ export function styleOf({ x, y, width, height }: Box): Record<string, string> {
 }
 
 export function CellBox({ cell }: { readonly cell: Cell }) {
-  const { text, tone, tag, replaces, hue, isOpen, isCurrent, isLock } = cell;
+  const { text, tone, tag, replaces, hue, isOpen, isCurrent, isLock, isVoid } = cell;
   return (
     <span
       class="network-cell"
@@ -27,6 +27,7 @@ export function CellBox({ cell }: { readonly cell: Cell }) {
       data-hue={hueOf(hue)}
       data-open={isOpen || undefined}
       data-current={isCurrent}
+      data-void={isVoid}
     >
       {isLock && <Lock size={13} />}
       {tag && <small>{tag}</small>}

@@ -1,33 +1,73 @@
-/** The checks that a node makes in this step, beneath the table whose values they compare. */
-import type { Reasoning } from '../../../../src/shared/contract/views/network.ts';
-import { SIGNS } from './text.ts';
+/** The checks that a node makes in this step: in words beneath the table, or drawn as a close-up in its place. */
+import type { Remark } from '../../../../src/shared/contract/views/cluster.ts';
+import type { Reasoning, Strip } from '../../../../src/shared/contract/views/network.ts';
+import { hasFootnotes, Row } from './table.tsx';
+import { LINK_SIGNS, SIGNS } from './text.ts';
 
-export function Checks({ reasoning: { title, cases, lines, isLasting } }: { readonly reasoning: Reasoning }) {
+export function Checks({ reasoning: { title, lines, isLasting } }: { readonly reasoning: Reasoning }) {
   return (
     <div class="network-reasoning" data-lasting={isLasting}>
       <strong>{title}</strong>
-      {cases && (
-        <div class="network-cases">
-          {cases.map(({ events, consequence }) => (
-            <div key={consequence}>
-              <p>
-                {events.map(({ text, tone }) => (
-                  <b key={text} data-tone={tone}>
-                    {text}
-                  </b>
-                ))}
-              </p>
-              {consequence}
-            </div>
-          ))}
-        </div>
-      )}
-      {lines.map(({ text, tone }) => (
-        <span key={text} data-tone={tone}>
-          <i>{SIGNS[tone]}</i>
-          {text}
-        </span>
+      {lines.map((line) => (
+        <Check key={line.text} line={line} />
       ))}
     </div>
+  );
+}
+
+export function CloseUp({ reasoning: { title, lines, columns = [], isLasting } }: { readonly reasoning: Reasoning }) {
+  const strips = lines.flatMap((line) => line.strips ?? []);
+  const headings = columns.length > 0 && [
+    <span key="" />,
+    columns.map((column) => <small key={column}>{column}</small>),
+  ];
+  return (
+    <div class="network-close-up" data-lasting={isLasting}>
+      <strong>{title}</strong>
+      <div
+        class="network-table"
+        style={{ '--columns': strips[0]!.cells.length, '--rows': strips.length, '--lines': linesIn(lines) }}
+      >
+        {lines.map((line) => [
+          <Check key={line.text} line={line} />,
+          line.strips?.map((strip) => [
+            strip === strips[0] && headings,
+            strip.links && <Links links={strip.links} />,
+            <Row key={strip.name} row={strip} />,
+          ]),
+        ])}
+      </div>
+    </div>
+  );
+}
+
+/** How many lines of text and of links take height from the strips. A check may wrap, and has a margin. */
+function linesIn(lines: Reasoning['lines']): number {
+  const extras = lines
+    .flatMap(({ strips = [] }) => strips)
+    .flatMap(({ links, verdict, cells }) => [links && 1.5, verdict && 1, hasFootnotes(cells) && 1]);
+  return 2 * lines.length + extras.reduce((sum: number, each) => sum + (each || 0), 0);
+}
+
+function Check({ line: { text, tone } }: { readonly line: Remark }) {
+  return (
+    <span class="network-check" data-tone={tone}>
+      <i>{SIGNS[tone]}</i>
+      {text}
+    </span>
+  );
+}
+
+function Links({ links }: Required<Pick<Strip, 'links'>>) {
+  return (
+    <>
+      <span class="network-row-name" />
+      {links.map((link, column) => (
+        <span key={column} class="network-cell-link" data-tone={link?.tone}>
+          <b>{link && LINK_SIGNS[link.sign]}</b>
+          {link?.text}
+        </span>
+      ))}
+    </>
   );
 }

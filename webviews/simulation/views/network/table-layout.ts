@@ -1,13 +1,21 @@
 /** Fits the network view's table into its width. Text never shrinks, so a log drops its oldest columns instead. */
-import type { Cell, NetworkTable, TableRow } from '../../../../src/shared/contract/views/network.ts';
+import type { Cell, NetworkTable, Reasoning, TableRow } from '../../../../src/shared/contract/views/network.ts';
 import type { Measure } from '../measure.ts';
 
 const PADDING = 16;
 const NARROWEST_CELL = 58;
 
+type Grid = Pick<NetworkTable, 'columns' | 'rows'>;
+
 /** The width that shows every column. */
-export function widthOf(table: NetworkTable, measure: Measure): number {
+export function widthOf(table: Grid, measure: Measure): number {
   return nameWidth(table, measure) + table.columns.length * cellWidth(table, measure);
+}
+
+export function hasRoomForCloseUp({ lines, columns = [] }: Reasoning, width: number, measure: Measure): boolean {
+  const rows = lines.flatMap(({ strips = [] }) => strips);
+  const headings = rows[0]?.cells.map((_, column) => columns[column] ?? '');
+  return headings !== undefined && widthOf({ columns: headings, rows }, measure) <= width - PADDING;
 }
 
 export function fitted(table: NetworkTable, width: number, measure: Measure): NetworkTable {
@@ -40,11 +48,11 @@ function withoutFootnote({ footnote: _, ...cell }: Cell): Cell {
   return cell;
 }
 
-function nameWidth({ rows }: NetworkTable, measure: Measure): number {
+function nameWidth({ rows }: Grid, measure: Measure): number {
   return Math.max(16, ...rows.map(({ name }) => measure(name))) + 12;
 }
 
-function cellWidth({ rows, columns }: NetworkTable, measure: Measure): number {
+function cellWidth({ rows, columns }: Grid, measure: Measure): number {
   const cells = rows.flatMap((row) => row.cells).flatMap((cell) => cell ?? []);
   const texts = [
     ...columns,

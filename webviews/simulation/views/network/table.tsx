@@ -27,11 +27,11 @@ function heightOf(rows: readonly TableRow[]): number {
   return rows.filter(({ cells }) => cells.length > 0).length + 0.6 * Math.max(1, lines);
 }
 
-function hasFootnotes(cells: TableRow['cells']): boolean {
+export function hasFootnotes(cells: TableRow['cells']): boolean {
   return cells.some((cell) => cell?.footnote);
 }
 
-function Row({ row: { name, hue, cells, bar, verdict } }: { readonly row: TableRow }) {
+export function Row({ row: { name, hue, cells, bar, verdict } }: { readonly row: TableRow }) {
   return (
     <>
       {cells.length > 0 && (

@@ -4,12 +4,15 @@ import type {
   NetworkTable,
   NetworkView,
   Reasoning,
+  Strip,
 } from '../../../../src/shared/contract/views/network.ts';
 import { groupBy } from '../../../../src/shared/util/group-by.ts';
 import { regionsOf } from './regions.ts';
 
 /** Before the lines of a reasoning. */
 export const SIGNS = { good: '✓', bad: '✗', active: '→', warning: '!', plain: '•' };
+
+export const LINK_SIGNS = { equal: '=', unequal: '≠', unknown: '?', down: '↓', up: '↑', lost: '✕' };
 
 /** The network view in words. Routine messages are left out. */
 export function describeNetwork(view: NetworkView): readonly string[] {
@@ -46,15 +49,26 @@ function describeTable({ title, columns, rows }: NetworkTable): string[] {
   });
 }
 
-function describeReasoning({ title, cases = [], lines }: Reasoning): string {
-  const parts = [
-    ...cases.map(({ events, consequence }) => `${events.map(({ text }) => text).join(' → ')}: ${consequence}`),
-    ...lines.map(({ text, tone }) => `${SIGNS[tone]} ${text}`),
-  ];
+function describeReasoning({ title, lines }: Reasoning): string {
+  const parts = lines.map(
+    ({ text, tone, strips }) => `${SIGNS[tone]} ${text}${strips ? ` [${strips.map(describeStrip).join(' | ')}]` : ''}`,
+  );
   return `${title}: ${parts.join('; ')}`;
 }
 
-function describeCell({ tag, text, replaces, footnote, isOpen }: Cell): string {
-  const remarks = [replaces && `instead of ${replaces}`, footnote, tag && isOpen && 'not final'].filter(Boolean);
+function describeStrip({ name, cells, links, verdict }: Strip): string {
+  const parts = cells.flatMap((cell, column) => {
+    const link = links?.[column];
+    return [link && LINK_SIGNS[link.sign], link?.text, cell && describeCell(cell)].filter(Boolean).join(' ') || [];
+  });
+  return `${name}: ${[...parts, ...(verdict ? [verdict.text] : [])].join(', ')}`;
+}
+
+function describeCell({ tag, text, replaces, footnote, isOpen, isVoid }: Cell): string {
+  const remarks = [
+    replaces && `instead of ${replaces}`,
+    footnote,
+    isVoid ? 'struck out' : tag && isOpen && 'not final',
+  ].filter(Boolean);
   return `${tag ? `${tag} ` : ''}${text}${remarks.length > 0 ? ` (${remarks.join(', ')})` : ''}`;
 }

@@ -1,8 +1,11 @@
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { networkWhen } from '../../../../harness/network.ts';
 import { createSession } from '../../../../harness/sessions.ts';
 import { expectNothingOverlaps } from '../../../overlaps.ts';
-import { simulationPanels } from '../../panel.ts';
+import { played, simulationPanels } from '../../panel.ts';
 
+const DIVERGED = new URL('../../../../../exercises/core/simulators/raft/diverged.dsim', import.meta.url);
 const WIDTHS = [460, 930, 1600];
 const SMALLEST_TEXT = 11;
 
@@ -72,4 +75,46 @@ describe('the network view', () => {
         for (let steps = 0; steps < 12; steps++) await session.seek({ skip: 'forward', limit: 60_000_000 });
         await expectReadable('after a partition');
       });
+
+  /** Each leads a session to the step with its tallest close-up. */
+  const CLOSE_UPS = {
+    async 'a log repair'() {
+      const { session } = played(readFileSync(DIVERGED, 'utf8'));
+      await session.passTo(2_600_000);
+      await session.act({ kind: 'heal' });
+      await networkWhen(session, /replaces its log/);
+      return session;
+    },
+    async 'blocked participants'() {
+      const session = createSession('two-phase-commit');
+      await session.seek({ time: 1000 });
+      await session.act({ kind: 'command', node: 0, command: 'T1' });
+      await networkWhen(session, /receives vote yes/);
+      await session.act({ kind: 'crash', node: 0 });
+      await networkWhen(session, /in doubt/);
+      return session;
+    },
+  };
+
+  for (const [subject, reach] of Object.entries(CLOSE_UPS))
+    it(`draws ${subject} in place of the table, unless the panel is too small for that`, async () => {
+      const { page } = await show(await reach(), {
+        reducedMotion: true,
+        kept: { look: { tools: false, isPaused: true } },
+      });
+      for (const [width, height, isCloseUp] of [
+        [460, 700, false],
+        [930, 450, false],
+        [930, 660, true],
+        [1600, 1000, true],
+      ]) {
+        const when = `at ${width} by ${height}`;
+        await page.setViewportSize({ width, height });
+        await page.locator('.network-close-up').waitFor({ state: isCloseUp ? 'visible' : 'hidden' });
+        assert.equal(await page.locator('.network-side > .network-table').isVisible(), !isCloseUp, `the table ${when}`);
+        await expectNothingOverlaps(page, when);
+        const excess = await page.locator('.network-side').evaluate((side) => side.scrollHeight - side.clientHeight);
+        assert.ok(excess <= 1, `${excess} px stick out ${when}`);
+      }
+    });
 });

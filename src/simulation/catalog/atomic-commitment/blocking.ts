@@ -1,0 +1,110 @@
+/** Close-ups of blocking: why participants in doubt can't decide, and what their locks do to other transactions. */
+import type { Remark } from '../../../shared/contract/views/cluster.ts';
+import type { Cell, Link, Reasoning, Strip } from '../../../shared/contract/views/network.ts';
+import type { Decision, TransactionId } from '../../../engine/protocols/atomic-commitment/transaction.ts';
+import type { Node } from '../../../engine/sim/node.ts';
+import type { PicturedMoment } from '../kit/definition.ts';
+import { remark } from '../kit/views/network.ts';
+import { doubtOf, standingOf, type Subject } from './cluster.ts';
+
+const CRASH = remark('✗ crashes', 'bad');
+
+/** What the coordinator may have done, for each decision that the participants would then have to follow. */
+const PASTS: Record<Decision, { readonly text: string; readonly events: Cell[]; readonly votes: Link }> = {
+  commit: {
+    text: 'it decided, and then crashed',
+    events: [remark('logs commit', 'good'), CRASH],
+    votes: { sign: 'up', ...remark('in time', 'good') },
+  },
+  abort: {
+    text: 'it crashed before it could commit',
+    events: [CRASH, { ...remark('no record'), isOpen: true }],
+    votes: { sign: 'lost', ...remark('too late', 'bad') },
+  },
+};
+
+/** What the participants see in either past. */
+const SEEN = ['vote yes', 'hear nothing'].map((text): Cell => ({ ...remark(text), hue: 1 }));
+
+/** Two pasts fit what the participants have seen, and call for opposite decisions. Only the coordinator's log tells. */
+export function twoPasts({ coordinator, transaction }: Subject, moment: PicturedMoment<unknown>): Reasoning {
+  const node = moment.simulator.nodes[coordinator]!;
+  const isBack = node.status !== 'crashed';
+  const real = standingOf(node, transaction).hasCommitted ? 'commit' : 'abort';
+  const lineOf = (decision: Decision, place: number): Reasoning['lines'][number] => {
+    const { text, events, votes } = PASTS[decision];
+    const isVoid = isBack && decision !== real;
+    const drawn = (cell: Cell): Cell => (isVoid ? { ...remark(cell.text), isOpen: true, isVoid } : cell);
+    const lead: Remark = isBack
+      ? isVoid
+        ? remark('Ruled out:')
+        : remark('In fact,', 'good')
+      : remark(place === 0 ? 'Either' : 'Or', 'warning');
+    return {
+      ...lead,
+      text: `${lead.text} ${text}`,
+      strips: [
+        { name: 'Coordinator', cells: events.map(drawn) },
+        {
+          name: 'Participants',
+          cells: isVoid ? SEEN.map(({ text }) => ({ ...remark(text), isOpen: true })) : SEEN,
+          links: [isVoid ? { ...votes, tone: 'plain' } : votes, null],
+          ...(!isVoid && { verdict: remark(`→ They must ${decision}`, decision === 'commit' ? 'good' : 'bad') }),
+        },
+      ],
+    };
+  };
+  const name = moment.nameOf(coordinator);
+  const log = `${real === 'commit' ? 'a' : 'no'} commit record`;
+  return {
+    title: isBack ? `${name} reads its log` : `What did ${name} do?`,
+    lines: [
+      ...(['commit', 'abort'] as const).map(lineOf),
+      remark(
+        isBack
+          ? `It finds ${log}, and answers “${real}”`
+          : `Both look the same to them. Its log has ${log}, but they can’t read it`,
+        'active',
+      ),
+    ],
+    isLasting: true,
+  };
+}
+
+/** A transaction that asks for locks which another one holds. */
+export function lockedOut(
+  holder: TransactionId,
+  { transaction, participants }: Subject,
+  moment: PicturedMoment<unknown>,
+): Reasoning {
+  const nodes = participants.map((id) => moment.simulator.nodes[id]!);
+  const hasRefused = (node: Node<unknown>): boolean =>
+    doubtOf(node) === holder && standingOf(node, transaction).hasAborted;
+  const held: Strip = {
+    name: holder,
+    cells: nodes.map((node) => (doubtOf(node) === holder ? { ...remark('held', 'bad'), isLock: true } : null)),
+  };
+  const asking: Strip = {
+    name: transaction,
+    cells: nodes.map((node) =>
+      hasRefused(node) ? remark('vote no', 'warning') : { ...remark('needs it'), isOpen: true },
+    ),
+    links: nodes.map((node) =>
+      hasRefused(node) ? { sign: 'lost', ...remark('locked', 'bad') } : { sign: 'up', ...remark('') },
+    ),
+  };
+  return {
+    title: `${transaction} needs ${holder}’s locks`,
+    columns: participants.map(moment.nameOf),
+    lines: [
+      { ...remark(`${holder} keeps its locks until it is decided`, 'warning'), strips: [held, asking] },
+      ...(nodes.some(hasRefused)
+        ? [
+            remark(`A single no aborts ${transaction}`, 'bad'),
+            remark(`Every retry fails too, until ${holder} is decided`, 'active'),
+          ]
+        : []),
+    ],
+    isLasting: true,
+  };
+}

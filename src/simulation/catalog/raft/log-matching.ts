@@ -1,0 +1,166 @@
+/** Close-ups of a log repair: the leader's log above the follower's, as they're compared and made equal. */
+import type { Cell, Link, Reasoning, Strip } from '../../../shared/contract/views/network.ts';
+import type {
+  AppendEntries,
+  AppendEntriesReply,
+  RaftMessage,
+  RaftNote,
+} from '../../../engine/protocols/raft/messages.ts';
+import type { Node } from '../../../engine/sim/node.ts';
+import type { Envelope } from '../../../engine/sim/trace.ts';
+import type { PicturedMoment } from '../kit/definition.ts';
+import { notesUntil } from '../kit/notes.ts';
+import { remark } from '../kit/views/network.ts';
+import { cellOf, entryAt } from './log-table.ts';
+import { raftFlaw } from './parameters.ts';
+import { repairOf } from './repair.ts';
+import { termOn } from './view.ts';
+
+type Moment = PicturedMoment<RaftMessage>;
+type Server = Node<RaftMessage>;
+
+const MAX_COLUMNS = 4;
+
+const LINKS = {
+  match: { sign: 'equal', ...remark('match', 'good') },
+  differs: { sign: 'unequal', ...remark('differs', 'bad') },
+  check: { sign: 'unknown', ...remark('check', 'active') },
+  send: { sign: 'down', ...remark('send', 'active') },
+} as const satisfies Record<string, Link>;
+
+/** Draws the last entries of both logs, or those from `checked` on if it lies before them. */
+function sketchOf(leader: Server, follower: Server, checked: number, moment: Moment, end = 0) {
+  const last = Math.max(leader.disk.log.length, follower.disk.log.length, checked, end);
+  const first = Math.max(1, Math.min(checked, last - MAX_COLUMNS + 1));
+  const indexes = Array.from({ length: Math.min(MAX_COLUMNS, last - first + 1) }, (_, offset) => first + offset);
+  // Whether an entry is committed plays no part in the comparison.
+  const entryOf = (server: Server, index: number): Cell | null => cellOf(server, index, Infinity, undefined, moment);
+  const strip = (server: Server, cellAt: (cell: Cell | null, index: number) => Cell | null): Strip => ({
+    name: `${server === leader ? '★ ' : ''}${moment.nameOf(server.id)}`,
+    ...(server === leader && { hue: termOn(leader.disk) }),
+    cells: indexes.map((index) => cellAt(entryOf(server, index), index)),
+  });
+  const marked = (cell: Cell | null, index: number): Cell | null =>
+    cell && index === checked ? { ...cell, isCurrent: true } : cell;
+  return {
+    columns: indexes.map((index) => `entry ${index}`),
+    ofFollower: (cellAt: (cell: Cell | null, index: number) => Cell | null): Strip[] => [strip(follower, cellAt)],
+    ofBoth: (linkAt: (index: number) => Link | false, cellAt = (cell: Cell | null, _: number) => cell): Strip[] => [
+      strip(leader, marked),
+      {
+        ...strip(follower, (cell, index) => marked(cellAt(cell, index), index)),
+        links: indexes.map((index) => linkAt(index) || null),
+      },
+    ],
+  };
+}
+
+export function ofMismatch(
+  leader: Server,
+  follower: Server,
+  { prevLogIndex: checked, prevLogTerm }: AppendEntries,
+  moment: Moment,
+): Reasoning {
+  const [name, leaders] = [follower, leader].map(({ id }) => moment.nameOf(id));
+  const own = entryAt(follower, checked);
+  const retry = retryOf(moment);
+  const { columns, ofBoth, ofFollower } = sketchOf(leader, follower, checked, moment);
+  const suspect = (cell: Cell | null, index: number): Cell | null => {
+    const shown = cell && index >= retry ? { ...cell, tone: 'warning' as const, isOpen: true } : cell;
+    return index === retry
+      ? { ...(shown ?? { ...remark(''), isOpen: true }), footnote: '▲ from here', isCurrent: true }
+      : shown;
+  };
+  return {
+    title: `${name} compares its log with ${leaders}’s`,
+    columns,
+    lines: [
+      {
+        ...remark(
+          own ? `Entry ${checked} is from T${own.term}, not T${prevLogTerm}` : `It lacks entry ${checked}`,
+          'bad',
+        ),
+        strips: ofBoth((index) => index === checked && (own ? LINKS.differs : { ...LINKS.differs, text: 'missing' })),
+      },
+      {
+        ...remark(
+          own
+            ? `All of its T${own.term} entries may be wrong, so it asks for entry ${retry} onward`
+            : `It asks for entry ${retry} onward`,
+          'active',
+        ),
+        strips: ofFollower(suspect),
+      },
+    ],
+  };
+}
+
+/** The index that the follower names in its reply. */
+function retryOf({ trace, step }: Moment): number {
+  const sent = trace.eventsOf(step).findLast(({ kind }) => kind === 'send')!;
+  return (sent.payload as Envelope<AppendEntriesReply>).message.index;
+}
+
+/** @param next the first entry that the leader now sends */
+export function ofBackUp(leader: Server, follower: Server, next: number, moment: Moment): Reasoning {
+  const name = moment.nameOf(follower.id);
+  const checked = next - 1;
+  const { columns, ofBoth } = sketchOf(leader, follower, checked, moment);
+  const before = entryAt(leader, checked);
+  return {
+    title: `${moment.nameOf(leader.id)} backs up to entry ${next}`,
+    columns,
+    lines: [
+      {
+        ...remark(checked > 0 ? `It resends its log from entry ${next} on` : 'It resends its whole log', 'active'),
+        strips: ofBoth((index) =>
+          index === checked ? LINKS.check : index > checked && entryAt(leader, index) !== undefined && LINKS.send,
+        ),
+      },
+      ...(before
+        ? [
+            remark(`${name} only takes them if its entry ${checked} is from T${before.term} too`, 'warning'),
+            remark('Otherwise, the leader backs up again'),
+          ]
+        : []),
+    ],
+  };
+}
+
+/** One step of the follower, in the three parts that the rule has. */
+export function ofRepair(leader: Server, follower: Server, moment: Moment): Reasoning {
+  const { index: first, dropped } = repairOf(follower.id, notesUntil<RaftNote>(moment), moment)!;
+  const checked = first - 1;
+  const { columns, ofBoth, ofFollower } = sketchOf(leader, follower, checked, moment, checked + dropped.length);
+  const before = (cell: Cell | null, index: number): Cell | null => {
+    if (index < first) return cell;
+    if (index > checked + dropped.length) return null;
+    const entry = dropped[index - first];
+    return entry ? { ...remark(entry.text), tag: `T${entry.term}`, hue: entry.term } : remark('old');
+  };
+  const deleted = (cell: Cell | null, index: number): Cell | null => {
+    const old = before(cell, index);
+    return old && index >= first ? { ...old, tone: 'bad', isOpen: true, isVoid: true } : old;
+  };
+  return {
+    title: `${moment.nameOf(follower.id)} repairs its log`,
+    columns,
+    lines: [
+      {
+        ...(checked > 0
+          ? remark(`The logs agree through entry ${checked}`, 'good')
+          : remark('The logs share no entry', 'bad')),
+        strips: ofBoth((index) => (index === checked ? LINKS.match : index === first && LINKS.differs), before),
+      },
+      {
+        // A flawed leader may well lack a committed entry.
+        ...remark(`It deletes the rest${raftFlaw(moment.values) ? '' : ', which was never committed'}`, 'bad'),
+        strips: ofFollower(deleted),
+      },
+      {
+        ...remark('It appends the leader’s entries', 'active'),
+        strips: ofFollower((cell, index) => (cell && index >= first ? { ...cell, isCurrent: true } : cell)),
+      },
+    ],
+  };
+}

@@ -1,0 +1,12 @@
+import { sceneOf } from '../../src/simulation/scenario/compile/compile.ts';
+import { sceneView } from '../../src/simulation/scenario/moments.ts';
+import { sessionOf } from '../../src/simulation/scenario/session.ts';
+import { carryOut } from '../../src/simulation/scenario/trial.ts';
+import { restoreSession } from './sessions.ts';
+
+/** A scenario's run, and what the panel tells about it. */
+export function played(scenario: string) {
+  const scene = sceneOf(scenario);
+  const run = carryOut(scene, scene.seeds.first);
+  return { session: restoreSession(sessionOf(scene, scene.seeds.first, run)), scene: sceneView(scene, run) };
+}
