@@ -5,7 +5,7 @@ import { BoardView } from '../../../src/shared/contract/views/board.ts';
 import { sceneOf } from '../../../src/simulation/scenario/compile/compile.ts';
 import { sessionOf } from '../../../src/simulation/scenario/session.ts';
 import { carryOut } from '../../../src/simulation/scenario/trial.ts';
-import { lineBetween } from '../../../webviews/simulation/views/board/lines.ts';
+import { lineBetween, linesOf } from '../../../webviews/simulation/views/board/lines.ts';
 import { describeBoard } from '../../../webviews/simulation/views/board/text.ts';
 import { restoreSession } from '../../harness/sessions.ts';
 
@@ -116,12 +116,42 @@ describe('the board of sharded SQL', () => {
 });
 
 describe('the board of DynamoDB’s transactions', () => {
+  const racing = (until: string, later = '') =>
+    `system dynamodb-transactions { ${EVEN} } until ${until} view items
+      at 1ms { app1 does "transact put seat ana" wait 5ms app2 does "transact put seat ben" ${later} }`;
+
   it('keeps the refused transaction beside the one that got the item', async () => {
-    const at = (until: string) =>
-      wordsAfter(`system dynamodb-transactions { ${EVEN} } until ${until} view items
-        at 1ms { app1 does "transact put seat ana" wait 5ms app2 does "transact put seat ben" }`);
-    assert.match(await at('30ms'), /seat: T1 holds it prepared: ana, ✗ T2 refused conflict$[^]*✗ TransactionConflict/m);
-    assert.match(await at('1s'), /^app2: ✗ transaction canceled[^]*seat: ana ✓ committed, ✗ T2 refused conflict$/m);
+    assert.match(
+      await wordsAfter(racing('30ms')),
+      /^seat: held by T1, pending: ana$[^]*T1 to leader3: ✓ prepared\n.*T2 to leader3: ✗ conflict$/m,
+    );
+    assert.match(
+      await wordsAfter(racing('1s')),
+      /^app2: ✗ transaction canceled$[^]*^seat = ana: ✓ committed$[^]*T1 to leader3: ✓ committed\n.*T2 to leader3: ✗ conflict$/m,
+    );
+  });
+
+  it('sends each transaction’s messages along its own lane', async () => {
+    const view = await boardAfter(racing('20ms'));
+    const box = (x, y, width) => ({ x, y, width, height: 40, isRound: false });
+    const outlines = new Map([
+      ['node5', box(0, 0, 400)],
+      ['task1', box(0, 140, 100)],
+      ['task2', box(300, 140, 100)],
+    ]);
+    const { routes } = linesOf(view, outlines, { width: 400, height: 200 }, () => 40);
+    assert.deepEqual(routes.map(({ text, start }) => `${text} ${start.x < 200 ? 'left' : 'right'}`).sort(), [
+      'prepare T1 left',
+      'prepare T2 right',
+    ]);
+  });
+
+  it('replaces only an application’s own answered request with its next one', async () => {
+    const { cards } = await boardAfter(racing('1s', 'wait 200ms app2 does "get seat"'));
+    assert.deepEqual(
+      cards.filter(({ partOf }) => partOf !== undefined).map(({ title }) => title),
+      ['Transaction T1', 'GetItem'],
+    );
   });
 });
 

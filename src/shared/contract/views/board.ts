@@ -75,6 +75,8 @@ const Card = v.object({
   id: v.string(),
   title: v.string(),
   node: v.exactOptional(v.number()),
+  /** The node that it is a part of. Messages that name this card begin or end here, and not at the node's own. */
+  partOf: v.exactOptional(v.number()),
   zone: v.exactOptional(v.number()),
   /**
    * A box by default. A label has no outline, and neither has a row, whose title stands before its shelf. A chip is a
@@ -121,7 +123,7 @@ export const BoardView = v.object({
   /** Cards that stand in a ring below the grid. */
   ring: v.exactOptional(v.array(v.string())),
   arrows: v.array(Arrow),
-  flights: v.array(Flight),
+  flights: v.array(v.object({ ...Flight.entries, part: v.exactOptional(v.string()) })),
   legend: v.string(),
 });
 export type BoardView = v.InferOutput<typeof BoardView>;

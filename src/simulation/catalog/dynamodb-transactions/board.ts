@@ -1,146 +1,220 @@
-/** Draws each item with its committed value, the transaction that has prepared it, and the one that it refused. */
-import type { Arrow, BoardView, Card, Shelf } from '../../../shared/contract/views/board.ts';
+/**
+ * Draws the coordinator between its applications, with a lane for each request. The partitions stand above and below
+ * it, so two transactions that want the same items each have an arrow of their own to every one.
+ */
+import type { Arrow, BoardView, Card, Grid } from '../../../shared/contract/views/board.ts';
 import type { Remark } from '../../../shared/contract/views/cluster.ts';
 import { Application } from '../../../engine/protocols/dynamodb-transactions/client.ts';
 import { nameOf as nameOfCall } from '../../../engine/protocols/dynamodb-transactions/commands.ts';
-import { TransactionCoordinator, type Task } from '../../../engine/protocols/dynamodb-transactions/coordinator.ts';
+import { TransactionCoordinator } from '../../../engine/protocols/dynamodb-transactions/coordinator.ts';
 import { itemsOn, pendingOn } from '../../../engine/protocols/dynamodb-transactions/item-leader.ts';
-import type {
-  Reason,
-  TransactionMessage,
-  TransactionNote,
-} from '../../../engine/protocols/dynamodb-transactions/messages.ts';
+import type { TransactionMessage } from '../../../engine/protocols/dynamodb-transactions/messages.ts';
 import type { Node } from '../../../engine/sim/node.ts';
-import type { NodeId } from '../../../engine/sim/process.ts';
+import type { Envelope } from '../../../engine/sim/trace.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
-import { noteScanner } from '../kit/scan.ts';
-import { arrow, boardView, evenRows, idOf, nodeCard, shelfOf } from '../kit/views/board.ts';
-import { inOrder, logLabel, type Box } from '../kit/views/log.ts';
+import { arrow, boardView, boldArrow, filledGrid, idOf, nodeCard, spanning } from '../kit/views/board.ts';
 import { remark } from '../kit/views/network.ts';
+import { requestsAt, type Progress, type Request } from './requests.ts';
 import { isLeader } from './view.ts';
 import { TRANSACTION_WORDS } from './words.ts';
 
 type Moment = PicturedMoment<TransactionMessage>;
 type Part = Node<TransactionMessage>;
 
-interface Refusal {
-  readonly leader: NodeId;
-  readonly key: string;
-  readonly why: Reason;
-  /** Undefined for a request that isn't a write transaction. */
-  readonly task: number | undefined;
+/** A place in the coordinator, with the request that it shows. */
+interface Lane {
+  readonly id: string;
+  readonly request?: Request;
 }
 
-const SHOWN_TASKS = 2;
+const LANES_PER_SIDE = 2;
 const SHOWN_ITEMS = 2;
 
-const PHASES: Readonly<Record<Task['phase'], Remark>> = {
-  'carrying-out': remark('under way', 'active'),
-  preparing: remark('preparing its items', 'active'),
-  committing: remark('✓ committing', 'good'),
-  cancelling: remark('✗ canceling', 'bad'),
+const ARROWS: Readonly<Record<Progress, Remark>> = {
+  asked: remark(''),
+  prepared: remark('✓ prepared', 'active'),
+  committed: remark('✓ committed', 'good'),
+  canceled: remark('canceled'),
+  'carried out': remark('✓ done', 'good'),
+  TransactionConflict: remark('✗ conflict', 'bad'),
+  ConditionalCheckFailed: remark('✗ condition failed', 'bad'),
+  ProvisionedThroughputExceeded: remark('✗ throttled', 'bad'),
+  InternalServerError: remark('✗ error', 'bad'),
 };
-
-const CAUSES: Partial<Record<Reason, string>> = {
-  TransactionConflict: 'conflict',
-  ConditionalCheckFailed: 'condition failed',
-};
-
-/** A refusal stays in the picture until the next request. */
-const refusalsAt = noteScanner<TransactionMessage, TransactionNote, Refusal[]>(
-  () => [],
-  (refusals, note, leader, received) => {
-    if (note.note === 'called') refusals.length = 0;
-    if (note.note !== 'refused') return;
-    const task = received?.message.type === 'prepare' ? received.message.task : undefined;
-    refusals.push({ leader, key: note.key, why: note.why, task });
-  },
-);
 
 export function boardOfItems(moment: Moment): BoardView {
   const { nodes } = moment.simulator;
-  const [clients, leaders] = [nodes.filter(({ kind }) => kind === 'client'), nodes.filter(isLeader)];
+  const clients = nodes.filter(({ kind }) => kind === 'client');
   const coordinator = nodes[clients.length]!;
-  const refusals = (leader: Part): Refusal[] => refusalsAt(moment).filter((each) => each.leader === leader.id);
-  const idsOf = (row: readonly Part[]): string[] => row.map(({ id }) => idOf(id));
-  return boardView(moment, {
+  const requests = requestsAt(moment);
+  // The offered requests have no item in the first partition.
+  const leaders = nodes
+    .filter(isLeader)
+    .filter(
+      (leader, place) =>
+        place > 0 || keysOn(leader).length > 0 || requests.some((request) => request.leaders.has(leader.id)),
+    );
+  const sides = [0, 1].map((side) => lanesOf(side, requests));
+  const lanes = sides.flat();
+  const view = boardView(moment, {
     cards: [
       ...clients.map((client) => clientCard(moment, client)),
-      coordinatorCard(moment, coordinator),
-      ...leaders.map((leader) => leaderCard(moment, leader, refusals(leader))),
+      nodeCard(moment, coordinator.id, { covers: ['corner', 'foot'] }),
+      ...sides.flatMap((side) => side.map((lane) => laneCard(moment, coordinator, lane, side.length > 1))),
+      ...leaders.flatMap((leader) => leaderCards(moment, leader)),
     ],
-    ...evenRows([clients, [coordinator], leaders].map(idsOf)),
+    ...gridsOf(clients, coordinator, sides, leaders),
     arrows: [
       ...clients.map(({ id }) => arrow(idOf(id), idOf(coordinator.id))),
-      ...leaders.map((leader) => leaderArrow(coordinator.id, leader.id, refusals(leader).at(-1))),
+      ...lanes.flatMap((lane) => laneArrows(lane, leaders)),
     ],
     messages: {
       words: TRANSACTION_WORDS,
-      isRefusal: (message) => message.type === 'prepared' && message.outcomes.some(({ reason }) => reason !== 'None'),
-      labelOf(message) {
-        const { label } = TRANSACTION_WORDS.describeMessage(message, moment.nameOf);
-        return message.type === 'prepared' ? `T${message.task}: ${label}` : label;
-      },
+      isRefusal: (message) => 'outcomes' in message && message.outcomes.some(({ reason }) => reason !== 'None'),
+      labelOf: (message) => TRANSACTION_WORDS.describeMessage(message, moment.nameOf).label,
     },
   });
+  return { ...view, flights: view.flights.map((flight) => inItsLane(moment, flight, lanes)) };
+}
+
+/** The applications take turns on the left and the right. */
+function lanesOf(side: number, requests: readonly Request[]): Lane[] {
+  const own = requests.filter(({ client }) => client % 2 === side).slice(-LANES_PER_SIDE);
+  return own.length > 0 ? own.map((request) => ({ id: `task${request.task}`, request })) : [{ id: `side${side}` }];
+}
+
+/** A lane's arrow shows a leader's answer as soon as it's given, so the message that carries it is only a dot. */
+function inItsLane({ trace }: Moment, flight: BoardView['flights'][number], lanes: readonly Lane[]): typeof flight {
+  const { message } = trace.at(flight.id).payload as Envelope<TransactionMessage>;
+  const lane = lanes.find(({ request }) => 'task' in message && request?.task === message.task);
+  if (!lane) return flight;
+  const isAnswer = ['prepared', 'carried-out', 'finished'].includes(message.type);
+  const isQuiet = isAnswer && flight.fate === 'in flight' && !flight.isDelayed;
+  return { ...flight, part: lane.id, ...(isQuiet && { weight: 'routine' }) };
+}
+
+function gridsOf(
+  clients: readonly Part[],
+  coordinator: Part,
+  sides: readonly (readonly Lane[])[],
+  leaders: readonly Part[],
+): Pick<BoardView, 'grid' | 'narrowGrid'> {
+  const [first = '.', second = '.', third = '.', fourth = '.'] = clients.map(({ id }) => idOf(id));
+  const [left, right] = sides.map((lanes) => [lanes[0]!.id, lanes.at(-1)!.id]) as [string[], string[]];
+  const [top, ...others] = leaders.map(({ id }) => idOf(id)).toReversed() as [string, ...string[]];
+  const bottom = (half: number): string[] =>
+    others.length > 1
+      ? [...spanning(others[1]!, half), '.', ...spanning(others[0]!, half)]
+      : spanning(others[0]!, 2 * half + 1);
+  const title = ['corner', ...spanning(idOf(coordinator.id), 3), '.'];
+  const lanes = [...left, '.', ...right];
+  const foot = [...spanning('.', 4), 'foot'];
+  const grid: Grid = filledGrid(
+    [14, 4, 11, 11, 1, 11, 11, 4, 14],
+    [
+      [23, '.', '.', ...spanning(top, 5)],
+      [13],
+      [5, '.', '.', ...title],
+      [17, first, '.', ...lanes, '.', second],
+      [1, '.', '.', ...foot],
+      [13],
+      [23, third, '.', ...bottom(2), '.', fourth],
+    ],
+  );
+  const narrowGrid = filledGrid(
+    [14, 9, 1, 9, 14],
+    [
+      [24, first, ...spanning(top, 3), second],
+      [12],
+      [5, ...title],
+      [15, ...lanes],
+      [1, ...foot],
+      [12],
+      [24, third, ...bottom(1), fourth],
+    ],
+  );
+  return { grid, narrowGrid };
 }
 
 function clientCard(moment: Moment, { id, life }: Part): Card {
   if (!(life instanceof Application)) return nodeCard(moment, id);
   const call = Object.values(life.state.open).at(-1);
   if (call) {
-    const actions = call.actions.map((action) => {
+    const actions = call.actions.slice(0, SHOWN_ITEMS).map((action) => {
       const key = moment.nameOf.word(action.key);
       return action.op === 'put' ? `${key} = ${action.value}` : key;
     });
-    return nodeCard(moment, id, {
-      lines: [remark(nameOfCall(call), 'active'), remark(actions.slice(0, SHOWN_ITEMS).join(', '))],
-    });
+    return nodeCard(moment, id, { lines: [nameOfCall(call), ...actions].map((text) => remark(text)) });
   }
   const answer = life.state.answer ?? 'idle';
-  return nodeCard(moment, id, {
-    lines: [answer.startsWith('TransactionCanceled') ? remark('✗ transaction canceled', 'bad') : remark(answer)],
+  // The name of an exception is too long for one line.
+  const error = answer
+    .match(/^(\w+)Exception/)?.[1]!
+    .replaceAll(/(?<=[a-z])(?=[A-Z])/g, ' ')
+    .toLowerCase();
+  return nodeCard(moment, id, { lines: [error ? remark(`✗ ${error}`, 'bad') : remark(answer)] });
+}
+
+/** @param isSlim whether it shares its side, and so only has room for a short title */
+function laneCard(moment: Moment, coordinator: Part, { id, request }: Lane, isSlim: boolean): Card {
+  const lane = { id, shape: 'cell', partOf: coordinator.id } as const;
+  if (!request) return { ...lane, title: '', isIdle: true, lines: [remark('no request')] };
+  const { task, client, call } = request;
+  const isWrite = call.actions[0]?.op === 'put';
+  const isTransaction = isWrite && call.mode === 'transaction';
+  const { text, tone } = stateOf(request, coordinator, isTransaction);
+  const [short, long] = isTransaction
+    ? [`T${task}`, `Transaction T${task}`]
+    : [isWrite ? 'Write' : 'Read', nameOfCall(call)];
+  const title = isSlim ? short : long;
+  return { ...lane, title, tone, lines: [remark(`${moment.nameOf(client)}: ${text}`)] };
+}
+
+function stateOf({ task, leaders, commits, result }: Request, { life }: Part, isTransaction: boolean): Remark {
+  if (result === 'None') return remark(isTransaction ? '✓ committed' : '✓ done', 'good');
+  if (result) return remark(isTransaction ? '✗ canceled' : '✗ failed', 'bad');
+  if (commits !== undefined) return commits ? remark('✓ committing', 'good') : remark('✗ canceling', 'bad');
+  if (!(life instanceof TransactionCoordinator && life.state.tasks[task])) return remark('interrupted', 'warning');
+  if (!isTransaction) return remark('in progress', 'active');
+  const isRefused = [...leaders.values()].some((progress) => ARROWS[progress].tone === 'bad');
+  return isRefused ? remark('✗ refused', 'bad') : remark('preparing', 'active');
+}
+
+function laneArrows({ id, request }: Lane, leaders: readonly Part[]): Arrow[] {
+  if (!request) return leaders.map((leader) => arrow(id, idOf(leader.id)));
+  return Array.from(request.leaders, ([leader, progress]) => {
+    const { text, tone } = ARROWS[progress];
+    return tone === 'plain'
+      ? arrow(id, idOf(leader), tone, text, true)
+      : boldArrow(id, idOf(leader), tone, text, tone === 'bad');
   });
 }
 
-function coordinatorCard(moment: Moment, { id, life }: Part): Card {
-  const tasks = life instanceof TransactionCoordinator ? Object.values(life.state.tasks) : [];
-  const boxes = tasks.map(({ id: task, client, phase }) => {
-    const isRefused = phase === 'preparing' && refusalsAt(moment).some((refusal) => refusal.task === task);
-    const { text, tone } = isRefused ? remark('✗ refused, so it will be canceled', 'bad') : PHASES[phase];
-    return logLabel(`T${task}, for ${moment.nameOf(client)}`, tone, text);
-  });
-  return nodeCard(moment, id, {
-    lines: [remark('all items are written, or none')],
-    shelves: [shelfOf(SHOWN_TASKS, { records: inOrder(boxes) })],
-  });
+function keysOn({ disk }: Part): string[] {
+  return Object.keys({ ...itemsOn(disk), ...pendingOn(disk) }).slice(-SHOWN_ITEMS);
 }
 
-function leaderCard(moment: Moment, { id, disk }: Part, refusals: readonly Refusal[]): Card {
-  const [items, pending] = [itemsOn(disk), pendingOn(disk)];
-  const keys = new Set([...Object.keys({ ...items, ...pending }), ...refusals.map(({ key }) => key)]);
-  const shelves = [...keys].slice(-SHOWN_ITEMS).map((key): Shelf => {
-    const [item, prepared, refusal] = [items[key], pending[key], refusals.findLast((each) => each.key === key)];
-    const boxes: Box[] = [];
-    if (prepared) boxes.push(logLabel(`T${prepared.task} holds it`, 'active', `prepared: ${prepared.put.value}`));
-    else boxes.push(item ? logLabel(item.value, 'good', '✓ committed') : logLabel('no item'));
-    if (refusal)
-      boxes.push(logLabel(refusal.task ? `✗ T${refusal.task} refused` : '✗ refused', 'bad', CAUSES[refusal.why]));
-    const name = `Item: ${moment.nameOf.word(key)}`;
-    return shelfOf(boxes.length, {
-      name: item && prepared ? `${name} = ${item.value}` : name,
-      records: inOrder(boxes),
-    });
+/** A partition's card, and a cell in it for each item. */
+function leaderCards(moment: Moment, leader: Part): Card[] {
+  const [items, pending] = [itemsOn(leader.disk), pendingOn(leader.disk)];
+  const cell = (place: number) => ({ id: `item${leader.id}-${place}`, shape: 'cell' }) as const;
+  const cells = keysOn(leader).map((key, place): Card => {
+    const [item, prepared] = [items[key], pending[key]];
+    const name = moment.nameOf.word(key);
+    const title = item ? `${name} = ${item.value}` : name;
+    return prepared
+      ? {
+          ...cell(place),
+          title,
+          tone: 'active',
+          lines: [remark(`held by T${prepared.task}, pending: ${prepared.put.value}`)],
+        }
+      : { ...cell(place), title, tone: 'good', lines: [remark('✓ committed')] };
   });
-  return nodeCard(
-    moment,
-    id,
-    shelves.length > 0 ? { shelves } : { isIdle: true, tone: 'plain', lines: [remark('no items')] },
+  if (cells.length === 0) cells.push({ ...cell(0), title: '', isIdle: true, lines: [remark('no items')] });
+  const grid = filledGrid(
+    cells.map(() => 1),
+    [[1, ...cells.map(({ id }) => id)]],
   );
-}
-
-function leaderArrow(coordinator: NodeId, leader: NodeId, refusal: Refusal | undefined): Arrow {
-  return refusal
-    ? arrow(idOf(leader), idOf(coordinator), 'bad', `✗ ${refusal.why}`)
-    : arrow(idOf(coordinator), idOf(leader));
+  return [nodeCard(moment, leader.id, { grid }), ...cells];
 }

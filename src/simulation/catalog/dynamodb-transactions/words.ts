@@ -167,7 +167,7 @@ export const TRANSACTION_WORDS = wordsFrom<TransactionMessage, TransactionNote>(
       fields: [TASK, WHY],
       happens: ({ task, why }, node) => [
         `${node} cancels T${task}`,
-        `None of it is written, because for one of the items ${WHYS[why]}. Its units are spent all the same.`,
+        `One item failed, because ${WHYS[why]}. DynamoDB writes no item, and still charges the capacity units.`,
         GUIDE,
       ],
     },
@@ -182,7 +182,11 @@ export const TRANSACTION_WORDS = wordsFrom<TransactionMessage, TransactionNote>(
     refused: {
       meaning: 'A leader declines to read or write an item.',
       fields: [KEY, WHY],
-      happens: ({ key, why }, node) => [`${node} refuses ${key}`, `It does so because ${WHYS[why]}.`, GUIDE],
+      happens: ({ key, why }, node) => [
+        `${node} refuses the request for ${key}`,
+        `The reason is ${why}: ${WHYS[why]}.`,
+        GUIDE,
+      ],
     },
     wrote: {
       meaning: 'An item has a new value.',

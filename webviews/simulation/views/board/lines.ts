@@ -34,6 +34,10 @@ export function linesOf(
   measure: Measure,
 ): { readonly routes: Route[]; readonly arrows: DrawnArrow[] } {
   const idOf = (node: number): string => cards.find((card) => card.node === node)!.id;
+  const endsOf = ({ from, to, part }: BoardView['flights'][number]): [string, string] => {
+    const owner = cards.find(({ id }) => id === part)?.partOf;
+    return [from === owner ? part! : idOf(from), to === owner ? part! : idOf(to)];
+  };
   const areDrawn = (...ids: string[]): boolean => ids.every((id) => outlines.has(id));
   // A frame, or a card with a filled grid, is the ground on which arrows run.
   const grounds = new Set(cards.flatMap(({ id, covers, grid }) => (covers || grid?.isFilled ? id : [])));
@@ -50,8 +54,8 @@ export function linesOf(
         ))
       : lineBetween(outlines.get(from)!, outlines.get(to)!, aside);
   const routes = routesAlong(
-    flights.filter(({ from, to }) => areDrawn(idOf(from), idOf(to))),
-    ({ from, to }) => line(idOf(from), idOf(to), LANE),
+    flights.filter((flight) => areDrawn(...endsOf(flight))),
+    (flight) => line(...endsOf(flight), LANE),
     taken,
     [],
     room,
@@ -59,10 +63,7 @@ export function linesOf(
   );
   taken.push(...routes.flatMap(({ capsule, flight }) => (capsule && flight.fate !== 'arrived' ? capsule : [])));
   const messagesOn = ({ from, to }: Arrow): BoardView['flights'] =>
-    flights.filter(
-      (flight) =>
-        flight.weight !== 'routine' && [flight.from, flight.to].every((node) => [from, to].includes(idOf(node))),
-    );
+    flights.filter((flight) => flight.weight !== 'routine' && endsOf(flight).every((id) => id === from || id === to));
   const drawn = arrows
     .filter((arrow) => areDrawn(arrow.from, arrow.to) && messagesOn(arrow).every(({ fate }) => fate === 'arrived'))
     .toSorted((one, other) => Number(other.isBold ?? false) - Number(one.isBold ?? false))

@@ -9,10 +9,15 @@ export function boardMenu(target: Target, { cards, arrows }: BoardView, touch: T
   const menu = touch.menuOf(target);
   if (!menu || !faults || target.kind !== 'node') return menu;
   return lazyMenu(menu.label, () => {
-    const own = cards.find(({ node }) => node === target.id)?.id;
-    const neighbors = arrows.flatMap(({ from, to }) => (from === own ? to : to === own ? from : []));
-    const cuts = cards.flatMap(({ id, node, title }) =>
-      node !== undefined && neighbors.includes(id) ? cutLink(target.id, node, title, faults) : [],
+    const nodeOf = (id: string): number | undefined => {
+      const card = cards.find((each) => each.id === id);
+      return card?.node ?? card?.partOf;
+    };
+    const links = arrows.map(({ from, to }) => [nodeOf(from), nodeOf(to)]).filter((ends) => ends.includes(target.id));
+    const cuts = cards.flatMap(({ node, title }) =>
+      node !== undefined && node !== target.id && links.some((ends) => ends.includes(node))
+        ? cutLink(target.id, node, title, faults)
+        : [],
     );
     // A service's own menu may already offer the link to its leader.
     return [...menu.items, ...cuts.filter((cut) => !menu.items.some(({ label }) => label === cut.label))];

@@ -1,0 +1,97 @@
+/** Follows each application's latest requests through the trace, and how far each has got at the leaders of its items. */
+import type { Call } from '../../../engine/protocols/dynamodb-transactions/commands.ts';
+import type {
+  ItemResult,
+  Reason,
+  TransactionMessage,
+} from '../../../engine/protocols/dynamodb-transactions/messages.ts';
+import type { NodeId } from '../../../engine/sim/process.ts';
+import { EVENT_CODES } from '../../../engine/sim/trace.ts';
+import type { TracedMoment } from '../kit/definition.ts';
+import { scanner } from '../kit/scan.ts';
+
+/** What a leader has done with a request, or why it has refused it. */
+export type Progress = 'asked' | 'prepared' | 'committed' | 'canceled' | 'carried out' | Exclude<Reason, 'None'>;
+
+export interface Request {
+  readonly task: number;
+  readonly client: NodeId;
+  readonly serial: number;
+  readonly call: Call;
+  readonly leaders: Map<NodeId, Progress>;
+  /** A write transaction's decision. */
+  commits?: boolean;
+  /** Set once the coordinator has answered the application. */
+  result?: Reason;
+}
+
+interface State {
+  requests: Request[];
+  /** The request that the coordinator has just received, until its first message to a leader gives its task. */
+  received?: Pick<Request, 'client' | 'serial' | 'call'> | undefined;
+}
+
+const KEPT_PER_CLIENT = 2;
+
+/** Oldest first. A request that has been answered stays until its application's next one. */
+export function requestsAt(moment: TracedMoment<TransactionMessage>): readonly Request[] {
+  return scan(moment).requests;
+}
+
+const scan = scanner(
+  (): State => ({ requests: [] }),
+  (state, row, _, trace) => {
+    if (row.code === EVENT_CODES.send)
+      return recordSending(state, row.detail as TransactionMessage, row.node, row.target);
+    if (row.code !== EVENT_CODES.deliver) return;
+    trace.read(row.cause, row);
+    const message = row.detail as TransactionMessage;
+    if (message.type === 'request') state.received = { client: row.node, serial: message.serial, call: message.call };
+  },
+);
+
+function recordSending(state: State, message: TransactionMessage, from: NodeId, to: NodeId): void {
+  if (message.type === 'request') return;
+  if (state.received) begin(state, state.received, 'task' in message ? message.task : undefined);
+  const request = state.requests.find(({ task, client, serial }) =>
+    message.type === 'response' ? client === to && serial === message.serial : task === message.task,
+  );
+  if (!request) return;
+  const { leaders } = request;
+  switch (message.type) {
+    case 'prepare':
+    case 'carry-out':
+      if (!leaders.has(to)) leaders.set(to, 'asked');
+      return;
+    case 'prepared':
+    case 'carried-out': {
+      const reason = reasonIn(message.outcomes);
+      leaders.set(from, reason !== 'None' ? reason : message.type === 'prepared' ? 'prepared' : 'carried out');
+      return;
+    }
+    case 'finish':
+      request.commits = message.commits;
+      return;
+    case 'finished':
+      if (['asked', 'prepared'].includes(leaders.get(from)!))
+        leaders.set(from, request.commits ? 'committed' : 'canceled');
+      return;
+    case 'response':
+      request.result = reasonIn(message.outcomes);
+      return;
+    default:
+  }
+}
+
+/** @param task undefined for a throttled request, which reaches no leader */
+function begin(state: State, received: NonNullable<State['received']>, task: number | undefined): void {
+  const own = state.requests.filter(({ client }) => client === received.client);
+  const kept = own.filter(({ result }) => !result).slice(1 - KEPT_PER_CLIENT);
+  state.requests = state.requests.filter((request) => !own.includes(request) || kept.includes(request));
+  if (task !== undefined) state.requests.push({ ...received, task, leaders: new Map() });
+  state.received = undefined;
+}
+
+function reasonIn(outcomes: readonly ItemResult[]): Reason {
+  return outcomes.find(({ reason }) => reason !== 'None')?.reason ?? 'None';
+}
