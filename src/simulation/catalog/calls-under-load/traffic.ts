@@ -116,8 +116,9 @@ function serviceOf(moment: Moment, clients: CallingClients | undefined): Station
   return stationOf(moment, SERVICE, { icon: 'service', status: healthOf(service), parts: [queue, workers] });
 }
 
-function healthOf({ asking, state: { waiting, options, isShedding } }: QueueingService): Status {
-  if (waiting.length <= options.workers) return status('plain', '');
+function healthOf({ asking, breaker, state: { waiting, options, isShedding } }: QueueingService): Status {
+  const fallsBack = options.hasDependencyBreaker && breaker.state.condition.kind !== 'closed';
+  if (waiting.length <= options.workers) return status('plain', fallsBack ? 'serves a fallback' : '');
   if (2 * asking > options.workers) return status('bad', 'out of workers');
   const wait = (waiting.length * options.serviceTime) / options.workers;
   if (wait > options.timeout && options.order === 'oldest-first') return status('bad', 'overloaded');

@@ -152,7 +152,10 @@ export const CALLS_WORDS = wordsFrom<CallsMessage, CallsNote>({
     },
     tick: {
       meaning: 'Clients send the calls of the last 50 ms, or the service sends its answers.',
-      fires: (node) => [`More traffic leaves ${node}`, 'One dot stands for all calls or answers within 50 ms.'],
+      fires: (node) => [
+        `A batch of traffic leaves ${node}`,
+        'Calls and answers travel in batches here, one every 50 ms.',
+      ],
     },
   },
   commanded: (command, node, nameOf) => [

@@ -17,6 +17,11 @@ describe('the traffic view', () => {
     );
   });
 
+  it('gives a breaker the room that the stations can spare', () => {
+    const extra = (width) => layOut(width, 400, 3).breakerLength - layOut(width, 400, 3).wireLength;
+    assert.deepEqual([460, 675, 900, 1600].map(extra), [0, 0, 140, 140]);
+  });
+
   it('adds dots as a rate grows, and moves none', () => {
     const more = dotsAt(['active', 60, '']);
     assert.equal(more.length, 6);

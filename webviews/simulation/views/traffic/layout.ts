@@ -5,6 +5,8 @@ export interface Layout {
   /** Whether requests travel down instead of to the right. */
   readonly isStacked: boolean;
   readonly wireLength: number;
+  /** The length of a wire with a breaker, which gets the room that the stations can spare. */
+  readonly breakerLength: number;
 }
 
 const MIN_WIDTH = { overall: 540, perStation: 225 };
@@ -12,11 +14,18 @@ const MIN_WIDTH = { overall: 540, perStation: 225 };
 /** Stacked wires share the height that stations and chart don't need. */
 const STACKED = { minWire: 44, maxWire: 110, neededHeight: 360 };
 
+/** On a wire this long, a breaker is drawn large, in a box of its own. */
+export const LONG_WIRE = 250;
+
 export function layOut(width: number, height: number, stations: number): Layout {
-  if (width >= Math.max(MIN_WIDTH.overall, MIN_WIDTH.perStation * stations))
-    return { isStacked: false, wireLength: Math.round(width / (2 * stations)) };
+  const spare = width - Math.max(MIN_WIDTH.overall, MIN_WIDTH.perStation * stations);
+  if (spare >= 0) {
+    const wireLength = Math.round(width / (2 * stations));
+    return { isStacked: false, wireLength, breakerLength: wireLength + Math.min(140, Math.round(0.65 * spare)) };
+  }
   const share = Math.round((height - STACKED.neededHeight) / Math.max(1, stations - 1));
-  return { isStacked: true, wireLength: Math.min(STACKED.maxWire, Math.max(STACKED.minWire, share)) };
+  const wireLength = Math.min(STACKED.maxWire, Math.max(STACKED.minWire, share));
+  return { isStacked: true, wireLength, breakerLength: wireLength };
 }
 
 /** The lanes' positions across a wire, and its breadth. An open breaker's lever needs the room before the first. */
@@ -37,8 +46,8 @@ export interface Lane {
 
 /** The two contacts of a breaker, along its wire. */
 export function contactsOn(length: number): readonly [hinge: number, latch: number] {
-  const gap = Math.min(26, 0.4 * length);
-  const hinge = 0.7 * (length - gap);
+  const gap = length >= LONG_WIRE ? 72 : Math.min(26, 0.4 * length);
+  const hinge = 0.63 * length - gap / 2;
   return [hinge, hinge + gap];
 }
 

@@ -2,7 +2,7 @@
 import type { ReadonlySignal } from '@preact/signals';
 import type { Breaker, TrafficView, Wire } from '../../../../src/shared/contract/views/traffic.ts';
 import { reducedMotion } from '../../../kit/motion.ts';
-import { ACROSS, contactsOn, lanesOf, positionOn, TURN, type Lane, type Layout } from './layout.ts';
+import { ACROSS, contactsOn, lanesOf, LONG_WIRE, positionOn, TURN, type Lane, type Layout } from './layout.ts';
 import { Amounts, Cell, Shape, StatusText } from './marks.tsx';
 
 interface Props {
@@ -17,15 +17,20 @@ const isStill = reducedMotion();
 /** Swaps x and y. */
 const TRANSPOSE = 'matrix(0 1 1 0 0 0)';
 const mirror = (length: number): string => `matrix(-1 0 0 1 ${length} 0)`;
-const LEVER_ANGLES = { closed: 0, 'half-open': -18, open: -42 } as const;
+const LEVER_ANGLES = { closed: 0, 'half-open': -18, open: -38 } as const;
 
 export function WireLanes(props: Props) {
   const { wire, view, layout } = props;
-  const { isStacked, wireLength } = layout;
+  const { isStacked } = layout;
+  const wireLength = wire.breaker ? layout.breakerLength : layout.wireLength;
   const lanes = lanesOf(wire, wireLength, view.fullRate);
   const [width, height] = isStacked ? [ACROSS.breadth, wireLength] : [wireLength, ACROSS.breadth];
   return (
-    <div class="traffic-wire" style={{ '--length': `${wireLength}px` }}>
+    <div
+      class={`traffic-wire ${wire.breaker && wireLength >= LONG_WIRE ? 'traffic-long' : ''}`}
+      style={{ '--length': `${wireLength}px` }}
+      data-breaker={wire.breaker?.state}
+    >
       <div class="traffic-sent">
         <Amounts groups={wire.sent} />
         {wire.breaker && <BreakerCard breaker={wire.breaker} />}
@@ -37,7 +42,7 @@ export function WireLanes(props: Props) {
           ))}
           {wire.breaker && <Switch breaker={wire.breaker} length={wireLength} />}
         </g>
-        <Dots {...props} lanes={lanes} />
+        <Dots {...props} lanes={lanes} length={wireLength} />
       </svg>
       <div class="traffic-returned">
         <Amounts groups={wire.returned} />
@@ -50,12 +55,18 @@ function pathOf({ kind, from, to }: Lane, length: number): string {
   const toCaller = 'H1m5-4l-5 4 5 4';
   if (kind === 'returned') return `M${from} ${ACROSS.returned}${toCaller}`;
   if (kind === 'bounced') return `M${from} ${ACROSS.sent}a${TURN} ${TURN} 0 0 1 0 ${2 * TURN}${toCaller}`;
-  const gap = to < length ? `H${to}M${contactsOn(length)[1]} ${ACROSS.sent}` : '';
-  return `M0 ${ACROSS.sent}${gap}H${length - 1}m-5-4l5 4-5 4`;
+  return `M0 ${ACROSS.sent}${to < length ? `H${to}` : `H${length - 1}m-5-4l5 4-5 4`}`;
 }
 
 /** Only this reads the time, so nothing else is drawn again between two steps. */
-function Dots({ wire, lanes, view, layout, time }: Props & { readonly lanes: readonly Lane[] }) {
+function Dots({
+  wire,
+  lanes,
+  length,
+  view,
+  layout,
+  time,
+}: Props & { readonly lanes: readonly Lane[]; readonly length: number }) {
   const crossings = isStill.value ? 0 : time.value / view.crossing;
   return (
     <g>
@@ -63,7 +74,7 @@ function Dots({ wire, lanes, view, layout, time }: Props & { readonly lanes: rea
         lane.dots.map(({ mark, offset }) => {
           const { kind } = lane;
           const position = positionOn(lane, (offset + crossings) % 1);
-          const along = wire.isReversed ? layout.wireLength - position : position;
+          const along = wire.isReversed ? length - position : position;
           const [x, y] = layout.isStacked ? [ACROSS[kind], along] : [along, ACROSS[kind]];
           return (
             <g key={`${kind} ${offset}`} class="traffic-dot" transform={`translate(${x} ${y})`}>
@@ -80,7 +91,10 @@ function Switch({ breaker, length }: { readonly breaker: Breaker; readonly lengt
   const [hinge, latch] = contactsOn(length);
   return (
     <g class={`traffic-switch traffic-${breaker.status.tone}`} transform={`translate(${hinge} ${ACROSS.sent})`}>
-      <path d={`M0 0H${latch - hinge}`} style={{ rotate: `${LEVER_ANGLES[breaker.state]}deg` }} />
+      {breaker.state !== 'closed' && (
+        <path class="traffic-lane traffic-unused" d={`M${latch - hinge} 0H${length - hinge}`} />
+      )}
+      <path class="traffic-lever" d={`M0 0H${latch - hinge}`} style={{ rotate: `${LEVER_ANGLES[breaker.state]}deg` }} />
       <circle r={3.5} />
       <circle r={3.5} cx={latch - hinge} />
     </g>
@@ -88,9 +102,14 @@ function Switch({ breaker, length }: { readonly breaker: Breaker; readonly lengt
 }
 
 function BreakerCard({ breaker: { state, status, results, note } }: { readonly breaker: Breaker }) {
+  const failures = results.filter((mark) => mark === 'failure').length;
   return (
-    <div class="traffic-breaker">
-      <span class="muted">{state === 'half-open' ? 'Probes' : 'Last results'}</span>
+    <div class={`traffic-breaker traffic-${status.tone}`}>
+      {state === 'open' && (
+        <span class="traffic-cause">
+          {failures} of {results.length} calls failed
+        </span>
+      )}
       <div class="traffic-cells">
         {results.map((mark, place) => (
           <Cell key={place} mark={mark} isSlot />
