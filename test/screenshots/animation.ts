@@ -24,8 +24,8 @@ export async function* playCap(workbench: Workbench): AsyncGenerator<number, voi
   await consistent.getByText('Cut off: 1 of 3').waitFor();
   yield STEP;
   for (const [client, request, outcome] of [
-    ['Ana', 'Set price to 11', '2 served'],
-    ['Cleo', 'Read price', '1 refused'],
+    ['Ana', 'Set price to 11', /sets price = 11.*OK/],
+    ['Cleo', 'Read price', 'Not available'],
   ] as const) {
     await available.locator('.cluster-client', { hasText: client }).click();
     await frame.getByRole('menuitem', { name: request }).click();

@@ -12,7 +12,7 @@ import { hasVariations } from '../scenario/controls.ts';
 import type { YieldToEventLoop } from '../sessions/runner.ts';
 import { resumedSession, type Session } from '../sessions/session.ts';
 import { describeSimulator } from '../simulators/experiments.ts';
-import { solve } from '../simulators/solution.ts';
+import { comparedUntil, solve } from '../simulators/solution.ts';
 import { actedBefore, record, repeat } from './acted.ts';
 import { waitingForRelease } from './levels/held.ts';
 import { Referee } from './levels/referee.ts';
@@ -95,8 +95,8 @@ export class Playground {
   /** Adds the controls and the twin to a view of the session. */
   async complete(view: SimulationView): Promise<SimulationView> {
     if (this.place !== placeOf(view)) [this.isDetached, this.twin, this.acted] = [true, undefined, []];
-    const { limit } = this;
-    const other = await this.twin?.follow(this.session);
+    const { limit, twin } = this;
+    const other = await twin?.follow(this.session);
     const end = view.cursor.time < limit ? limit : Infinity;
     const nextTime = Math.min(view.nextTime ?? Infinity, other?.nextTime ?? Infinity, end);
     const undoes = this.acted.findLast(({ isSkipped }) => !isSkipped)?.name;
@@ -106,7 +106,12 @@ export class Playground {
         ...this.shown,
         input: this.save().input,
         ...(this.script.isLive && {
-          simulator: describeSimulator(this.script, this.shown.input, this.session, this.twin),
+          simulator: describeSimulator(
+            this.script,
+            this.shown.input,
+            { session: this.session, view },
+            twin && other && { session: twin, view: other },
+          ),
         }),
       },
       ...(other && { twin: twinOf(other) }),
@@ -169,7 +174,9 @@ export class Playground {
   }
 
   private async demonstrate(id: string): Promise<Demonstration> {
-    const { input, clicks, from, to } = await solve(this.script, id, this.setup.pause);
+    const solution = await solve(this.script, id, this.setup.pause);
+    const { input, clicks, from } = solution;
+    const to = await comparedUntil(this.script, solution, this.setup.pause);
     await this.openPreset(input.preset, { ...input, shownUntil: to });
     return { clicks, from, to };
   }

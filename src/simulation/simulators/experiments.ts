@@ -4,11 +4,19 @@ import type { Experiment, NodeSet, Scene, Statement } from '../../engine/scene/s
 import type { Labels } from '../../engine/sim/names.ts';
 import type { Micros } from '../../engine/sim/time.ts';
 import type { PlayInput } from '../../shared/contract/playground.ts';
+import type { SimulationView } from '../../shared/contract/simulation.ts';
 import type { ExperimentView, SimulatorView } from '../../shared/contract/simulator.ts';
 import type { Script } from '../playground/variants.ts';
 import type { Session } from '../sessions/session.ts';
+import { answeredAt } from './comparison.ts';
 
 type Solution = NonNullable<ExperimentView['solution']>;
+
+/** A run on the screen. */
+interface Side {
+  readonly session: Session;
+  readonly view: SimulationView;
+}
 
 /** Where a session's run has shown an experiment. What lies after its cursor doesn't count yet. */
 export function findingIn({ monitored: { monitor, step } }: Session, id: string): Finding | undefined {
@@ -26,14 +34,17 @@ export function breakpointIn({ monitored: { monitor, step } }: Session, id: stri
 export function describeSimulator(
   { presets, opening = 0 }: Script,
   { preset: shown, shownUntil = -1 }: PlayInput,
-  own: Session,
-  twin: Session | undefined,
+  own: Side,
+  twin: Side | undefined,
 ): SimulatorView {
   const { presentation, otherViews = [], buttons = [] } = presets[shown]!;
   const findingOf = (id: string): ExperimentView['finding'] => {
-    const ofOwn = findingIn(own, id);
-    const found = ofOwn ?? (twin && findingIn(twin, id));
-    return found ? { time: found.time, nodes: [...found.nodes], isOnTwin: !ofOwn } : null;
+    const ofOwn = findingIn(own.session, id);
+    const found = ofOwn ?? (twin && findingIn(twin.session, id));
+    if (!found) return null;
+    const other = ofOwn ? twin : own;
+    const time = answeredAt(other?.view.elements.operations ?? [], found.time, own.session.definition.pace);
+    return time <= own.view.cursor.time ? { time, nodes: [...found.nodes], isOnTwin: !ofOwn } : null;
   };
   const experiments = [...new Set([opening, ...presets.keys()])].flatMap((preset) =>
     (presets[preset]!.experiments ?? []).map((experiment, position, all) => {
@@ -47,7 +58,7 @@ export function describeSimulator(
         explanation,
         solution: describeSolution(experiment, presets[preset]!),
         continues: beginsWith(solution?.body, all[position - 1]?.solution?.body),
-        breakpoint: breakpointIn(own, id),
+        breakpoint: breakpointIn(own.session, id),
         isDone: finding !== null && finding.time > shownUntil,
         finding,
       };

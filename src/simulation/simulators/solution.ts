@@ -7,10 +7,13 @@ import type { Micros } from '../../engine/sim/time.ts';
 import type { PlayInput } from '../../shared/contract/playground.ts';
 import type { Demonstration } from '../../shared/contract/simulation.ts';
 import { UserError } from '../../shared/util/user-error.ts';
+import { record, repeat } from '../playground/acted.ts';
 import { PlayedRun, type Setup } from '../playground/played-run.ts';
+import type { Acted } from '../playground/saved-play.ts';
 import { initialInput, playVariant, setupOf, type Script } from '../playground/variants.ts';
 import type { YieldToEventLoop } from '../sessions/runner.ts';
 import { resumedSession, type Session } from '../sessions/session.ts';
+import { answeredAt, MAX_WAIT_SECONDS } from './comparison.ts';
 import { findingIn } from './experiments.ts';
 
 /** How long a solution may take, and its result after that, in seconds at the simulation's pace. */
@@ -31,6 +34,8 @@ interface SolveOptions {
 
 export interface Solution extends Demonstration {
   readonly input: PlayInput;
+  /** The clicks, as another run can repeat them. */
+  readonly acted: readonly Acted[];
   /** At the moment of the result. */
   readonly session: Session;
 }
@@ -59,16 +64,34 @@ export async function solve(
   if (objection !== undefined) throw new UserError(`Its solution gets stuck: ${objection}`);
   const session = await openedAt(own, from, setup);
   const { clicks } = rehearsal;
+  const acted: Acted[] = [];
   for (const click of clicks) {
     await session.passTo(click.at);
     await beforeClick?.(click, session);
-    await session.act(click.action);
+    acted.push(await record(click.action, session));
   }
   const finding = await awaitFinding(session, id, clicks.at(-1)?.at ?? from, pace);
   if (!finding) throw new UserError('Its solution doesn’t lead to its "win".');
   const to = Math.max(from, finding.time);
   await session.passTo(to);
-  return { input, clicks, from, to, session };
+  return { input, clicks, acted, from, to, session };
+}
+
+/** When a solution's result is complete on both sides, if its preset has a comparison. */
+export async function comparedUntil(
+  script: Script,
+  { input, acted, from, to }: Solution,
+  pause: YieldToEventLoop,
+): Promise<Micros> {
+  if (!input.isPaired) return to;
+  const setup = await setupOf(script, input.preset, pause);
+  const { pace } = setup.definition;
+  const { twin } = await playVariant(script, setup, input);
+  if (!twin) return to;
+  const session = await openedAt(twin, from, setup);
+  await repeat(acted, session);
+  await session.passTo(to + MAX_WAIT_SECONDS * pace);
+  return answeredAt((await session.snapshot()).elements.operations, to, pace);
 }
 
 /** A session that goes on from a preset's opening. */

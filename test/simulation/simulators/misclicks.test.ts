@@ -1,7 +1,7 @@
 /** A learner who clicks too early, or in the wrong order, is never kept waiting for a click that can't be made. */
 import assert from 'node:assert/strict';
 import { breakpointIn } from '../../../src/simulation/simulators/experiments.ts';
-import { solve } from '../../../src/simulation/simulators/solution.ts';
+import { comparedUntil, solve } from '../../../src/simulation/simulators/solution.ts';
 import { openPlayer } from '../../harness/player.ts';
 import { liveScriptOf, SIMULATORS } from '../../harness/simulators.ts';
 
@@ -37,7 +37,9 @@ describe('an experiment, after clicks at the wrong time', () => {
       const experiments = script.presets.flatMap((preset) => preset.experiments ?? []);
       for (const { id } of experiments.filter(({ solution }) => solution?.body.length > 0)) {
         const stateIn = ({ play }) => play.simulator.experiments.find((each) => each.id === id);
-        const { input, clicks, from, to, session } = await solve(script, id, async () => {});
+        const solution = await solve(script, id, async () => {});
+        const { input, clicks, from, session } = solution;
+        const to = await comparedUntil(script, solution, async () => {});
         const { pace } = session.definition;
         const awaited = clicks.find(({ at }) => at > (breakpointIn(session, id) ?? Infinity))?.action;
         // Another preset opens with its own settings, so it takes a second choice.

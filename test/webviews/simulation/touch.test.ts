@@ -31,10 +31,10 @@ describe('a simulator’s picture', () => {
     const { page, pick, pane, audit } = await open('cap');
     await page.locator('[data-gap]').nth(1).click();
     await pick('[data-node="3"]', 'Set price to 11');
-    await pane(/^CP/).getByText('2 served').waitFor();
+    await pane(/^CP/).locator('.cluster-request.cluster-good', { hasText: 'price = 11' }).waitFor();
     await pick('[data-node="5"]', 'Read price');
-    await pane(/^AP/).getByText('1 stale').waitFor();
-    await pane(/^CP/).getByText('1 refused').waitFor();
+    await pane(/^AP/).getByText('Not consistent').waitFor();
+    await pane(/^CP/).getByText('Not available').waitFor();
     await audit();
   });
 
@@ -47,7 +47,7 @@ describe('a simulator’s picture', () => {
       await pane(/^AP/).getByRole('button', { name: 'Heal the network between Virginia and Oregon' }).waitFor();
       await pane(/^AP/).getByRole('button', { name: 'Ana', exact: true }).press('Enter');
       await press('Enter');
-      await pane(/^CP/).getByText('1 refused').waitFor();
+      await pane(/^CP/).getByText('1 failed request').waitFor();
       assert.equal(await page.locator(':focus').innerText(), 'Ana');
       await press('u u');
       await untilText('No link is cut.');

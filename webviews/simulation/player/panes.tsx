@@ -1,6 +1,5 @@
 /** A main view or the plain network of the run, or of two runs side by side. */
 import { signal } from '@preact/signals';
-import type { OperationView } from '../../../src/shared/contract/elements.ts';
 import type { SimulationView, TwinView } from '../../../src/shared/contract/simulation.ts';
 import { DrawnCut } from '../faults/drawn-cut.tsx';
 import { faultsIn, menuOf } from '../faults/menus.ts';
@@ -10,6 +9,7 @@ import { MainPicture } from '../views/main-picture.tsx';
 import { plainNetwork } from '../views/network/plain.ts';
 import type { Touch } from '../views/touch.tsx';
 import { shareScale } from '../views/traffic/plot.ts';
+import { Guarantees } from './guarantees.tsx';
 import { replayIn } from './replay.ts';
 import { Turn } from './turn.tsx';
 import { awaitedTarget } from '../experiments/selection.ts';
@@ -90,7 +90,7 @@ function Foot({
   readonly isLive: boolean;
 }) {
   if (isLive && main.kind === 'cluster' && elements.operations.length > 0)
-    return <Tally operations={elements.operations} />;
+    return <Guarantees operations={elements.operations} />;
   return <Broken titles={broken} nodes={isLive && main.kind !== 'network' ? nodes : []} />;
 }
 
@@ -141,29 +141,6 @@ export function Broken({
           ✗ {title}
         </span>
       ))}
-    </div>
-  );
-}
-
-const OUTCOMES = {
-  served: ({ result, problem }) => result !== null && problem === null,
-  stale: ({ problem }) => problem?.kind === 'wrong' || problem?.kind === 'weak',
-  refused: ({ problem }) => problem?.kind === 'refused',
-  'timed out': ({ problem }) => problem?.kind === 'unknown',
-  lost: ({ problem }) => problem?.kind === 'lost',
-} satisfies Record<string, (operation: OperationView) => boolean>;
-
-function Tally({ operations }: { readonly operations: readonly OperationView[] }) {
-  return (
-    <div class="pane-foot" role="group" aria-label="Requests so far" aria-live="polite">
-      {Object.entries(OUTCOMES).map(([outcome, counts]) => {
-        const { length } = operations.filter(counts);
-        return (
-          <span key={outcome} class="tally" data-outcome={length > 0 ? outcome : undefined}>
-            <strong>{length}</strong> {outcome}
-          </span>
-        );
-      })}
     </div>
   );
 }

@@ -284,7 +284,7 @@ export const STORE_WORDS = wordsFrom<StoreMessage, StoreNote>({
         command.op === 'read'
           ? [
               `${node} reads ${sayEntry(command.key, value, nameOf.word)}`,
-              'The consistency check decides whether that is the latest write.',
+              'If a newer write had already been confirmed, this is a stale read.',
             ]
           : [
               command.op === 'write'

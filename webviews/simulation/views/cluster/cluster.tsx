@@ -6,7 +6,6 @@ import { Gaps } from '../gaps.tsx';
 import type { ViewProps } from '../props.ts';
 import { useSize } from '../size.ts';
 import { History } from './history.tsx';
-import {} from './layout.ts';
 import { Dividers, Toned } from './parts.tsx';
 import { Quorums } from './quorums.tsx';
 import { Wires } from './wires.tsx';
@@ -69,8 +68,10 @@ function Server({ server }: { readonly server: ClusterServer }) {
   const { node, name, role, isLeader, holds, remarks } = server;
   const outage = OUTAGES[server.status];
   const Icon = isLeader ? Crown : Database;
+  const isStale = holds.some(({ remark }) => remark?.tone === 'warning');
+  const look = outage?.tone ?? (isLeader ? 'leader' : isStale ? 'stale' : 'plain');
   return (
-    <div class={`cluster-server cluster-${outage?.tone ?? (isLeader ? 'leader' : 'plain')}`} data-node={node}>
+    <div class={`cluster-server cluster-${look}`} data-node={node}>
       <div class="cluster-line">
         <strong class="cluster-name">
           <Icon size={14} /> {name}

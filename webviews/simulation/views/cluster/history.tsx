@@ -2,11 +2,11 @@
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { ClusterView, HistoryRow, RequestRow } from '../../../../src/shared/contract/views/cluster.ts';
 import { useSize } from '../size.ts';
-import { rowsToHide } from './layout.ts';
+import { isSettled, rowsToHide } from './layout.ts';
 import { Dividers, Toned } from './parts.tsx';
 
 /** The most space above and below a row, in pixels. */
-const MAX_AIR = 7;
+const MAX_AIR = 10;
 
 /** Shows as many whole rows as fit. */
 export function History({ view: { history, dividers } }: { readonly view: ClusterView }) {
@@ -16,11 +16,12 @@ export function History({ view: { history, dividers } }: { readonly view: Cluste
   useLayoutEffect(() => fitRows(box.current!, history), [JSON.stringify(history), width, height]);
   return (
     <div class="cluster-history" ref={box}>
-      <div class="cluster-heading">
-        ↓ History<span class="cluster-gap">, with some steps hidden</span>
-      </div>
+      <div class="cluster-gap">Some steps are hidden</div>
       {history.map((row, position) => (
-        <div key={position} class="cluster-row cluster-columns">
+        <div
+          key={position}
+          class={`cluster-row cluster-columns ${isSettled(history, position) ? 'cluster-settled' : ''}`}
+        >
           <Dividers columns={row.dividers} />
           {row.kind === 'request' ? <Request row={row} /> : <Event row={row} />}
         </div>
@@ -32,17 +33,21 @@ export function History({ view: { history, dividers } }: { readonly view: Cluste
   );
 }
 
-/** Only the browser knows how texts wrap. What is left out keeps its height, so one measurement is enough. */
+/** Only the browser knows how texts wrap. Requests are large if all rows then fit. What is left out keeps its height. */
 function fitRows(box: HTMLElement, history: readonly HistoryRow[]): void {
   box.style.removeProperty('--air');
   const gap = box.querySelector<HTMLElement>('.cluster-gap')!;
   const rows = [...box.querySelectorAll('.cluster-row')];
   // The gallery scales the picture down.
   const scale = box.getBoundingClientRect().width / box.offsetWidth || 1;
-  const heights = rows.map((row) => row.getBoundingClientRect().height / scale);
-  const room = box.clientHeight - gap.parentElement!.offsetHeight;
-  const spare = heights.reduce((left, height) => left - height, room);
-  const hidden = rowsToHide(history, heights, room);
+  const measure = (isLarge: boolean): { readonly heights: number[]; readonly spare: number } => {
+    box.toggleAttribute('data-large', isLarge);
+    const heights = rows.map((row) => row.getBoundingClientRect().height / scale);
+    return { heights, spare: heights.reduce((left, height) => left - height, box.clientHeight) };
+  };
+  const large = measure(true);
+  const { heights, spare } = large.spare >= 0 ? large : measure(false);
+  const hidden = rowsToHide(history, heights, box.clientHeight - (spare < 0 ? gap.offsetHeight : 0));
   gap.toggleAttribute('data-left-out', hidden.size === 0);
   rows.forEach((row, position) => row.toggleAttribute('data-left-out', hidden.has(position)));
   if (spare > 0) box.style.setProperty('--air', `${Math.min(MAX_AIR, Math.floor(spare / 2 / rows.length))}px`);
@@ -69,21 +74,28 @@ function Event({ row }: { readonly row: Extract<HistoryRow, { kind: 'event' }> }
   );
 }
 
-function Request({ row: { column, text, result, damage, answers } }: { readonly row: RequestRow }) {
-  const quorum = [column, ...answers.filter(({ counts }) => counts).map((answer) => answer.column)];
-  const first = Math.min(...quorum);
-  const span = Math.max(...quorum) - first + 1;
+function Request({ row: { column, text, result, damage, answers, dividers } }: { readonly row: RequestRow }) {
+  /** A line from the request to the servers whose answers count, or to those that gave none. */
+  const lineTo = (counts: boolean, look: string) => {
+    const ends = [column, ...answers.filter((answer) => answer.counts === counts).map((answer) => answer.column)];
+    const first = Math.min(...ends);
+    const span = Math.max(...ends) - first + 1;
+    const style = { gridColumn: `${first + 1} / span ${span}`, marginInline: `${50 / span}%` };
+    return span > 1 && <i class={`cluster-${look} cluster-${result.tone}`} style={style} />;
+  };
+  const blocking = dividers.filter((divider) =>
+    answers.some((answer) => !answer.counts && answer.column < divider !== column < divider),
+  );
   return (
     <>
-      {span > 1 && (
-        <i
-          class={`cluster-quorum cluster-${result.tone}`}
-          style={{ gridColumn: `${first + 1} / span ${span}`, marginInline: `${50 / span}%` }}
-        />
-      )}
+      {lineTo(false, 'unanswered')}
+      {lineTo(true, 'quorum')}
+      {blocking.map((divider) => (
+        <b key={divider} class="cluster-blocked" style={{ '--column': divider }} />
+      ))}
       <div class={`cluster-request cluster-${(damage ?? result).tone}`} style={{ gridColumn: `${column + 1}` }}>
         <span>{text}</span>
-        <Toned remark={damage ? { text: `→ ${result.text}`, tone: 'plain' } : result} />
+        <Toned remark={damage ? { text: result.text, tone: 'plain' } : result} />
         {damage && (
           <strong class="cluster-damage">
             <Toned remark={damage} />

@@ -35,6 +35,13 @@ export function progressOf({ from, until }: Pick<Hop, 'from' | 'until'>, time: n
   return time >= until ? 1 : Math.max(0, (time - from) / (until - from));
 }
 
+/** Whether a row is a request that went well before the partition that still lasts. */
+export function isSettled(rows: readonly HistoryRow[], position: number): boolean {
+  const row = rows[position]!;
+  const isFine = row.kind === 'request' && row.result.tone === 'good' && !row.damage;
+  return isFine && row.dividers.length === 0 && rows.at(-1)!.dividers.length > 0;
+}
+
 /**
  * The positions of the rows to leave out, so that the rest fits. The oldest go first, but damage and changes of the
  * network outlast the others, and the last request and the last row outlast those.
