@@ -7,7 +7,7 @@ const EXPECTED: Record<PatternName, { right: string[]; mistake: [string, string]
   'circuit-breaker': {
     right: ['out of workers', 'open', 'closed'],
     mistake: ['Date.now() >= this.#state.until', 'false'],
-    wrong: ['out of workers', 'open', 'open, no recommendations', 'Your breaker never probed'],
+    wrong: ['out of workers', 'open, serves a fallback', 'open, no recommendations', 'Your breaker never probed'],
   },
   saga: {
     right: ['2 charged · 1 refunded', '1 shipped'],
