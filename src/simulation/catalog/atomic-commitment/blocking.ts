@@ -10,21 +10,26 @@ import { doubtOf, standingOf, type Subject } from './cluster.ts';
 const CRASH = remark('✗ crashes', 'bad');
 
 /** What the coordinator may have done, for each decision that the participants would then have to follow. */
-const PASTS: Record<Decision, { readonly text: string; readonly events: Cell[]; readonly votes: Link }> = {
+const PASTS: Record<
+  Decision,
+  { readonly text: string; readonly events: Cell[]; readonly votes: Link; readonly risk: string }
+> = {
   commit: {
     text: 'it decided, and then crashed',
     events: [remark('logs commit', 'good'), CRASH],
-    votes: { sign: 'up', ...remark('in time', 'good') },
+    votes: { sign: 'up', ...remark('all votes arrive', 'good') },
+    risk: 'Then it’s wrong to abort',
   },
   abort: {
     text: 'it crashed before it could commit',
     events: [CRASH, { ...remark('no record'), isOpen: true }],
-    votes: { sign: 'lost', ...remark('too late', 'bad') },
+    votes: { sign: 'lost', ...remark('a vote doesn’t arrive', 'bad') },
+    risk: 'Then it’s wrong to commit',
   },
 };
 
 /** What the participants see in either past. */
-const SEEN = ['vote yes', 'hear nothing'].map((text): Cell => ({ ...remark(text), hue: 1 }));
+const SEEN = ['vote yes', 'silence'].map((text) => remark(text, 'active'));
 
 /** Two pasts fit what the participants have seen, and call for opposite decisions. Only the coordinator's log tells. */
 export function twoPasts({ coordinator, transaction }: Subject, moment: PicturedMoment<unknown>): Reasoning {
@@ -32,7 +37,7 @@ export function twoPasts({ coordinator, transaction }: Subject, moment: Pictured
   const isBack = node.status !== 'crashed';
   const real = standingOf(node, transaction).hasCommitted ? 'commit' : 'abort';
   const lineOf = (decision: Decision, place: number): Reasoning['lines'][number] => {
-    const { text, events, votes } = PASTS[decision];
+    const { text, events, votes, risk } = PASTS[decision];
     const isVoid = isBack && decision !== real;
     const drawn = (cell: Cell): Cell => (isVoid ? { ...remark(cell.text), isOpen: true, isVoid } : cell);
     const lead: Remark = isBack
@@ -44,12 +49,14 @@ export function twoPasts({ coordinator, transaction }: Subject, moment: Pictured
       ...lead,
       text: `${lead.text} ${text}`,
       strips: [
-        { name: 'Coordinator', cells: events.map(drawn) },
+        { name: 'Coordinator', cells: events.map(drawn), isTimeline: true },
         {
           name: 'Participants',
+          isTimeline: true,
           cells: isVoid ? SEEN.map(({ text }) => ({ ...remark(text), isOpen: true })) : SEEN,
-          links: [isVoid ? { ...votes, tone: 'plain' } : votes, null],
-          ...(!isVoid && { verdict: remark(`→ They must ${decision}`, decision === 'commit' ? 'good' : 'bad') }),
+          // The log doesn't say what became of the votes.
+          links: [isBack ? { ...votes, ...remark('', isVoid ? 'plain' : votes.tone) } : votes, null],
+          ...(!isBack && { verdict: remark(risk, 'warning') }),
         },
       ],
     };
@@ -60,12 +67,12 @@ export function twoPasts({ coordinator, transaction }: Subject, moment: Pictured
     title: isBack ? `${name} reads its log` : `What did ${name} do?`,
     lines: [
       ...(['commit', 'abort'] as const).map(lineOf),
-      remark(
-        isBack
-          ? `It finds ${log}, and answers “${real}”`
-          : `Both look the same to them. Its log has ${log}, but they can’t read it`,
-        'active',
-      ),
+      ...(isBack
+        ? [remark(`It finds ${log}, and answers “${real}”`, 'active')]
+        : [
+            remark('All participants see the same in both, so asking each other can’t help', 'active'),
+            remark(`They can’t read its log, which has ${log}`),
+          ]),
     ],
     isLasting: true,
   };
@@ -82,13 +89,11 @@ export function lockedOut(
     doubtOf(node) === holder && standingOf(node, transaction).hasAborted;
   const held: Strip = {
     name: holder,
-    cells: nodes.map((node) => (doubtOf(node) === holder ? { ...remark('held', 'bad'), isLock: true } : null)),
+    cells: nodes.map((node) => (doubtOf(node) === holder ? { ...remark('held', 'warning'), isLock: true } : null)),
   };
   const asking: Strip = {
     name: transaction,
-    cells: nodes.map((node) =>
-      hasRefused(node) ? remark('vote no', 'warning') : { ...remark('needs it'), isOpen: true },
-    ),
+    cells: nodes.map((node) => (hasRefused(node) ? remark('vote no', 'bad') : { ...remark('needs it'), isOpen: true })),
     links: nodes.map((node) =>
       hasRefused(node) ? { sign: 'lost', ...remark('locked', 'bad') } : { sign: 'up', ...remark('') },
     ),

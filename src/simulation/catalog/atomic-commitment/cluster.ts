@@ -116,10 +116,9 @@ export function describeParticipant(
   const doubt = doubtOf(node);
   if (doubt === undefined)
     return { caption: outcomeOf(standingOf(node, subject?.transaction)), fields: [{ label: 'locks', cell: null }] };
-  const tone = isBlocked(doubt) ? 'bad' : 'warning';
   return {
-    caption: remark(tone === 'bad' ? 'blocked' : 'in doubt', tone),
-    fields: [{ label: 'locks', cell: { ...remark(`for ${doubt}`, tone), isLock: true } }],
+    caption: isBlocked(doubt) ? remark('blocked', 'warning') : remark('in doubt'),
+    fields: [{ label: 'locks', cell: { ...remark(`for ${doubt}`, 'warning'), isLock: true } }],
   };
 }
 

@@ -33,8 +33,11 @@ function sketchOf(leader: Server, follower: Server, checked: number, moment: Mom
   const last = Math.max(leader.disk.log.length, follower.disk.log.length, checked, end);
   const first = Math.max(1, Math.min(checked, last - MAX_COLUMNS + 1));
   const indexes = Array.from({ length: Math.min(MAX_COLUMNS, last - first + 1) }, (_, offset) => first + offset);
-  // Whether an entry is committed plays no part in the comparison.
-  const entryOf = (server: Server, index: number): Cell | null => cellOf(server, index, Infinity, undefined, moment);
+  // Whether an entry is committed plays no part in the comparison, so only a conflict is dashed.
+  const entryOf = (server: Server, index: number): Cell | null => {
+    const cell = cellOf(server, index, Infinity, leader, moment);
+    return cell && { ...cell, isOpen: cell.tone === 'bad' };
+  };
   const strip = (server: Server, cellAt: (cell: Cell | null, index: number) => Cell | null): Strip => ({
     name: `${server === leader ? '★ ' : ''}${moment.nameOf(server.id)}`,
     ...(server === leader && { hue: termOn(leader.disk) }),
@@ -66,13 +69,12 @@ export function ofMismatch(
   const retry = retryOf(moment);
   const { columns, ofBoth, ofFollower } = sketchOf(leader, follower, checked, moment);
   const suspect = (cell: Cell | null, index: number): Cell | null => {
-    const shown = cell && index >= retry ? { ...cell, tone: 'warning' as const, isOpen: true } : cell;
     return index === retry
-      ? { ...(shown ?? { ...remark(''), isOpen: true }), footnote: '▲ from here', isCurrent: true }
-      : shown;
+      ? { ...(cell ?? { ...remark(''), isOpen: true }), footnote: '▲ from here', isCurrent: true }
+      : cell;
   };
   return {
-    title: `${name} compares its log with ${leaders}’s`,
+    title: `${name} checks ${leaders}’s entry ${checked}`,
     columns,
     lines: [
       {
@@ -136,11 +138,11 @@ export function ofRepair(leader: Server, follower: Server, moment: Moment): Reas
     if (index < first) return cell;
     if (index > checked + dropped.length) return null;
     const entry = dropped[index - first];
-    return entry ? { ...remark(entry.text), tag: `T${entry.term}`, hue: entry.term } : remark('old');
+    return { ...remark(entry?.text ?? 'old', 'bad'), isOpen: true, ...(entry && { tag: `T${entry.term}` }) };
   };
   const deleted = (cell: Cell | null, index: number): Cell | null => {
     const old = before(cell, index);
-    return old && index >= first ? { ...old, tone: 'bad', isOpen: true, isVoid: true } : old;
+    return old && index >= first ? { ...old, tone: 'plain', isVoid: true } : old;
   };
   return {
     title: `${moment.nameOf(follower.id)} repairs its log`,

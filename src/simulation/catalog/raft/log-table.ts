@@ -167,7 +167,8 @@ function comparisonAt(
   if (mismatch && actorAt(moment) === server)
     return index === mismatch.index ? (entryAt(server, index) ? '✗ differs' : '✗ missing') : undefined;
   if (!(leader?.life instanceof RaftServer) || !conflictsAt(server, leader, server.disk.log.length)) return undefined;
-  if (moment.simulator.network.isBlocked(leader.id, server.id)) return undefined;
+  if (moment.simulator.network.isBlocked(leader.id, server.id) || termOn(server.disk) < termOn(leader.disk))
+    return undefined;
   const previous = leader.life.replication.state.nextIndex[server.id]! - 1;
   if (previous === 0) return index === 1 ? '▲ resend' : undefined;
   return index === previous ? '▲ check' : undefined;

@@ -63,7 +63,7 @@ function Links({ links }: Required<Pick<Strip, 'links'>>) {
     <>
       <span class="network-row-name" />
       {links.map((link, column) => (
-        <span key={column} class="network-cell-link" data-tone={link?.tone}>
+        <span key={column} class="network-cell-link" data-tone={link?.tone} data-sign={link?.sign}>
           <b>{link && LINK_SIGNS[link.sign]}</b>
           {link?.text}
         </span>

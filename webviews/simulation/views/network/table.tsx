@@ -1,5 +1,5 @@
 /** The right part of the network view: what the nodes store, in columns that can be compared, and the legend. */
-import type { LegendEntry, NetworkTable, TableRow } from '../../../../src/shared/contract/views/network.ts';
+import type { LegendEntry, NetworkTable, Strip, TableRow } from '../../../../src/shared/contract/views/network.ts';
 import { CellBox, hueOf } from './parts.tsx';
 
 export function Table({ table: { title, columns, rows, isLog } }: { readonly table: NetworkTable }) {
@@ -31,7 +31,7 @@ export function hasFootnotes(cells: TableRow['cells']): boolean {
   return cells.some((cell) => cell?.footnote);
 }
 
-export function Row({ row: { name, hue, cells, bar, verdict } }: { readonly row: TableRow }) {
+export function Row({ row: { name, hue, cells, bar, verdict, isTimeline } }: { readonly row: TableRow & Strip }) {
   return (
     <>
       {cells.length > 0 && (
@@ -43,6 +43,7 @@ export function Row({ row: { name, hue, cells, bar, verdict } }: { readonly row:
         <span
           key={column}
           class="network-place"
+          data-timeline={isTimeline && (column === cells.length - 1 ? 'end' : '')}
           data-bar={bar === column + 1 ? 'after' : bar === 0 && column === 0 ? 'before' : undefined}
         >
           {cell && <CellBox cell={cell} />}

@@ -105,7 +105,7 @@ describe('the network view', () => {
       for (const [width, height, isCloseUp] of [
         [460, 700, false],
         [930, 450, false],
-        [930, 660, true],
+        [930, 645, true],
         [1600, 1000, true],
       ]) {
         const when = `at ${width} by ${height}`;
