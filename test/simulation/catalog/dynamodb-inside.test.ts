@@ -28,8 +28,8 @@ describe('the picture of DynamoDB', () => {
   it('draws a retry together with the first attempt', async () => {
     const [view] = await play(FAILOVER).views();
     assert.deepEqual(arrowsIn(view).slice(0, 3), [
-      'App 1 → Router A: PutItem, attempt 1',
-      'Router A → Storage A1: ✗ no reply',
+      'App 1 → Router A: PutItem(20), attempt 1',
+      'Router A → Storage A1: ✗ lost',
       'App 1 → Router B: attempt 4',
     ]);
   });

@@ -18,8 +18,8 @@ describe('the picture of S3', () => {
     assert.deepEqual(arrowsIn(view), [
       'App 1 → Front end A: earlier: PUT v2',
       'Front end A → Journal: new entry',
-      'Journal → Witnesses',
-      'Journal → Index',
+      'Journal → Witnesses: notify',
+      'Journal → Index: ✓ commit',
       'App 2 → Front end B: 1. GET',
       'Front end B → Witnesses: 2. is v1 current?',
       'Witnesses → Front end B: 3. no, stale',

@@ -25,6 +25,8 @@ const Grid = v.object({
   isStacked: v.exactOptional(v.boolean()),
   /** Set if each card fills its area, and only empty rows and columns make room for arrows. It needs `heights`. */
   isFilled: v.exactOptional(v.boolean()),
+  /** Set if requests run from left to right in a filled grid. Arrows then join the sides of its cards. */
+  isSideways: v.exactOptional(v.boolean()),
 });
 export type Grid = v.InferOutput<typeof Grid>;
 
@@ -81,9 +83,9 @@ const Card = v.object({
   /**
    * A box by default. A label has no outline, and neither has a row, whose title stands before its shelf. A chip is a
    * minor part. A cell is a record that an arrow can point at, or without a title, a free place for one. A group
-   * is a service above its replicas, and a span is a stretch of time, and a bracket names several spans.
+   * is a service with its replicas. A span is a stretch of time, a mark names its start, and a bracket names several.
    */
-  shape: v.exactOptional(v.picklist(['disc', 'label', 'row', 'chip', 'cell', 'group', 'span', 'bracket'])),
+  shape: v.exactOptional(v.picklist(['disc', 'label', 'row', 'chip', 'cell', 'group', 'span', 'mark', 'bracket'])),
   /** Makes it a frame behind other cards, from the top left area to the bottom right one. Its own area has its title. */
   covers: v.exactOptional(v.tuple([v.string(), v.string()])),
   tone: v.exactOptional(tone),

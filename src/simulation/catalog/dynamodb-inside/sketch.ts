@@ -1,6 +1,6 @@
 /** DynamoDB as a teacher would draw it: a lane for each zone down to its replica, above the phases of the leadership. */
 import type { ArchitectureView, Box, Phase, Sketch } from '../../../shared/contract/views/architecture.ts';
-import type { Card } from '../../../shared/contract/views/board.ts';
+import type { Card, Grid } from '../../../shared/contract/views/board.ts';
 import {
   APPLICATIONS,
   AUTOADMIN,
@@ -47,7 +47,25 @@ const [ROUTER_ROW, REPLICA_ROW, SPARE_ROW] = [ROUTERS, FIRST_ROUTE.members, SPAR
   lanes(nodes.map(idOf)),
 );
 
+/** The parts outside the lanes stand beside the applications, where they take no room from the story. */
 const GRID = filledGrid(
+  [2, 0.85, 1, 1, 0.85, 2],
+  [
+    [2.4, ...spanning(ANA, 4), ...spanning('others', 2)],
+    [3.8],
+    [2.4, ...ROUTER_ROW!],
+    [4],
+    [6, ...REPLICA_ROW!],
+    [1.8],
+    [1.7, ...SPARE_ROW!],
+    [1.3, ...lanes(ZONE_IDS)],
+    [0.3],
+    [12, ...spanning('phases', 6)],
+  ],
+);
+
+/** When the routers' metadata is the subject, its parts get a column of their own. */
+const METADATA_GRID = filledGrid(
   [1.35, 2, 0.95, 1, 1, 0.95, 2],
   [
     [2.6, '.', ...spanning(ANA, 3), ...spanning(BEN, 3)],
@@ -58,25 +76,27 @@ const GRID = filledGrid(
     [3.2],
     [2, idOf(AUTOADMIN), ...SPARE_ROW!],
     [1.5, '.', ...lanes(ZONE_IDS)],
-    [9.6, ...spanning('phases', 7)],
+    [10.6, ...spanning('phases', 7)],
   ],
 );
 
-/** The lanes need the whole width, so the parts beside them move up to the applications. */
-const NARROW_GRID = filledGrid(
-  [2, 0.3, 1, 1, 0.3, 2],
-  [
-    [3, ...spanning('top', 6)],
-    [3],
-    [2.2, ...ROUTER_ROW!],
-    [3],
-    [6.2, ...REPLICA_ROW!],
-    [2.4],
-    [2, ...SPARE_ROW!],
-    [1.5, ...lanes(ZONE_IDS)],
-    [9, ...spanning('phases', 6)],
-  ],
-);
+/** The lanes need the whole width, so the parts beside them move to the top. */
+const narrowGrid = (isAboutMetadata: boolean): Grid =>
+  filledGrid(
+    [2, 0.3, 1, 1, 0.3, 2],
+    [
+      isAboutMetadata ? [3, ...spanning('top', 6)] : [2, ...spanning(ANA, 4), '.', BEN],
+      [3],
+      [2.2, ...ROUTER_ROW!],
+      [3],
+      [6.2, ...REPLICA_ROW!],
+      [2.4],
+      [2, ...SPARE_ROW!],
+      [1.5, ...lanes(ZONE_IDS)],
+      [9, ...spanning('phases', 6)],
+      isAboutMetadata ? [0] : [1.4, ...spanning(idOf(METADATA), 3), ...spanning(idOf(AUTOADMIN), 3)],
+    ],
+  );
 
 export function sketchOfDynamo(moment: Moment, view: ArchitectureView): Sketch {
   const stated = (node: NodeId): Partial<Card> => {
@@ -87,6 +107,7 @@ export function sketchOfDynamo(moment: Moment, view: ArchitectureView): Sketch {
   const aside = [METADATA, FLEET].filter((node) => boxOf(view, node));
   const { hasMemDs } = insideParameters(moment.values);
   const coldRouters = ROUTERS.filter((node) => stated(node).tone === 'warning');
+  const isAboutMetadata = aside.length > 1 || coldRouters.length > 0;
   return sketchOf(
     moment,
     view,
@@ -98,14 +119,15 @@ export function sketchOfDynamo(moment: Moment, view: ArchitectureView): Sketch {
         ...ROUTERS.map((node) => nodeCard(moment, node, hasMemDs && !coldRouters.includes(node) ? {} : stated(node))),
         ...FIRST_ROUTE.members.map((node) => replicaCard(moment, boxOf(view, node)!)),
         ...SPARES.map((node) => spareCard(moment, boxOf(view, node)!)),
-        ...aside.map((node) => chipOf(moment, node, stated(node))),
+        ...aside.map((node) => chipOf(moment, node, isAboutMetadata ? stated(node) : {})),
+        rowCard('others', [BEN, idOf(METADATA), idOf(AUTOADMIN)], [1.7, 0.9, 1.1]),
         chipOf(moment, AUTOADMIN),
         rowCard('top', [...APPLICATIONS, ...aside, AUTOADMIN].map(idOf), [1.1, 1, ...aside.map(() => 1.35), 0.85]),
         ...phaseCards(view.phases!),
       ],
       leastHeight: 400,
-      grid: GRID,
-      narrowGrid: NARROW_GRID,
+      grid: isAboutMetadata ? METADATA_GRID : GRID,
+      narrowGrid: narrowGrid(isAboutMetadata),
       arrows: coldRouters.map((node) => boldArrow(idOf(node), idOf(METADATA), 'warning', 'cache misses')),
       messages: { words: INSIDE_WORDS, labelOf: ({ type }) => LABELS[type] },
     },
@@ -149,6 +171,9 @@ function phaseCards(phases: readonly Phase[]): Card[] {
     lines: outcomes.map((each) => ({ ...each, text: `${each.tone === 'good' ? '✓' : '✗'} ${each.text}` })),
     shape: 'span',
   }));
+  const marks = phases.flatMap(({ cause, tone }, place): Card | [] =>
+    cause ? { id: `mark${place}`, title: cause, tone, lines: [], shape: 'mark' } : [],
+  );
   const end = phases.findLastIndex(({ tone }) => tone !== 'good');
   const start = phases.findLastIndex(({ tone }, place) => place < end && tone === 'good') + 1;
   const outage = phases.slice(start, end + 1).reduce((sum, { duration }) => sum + duration, 0);
@@ -158,6 +183,7 @@ function phaseCards(phases: readonly Phase[]): Card[] {
     phases.map(({ duration }) => Math.min(2, Math.max(1.35, duration / SECOND))),
     [
       [1, ...phases.map((_, place) => (place >= start && place <= end ? 'outage' : '.'))],
+      [0.8, ...phases.map(({ cause }, place) => (cause ? `mark${place}` : '.'))],
       [2, ...cards.map(({ id }) => id)],
       [0.9, ...phases.map((_, place) => (isWaited && place >= start - 1 && place <= end ? 'lease' : '.'))],
     ],
@@ -179,6 +205,7 @@ function phaseCards(phases: readonly Phase[]): Card[] {
       tone: 'warning',
       lines: [],
     },
+    ...marks,
     ...cards,
   ];
 }

@@ -15,7 +15,7 @@ export const STEPS: RequestLook<InsideMessage, InsideNote> = {
       case 'request':
         return of(message, {
           text: `${receiver} authenticates it and checks the rate limit.`,
-          word: OPERATIONS[message.command.op],
+          word: `${OPERATIONS[message.command.op]}${message.command.op === 'set' ? `(${message.command.value})` : ''}`,
         });
       case 'lookup':
         return of(message, {

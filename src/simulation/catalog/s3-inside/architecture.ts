@@ -29,7 +29,7 @@ import { insideParameters } from './parameters.ts';
 import { cachedBy, shownAt, staleVersionOf } from './shown.ts';
 import { sketchOfS3 } from './sketch.ts';
 import { contentOf, STEPS } from './steps.ts';
-import { uploadsOf } from './uploads.ts';
+import { holdersOf, uploadsOf } from './uploads.ts';
 import { isSubsystem, summaryOf } from './view.ts';
 
 type Moment = PicturedMoment<InsideMessage>;
@@ -109,7 +109,7 @@ function tiers(moment: Moment): TierLook[] {
 function gauges(moment: Moment): Remark[] {
   const { current } = shownAt(moment);
   if (!current) return [];
-  const holders = DISKS.map((node) => moment.simulator.nodes[node]!).filter(({ disk }) => shardOn(disk, current.data));
+  const holders = holdersOf(current, moment);
   const up = holders.filter(({ status }) => status === 'up').length;
   const content = contentOf(current.data, notesUntil<InsideNote>(moment));
   const remarks: Remark[] = [

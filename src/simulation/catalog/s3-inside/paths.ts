@@ -18,12 +18,18 @@ export function pathOfRequest(request: TracedRequest, all: readonly TracedReques
   const earlier = (write ? arrowsOf(write, false) : [])
     .filter(({ to }) => to !== 'disks' && !APPLICATIONS.map(idOf).includes(to))
     .map(({ from, to, text }, place) => boldArrow(from, to, 'good', place === 0 ? `earlier: ${text}` : text));
-  return [...earlier, ...own];
+  // What follows the check is any GET's way.
+  const quiet = (each: Arrow): Arrow =>
+    each.tone === 'active' && ['index', 'disks'].includes(each.to)
+      ? arrow(each.from, each.to, 'plain', each.text)
+      : each;
+  return [...earlier, ...own.map(quiet)];
 }
 
 /** @param isNumbered whether a word follows its step's number, which tells the order of arrows that leave one card */
 function arrowsOf({ steps, skipped }: TracedRequest, isNumbered: boolean): Arrow[] {
   const last = steps.at(-1)?.attempt ?? 0;
+  const commit = steps.findLast(({ isCommit }) => isCommit);
   return steps.flatMap(({ arrows, attempt, tone, word: name = '' }, place): Arrow | [] => {
     const word = isNumbered && name ? `${skipped + place + 1}. ${name}` : name;
     const landed = arrows.filter(({ fate }) => fate !== 'in flight');
@@ -36,6 +42,7 @@ function arrowsOf({ steps, skipped }: TracedRequest, isNumbered: boolean): Arrow
     if (from === 'witnesses') return arrow(from, to, tone, word);
     if (APPLICATIONS.includes(first.receiver))
       return tone === 'warning' ? arrow(from, to, 'bad', `${word} ✗`) : arrow(from, to, 'good', `${word} ✓`);
+    if (to === 'index' && attempt === commit?.attempt) return boldArrow(from, to, 'good', '✓ commit');
     if (lost > 0) return boldArrow(from, to, 'warning', `${word}: ${arrows.length - lost} of ${arrows.length}`);
     return from === 'journal'
       ? arrow(from, to, 'plain', word)

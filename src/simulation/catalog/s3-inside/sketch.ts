@@ -1,4 +1,4 @@
-/** S3 as a teacher would draw it: front ends with their caches, above the metadata's services and the disks. */
+/** S3 as a teacher would draw it: requests run from the applications through the front ends' caches to the services. */
 import type { ArchitectureView, Sketch } from '../../../shared/contract/views/architecture.ts';
 import type { Card, Grid, Shelf } from '../../../shared/contract/views/board.ts';
 import {
@@ -27,7 +27,7 @@ import { insideParameters } from './parameters.ts';
 import { pathOfRequest } from './paths.ts';
 import { cachedBy, shownAt, staleVersionOf, type Shown } from './shown.ts';
 import { contentOf, contentOfWrite } from './steps.ts';
-import { uploadsOf } from './uploads.ts';
+import { holdersOf, uploadsOf } from './uploads.ts';
 import { isSubsystem, summaryOf } from './view.ts';
 import { INSIDE_WORDS } from './words.ts';
 
@@ -45,7 +45,6 @@ export function sketchOfS3(moment: Moment, view: ArchitectureView): Sketch {
   const shown = shownAt(moment);
   const { hasWitness } = insideParameters(moment.values);
   const minor = moment.simulator.nodes.filter(isSubsystem);
-  const isCommitted = view.requests.at(-1)?.steps.some(({ isCommit }) => isCommit) ?? false;
   const latest = shown.current && contentOf(shown.current.data, notesUntil<InsideNote>(moment));
   return sketchOf(
     moment,
@@ -58,7 +57,6 @@ export function sketchOfS3(moment: Moment, view: ArchitectureView): Sketch {
         ...FRONT_ENDS.map((node) => frontEndCard(moment, node, shown)),
         ...fleetCards(moment, 'index', 'Index', INDEX, {
           value: remark(latest ? `${moment.nameOf.word(shown.key)} → ${latest}` : 'empty'),
-          ...(isCommitted && { tone: 'good', lines: [remark('✓ commit', 'good')] }),
         }),
         ...(hasWitness ? [...journalCards(moment), ...witnessCards(moment, shown)] : []),
         ...(minor.length > 0
@@ -73,24 +71,50 @@ export function sketchOfS3(moment: Moment, view: ArchitectureView): Sketch {
         ...diskCards(moment, view, shown),
       ],
       leastHeight: 360,
-      grid: gridOf([1, 0.14, 1.75, 0, 0.9, 0, 1.85], hasWitness),
-      narrowGrid: gridOf([1, 0.12, 1.35, 0, 1.1, 0, 3.4], hasWitness),
+      grid: wideGrid(hasWitness, minor.length > 0),
+      narrowGrid: narrowGrid(hasWitness),
       messages: { words: INSIDE_WORDS, labelOf: ({ type }) => LABELS[type] },
     },
     (request) => pathOfRequest(request, view.requests),
   );
 }
 
-function gridOf(columns: number[], hasWitness: boolean): Grid {
+const [ANA, BEN] = APPLICATIONS.map(idOf) as [string, string];
+const [FRONT_A, FRONT_B, FRONT_C] = FRONT_ENDS.map(idOf) as [string, string, string];
+
+/** Ana's PUT runs along the top, and Ben's GET beneath it. The journal reaches the index past the witnesses. */
+function wideGrid(hasWitness: boolean, hasMinor: boolean): Grid {
+  const [top, middle, side] = hasWitness ? ['journal', 'witnesses', '.'] : ['index', 'index', 'index'];
+  const gap = hasWitness ? ['.', '.'] : ['index', 'index'];
+  const grid = filledGrid(
+    [0.75, 1.55, 1.8, 1.7, 3.5, 0.95],
+    [
+      [5.4, ANA, '.', FRONT_A, '.', top, top],
+      [3.6, '.', '.', '.', '.', ...gap],
+      [8.5, BEN, '.', FRONT_B, '.', middle, side],
+      [1.2],
+      [4.2, '.', '.', '.', '.', ...(hasWitness ? ['index', 'index'] : ['.', '.'])],
+      [0.6],
+      [5.6, '.', '.', FRONT_C, '.', 'disks', 'disks'],
+      [3.4, ...(hasMinor ? spanning('minor', 4) : spanning('.', 4)), 'disks', 'disks'],
+    ],
+  );
+  return { ...grid, isSideways: true };
+}
+
+function narrowGrid(hasWitness: boolean): Grid {
   const metadata = hasWitness ? ['journal', '.', 'witnesses', '.', 'index'] : spanning('index', 5);
-  return filledGrid(columns, [
-    [2.6, ...spanning('clients', 7)],
-    [3.6],
-    [5.8, ...spanning('fronts', 7)],
-    [7],
-    [11, ...metadata, '.', 'disks'],
-    [2.4, ...spanning('minor', 5), '.', 'disks'],
-  ]);
+  return filledGrid(
+    [1, 0.12, 1.35, 0, 1.1, 0, 3.4],
+    [
+      [2.6, ...spanning('clients', 7)],
+      [3.6],
+      [5.8, ...spanning('fronts', 7)],
+      [7],
+      [11, ...metadata, '.', 'disks'],
+      [2.4, ...spanning('minor', 5), '.', 'disks'],
+    ],
+  );
 }
 
 function frontEndCard(moment: Moment, node: NodeId, shown: Shown): Card {
@@ -99,17 +123,18 @@ function frontEndCard(moment: Moment, node: NodeId, shown: Shown): Card {
   const replaced = staleVersionOf(moment, node);
   const isStale = entry !== undefined && entry.data !== shown.current?.data;
   const records: Omit<Shelf['records'][number], 'column'>[] = [];
-  if (replaced) records.push({ text: contentOfWrite(replaced, notes), tone: 'bad', state: 'void' });
+  if (replaced) records.push({ text: contentOfWrite(replaced, notes), tone: 'bad', state: 'void', detail: 'stale' });
   if (entry && entry.version !== replaced)
     records.push({
       text: contentOf(entry.data, notes),
       tone: isStale ? 'bad' : 'good',
+      ...(replaced && { detail: 'refreshed' }),
     });
   return nodeCard(moment, node, {
     lines: moment.simulator.nodes[node]!.status === 'up' ? [remark('cache')] : [],
     ...((isStale || replaced) && {
       tone: 'warning',
-      lines: [remark(isStale ? 'stale cache' : 'cache was stale', 'warning')],
+      lines: [remark(isStale ? 'stale cache' : 'missed the PUT', 'warning')],
     }),
     shelves: [shelfOf(Math.max(1, records.length), { records: records.map((each, column) => ({ ...each, column })) })],
   });
@@ -150,7 +175,10 @@ function witnessCards(moment: Moment, shown: Shown): Card[] {
   );
   return fleetCards(moment, 'witnesses', 'Witnesses', WITNESSES, {
     value,
-    ...(FRONT_ENDS.some((node) => staleVersionOf(moment, node)) && { tone: 'active' }),
+    ...(FRONT_ENDS.some((node) => staleVersionOf(moment, node)) && {
+      tone: 'active',
+      lines: [remark('stale read avoided', 'active')],
+    }),
   });
 }
 
@@ -158,13 +186,9 @@ function witnessCards(moment: Moment, shown: Shown): Card[] {
 function diskCards(moment: Moment, view: ArchitectureView, { key, current }: Shown): Card[] {
   const uploads = uploadsOf(key, current, moment);
   const inZone = (zone: number): NodeId[] => DISKS.filter((node) => zoneOf(node) === zone);
-  const up = DISKS.map((node) => moment.simulator.nodes[node]!).filter(
-    ({ status, disk: store }) => status === 'up' && current && shardOn(store, current.data),
-  ).length;
+  const up = current ? holdersOf(current, moment).filter(({ status }) => status === 'up').length : 0;
   const shortage =
-    current &&
-    up < CODE.shards &&
-    remark(`${up} of ${CODE.shards} left, ${CODE.needed} needed`, up < CODE.needed ? 'bad' : 'warning');
+    current && up < CODE.shards && remark(`${up} of ${CODE.shards} left`, up < CODE.needed ? 'bad' : 'warning');
   const disk = (node: NodeId): Card => {
     const { disk: store } = moment.simulator.nodes[node]!;
     const records = uploads.flatMap(({ data, standing: { tone } }, column) => {
@@ -185,9 +209,12 @@ function diskCards(moment: Moment, view: ArchitectureView, { key, current }: Sho
       ...(shortage && { value: shortage }),
       ...(uploads.some(({ standing }) => standing.tone === 'warning') && { tone: 'warning' }),
       shape: 'group',
-      lines: uploads.map(({ content, standing }) => ({ ...standing, text: `${content}: ${standing.text}` })),
+      lines: [
+        ...(shortage ? [remark(`${CODE.needed} needed`, shortage.tone)] : []),
+        ...uploads.map(({ content, standing }) => ({ ...standing, text: `${content}: ${standing.text}` })),
+      ],
       grid: filledGrid(
-        [1.35, 1, 1, 1],
+        [1.5, 1, 1, 1],
         ZONE_IDS.map((id, zone) => [1, id, ...inZone(zone).map(idOf)]),
       ),
     },

@@ -76,7 +76,9 @@ export const STEPS: RequestLook<InsideMessage, InsideNote> = {
         return step(entry.data, `The entry passes down the chain as write #${entry.version}.`);
       }
       case 'change':
-        return step(message.task, `The tail tells the witnesses of write #${message.version}.`);
+        return step(message.task, `The tail tells the witnesses of write #${message.version}.`, {
+          word: 'notify',
+        });
       case 'write-entry':
         return step(
           message.task,

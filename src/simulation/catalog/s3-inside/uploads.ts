@@ -5,6 +5,8 @@ import type { InsideMessage, InsideNote } from '../../../engine/protocols/s3-ins
 import { FrontEnd } from '../../../engine/protocols/s3/front-end.ts';
 import type { Entry } from '../../../engine/protocols/s3/messages.ts';
 import { journalOn } from '../../../engine/protocols/s3-inside/journal-node.ts';
+import { shardOn } from '../../../engine/protocols/s3/shard-store.ts';
+import type { Node } from '../../../engine/sim/node.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { notesUntil } from '../kit/notes.ts';
 import { requestOf } from './steps.ts';
@@ -56,6 +58,11 @@ export function uploadsOf(key: string, current: Entry | null, moment: PicturedMo
   return stored
     .filter((data) => data === current?.data || others.includes(data))
     .map((data) => ({ data, content: contents.get(requestOf(data))!, standing: standingOf(data) }));
+}
+
+/** The disks that have a shard of an entry, whether they are up or not. */
+export function holdersOf({ data }: Entry, { simulator }: PicturedMoment<InsideMessage>): Node<InsideMessage>[] {
+  return DISKS.map((node) => simulator.nodes[node]!).filter(({ disk }) => shardOn(disk, data));
 }
 
 function isEntryUnderWay(data: string, { simulator }: PicturedMoment<InsideMessage>): boolean {

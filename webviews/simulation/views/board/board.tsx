@@ -14,6 +14,8 @@ import { linesOf, type Outline } from './lines.ts';
 import { boardMenu } from './menus.ts';
 
 const NARROWEST_WIDE = 580;
+/** Arrows that run sideways need room for their labels. */
+const NARROWEST_SIDEWAYS = 800;
 
 type Outlines = readonly (readonly [id: string, outline: Outline])[];
 
@@ -36,12 +38,14 @@ export function Board({
   }, [view.cards, view.grid, view.narrowGrid, view.ring, size]);
   useClock(time, (now) => frame.current?.toggleAttribute('data-between-steps', now > view.time), [view.time]);
   const isNarrow = size.width < NARROWEST_WIDE;
-  const { routes, arrows } = linesOf(view, new Map(outlines), size, measure);
+  const isCramped = isNarrow || (view.grid.isSideways && size.width < NARROWEST_SIDEWAYS);
+  const grid = (isCramped && view.narrowGrid) || view.grid;
+  const { routes, arrows } = linesOf({ ...view, grid }, new Map(outlines), size, measure);
   return (
     <Touchable label={label} touch={touch && { ...touch, menuOf: (target) => boardMenu(target, view, touch) }}>
       <div class="network board" data-narrow={isNarrow || undefined}>
         <div ref={frame} class="board-frame">
-          <CardGrid grid={(isNarrow && view.narrowGrid) || view.grid} cards={view.cards} time={time} />
+          <CardGrid grid={grid} cards={view.cards} time={time} />
           {view.ring && <CardRing ids={view.ring} cards={view.cards} time={time} />}
           <svg class="network-lines">
             {arrows.map(({ arrow: { tone, isDashed, isBold }, isCovered, ...line }, place) => (

@@ -16,7 +16,7 @@ interface Shared {
 const MAX_LARGE_DISCS = 20;
 
 export function CardGrid({
-  grid: { rows, columns, heights, isDense, isStacked, isFilled },
+  grid: { rows, columns, heights, isDense, isStacked, isFilled, isSideways },
   cards,
   time,
 }: Shared & { readonly grid: Grid }) {
@@ -33,6 +33,7 @@ export function CardGrid({
       data-dense={isDense || undefined}
       data-stacked={isStacked || undefined}
       data-filled={isFilled}
+      data-sideways={isSideways}
     >
       {cards.map(
         (card) =>

@@ -20,6 +20,8 @@ const MARGIN = 3;
 const LANE = 8;
 /** An arrow that goes back along a bold one runs this share of their cards' common width from it. */
 const RETURN_LANE = 0.44;
+/** A request that runs sideways has its label above that of its answer. */
+const SIDEWAYS_LANE = -13;
 /** On a shorter arrow, a bold label would hide that the line is dashed. */
 const SHORTEST_LABELED = 44;
 const ARC_DEPTH = 44;
@@ -28,7 +30,7 @@ const BOLD_PADDING = 18;
 const LEAST_FACING = 36;
 
 export function linesOf(
-  { cards, arrows, flights }: BoardView,
+  { cards, arrows, flights, grid: { isSideways } }: BoardView,
   outlines: ReadonlyMap<string, Outline>,
   room: Size,
   measure: Measure,
@@ -39,20 +41,19 @@ export function linesOf(
     return [from === owner ? part! : idOf(from), to === owner ? part! : idOf(to)];
   };
   const areDrawn = (...ids: string[]): boolean => ids.every((id) => outlines.has(id));
-  // A frame, or a card with a filled grid, is the ground on which arrows run.
-  const grounds = new Set(cards.flatMap(({ id, covers, grid }) => (covers || grid?.isFilled ? id : [])));
+  // A frame, or a card with a filled grid, is the ground on which arrows run. At a group, they end.
+  const grounds = new Set(
+    cards.flatMap(({ id, covers, grid, shape }) => (covers || (grid?.isFilled && shape !== 'group') ? id : [])),
+  );
   const taken: Box[] = [...outlines].flatMap(([id, outline]) => (grounds.has(id) ? [] : outline));
   const frames = new Set(cards.flatMap(({ id, covers }) => (covers ? id : [])));
   const solid = [...outlines].flatMap(([id, outline]) => (frames.has(id) ? [] : outline));
-  const line = (from: string, to: string, aside: number): Line =>
-    grounds.size > 0
-      ? (arcAround(outlines.get(from)!, outlines.get(to)!, solid) ??
-        lineBetween(
-          nearEnd(outlines.get(from)!, outlines.get(to)!),
-          nearEnd(outlines.get(to)!, outlines.get(from)!),
-          aside,
-        ))
-      : lineBetween(outlines.get(from)!, outlines.get(to)!, aside);
+  const line = (from: string, to: string, aside: number): Line => {
+    const [start, end] = [outlines.get(from)!, outlines.get(to)!];
+    if (isSideways) return lineBetween(nearSide(pastOthers(start, end, solid), end), nearSide(end, start), aside);
+    if (grounds.size === 0) return lineBetween(start, end, aside);
+    return arcAround(start, end, solid) ?? lineBetween(nearEnd(start, end), nearEnd(end, start), aside);
+  };
   const routes = routesAlong(
     flights.filter((flight) => areDrawn(...endsOf(flight))),
     (flight) => line(...endsOf(flight), LANE),
@@ -71,14 +72,17 @@ export function linesOf(
       const isReturn =
         !arrow.isBold && arrows.some(({ from, to, isBold }) => isBold && from === arrow.to && to === arrow.from);
       const shared = sharedWidth(outlines.get(arrow.from)!, outlines.get(arrow.to)!);
-      const way = line(arrow.from, arrow.to, isReturn ? RETURN_LANE * shared : 0);
+      const isAnswered = arrows.some(({ from, to }) => from === arrow.to && to === arrow.from);
+      const lane = isSideways ? (isAnswered ? SIDEWAYS_LANE : 0) : isReturn ? RETURN_LANE * shared : 0;
+      const way = line(arrow.from, arrow.to, lane);
       const width = measure(arrow.text) + (arrow.isBold ? BOLD_PADDING : 6);
       const beside = width / 2 + MARGIN;
       const isShort =
         arrow.isBold &&
         arrow.isDashed &&
         Math.hypot(way.end.x - way.start.x, way.end.y - way.start.y) < SHORTEST_LABELED;
-      const asides = isReturn ? [beside, beside + 13] : isShort ? [beside + 6, -beside - 6, 0] : [0, 13, -13, 26, -26];
+      const besideReturn = isSideways ? [-12, 12] : [beside, beside + 13];
+      const asides = isReturn ? besideReturn : isShort ? [beside + 6, -beside - 6, 0] : [0, 13, -13, 26, -26];
       const label = arrow.text ? freePlace(way, width, asides, taken, room) : null;
       if (label) taken.push(label);
       return { ...way, arrow, label, isCovered: messagesOn(arrow).length > 0 };
@@ -104,6 +108,21 @@ function nearEnd(card: Outline, other: Outline): Outline {
   const width = Math.min(card.width, 2 * LEAST_FACING);
   const x = centerOf(other).x > centerOf(card).x ? card.x + card.width - width : card.x;
   return { ...card, x, y: other.y > card.y ? card.y + card.height : card.y, width, height: 0 };
+}
+
+/** The part of a card's side that is nearest to a card of another column. */
+function nearSide(card: Outline, other: Outline): Outline {
+  if (facing(card, other, 'x', 'width') !== undefined || facing(card, other, 'y', 'height') !== undefined) return card;
+  const height = Math.min(card.height, LEAST_FACING);
+  const y = centerOf(other).y > centerOf(card).y ? card.y + card.height - height : card.y;
+  return { ...card, x: other.x > card.x ? card.x + card.width : card.x, y, width: 0, height };
+}
+
+/** The right end of a card, if a narrower one stands between it and a card below. */
+function pastOthers(card: Outline, below: Box, cards: readonly Box[]): Outline {
+  const between = cards.find(({ x, y }) => x === card.x && x === below.x && y > card.y && y < below.y);
+  const x = between ? between.x + between.width : card.x;
+  return x < card.x + card.width ? { ...card, x, width: card.x + card.width - x } : card;
 }
 
 /** From the outline of one card to that of the other. */
