@@ -5,7 +5,7 @@ import { FOLLOW_TIP, folderOf, Lab } from './kit.ts';
 /** What the picture shows with the solution, a mistake in that, and what it shows then. */
 const EXPECTED: Record<PatternName, { right: string[]; mistake: [string, string]; wrong: string[] }> = {
   'circuit-breaker': {
-    right: ['out of workers', 'open', 'closed'],
+    right: ['out of workers', 'open, serves a fallback', 'closed'],
     mistake: ['Date.now() >= this.#state.until', 'false'],
     wrong: ['out of workers', 'open, serves a fallback', 'open, no recommendations', 'Your breaker never probed'],
   },
