@@ -35,6 +35,9 @@ const spaceTimeEntry = 'webviews/simulation/space-time/main.ts';
 const timingEntry = 'webviews/simulation/timing/main.ts';
 const architectureEntry = 'webviews/simulation/views/architecture/main.ts';
 const boardEntry = 'webviews/simulation/views/board/main.ts';
+const logEntry = 'webviews/simulation/views/log/main.ts';
+const ringEntry = 'webviews/simulation/views/ring/main.ts';
+const windowsEntry = 'webviews/simulation/views/windows/main.ts';
 const arrangementEntry = 'webviews/simulation/elements/main.ts';
 const webviewEntries: Readonly<Record<string, string>> = {
   toolkit: 'webviews/kit/toolkit.ts',
@@ -172,6 +175,9 @@ export const parts: Readonly<Record<PartName, (production: boolean) => readonly 
         'space-time': spaceTimeEntry,
         architecture: architectureEntry,
         board: boardEntry,
+        log: logEntry,
+        ring: ringEntry,
+        windows: windowsEntry,
         arrangement: arrangementEntry,
         timing: timingEntry,
       },

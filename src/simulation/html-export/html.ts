@@ -45,6 +45,9 @@ export async function htmlOf(
       (await built('webviews/space-time.js')) +
       (await built('webviews/architecture.js')) +
       (await built('webviews/board.js')) +
+      (await built('webviews/log.js')) +
+      (await built('webviews/ring.js')) +
+      (await built('webviews/windows.js')) +
       (await built('webviews/arrangement.js')),
     style: (await built('webviews/simulation.css')) + (await ofDesigns('webviews/whiteboard.css')),
     toolkit: await built('webviews/toolkit.js'),

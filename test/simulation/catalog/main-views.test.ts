@@ -31,6 +31,16 @@ describe('the ring view', () => {
     assert.equal(view.headline, `${parseInt(view.servers[5].holds)} of 1,000 keys moved`);
   });
 
+  it('shows that the new server has taken exactly what the others gave', async () => {
+    const { servers } = await grown('tokens 4');
+    const given = servers.reduce((sum, { lost }) => sum + lost, 0);
+    assert.deepEqual(
+      servers.map(({ gained }) => gained.toFixed(3)),
+      [0, 0, 0, 0, 0, given].map((load) => load.toFixed(3)),
+    );
+    assert.ok(given > 0);
+  });
+
   it('marks five sixths of the circle with modulo hashing', async () => {
     const { arcs } = await grown('strategy hash-modulo-number-of-nodes');
     assert.equal(lengthOf(arcs.filter(({ formerOwner }) => formerOwner !== null)).toFixed(3), '0.833');
@@ -39,7 +49,7 @@ describe('the ring view', () => {
   it('keeps the ring while the operator is down', async () => {
     const text =
       'system hash-ring { replicas 1 } until 6s view ring at 1ms { admin does "add n6" wait 5s crash admin }';
-    assert.match(await wordsAfter(text), /keys moved all to n6/);
+    assert.match(await wordsAfter(text), /keys moved .*to n6/);
   });
 });
 
@@ -231,7 +241,7 @@ describe('the writes view of a design', () => {
 describe('the replicas of a Kafka partition', () => {
   const standingsAfter = async (faults: string, until: string) => {
     const { rows } = await viewAfter(`system kafka { records 0 } until ${until} view log at 200ms { ${faults} }`);
-    return rows.map(({ result }) => [result.text, result.detail].filter(Boolean).join(', '));
+    return rows.slice(1).map(({ result }) => [result.text, result.detail].filter(Boolean).join(', '));
   };
 
   it('have no leader between its crash and the election', async () =>
@@ -243,12 +253,77 @@ describe('the replicas of a Kafka partition', () => {
       'out of sync',
       'out of sync, but eligible',
     ]));
+
+  const afterCrash = (lag: string) =>
+    wordsAfter(`system kafka { records 0, acks leader-only, replication-lag ${lag} } until 3s view log
+      at 100ms { producer does "send" wait 200ms crash b1 }`);
+
+  it('show the ack of a lost record, and the copy that never happened', async () => {
+    const words = await afterCrash('800ms');
+    assert.match(words, /b1 \(✗ crashed\).*old leader[^]*new leader/);
+    assert.match(words, /b1 to producer: 1\. ack, before replication\nb1 to b\d: 2\. crashed, never replicated/);
+  });
+
+  it('show only the ack of a record that was replicated in time', async () =>
+    assert.deepEqual((await afterCrash('0ms')).match(/^b1 to .*/gm), ['b1 to producer: ack']));
 });
 
 describe('the windows of a streaming job', () => {
-  it('say when an outage began and ended, since its bracket spans whole windows', async () => {
+  it('say when an outage began and ended', async () => {
     const after = (steps: string) => wordsAfter(`system stream-processing until 9s at 2s { ${steps} }`);
     assert.match(await after('crash job'), /down since 2 s/);
     assert.match(await after('crash job wait 3s restart job'), /down 2–5 s/);
   });
+
+  const afterOutage = (parameters: string) =>
+    viewAfter(`system stream-processing { clicks 0, upload-interval 100ms, ${parameters} } until 39s
+      at 11s { crash job wait 4s phone1 does "click" wait 10s restart job wait 10s phone1 does "click" }`);
+  /** For each part of a bar: its window, its tone, and when its clicks were made and read, in seconds. */
+  const partsOf = ({ windows }) =>
+    windows.flatMap(({ heading, parts }) =>
+      parts.map(
+        ({ tone, readings }) =>
+          `${heading} ${tone} ${readings.map(({ at, readAt }) => `${Math.floor(10 * at)}→${Math.floor(10 * readAt)}`)}`,
+      ),
+    );
+
+  it('lead a click of the backlog into the window of the restart with processing time', async () =>
+    assert.deepEqual(partsOf(await afterOutage('time processing-time')), ['20 s bad 15→25', '30 s active 35→35']));
+
+  it('lead it back into its own window with event time', async () =>
+    assert.deepEqual(partsOf(await afterOutage('time event-time')), ['10 s good 15→25', '30 s active 35→35']));
+
+  it('draw both readings of a click that is billed twice', async () => {
+    const view = await viewAfter(`system stream-processing { clicks 0, upload-interval 100ms } until 19s
+      at 1s { phone1 does "click" wait 12500ms phone1 does "click" wait 1s crash job wait 2s restart job }`);
+    assert.deepEqual(partsOf(view).slice(0, 2), ['0 s good 1→1', '0 s bad 1→16']);
+  });
+});
+
+describe('the row that a migration follows', () => {
+  const after = (parameters: string, steps: string) =>
+    wordsAfter(`system migration { release write-both, changes 0, ${parameters} } until 6s at 1s { ${steps} }`);
+  const RACE = 'backfill does "copy" wait 500ms customers does "change k9"';
+
+  it('is one that the backfill has overwritten, with its accesses in order', async () => {
+    const words = await after('copies replace-the-row', RACE);
+    for (const line of ['k9 = v1 to backfill: 1. read v1', 'k9 = v2: 2. write v2', 'backfill to k9 = v1: 3. write v1'])
+      assert.ok(words.includes(line), words);
+    assert.match(words, /k9 = v1 to k9 = v2: overwrites/);
+  });
+
+  it('shows the copy that a table has skipped', async () => {
+    const words = await after('copies compare-versions', RACE);
+    assert.match(words, /backfill to k9 = v2: 3\. skip v1/);
+    assert.doesNotMatch(words, /overwrites|stale/);
+  });
+
+  it('shows the second write that a crash has prevented', async () =>
+    assert.match(
+      await after(
+        'new-table complete',
+        'customers does "change k3 at app1" wait until sent saved at old > 0 crash app1',
+      ),
+      /Live traffic to k3 = v1: missed v2/,
+    ));
 });

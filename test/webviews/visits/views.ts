@@ -179,8 +179,17 @@ const cluster = {
 export const ring = {
   kind: 'ring',
   servers: [
-    { node: 0, name: 'n1', holds: '750 keys', load: 1.5, remark: words('busy', 'warning') },
-    { node: 1, name: 'n2', holds: '250 keys', load: 0.5, remark: null },
+    {
+      node: 0,
+      name: 'n1',
+      holds: '750 keys',
+      kept: 1.5,
+      gained: 0,
+      lost: 0.5,
+      change: 'gave 250',
+      remark: words('busy', 'warning'),
+    },
+    { node: 1, name: 'n2', holds: '250 keys', kept: 0, gained: 0.5, lost: 0, change: 'took 250', remark: null },
   ],
   arcs: [
     { from: 0.5, length: 0.75, owner: 0, formerOwner: null },

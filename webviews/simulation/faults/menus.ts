@@ -161,7 +161,7 @@ function faultsOf(model: SimulationModel, node: NodeView, { run }: Scope): reado
     isPlain &&
     node.kind === 'client' &&
     node.status === 'up' &&
-    (kind === 'log' || kind === 'ring' || kind === 'network')
+    (kind === 'log' || kind === 'ring' || kind === 'windows' || kind === 'network')
   )
     return [];
   const timeouts = (node.status === 'up' && kind !== 'architecture' ? node.timers : [])

@@ -3,11 +3,12 @@ import type { MainView } from '../../../src/shared/contract/views/main-view.ts';
 import { LazyArchitecture } from './architecture/lazy.ts';
 import { LazyBoard } from './board/lazy.ts';
 import { Cluster } from './cluster/cluster.tsx';
-import { Log } from './log/log.tsx';
+import { LazyLog } from './log/lazy.ts';
 import { Network } from './network/network.tsx';
-import { Ring } from './ring/ring.tsx';
+import { LazyRing } from './ring/lazy.ts';
 import { Sequence } from './sequence/sequence.tsx';
 import { Traffic } from './traffic/traffic.tsx';
+import { LazyWindows } from './windows/lazy.ts';
 import type { ViewProps } from './props.ts';
 import { describeView } from './text.ts';
 import { Touchable, type Touch } from './touch.tsx';
@@ -16,6 +17,9 @@ export function MainPicture({ view, time, touch }: ViewProps<MainView> & { reado
   const label = `The ${view.kind} view of the run. “As text” describes it.`;
   if (view.kind === 'architecture') return <LazyArchitecture view={view} time={time} label={label} touch={touch} />;
   if (view.kind === 'board') return <LazyBoard view={view} time={time} label={label} touch={touch} />;
+  if (view.kind === 'log') return <LazyLog view={view} time={time} label={label} touch={touch} />;
+  if (view.kind === 'ring') return <LazyRing view={view} label={label} touch={touch} />;
+  if (view.kind === 'windows') return <LazyWindows view={view} label={label} touch={touch} />;
   return (
     <Touchable label={label} touch={touch}>
       <Drawing view={view} time={time} />
@@ -33,16 +37,15 @@ export function ViewText({ view }: { readonly view: MainView }) {
   );
 }
 
-function Drawing({ view, time }: ViewProps<Exclude<MainView, { kind: 'architecture' | 'board' }>>) {
+function Drawing({
+  view,
+  time,
+}: ViewProps<Exclude<MainView, { kind: 'architecture' | 'board' | 'log' | 'ring' | 'windows' }>>) {
   switch (view.kind) {
     case 'cluster':
       return <Cluster view={view} time={time} />;
-    case 'log':
-      return <Log view={view} time={time} />;
     case 'network':
       return <Network view={view} time={time} />;
-    case 'ring':
-      return <Ring view={view} />;
     case 'sequence':
       return <Sequence view={view} time={time} />;
     case 'traffic':

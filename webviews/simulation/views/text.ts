@@ -7,6 +7,7 @@ import { describeNetwork } from './network/text.ts';
 import { describeRing } from './ring/text.ts';
 import { describeSequence } from './sequence/text.ts';
 import { describeTraffic } from './traffic/text.ts';
+import { describeWindows } from './windows/text.ts';
 
 /** A main view in words, one fact to a line. */
 export function describeView(view: MainView): readonly string[] {
@@ -27,5 +28,7 @@ export function describeView(view: MainView): readonly string[] {
       return describeSequence(view);
     case 'traffic':
       return describeTraffic(view);
+    case 'windows':
+      return describeWindows(view);
   }
 }

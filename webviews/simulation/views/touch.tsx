@@ -46,9 +46,13 @@ interface OpenMenu extends TargetMenu {
   readonly at: { readonly x: number; readonly y: number };
 }
 
-interface TouchableProps {
+/** A view that is loaded lazily wraps itself, so that its targets are listed once it is drawn. */
+export interface TouchProps {
   readonly label: string;
   readonly touch: Touch | undefined;
+}
+
+interface TouchableProps extends TouchProps {
   readonly children: ComponentChildren;
 }
 

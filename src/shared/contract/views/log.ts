@@ -7,11 +7,11 @@ import * as v from 'valibot';
 const index = v.pipe(v.number(), v.integer(), v.minValue(0));
 
 /** A tone only stresses what a text or a sign already says. */
-const LogTone = v.picklist(['plain', 'active', 'good', 'warning', 'bad']);
+export const LogTone = v.picklist(['plain', 'active', 'good', 'warning', 'bad']);
 export type LogTone = v.InferOutput<typeof LogTone>;
 
 /** A word or two in large type, and a few more in small type. */
-const LogLabel = v.object({ text: v.string(), detail: v.exactOptional(v.string()), tone: LogTone });
+export const LogLabel = v.object({ text: v.string(), detail: v.exactOptional(v.string()), tone: LogTone });
 export type LogLabel = v.InferOutput<typeof LogLabel>;
 
 export const LogRecord = v.object({
@@ -37,6 +37,8 @@ const LogRow = v.object({
   status: v.exactOptional(LogLabel),
   /** Whether it's the log that the other rows write or follow. */
   isSource: v.exactOptional(v.boolean()),
+  /** Set if its node has crashed. */
+  isDown: v.exactOptional(v.boolean()),
   records: v.array(LogRecord),
   markers: v.array(LogMarker),
   /** What its records amount to. */
@@ -51,6 +53,10 @@ const LogArrow = v.object({
   to: index,
   column: index,
   tone: LogTone,
+  /** A capsule beside a copy. */
+  text: v.exactOptional(v.string()),
+  /** Set for a copy that never happened. */
+  isMissed: v.exactOptional(v.boolean()),
   /** For a copy that is on its way. */
   flight: v.exactOptional(
     v.object({
@@ -64,7 +70,7 @@ const LogArrow = v.object({
 export type LogArrow = v.InferOutput<typeof LogArrow>;
 
 /** A producer or a user, with its last few requests (`detail`) and their outcomes (`text`). */
-const LogClient = v.object({ name: v.string(), node: index, requests: v.array(LogLabel) });
+export const LogClient = v.object({ name: v.string(), node: index, requests: v.array(LogLabel) });
 export type LogClient = v.InferOutput<typeof LogClient>;
 
 export const LogView = v.object({

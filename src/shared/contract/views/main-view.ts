@@ -8,6 +8,7 @@ import { NetworkView } from './network.ts';
 import { RingView } from './ring.ts';
 import { SequenceView } from './sequence.ts';
 import { TrafficView } from './traffic.ts';
+import { WindowsView } from './windows.ts';
 
 export const MainView = v.variant('kind', [
   SequenceView,
@@ -18,5 +19,6 @@ export const MainView = v.variant('kind', [
   ArchitectureView,
   NetworkView,
   BoardView,
+  WindowsView,
 ]);
 export type MainView = v.InferOutput<typeof MainView>;

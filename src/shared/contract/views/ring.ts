@@ -5,14 +5,19 @@ import { Remark } from './cluster.ts';
 /** A position in `servers`. */
 const server = v.pipe(v.number(), v.integer(), v.minValue(0));
 const share = v.pipe(v.number(), v.minValue(0), v.maxValue(1));
+const load = v.pipe(v.number(), v.minValue(0));
 
 const RingServer = v.object({
   node: v.number(),
   name: v.string(),
   /** What it stores, such as "212 keys". */
   holds: v.string(),
-  /** An equal share is 1. */
-  load: v.pipe(v.number(), v.minValue(0)),
+  /** What it has kept since the start, taken over, and given away. An equal share is 1. */
+  kept: load,
+  gained: load,
+  lost: load,
+  /** The last two in words, such as "took 40". It may be empty. */
+  change: v.string(),
   remark: v.nullable(Remark),
 });
 export type RingServer = v.InferOutput<typeof RingServer>;

@@ -26,25 +26,33 @@ export function ringOf(moment: Moment): RingView {
   const replicas = current.ring[0]!.owners.length;
   const equalShare = (KEYS * replicas) / current.members.length;
   const servers = nodes.map((node) => {
-    // During a change, servers also have copies of keys that belong to another. Those aren't part of their share.
+    // A server that still has copies of keys that belong to another is about to delete them.
     const owned = new Set(keysOf(current.ring, node.id));
+    const before = new Set(keysOf(first.ring, node.id));
     const stored = node.life instanceof RingServer ? node.life.keys : [...owned];
-    const { length } = stored.filter((key) => owned.has(key));
-    const extra = stored.length > length ? ` + ${whole(stored.length - length)} ${next ? 'incoming' : 'old'}` : '';
-    const load = length / equalShare;
-    const holds = replicas > 1 ? counted(length, 'copy', 'copies') : counted(length, 'key');
+    const own = stored.filter((key) => owned.has(key));
+    const incoming = next ? stored.length - own.length : 0;
+    const kept = own.filter((key) => before.has(key)).length;
+    const gained = own.length - kept + incoming;
+    const lost = [...before].filter((key) => !owned.has(key)).length;
     return {
       node: node.id,
       name: moment.nameOf(node.id),
-      holds: holds + extra,
-      load,
-      remark: remarkOn(node, load, rings, moment),
+      holds: replicas > 1 ? counted(kept + gained, 'copy', 'copies') : counted(kept + gained, 'key'),
+      kept: kept / equalShare,
+      gained: gained / equalShare,
+      lost: lost / equalShare,
+      change: [...(gained > 0 ? [`took ${whole(gained)}`] : []), ...(lost > 0 ? [`gave ${whole(lost)}`] : [])].join(
+        ', ',
+      ),
+      remark: remarkOn(node, own.length / equalShare, rings, moment),
     };
   });
   const moved = placementsOf(first.ring, shown.ring).filter(({ from, to }) => from !== to);
   const takers = [...new Set(moved.map(({ to }) => moment.nameOf(to)))];
+  const givers = [...new Set(moved.map(({ from }) => moment.nameOf(from)))];
   const hasTokens = strategy !== MODULO;
-  const rule = hasTokens ? 'A key belongs to the next token (▲) clockwise.' : 'A key belongs to server hash % n.';
+  const rule = hasTokens ? 'A key belongs to the next token clockwise.' : 'A key belongs to server hash % n.';
   return {
     kind: 'ring',
     servers,
@@ -54,8 +62,11 @@ export function ringOf(moment: Moment): RingView {
       ? { headline: `${whole(KEYS)} keys`, detail: `on ${counted(shown.members.length, 'server')}`, legend: rule }
       : {
           headline: `${whole(moved.length)} of ${whole(KEYS)} keys ${next ? 'are moving' : 'moved'}`,
-          detail: takers.length === 1 ? `all to ${takers[0]}` : `to ${takers.length} servers`,
-          legend: `${rule} The outer marks show the arcs that have a new owner.`,
+          detail:
+            takers.length === 1
+              ? `${givers.length === 1 ? `from ${givers[0]}` : 'all'} to ${takers[0]}`
+              : `to ${takers.length} servers`,
+          legend: `${rule} The thick arcs have a new owner.`,
         }),
   };
 }
@@ -69,8 +80,8 @@ function remarkOn(
   const fault = faultOf(moment, node);
   if (fault) return { text: node.status === 'up' ? 'cut off' : node.status, tone: fault.tone };
   if (!current.members.includes(node.id)) return { text: next ? 'joining' : 'removed', tone: 'active' };
-  if (load >= HEAVY_LOAD) return { text: `${load.toFixed(1)}× its share`, tone: 'warning' };
-  return first.members.includes(node.id) ? null : { text: 'new', tone: 'active' };
+  if (!first.members.includes(node.id)) return { text: 'new', tone: 'active' };
+  return load >= HEAVY_LOAD ? { text: `${load.toFixed(1)}× its share`, tone: 'warning' } : null;
 }
 
 /** Cuts the circle wherever either ring does, and joins neighbors that look the same. */

@@ -46,10 +46,10 @@ export const RING_WORDS = wordsFrom<RingMessage, RingNote>({
       title: 'ring',
       meaning: 'The operator says which ring is in effect.',
       label: ({ version }) => `ring ${version} is in effect`,
-      headline: ({ message, receiver }) => `${receiver} switches to ring ${message.version}`,
+      headline: ({ message, receiver }) => `${receiver} switches to the new ring, version ${message.version}`,
       fields: ({ version }) => [{ label: 'version', value: String(version) }],
       arrives: ({ receiver }) => [
-        `From now on ${receiver} uses this ring. A server deletes the copies that it no longer owns.`,
+        `${receiver} now looks up keys in this ring. Each server deletes the copies that it no longer owns.`,
       ],
     },
     'which-ring': {

@@ -1,20 +1,23 @@
-/** Pictures the three replicas of the partition below what the producer was told. */
-import type { LogClient, LogLabel, LogRow, LogView } from '../../../shared/contract/views/log.ts';
+/** Pictures the three replicas of the partition below a row with what the producer was told. */
+import type { LogArrow, LogLabel, LogRow, LogView } from '../../../shared/contract/views/log.ts';
 import { Broker } from '../../../engine/protocols/kafka/broker.ts';
 import { metadataIn } from '../../../engine/protocols/kafka/controller.ts';
 import { logIn, recordName } from '../../../engine/protocols/kafka/log.ts';
 import {
   BROKERS,
   CONTROLLER,
+  FIRST_METADATA,
   PRODUCER,
   type KafkaMessage,
   type KafkaNote,
 } from '../../../engine/protocols/kafka/messages.ts';
 import { acknowledgedIn, Producer } from '../../../engine/protocols/kafka/producer.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
+import { EVENT_CODES, type Envelope } from '../../../engine/sim/trace.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { counted } from '../kit/format.ts';
 import { notesUntil } from '../kit/notes.ts';
+import { scanner } from '../kit/scan.ts';
 import { copiesInFlight } from '../kit/views/log-replicas.ts';
 import { cursor, inOrder, logLabel, logView, nodeRow, type Box } from '../kit/views/log.ts';
 import { kafkaSettings } from './parameters.ts';
@@ -22,50 +25,113 @@ import { kafkaSettings } from './parameters.ts';
 type Moment = PicturedMoment<KafkaMessage>;
 
 const COLUMNS = 4;
-const MAX_REQUESTS = 3;
+const MAX_WAITING = 2;
+
+interface Append {
+  readonly offset: number;
+  /** Whether any follower has received it. */
+  isReplicated: boolean;
+  acknowledgedBy?: NodeId;
+}
+
+/** The latest append of each record. */
+const appendsAt = scanner(
+  () => new Map<number, Append>(),
+  (appends, { code, detail }, event, trace) => {
+    const note = detail as KafkaNote;
+    if (code === EVENT_CODES.note && note.note === 'appended')
+      appends.set(note.sequence, { ...appends.get(note.sequence), offset: note.offset, isReplicated: false });
+    if (code !== EVENT_CODES.deliver) return;
+    const { from, message } = trace.at(event).payload as Envelope<KafkaMessage>;
+    if (message.type === 'ack') appends.get(message.sequence)!.acknowledgedBy = from;
+    if (message.type === 'records')
+      for (const { sequence } of message.records) appends.get(sequence)!.isReplicated = true;
+  },
+);
 
 export function replicasOf(moment: Moment): LogView {
   const { acks, minInSyncReplicas } = kafkaSettings(moment.values);
-  const rows = BROKERS.map((broker) => replicaRow(moment, broker));
-  const arrows = copiesInFlight(moment, rows, (message) =>
+  const rows = [producerRow(moment), ...BROKERS.map((broker) => replicaRow(moment, broker))];
+  const copies = copiesInFlight(moment, rows, (message) =>
     message.type === 'records' ? message.records.map((_, place) => message.position.offset + place) : [],
   );
   const settings = acks === 'all' ? `acks=all, min.insync.replicas=${minInSyncReplicas}` : `acks=${acks}`;
   return logView({
-    clients: [producerOf(moment)],
     width: COLUMNS,
     headingOf: (offset) => `offset ${offset}`,
     rows,
-    arrows,
+    arrows: [...copies, ...storyOf(moment, rows)],
     legend: `${settings}. Records before the high watermark are committed.`,
   });
 }
 
-function producerOf(moment: Moment): LogClient {
+/** The latest acknowledgment and, if the record is lost, the copy that its new leader never got. */
+function storyOf(moment: Moment, rows: readonly LogRow[]): LogArrow[] {
+  const { nodes } = moment.simulator;
+  const lost = missingOnLeader(moment).at(-1);
+  const sequence = lost ?? acknowledgedIn(nodes[PRODUCER]!.disk).at(-1)?.sequence;
+  const append = sequence === undefined ? undefined : appendsAt(moment).get(sequence);
+  if (append?.acknowledgedBy === undefined) return [];
+  const rowOf = (id: NodeId | null): number => rows.findIndex(({ node }) => node === id);
+  const showsRecord = (row: number): boolean =>
+    rows[row]!.records.some(({ column, text }) => column === append.offset && text === recordName(sequence!));
+  const [from, leader] = [rowOf(append.acknowledgedBy), rowOf(metadataIn(nodes[CONTROLLER]!.disk).leader)];
+  if (!showsRecord(0) || !showsRecord(from)) return [];
+  const copy = { kind: 'copy', from, column: append.offset } as const;
+  const ack: LogArrow = { ...copy, to: 0, tone: 'good', text: 'ack' };
+  if (lost === undefined || leader === from) return [ack];
+  const gap: LogArrow = { ...copy, to: leader, tone: 'bad', isMissed: true };
+  if (append.isReplicated) return [ack, { ...gap, text: 'not on the new leader' }];
+  const hasCrashed = nodes[append.acknowledgedBy]!.status === 'crashed';
+  return [
+    { ...ack, text: '1. ack, before replication' },
+    { ...gap, text: `2. ${hasCrashed ? 'crashed, ' : ''}never replicated` },
+  ];
+}
+
+/** What the producer was told about each record, above the offset that it got. A later one takes a lost one's place. */
+function producerRow(moment: Moment): LogRow {
   const { nodes } = moment.simulator;
   const { disk, life } = nodes[PRODUCER]!;
+  const appends = appendsAt(moment);
   const missing = missingOnLeader(moment);
-  const acknowledged = acknowledgedIn(disk).map(({ sequence }) => {
-    const holders = BROKERS.filter((id) => logIn(nodes[id]!.disk).some((each) => each.sequence === sequence));
-    const copies = holders.length;
-    const detail = `${recordName(sequence)} acknowledged`;
-    if (copies === 0) return logLabel('✗ lost', 'bad', detail);
-    if (missing.includes(sequence)) return logLabel('✗ not on the leader', 'bad', detail);
-    const offline = holders.filter((id) => nodes[id]!.status === 'crashed').length;
-    if (offline > 0) return logLabel(`${counted(copies, 'copy', 'copies')}, ${offline} offline`, 'warning', detail);
-    return logLabel(counted(copies, 'copy', 'copies'), copies === 1 ? 'warning' : 'good', detail);
-  });
+  const boxes = new Map<number, Box>();
+  for (const { sequence } of acknowledgedIn(disk).slice(-COLUMNS)) {
+    const copies = BROKERS.filter((id) => logIn(nodes[id]!.disk).some((each) => each.sequence === sequence)).length;
+    const isAtRisk = copies <= 1 && !missing.includes(sequence);
+    const detail = isAtRisk ? `✓ acked, ${counted(copies, 'copy', 'copies')}` : '✓ acked';
+    boxes.set(appends.get(sequence)!.offset, logLabel(recordName(sequence), isAtRisk ? 'warning' : 'good', detail));
+  }
   const rejected = notesUntil<KafkaNote>(moment).flatMap(({ note }) => (note.note === 'rejected' ? note.sequence : []));
-  const waiting = (life instanceof Producer ? life.state.buffer : []).map((sequence) =>
-    rejected.includes(sequence)
-      ? logLabel('retrying…', 'warning', `${recordName(sequence)} rejected`)
-      : logLabel('waiting…', 'active', `${recordName(sequence)} sent`),
-  );
-  return {
-    name: moment.nameOf(PRODUCER),
-    node: PRODUCER,
-    requests: [...acknowledged, ...waiting].slice(-MAX_REQUESTS),
-  };
+  const buffer = life instanceof Producer ? life.state.buffer : [];
+  let next = Math.max(-1, ...boxes.keys()) + 1;
+  for (const sequence of buffer.slice(0, MAX_WAITING)) {
+    const name = recordName(sequence);
+    const box = rejected.includes(sequence)
+      ? logLabel(name, 'warning', 'rejected, retrying…')
+      : logLabel(name, 'active', 'waiting…');
+    const column = appends.get(sequence)?.offset ?? next;
+    boxes.set(column, { ...box, state: 'open' });
+    next = column + 1;
+  }
+  const waiting = buffer.length > MAX_WAITING ? logLabel(`${buffer.length} waiting`, 'warning') : undefined;
+  const names = missing.length > 2 ? `${missing.length} records` : missing.map(recordName).join(', ');
+  const result = missing.length > 0 ? logLabel(`✗ ${names} lost`, 'bad', 'after the ack') : waiting;
+  return nodeRow(moment, nodes[PRODUCER]!, {
+    records: [...boxes].map(([column, box]) => ({ ...box, column })).sort((one, other) => one.column - other.column),
+    ...(result && { result }),
+  });
+}
+
+/** By record that a broker has appended or truncated: why it would be gone from there. */
+function fatesOn(moment: Moment, id: NodeId): Map<number, string> {
+  const fates = new Map<number, string>();
+  for (const { node, note } of notesUntil<KafkaNote>(moment)) {
+    if (node !== id) continue;
+    if (note.note === 'appended') fates.set(note.sequence, 'disk lost');
+    if (note.note === 'truncated') for (const sequence of note.sequences) fates.set(sequence, 'truncated');
+  }
+  return fates;
 }
 
 /** The acknowledged records that the present leader lacks. */
@@ -81,20 +147,15 @@ function replicaRow(moment: Moment, id: NodeId): LogRow {
   const { life, disk } = broker;
   const log = logIn(disk);
   const leader = life instanceof Broker && life.isLeader ? life : undefined;
-  const notes = notesUntil<KafkaNote>(moment).flatMap(({ node, note }) => (node === id ? note : []));
   const lost = missingOnLeader(moment);
   const stored = log.map(({ sequence }, offset): Box => {
     const name = recordName(sequence);
-    if (lost.includes(sequence)) return logLabel(name, 'bad', '✗ acked, but lost');
+    if (lost.includes(sequence)) return logLabel(name, 'bad', '✗ lost');
     if (!life) return logLabel(name, 'plain', 'on disk');
     const isUncommitted = leader && offset >= leader.state.highWatermark;
     return isUncommitted ? { ...logLabel(name, 'active', 'not committed'), state: 'open' } : logLabel(name, 'active');
   });
-  const fates = new Map<number, string>();
-  for (const note of notes) {
-    if (note.note === 'appended') fates.set(note.sequence, 'disk lost');
-    if (note.note === 'truncated') for (const sequence of note.sequences) fates.set(sequence, 'truncated');
-  }
+  const fates = fatesOn(moment, id);
   if (leader) for (const sequence of lost) if (!fates.has(sequence)) fates.set(sequence, 'missing');
   const gone = [...fates]
     .filter(([sequence]) => sequence > (log.at(-1)?.sequence ?? 0))
@@ -108,13 +169,18 @@ function replicaRow(moment: Moment, id: NodeId): LogRow {
 }
 
 /** As the controller sees it, except that a crashed broker leads nothing while the controller has yet to notice. */
-function standingOf({ simulator: { nodes, network } }: Moment, id: NodeId): LogLabel {
+function standingOf(moment: Moment, id: NodeId): LogLabel {
+  const { nodes, network } = moment.simulator;
   const { leader, lastKnownLeader, isr, elr } = metadataIn(nodes[CONTROLLER]!.disk);
   const isCrashed = nodes[id]!.status === 'crashed';
-  if (id === leader && !isCrashed) return logLabel('★ leader', 'active');
+  const leaders = notesUntil<KafkaNote>(moment).flatMap(({ note }) => (note.note === 'elected' ? note.leader : []));
+  const predecessor = [FIRST_METADATA.leader, ...leaders].findLast((each) => each !== leader);
+  if (id === leader && !isCrashed) return logLabel(predecessor === undefined ? '★ leader' : '★ new leader', 'active');
   if (id === (leader ?? lastKnownLeader)) return logLabel('last leader', 'warning');
-  if (!isr.includes(id))
-    return logLabel('out of sync', 'warning', elr.includes(id) && !isCrashed ? 'but eligible' : '');
+  if (!isr.includes(id)) {
+    if (elr.includes(id) && !isCrashed) return logLabel('out of sync', 'warning', 'but eligible');
+    return id === predecessor ? logLabel('old leader', 'warning', 'out of sync') : logLabel('out of sync', 'warning');
+  }
   return isCrashed || (leader !== null && network.isBlocked(leader, id))
     ? logLabel('in sync', 'warning', 'but can’t fetch')
     : logLabel('in sync');

@@ -92,7 +92,11 @@ export const KAFKA_WORDS = wordsFrom<KafkaMessage, KafkaNote>({
         { label: 'leader epoch', value: String(leaderEpoch) },
         { label: 'in-sync replicas', value: namesOf(isr, nameOf) },
       ],
-      arrives: ({ receiver }) => [`${receiver} learns who leads the partition, and which replicas are in sync.`],
+      headline: ({ message: { metadata }, receiver }, nameOf) =>
+        `${receiver} learns that ${metadata.leader === null ? 'there is no leader' : `${nameOf(metadata.leader)} is the leader`}`,
+      arrives: ({ message }, nameOf) => [
+        `The controller’s metadata also lists the in-sync replicas: ${namesOf(message.metadata.isr, nameOf)}.`,
+      ],
     },
   },
   notes: {

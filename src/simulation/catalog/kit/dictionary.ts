@@ -39,7 +39,7 @@ interface MessageEntry<Message> {
   /** For an answer that tells what came of a step without notes, as a rejection does. */
   leaves?(departure: Arrival<Message>): Told | undefined;
   /** What the arrival amounts to. By default, who receives what from whom. */
-  headline?(arrival: Arrival<Message>): string;
+  headline?(arrival: Arrival<Message>, nameOf: NameOf): string;
   /** Explains the arrival. */
   arrives(arrival: Arrival<Message>, nameOf: NameOf): readonly [explanation: string, reference?: Reference];
 }
@@ -173,7 +173,7 @@ export function wordsFrom<Message extends { readonly type: string }, Note extend
           const entry = messages[message.type]!;
           if (kind === 'send') return tell(entry.leaves?.(arrival));
           const title =
-            entry.headline?.(arrival) ??
+            entry.headline?.(arrival, nameOf) ??
             `${receiver} receives ${describeMessage(message, nameOf).label} from ${sender}`;
           return tell([title, ...entry.arrives(arrival, nameOf)]);
         }

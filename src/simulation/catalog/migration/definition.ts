@@ -10,11 +10,11 @@ import { readTableCommand } from '../../../engine/models/migration/table.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
 import { MINUTE, SECOND } from '../../../engine/sim/time.ts';
 import { defineSimulation } from '../kit/definition.ts';
+import { boardOfMigration } from './board.ts';
 import { elementsOfMigration } from './elements.ts';
 import { offersOfMigration } from './offers.ts';
 import { MIGRATION_PARAMETERS, migrationParameters } from './parameters.ts';
 import { MIGRATION_PREVENTION } from './prevention.ts';
-import { logOfMigration } from './log.ts';
 import { sequenceOfMigration } from './sequence.ts';
 import { describeMigrationNode } from './view.ts';
 import { MIGRATION_WORDS } from './words.ts';
@@ -34,7 +34,7 @@ export const migrationSimulation = defineSimulation<MigrationMessage>({
   prevention: MIGRATION_PREVENTION,
   icons: { old: 'database', new: 'database', backfill: 'worker' },
   defaultView: 'log',
-  views: { log: logOfMigration, sequence: sequenceOfMigration },
+  views: { log: boardOfMigration, sequence: sequenceOfMigration },
   describeNode: describeMigrationNode,
   elements: elementsOfMigration,
   leavesOut: [

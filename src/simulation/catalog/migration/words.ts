@@ -214,9 +214,9 @@ export const MIGRATION_WORDS = wordsFrom<MigrationMessage, MigrationNote>({
         number('version', 'The version that is lost.'),
         number('by', 'The older version that replaces it.'),
       ],
-      happens: ({ key, version, by }, node) => [
-        `Version ${version} of ${key} is overwritten with version ${by}`,
-        `The copy was made before the last change. The table “${node}” takes whatever arrives last.`,
+      happens: ({ key, version, by }) => [
+        `A stale copy overwrites ${key}: version ${by} replaces version ${version}`,
+        'The row changed after the copy was read. The table doesn’t compare versions, so the last write wins.',
         BACKFILLS,
       ],
     },
@@ -244,7 +244,7 @@ export const MIGRATION_WORDS = wordsFrom<MigrationMessage, MigrationNote>({
       meaning: 'Customers ask for pages and make changes.',
       fires: () => [
         'Customers send their next requests',
-        'One dot stands for what customers do in 100 ms. The load balancer gives each server its share.',
+        'One message carries what customers do in 100 ms. The load balancer gives each server its share.',
       ],
     },
     next: {

@@ -9,15 +9,13 @@ import type { Micros } from '../../../engine/sim/time.ts';
 
 interface Index {
   readonly length: Micros;
-  /** By click. */
-  readonly windows: Map<string, Micros>;
+  readonly ids: Set<string>;
   /** By window. */
-  readonly counts: Map<Micros, number>;
+  readonly clicks: Map<Micros, Click[]>;
 }
 
 export interface RealClicks {
-  countIn(window: Micros): number;
-  windowOf(click: string): Micros | undefined;
+  in(window: Micros): Click[];
   /** The latest windows that have any, in no order. */
   latestWindows(count: number): Micros[];
 }
@@ -28,11 +26,11 @@ const indexes = new WeakMap<readonly Click[], Index>();
 function indexOf(clicks: readonly Click[], length: Micros): Index {
   const known = indexes.get(clicks);
   if (known?.length === length) return known;
-  const index: Index = { length, windows: new Map(), counts: new Map() };
-  for (const { id, time } of clicks) {
-    const window = windowOf(time, length);
-    index.windows.set(id, window);
-    index.counts.set(window, (index.counts.get(window) ?? 0) + 1);
+  const index: Index = { length, ids: new Set(), clicks: new Map() };
+  for (const click of clicks) {
+    const window = windowOf(click.time, length);
+    index.ids.add(click.id);
+    if (!index.clicks.get(window)?.push(click)) index.clicks.set(window, [click]);
   }
   indexes.set(clicks, index);
   return index;
@@ -44,11 +42,10 @@ export function realClicks(nodes: readonly Node<StreamMessage>[], length: Micros
   const waiting = nodes
     .slice(0, PHONES)
     .flatMap(({ disk }) => clicksOn(disk).waiting)
-    .filter(({ id }) => !logged.some(({ windows }) => windows.has(id)));
+    .filter(({ id }) => !logged.some(({ ids }) => ids.has(id)));
   const all = [...logged, indexOf(waiting, length)];
   return {
-    countIn: (window) => all.reduce((sum, { counts }) => sum + (counts.get(window) ?? 0), 0),
-    windowOf: (click) => all.find(({ windows }) => windows.has(click))?.windows.get(click),
-    latestWindows: (count) => all.flatMap(({ counts }) => [...Float64Array.from(counts.keys()).sort().slice(-count)]),
+    in: (window) => all.flatMap(({ clicks }) => clicks.get(window) ?? []),
+    latestWindows: (count) => all.flatMap(({ clicks }) => [...Float64Array.from(clicks.keys()).sort().slice(-count)]),
   };
 }

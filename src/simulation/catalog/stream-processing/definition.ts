@@ -8,11 +8,11 @@ import { readSetting } from '../../../engine/models/calls-under-load/settings.ts
 import { MINUTE, SECOND } from '../../../engine/sim/time.ts';
 import { defineSimulation } from '../kit/definition.ts';
 import { elementsOfStream } from './elements.ts';
-import { windowsOf } from './log.ts';
 import { offersOfStream } from './offers.ts';
 import { STREAM_PARAMETERS, streamParameters } from './parameters.ts';
 import { STREAM_PREVENTION } from './prevention.ts';
 import { describeStreamNode, standingOfStream } from './view.ts';
+import { windowsOf } from './windows.ts';
 import { STREAM_WORDS } from './words.ts';
 
 export const streamSimulation = defineSimulation<StreamMessage>({

@@ -60,7 +60,7 @@ function windowsOf(
   };
   const ofEntries = (entries: readonly Entry[]) => sum(entries.map((entry) => [entry.window, entry.clicks.length]));
   const columns: readonly (readonly [name: string, counts: Counts])[] = [
-    ['Clicks', new Map(made.latestWindows(SHOWN_WINDOWS).map((window) => [window, made.countIn(window)]))],
+    ['Clicks', new Map(made.latestWindows(SHOWN_WINDOWS).map((window) => [window, made.in(window).length]))],
     ['In the job', sum((job?.state.operator.windows ?? []).map((each) => [each.start, each.clicks.length]))],
     ...(open ? [['Not committed', ofEntries(open)] as const] : []),
     ['On the bill', ofEntries(billed)],

@@ -74,13 +74,15 @@ export const STREAM_WORDS = wordsFrom<StreamMessage, StreamNote>({
     result: {
       meaning: 'The clicks of a window.',
       label: (message) => `${clicks(message.clicks.length)} from ${inSeconds(message.window)} on`,
+      headline: ({ message }) =>
+        `The bill gets ${clicks(message.clicks.length)} for the window that starts at ${inSeconds(message.window)}`,
       fields: ({ window, clicks: all, round }) => [
         { label: 'window from', value: inSeconds(window) },
         { label: 'clicks', value: String(all.length) },
         { label: 'between checkpoints', value: `${round - 1} and ${round}` },
       ],
       arrives: () => [
-        'From now on, the result is outside of the job. If the job crashes before its next checkpoint, it counts these clicks once more.',
+        'The result has left the job. If the job crashes before its next checkpoint, it will count these clicks again.',
         SINK,
       ],
     },
@@ -120,7 +122,7 @@ export const STREAM_WORDS = wordsFrom<StreamMessage, StreamNote>({
         flag('late', 'Whether the window had a result before.'),
       ],
       happens: ({ window, clicks: count, late }, node) => [
-        `${node} ${late ? 'corrects' : 'closes'} the window from ${inSeconds(window)} on`,
+        `${node} ${late ? 'corrects' : 'closes'} the window that starts at ${inSeconds(window)}`,
         late
           ? `A click came late, but within the allowed lateness. The result has ${clicks(count)}: only the new ones if the bill adds results up, and all of them if a result replaces the window’s row.`
           : `It has ${clicks(count)}. With event time, the watermark ends a window. With processing time, the job’s own clock does.`,

@@ -11,6 +11,7 @@ import type {
 import { HeldSign } from '../held-sign.tsx';
 import type { ViewProps } from '../props.ts';
 import { useSize } from '../size.ts';
+import { Touchable, type TouchProps } from '../touch.tsx';
 import { placeMarkers, thinHeadings, widthsOf, type Widths } from './layout.ts';
 
 const HUES = 4;
@@ -22,7 +23,7 @@ const MIN_ROOMY_COLUMN = 48;
 /** The grid line of a row's records. The headings come first, and then each row has a title, records and markers. */
 const lineOf = (row: number): number => 3 * row + 3;
 
-export function Log({ view, time }: ViewProps<LogView>) {
+export function Log({ view, time, label, touch }: ViewProps<LogView> & TouchProps) {
   const ref = useRef<HTMLDivElement>(null);
   const { width } = useSize(ref);
   const { clients, axis, columns, rows, arrows, legend } = view;
@@ -36,24 +37,32 @@ export function Log({ view, time }: ViewProps<LogView>) {
     '--column': `${widths.column}px`,
   };
   return (
-    <div ref={ref} class={`log-view ${widths.isNarrow ? 'log-narrow' : ''} ${isDense ? 'log-dense' : ''}`}>
-      {clients.length > 0 && <div class="log-clients">{clients.map(drawClient)}</div>}
-      <div class="log-grid" style={grid}>
-        {!widths.isNarrow && <div class="log-axis">{axis}</div>}
-        <div class="log-headings">
-          {thinHeadings(columns, widths).map((heading, column) => (
-            <span key={column}>{heading}</span>
+    <Touchable label={label} touch={touch}>
+      <div ref={ref} class={`log-view ${widths.isNarrow ? 'log-narrow' : ''} ${isDense ? 'log-dense' : ''}`}>
+        {clients.length > 0 && <div class="log-clients">{clients.map(drawClient)}</div>}
+        <div class="log-grid" style={grid}>
+          {!widths.isNarrow && <div class="log-axis">{axis}</div>}
+          <div class="log-headings">
+            {thinHeadings(columns, widths).map((heading, column) => (
+              <span key={column}>{heading}</span>
+            ))}
+          </div>
+          {arrows.map((arrow, place) => (
+            <Arrow key={place} arrow={arrow} time={time} />
+          ))}
+          {rows.map((row, place) => (
+            <Row
+              key={place}
+              row={row}
+              labeled={arrows.filter(({ from, to, text }) => text && Math.min(from, to) === place)}
+              line={lineOf(place)}
+              widths={widths}
+            />
           ))}
         </div>
-        {arrows.map((arrow, place) => (
-          <Arrow key={place} arrow={arrow} time={time} />
-        ))}
-        {rows.map((row, place) => (
-          <Row key={place} row={row} line={lineOf(place)} widths={widths} />
-        ))}
+        {legend && <div class="log-legend">{legend}</div>}
       </div>
-      {legend && <div class="log-legend">{legend}</div>}
-    </div>
+    </Touchable>
   );
 }
 
@@ -80,12 +89,14 @@ function drawLabel({ text, detail }: LogLabel) {
 
 interface RowProps {
   readonly row: LogRow;
+  /** The arrows whose labels stand below it. */
+  readonly labeled: readonly LogArrow[];
   readonly line: number;
   readonly widths: Widths;
 }
 
-function Row({ row, line, widths }: RowProps) {
-  const { name, node, status, isSource, records, result } = row;
+function Row({ row, labeled, line, widths }: RowProps) {
+  const { name, node, status, isSource, isDown, records, result } = row;
   return (
     <>
       <div class="log-title" style={{ gridRow: widths.isNarrow ? line - 1 : line }}>
@@ -94,10 +105,10 @@ function Row({ row, line, widths }: RowProps) {
         </span>
         {result && <span class={`log-result log-${result.tone}`}>{drawLabel(result)}</span>}
       </div>
-      <div class={`log-track ${isSource ? 'log-source' : ''}`} style={{ gridRow: line }}>
+      <div class={`log-track ${isSource ? 'log-source' : ''}`} data-down={isDown} style={{ gridRow: line }}>
         {records.map(drawRecord)}
       </div>
-      <Markers row={row} line={line + 1} widths={widths} />
+      <Markers row={row} labeled={labeled} line={line + 1} widths={widths} />
     </>
   );
 }
@@ -116,7 +127,7 @@ function drawRecord(record: LogRecord) {
   );
 }
 
-function Markers({ row: { markers }, line, widths }: RowProps) {
+function Markers({ row: { markers }, labeled, line, widths }: RowProps) {
   return (
     <div class="log-markers" style={{ gridRow: line }}>
       {placeMarkers(markers, widths).map((labels, place) => (
@@ -135,13 +146,18 @@ function Markers({ row: { markers }, line, widths }: RowProps) {
           ))}
         </div>
       ))}
+      {labeled.map(({ column, text, tone }) => (
+        <div key={text} class={`log-capsule log-${tone}`} style={{ '--at': String(column) }}>
+          <b>{text}</b>
+        </div>
+      ))}
     </div>
   );
 }
 
 /** Only an arrow in flight reads the time, so nothing else is drawn again between two steps. */
 function Arrow({ arrow, time }: { readonly arrow: LogArrow; readonly time: ViewProps<LogView>['time'] }) {
-  const { kind, from, to, column, tone, flight } = arrow;
+  const { kind, from, to, column, tone, isMissed, flight } = arrow;
   const start = lineOf(Math.min(from, to)) + 1;
   const end = lineOf(Math.max(from, to)) + (kind === 'split' ? 1 : 0);
   const progress = flight ? (time.value - flight.sentAt) / Math.max(1, flight.arrivesAt - flight.sentAt) : 0;
@@ -149,6 +165,7 @@ function Arrow({ arrow, time }: { readonly arrow: LogArrow; readonly time: ViewP
     <div
       class={`log-${kind} log-${tone} ${to < from ? 'log-upward' : ''} ${Math.abs(to - from) > 1 ? 'log-passing' : ''}`}
       data-message={flight?.message}
+      data-missed={isMissed}
       data-delayed={flight?.isDelayed}
       style={{ gridRow: `${start} / ${end}`, '--at': String(column) }}
     >

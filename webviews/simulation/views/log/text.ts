@@ -1,18 +1,30 @@
 /** The log view in words. */
-import type { LogLabel, LogMarker, LogRecord, LogRow, LogView } from '../../../../src/shared/contract/views/log.ts';
+import type {
+  LogClient,
+  LogLabel,
+  LogMarker,
+  LogRecord,
+  LogRow,
+  LogView,
+} from '../../../../src/shared/contract/views/log.ts';
 
 const STATES = { open: 'pending', void: 'struck out' } as const;
 
-/** A line for each client, row and split. */
+/** A line for each client, row, split and labeled arrow. */
 export function describeLog({ clients, rows, arrows, legend }: LogView): readonly string[] {
-  const splits = arrows.filter(({ kind }) => kind === 'split');
   return [
-    ...clients.map(({ name, requests }) => `${name}: ${requests.map(describeRequest).join('; ') || 'idle'}`),
+    ...clients.map(describeClient),
     ...rows.map(describeRow),
-    ...splits.map(({ from, to }) => `${rows[from]?.name} continues in ${rows[to]?.name}`),
+    ...arrows.flatMap(({ kind, from, to, text }) => {
+      if (kind === 'split') return `${rows[from]?.name} continues in ${rows[to]?.name}`;
+      return text ? `${rows[from]?.name} to ${rows[to]?.name}: ${text}` : [];
+    }),
     ...(legend ? [legend] : []),
   ];
 }
+
+export const describeClient = ({ name, requests }: LogClient): string =>
+  `${name}: ${requests.map(describeRequest).join('; ') || 'idle'}`;
 
 const describeRequest = ({ text, detail }: LogLabel): string => [detail, text].filter(Boolean).join(' → ');
 
@@ -43,7 +55,7 @@ function describeMarker({ from, to, text }: LogMarker, records: readonly LogReco
   return `${text} (after ${records.filter(({ column }) => column < from).length} of these)`;
 }
 
-function withNotes(text: string, ...notes: readonly (string | undefined)[]): string {
+export function withNotes(text: string, ...notes: readonly (string | undefined)[]): string {
   const written = notes.filter(Boolean).join(', ');
   return text && written ? `${text} (${written})` : text || written;
 }

@@ -3,11 +3,11 @@ import type { RingView } from '../../../../src/shared/contract/views/ring.ts';
 
 /** The headline, and a line for each server: its part of the ring, and whose arcs it has taken over. */
 export function describeRing({ servers, arcs, headline, detail }: RingView): readonly string[] {
-  const lines = servers.map(({ name, holds, remark }, server) => {
+  const lines = servers.map(({ name, holds, change, remark }, server) => {
     const own = arcs.filter(({ owner }) => owner === server);
     const share = own.reduce((sum, { length }) => sum + length, 0);
     const givers = servers.filter((_, giver) => own.some(({ formerOwner }) => formerOwner === giver));
-    const facts = [`${Math.round(100 * share)}% of the ring`, holds, ...(remark ? [remark.text] : [])];
+    const facts = [`${Math.round(100 * share)}% of the ring`, holds, change, remark?.text].filter(Boolean);
     const taken = givers.length > 0 ? `; arcs from ${givers.map((giver) => giver.name).join(', ')}` : '';
     return `${name}: ${facts.join(', ')}${taken}`;
   });

@@ -46,8 +46,8 @@ export function nodeRow(moment: RunMoment<unknown>, node: Node<unknown>, parts: 
   const row = { name: moment.nameOf(node.id), node: node.id, records: [], markers: [], ...parts };
   const fault = faultOf(moment, node);
   if (!fault) return row;
-  const role = node.status === 'crashed' ? undefined : parts.status;
-  return { ...row, status: role ? logLabel(`${fault.text}, ${role.text}`, fault.tone) : fault };
+  if (node.status === 'crashed') return { ...row, status: fault, isDown: true };
+  return { ...row, status: parts.status ? logLabel(`${fault.text}, ${parts.status.text}`, fault.tone) : fault };
 }
 
 export interface LogSketch extends Partial<Pick<LogView, 'clients' | 'axis' | 'arrows' | 'legend'>> {

@@ -1,0 +1,4 @@
+/** The bundle of the log view, which `lazy.ts` fetches. */
+import { Log } from './log.tsx';
+
+globalThis.LogPicture = Log;

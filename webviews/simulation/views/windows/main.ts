@@ -1,0 +1,4 @@
+/** The bundle of the windows view, which `lazy.ts` fetches. */
+import { Windows } from './windows.tsx';
+
+globalThis.WindowsPicture = Windows;
