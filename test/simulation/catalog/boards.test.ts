@@ -7,6 +7,8 @@ import { sessionOf } from '../../../src/simulation/scenario/session.ts';
 import { carryOut } from '../../../src/simulation/scenario/trial.ts';
 import { lineBetween, linesOf } from '../../../webviews/simulation/views/board/lines.ts';
 import { describeBoard } from '../../../webviews/simulation/views/board/text.ts';
+import { scaleOf } from '../../../webviews/simulation/views/board/timeline-layout.ts';
+import { rowsOf } from '../../../webviews/simulation/views/board/tree-layout.ts';
 import { restoreSession } from '../../harness/sessions.ts';
 
 const EVEN = 'latency-min 10ms, latency-max 10ms';
@@ -73,29 +75,72 @@ describe('the board of a queue', () => {
     const at = (until: string) =>
       wordsAfter(`system messaging { broker queue, orders 0, redelivery-timeout 500ms, ${EVEN} } until ${until} view broker
         at 100ms { producer does "order A" wait until some of (c1, c2) is working as C crash C }`);
-    assert.match(await at('400ms'), /A1 invisible[^]*crashed; no ack for A1/);
-    assert.match(await at('750ms'), /A1 visible again[^]*crashed; no ack for A1/);
+    assert.match(await at('400ms'), /A1 invisible[^]*2\. crashed[^]*^Visibility timeout: for A1$/m);
+    assert.match(await at('750ms'), /A1 visible again[^]*2\. crashed[^]*3\. expired/);
     assert.match(await at('2s'), /^queue: empty[^]*✓ A1 handled/m);
   });
+
+  const stepsAfter = async (then: string) => {
+    const words = await wordsAfter(`system messaging { broker queue, orders 0, ${EVEN} } until 3s view broker
+      at 100ms { producer does "order A" wait until some of (c1, c2) is working as C ${then} }`);
+    return (words.match(/\d\. [^;\n]*/g) ?? []).sort();
+  };
+
+  it('numbers the steps of a redelivery, until the next order is delivered', async () => {
+    assert.deepEqual(await stepsAfter('crash C'), ['1. deliver A1', '2. crashed', '3. expired', '4. redeliver A1']);
+    assert.deepEqual(await stepsAfter('crash C wait 2s producer does "order B"'), []);
+  });
+
+  it('has no steps for a pause that ends before the timeout', async () =>
+    assert.deepEqual(await stepsAfter('pause C wait 20ms resume C'), []));
 });
 
 describe('the board of a lease', () => {
-  const late = (flaw: string, end: string) =>
-    wordsAfter(`system lease { last-look before-it-works, ${EVEN}, flaw ${flaw} } until 1450ms view lease
-      at 100ms { c1 does "work" wait 100ms pause c1 c2 does "work" wait 1200ms ${end} }`);
+  const scene = (flaw: string, end: string, until = '1450ms') =>
+    `system lease { last-look before-it-works, ${EVEN}, flaw ${flaw} } until ${until} view lease
+      at 100ms { c1 does "work" wait 100ms pause c1 c2 does "work" wait 1200ms ${end} }`;
+  const late = (flaw: string, end: string, until?: string) => wordsAfter(scene(flaw, end, until));
 
   it('shows a paused holder that doesn’t know of its lease’s end', async () =>
     assert.match(await late('none', ''), /^c1: token 1; paused; thinks it holds the lock/m));
 
+  it('divides a pause where the lease ends', async () => {
+    const { bars } = (await boardAfter(scene('none', ''))).timeline;
+    const spans = (text: RegExp) =>
+      bars.filter(({ texts }) => text.test(texts[0])).map(({ from, until }) => [from, until]);
+    assert.deepEqual(spans(/c1’s lease/), [[110_000, 610_000]]);
+    assert.deepEqual(spans(/paused/), [
+      [200_000, 610_000],
+      [610_000, null],
+    ]);
+  });
+
   it('shows its late write as rejected with fencing, and as a lost update without', async () => {
     assert.match(
       await late('none', 'resume c1'),
-      /c1 pauses, c1 lease expires, c2 gets token 2, c2 sets count to 1, c1 token 1 rejected$/m,
+      /lease expires; c2 to store: writes 1; c1 to store: ✗ old token 1 rejected$/m,
     );
     assert.match(
       await late('the-store-does-not-look-at-tokens', 'resume c1'),
-      /^c1: token 1; its lease was over[^]*✗ lost update: should be 2[^]*c1 ✗ sets count to 1$/m,
+      /✗ should be 2[^]*count = 1 → ✗ c2’s update is lost$[^]*c1 to store: writes 1, with old token 1$/m,
     );
+  });
+
+  it('keeps an expired lease for three more grants', async () => {
+    const tokens = async (jobs: number) =>
+      (await late('none', `repeat ${jobs} times { c2 does "work" }`, '5s')).match(/(?<=lease, token )\d/g).join();
+    assert.deepEqual([await tokens(2), await tokens(3)], ['1,2,3,4', '4,5']);
+  });
+});
+
+describe('the scale of a timeline', () => {
+  const scaleWith = (until: number) =>
+    scaleOf({ from: 0, unit: 100, arrows: [], bars: [{ node: 0, from: 50, until, tone: 'plain', texts: [] }] }, until);
+
+  it('shortens a stretch without events to one unit, and says how long it was', () => {
+    assert.deepEqual([50, 150].map(scaleWith(150).at), [1 / 6, 1 / 2]);
+    assert.deepEqual([50, 1050].map(scaleWith(1050).at), [1 / 6, 1 / 2]);
+    assert.deepEqual([scaleWith(150).breaks, scaleWith(1050).breaks], [[], [{ at: 1 / 3, duration: 1000 }]]);
   });
 });
 
@@ -164,13 +209,20 @@ describe('the board of the enactors’ race', () => {
     assert.deepEqual(words.match(/\d\. .*/g).sort(), [
       '1. applies plan 21',
       '2. applies old plan 11',
+      '2. pointer moves back',
       '3. deletes plan 11',
     ]);
-    assert.match(words, /no addresses.*✗ in use, but deleted/);
+    assert.match(words, /no addresses[^]*DNS pointed to plan 21[^]*^Plan 11: ✗ deleted[^]*stalled for 10 min/m);
   });
 
+  it('points to the old plan, which stays, if the cleanup spares it', async () =>
+    assert.match(
+      await withGuard('clean-up-spares-the-plan-in-use', '1247s'),
+      /points to plan 11[^]*^Plan 11: outdated/m,
+    ));
+
   it('shows the old plan refused by a check at the write', async () =>
-    assert.match(await withGuard('a-check-at-the-write', '1245s'), /→ plan 21[^]*✓ old plan 11 refused/));
+    assert.match(await withGuard('a-check-at-the-write', '1245s'), /points to plan 21[^]*✓ old plan 11 refused/));
 });
 
 describe('the board of gossip', () => {
@@ -178,7 +230,33 @@ describe('the board of gossip', () => {
     const words = await wordsAfter('system gossip until 3s view rounds at 1ms { crash n4 crash n7 n1 does "rumor" }');
     assert.match(words, /10 of 10 know/);
     assert.match(words, /^n4: ✗ crashed$/m);
+    assert.match(words, /→ n4 ✗ crashed/);
   });
+
+  const treeAfter = async (steps: string) =>
+    (await boardAfter(`system gossip until 5s view rounds at 1ms { n1 does "rumor" ${steps} }`)).cards.at(-1).tree;
+
+  it('has each node once, in a later round than the one that told it', async () => {
+    const { branches, rounds } = await treeAfter('wait 2s crash n2 restart n2');
+    assert.equal(new Set(branches.filter(({ tone }) => tone === 'good').map(({ text }) => text)).size, 12);
+    assert.equal(branches.length, 12);
+    assert.deepEqual(
+      branches.filter(({ parent, round }) => !(branches[parent]?.round < round)),
+      [branches[0]],
+    );
+    assert.deepEqual([rounds[0].text, rounds[1].text, rounds.at(-1).text], ['1 knows', '3 know', '12 know']);
+  });
+
+  it('begins a new tree after a crash has wiped out the rumor', async () => {
+    const { branches } = await treeAfter('wait 10ms crash n1 n2 does "rumor"');
+    assert.deepEqual(
+      branches.filter(({ parent }) => parent < 0).map(({ text }) => text),
+      ['n2'],
+    );
+  });
+
+  it('gives each leaf a row, and centers a parent on its children', () =>
+    assert.deepEqual(rowsOf([-1, 0, 0, 1, 1].map((parent) => ({ parent }))), { rows: [1.25, 0.5, 2, 0, 1], count: 3 }));
 });
 
 describe('the chart of a failure detector', () => {

@@ -14,7 +14,7 @@ import { FIRST_PLAN } from './planner.ts';
 /** Safeguards against old plans. */
 export type Guard = 'none' | 'fence' | 'keep-current';
 
-interface Endpoint {
+export interface Endpoint {
   /** The plan that its record points to. */
   readonly plan: PlanNumber;
   /** The newest plan that was ever applied. */
@@ -27,6 +27,10 @@ interface Endpoint {
 }
 
 const FIRST: Endpoint = { plan: FIRST_PLAN, newest: FIRST_PLAN, deletedUpTo: 0, isEmpty: false, isStuck: false };
+
+export function endpointIn(disk: { get(key: string): unknown }): Endpoint {
+  return (disk.get('endpoint') as Endpoint | undefined) ?? FIRST;
+}
 
 /** The history of the plan in use; 0 for an empty record. */
 type Plans = Past<readonly [at: Micros, plan: PlanNumber]> | null;
@@ -41,7 +45,7 @@ export class NameService extends Actor<OutageMessage, OutageNote> {
   }
 
   get endpoint(): Endpoint {
-    return (this.context.store.get('endpoint') as Endpoint | undefined) ?? FIRST;
+    return endpointIn(this.context.store);
   }
 
   onStart(): void {}

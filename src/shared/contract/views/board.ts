@@ -1,6 +1,6 @@
 /**
  * The board view: cards in a grid with arrows between them, as a teacher would draw a system on a whiteboard. A card is
- * a node or a part of one. It can hold rows of records, a countdown, a chart, or a grid of other cards.
+ * a node or a part of one. It can hold rows of records, a countdown, a chart, a tree, or a grid of other cards.
  */
 import * as v from 'valibot';
 import { SeriesUnit } from '../elements.ts';
@@ -73,6 +73,15 @@ export type Graph = v.InferOutput<typeof Graph>;
 const KeyRange = v.object({ ...span, keys: v.array(v.object({ name: v.string(), hash: v.number() })) });
 export type KeyRange = v.InferOutput<typeof KeyRange>;
 
+/** Who passed something on to whom, with a column for each round. */
+const Tree = v.object({
+  /** A round's share is the part of all nodes that it has reached, from 0 to 1. */
+  rounds: v.array(v.object({ name: v.string(), text: v.string(), share: v.number() })),
+  /** A parent is the index of an earlier branch, or -1 for a root. */
+  branches: v.array(v.object({ ...Remark.entries, note: v.string(), round: v.number(), parent: v.number() })),
+});
+export type Tree = v.InferOutput<typeof Tree>;
+
 const Card = v.object({
   id: v.string(),
   title: v.string(),
@@ -99,7 +108,10 @@ const Card = v.object({
   range: v.exactOptional(KeyRange),
   chart: v.exactOptional(Chart),
   graph: v.exactOptional(Graph),
+  tree: v.exactOptional(Tree),
   grid: v.exactOptional(Grid),
+  /** The IDs of small cards that it holds, in as many lines as they need. */
+  members: v.exactOptional(v.array(v.string())),
 });
 export type Card = v.InferOutput<typeof Card>;
 
@@ -114,6 +126,20 @@ export const Arrow = v.object({
 });
 export type Arrow = v.InferOutput<typeof Arrow>;
 
+/** What nodes did over time, each in a lane to the right of its card. Messages run between the lanes. */
+const Timeline = v.object({
+  from: v.number(),
+  /** The duration that sets the scale. A longer stretch in which nothing happens is shortened to it. */
+  unit: v.number(),
+  /** Each shows the first of its texts that fits. One without an end grows with the clock. */
+  bars: v.array(
+    v.object({ node: v.number(), ...span, until: v.nullable(v.number()), tone, texts: v.array(v.string()) }),
+  ),
+  /** From one node's lane at `from` to another's at `until`. */
+  arrows: v.array(v.object({ sender: v.number(), receiver: v.number(), ...span, ...Remark.entries })),
+});
+export type Timeline = v.InferOutput<typeof Timeline>;
+
 export const BoardView = v.object({
   kind: v.literal('board'),
   /** The time of the step. */
@@ -122,8 +148,9 @@ export const BoardView = v.object({
   grid: Grid,
   /** For half a window, if it differs. */
   narrowGrid: v.exactOptional(Grid),
-  /** Cards that stand in a ring below the grid. */
-  ring: v.exactOptional(v.array(v.string())),
+  timeline: v.exactOptional(Timeline),
+  /** Pairs of card IDs whose link can be cut, although no arrow joins them. */
+  links: v.exactOptional(v.array(v.array(v.string()))),
   arrows: v.array(Arrow),
   flights: v.array(v.object({ ...Flight.entries, part: v.exactOptional(v.string()) })),
   legend: v.string(),

@@ -1,85 +1,75 @@
-/** Draws the nodes in a ring, with who told whom in the latest round. */
-import type { Arrow, BoardView, Card } from '../../../shared/contract/views/board.ts';
-import { Gossiper, type Heard, type Rumor } from '../../../engine/protocols/gossip/gossip.ts';
+/** Draws the cluster beside the tree of who told whom, which grows by a column in each round. */
+import type { BoardView, Card, Tree } from '../../../shared/contract/views/board.ts';
+import { Gossiper, type Rumor } from '../../../engine/protocols/gossip/gossip.ts';
 import type { Node } from '../../../engine/sim/node.ts';
-import { EVENT_CODES, type Envelope } from '../../../engine/sim/trace.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
-import { notesUntil } from '../kit/notes.ts';
-import { scanner } from '../kit/scan.ts';
-import { arrow, boardView, idOf, nodeCard } from '../kit/views/board.ts';
+import { boardView, filledGrid, idOf, nodeCard } from '../kit/views/board.ts';
 import { remark } from '../kit/views/network.ts';
+import { spreadAt, type Contact } from './spread.ts';
 
 type Moment = PicturedMoment<Rumor>;
 
-type Fate = 'in flight' | 'news' | 'known' | 'lost';
-
-/** The rounds that the legend counts. */
-const MAX_ROUNDS = 8;
-const LOSSES: readonly number[] = [EVENT_CODES.lose, EVENT_CODES.drop, EVENT_CODES.blocked, EVENT_CODES.refused];
+/** The tree has columns for these rounds from the start, so that it doesn't move while it is young. */
+const FIRST_ROUNDS = [0, 1, 2, 3];
+/** How many nodes fit in a line of the cluster's card in half a window. */
+const NARROW_LINE = 12;
 
 export const knows = ({ life }: Node<Rumor>): boolean => life instanceof Gossiper && life.state.age !== undefined;
 
-/** The messages of the latest round, by their IDs. */
-const latestRound = scanner(
-  () => ({ round: 0, messages: new Map<number, { readonly from: number; readonly to: number; fate: Fate }>() }),
-  (state, { code }, event, trace) => {
-    if (code !== EVENT_CODES.send && code !== EVENT_CODES.deliver && !LOSSES.includes(code)) return;
-    const { id, from, to, message } = trace.at(event).payload as Envelope<Rumor>;
-    if (code === EVENT_CODES.send && message.age > state.round) {
-      state.round = message.age;
-      state.messages.clear();
-    }
-    if (code === EVENT_CODES.send && message.age === state.round)
-      state.messages.set(id, { from, to, fate: 'in flight' });
-    const sent = state.messages.get(id);
-    if (!sent || code === EVENT_CODES.send || sent.fate === 'news') return;
-    if (code !== EVENT_CODES.deliver) sent.fate = 'lost';
-    else sent.fate = trace.eventsOf(trace.stepOf(event)).some(({ kind }) => kind === 'note') ? 'news' : 'known';
-  },
-);
-
 export function boardOfGossip(moment: Moment): BoardView {
   const { nodes } = moment.simulator;
-  const { round, messages } = latestRound(moment);
-  const sent = [...messages.values()];
+  const { contacts, redundant } = spreadAt(moment);
   const running = nodes.filter(({ status }) => status !== 'crashed');
   const informed = running.filter(knows).length;
   const discOf = (node: Node<Rumor>): Card => {
-    const isNew = sent.some(({ to, fate }) => to === node.id && fate === 'news');
-    const look = knows(node)
-      ? remark(isNew ? 'has just heard it' : 'knows', isNew ? 'active' : 'good')
-      : remark('unaware');
+    const look = knows(node) ? remark('knows', 'good') : remark('unaware');
     return nodeCard(moment, node.id, {
       shape: 'disc',
       tone: look.tone,
       lines: node.status === 'crashed' ? [] : [look],
     });
   };
-  const score: Card = {
-    id: 'score',
-    shape: 'label',
-    title: round > 0 ? `Round ${round}` : informed > 0 ? 'The rumor starts' : 'No rumor yet',
+  const cluster: Card = {
+    id: 'cluster',
+    title: 'Cluster',
     value: remark(`${informed} of ${running.length} know`, informed === running.length ? 'good' : 'plain'),
-    lines: round > 0 ? [remark(`By round: ${growthOf(moment).join(', ')}`)] : [],
+    lines: [remark(`Redundant messages: ${redundant}`)],
+    members: nodes.map(({ id }) => idOf(id)),
+  };
+  const tree: Card = {
+    id: 'tree',
+    shape: 'label',
+    lines: [],
+    ...(contacts.length > 0
+      ? { title: 'Who told whom', tree: treeOf(moment, contacts, running.length) }
+      : { title: 'No rumor yet' }),
   };
   return boardView(moment, {
-    cards: [score, ...nodes.map(discOf)],
-    grid: { rows: [[score.id]] },
-    ring: nodes.map(({ id }) => idOf(id)),
-    arrows: sent.map(({ from, to, fate }): Arrow => {
-      const tone = ({ 'in flight': 'plain', news: 'active', known: 'plain', lost: 'bad' } as const)[fate];
-      return arrow(idOf(from), idOf(to), tone, '', fate === 'lost' || fate === 'in flight');
-    }),
-    legend:
-      'Filled nodes know the rumor. A blue arrow brought the news, a gray one was redundant, and a red one was lost.',
+    cards: [cluster, ...nodes.map(discOf), tree],
+    grid: filledGrid([1, 3.8], [[1, 'cluster', 'tree']]),
+    narrowGrid: filledGrid([1], [[1 + Math.ceil(nodes.length / NARROW_LINE), 'cluster'], [0.1], [9, 'tree']]),
+    legend: 'In each round, every node that knows the rumor tells random peers.',
   });
 }
 
-/** How many nodes had heard the rumor after each round. A node that restarts hears it again, and counts once. */
-function growthOf(moment: Moment): number[] {
-  const first = new Map<number, number>();
-  for (const { node, note } of notesUntil<Heard>(moment)) if (!first.has(node)) first.set(node, note.age);
-  const ages = [...first.values()];
-  const length = Math.min(MAX_ROUNDS, Math.max(...ages) + 1);
-  return Array.from({ length }, (_, round) => ages.filter((age) => age <= round).length);
+function treeOf({ nameOf }: Moment, contacts: readonly Contact[], running: number): Tree {
+  const heard = contacts.filter(({ isLost }) => !isLost);
+  const columns = [...new Set([...FIRST_ROUNDS, ...contacts.map(({ round }) => round)])].sort((a, b) => a - b);
+  const latest = Math.max(...contacts.map(({ round }) => round));
+  return {
+    rounds: columns.map((column) => {
+      const count = column > latest ? 0 : heard.filter(({ round }) => round <= column).length;
+      return {
+        name: column === 0 ? 'Start' : `Round ${column}`,
+        text: count === 0 ? '' : `${count} ${count === 1 ? 'knows' : 'know'}`,
+        share: count / Math.max(1, running, heard.length),
+      };
+    }),
+    branches: contacts.map(({ node, teller, round, isLost, wasDown }, place) => ({
+      ...remark(nameOf(node), isLost ? 'bad' : 'good'),
+      note: wasDown ? '✗ crashed' : isLost ? '✗ lost' : '',
+      round: columns.indexOf(round),
+      parent: contacts.slice(0, place).findIndex((each) => each.node === teller && !each.isLost),
+    })),
+  };
 }

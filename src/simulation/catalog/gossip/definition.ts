@@ -52,7 +52,16 @@ export const gossipSimulation = defineSimulation<Rumor>({
     },
     milestones: { heard: ({ age }, node) => ({ text: age === 0 ? 'rumor starts' : `${node} hears it`, tone: 'good' }) },
     routine: { messages: ['rumor'] },
-    timers: { round: { meaning: 'A node begins its next round.' } },
+    timers: {
+      round: {
+        meaning: 'A node begins its next round.',
+        fires: (node) => [
+          `${node} tells random peers`,
+          'It does so in every round, because it can’t tell who already knows.',
+          EPIDEMICS,
+        ],
+      },
+    },
   }),
   ...watchedFor<Rumor>({
     properties: [],

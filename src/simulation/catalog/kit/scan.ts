@@ -1,5 +1,6 @@
 /** Folds over the events of a run. Every frame asks, and a trace only grows, so a scan continues where it stopped. */
 import type { NodeId } from '../../../engine/sim/process.ts';
+import type { Micros } from '../../../engine/sim/time.ts';
 import {
   emptyRow,
   EVENT_CODES,
@@ -35,9 +36,9 @@ export function scanner<State>(
 /** A scanner of the notes. @param visit also gets the message that began the note's step, if one did */
 export function noteScanner<Message, Note, State>(
   initial: () => State,
-  visit: (state: State, note: Note, node: NodeId, received: Envelope<Message> | undefined) => void,
+  visit: (state: State, note: Note, node: NodeId, received: Envelope<Message> | undefined, time: Micros) => void,
 ): ReturnType<typeof scanner<State>> {
-  return scanner(initial, (state, { code, node }, event, trace) => {
+  return scanner(initial, (state, { code, node, time }, event, trace) => {
     if (code !== EVENT_CODES.note) return;
     const { kind, payload } = trace.at(trace.firstEvent(trace.stepOf(event)));
     visit(
@@ -45,6 +46,7 @@ export function noteScanner<Message, Note, State>(
       trace.at(event).payload as Note,
       node,
       kind === 'deliver' ? (payload as Envelope<Message>) : undefined,
+      time,
     );
   });
 }

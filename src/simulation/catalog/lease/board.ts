@@ -1,47 +1,82 @@
-/** Draws the clients between the lease, which runs out, and the store, above the history of their turns. */
-import type { Arrow, BoardView, Card } from '../../../shared/contract/views/board.ts';
+/** Draws a lane of time for the lock service, each client and the store, so that a pause can be seen to outlast a lease. */
+import type { BoardView, Card, Timeline } from '../../../shared/contract/views/board.ts';
 import { LeaseClient } from '../../../engine/protocols/lease/client.ts';
 import { LockService } from '../../../engine/protocols/lease/lock-service.ts';
 import type { LeaseMessage } from '../../../engine/protocols/lease/messages.ts';
 import { LOCK_SERVICE, STORE } from '../../../engine/protocols/lease/system.ts';
 import type { Node } from '../../../engine/sim/node.ts';
-import type { NodeId } from '../../../engine/sim/process.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
-import { arrow, boardView, idOf, nodeCard, shelfOf, spanning } from '../kit/views/board.ts';
-import { inOrder, logLabel } from '../kit/views/log.ts';
+import { boardView, filledGrid, idOf, nodeCard } from '../kit/views/board.ts';
 import { remark, timerOf } from '../kit/views/network.ts';
-import { historyAt, type History } from './history.ts';
+import { historyAt, type History, type State } from './history.ts';
 import { leaseParameters } from './parameters.ts';
 import { lastWrite, tokenOn } from './view.ts';
 import { LEASE_WORDS } from './words.ts';
 
 type Moment = PicturedMoment<LeaseMessage>;
 
-const SHOWN_ENTRIES = 6;
-const HISTORY = 'history';
-const [LOCK, DATA] = [idOf(LOCK_SERVICE), idOf(STORE)];
-
 export function boardOfLease(moment: Moment): BoardView {
   const clients = moment.simulator.nodes.filter(
     ({ id, kind }) => kind === 'client' && (moment.shown?.includes(id) ?? true),
   );
-  const ids = clients.map(({ id }) => idOf(id));
   const history = historyAt(moment);
+  const cards = [
+    lockCard(moment),
+    ...clients.map((client) => clientCard(moment, client, history)),
+    storeCard(moment, history),
+  ];
+  const rows = cards.flatMap(({ id }): [number, ...string[]][] => [[1], [2.4, id]]).slice(1);
   return boardView(moment, {
-    cards: [
-      lockCard(moment),
-      ...clients.map((client) => clientCard(moment, client, history)),
-      storeCard(moment, history),
-      historyCard(moment, history),
-    ],
-    grid: {
-      rows: [...(ids.length > 0 ? ids : ['.']).map((id) => [LOCK, id, DATA]), spanning(HISTORY, 3)],
-      heights: ids.map(() => 1),
-    },
-    narrowGrid: { rows: [spanning(LOCK, ids.length), ids, spanning(DATA, ids.length)] },
-    arrows: clients.flatMap(({ id }) => arrowsOf(moment, id, history)),
+    cards,
+    grid: filledGrid([1, 4.6], rows),
+    narrowGrid: filledGrid([1, 3], rows),
+    timeline: timelineOf(moment, history, cards),
+    links: clients.flatMap(({ id }) => [LOCK_SERVICE, STORE].map((server) => [idOf(id), idOf(server)])),
     messages: { words: LEASE_WORDS, labelOf },
   });
+}
+
+function timelineOf({ values, nameOf }: Moment, { from, periods, arrows }: History, cards: readonly Card[]): Timeline {
+  const { leaseDuration, workTime } = leaseParameters(values);
+  const isDrawn = (id: number): boolean => cards.some(({ node }) => node === id);
+  const expiry = cards[0]!.timer?.until ?? null;
+  return {
+    from,
+    unit: Math.max(leaseDuration, workTime),
+    bars: periods
+      .filter(({ node }) => isDrawn(node))
+      .map(({ state, until, ...period }) => ({
+        ...period,
+        until: until ?? (state.is === 'lease' ? expiry : null),
+        ...lookOf(state, nameOf),
+      })),
+    arrows: arrows.filter(({ sender, receiver }) => isDrawn(sender) && isDrawn(receiver)),
+  };
+}
+
+function lookOf(state: State, nameOf: Moment['nameOf']): Pick<Timeline['bars'][number], 'tone' | 'texts'> {
+  switch (state.is) {
+    case 'lease': {
+      const [name, token] = [nameOf(state.client), `token ${state.token}`];
+      return { tone: 'good', texts: [`${name}’s lease, ${token}`, `${name}, ${token}`, name] };
+    }
+    case 'waiting':
+      return { tone: 'plain', texts: ['waits for the lock', 'waits'] };
+    case 'working':
+      return state.isLate
+        ? { tone: 'bad', texts: ['works without a lease', 'no lease'] }
+        : { tone: 'active', texts: ['works'] };
+    case 'paused':
+      return state.isLate
+        ? { tone: 'bad', texts: ['still paused, lease is over', 'still paused', 'paused'] }
+        : { tone: 'warning', texts: ['paused'] };
+    case 'crashed':
+      return { tone: 'bad', texts: ['✗ crashed', '✗'] };
+    case 'stored':
+      return state.overwritten === undefined
+        ? { tone: 'plain', texts: [`count = ${state.count}`, String(state.count)] }
+        : { tone: 'bad', texts: [`✗ ${nameOf(state.overwritten)}’s update is lost`, '✗ lost update', '✗ lost'] };
+  }
 }
 
 function holderOf({ simulator }: Moment): LockService['state']['holder'] {
@@ -52,7 +87,7 @@ function holderOf({ simulator }: Moment): LockService['state']['holder'] {
 function lockCard(moment: Moment): Card {
   const node = moment.simulator.nodes[LOCK_SERVICE]!;
   const holder = holderOf(moment);
-  const card = (parts: Partial<Card>): Card => nodeCard(moment, LOCK_SERVICE, { shape: 'disc', ...parts });
+  const card = (parts: Partial<Card>): Card => nodeCard(moment, LOCK_SERVICE, parts);
   if (!holder) return card(node.status === 'crashed' ? {} : { value: remark('free') });
   const timer = timerOf(node, 'expiry', leaseParameters(moment.values).leaseDuration);
   if (holder.kind !== 'client') return card({ ...timer, tone: 'warning', lines: [remark('waits out old leases')] });
@@ -82,23 +117,8 @@ function clientCard(moment: Moment, { id, life, status }: Node<LeaseMessage>, { 
   return nodeCard(moment, id, {
     tone,
     value: remark(`token ${phase.token}`),
-    lines: [
-      remark(holds ? 'holds the lock' : belief, tone),
-      remark(phase.kind === 'working' ? `has read ${phase.value}` : `${phase.kind}…`),
-    ],
+    lines: [remark(holds ? 'holds the lock' : belief, tone)],
   });
-}
-
-function arrowsOf(moment: Moment, client: NodeId, { stale }: History): Arrow[] {
-  const holder = holderOf(moment);
-  return [
-    holder?.kind === 'client' && holder.client === client
-      ? arrow(LOCK, idOf(client), 'good', 'lease')
-      : arrow(idOf(client), LOCK),
-    stale?.client === client
-      ? arrow(idOf(client), DATA, 'bad', `${stale.isAccepted ? 'old' : '✗'} token ${stale.token}`, !stale.isAccepted)
-      : arrow(idOf(client), DATA),
-  ];
 }
 
 function storeCard(moment: Moment, { hasLostUpdate, increments }: History): Card {
@@ -109,17 +129,12 @@ function storeCard(moment: Moment, { hasLostUpdate, increments }: History): Card
     ...(hasLostUpdate && { tone: 'bad' }),
     lines: [
       ...(fence === undefined ? [] : [remark(`highest token: ${fence}`)]),
-      ...(hasLostUpdate ? [remark(`✗ lost update: should be ${increments.size}`, 'bad')] : []),
+      ...(hasLostUpdate ? [remark(`✗ should be ${increments.size}`, 'bad')] : []),
     ],
   });
 }
 
-function historyCard({ nameOf }: Moment, { entries }: History): Card {
-  const records = entries.slice(-SHOWN_ENTRIES).map(({ node, did, tone }) => logLabel(nameOf(node), tone, did));
-  return { id: HISTORY, title: 'History', lines: [], shelves: [shelfOf(SHOWN_ENTRIES, { records: inOrder(records) })] };
-}
-
-function labelOf(message: LeaseMessage): string {
+function labelOf(message: LeaseMessage): string | undefined {
   switch (message.type) {
     case 'request':
       return 'acquire';
@@ -130,7 +145,7 @@ function labelOf(message: LeaseMessage): string {
     case 'write':
       return `write ${message.value}, token ${message.token}`;
     case 'written':
-      return 'OK';
+      return undefined;
     case 'fenced':
       return 'rejected';
     default:

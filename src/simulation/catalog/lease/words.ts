@@ -210,7 +210,7 @@ export const LEASE_WORDS = wordsFrom<LeaseMessage, LeaseNote>({
       fields: [TOKEN, number('value', 'What is written.')],
       happens: ({ token, value }, node) => [
         `${node} writes ${value}, with token ${token}`,
-        `${node} can't tell whether the writer still holds the lease. Only a check of the token can stop a late write.`,
+        `The store can't tell whether the writer still holds the lease. Only a check of the token can stop a late write.`,
         FENCING,
       ],
     },

@@ -1,20 +1,22 @@
-/** Draws the way of orders: from the producer into a queue or a log, and through the consumers into their database. */
+/**
+ * Draws the way of orders: from the producer into a queue or a log, and through the consumers into their database. A
+ * delivery that goes wrong gets numbered steps: deliver, fail, time out, redeliver.
+ */
 import type { Arrow, BoardView, Card, Grid, Shelf } from '../../../shared/contract/views/board.ts';
-import type { Remark } from '../../../shared/contract/views/cluster.ts';
 import { Consumer } from '../../../engine/protocols/messaging/consumer.ts';
-import type { MessagingMessage, MessagingNote } from '../../../engine/protocols/messaging/messages.ts';
+import type { MessagingMessage } from '../../../engine/protocols/messaging/messages.ts';
 import { queueIn } from '../../../engine/protocols/messaging/queue.ts';
-import { placesOf, PRODUCER } from '../../../engine/protocols/messaging/system.ts';
+import { placesOf, PRODUCER, type Places } from '../../../engine/protocols/messaging/system.ts';
 import type { Node } from '../../../engine/sim/node.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
-import { deliveriesUntil } from '../kit/deliveries.ts';
-import { notesUntil } from '../kit/notes.ts';
-import { arrow, boardView, idOf, nodeCard, shelfOf, shelvesOf, spanning } from '../kit/views/board.ts';
+import { formatDuration } from '../kit/format.ts';
+import { arrow, boardView, boldArrow, idOf, nodeCard, shelfOf, shelvesOf, spanning } from '../kit/views/board.ts';
 import { logView } from '../kit/views/log.ts';
 import { remark } from '../kit/views/network.ts';
 import { deadLetterRow, partitionRows, resultsRow, unpublishedOrders } from './log.ts';
 import { messagingParameters } from './parameters.ts';
+import { deliveriesAt, type Retry } from './retry.ts';
 import { heldAt } from './view.ts';
 import { MESSAGING_WORDS } from './words.ts';
 
@@ -22,39 +24,70 @@ type Moment = PicturedMoment<MessagingMessage>;
 type Part = Node<MessagingMessage>;
 
 const PLACES = { queue: 3, log: 4, results: 2 };
+/** More consumers than this leave the timeout room for a box, but not for a disc. */
+const MAX_BESIDE_DISC = 2;
+const TIMEOUT = 'timeout';
+const CAUSES = { crashed: 'crashed', paused: 'paused', unreadable: 'can’t read it', unknown: 'no ack in time' };
 
 export function boardOfMessaging(moment: Moment): BoardView {
   const { nodes } = moment.simulator;
-  const { brokers, consumers, database } = placesOf(messagingParameters(moment.values));
+  const places = placesOf(messagingParameters(moment.values));
+  const { brokers, consumers, database } = places;
+  const { retry } = deliveriesAt(moment);
   const [from, to] = [idOf(PRODUCER), idOf(database)];
+  const timeout = timeoutCard(moment, places, retry);
   const cards = [
     producerCard(moment),
     ...brokers.map(({ kind, node }) => brokerCard(moment, nodes[node]!, kind)),
-    ...consumers.map(({ node, broker }) => consumerCard(moment, nodes[node]!, nodes[broker.node]!)),
+    ...consumers.map(({ node }) => consumerCard(moment, nodes[node]!, retry)),
+    timeout,
     nodeCard(moment, database, { shelves: resultsOf(moment, nodes[database]!) }),
   ];
-  const [brokerOfEach, workers] = [
-    consumers.map(({ broker }) => idOf(broker.node)),
-    consumers.map(({ node }) => idOf(node)),
-  ];
+  // The timeout stands among the consumers, on the way from the first two back to their broker.
+  const rows = consumers.map(({ node, broker }) => ({ broker: idOf(broker.node), worker: idOf(node) }));
+  rows.splice(1, 0, { ...rows[0]!, worker: TIMEOUT });
+  const failedBesideTimeout = consumers.slice(0, 2).filter(({ node }) => node === retry?.failed.consumer);
   const grid: Grid = {
-    rows: workers.map((worker, row) => [from, brokerOfEach[row]!, worker, to]),
-    columns: [0.9, 3, 1.3, 1.5],
-    heights: workers.map(() => 1),
+    rows: rows.map(({ broker, worker }) => [from, '.', broker, '.', worker, '.', to]),
+    columns: [0.9, 0.2, 3.3, 1.1, 1.7, 0.3, 1.7],
+    heights: rows.map(({ worker }) => (worker === TIMEOUT && timeout.shape ? 1.9 : 1)),
+    isStacked: true,
   };
   return boardView(moment, {
     cards,
     grid,
-    narrowGrid: { rows: [spanning(from, workers.length), brokerOfEach, workers, spanning(to, workers.length)] },
+    narrowGrid: {
+      rows: [
+        spanning(from, rows.length),
+        rows.map(({ broker }) => broker),
+        rows.map(({ worker }) => worker),
+        spanning(to, rows.length),
+      ],
+    },
     arrows: [
       ...brokers.map(({ node }) => arrow(from, idOf(node))),
       ...consumers.flatMap(({ node, broker }) => [
-        deliveryArrow(moment, nodes[broker.node]!, nodes[node]!),
+        deliveryArrow(moment, nodes[broker.node]!, node, retry),
         arrow(idOf(node), to),
       ]),
+      ...failedBesideTimeout.map(({ node }) => boldArrow(idOf(node), TIMEOUT, 'bad', 'no ack', true)),
+      ...(retry && !timeout.timer ? [boldArrow(TIMEOUT, idOf(retry.failed.broker), 'warning')] : []),
     ],
-    messages: { words: MESSAGING_WORDS, labelOf },
+    messages: { words: MESSAGING_WORDS, labelOf: (message) => labelOf(message, retry) },
   });
+}
+
+/** Counts down while a failed delivery's order is still reserved. */
+function timeoutCard({ simulator, values }: Moment, { brokers, consumers }: Places, retry: Retry | undefined): Card {
+  const { redeliveryTimeout } = messagingParameters(values);
+  const title = brokers.every(({ kind }) => kind === 'queue') ? 'Visibility timeout' : 'Redelivery timeout';
+  const card = { id: TIMEOUT, title, ...(consumers.length <= MAX_BESIDE_DISC && { shape: 'disc' as const }) };
+  const duration = formatDuration(redeliveryTimeout);
+  if (!retry) return { ...card, isIdle: true, lines: [remark(duration)] };
+  const timer = { from: retry.failed.sentAt, until: retry.failed.sentAt + redeliveryTimeout };
+  return !retry.again && simulator.now < timer.until
+    ? { ...card, tone: 'warning', timer, lines: [remark(`for ${retry.failed.order}`)] }
+    : { ...card, tone: 'warning', value: remark('3. expired', 'warning'), lines: [remark(`after ${duration}`)] };
 }
 
 function producerCard(moment: Moment): Card {
@@ -105,36 +138,24 @@ function queueShelf({ simulator, values, nameOf }: Moment, queue: Part): Shelf {
   };
 }
 
-/** The order that the broker has given to a consumer, and for which it has no acknowledgment. */
-function unacknowledgedBy(moment: Moment, broker: Part, consumer: NodeId): string | undefined {
-  const { nodes, now } = moment.simulator;
-  const held = heldAt(broker);
-  if (nodes[consumer]!.status === 'up')
-    return held.find(({ hold }) => hold?.consumer === consumer && hold.until > now)?.order.id;
-  // A consumer that is down stays to blame after the broker has given its order to another.
-  const last = deliveriesUntil(moment).findLast(({ to, message }) => to === consumer && message.type === 'delivery');
-  const given = last?.message.type === 'delivery' ? last.message.order.id : undefined;
-  return held.find(({ order, hold }) => order.id === given || hold?.consumer === consumer)?.order.id;
-}
-
-function consumerCard(moment: Moment, { id, life, status }: Part, broker: Part): Card {
+function consumerCard(moment: Moment, { id, life, status }: Part, retry: Retry | undefined): Card {
   const current = life instanceof Consumer ? life.state.held[0]?.order.id : undefined;
-  if (current) return nodeCard(moment, id, { tone: 'active', lines: [remark(`handling ${current}`, 'active')] });
-  const owed = unacknowledgedBy(moment, broker, id);
-  const last = notesUntil<MessagingNote>(moment).findLast(({ node }) => node === id)?.note;
-  const lineOf = (): Remark[] => {
-    if (status === 'crashed') return owed ? [remark(`no ack for ${owed}`, 'bad')] : [];
-    return [last?.note === 'failed' && last.order === owed ? remark(`✗ can’t read ${owed}`, 'bad') : remark('idle')];
-  };
-  return nodeCard(moment, id, { lines: lineOf() });
+  const lines = current ? [remark(`handling ${current}`, 'active')] : [];
+  if (retry?.failed.consumer !== id)
+    return nodeCard(moment, id, current ? { tone: 'active', lines } : life ? { lines: [remark('idle')] } : {});
+  const card = nodeCard(moment, id, { value: remark(`2. ${CAUSES[retry.cause]}`, 'bad'), lines });
+  // The step already names the fault.
+  return status === retry.cause ? { ...card, lines: [remark(`while handling ${retry.failed.order}`)] } : card;
 }
 
-function deliveryArrow(moment: Moment, broker: Part, { id, status }: Part): Arrow {
-  const owed = unacknowledgedBy(moment, broker, id);
-  if (!owed) return arrow(idOf(broker.id), idOf(id));
-  return status === 'up'
-    ? arrow(idOf(broker.id), idOf(id), 'active')
-    : arrow(idOf(broker.id), idOf(id), 'bad', `${owed}: no ack`, true);
+function deliveryArrow({ simulator }: Moment, broker: Part, consumer: NodeId, retry: Retry | undefined): Arrow {
+  const ends = [idOf(broker.id), idOf(consumer)] as const;
+  const isAgain = retry?.again?.consumer === consumer;
+  if (retry?.failed.consumer === consumer)
+    return boldArrow(...ends, 'warning', `${isAgain ? '1. and 4.' : '1.'} deliver ${retry.failed.order}`);
+  if (isAgain) return boldArrow(...ends, 'active', `4. redeliver ${retry.failed.order}`);
+  const isHeld = heldAt(broker).some(({ hold }) => hold?.consumer === consumer && hold.until > simulator.now);
+  return arrow(...ends, isHeld ? 'active' : 'plain');
 }
 
 /** The latest results, in two lines. */
@@ -146,12 +167,14 @@ function resultsOf(moment: Moment, database: Part): Shelf[] {
   return shelvesOf(logView({ rows, width: PLACES.results }));
 }
 
-function labelOf(message: MessagingMessage): string | undefined {
+function labelOf(message: MessagingMessage, retry: Retry | undefined): string | undefined {
   switch (message.type) {
     case 'publish':
       return message.order.id;
     case 'delivery':
-      return message.attempt > 1 ? `${message.order.id} again` : message.order.id;
+      if (message.receipt === retry?.failed.receipt) return `1. deliver ${message.order.id}`;
+      if (message.attempt === 1) return message.order.id;
+      return `${message.receipt === retry?.again?.receipt ? '4. ' : ''}redeliver ${message.order.id}`;
     case 'acknowledge':
       return `ack ${message.order}`;
     case 'result':

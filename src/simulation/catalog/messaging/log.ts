@@ -39,7 +39,7 @@ export function partitionRows(moment: Moment, log: Part): LogRow[] {
     const boxes = orders.map((order, offset): Box => {
       const failed = failures.filter((id) => id === order.id).length;
       if (isDeadLetter(log, order)) return { ...logLabel(order.id, 'bad', 'skipped'), state: 'void' };
-      if (failed > 0) return logLabel(`✗ ${order.id}`, 'bad', `unreadable, failed ${failed}×`);
+      if (failed > 0) return logLabel(`✗ ${order.id}`, 'bad', `failed ${failed}×`);
       return offset < done ? logLabel(order.id, 'plain', 'read') : logLabel(order.id, 'active');
     });
     const isBlocked = boxes[done]?.tone === 'bad';

@@ -116,8 +116,8 @@ export const MESSAGING_WORDS = wordsFrom<MessagingMessage, MessagingNote>({
       meaning: 'A broker redelivers an order.',
       fields: [ORDER, number('attempt', 'How often it was delivered, this time included.')],
       happens: ({ order, attempt }, node) => [
-        `${node} redelivers ${order} (${attempt})`,
-        'No consumer acknowledged it in time. The consumer may be slow, or may have crashed before the work or after it: from here, all of these look the same.',
+        `${node} redelivers ${order}, in attempt ${attempt}`,
+        'No acknowledgment came in time. The broker can’t tell whether the consumer is slow, or crashed before or after the work.',
         SEMANTICS,
       ],
     },

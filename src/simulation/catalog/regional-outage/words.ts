@@ -119,7 +119,9 @@ export const OUTAGE_WORDS = wordsFrom<OutageMessage, OutageNote>({
       fields: [number('plan', 'Its plan.'), number('current', 'The plan in use.')],
       happens: ({ plan, current }, node) => [
         `${node} starts to apply plan ${plan}`,
-        `${current ? `Plan ${current} is in use, and plan ${plan} is newer` : 'No plan is in use'}. ${node} won’t check that again.`,
+        current
+          ? `Plan ${current} is in use, and plan ${plan} is newer. ${node} won’t check that again.`
+          : 'The DNS record is empty. The write will fail, because a new plan can only replace an existing one.',
         DYNAMODB,
       ],
     },

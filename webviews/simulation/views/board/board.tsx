@@ -9,9 +9,11 @@ import { Capsules, headOf, pathOf, Wires } from '../network/wires.tsx';
 import type { ViewProps } from '../props.ts';
 import { useSize } from '../size.ts';
 import { Touchable, type Touch } from '../touch.tsx';
-import { CardGrid, CardRing } from './cards.tsx';
+import { CardGrid } from './cards.tsx';
 import { linesOf, type Outline } from './lines.ts';
 import { boardMenu } from './menus.ts';
+import { layOutTimeline } from './timeline-layout.ts';
+import { TimelineLanes } from './timeline.tsx';
 
 const NARROWEST_WIDE = 580;
 /** Arrows that run sideways need room for their labels. */
@@ -35,18 +37,20 @@ export function Board({
     const observer = new ResizeObserver(() => setOutlines((before) => sharing(before, outlinesIn(frame.current!))));
     for (const card of frame.current!.querySelectorAll('[data-card]')) observer.observe(card);
     return () => observer.disconnect();
-  }, [view.cards, view.grid, view.narrowGrid, view.ring, size]);
+  }, [view.cards, view.grid, view.narrowGrid, size]);
   useClock(time, (now) => frame.current?.toggleAttribute('data-between-steps', now > view.time), [view.time]);
   const isNarrow = size.width < NARROWEST_WIDE;
   const isCramped = isNarrow || (view.grid.isSideways && size.width < NARROWEST_SIDEWAYS);
   const grid = (isCramped && view.narrowGrid) || view.grid;
-  const { routes, arrows } = linesOf({ ...view, grid }, new Map(outlines), size, measure);
+  const places = new Map(outlines);
+  const timeline = view.timeline && layOutTimeline(view, view.timeline, places, size, measure);
+  const { routes, arrows } = timeline ?? linesOf({ ...view, grid }, places, size, measure);
   return (
     <Touchable label={label} touch={touch && { ...touch, menuOf: (target) => boardMenu(target, view, touch) }}>
       <div class="network board" data-narrow={isNarrow || undefined}>
         <div ref={frame} class="board-frame">
           <CardGrid grid={grid} cards={view.cards} time={time} />
-          {view.ring && <CardRing ids={view.ring} cards={view.cards} time={time} />}
+          {timeline && <TimelineLanes layout={timeline} time={time} />}
           <svg class="network-lines">
             {arrows.map(({ arrow: { tone, isDashed, isBold }, isCovered, ...line }, place) => (
               <g

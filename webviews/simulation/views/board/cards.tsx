@@ -1,4 +1,4 @@
-/** The board's cards, in a grid or a ring, and the rows of records in them. */
+/** The board's cards, in a grid, and the rows of records in them. */
 import type { ReadonlySignal } from '@preact/signals';
 import { useRef } from 'preact/hooks';
 import type { Card, Grid, KeyRange, Shelf } from '../../../../src/shared/contract/views/board.ts';
@@ -6,14 +6,15 @@ import { useClock } from '../clock.ts';
 import { TimerArc } from '../network/node.tsx';
 import { ThresholdChart } from './chart.tsx';
 import { MetricGraph } from './graph.tsx';
+import { RoundTree } from './tree.tsx';
 
 interface Shared {
   readonly cards: readonly Card[];
   readonly time: ReadonlySignal<number>;
 }
 
-/** More discs than this only fit in a ring if they are small. */
-const MAX_LARGE_DISCS = 20;
+/** More members than this only fit in their card if they are small. */
+const MAX_LARGE_MEMBERS = 15;
 
 export function CardGrid({
   grid: { rows, columns, heights, isDense, isStacked, isFilled, isSideways },
@@ -47,28 +48,14 @@ export function CardGrid({
 
 const areaOf = ({ id, covers }: Card): string => covers?.map((corner) => `${corner} / ${corner}`).join(' / ') ?? id;
 
-export function CardRing({ ids, cards, time }: Shared & { readonly ids: readonly string[] }) {
-  return (
-    <div class="board-ring" data-crowded={ids.length > MAX_LARGE_DISCS || undefined}>
-      {ids.map((id, position) => {
-        const angle = (2 * Math.PI * position) / ids.length;
-        const place = { left: `${50 + 50 * Math.sin(angle)}%`, top: `${50 - 50 * Math.cos(angle)}%` };
-        return (
-          <CardBox key={id} card={cards.find((card) => card.id === id)!} place={place} cards={cards} time={time} />
-        );
-      })}
-    </div>
-  );
-}
-
 function CardBox({
   card,
   place,
   cards,
   time,
-}: Shared & { readonly card: Card; readonly place: Record<string, string> }) {
+}: Shared & { readonly card: Card; readonly place?: Record<string, string> }) {
   const { id, title, node, zone, shape, covers, tone = 'plain', isIdle } = card;
-  const { value, lines, timer, shelves, range, chart, graph, grid } = card;
+  const { value, lines, timer, shelves, range, chart, graph, tree, grid, members } = card;
   return (
     <div
       class="board-card"
@@ -80,7 +67,7 @@ function CardBox({
       data-frame={covers && ''}
       data-tone={tone}
       data-idle={isIdle || undefined}
-      data-holds={Boolean(shelves ?? chart ?? graph ?? grid) || undefined}
+      data-holds={Boolean(shelves ?? chart ?? graph ?? tree ?? grid ?? members) || undefined}
     >
       <div class="board-head" style={covers && { gridArea: id }} data-card={covers && `${id} title`}>
         <strong>{title}</strong>
@@ -93,12 +80,20 @@ function CardBox({
         {timer && <Countdown timer={timer} time={time} />}
       </div>
       {grid && <CardGrid grid={grid} cards={cards} time={time} />}
+      {members && (
+        <div class="board-members" data-crowded={members.length > MAX_LARGE_MEMBERS || undefined}>
+          {cards.map(
+            (each) => members.includes(each.id) && <CardBox key={each.id} card={each} cards={cards} time={time} />,
+          )}
+        </div>
+      )}
       {shelves?.map((shelf, position) => (
         <ShelfRow key={position} shelf={shelf} time={time} />
       ))}
       {range && <RangeBar range={range} />}
       {chart && <ThresholdChart chart={chart} />}
       {graph && <MetricGraph graph={graph} />}
+      {tree && <RoundTree tree={tree} />}
     </div>
   );
 }

@@ -9,7 +9,7 @@ export interface Outline extends Box {
 }
 
 export interface DrawnArrow extends Line {
-  readonly arrow: Arrow;
+  readonly arrow: Omit<Arrow, 'from' | 'to'>;
   readonly label: Box | null;
   /** Whether a message has just arrived on its way, and hides it until the clock moves on. */
   readonly isCovered: boolean;
@@ -25,7 +25,7 @@ const SIDEWAYS_LANE = -13;
 /** On a shorter arrow, a bold label would hide that the line is dashed. */
 const SHORTEST_LABELED = 44;
 const ARC_DEPTH = 44;
-const BOLD_PADDING = 18;
+export const BOLD_PADDING = 18;
 /** Cards that face each other for this long are joined by a horizontal or vertical line. */
 const LEAST_FACING = 36;
 
@@ -45,7 +45,8 @@ export function linesOf(
   const grounds = new Set(
     cards.flatMap(({ id, covers, grid, shape }) => (covers || (grid?.isFilled && shape !== 'group') ? id : [])),
   );
-  const taken: Box[] = [...outlines].flatMap(([id, outline]) => (grounds.has(id) ? [] : outline));
+  const holders = new Set(cards.flatMap(({ id, members }) => (members ? id : [])));
+  const taken: Box[] = [...outlines].flatMap(([id, outline]) => (grounds.has(id) || holders.has(id) ? [] : outline));
   const frames = new Set(cards.flatMap(({ id, covers }) => (covers ? id : [])));
   const solid = [...outlines].flatMap(([id, outline]) => (frames.has(id) ? [] : outline));
   const line = (from: string, to: string, aside: number): Line => {

@@ -1,10 +1,14 @@
-/** What the board adds to a node's menu: cutting each link that it draws. */
+/** What the board adds to a node's menu: cutting each of the node's links. */
 import type { BoardView } from '../../../../src/shared/contract/views/board.ts';
 import { cutLink, lazyMenu } from '../menu-parts.ts';
 import type { Target, TargetMenu } from '../targets.ts';
 import type { Touch } from '../touch.tsx';
 
-export function boardMenu(target: Target, { cards, arrows }: BoardView, touch: Touch): TargetMenu | undefined {
+export function boardMenu(
+  target: Target,
+  { cards, arrows, links = [] }: BoardView,
+  touch: Touch,
+): TargetMenu | undefined {
   const { faults } = touch;
   const menu = touch.menuOf(target);
   if (!menu || !faults || target.kind !== 'node') return menu;
@@ -13,9 +17,11 @@ export function boardMenu(target: Target, { cards, arrows }: BoardView, touch: T
       const card = cards.find((each) => each.id === id);
       return card?.node ?? card?.partOf;
     };
-    const links = arrows.map(({ from, to }) => [nodeOf(from), nodeOf(to)]).filter((ends) => ends.includes(target.id));
+    const own = [...arrows.map(({ from, to }) => [from, to]), ...links]
+      .map((ends) => ends.map(nodeOf))
+      .filter((ends) => ends.includes(target.id));
     const cuts = cards.flatMap(({ node, title }) =>
-      node !== undefined && node !== target.id && links.some((ends) => ends.includes(node))
+      node !== undefined && node !== target.id && own.some((ends) => ends.includes(node))
         ? cutLink(target.id, node, title, faults)
         : [],
     );

@@ -1,11 +1,20 @@
-import type { BoardView, Card, Graph, KeyRange, Shelf } from '../../../../src/shared/contract/views/board.ts';
+import type {
+  BoardView,
+  Card,
+  Graph,
+  KeyRange,
+  Shelf,
+  Timeline,
+  Tree,
+} from '../../../../src/shared/contract/views/board.ts';
 import { formatValue } from '../../elements/values.ts';
 
 /** The board view in words. Routine messages and arrows without a label are left out. */
-export function describeBoard({ cards, arrows, flights, legend }: BoardView): readonly string[] {
+export function describeBoard({ cards, timeline, arrows, flights, legend }: BoardView): readonly string[] {
   const titleOf = (key: string | number): string => cards.find(({ id, node }) => id === key || node === key)!.title;
   return [
     ...cards.map(describeCard),
+    ...(timeline ? describeTimeline(timeline, titleOf) : []),
     ...(cards.some(({ graph }) => graph) ? [legend] : []),
     ...arrows.flatMap(({ from, to, text, tone }) =>
       text && tone !== 'plain' ? `${titleOf(from)} to ${titleOf(to)}: ${text}` : [],
@@ -30,17 +39,46 @@ export function describeCells({ cards, grid }: BoardView): readonly string[] {
   return [...new Set(lines)];
 }
 
+function describeTimeline({ bars, arrows }: Timeline, titleOf: (node: number) => string): string[] {
+  const lanes = [...new Set(bars.map(({ node }) => node))].toSorted((one, other) => one - other);
+  const told = arrows.flatMap(({ sender, receiver, text, tone }) =>
+    tone === 'plain' ? [] : `${titleOf(sender)} to ${titleOf(receiver)}: ${text}`,
+  );
+  return [
+    ...lanes.map(
+      (lane) =>
+        `${titleOf(lane)} over time: ${bars.flatMap(({ node, texts }) => (node === lane ? texts[0]! : [])).join(' → ')}`,
+    ),
+    ...(told.length > 0 ? [`In order: ${told.join('; ')}`] : []),
+  ];
+}
+
+function describeTree({ rounds, branches }: Tree): string[] {
+  return rounds.flatMap(({ name, text }, column) => {
+    const told = branches
+      .filter(({ round }) => round === column)
+      .map((branch) => joined([branches[branch.parent]?.text, joined([branch.text, branch.note], ' ')], ' → '));
+    return told.length > 0 ? `${name}: ${text} (${told.join(', ')})` : [];
+  });
+}
+
 function describeRange({ from, until, keys }: KeyRange): string {
   return joined([`hashes ${100 * from}–${100 * until}%`, ...keys.map(({ name }) => `key ${name}`)], ', ');
 }
 
-function describeCard({ title, value, lines, shelves = [], range, chart, graph }: Card): string {
+function describeCard({ title, value, lines, shelves = [], range, chart, graph, tree }: Card): string {
   const remarks = [value, ...lines, ...(chart?.bands ?? []), chart?.crossing].map((each) => each?.text);
   return joined(
     [
       title,
       joined(
-        [...remarks, ...shelves.map(describeShelf), range && describeRange(range), graph && describeGraph(graph)],
+        [
+          ...remarks,
+          ...shelves.map(describeShelf),
+          range && describeRange(range),
+          graph && describeGraph(graph),
+          ...(tree ? describeTree(tree) : []),
+        ],
         '; ',
       ),
     ],

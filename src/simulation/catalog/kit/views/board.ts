@@ -8,7 +8,9 @@ import { faultOf, logView } from './log.ts';
 import { flightsAt, remark, type NetworkOptions } from './network.ts';
 
 export interface BoardSketch<Message>
-  extends Pick<BoardView, 'cards' | 'grid' | 'narrowGrid' | 'ring'>, Partial<Pick<BoardView, 'arrows' | 'legend'>> {
+  extends
+    Pick<BoardView, 'cards' | 'grid' | 'narrowGrid' | 'timeline' | 'links'>,
+    Partial<Pick<BoardView, 'arrows' | 'legend'>> {
   /** Left out if no messages are drawn. */
   readonly messages?: Pick<NetworkOptions<Message>, 'words' | 'labelOf' | 'isRefusal'>;
 }

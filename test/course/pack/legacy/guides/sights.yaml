@@ -28,7 +28,7 @@ taken-and-given-back:
 side-by-side:
   "Watch the lanes": "log: 6 in the log; queue: 1 in the queue"
   "Crash one consumer of each": "c1: working on C1; c3: working on C1"
-  "Who takes over": "queue redelivers C1 (2)"
+  "Who takes over": "queue redelivers C1, in attempt 2"
 
 one-ballot:
   "Nobody does anything": "p1: idle; a1: nothing promised; a2: nothing promised; a3: nothing promised"

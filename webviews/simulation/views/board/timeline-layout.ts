@@ -1,0 +1,129 @@
+/** Places a timeline's bars, arrows and messages in the lanes beside the cards. */
+import type { BoardView, Timeline } from '../../../../src/shared/contract/views/board.ts';
+import type { Measure } from '../measure.ts';
+import { centerOf, type Box, type Size } from '../network/geometry.ts';
+import { freePlace, routesAlong, type Line, type Route } from '../network/routes.ts';
+import { BOLD_PADDING, type DrawnArrow } from './lines.ts';
+
+export interface Scale {
+  /** The position of a time, from 0 to 1. */
+  readonly at: (time: number) => number;
+  /** The stretches that are shortened. */
+  readonly breaks: readonly { readonly at: number; readonly duration: number }[];
+}
+
+export interface DrawnBar extends Box {
+  readonly tone: Timeline['bars'][number]['tone'];
+  readonly text: string;
+  readonly isOpen: boolean;
+  /** Set if the text follows the bar, in the part of the lane that is still empty. */
+  readonly isTextAfter: boolean;
+}
+
+export interface TimelineLayout {
+  readonly left: number;
+  readonly width: number;
+  /** The middle of each lane. */
+  readonly lanes: readonly number[];
+  readonly scale: Scale;
+  readonly bars: readonly DrawnBar[];
+  readonly arrows: readonly DrawnArrow[];
+  readonly routes: readonly Route[];
+}
+
+const BAR_HEIGHT = 32;
+const CARD_GAP = 12;
+/** In units: the shortest timeline, the room that it keeps after the present, and the steps in which it grows. */
+const [LEAST, AHEAD, GROWTH] = [3, 0.6, 0.5];
+/** Bars and bold arrows have larger or heavier type than what is measured. */
+const WIDER = 1.16;
+
+/** Linear, except that a learner's long wait doesn't squeeze what came before it. */
+export function scaleOf({ from, unit, bars, arrows }: Timeline, now: number): Scale {
+  const ends = [...bars, ...arrows].flatMap((each) => [each.from, each.until ?? now]);
+  const times = [...new Set([from, now, ...ends])].filter((at) => at >= from && at <= now).sort((a, b) => a - b);
+  const gaps = times.slice(1).map((until, place) => ({ start: times[place]!, duration: until - times[place]! }));
+  const long = gaps.filter(({ duration }) => duration > unit);
+  const unitsUntil = (time: number): number =>
+    long.reduce(
+      (units, { start, duration }) => units - (clamp((time - start) / duration) * (duration - unit)) / unit,
+      (time - from) / unit,
+    );
+  const extent = Math.max(LEAST, GROWTH * Math.ceil((unitsUntil(now) + AHEAD) / GROWTH));
+  const at = (time: number): number => clamp(unitsUntil(time) / extent);
+  return { at, breaks: long.map(({ start, duration }) => ({ at: at(start + duration / 2), duration })) };
+}
+
+const clamp = (share: number): number => Math.max(0, Math.min(1, share));
+
+/** Undefined until the cards have been measured. */
+export function layOutTimeline(
+  { time, cards, arrows: cuts, flights }: BoardView,
+  timeline: Timeline,
+  outlines: ReadonlyMap<string, Box>,
+  room: Size,
+  measure: Measure,
+): TimelineLayout | undefined {
+  if (!cards.every(({ id }) => outlines.has(id))) return undefined;
+  const heads = cards.map(({ id }) => outlines.get(id)!);
+  const left = heads[0]!.x + heads[0]!.width + CARD_GAP;
+  const width = room.width - left;
+  const lanes = heads.map((head) => centerOf(head).y);
+  const laneOf = (key: number | string): number =>
+    lanes[cards.findIndex(({ id, node }) => key === id || key === node)]!;
+  const scale = scaleOf(timeline, time);
+  const xOf = (at: number): number => left + width * scale.at(at);
+  const between = (from: number, to: number, x: number, endX: number): Line => {
+    const edge = (Math.sign(to - from) * BAR_HEIGHT) / 2;
+    return { start: { x, y: from + edge }, end: { x: endX, y: to - edge } };
+  };
+
+  const bars = timeline.bars.map(({ node, from, until, tone, texts }): DrawnBar => {
+    const [x, end] = [xOf(from), xOf(until ?? time)];
+    const fitting = (length: number): string | undefined => texts.find((text) => WIDER * measure(text) + 6 <= length);
+    const inside = fitting(end - x);
+    const after = until === null && inside === undefined ? fitting(room.width - end) : undefined;
+    const box = { x, y: laneOf(node) - BAR_HEIGHT / 2, width: end - x, height: BAR_HEIGHT };
+    return { ...box, tone, text: inside ?? after ?? '', isOpen: until === null, isTextAfter: after !== undefined };
+  });
+
+  // Labels stay between the lanes.
+  const taken: Box[] = [...heads, ...lanes.map((y) => ({ x: left, y: y - BAR_HEIGHT / 2, width, height: BAR_HEIGHT }))];
+  const labeled = (line: Line, arrow: DrawnArrow['arrow']): DrawnArrow => {
+    const length = measure(arrow.text) + (arrow.isBold ? BOLD_PADDING : 6);
+    const beside = (line.end.y > line.start.y ? 1 : -1) * (length / 2 + 6);
+    const asides = arrow.isBold ? [0, beside, -beside] : [-beside, beside];
+    const label = arrow.text ? freePlace(line, length, asides, taken, room) : null;
+    if (label) taken.push(label);
+    return { ...line, arrow, label, isCovered: false };
+  };
+  const arrows = [
+    ...cuts.map((cut, place) => {
+      const x = room.width - 24 * (place + 1);
+      return labeled(between(laneOf(cut.from), laneOf(cut.to), x, x), cut);
+    }),
+    ...timeline.arrows
+      .toSorted((one, other) => Number(one.tone === 'plain') - Number(other.tone === 'plain'))
+      .map(({ sender, receiver, from, until, text, tone }) =>
+        labeled(between(laneOf(sender), laneOf(receiver), xOf(from), xOf(until)), {
+          text,
+          tone,
+          isDashed: from === until,
+          ...(tone !== 'plain' && { isBold: true }),
+        }),
+      ),
+  ];
+  const routes = routesAlong(
+    flights.filter(
+      (flight) =>
+        flight.fate !== 'arrived' ||
+        !timeline.arrows.some(({ sender, from }) => sender === flight.from && from === flight.sentAt),
+    ),
+    ({ from, to, sentAt, arrivesAt }) => between(laneOf(from), laneOf(to), xOf(sentAt), xOf(arrivesAt)),
+    taken,
+    [],
+    room,
+    measure,
+  );
+  return { left, width, lanes, scale, bars, arrows, routes };
+}

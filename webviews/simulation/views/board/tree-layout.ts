@@ -1,0 +1,14 @@
+/** Arranges a tree's branches in rows. */
+import type { Tree } from '../../../../src/shared/contract/views/board.ts';
+
+/** Gives each leaf a row, and centers a parent on its children. No two lines can cross then. */
+export function rowsOf(branches: Tree['branches']): { readonly rows: readonly number[]; readonly count: number } {
+  const rows: number[] = [];
+  let count = 0;
+  const place = (branch: number): number => {
+    const own = branches.flatMap(({ parent }, child) => (parent === branch ? place(child) : []));
+    return (rows[branch] = own.length === 0 ? count++ : (own[0]! + own.at(-1)!) / 2);
+  };
+  for (const [branch, { parent }] of branches.entries()) if (parent < 0) place(branch);
+  return { rows, count };
+}
