@@ -6,6 +6,8 @@ import { createSession } from '../../harness/sessions.ts';
 
 const DIVERGED = new URL('../../../exercises/core/simulators/raft/diverged.dsim', import.meta.url);
 
+const STEADY = { latencyMin: 60_000, latencyMax: 60_000 };
+
 const command = (node, text) => ({ kind: 'command', node, command: text });
 
 /** Each yields the moments that its picture has to make plain, with a title. */
@@ -53,6 +55,24 @@ const STORIES = {
     await session.act(command(second.id, 'sushi'));
     yield ['The second proposer drops its value', await networkWhen(session, /must adopt/)];
   },
+  async *'paxos-overlap'() {
+    const [P1, P2, A1, A3] = [0, 1, 2, 4];
+    const session = createSession('paxos', { learners: 0, wishes: 0 });
+    await session.act({ kind: 'crash', node: A3 });
+    await session.act(command(P1, 'pizza'));
+    await networkWhen(session, /is chosen/);
+    await session.act({ kind: 'restart', node: A3 });
+    await session.act({ kind: 'crash', node: A1 });
+    await session.act(command(P2, 'sushi'));
+    yield ['One acceptor is in both majorities', await networkWhen(session, /must adopt/)];
+  },
+  async *'paxos-overtaken'() {
+    const session = createSession('paxos', { learners: 0, wishes: 0, ...STEADY });
+    await session.act(command(0, 'pizza'));
+    await networkWhen(session, /promises ballot 1/);
+    await session.act(command(1, 'sushi'));
+    yield ['A higher ballot got there first', await networkWhen(session, /refuses ballot 1/)];
+  },
   async *'multi-paxos'() {
     const CLIENT = 3;
     const session = createSession('multi-paxos', { nodes: 3, clients: 2 });
@@ -63,6 +83,8 @@ const STORIES = {
       await session.act({ kind: 'drop', message: id });
     await session.act(command(CLIENT + 1, 'set y 2'));
     yield ['Slot 2 is chosen before slot 1', await networkWhen(session, /chosen in slot 2/)];
+    await session.act({ kind: 'crash', node: 0 });
+    yield ['The next leader adopts slot 2, and fills slot 1', await networkWhen(session, /leads in ballot/)];
   },
   async *'two-phase-commit'() {
     const session = createSession('two-phase-commit', { coordinators: 2 });
@@ -85,6 +107,16 @@ const STORIES = {
     await session.act({ kind: 'crash', node: 0 });
     yield ['A participant decides without the coordinator', await networkWhen(session, /aborts T1/)];
   },
+  async *'three-phase-commit-precommitted'() {
+    const session = createSession('three-phase-commit');
+    await session.seek({ time: 1000 });
+    await session.act(command(0, 'T1'));
+    await networkWhen(session, /p\d precommits T1/);
+    await session.act({ kind: 'crash', node: 0 });
+    yield ['The survivors commit', await networkWhen(session, /p\d commits T1/)];
+    await session.act({ kind: 'restart', node: 0 });
+    yield ['The table is back with the coordinator', await networkWhen(session, /commits T1/)];
+  },
   async *'paxos-commit'() {
     const session = createSession('paxos-commit');
     await session.seek({ time: 1000 });
@@ -92,6 +124,16 @@ const STORIES = {
     await networkWhen(session, /accepts/);
     await session.act({ kind: 'crash', node: 0 });
     yield ['Another server finishes the transaction', await networkWhen(session, /(commits|aborts) T1/)];
+  },
+  async *'commit-over-groups'() {
+    const B1 = 3;
+    const session = createSession('commit-over-groups', { groups: 2, latencyMin: 20_000, latencyMax: 20_000 });
+    await session.seek({ time: 800_000 });
+    await session.act(command(0, 'T1'));
+    await networkWhen(session, /b1 learns that group b has prepared/);
+    await session.act({ kind: 'crash', node: B1 });
+    yield ['The new leader inherits the vote', await networkWhen(session, /leads group b/)];
+    yield ['It learns the decision', await networkWhen(session, /b\d commits T1/)];
   },
 };
 

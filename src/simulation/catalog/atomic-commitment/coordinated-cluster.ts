@@ -34,6 +34,8 @@ interface CoordinatedOptions<Message> extends Pick<NetworkOptions<Message>, 'wor
   readonly hasPrecommit?: true;
   /** Whether a coordinator that restarts without a commit record answers abort. */
   readonly presumesAbort?: boolean;
+  /** The participant that has taken the coordinator's place, if one has. */
+  successorOf?(subject: Subject): number | undefined;
   /** How a transaction goes on after its coordinator's crash, if it does. */
   recoveryOf?(subject: Subject): Reasoning | undefined;
   isBlocked(participant: Node<Message>, transaction: TransactionId): boolean;
@@ -75,8 +77,11 @@ export function coordinatedCluster<Message extends CommitMessage>(
       tiers[1].map(({ id }) => id),
       subject.transaction,
     ) > 0;
+  const successor = subject && options.successorOf?.(subject);
   return networkView<Message>(moment, {
     words,
+    isObsolete: ({ to, message }) =>
+      message.type === 'decision' && to < coordinators && nodes[to]!.status === 'crashed',
     labelOf: (message) => labelOf(message, coordinators > 1),
     describeNode: (node) =>
       node.id < coordinators
@@ -86,7 +91,10 @@ export function coordinatedCluster<Message extends CommitMessage>(
             options.presumesAbort ?? false,
             moment,
           )
-        : describeParticipant(node, subject, (transaction) => options.isBlocked(node, transaction)),
+        : {
+            ...describeParticipant(node, subject, (transaction) => options.isBlocked(node, transaction)),
+            ...(node.id === successor && { detail: '★ leads', rank: 'leader', hue: 2 }),
+          },
     tiers: tiers.map((tier) => tier.map(({ id }) => id)),
     table: recordTable(
       subject,

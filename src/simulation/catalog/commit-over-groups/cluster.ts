@@ -1,6 +1,6 @@
 /** Shows each Raft group in a frame, with two-phase commit between the leaders, beside the records that they replicate. */
-import type { NetworkView, Reasoning, TableRow } from '../../../shared/contract/views/network.ts';
-import { isInDoubt, ledgerOf, NO_STANDING, type Standing } from '../../../engine/protocols/atomic-commitment/ledger.ts';
+import type { Flight, NetworkView, TableRow } from '../../../shared/contract/views/network.ts';
+import { isInDoubt, NO_STANDING, type Standing } from '../../../engine/protocols/atomic-commitment/ledger.ts';
 import { groupName, groupOf, groupsOf, membersOf } from '../../../engine/protocols/commit-over-groups/layout.ts';
 import { GroupMember } from '../../../engine/protocols/commit-over-groups/member.ts';
 import { recordIn, type GroupMessage, type GroupNote } from '../../../engine/protocols/commit-over-groups/messages.ts';
@@ -9,7 +9,6 @@ import type { Node } from '../../../engine/sim/node.ts';
 import {
   heardBy,
   outcomeOf,
-  recordCells,
   recordTable,
   subjectOf,
   tallyOfVotes,
@@ -18,6 +17,7 @@ import {
 import type { PicturedMoment } from '../kit/definition.ts';
 import { notesUntil } from '../kit/notes.ts';
 import { networkView, remark, timerOf, type NodeLook } from '../kit/views/network.ts';
+import { failoverOf, loggedBy } from './failover.ts';
 import { groupParameters } from './parameters.ts';
 import { GROUP_WORDS } from './words.ts';
 
@@ -25,9 +25,6 @@ type Moment = PicturedMoment<GroupMessage>;
 type Member = Node<GroupMessage>;
 
 const isLeader = ({ life }: Member): boolean => life instanceof GroupMember && life.raft.state.role === 'leader';
-
-const entriesOf = ({ disk: { log } }: Member): Entry[] =>
-  Array.from({ length: log.length - log.start }, (_, offset) => log.at(log.start + offset) as Entry);
 
 const after = (state: string | undefined): string => (state ? `: ${state}` : '');
 
@@ -53,57 +50,44 @@ export function groupsCluster(moment: Moment): NetworkView {
     if (!subject?.participants.includes(group)) return '';
     return `participant${after(isInDoubt(standing) ? 'in doubt' : outcomeOf(standing)?.text)}`;
   };
-  const rowOf = (member: Member): TableRow => {
-    const { id } = member;
-    const records = entriesOf(member).map(recordIn);
-    const standing = (subject && ledgerOf(records).get(subject.transaction)) ?? NO_STANDING;
-    return { name: nameOf(id), node: id, cells: recordCells(standing).map((cell) => (cell?.isOpen ? null : cell)) };
-  };
-  return networkView(moment, {
+  const rowOf = (member: Member): TableRow => ({
+    name: nameOf(member.id),
+    node: member.id,
+    cells: loggedBy(member, subject?.transaction),
+  });
+  const view = networkView(moment, {
     words: GROUP_WORDS,
     describeNode: (node) => describeMember(node, groupOf(node.id, layout), subject, moment),
-    labelOf: (message, { to }) => labelOf(message, nodes[to]!),
+    labelOf,
     isMinor: ({ type }) => type === 'AppendEntriesReply',
+    isObsolete: ({ to, message }) => isRedundant(message, nodes[to]!),
     groups: groupsOf(layout).map((group) => ({
       name: `Group ${groupName(group)}`,
       note: noteOn(group),
       nodes: [...membersOf(group, layout)],
     })),
     table: recordTable(subject, ['Vote', 'Decision'], nodes.map(rowOf)),
-    reasoning: subject && failoverOf(subject, standingOf, moment),
+    reasoning: subject && failoverOf(subject, moment),
   });
+  // The arrow to a group's leader stands for the copies that its followers ignore.
+  const isSpareCopy = ({ from, to, weight }: Flight): boolean =>
+    weight === 'routine' &&
+    groupOf(from, layout) !== groupOf(to, layout) &&
+    membersOf(groupOf(to, layout), layout).some((id) => id !== to && isLeader(nodes[id]!));
+  return { ...view, flights: view.flights.filter((flight) => !isSpareCopy(flight)) };
 }
 
-/** A group that has elected a leader since the transaction began, and what that leader found in the group's log. */
-function failoverOf(
-  { transaction, began }: Subject,
-  standingOf: (group: number) => Standing,
-  moment: Moment,
-): Reasoning | undefined {
-  const layout = groupParameters(moment.values);
-  const notes = notesUntil<GroupNote>(moment);
-  const election = notes.findLast(({ event, note }) => event > began && note.note === 'leader');
-  if (election?.note.note !== 'leader') return undefined;
-  const group = groupOf(election.node, layout);
-  const { term } = election.note;
-  const wasPrepared = entriesOf(moment.simulator.nodes[election.node]!).some((entry) => {
-    const record = recordIn(entry);
-    return entry.term < term && record?.record === 'prepare' && record.transaction === transaction;
-  });
-  if (!wasPrepared) return undefined;
-  const leader = moment.nameOf(election.node);
-  return {
-    title: `${leader} takes over group ${groupName(group)}`,
-    lines: [
-      remark('The old leader had replicated “prepared”', 'good'),
-      remark(`So ${leader} has it, and the vote stands`, 'good'),
-      remark(
-        isInDoubt(standingOf(group)) ? 'It waits for the decision' : `${transaction} is decided, despite the failover`,
-        'active',
-      ),
-    ],
-    isLasting: true,
-  };
+/**
+ * A message to a group goes to all of its members, and only the leader acts on it. A leader resends entries until they
+ * are acknowledged, even to a member that has them, or is down.
+ */
+function isRedundant(message: GroupMessage, receiver: Member): boolean {
+  if (!('term' in message)) return !isLeader(receiver);
+  if (message.type !== 'AppendEntries' || message.entries.length === 0) return false;
+  const { log } = receiver.disk;
+  const last = message.prevLogIndex + message.entries.length;
+  const held = last > log.start && last <= log.length ? (log.at(last - 1) as Entry | undefined) : undefined;
+  return receiver.status === 'crashed' || held?.term === message.entries.at(-1)!.term;
 }
 
 function describeMember(node: Member, group: number, subject: Subject | undefined, moment: Moment): NodeLook {
@@ -116,6 +100,10 @@ function describeMember(node: Member, group: number, subject: Subject | undefine
       ...timerOf(node, 'election', options.electionTimeoutMax),
       ...(state.role === 'candidate' && { rank: 'contender' }),
     };
+  const isNew = notesUntil<GroupNote>(moment).some(
+    (each) => each.node === node.id && each.note.note === 'leader' && each.event > (subject?.began ?? Infinity),
+  );
+  if (isNew) return { ...look, caption: remark('★ new leader'), rank: 'leader' };
   const heard = subject?.coordinator === node.id ? heardBy(moment, subject) : undefined;
   if (!subject || !heard) return { ...look, rank: 'leader' };
   const votes = heard.flatMap(({ message }) =>
@@ -127,8 +115,7 @@ function describeMember(node: Member, group: number, subject: Subject | undefine
   return { ...look, rank: 'leader', tally: tallyOfVotes(new Map(votes), others.length) };
 }
 
-/** A message to a group goes to all of its members, and only the leader acts on it. */
-function labelOf(message: GroupMessage, receiver: Member): string | undefined {
+function labelOf(message: GroupMessage): string | undefined {
   switch (message.type) {
     case 'AppendEntries': {
       const record = message.entries.map(recordIn).findLast(Boolean)?.record;
@@ -141,12 +128,12 @@ function labelOf(message: GroupMessage, receiver: Member): string | undefined {
     case 'RequestVoteReply':
       return message.voteGranted ? 'vote ✓' : 'no vote';
     default:
-      return isLeader(receiver) ? labelBetweenGroups(message) : undefined;
+      return labelBetweenGroups(message);
   }
 }
 
 function labelBetweenGroups(message: Exclude<GroupMessage, { readonly term: number }>): string {
   if (message.type === 'vote') return message.yes ? 'vote yes' : 'vote no';
-  if (message.type === 'acknowledgement') return 'ack';
+  if (message.type === 'acknowledgement') return `${message.transaction} committed`;
   return `${message.type === 'decision' ? message.decision : message.type} ${message.transaction}`;
 }

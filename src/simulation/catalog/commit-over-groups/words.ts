@@ -208,7 +208,7 @@ export const GROUP_WORDS = wordsFrom<GroupMessage, GroupNote>({
       happens: ({ transaction, decision }, node, nameOf, id) => [
         `${node} ${decision}s ${transaction}`,
         decision === 'commit'
-          ? `The commit record is committed in the log of group ${groupOf(id, nameOf)}. It survives the crash of any minority, and ${transaction} releases the group's resource.`
+          ? `A majority of group ${groupOf(id, nameOf)} has logged the commit, so it survives the crash of any minority. ${transaction} releases the group's resource.`
           : `The abort record is committed in the log of group ${groupOf(id, nameOf)}, before any commit record. ${transaction} releases the group's resource.`,
       ],
     },

@@ -1,6 +1,5 @@
 /** Shows the servers in a ring beside their slots, which are chosen in any order and executed in order. */
-import type { Cell, NetworkTable, NetworkView, TableRow } from '../../../shared/contract/views/network.ts';
-import { SlotLog } from '../../../engine/protocols/multi-paxos/log.ts';
+import type { NetworkTable, NetworkView, TableRow } from '../../../shared/contract/views/network.ts';
 import type { MultiPaxosMessage, MultiPaxosNote, Slot } from '../../../engine/protocols/multi-paxos/messages.ts';
 import { MultiPaxosServer } from '../../../engine/protocols/multi-paxos/server.ts';
 import type { Node } from '../../../engine/sim/node.ts';
@@ -8,9 +7,10 @@ import type { NameOf, PicturedMoment } from '../kit/definition.ts';
 import { counted } from '../kit/format.ts';
 import { actorAt, notesOfStep, notesUntil } from '../kit/notes.ts';
 import { latestIndexes, networkView, remark, tallyOf, timerOf, type NodeLook } from '../kit/views/network.ts';
-import { formatValue } from './format.ts';
+import { abbreviateValue } from './format.ts';
 import { multiPaxosReasoning, slotsOfStep } from './reasoning.ts';
-import { callsIn, describeCall, type Call } from './requests.ts';
+import { callsIn, captionOf, type Call } from './requests.ts';
+import { logOf, slotCell } from './slots.ts';
 import { MULTI_PAXOS_WORDS } from './words.ts';
 
 type Moment = PicturedMoment<MultiPaxosMessage>;
@@ -33,7 +33,7 @@ export function multiPaxosCluster(moment: Moment): NetworkView {
         : describeServer(node, servers.length),
     labelOf: (message) =>
       message.type === 'Accept' && isAdopted(message)
-        ? `again in #${message.ballot}: ${formatValue(message.value, nameOf)}`
+        ? `re-propose ${abbreviateValue(message.value, nameOf)}`
         : labelOf(message, nameOf),
     isMinor: ({ type }) => type === 'Accepted',
     voters: { nodes: servers.map(({ id }) => id), noun: 'servers' },
@@ -63,20 +63,18 @@ function describeServer(node: Server, servers: number): NodeLook {
 
 function describeClient({ id }: Server, calls: readonly Call[], nameOf: NameOf): NodeLook {
   const latest = calls.findLast(({ client }) => client === id);
-  if (!latest) return { caption: remark('client') };
-  const { text, detail, tone } = describeCall(latest, calls, nameOf);
-  return { caption: remark(`${detail}: ${text}`, tone) };
+  return { caption: latest ? captionOf(latest, calls, nameOf) : remark('client') };
 }
 
 function slotTable(servers: readonly Server[], moment: Moment): NetworkTable {
   const { nameOf } = moment;
   const isCurrent = slotsOfStep(moment);
   const takeover = notesOfStep<MultiPaxosNote>(moment)['took-over'];
-  const logs = servers.map(slotsOf);
+  const logs = servers.map(logOf);
   const slots = latestIndexes(Math.max(...logs.map((log) => log?.last ?? 0)));
   const rowOf = ({ id, life }: Server, position: number): TableRow => {
     const cells = slots.map((slot) => {
-      const cell = cellOf(logs[position], slot, nameOf);
+      const cell = slotCell(logs[position], slot, nameOf);
       if (!cell || !isCurrent(id, slot)) return cell;
       const footnote = takeover && (id === actorAt(moment)!.id ? 'adopted' : 'reported');
       return { ...cell, isCurrent: true, ...(footnote && { footnote }) };
@@ -97,25 +95,6 @@ function slotTable(servers: readonly Server[], moment: Moment): NetworkTable {
   return { title: 'Slots', columns: slots.map(String), isLog: true, rows: servers.map(rowOf) };
 }
 
-/** Undefined if the server is down, and its disk can't be read. */
-function slotsOf({ life, disk }: Server): SlotLog | undefined {
-  if (life instanceof MultiPaxosServer) return life.log;
-  const log = new SlotLog(disk);
-  return log.recover() === null ? log : undefined;
-}
-
-function cellOf(log: SlotLog | undefined, slot: Slot, nameOf: NameOf): Cell | null {
-  if (!log || slot > log.last) return null;
-  if (slot <= log.state.collected) return remark('snapshot');
-  const entry = log.at(slot);
-  if (!entry) return { ...remark('hole', 'bad'), isOpen: true };
-  const text = formatValue(entry.value, nameOf);
-  // Servers may have learned a chosen value in different ballots, so only an open slot has its ballot's color.
-  return entry.chosen
-    ? { ...remark(text, 'good'), tag: '✓' }
-    : { ...remark(text), tag: `#${entry.ballot}`, hue: entry.ballot, isOpen: true };
-}
-
 function labelOf(message: MultiPaxosMessage, nameOf: NameOf): string {
   switch (message.type) {
     case 'Prepare':
@@ -123,7 +102,7 @@ function labelOf(message: MultiPaxosMessage, nameOf: NameOf): string {
     case 'Promise':
       return `promise #${message.ballot}`;
     case 'Accept':
-      return `slot ${message.slot}: ${formatValue(message.value, nameOf)}`;
+      return `slot ${message.slot}: ${abbreviateValue(message.value, nameOf)}`;
     case 'Accepted':
       return `ack slot ${message.slot}`;
     case 'Preempted':

@@ -3,12 +3,18 @@ import { formatKeyValue, isKeyValue, type CommandResult } from '../../../engine/
 import type { Slot, Value } from '../../../engine/protocols/multi-paxos/messages.ts';
 import type { NameOf } from '../kit/definition.ts';
 import { inWords } from '../kit/format.ts';
+import { abbreviateCommand } from '../raft/format.ts';
 
 /** `set x 1`, `no-op` */
 export function formatValue(value: Value, nameOf: NameOf): string {
   if (value.kind === 'no-op') return 'no-op';
   const { command } = value.request;
   return isKeyValue(command) ? nameOf.command(formatKeyValue(command)) : command.op;
+}
+
+/** `x=1`, `add x 1`, `no-op` */
+export function abbreviateValue(value: Value, nameOf: NameOf): string {
+  return value.kind === 'no-op' ? 'no-op' : abbreviateCommand(value.request.command, nameOf);
 }
 
 export function formatOutcome(outcome: CommandResult): string {

@@ -7,6 +7,7 @@ import type { NodeId } from '../../../engine/sim/process.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { actorAt, notesOfStep } from '../kit/notes.ts';
 import { check, remark } from '../kit/views/network.ts';
+import { takeoverOf } from './takeover.ts';
 
 type Moment = PicturedMoment<MultiPaxosMessage>;
 
@@ -14,17 +15,7 @@ export function multiPaxosReasoning(moment: Moment): Reasoning | undefined {
   const { nameOf, simulator } = moment;
   const actor = actorAt(moment);
   const { 'took-over': takeover, chosen: choice } = notesOfStep<MultiPaxosNote>(moment);
-  if (takeover) {
-    const { ballot, promises, adopted, holes } = takeover;
-    const lines = [
-      remark(`${listed(promises.map(nameOf), 'and')} promised #${ballot}`, 'good'),
-      adopted.length > 0 && remark(`They had accepted a value in ${slots(adopted)}`, 'warning'),
-      adopted.length > 0 && remark('It may be chosen, so it’s proposed again', 'active'),
-      holes.length > 0 && remark(`It fills ${slots(holes)} with a no-op`, 'active'),
-      adopted.length + holes.length === 0 && remark('No open slot has a value to finish', 'good'),
-    ];
-    return { title: `${nameOf(actor!.id)} takes over`, lines: lines.flatMap((line) => line || []) };
-  }
+  if (takeover) return takeoverOf(takeover, moment);
   if (choice && actor?.life instanceof MultiPaxosServer) {
     const { executed } = actor.life.replica.state;
     return {
@@ -51,9 +42,4 @@ export function slotsOfStep(moment: Moment): (server: NodeId, slot: Slot) => boo
   if (takeover) return (server, slot) => takeover.promises.includes(server) && takeover.adopted.includes(slot);
   if (choice) return (server, slot) => choice.acceptors.includes(server) && slot === choice.slot;
   return (server, slot) => server === actorAt(moment)?.id && slot === acceptance?.slot;
-}
-
-function slots(numbers: readonly Slot[]): string {
-  if (numbers.length > 3) return `${numbers.length} slots`;
-  return `${numbers.length === 1 ? 'slot' : 'slots'} ${listed(numbers.map(String), 'and')}`;
 }

@@ -1,4 +1,5 @@
-/** The clients' requests with their answers, for the log view. */
+/** The clients' requests with their answers, for the pictures. */
+import type { Remark } from '../../../shared/contract/views/cluster.ts';
 import type { LogLabel } from '../../../shared/contract/views/log.ts';
 import { formatKeyValue, valueIn, type KeyValueCommand } from '../../../engine/protocols/key-value/commands.ts';
 import type { MultiPaxosNote } from '../../../engine/protocols/multi-paxos/messages.ts';
@@ -6,6 +7,8 @@ import type { NodeId } from '../../../engine/sim/process.ts';
 import type { NameOf } from '../kit/definition.ts';
 import type { Noted } from '../kit/notes.ts';
 import { logLabel } from '../kit/views/log.ts';
+import { remark } from '../kit/views/network.ts';
+import { abbreviateCommand } from '../raft/format.ts';
 
 /** A request, from one event to another. It ends at infinity until it is answered. */
 export interface Call {
@@ -34,6 +37,16 @@ export function describeCall(call: Call, all: readonly Call[], nameOf: NameOf): 
   if (call.end === Infinity) return logLabel('waiting…', 'active', request);
   const answer = `${nameOf.word(call.command.key)} = ${call.value ?? 'nothing'}`;
   return isStale(call, all) ? logLabel(`✗ ${answer}, stale`, 'bad', request) : logLabel(answer, 'plain', request);
+}
+
+/** The same in a few words, for the client's card. */
+export function captionOf(call: Call, all: readonly Call[], nameOf: NameOf): Remark {
+  const request = abbreviateCommand(call.command, nameOf);
+  if (call.end === Infinity) return remark(`${request} waiting…`, 'warning');
+  if (call.command.op === 'set') return remark(`✓ ${request} saved`, 'good');
+  const answer = `${nameOf.word(call.command.key)}=${call.value ?? 'nothing'}`;
+  if (call.command.op !== 'get') return remark(`✓ now ${answer}`, 'good');
+  return isStale(call, all) ? remark(`✗ read ${answer}, stale`, 'bad') : remark(`✓ read ${answer}`, 'good');
 }
 
 /** Only judges a read whose latest write overlaps neither it nor another write. */

@@ -175,7 +175,7 @@ export const MULTI_PAXOS_ENTRIES: Entries<MultiPaxosMessage, MultiPaxosNote> = {
       happens({ ballot, promises, adopted, holes }, node, nameOf) {
         const findings = [
           ...(adopted.length > 0
-            ? [`In ${slotsOf(adopted)}, something may already be chosen, so ${node} proposes exactly that again.`]
+            ? [`What they accepted in ${slotsOf(adopted)} may be chosen, so ${node} proposes it again.`]
             : []),
           ...(holes.length > 0
             ? [
@@ -186,7 +186,7 @@ export const MULTI_PAXOS_ENTRIES: Entries<MultiPaxosMessage, MultiPaxosNote> = {
         const free = `They report nothing that might already be chosen, so ${node} is free in every slot that it asked about. From now on, a command needs only phase 2.`;
         return [
           `${node} leads in ballot ${ballot}`,
-          `${inWords(promises.map(nameOf), 'and')} have promised, and that is a majority. ${findings.join(' ') || free}`,
+          `${inWords(promises.map(nameOf), 'and')} are a majority. ${findings.join(' ') || free}`,
         ];
       },
     },

@@ -18,6 +18,7 @@ import type { PicturedMoment } from '../kit/definition.ts';
 import { notesUntil, type Noted } from '../kit/notes.ts';
 import { networkView, remark, type NodeLook } from '../kit/views/network.ts';
 import { paxosCommitParameters } from './parameters.ts';
+import { MAX_ACCEPTORS, takeoverOf, voteAt, voteCell } from './takeover.ts';
 import { PAXOS_COMMIT_WORDS } from './words.ts';
 
 type Moment = PicturedMoment<PaxosCommitMessage>;
@@ -38,8 +39,15 @@ export function paxosCommitCluster(moment: Moment): NetworkView {
     const fields = [
       { label: 'decision', cell: decision ? remark(decision, decision === 'commit' ? 'good' : 'bad') : null },
     ];
-    if (!subject || id !== leader)
-      return { ...(id === subject?.coordinator && { detail: 'old leader' }), caption: remark('acceptor'), fields };
+    if (!subject || id !== leader) {
+      const held = managers.filter((manager) => voteAt(id, manager.id, notes)).length;
+      const stored = { label: 'votes', cell: held > 0 ? { ...remark(`${held} stored`), hue: 1 } : null };
+      return {
+        ...(id === subject?.coordinator && { detail: 'old leader' }),
+        caption: remark('acceptor'),
+        fields: decision ? fields : [stored],
+      };
+    }
     const votes = id === subject.coordinator ? chosenVotes(moment, subject, majority(count)) : undefined;
     const tally = votes && { tally: tallyOfVotes(votes, subject.participants.length) };
     return {
@@ -51,14 +59,12 @@ export function paxosCommitCluster(moment: Moment): NetworkView {
       ...tally,
     };
   };
-  const rowOf = ({ id }: Node<PaxosCommitMessage>): TableRow => {
-    const accepted = notesOf(id).flatMap((note) => (note.note === 'accepted' ? note.proposals : []));
-    const cells = managers.map((manager) => {
-      const value = accepted.findLast(({ instance }) => instance === manager.id)?.value;
-      return value ? remark(value, value === 'prepared' ? 'good' : 'bad') : null;
-    });
-    return { name: nameOf(id), node: id, cells };
-  };
+  const rowOf = ({ id }: Node<PaxosCommitMessage>): TableRow => ({
+    name: nameOf(id),
+    node: id,
+    cells: managers.map((manager) => voteCell(voteAt(id, manager.id, notes))),
+  });
+  const isTakenOver = leader !== undefined && leader !== subject?.coordinator && count <= MAX_ACCEPTORS;
   return networkView(moment, {
     words: PAXOS_COMMIT_WORDS,
     labelOf,
@@ -74,7 +80,9 @@ export function paxosCommitCluster(moment: Moment): NetworkView {
       isLog: false,
       rows: servers.map(rowOf),
     },
-    reasoning: subject && reasoningOf(subject, leader, notes, moment),
+    reasoning:
+      subject &&
+      (isTakenOver ? takeoverOf(subject, leader, servers, notes, moment) : reasoningOf(subject, leader, notes, moment)),
   });
 }
 

@@ -192,7 +192,7 @@ export const PAXOS_COMMIT_WORDS = wordsFrom<PaxosCommitMessage, PaxosCommitNote>
       fields: [TRANSACTION, DECISION],
       happens: ({ transaction, decision }, node) => [
         `${node} ${decision}s ${transaction}`,
-        `${node} knows the outcome and releases its resource. It doesn't have to force this record to disk: if it gets lost, ${node} asks again and gets the same answer.`,
+        `${node} releases its resource. It needn't force this record to disk: the acceptors keep the votes, so any leader gives the same answer.`,
         TWO_PHASES,
       ],
     },

@@ -13,8 +13,9 @@ import { counted } from '../kit/format.ts';
 import { arrivalAt, notesUntil, type Noted } from '../kit/notes.ts';
 import { networkView, remark, tallyOf, type NodeLook } from '../kit/views/network.ts';
 import { choicesIn, type Choice } from './choices.ts';
+import { named, type Report } from './close-ups.ts';
 import { stateOf, type NodeState } from './node-state.ts';
-import { named, paxosReasoning, reportsOfStep, type Report } from './reasoning.ts';
+import { paxosReasoning, reportsOfStep } from './reasoning.ts';
 import { PAXOS_WORDS } from './words.ts';
 
 type Moment = PicturedMoment<PaxosMessage>;
@@ -46,17 +47,30 @@ export function paxosCluster(moment: Moment): NetworkView {
     hueOf: (message) => ('ballot' in message ? message.ballot : undefined),
     isRefusal: ({ type }) => type === 'refused',
     isObsolete: ({ to, message }) =>
-      notes.some(({ node, note }) => node === to && PAXOS_WORDS.isSettledBy!(note, message)),
+      notes.some(({ node, note }) => node === to && PAXOS_WORDS.isSettledBy!(note, message)) ||
+      isDoomed(message, nodes[to]!, notes),
     tiers: isApart ? [proposers, acceptors, learners].flatMap((tier) => (tier.length > 0 ? [[...tier]] : [])) : [],
     voters: { nodes: [...acceptors], noun: 'acceptors' },
     table: ballotTable(notes, acceptors, reports, moment),
-    reasoning: paxosReasoning(moment, reports),
+    reasoning: paxosReasoning(moment, acceptors, reports),
     legend: [
       { sign: 'filled', text: 'accepted' },
       { sign: 'open', text: 'promised' },
-      { sign: 'routine', text: 'a late answer' },
+      { sign: 'routine', text: 'a late message' },
     ],
   });
+}
+
+/** A request of a ballot that has been refused already, on its way to an acceptor that will refuse it too. */
+function isDoomed(message: PaxosMessage, receiver: Node<PaxosMessage>, notes: Notes): boolean {
+  if (message.type !== 'prepare' && message.type !== 'accept') return false;
+  const { acceptor } = stateOf(receiver);
+  return (
+    typeof acceptor === 'object' &&
+    acceptor !== null &&
+    acceptor.promised > message.ballot &&
+    notes.some(({ note }) => note.note === 'refused' && note.ballot === message.ballot)
+  );
 }
 
 function describeProposer(
@@ -198,7 +212,7 @@ function labelOf(message: PaxosMessage): string {
     case 'accepted':
       return `accepted #${message.ballot}`;
     case 'refused':
-      return `✗ refused, promised #${message.promised}`;
+      return `✗ refused #${message.ballot}`;
     case 'inquiry':
       return 'accepted any?';
   }

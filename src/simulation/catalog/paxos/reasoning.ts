@@ -1,27 +1,26 @@
 /** Spells out the checks that an acceptor or a proposer makes in a step, with the ballots that it compares. */
 import type { Reasoning } from '../../../shared/contract/views/network.ts';
-import { groupBy } from '../../../shared/util/group-by.ts';
 import { listed } from '../../../shared/util/text.ts';
-import type { Proposal } from '../../../engine/protocols/paxos/ballots.ts';
 import type { PaxosMessage, PaxosNote } from '../../../engine/protocols/paxos/messages.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
 import type { Envelope } from '../../../engine/sim/trace.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { arrivalAt, notesOfStep, notesUntil } from '../kit/notes.ts';
 import { check, phases, remark } from '../kit/views/network.ts';
+import { adoption, named, overtaking, type Report } from './close-ups.ts';
 
 type Moment = PicturedMoment<PaxosMessage>;
 
-/** What an acceptor had accepted when it made its promise. */
-export interface Report {
-  readonly acceptor: NodeId;
-  readonly accepted: Proposal | null;
-}
-
-export const named = ({ ballot, value }: Proposal): string => `#${ballot} ${value}`;
-
-export function paxosReasoning(moment: Moment, reports: readonly Report[]): Reasoning | undefined {
-  return ofAcceptor(moment) ?? ofProposer(reports, moment) ?? ofBallot(moment);
+export function paxosReasoning(
+  moment: Moment,
+  acceptors: readonly NodeId[],
+  reports: readonly Report[],
+): Reasoning | undefined {
+  const { refused, abandons } = notesOfStep<PaxosNote>(moment);
+  const refusal = refused ?? abandons;
+  if (refusal && refusal.promised > refusal.ballot)
+    return overtaking(refusal.ballot, refusal.promised, acceptors, moment);
+  return ofAcceptor(moment) ?? ofProposer(reports, acceptors, moment) ?? ofBallot(moment);
 }
 
 function ofAcceptor(moment: Moment): Reasoning | undefined {
@@ -29,12 +28,7 @@ function ofAcceptor(moment: Moment): Reasoning | undefined {
   if (arrival?.message.type !== 'prepare' && arrival?.message.type !== 'accept') return undefined;
   const { type, ballot } = arrival.message;
   const title = `${moment.nameOf(arrival.to)} checks ${type} #${ballot}`;
-  const { refused: refusal, promised: promise, accepted: acceptance } = notesOfStep<PaxosNote>(moment);
-  if (refusal)
-    return {
-      title,
-      lines: [remark(`It has promised #${refusal.promised}, which is higher`, 'bad'), remark('It refuses', 'active')],
-    };
+  const { promised: promise, accepted: acceptance } = notesOfStep<PaxosNote>(moment);
   const isHighest = !notesUntil<PaxosNote>(moment).some(
     ({ node, note }) => node === arrival.to && note.note === 'promised' && note.ballot > ballot,
   );
@@ -55,35 +49,24 @@ function ofAcceptor(moment: Moment): Reasoning | undefined {
   );
 }
 
-function ofProposer(reports: readonly Report[], moment: Moment): Reasoning | undefined {
+function ofProposer(reports: readonly Report[], acceptors: readonly NodeId[], moment: Moment): Reasoning | undefined {
   const proposal = notesOfStep<PaxosNote>(moment).proposes;
   if (!proposal || reports.length === 0) return undefined;
+  const reported = reports.flatMap(({ accepted }) => accepted ?? []).sort((one, other) => other.ballot - one.ballot);
+  const source = reported.find(({ value }) => value === proposal.value);
+  if (proposal.adopted && source) return adoption(proposal.ballot, source, reports, acceptors, moment);
   const { nameOf } = moment;
   const proposer = nameOf(arrivalAt(moment)!.to);
-  const highest = Math.max(...reports.map(({ accepted }) => accepted?.ballot ?? 0));
-  const byBallot = groupBy(reports, ({ accepted }) => accepted?.ballot ?? 0);
-  const findings = Array.from(byBallot, ([ballot, same]) => {
-    const names = listed(
-      same.map(({ acceptor }) => nameOf(acceptor)),
-      'and',
-    );
-    const { accepted } = same[0]!;
-    return remark(
-      `${names} had ${accepted ? named(accepted) : 'nothing'}`,
-      ballot === highest && accepted ? 'warning' : 'plain',
-    );
-  });
+  const names = listed(
+    reports.map(({ acceptor }) => nameOf(acceptor)),
+    'and',
+  );
   return {
     title: `${proposer} reads the promises`,
     lines: [
-      ...findings,
+      reported[0] ? remark(`A promise reports ${named(reported[0])}`, 'warning') : remark(`${names} had nothing`),
       remark('Majorities overlap, so a chosen value would be among these'),
-      remark(
-        proposal.adopted
-          ? `${proposer} can’t rule out that ${proposal.value} is chosen, and adopts it`
-          : `${proposer} proposes ${proposal.value}`,
-        'active',
-      ),
+      remark(`${proposer} proposes ${proposal.value}`, 'active'),
     ],
   };
 }

@@ -151,7 +151,7 @@ export const PAXOS_WORDS = wordsFrom<PaxosMessage, PaxosNote>({
       fields: [BALLOT, PROMISED],
       happens: ({ ballot, promised }, node) => [
         `${node} refuses ballot ${ballot}`,
-        `${node} has promised ballot ${promised}, so it must not take part in ballot ${ballot}. Telling the proposer isn't needed for safety, but it saves time.`,
+        `${node} has promised ballot ${promised}, so it must refuse anything lower. It tells the proposer, which saves a timeout.`,
         paper('section 2.2'),
       ],
     },

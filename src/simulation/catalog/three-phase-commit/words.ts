@@ -62,7 +62,7 @@ const WHY_DECIDED: Reasons<DecisionReason> = {
   termination: (_, __, decision) => [
     decision === 'commit'
       ? `A survivor is precommitted, so everyone voted yes, and by now no survivor is uncertain. If the silent nodes have really crashed, they can't have aborted.`
-      : `Everyone who answered is uncertain. A coordinator commits only when every node that it believes to be up is precommitted. So they conclude that it hasn't, and abort. That is right only if no message was late or lost.`,
+      : `No survivor is precommitted, so the coordinator can't have committed. That holds only if no message was late or lost.`,
   ],
   'all-have-crashed': () => [
     `All the others crashed after voting, too. A node that had decided would know, so none did, and it is safe to abort.`,

@@ -1,4 +1,4 @@
-/** Arranges the nodes of one region: in rows, in a ring, or in a grid where no ring fits. */
+/** Arranges the nodes of one region: in rows, in a ring, in an arc, or in a grid where no ring fits. */
 import { boxAround, overlap, type Box, type Size } from './geometry.ts';
 
 /** The room that a node needs, with all its texts. */
@@ -48,6 +48,26 @@ export function inRing(servers: readonly Footprint[], clients: readonly Footprin
   }));
   const whole = clients.length <= 2 ? apart([...corners, ...ring(servers, area)], area) : undefined;
   return whole ?? belowClients(clients, area, (rest) => apart(ring(servers, rest), rest));
+}
+
+/**
+ * Half of a ring, from top to bottom. Two that face each other make a whole one, so no message between them passes
+ * through a node.
+ * @param facing 1 if the other half is on the right, and -1 if it's on the left
+ */
+export function inArc(servers: readonly Footprint[], area: Box, facing: number): Slot[] | undefined {
+  const slots = servers.map((server, place): Slot => {
+    const share = place / (servers.length - 1);
+    const bulge = Math.sin(Math.PI * share);
+    return {
+      ...server,
+      x: area.x + (area.width - server.width) * (0.5 + facing * (0.42 - 0.92 * bulge)),
+      // The first caption is above its disc and the others are below theirs, so the discs' middle is lower.
+      y: area.y + (area.height - server.height) * share + (bulge * server.height) / 4,
+      isCaptionAbove: place === 0,
+    };
+  });
+  return servers.length > 2 ? apart(slots, area) : undefined;
 }
 
 export function inGrid(servers: readonly Footprint[], clients: readonly Footprint[], area: Box): Slot[] | undefined {

@@ -3,7 +3,7 @@
  * from step to step.
  */
 import type { NetworkNode, NetworkView } from '../../../../src/shared/contract/views/network.ts';
-import { inGrid, inRing, inRows, turned, type Footprint, type Slot } from './arrangement.ts';
+import { inArc, inGrid, inRing, inRows, turned, type Footprint, type Slot } from './arrangement.ts';
 import type { Box, Size } from './geometry.ts';
 import type { Region } from './regions.ts';
 
@@ -105,9 +105,12 @@ export function layOut(cast: Cast, { width, height }: Size): Layout {
     y += least + spare + BETWEEN_SIDES;
     return columns.map((column): Box => ({ ...column, y: top, height: least + spare }));
   });
+  // Only a group has a heading of two lines.
+  const isPair = bands.length === 1 && areas.length === 2 && cast.regions.every(({ headingLines }) => headingLines > 1);
   const slots = cast.regions.flatMap((region, place) => {
     const area = areas[place]!;
-    return arrange(cast, region, scale, area, true) ?? arrange(cast, region, scale, area, false) ?? [];
+    const facing = isPair ? 1 - 2 * place : 0;
+    return arrange(cast, region, scale, area, true, facing) ?? arrange(cast, region, scale, area, false) ?? [];
   });
   return { scale, hasDiscs: hasDiscs(cast), slots: new Map(slots.map((slot) => [slot.node, slot])), areas };
 }
@@ -172,6 +175,7 @@ function arrange(
   scale: Scale,
   area: Box,
   isRing: boolean,
+  facing = 0,
 ): Slot[] | undefined {
   const top = PADDING + headingLines * LINE + (headingLines > 0 ? PADDING : 0);
   const inside = {
@@ -194,6 +198,8 @@ function arrange(
   const own = (ids: readonly number[]): number[] => ids.filter((node) => nodes.includes(node));
   const servers = own(ofKind('server'));
   const clients = footprintsOf(cast, own(ofKind('client')), scale);
+  const arc = facing !== 0 && clients.length === 0 && inArc(footprintsOf(cast, servers, scale), inside, facing);
+  if (arc) return arc;
   return isRing
     ? inRing(footprintsOf(cast, turned(servers, ofKind('server')), scale), clients, inside)
     : inGrid(footprintsOf(cast, servers, scale), clients, inside);

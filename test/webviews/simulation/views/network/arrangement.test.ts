@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { turned } from '../../../../../webviews/simulation/views/network/arrangement.ts';
+import { inArc, turned } from '../../../../../webviews/simulation/views/network/arrangement.ts';
 
 describe('the order of a ring', () => {
   const ALL = ['top', 'right', 'lower right', 'lower left', 'left'];
@@ -8,4 +8,25 @@ describe('the order of a ring', () => {
 
   it('keeps each server of a side near its old place, clockwise from the upper left', () =>
     assert.deepEqual(turned(ALL.slice(1), ALL), ['left', 'right', 'lower right', 'lower left']));
+});
+
+describe('two groups that face each other', () => {
+  const DISC = 58;
+  const group = (first, x, facing) =>
+    inArc(
+      [0, 1, 2].map((place) => ({ node: first + place, width: 116, widest: 116, height: 113 })),
+      { x, y: 0, width: 250, height: 390 },
+      facing,
+    );
+
+  it('leave every line between two nodes clear of the others', () => {
+    const slots = [...group(0, 0, 1), ...group(3, 270, -1)];
+    for (const [place, from] of slots.entries())
+      for (const to of slots.slice(place + 1))
+        for (const other of slots.filter((each) => each !== from && each !== to)) {
+          const area = (to.x - from.x) * (other.y - from.y) - (to.y - from.y) * (other.x - from.x);
+          const distance = Math.abs(area) / Math.hypot(to.x - from.x, to.y - from.y);
+          assert.ok(distance > DISC / 2, `the line from ${from.node} to ${to.node} passes through ${other.node}`);
+        }
+  });
 });

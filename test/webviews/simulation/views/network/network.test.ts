@@ -94,6 +94,24 @@ describe('the network view', () => {
       await networkWhen(session, /in doubt/);
       return session;
     },
+    async 'a new leader of five Multi-Paxos servers'() {
+      const session = createSession('multi-paxos', { nodes: 5 });
+      await session.seek({ time: 700_000 });
+      await session.act({ kind: 'command', node: 5, command: 'set x 1' });
+      await networkWhen(session, /chosen in slot 1/);
+      await session.act({ kind: 'crash', node: 0 });
+      await networkWhen(session, /leads in ballot/);
+      return session;
+    },
+    async 'a new leader of five acceptors of votes'() {
+      const session = createSession('paxos-commit', { servers: 5 });
+      await session.seek({ time: 1000 });
+      await session.act({ kind: 'command', node: 0, command: 'T1' });
+      await networkWhen(session, /accepts/);
+      await session.act({ kind: 'crash', node: 0 });
+      await networkWhen(session, /(commits|aborts) T1/);
+      return session;
+    },
   };
 
   for (const [subject, reach] of Object.entries(CLOSE_UPS))

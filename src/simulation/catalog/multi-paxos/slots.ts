@@ -1,0 +1,31 @@
+/** A server's slots as cells of the network view. */
+import type { Cell } from '../../../shared/contract/views/network.ts';
+import { SlotLog } from '../../../engine/protocols/multi-paxos/log.ts';
+import type { Entry, MultiPaxosMessage, Slot } from '../../../engine/protocols/multi-paxos/messages.ts';
+import { MultiPaxosServer } from '../../../engine/protocols/multi-paxos/server.ts';
+import type { Node } from '../../../engine/sim/node.ts';
+import type { NameOf } from '../kit/definition.ts';
+import { remark } from '../kit/views/network.ts';
+import { abbreviateValue } from './format.ts';
+
+/** Undefined if the server is down, and its disk can't be read. */
+export function logOf({ life, disk }: Node<MultiPaxosMessage>): SlotLog | undefined {
+  if (life instanceof MultiPaxosServer) return life.log;
+  const log = new SlotLog(disk);
+  return log.recover() === null ? log : undefined;
+}
+
+export function slotCell(log: SlotLog | undefined, slot: Slot, nameOf: NameOf): Cell | null {
+  if (!log || slot > log.last) return null;
+  if (slot <= log.state.collected) return remark('snapshot');
+  const entry = log.at(slot);
+  return entry ? entryCell(entry, nameOf) : { ...remark('hole', 'bad'), isOpen: true };
+}
+
+/** Servers may have learned a chosen value in different ballots, so only an open slot has its ballot's color. */
+export function entryCell({ value, ballot, chosen }: Entry, nameOf: NameOf): Cell {
+  const text = abbreviateValue(value, nameOf);
+  return chosen
+    ? { ...remark(text, 'good'), tag: '✓' }
+    : { ...remark(text), tag: `#${ballot}`, hue: ballot, isOpen: true };
+}

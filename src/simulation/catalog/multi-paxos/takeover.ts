@@ -1,0 +1,115 @@
+/** A close-up of a change of leaders: what the promises report for each open slot, and what the new leader makes of it. */
+import type { Cell, Link, Reasoning, Strip } from '../../../shared/contract/views/network.ts';
+import { listed } from '../../../shared/util/text.ts';
+import type { Entry, MultiPaxosMessage, MultiPaxosNote } from '../../../engine/protocols/multi-paxos/messages.ts';
+import type { MultiPaxosServer } from '../../../engine/protocols/multi-paxos/server.ts';
+import type { Node } from '../../../engine/sim/node.ts';
+import type { PicturedMoment } from '../kit/definition.ts';
+import { latestDeliveries } from '../kit/deliveries.ts';
+import { actorAt } from '../kit/notes.ts';
+import { remark } from '../kit/views/network.ts';
+import { abbreviateValue, slotsOf } from './format.ts';
+import { entryCell, logOf } from './slots.ts';
+
+type Moment = PicturedMoment<MultiPaxosMessage>;
+type Server = Node<MultiPaxosMessage>;
+type Takeover = Extract<MultiPaxosNote, { note: 'took-over' }>;
+
+/** A close-up has no room for more, so the table stays. */
+const MAX_SERVERS = 5;
+const MAX_SLOTS = 3;
+
+export function takeoverOf({ ballot, promises, adopted, holes }: Takeover, moment: Moment): Reasoning {
+  const { nameOf, simulator } = moment;
+  const leader = actorAt(moment)!;
+  const title = `${nameOf(leader.id)} takes over in ballot #${ballot}`;
+  const promisers = listed(promises.map(nameOf), 'and');
+  const open = [...adopted, ...holes].sort((one, other) => one - other);
+  if (open.length === 0)
+    return { title, lines: [remark(`${promisers} promised`, 'good'), remark('No slot is left to finish', 'good')] };
+  const found = remark(
+    adopted.length > 0
+      ? `The promises report a value in ${slots(adopted)}`
+      : `The promises report nothing in ${slots(holes)}`,
+    'good',
+  );
+  const outcome = remark(
+    adopted.length === 0
+      ? 'The leader fills the gap with a no-op'
+      : holes.length === 0
+        ? 'It may be chosen, so the leader keeps it'
+        : 'The leader keeps that, and fills the gaps',
+    'active',
+  );
+  const servers = simulator.nodes.filter(({ kind }) => kind === 'server');
+  if (servers.length > MAX_SERVERS || open.length > MAX_SLOTS) return { title, lines: [found, outcome] };
+  const { leadership, log } = leader.life as MultiPaxosServer;
+  const next = leadership.state.horizon + 1;
+  const columns = open.length < MAX_SLOTS ? [...open, next] : open;
+  const stripOf = ({ id }: Server, entries: readonly Entry[]): Strip => ({
+    name: nameOf(id),
+    cells: columns.map((slot) => {
+      const entry = entries.findLast((each) => each.slot === slot);
+      return entry ? entryCell(entry, nameOf) : null;
+    }),
+  });
+  const proposalIn = (slot: number): [Link | null, Cell] => {
+    if (slot === next) return [null, { ...remark('free'), isOpen: true }];
+    // An adopted value moves into the log once the leader has proposed it.
+    const value = adopted.includes(slot) ? (leadership.state.adopted.get(slot) ?? log.at(slot)?.value) : undefined;
+    return [
+      { sign: 'down', ...remark(value ? 'adopts' : 'fills', 'active') },
+      { ...remark(value ? abbreviateValue(value, nameOf) : 'no-op'), tag: `#${ballot}`, hue: ballot, isCurrent: true },
+    ];
+  };
+  const proposals = columns.map(proposalIn);
+  const reports = reportsTo(leader, ballot, promises.length - 1, moment);
+  const silent = servers.filter(({ id }) => !promises.includes(id));
+  const unseen = {
+    ...remark(
+      `The leader can’t see the log of ${listed(
+        silent.map(({ id }) => nameOf(id)),
+        'or',
+      )}`,
+      'bad',
+    ),
+    strips: silent.map((server) => stripOf(server, logOf(server)?.from(open[0]!) ?? [])),
+  };
+  return {
+    title,
+    columns: columns.map((slot) => `slot ${slot}`),
+    lines: [
+      ...(silent.length > 0 ? [unseen] : []),
+      { ...found, strips: promises.map((id) => stripOf(servers[id]!, reports.get(id) ?? [])) },
+      {
+        ...outcome,
+        strips: [
+          {
+            name: nameOf(leader.id),
+            hue: ballot,
+            cells: proposals.map(([, cell]) => cell),
+            links: proposals.map(([link]) => link),
+          },
+        ],
+      },
+    ],
+  };
+}
+
+/** What each promise reported. The leader has since accepted its own proposals, but its disk has the earlier records. */
+function reportsTo(leader: Server, ballot: number, others: number, moment: Moment): Map<number, readonly Entry[]> {
+  const { log } = leader.disk;
+  const records = Array.from({ length: log.length - log.start }, (_, offset) => log.at(log.start + offset) as Entry);
+  const own = records.filter((entry) => entry.ballot < ballot);
+  const seen = new Set<number>();
+  const received = latestDeliveries(moment, others, ({ from, to, message }) => {
+    if (to !== leader.id || message.type !== 'Promise' || message.ballot !== ballot || seen.has(from)) return undefined;
+    seen.add(from);
+    return [from, message.entries] as const;
+  });
+  return new Map([[leader.id, own], ...received]);
+}
+
+function slots(numbers: readonly number[]): string {
+  return numbers.length > MAX_SLOTS ? `${numbers.length} slots` : slotsOf(numbers);
+}
