@@ -181,6 +181,23 @@ describe('the traffic of a cache', () => {
       /210 reads\/s at 1 s/,
     ));
 
+  it('shows the peak of a stampede as a flood, without the hits before it', async () => {
+    const peak = (leases) =>
+      viewAfter(`system caching { keys 1, load 800, lifetime 10s, leases ${leases} } until 10113ms view traffic`);
+    const [, { wire: reads }, { wire: queries }] = (await peak('off')).stations;
+    assert.deepEqual(
+      [...reads.returned, ...queries.sent].map(({ label }) => label),
+      ['80 miss', '80 queries in 0.1 s'],
+    );
+    assert.deepEqual([queries.isFlood, (await peak('on')).stations[2].wire.isFlood], [true, undefined]);
+  });
+
+  it('shows a lasting overload in rates per second', async () =>
+    assert.match(
+      await wordsAfter('system caching { load 800 } until 9s view traffic at 1s { crash cache wait 1s restart cache }'),
+      /^To database: \d{3} queries\/s/m,
+    ));
+
   it('starts at the web servers, which query the database for each miss', async () => {
     const words = await wordsAfter('system caching { keys 1, lifetime 2s } until 3s view traffic');
     assert.match(
@@ -205,6 +222,14 @@ describe('the environments of Lambda', () => {
 describe('the servers behind a balancer', () => {
   it('say how many requests their concurrency limit allows', async () =>
     assert.match(await wordsAfter('system balancing { workers 3 } until 2s view traffic'), /limit: 3 requests/));
+
+  it('set a slow server’s requests against what it can finish', async () =>
+    assert.match(
+      await wordsAfter(
+        'system balancing { policy round-robin } until 4s view traffic at 1s { s3 does "service-time 800" }',
+      ),
+      /s3: slow, 1\d\/s in, 6\/s out, \d+ queued/,
+    ));
 });
 
 describe('a consumer with its own list', () => {

@@ -44,6 +44,8 @@ const Wire = v.object({
   breaker: v.exactOptional(Breaker),
   /** Whether its station calls the one before it. */
   isReversed: v.exactOptional(v.boolean()),
+  /** Whether it carries many times what its station can serve. */
+  isFlood: v.exactOptional(v.boolean()),
 });
 export type Wire = v.InferOutput<typeof Wire>;
 
@@ -83,6 +85,8 @@ const Branches = v.object({
   limit: v.string(),
   /** What happens to the load above the limit. */
   excess: Mark,
+  /** The requests that make a load of 1. With it, a bar has a cell for each request, and room for a long queue. */
+  slots: v.exactOptional(amount),
   branches: v.array(Branch),
 });
 export type Branches = v.InferOutput<typeof Branches>;

@@ -27,6 +27,9 @@ interface Focus {
   readonly chartFor: (seconds: readonly Second[], frame: Frame) => Chart;
 }
 
+/** With more workers than this, a cell for each request would be too thin to see. */
+const MAX_SLOTS = 10;
+
 export const BALANCING_VIEWS = {
   traffic: (moment: Moment): TrafficView => fleetOf(moment, { bars: 'open requests', chartFor: chartOfResults }),
   shares: (moment: Moment): TrafficView => fleetOf(moment, { bars: 'share of requests', chartFor: chartOfResults }),
@@ -76,7 +79,7 @@ function fleetOf(moment: Moment, { bars, chartFor }: Focus): TrafficView {
           ['success', answered, 'answered'],
           ['failure', failed, 'fail'],
         ),
-        parts: [bars === 'open requests' ? branches(limitOf(nodes), servers, 'waiting') : sharesOf(servers, balancers)],
+        parts: [bars === 'open requests' ? openRequestsOf(servers, nodes) : sharesOf(servers, balancers)],
       },
     ],
     chart: chartFor(seconds, { events, since: moment.since }),
@@ -84,11 +87,14 @@ function fleetOf(moment: Moment, { bars, chartFor }: Focus): TrafficView {
 }
 
 /** An operator can give a single server more workers, and then the limit is no one number. */
-function limitOf(nodes: readonly Node<BalancingMessage>[]): string {
+function openRequestsOf(servers: readonly Branch[], nodes: readonly Node<BalancingMessage>[]): Branches {
   const limits = new Set(
     nodes.flatMap(({ life }) => (life instanceof BalancedServer ? life.state.options.workers : [])),
   );
-  return limits.size === 1 ? `concurrency limit: ${counted([...limits][0]!, 'request')}` : 'concurrency limit';
+  if (limits.size !== 1) return branches('concurrency limit', servers, 'waiting');
+  const slots = [...limits][0]!;
+  const part = branches(`concurrency limit: ${counted(slots, 'request')}`, servers, 'waiting');
+  return slots <= MAX_SLOTS ? { ...part, slots } : part;
 }
 
 function countAt(server: NodeId, balancers: readonly Balancer[], what: 'requests' | 'errors'): number {
@@ -114,12 +120,15 @@ function serverOf(
   const server = { name: nameOf(id), node: id, load: 0, rate: requests };
   if (!(life instanceof BalancedServer)) return { ...server, status: status('bad', `down, ${gets}`) };
   const { working, waiting } = life.queue.state;
-  const load = (working.length + waiting.length) / life.state.options.workers;
+  const { workers, serviceTime } = life.state.options;
+  const load = (working.length + waiting.length) / workers;
   if (requests === 0 && balancers.some(({ health }) => health.troubleOf(id)))
     return { ...server, load, status: status('warning', 'out of rotation') };
   const isFailing = 2 * errors > requests;
-  const isSlow = life.state.options.serviceTime > balancingParameters(values).serviceTime;
-  const words = isSlow ? ['slow', gets] : [gets];
+  const isSlow = serviceTime > balancingParameters(values).serviceTime;
+  // With a queue, all workers are busy, so the server finishes what it can.
+  const flow = `${formatRate(requests)} in, ${formatRate((workers * SECOND) / serviceTime)} out`;
+  const words = isSlow ? ['slow', waiting.length > 0 ? flow : gets] : [gets];
   if (waiting.length > 0) words.push(`${whole(waiting.length)} queued`);
   // An error is counted when it arrives, which may be in the second after its request.
   const allFail = errors >= requests || (isFailing && life.state.options.isBroken);

@@ -19,9 +19,18 @@ export function ratesAt(moment: Moment): Rates {
   return latest.queries > 2 * complete.queries ? latest : complete;
 }
 
-function ratesBefore(moment: Moment, end: Micros): Rates {
+/** A second's average would hide the peak of a stampede among the hits before it. */
+export const BURST = 2 * TICK;
+
+/** What has traveled within the last complete `BURST`. */
+export function burstAt(moment: Moment): Rates {
+  return ratesBefore(moment, Math.floor(moment.simulator.now / TICK) * TICK, BURST);
+}
+
+function ratesBefore(moment: Moment, end: Micros, span = SECOND): Rates {
   const rates = { reads: 0, polls: 0, hits: 0, misses: 0, queries: 0, answers: 0, late: 0 };
-  for (const { at, message } of messagesOfSecond(moment, end - SECOND)) {
+  for (const { at, message } of messagesOfSecond(moment, end - span)) {
+    if (at >= end) continue;
     if (message.type === 'get') for (const { since } of message.reads) rates[since < at ? 'polls' : 'reads']++;
     else if (message.type === 'query') rates.queries += message.reads.length;
     else if (message.type === 'found')

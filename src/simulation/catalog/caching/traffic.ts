@@ -13,9 +13,9 @@ import { samplesSince } from '../kit/series.ts';
 import { whole } from '../kit/format.ts';
 import { failedIn, together, secondsShown } from '../kit/tallies.ts';
 import { chartOf, eventsOf } from '../kit/views/traffic-chart.ts';
-import { formatRate, outcome, pool, requestWire, stationOf, status, wire } from '../kit/views/traffic.ts';
-import { ratesAt, type Rates } from './rates.ts';
+import { formatRate, outcome, pool, stationOf, status } from '../kit/views/traffic.ts';
 import { cachedKeys } from './view.ts';
+import { wiresOf } from './wires.ts';
 
 type Moment = PicturedMoment<CachingMessage>;
 
@@ -29,13 +29,7 @@ export function trafficOfCaching(moment: Moment): TrafficView {
   const latest = seconds.at(-1);
   const { answered = 0 } = latest ?? {};
   const failed = latest ? failedIn(latest) : 0;
-  const rates = ratesAt(moment);
-  const reads = wire(
-    ['active', rates.reads, 'reads'],
-    ['retry', rates.polls, 'retries'],
-    ['success', rates.hits, 'hit'],
-    ['waiting', rates.misses, 'miss'],
-  );
+  const { reads, queries } = wiresOf(moment);
   return {
     kind: 'traffic',
     crossing: 3 * SECOND,
@@ -49,7 +43,7 @@ export function trafficOfCaching(moment: Moment): TrafficView {
         wire: { ...reads, isReversed: true },
         parts: [],
       },
-      databaseOf(moment, rates),
+      { ...databaseOf(moment), wire: queries },
     ],
     chart: chartOf(seconds, {
       since: moment.since,
@@ -123,9 +117,9 @@ function cacheOf(moment: Moment): Station {
   });
 }
 
-function databaseOf(moment: Moment, { queries, answers, late }: Rates): Station {
+function databaseOf(moment: Moment): Station {
   const { life } = moment.simulator.nodes[DATABASE]!;
-  if (!(life instanceof Database)) return stationOf(moment, DATABASE, { icon: 'database', wire: wire() });
+  if (!(life instanceof Database)) return stationOf(moment, DATABASE, { icon: 'database' });
   const { waiting, working } = life.queue.state;
   const { workers } = life.state.options;
   const capacity = servedWithin(life, SECOND);
@@ -135,15 +129,14 @@ function databaseOf(moment: Moment, { queries, answers, late }: Rates): Station 
   return stationOf(moment, DATABASE, {
     icon: 'database',
     status: isBehind(moment) ? backlog : status('plain', `up to ${formatRate(capacity)}`),
-    wire: requestWire(
-      waiting.length,
-      ['active', queries, 'queries'],
-      ['success', answers, 'answered'],
-      ['failure', late, 'too late'],
-    ),
     parts: [
       pool('queue', 'Queue', ['waiting', waiting.length, isOneKey ? 'queries for the same key' : 'queries']),
-      pool('slots', 'Workers', ['active', working.length, 'busy'], ['idle', workers - working.length, 'idle']),
+      pool(
+        'slots',
+        isBehind(moment) ? `Workers (${formatRate(capacity)} at most)` : 'Workers',
+        ['active', working.length, 'busy'],
+        ['idle', workers - working.length, 'idle'],
+      ),
     ],
   });
 }

@@ -11,6 +11,9 @@ export interface Layout {
 
 const MIN_WIDTH = { overall: 540, perStation: 225 };
 
+/** Two stations need no longer wire than three, as long as its labels fit. */
+const MIN_WIRE = 150;
+
 /** Stacked wires share the height that stations and chart don't need. */
 const STACKED = { minWire: 44, maxWire: 110, neededHeight: 360 };
 
@@ -20,7 +23,7 @@ export const LONG_WIRE = 250;
 export function layOut(width: number, height: number, stations: number): Layout {
   const spare = width - Math.max(MIN_WIDTH.overall, MIN_WIDTH.perStation * stations);
   if (spare >= 0) {
-    const wireLength = Math.round(width / (2 * stations));
+    const wireLength = Math.round(Math.min(width / (2 * stations), Math.max(MIN_WIRE, width / 6)));
     return { isStacked: false, wireLength, breakerLength: wireLength + Math.min(140, Math.round(0.65 * spare)) };
   }
   const share = Math.round((height - STACKED.neededHeight) / Math.max(1, stations - 1));
@@ -35,6 +38,8 @@ export interface Dot {
   readonly mark: Mark;
   /** Its position on the lane at time 0, from 0 to 1. */
   readonly offset: number;
+  /** Its distance from the lane, in a flood. */
+  readonly aside?: number;
 }
 
 export interface Lane {
@@ -62,7 +67,7 @@ export function positionOn({ from, to }: Lane, share: number): number {
   return from + (to - from - Math.sign(to - from) * HEAD_ROOM) * share;
 }
 
-export function lanesOf({ sent, returned, breaker }: Wire, length: number, fullRate: number): Lane[] {
+export function lanesOf({ sent, returned, breaker, isFlood }: Wire, length: number, fullRate: number): Lane[] {
   const reach = breaker && breaker.state !== 'closed' ? contactsOn(length)[0] : length;
   const full = Math.max(fullRate, totalOf(sent), totalOf(returned));
   const lane = (kind: Lane['kind'], from: number, to: number, groups: readonly Group[]): Lane => ({
@@ -71,14 +76,17 @@ export function lanesOf({ sent, returned, breaker }: Wire, length: number, fullR
     to,
     dots: dotsOf(groups, Math.abs(to - from) - HEAD_ROOM, full),
   });
+  const outgoing = lane('sent', 0, reach, sent);
   const rejected = returned.filter(({ mark }) => mark === 'rejected');
   const answered = returned.filter(({ mark }) => mark !== 'rejected');
   return [
-    lane('sent', 0, reach, sent),
+    isFlood ? { ...outgoing, dots: outgoing.dots.flatMap(abreast) } : outgoing,
     ...(rejected.length > 0 ? [lane('bounced', reach - TURN - 2, 0, rejected)] : []),
     lane('returned', length, 0, answered),
   ];
 }
+
+const abreast = (dot: Dot): Dot[] => [-12, 0, 12].map((aside) => ({ ...dot, aside }));
 
 const totalOf = (groups: readonly Group[]): number => groups.reduce((sum, { amount }) => sum + amount, 0);
 

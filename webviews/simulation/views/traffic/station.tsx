@@ -10,6 +10,9 @@ const MAX_LARGE_SLOTS = 12;
 /** A branch's track ends at this load, so its limit is in the middle. */
 const MAX_LOAD = 2;
 
+/** A track with a cell for each request holds this many. */
+const TRACK_CELLS = 30;
+
 const widthOf = (share: number): { width: string } => ({ width: `${100 * share}%` });
 
 export function StationBox({
@@ -66,14 +69,18 @@ function MeterBar({ meter: { title, share, status } }: { readonly meter: Meter }
   );
 }
 
-function BranchRows({ part: { limit, excess, branches }, ...clock }: { readonly part: Branches } & Clock) {
+function BranchRows({ part: { limit, excess, slots, branches }, ...clock }: { readonly part: Branches } & Clock) {
   const busiest = Math.max(1, ...branches.map(({ rate = 0 }) => rate));
+  const reach = slots ? TRACK_CELLS / slots : MAX_LOAD;
   return (
-    <div class="traffic-branches" style={{ '--rows': branches.length }}>
+    <div
+      class={`traffic-branches ${slots ? 'traffic-counted' : ''}`}
+      style={{ '--rows': branches.length, ...(slots && { '--reach': reach, '--cells': TRACK_CELLS }) }}
+    >
       <span class="traffic-limit muted">{limit}</span>
       {branches.map(({ name, node, rate, load, isFailing, status }, place) => {
         const within = Math.min(1, load);
-        const above = Math.min(MAX_LOAD, load) - within;
+        const above = Math.min(reach, load) - within;
         return (
           <div key={place} class="traffic-branch" data-node={node}>
             <span class="traffic-branch-name">
@@ -81,13 +88,10 @@ function BranchRows({ part: { limit, excess, branches }, ...clock }: { readonly 
               <span>{name}</span>
             </span>
             <div class="traffic-track">
+              <div class={`traffic-fill traffic-${isFailing ? 'failure' : 'active'}`} style={widthOf(within / reach)} />
               <div
-                class={`traffic-fill traffic-${isFailing ? 'failure' : 'active'}`}
-                style={widthOf(within / MAX_LOAD)}
-              />
-              <div
-                class={`traffic-fill traffic-${isFailing ? 'failure' : excess} ${load > MAX_LOAD ? 'traffic-off-scale' : ''}`}
-                style={widthOf(above / MAX_LOAD)}
+                class={`traffic-fill traffic-${isFailing ? 'failure' : excess} ${load > reach ? 'traffic-off-scale' : ''}`}
+                style={widthOf(above / reach)}
               />
             </div>
             <StatusText status={status} />

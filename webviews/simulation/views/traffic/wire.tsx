@@ -30,6 +30,7 @@ export function WireLanes(props: Props) {
       class={`traffic-wire ${wire.breaker && wireLength >= LONG_WIRE ? 'traffic-long' : ''}`}
       style={{ '--length': `${wireLength}px` }}
       data-breaker={wire.breaker?.state}
+      data-flood={wire.isFlood}
     >
       <div class="traffic-sent">
         <Amounts groups={wire.sent} />
@@ -71,13 +72,13 @@ function Dots({
   return (
     <g>
       {lanes.flatMap((lane) =>
-        lane.dots.map(({ mark, offset }) => {
+        lane.dots.map(({ mark, offset, aside = 0 }) => {
           const { kind } = lane;
           const position = positionOn(lane, (offset + crossings) % 1);
           const along = wire.isReversed ? length - position : position;
-          const [x, y] = layout.isStacked ? [ACROSS[kind], along] : [along, ACROSS[kind]];
+          const [x, y] = layout.isStacked ? [ACROSS[kind] + aside, along] : [along, ACROSS[kind] + aside];
           return (
-            <g key={`${kind} ${offset}`} class="traffic-dot" transform={`translate(${x} ${y})`}>
+            <g key={`${kind} ${offset} ${aside}`} class="traffic-dot" transform={`translate(${x} ${y})`}>
               <Shape mark={mark} />
             </g>
           );
