@@ -18,7 +18,7 @@ import type { PicturedMoment } from '../kit/definition.ts';
 import { notesUntil } from '../kit/notes.ts';
 import { networkView, remark, timerOf, type NodeLook } from '../kit/views/network.ts';
 import { failoverOf, loggedBy } from './failover.ts';
-import { groupParameters } from './parameters.ts';
+import { layoutOf } from './layout.ts';
 import { GROUP_WORDS } from './words.ts';
 
 type Moment = PicturedMoment<GroupMessage>;
@@ -31,7 +31,7 @@ const after = (state: string | undefined): string => (state ? `: ${state}` : '')
 export function groupsCluster(moment: Moment): NetworkView {
   const { simulator, nameOf } = moment;
   const { nodes } = simulator;
-  const layout = groupParameters(moment.values);
+  const layout = layoutOf(moment);
   const subject = subjectOf(moment);
   const notes = notesUntil<GroupNote>(moment).filter(
     ({ note }) => 'transaction' in note && note.transaction === subject?.transaction,

@@ -10,7 +10,7 @@ import { recordCells, type Subject } from '../atomic-commitment/cluster.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { notesUntil } from '../kit/notes.ts';
 import { remark } from '../kit/views/network.ts';
-import { groupParameters } from './parameters.ts';
+import { layoutOf } from './layout.ts';
 
 type Member = Node<GroupMessage>;
 
@@ -29,7 +29,7 @@ export function failoverOf(
   moment: PicturedMoment<GroupMessage>,
 ): Reasoning | undefined {
   const { nameOf, simulator } = moment;
-  const layout = groupParameters(moment.values);
+  const layout = layoutOf(moment);
   const notes = notesUntil<GroupNote>(moment);
   const election = notes.findLast(({ event, note }) => event > began && note.note === 'leader');
   if (election?.note.note !== 'leader') return undefined;

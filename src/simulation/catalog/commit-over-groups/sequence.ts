@@ -10,10 +10,10 @@ import { decisionCaptions, IN_DOUBT } from '../atomic-commitment/decision-captio
 import type { PicturedMoment } from '../kit/definition.ts';
 import { notesUntil } from '../kit/notes.ts';
 import { sequenceOf } from '../kit/views/sequence.ts';
-import { groupParameters } from './parameters.ts';
+import { layoutOf } from './layout.ts';
 
 export function sequenceOfGroups(moment: PicturedMoment<GroupMessage>): SequenceView {
-  const layout = groupParameters(moment.values);
+  const layout = layoutOf(moment);
   const notes = notesUntil<GroupNote>(moment);
   const hasLed = (member: NodeId, before: EventId): boolean =>
     notes.some(({ note, node, event }) => note.note === 'leader' && node === member && event < before);
