@@ -147,15 +147,23 @@ describe('the scale of a timeline', () => {
 describe('the board of sharded SQL', () => {
   const after = (steps: string, index = 'local') =>
     wordsAfter(`system sharded-sql { rate 0, index ${index}, ${EVEN} } until 200ms view shards at 1ms { ${steps} }`);
-  const asked = (words: string) => words.match(/^r1 to .*/gm);
+  const asked = (words: string) => words.match(/^find .* to db.*/gm);
 
   it('shows one shard asked by the shard key or through a global index, and all of them otherwise', async () => {
-    assert.deepEqual(asked(await after('c1 does "find customer 5"')), ['r1 to db2: 5 rows']);
-    assert.deepEqual(asked(await after('c1 does "find order 23"', 'global')), ['r1 to db2: 1 row']);
+    assert.deepEqual(asked(await after('c1 does "find customer 5"')), ['find customer 5 to db2: 5 rows']);
+    assert.deepEqual(asked(await after('c1 does "find order 23"', 'global')), ['find order 23 to db2: 1 row']);
     assert.deepEqual(asked(await after('crash db3 c1 does "find order 23"')), [
-      'r1 to db3: ✗ no answer',
-      'r1 to db1: no rows',
-      'r1 to db2: 1 row',
+      'find order 23 to db1: no rows',
+      'find order 23 to db2: 1 row',
+      'find order 23 to db3: ✗ no answer',
+    ]);
+  });
+
+  it('keeps the latest query with the key beside one without it', async () => {
+    const words = await after('c1 does "find customer 4" c1 does "find customer 5" wait 50ms c1 does "find order 23"');
+    assert.deepEqual(words.match(/^find [^:]*: [^;]*shards?/gm), [
+      'find customer 5: 1 shard',
+      'find order 23: all 3 shards',
     ]);
   });
 });

@@ -1,5 +1,5 @@
-/** Draws which customers each shard has, and which shards a router asked for its latest query. */
-import type { Arrow, BoardView, Card } from '../../../shared/contract/views/board.ts';
+/** Draws which customers each shard has, and which shards a router asked for a query with the shard key and one without. */
+import type { Arrow, BoardView, Card, Grid } from '../../../shared/contract/views/board.ts';
 import type { Remark } from '../../../shared/contract/views/cluster.ts';
 import { Admin } from '../../../engine/protocols/sharded-sql/admin.ts';
 import { SqlClient } from '../../../engine/protocols/sharded-sql/client.ts';
@@ -7,29 +7,23 @@ import { holdingOn } from '../../../engine/protocols/sharded-sql/database.ts';
 import type { Layout } from '../../../engine/protocols/sharded-sql/layout.ts';
 import type { SqlMessage } from '../../../engine/protocols/sharded-sql/messages.ts';
 import { CUSTOMERS, shardName, type Query } from '../../../engine/protocols/sharded-sql/orders.ts';
-import { Router } from '../../../engine/protocols/sharded-sql/router.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
+import type { Envelope } from '../../../engine/sim/trace.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
-import { latestDeliveries } from '../kit/deliveries.ts';
-import { arrow, boardView, evenRows, idOf, nodeCard, shelfOf } from '../kit/views/board.ts';
+import { arrow, boardView, boldArrow, idOf, nodeCard, shelfOf } from '../kit/views/board.ts';
 import { inOrder, logLabel } from '../kit/views/log.ts';
 import { remark } from '../kit/views/network.ts';
 import { sqlParameters } from './parameters.ts';
+import { routedAt, type Routed } from './routed.ts';
 import { mapOf, rowCount, shortLabel, summaryOf } from './view.ts';
 import { SQL_WORDS } from './words.ts';
 
 type Moment = PicturedMoment<SqlMessage>;
 
-/** A router's latest query. */
-interface Routed {
-  readonly query: Query;
-  /** By server, how many rows it returned, or null while the router has no answer from it. */
-  readonly answers: ReadonlyMap<NodeId, number | null>;
-}
+/** The cards of the latest query with the shard key, and of the latest one without it. */
+const [KEYED, UNKEYED] = ['keyed', 'unkeyed'];
 
-const SHOWN_QUERIES = 2;
-/** Enough for the answers of all shards, among those to other queries. */
-const MESSAGES_BACK = 24;
+const cardOf = ({ hasKey }: Routed): string => (hasKey ? KEYED : UNKEYED);
 
 export function boardOfShards(moment: Moment): BoardView {
   const { layout } = sqlParameters(moment.values);
@@ -41,88 +35,108 @@ export function boardOfShards(moment: Moment): BoardView {
     drawn(layout.databases),
   ];
   const lookups = layout.lookup === null ? [] : [layout.lookup];
-  const routed = new Map(routers.map((router) => [router, routedBy(moment, router)]));
+  const [keyed, unkeyed] = [true, false].map((hasKey) =>
+    routedAt(moment).findLast((each) => each.hasKey === hasKey && routers.includes(each.router)),
+  );
+  const queries = [keyed, unkeyed].filter((routed) => routed !== undefined);
+  const callers = layout.routers
+    .map((router, place) => [layout.clients[place]!, router])
+    .filter((pair) => drawn(pair).length > 0)
+    .map((pair) => [...pair.flatMap((id) => [idOf(id), '.']), lookups.map(idOf)[0] ?? '.']);
   const move = moveArrow(moment, layout);
-  return boardView(moment, {
+  const view = boardView(moment, {
     cards: [
-      ...clients.map((client) => clientCard(moment, client, layout)),
-      ...routers.map((router) => routerCard(moment, router, layout, routed.get(router))),
+      ...clients.map((client) => clientCard(moment, client)),
+      ...routers.map((router) => routerCard(moment, router, layout)),
+      keyed ? queryCard(keyed, layout) : emptyCard(KEYED, 'With the shard key'),
+      unkeyed ? queryCard(unkeyed, layout) : emptyCard(UNKEYED, 'Without the shard key'),
       ...[...admins, ...lookups].map((id) =>
         nodeCard(moment, id, { lines: [remark(summaryOf(moment.simulator.nodes[id]!))] }),
       ),
       ...databases.map((id) => databaseCard(moment, id, layout)),
     ],
-    ...evenRows(
-      [
-        [...clients, ...admins],
-        [...routers, ...lookups, ...admins.slice(lookups.length).map(() => null)],
-        databases,
-      ].map((row) => row.map((id) => (id === null ? '.' : idOf(id)))),
-    ),
+    grid: gridOf(callers, databases, admins),
+    links: routers.flatMap((router) => databases.map((server) => [idOf(router), idOf(server)])),
     arrows: [
       ...layout.clients.map((client, place) => arrow(idOf(client), idOf(layout.routers[place]!))),
-      ...[...routed].flatMap(([router, latest]) =>
-        [...(latest?.answers ?? [])].map(([server, rows]) => answerArrow(moment, router, server, rows)),
-      ),
+      ...queries.flatMap((routed) => [arrow(idOf(routed.router), cardOf(routed)), ...answerArrows(moment, routed)]),
       ...move,
     ],
     messages: { words: SQL_WORDS, labelOf },
   });
+  return { ...view, flights: view.flights.map((flight) => atItsQuery(moment, flight, queries)) };
 }
 
-function routedBy(moment: Moment, router: NodeId): Routed | undefined {
-  const { life } = moment.simulator.nodes[router]!;
-  const received = latestDeliveries(moment, MESSAGES_BACK, (envelope) =>
-    envelope.to === router ? envelope : undefined,
-  );
-  const latest = received.findLast(({ message }) => message.type === 'query')?.message;
-  if (!(life instanceof Router) || latest?.type !== 'query') return undefined;
-  const { map, open } = life.state;
-  const awaited = open.get(latest.id)?.awaited ?? [];
-  const answers = new Map<NodeId, number | null>(awaited.map((shard) => [map.servers[shard]!, null]));
-  for (const { from, message } of received)
-    if (message.type === 'shard-result' && message.id === latest.id) answers.set(from, message.rows);
-  return { query: latest.query, answers };
+/** The shards stand between the queries with the key and those without, so that their arrows don't cross. */
+function gridOf(callers: readonly string[][], databases: readonly NodeId[], [admin]: readonly NodeId[]): Grid {
+  const servers = databases.map(idOf);
+  // The admin stands beside the last server, which is the spare.
+  const shards = admin === undefined ? servers : servers.slice(0, -1);
+  const rows = [
+    ...callers,
+    ...shards.map((id) => [KEYED, '.', id, '.', UNKEYED]),
+    ...(admin === undefined ? [] : [['.', '.', servers.at(-1) ?? '.', '.', idOf(admin)]]),
+  ];
+  return { rows, columns: [1, 0.8, 1.1, 0.8, 1], isDense: true };
 }
 
-const isScattered = ({ kind }: Query, { lookup }: Layout): boolean => kind === 'by-order' && lookup === null;
+/** A query's messages to and from the shards begin or end at its card. */
+function atItsQuery(
+  { trace }: Moment,
+  flight: BoardView['flights'][number],
+  queries: readonly Routed[],
+): typeof flight {
+  const { from, to, message } = trace.at(flight.id).payload as Envelope<SqlMessage>;
+  if (message.type !== 'shard-query' && message.type !== 'shard-result') return flight;
+  const routed = queries.find(({ router, id }) => [from, to].includes(router) && id === message.id);
+  return routed ? { ...flight, part: cardOf(routed) } : flight;
+}
 
-function clientCard(moment: Moment, id: NodeId, layout: Layout): Card {
+function clientCard(moment: Moment, id: NodeId): Card {
   const { life } = moment.simulator.nodes[id]!;
-  const calls = life instanceof SqlClient ? [...life.state.ended, ...life.state.open.values()] : [];
-  const boxes = calls.slice(-SHOWN_QUERIES).map((call) => {
-    const label = shortLabel(call.query);
-    if (!('rows' in call)) return logLabel(label, 'active', 'waiting…');
-    if (call.rows === null) return logLabel(label, 'bad', '✗ timed out');
-    return isScattered(call.query, layout)
-      ? logLabel(label, 'warning', `took all ${layout.firstMap.servers.length} shards`)
-      : logLabel(label, 'good', 'took 1 shard');
-  });
-  return nodeCard(moment, id, { shelves: [shelfOf(SHOWN_QUERIES, { records: inOrder(boxes) })] });
+  if (!(life instanceof SqlClient)) return nodeCard(moment, id);
+  const [open, ended] = [[...life.state.open.values()].at(-1), life.state.ended.at(-1)];
+  const card = (query: Query, outcome: string, tone?: Remark['tone']): Card =>
+    nodeCard(moment, id, { lines: [remark(`${shortLabel(query)}: ${outcome}`, tone)] });
+  if (open) return card(open.query, 'waiting…', 'active');
+  if (!ended) return nodeCard(moment, id);
+  return ended.rows === null ? card(ended.query, '✗ timed out', 'bad') : card(ended.query, rowCount(ended.rows));
 }
 
-function routerCard(moment: Moment, id: NodeId, layout: Layout, routed: Routed | undefined): Card {
+function routerCard(moment: Moment, id: NodeId, layout: Layout): Card {
   const { nodes } = moment.simulator;
   const [own = 0, latest = 0] = [id, layout.admin].map((node) => mapOf(nodes[node]!)?.version);
-  const lines = [
-    remark('shard key: customer'),
-    ...(routed ? [routeOf(routed.query, layout)] : []),
-    ...(own < latest ? [remark('its shard map is stale', 'warning')] : []),
-  ];
-  return nodeCard(moment, id, { lines });
+  return nodeCard(moment, id, {
+    lines: [remark('shard key: customer'), ...(own < latest ? [remark('its shard map is stale', 'warning')] : [])],
+  });
 }
 
-function routeOf(query: Query, layout: Layout): Remark {
-  if (isScattered(query, layout)) return remark('no key: scatter-gather', 'warning');
-  return remark('customer' in query ? `routes by customer ${query.customer}` : 'asks the global index', 'good');
+const emptyCard = (id: string, title: string): Card => ({ id, title, isIdle: true, lines: [remark('no query yet')] });
+
+function queryCard(routed: Routed, { lookup, firstMap }: Layout): Card {
+  const { router, query, hasKey } = routed;
+  const isScattered = !hasKey && lookup === null;
+  const value = isScattered ? remark(`all ${firstMap.servers.length} shards`, 'warning') : remark('1 shard', 'good');
+  const route = hasKey ? 'has the shard key' : isScattered ? 'no key: scatter-gather' : 'no key: global index';
+  return {
+    id: cardOf(routed),
+    partOf: router,
+    title: shortLabel(query),
+    tone: value.tone,
+    value,
+    lines: [remark(route)],
+  };
 }
 
-function answerArrow({ simulator }: Moment, router: NodeId, server: NodeId, rows: number | null): Arrow {
-  const ends = [idOf(router), idOf(server)] as const;
-  if (rows !== null) return rows === 0 ? arrow(...ends, 'warning', 'no rows') : arrow(...ends, 'good', rowCount(rows));
-  return simulator.nodes[server]!.status === 'up'
-    ? arrow(...ends, 'active', 'waiting…', true)
-    : arrow(...ends, 'bad', '✗ no answer', true);
+function answerArrows({ simulator }: Moment, routed: Routed): Arrow[] {
+  return [...routed.answers].map(([server, rows]) => {
+    const ends = [cardOf(routed), idOf(server)] as const;
+    if (rows !== null)
+      return boldArrow(...ends, routed.answers.size > 1 ? 'warning' : 'good', rows === 0 ? 'no rows' : rowCount(rows));
+    return simulator.nodes[server]!.status === 'up'
+      ? arrow(...ends, 'active', 'waiting…', true)
+      : boldArrow(...ends, 'bad', '✗ no answer', true);
+  });
 }
 
 function databaseCard(moment: Moment, id: NodeId, { firstMap }: Layout): Card {
@@ -137,8 +151,8 @@ function databaseCard(moment: Moment, id: NodeId, { firstMap }: Layout): Card {
   );
   return nodeCard(moment, id, {
     tone,
-    lines: [remark(mode === 'serving' ? rowCount(rows.length) : `${mode}: ${shardName(shard)}`, tone)],
-    shelves: [shelfOf(places, { name: 'Customers', records })],
+    lines: [remark(mode === 'serving' ? 'customers' : `${mode}: ${shardName(shard)}`, tone)],
+    shelves: [shelfOf(places, { records })],
   });
 }
 

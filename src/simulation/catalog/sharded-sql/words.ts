@@ -159,7 +159,7 @@ export const SQL_WORDS = wordsFrom<SqlMessage, SqlNote>({
     found: {
       meaning: 'A client gets the result of a read.',
       fields: [number('rows', 'How many orders it has found.')],
-      happens: ({ rows }, node) => [`${node} finds ${rowCount(rows)}`, `${node} can't see which servers were asked.`],
+      happens: ({ rows }, node) => [`${node} finds ${rowCount(rows)}`, 'The router hides which shards it asked.'],
     },
     'timed-out': {
       meaning: 'A client’s query times out.',

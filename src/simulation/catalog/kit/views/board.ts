@@ -88,12 +88,3 @@ export function shelfOf(places: number, row: Pick<LogRow, 'records'> & Partial<L
 
 /** The same ID in several columns of a grid. */
 export const spanning = (id: string, columns: number): string[] => Array.from({ length: columns }, () => id);
-
-/** Rows that each divide the whole width among their cards. Where there is room, they are equally high. */
-export function evenRows(rows: readonly (readonly string[])[]): Pick<BoardView, 'grid' | 'narrowGrid'> {
-  const filled = rows.filter((row) => row.length > 0);
-  const columns = [...new Set(filled.map(({ length }) => length))].reduce((product, each) => product * each, 1);
-  const areas = filled.map((row) => row.flatMap((id) => spanning(id, columns / row.length)));
-  const narrowGrid = { rows: areas, isStacked: true };
-  return { grid: { ...narrowGrid, heights: filled.map(() => 1) }, narrowGrid };
-}

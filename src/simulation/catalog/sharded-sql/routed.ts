@@ -1,0 +1,36 @@
+/** Which servers the routers asked for their latest queries, and what those answered. */
+import type { SqlMessage } from '../../../engine/protocols/sharded-sql/messages.ts';
+import type { Query } from '../../../engine/protocols/sharded-sql/orders.ts';
+import type { NodeId } from '../../../engine/sim/process.ts';
+import { EVENT_CODES, type Envelope } from '../../../engine/sim/trace.ts';
+import { scanner } from '../kit/scan.ts';
+
+export interface Routed {
+  readonly router: NodeId;
+  readonly id: number;
+  readonly query: Query;
+  readonly hasKey: boolean;
+  /** By server, how many rows it returned, or null while the router has no answer from it. */
+  readonly answers: Map<NodeId, number | null>;
+}
+
+/** For each router, its latest query with the shard key and its latest one without. The oldest comes first. */
+export const routedAt = scanner(
+  (): Routed[] => [],
+  (latest, { code, node }, event, trace) => {
+    if (code !== EVENT_CODES.send && code !== EVENT_CODES.deliver) return;
+    const { from, to, message } = trace.at(event).payload as Envelope<SqlMessage>;
+    const answers = latest.find(({ router, id }) => router === node && 'id' in message && id === message.id)?.answers;
+    if (code === EVENT_CODES.send) {
+      if (message.type === 'shard-query') answers?.set(to, null);
+    } else if (message.type === 'shard-result') answers?.set(from, message.rows);
+    else if (message.type === 'not-here') answers?.delete(from);
+    else if (message.type === 'query') {
+      const { id, query } = message;
+      const hasKey = 'customer' in query;
+      const place = latest.findIndex((each) => each.router === node && each.hasKey === hasKey);
+      if (place >= 0) latest.splice(place, 1);
+      latest.push({ router: node, id, query, hasKey, answers: new Map() });
+    }
+  },
+);
