@@ -66,6 +66,7 @@ export function Panes({ model }: { readonly model: SimulationModel }) {
                 awaited: scope.isTwin ? undefined : awaitedTarget(model),
                 pointedAt: scope.isTwin ? null : model.demonstration.click.value,
                 cast: castOf(model, run),
+                isPlaying: playback.playing.value,
                 onOpen: (target) => {
                   if (target.kind === 'node') model.select(target.id);
                   if (play?.puzzle) playback.arrive();

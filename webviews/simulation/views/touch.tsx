@@ -1,16 +1,13 @@
 /** Makes a main view the control: its elements open menus, and a toolbar gives the keyboard the same ones. */
 import type { ComponentChildren } from 'preact';
-import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { useRef, useState } from 'preact/hooks';
 import type { Action } from '../../../src/shared/contract/simulation.ts';
 import { Menu, type MenuEnd } from '../../kit/menu.tsx';
-import { Toolbar } from '../../kit/toolbar.tsx';
+import { TargetBar } from './target-bar.tsx';
 import {
   clickedBy,
-  isAwaited,
-  isSameAction,
   selectorOf,
   targetOf,
-  TARGETS,
   type AwaitedTarget,
   type Faults,
   type Target,
@@ -29,16 +26,8 @@ export interface Touch {
   readonly awaited?: AwaitedTarget | undefined;
   /** The click that “Show me” is about to make. */
   readonly pointedAt?: Action | null;
+  readonly isPlaying?: boolean;
   onOpen(target: Target): void;
-}
-
-interface Listed {
-  readonly selector: string;
-  readonly target: Target;
-  readonly label: string;
-  readonly description: string | undefined;
-  readonly isDrawn: boolean;
-  readonly actsAtOnce: boolean | undefined;
 }
 
 interface OpenMenu extends TargetMenu {
@@ -92,119 +81,8 @@ export function Touchable({ label, touch, children }: TouchableProps) {
       <div role="img" aria-label={label} onClick={click} onPointerOver={showContent}>
         {children}
       </div>
-      {touch && <Targets frame={frame} touch={touch} onOpen={open} />}
+      {touch && <TargetBar frame={frame} touch={touch} onOpen={open} />}
       {menu && <Menu label={menu.label} heading={menu.label} items={menu.items} at={menu.at} onClose={close} />}
     </div>
   );
-}
-
-interface TargetsProps {
-  readonly frame: { readonly current: HTMLElement | null };
-  readonly touch: Touch;
-  readonly onOpen: (selector: string, target: Target, x: number, y: number) => void;
-}
-
-/** A button for everything that can be clicked. It shows only while it has the focus, and marks its element. */
-function Targets({ frame, touch, onOpen }: TargetsProps) {
-  const [listed, setListed] = useState<readonly Listed[]>([]);
-  const bar = useRef<HTMLDivElement>(null);
-  const drawn = (selector: string): Element | null =>
-    bar.current?.previousElementSibling?.querySelector(selector) ?? null;
-  useLayoutEffect(() => {
-    const found = listTargets(bar.current!.previousElementSibling!, touch);
-    if (JSON.stringify(found) === JSON.stringify(listed)) return;
-    // A message that has arrived would take the focus with it.
-    const buttons = [...bar.current!.querySelectorAll<HTMLElement>('button')];
-    const stays = ({ dataset }: HTMLElement): boolean => found.some(({ selector }) => selector === dataset['for']);
-    if (buttons.some((button) => button === document.activeElement && !stays(button))) buttons.find(stays)?.focus();
-    setListed(found);
-  });
-  const mark = (selector: string | null): void => {
-    frame.current?.querySelector('[data-focused]')?.removeAttribute('data-focused');
-    if (selector !== null) drawn(selector)?.setAttribute('data-focused', '');
-  };
-  const click = findClick(listed, touch);
-  const box = click && drawn(click.selector)?.getBoundingClientRect();
-  useLayoutEffect(() => mark(click?.selector ?? null), [click?.selector]);
-  return (
-    <div ref={bar} class="targets">
-      {click && (
-        <span
-          class="pointed-click"
-          role="status"
-          style={{ '--x': box ? `${box.left + box.width / 2}px` : '50vw', top: box && `${box.bottom}px` }}
-        >
-          {click.label}
-        </span>
-      )}
-      {listed.length > 0 && (
-        <Toolbar label="Act on the picture">
-          {listed.map(({ selector, target, label, description, isDrawn, actsAtOnce }) => (
-            <button
-              key={selector}
-              type="button"
-              class={isDrawn ? 'choice target-drawn' : 'choice'}
-              data-for={selector}
-              aria-description={description}
-              aria-haspopup={actsAtOnce ? undefined : 'menu'}
-              onFocus={() => mark(selector)}
-              onBlur={() => mark(null)}
-              onClick={({ currentTarget }) => {
-                const { left, width, bottom } = (drawn(selector) ?? currentTarget).getBoundingClientRect();
-                onOpen(selector, target, left + width / 2, bottom);
-              }}
-            >
-              {label}
-              {description && <small aria-hidden="true">{description}</small>}
-            </button>
-          ))}
-        </Toolbar>
-      )}
-    </div>
-  );
-}
-
-/** The scissors are listed after the nodes, and are the shorter way to a cut. */
-function findClick(
-  listed: readonly Listed[],
-  { menuOf, pointedAt }: Touch,
-): Pick<Listed, 'selector' | 'label'> | undefined {
-  if (!pointedAt) return undefined;
-  for (const { selector, target, label } of listed.toReversed()) {
-    const item = menuOf(target)?.items.find(({ action }) => action && isSameAction(action, pointedAt));
-    if (item) return { selector, label: item.label === '' ? label : `${label} › ${item.label}` };
-  }
-  return undefined;
-}
-
-/** Also tells each element whether a click does anything, for its looks and its tooltip. Messages come last. */
-function listTargets(picture: Element, { menuOf, cast, marked = [], awaited }: Touch): readonly Listed[] {
-  const listed = new Map<string, Listed>();
-  const list = (
-    selector: string,
-    target: Target,
-    { label, description, actsAtOnce }: TargetMenu,
-    isDrawn: boolean,
-  ): void =>
-    void listed.set(selector, { selector, target, label, description: description || undefined, actsAtOnce, isDrawn });
-  // A message that has arrived keeps its arrow, but takes no more clicks.
-  for (const element of picture.querySelectorAll(`[data-actionable]:not(${TARGETS})`))
-    element.removeAttribute('data-actionable');
-  for (const element of picture.querySelectorAll(TARGETS)) {
-    const [selector, target] = [selectorOf(element), targetOf(element)];
-    const menu = menuOf(target);
-    element.toggleAttribute('data-actionable', menu !== undefined);
-    element.toggleAttribute('data-marked', target.kind === 'node' && marked.includes(target.id));
-    element.toggleAttribute('data-awaited', isAwaited(target, awaited));
-    element.toggleAttribute('data-on', menu?.isOn === true);
-    if (menu?.actsAtOnce) element.setAttribute('title', menu.label);
-    if (menu) list(selector, target, menu, true);
-  }
-  for (const target of cast) {
-    const selector = `[data-${target.kind}="${target.id}"]`;
-    const menu = listed.has(selector) ? undefined : menuOf(target);
-    if (menu) list(selector, target, menu, false);
-  }
-  const kinds = ['node', 'zone', 'gap', 'message'];
-  return [...listed.values()].sort((one, other) => kinds.indexOf(one.target.kind) - kinds.indexOf(other.target.kind));
 }

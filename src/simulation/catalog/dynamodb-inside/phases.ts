@@ -36,7 +36,7 @@ export function phasesOfLeadership(moment: PicturedMoment<InsideMessage>): Phase
     const { leader, outcomes } = stretches.at(-1)!;
     if (note === null || note.note === 'lease-expired' || note.note === 'preempted') {
       const cause = note === null ? 'crashes' : note.note === 'preempted' ? 'is deposed' : 'loses its lease';
-      if (node === leader) begin(at, null, 'No leader', 'bad', `${nameOf(node!)} ${cause}`);
+      if (node === leader) begin(at, null, 'No leader', 'bad', `${nameOf(node)} ${cause}`);
     } else if (note.note === 'elected')
       begin(at, node, 'Waiting out the old lease', 'warning', `${nameOf(node)} is elected`);
     else if (note.note === 'takes-over') begin(at, node, `${nameOf(node)} leads`, 'good', 'The old lease is over');

@@ -2,6 +2,7 @@
 import type { ReadonlySignal } from '@preact/signals';
 import { useRef } from 'preact/hooks';
 import type { Card, Grid, KeyRange, Shelf } from '../../../../src/shared/contract/views/board.ts';
+import { memo } from '../../../kit/memo.tsx';
 import { useClock } from '../clock.ts';
 import { TimerArc } from '../network/node.tsx';
 import { ThresholdChart } from './chart.tsx';
@@ -48,7 +49,15 @@ export function CardGrid({
 
 const areaOf = ({ id, covers }: Card): string => covers?.map((corner) => `${corner} / ${corner}`).join(' / ') ?? id;
 
-function CardBox({
+/** Most steps change few cards. One that holds others is drawn again whenever any card changes. */
+const CardBox = memo(DrawnCard, ({ card, place, cards, time }) => [
+  card,
+  place?.['gridArea'],
+  (card.grid ?? card.members) && cards,
+  time,
+]);
+
+function DrawnCard({
   card,
   place,
   cards,

@@ -1,12 +1,13 @@
 /** The left part of the network view: the nodes in their regions, their links, and the messages between them. */
 import { Scissors } from 'lucide-preact';
 import { useMemo, useRef, useState } from 'preact/hooks';
-import type { NetworkView } from '../../../../src/shared/contract/views/network.ts';
+import type { NetworkNode, NetworkView } from '../../../../src/shared/contract/views/network.ts';
+import { memo } from '../../../kit/memo.tsx';
 import { useClock } from '../clock.ts';
 import type { Measure } from '../measure.ts';
 import type { ViewProps } from '../props.ts';
 import { useSize } from '../size.ts';
-import { cutPlacesOf, dividersOf } from './cuts.ts';
+import { cutPlacesOf, dividersOf, type CutPlace } from './cuts.ts';
 import { figureOf, type Figure } from './figures.ts';
 import { boxAround, type Box } from './geometry.ts';
 import { castOf, layOut, leastHeight, LINE } from './layout.ts';
@@ -26,13 +27,17 @@ export function Graph({ view, time, measure }: ViewProps<NetworkView> & { readon
   const key = JSON.stringify(cast);
   const least = useMemo(() => leastHeight(cast, size.width), [key, size.width]);
   const layout = useMemo(() => layOut(cast, size), [key, size]);
-  const figures = new Map(view.nodes.map((node): [number, Figure] => [node.node, figureOf(node, layout, measure)]));
+  // A node that a step leaves as it is keeps its figure, and isn't drawn again.
+  const known = useMemo(() => new WeakMap<NetworkNode, Figure>(), [layout]);
+  for (const node of view.nodes) if (!known.has(node)) known.set(node, figureOf(node, layout, measure));
+  const figures = new Map(view.nodes.map((node): [number, Figure] => [node.node, known.get(node)!]));
   const headings = layout.areas.map((area, place): Box => ({
     ...area,
     height: cast.regions[place]!.headingLines * LINE + 6,
   }));
   const dividers = dividersOf(regions, layout);
-  const scissors = cutPlacesOf(view, regions, layout);
+  const servers = view.nodes.map(({ server }) => server).join();
+  const scissors = useMemo(() => cutPlacesOf(view, regions, layout), [layout, servers]);
   const obstacles = [...headings, ...scissors.map(({ at }) => boxAround(at, 12, 12))];
   const routes = routesOf(view.flights, figures, obstacles, dividers, size, measure, view.tiers.length > 1);
   const links = linksOf(
@@ -67,19 +72,7 @@ export function Graph({ view, time, measure }: ViewProps<NetworkView> & { readon
         ))}
         <Wires routes={routes} time={time} />
       </svg>
-      {scissors.map(({ at, near, far }) => (
-        <i
-          key={`${near[0]} ${far[0]}`}
-          class="gap"
-          data-gap={`${near.join()}|${far.join()}`}
-          style={{ left: `${at.x}px`, top: `${at.y - 10}px` }}
-          onPointerEnter={({ currentTarget }) => setNearCut(currentTarget.hasAttribute('data-on') ? [] : near)}
-          onPointerLeave={() => setNearCut([])}
-          onClick={() => setNearCut([])}
-        >
-          <Scissors size={13} />
-        </i>
-      ))}
+      <Gaps scissors={scissors} setNearCut={setNearCut} />
       {[...figures].map(([node, figure]) => (
         <NodeFigure key={node} figure={figure} time={time} isNearCut={nearCut.includes(node)} />
       ))}
@@ -108,3 +101,29 @@ function RegionFrame({ region: { group, heading }, area }: { readonly region: Re
     </div>
   );
 }
+
+interface GapsProps {
+  readonly scissors: readonly CutPlace[];
+  readonly setNearCut: (nodes: readonly number[]) => void;
+}
+
+const Gaps = memo(
+  ({ scissors, setNearCut }: GapsProps) => (
+    <>
+      {scissors.map(({ at, near, far }) => (
+        <i
+          key={`${near[0]} ${far[0]}`}
+          class="gap"
+          data-gap={`${near.join()}|${far.join()}`}
+          style={{ left: `${at.x}px`, top: `${at.y - 10}px` }}
+          onPointerEnter={({ currentTarget }) => setNearCut(currentTarget.hasAttribute('data-on') ? [] : near)}
+          onPointerLeave={() => setNearCut([])}
+          onClick={() => setNearCut([])}
+        >
+          <Scissors size={13} />
+        </i>
+      ))}
+    </>
+  ),
+  ({ scissors }) => [scissors],
+);

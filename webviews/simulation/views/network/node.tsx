@@ -2,6 +2,7 @@
 import type { ReadonlySignal } from '@preact/signals';
 import { useRef } from 'preact/hooks';
 import type { NetworkNode } from '../../../../src/shared/contract/views/network.ts';
+import { memo } from '../../../kit/memo.tsx';
 import { useClock } from '../clock.ts';
 import type { Figure } from './figures.ts';
 import { CellBox, hueOf, styleOf, TallySlots } from './parts.tsx';
@@ -19,7 +20,10 @@ const LOW = 0.25;
 /** A smaller disc only has room for its name. */
 const SMALLEST_WITH_DETAIL = 50;
 
-export function NodeFigure({ figure: { node, isDisc, body, label, caption, tally }, time, isNearCut }: NodeProps) {
+/** Most steps change one node. */
+export const NodeFigure = memo(DrawnNode, ({ figure, time, isNearCut }) => [figure, time, isNearCut]);
+
+function DrawnNode({ figure: { node, isDisc, body, label, caption, tally }, time, isNearCut }: NodeProps) {
   const { name, detail, status, rank, hue, timer, fields = [] } = node;
   const look = { 'data-status': status, 'data-rank': status === 'crashed' ? undefined : rank, 'data-hue': hueOf(hue) };
   const texts = (

@@ -138,7 +138,7 @@ export function routesAlong(
   return flights
     .toSorted((one, other) => ORDER[one.weight] - ORDER[other.weight] || one.id - other.id)
     .map(function routeOf(flight): Route {
-      const whole = lineOf(flight);
+      const whole = lines.get(flight) ?? lineOf(flight);
       const line = flight.fate === 'lost' ? dividers.reduce(stoppedAt, whole) : whole;
       const text = `${flight.fate === 'lost' ? 'lost: ' : flight.isDelayed ? '‖ ' : ''}${flight.label}`;
       // The copies of a broadcast that end at one partition share a label.

@@ -1,5 +1,6 @@
 /** The right part of the network view: what the nodes store, in columns that can be compared, and the legend. */
 import type { LegendEntry, NetworkTable, Strip, TableRow } from '../../../../src/shared/contract/views/network.ts';
+import { memo } from '../../../kit/memo.tsx';
 import { CellBox, hueOf } from './parts.tsx';
 
 export function Table({ table: { title, columns, rows, isLog } }: { readonly table: NetworkTable }) {
@@ -68,7 +69,9 @@ export function Row({ row: { name, hue, cells, bar, verdict, isTimeline } }: { r
   );
 }
 
-export function Legend({ entries }: { readonly entries: readonly LegendEntry[] }) {
+export const Legend = memo(DrawnLegend, ({ entries }) => [entries]);
+
+function DrawnLegend({ entries }: { readonly entries: readonly LegendEntry[] }) {
   return (
     <div class="network-legend">
       {entries.map(({ sign, tag, text }) => (
