@@ -102,6 +102,20 @@ describe('two transactions side by side', () => {
       };
       assert.deepEqual([await marksAt(weak), await marksAt(strong)], [[anomaly], []]);
     });
+
+  it('put a lost update in numbers', async () =>
+    assert.match(
+      await wordsAfter('system isolation { example two-withdrawals, isolation read-committed } until 2s view sequence'),
+      /balance = 100 − 80[^]*balance = 100 − 80[^]*subtracted 160 in all, but balance fell by only 80/,
+    ));
+});
+
+describe('two storage engines side by side', () => {
+  it('both say their average throughput, which a stall lowers only a little', async () => {
+    const { arrows } = await viewAfter('system storage-engines until 22s view levels at 4s { app does "writes 1000" }');
+    const [lsm, btree] = arrows.slice(0, 2).map(({ text }) => Number(/average (\d+)/.exec(text)[1]));
+    assert.ok(lsm < 1000 && lsm > 3 * btree, `${lsm} and ${btree}`);
+  });
 });
 
 describe('the race of the enactors', () => {

@@ -12,6 +12,7 @@ import type { PicturedMoment } from '../kit/definition.ts';
 import { inWords } from '../kit/format.ts';
 import { notesUntil, type Noted } from '../kit/notes.ts';
 import { sequenceOf, type Wording } from '../kit/views/sequence.ts';
+import { lossIn, valueRead } from './changes.ts';
 import { isolationParameters } from './parameters.ts';
 
 type Moment = PicturedMoment<IsolationMessage>;
@@ -40,8 +41,15 @@ export function sequenceOfIsolation(moment: Moment): SequenceView {
     lanes: [0, database, ...nodes.slice(1, -1).map(({ id }) => id)],
     // A statement takes one row: a read is drawn as its answer, and a write as its request.
     messages: {
-      write: ({ key, value, isRelative }) =>
-        isRelative ? `adds ${value} to ${moment.nameOf.word(key)}` : `writes ${moment.nameOf.word(key)} = ${value}`,
+      write({ key, value, isRelative }, { event, node }) {
+        const name = moment.nameOf.word(key);
+        if (isRelative) return `adds ${value} to ${name}`;
+        const earlier = notes.flatMap((each) => (each.event < event ? each.note : []));
+        const begun = earlier.findLast((note) => note.note === 'begins' && note.client === node);
+        const read = begun?.note === 'begins' ? valueRead(earlier, begun.transaction, key) : undefined;
+        if (read === undefined || read === value) return `writes ${name} = ${value}`;
+        return `${name} = ${read} ${value < read ? '−' : '+'} ${Math.abs(value - read)}`;
+      },
       end: ({ commits }) => (commits ? 'commits' : 'rolls back'),
       done(_, { event }) {
         const cause = notes.findLast((each) => each.event < event);
@@ -83,8 +91,10 @@ function anomaliesAt(notes: Notes, { values, nameOf }: Moment): Map<EventId, str
     const involved = commits.filter(({ transaction }) => transactions.includes(transaction));
     const names = inWords([...new Set(involved.map(({ client }) => nameOf(client)))], 'and');
     const last = involved.at(-1);
-    if (last && !anomalies.has(last.event))
-      anomalies.set(last.event, `${titleOf(phenomenon)}: ${names} ${ANOMALIES[phenomenon]}`);
+    if (!last || anomalies.has(last.event)) continue;
+    const ordered = involved.map(({ transaction }) => transaction);
+    const loss = phenomenon === 'lost-update' ? lossIn(ofDatabase.map(({ note }) => note), ordered, nameOf.word) : undefined;
+    anomalies.set(last.event, `${titleOf(phenomenon)}: ${names} ${loss ?? ANOMALIES[phenomenon]}`);
   }
   return anomalies;
 }

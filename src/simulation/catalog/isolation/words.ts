@@ -86,7 +86,9 @@ export const ISOLATION_WORDS = wordsFrom<IsolationMessage, IsolationNote>({
         { label: 'transaction', value: `T${transaction}` },
         ...rows.map(({ key, value }) => ({ label: nameOf.word(key), value: String(value ?? 'no row') })),
       ],
-      arrives: ({ receiver }) => [`${receiver} continues with its next statement.`],
+      headline: ({ message: { rows }, receiver }, nameOf) =>
+ rows.length === 0 ? `The database confirms ${receiver}’s statement` : `${receiver} reads ${rows.map((row) => rowInWords(row, nameOf)).join(', ')}`,
+      arrives: ({ receiver }) => [`${receiver} can continue with the next statement, if there is one.`],
     },
     refused: {
       meaning: 'The database has rolled the transaction back.',

@@ -156,7 +156,7 @@ function backfillCard(moment: Moment): Card {
   return nodeCard(moment, BACKFILL, {
     lines: [
       length > 0 ? remark(`${counted(length, 'row')} left to copy`, 'active') : remark(atRest),
-      remark('reads a snapshot, writes it row by row'),
+      remark('copies rows from a snapshot'),
     ],
   });
 }

@@ -27,6 +27,7 @@ interface Drawing {
 const PLACES = 24;
 /** Waiting writes are drawn as blocks, up to the number that the app's connections allow. */
 const QUEUE_PLACES = 20;
+const AVERAGED_SECONDS = 10;
 
 export function boardOfStorage(moment: Moment): BoardView {
   const engines = moment.simulator.nodes.slice(FIRST_ENGINE);
@@ -41,9 +42,16 @@ export function boardOfStorage(moment: Moment): BoardView {
   const ids = engines.map(({ id }) => idOf(id));
   return boardView(moment, {
     cards: [app, ...drawings.flatMap(({ cards }) => cards)],
-    grid: filledGrid([3, 2].slice(0, ids.length), [[1.5, ...spanning(app.id, ids.length)], [1], [20, ...ids]]),
-    arrows: [...ids.map((id) => boldArrow(app.id, id, 'active')), ...drawings.flatMap(({ arrows }) => arrows)],
+    grid: filledGrid([3, 2].slice(0, ids.length), [[1.5, ...spanning(app.id, ids.length)], [2], [20, ...ids]]),
+    arrows: [...ids.map((id, place) => boldArrow(app.id, id, 'active', averageOf(moment, place))), ...drawings.flatMap(({ arrows }) => arrows)],
   });
+}
+
+/** A stall comes and goes, so only an average compares the engines fairly. */
+function averageOf(moment: Moment, place: number): string {
+  const seconds = secondsOf(moment, place).slice(-AVERAGED_SECONDS);
+  const written = seconds.reduce((sum, second) => sum + second.written, 0);
+  return seconds.length > 0 ? `average ${whole(written / seconds.length)} writes/s` : '';
 }
 
 function rowCard(
@@ -68,10 +76,10 @@ function headOf(
   { id }: Node<StorageMessage>,
   life: LsmEngine | BTreeEngine,
 ): Pick<Card, 'value' | 'lines'> {
-  const { rate, isBehind } = throughputAt(moment, id - FIRST_ENGINE);
+  const { isBehind } = throughputAt(moment, id - FIRST_ENGINE);
   const amplification = writeAmplification(life.state.totals);
   return {
-    value: isBehind ? remark(`only ${whole(rate)} writes/s`, 'warning') : remark(`${whole(rate)} writes/s`),
+    value: isBehind ? remark('can’t keep up', 'warning') : remark('keeps up'),
     lines: amplification === undefined ? [] : [remark(`write amplification ${whole(amplification)}×`)],
   };
 }

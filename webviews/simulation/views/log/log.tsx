@@ -23,6 +23,8 @@ const MIN_ROOMY_COLUMN = 48;
 /** The grid line of a row's records. The headings come first, and then each row has a title, records and markers. */
 const lineOf = (row: number): number => 3 * row + 3;
 
+const isPassing = ({ from, to }: Pick<LogArrow, 'from' | 'to'>): boolean => Math.abs(to - from) > 1;
+
 export function Log({ view, time, label, touch }: ViewProps<LogView> & TouchProps) {
   const ref = useRef<HTMLDivElement>(null);
   const { width } = useSize(ref);
@@ -146,8 +148,8 @@ function Markers({ row: { markers }, labeled, line, widths }: RowProps) {
           ))}
         </div>
       ))}
-      {labeled.map(({ column, text, tone }) => (
-        <div key={text} class={`log-capsule log-${tone}`} style={{ '--at': String(column) }}>
+      {labeled.map(({ from, to, column, text, tone }) => (
+        <div key={text} class={`log-capsule log-${tone}`} style={{ '--at': String(column + (isPassing({ from, to }) ? 0.1 : 0.5)) }}>
           <b>{text}</b>
         </div>
       ))}
@@ -163,7 +165,7 @@ function Arrow({ arrow, time }: { readonly arrow: LogArrow; readonly time: ViewP
   const progress = flight ? (time.value - flight.sentAt) / Math.max(1, flight.arrivesAt - flight.sentAt) : 0;
   return (
     <div
-      class={`log-${kind} log-${tone} ${to < from ? 'log-upward' : ''} ${Math.abs(to - from) > 1 ? 'log-passing' : ''}`}
+      class={`log-${kind} log-${tone} ${to < from ? 'log-upward' : ''} ${isPassing(arrow) ? 'log-passing' : ''}`}
       data-message={flight?.message}
       data-missed={isMissed}
       data-delayed={flight?.isDelayed}
