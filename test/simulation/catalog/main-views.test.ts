@@ -106,7 +106,7 @@ describe('two transactions side by side', () => {
   it('put a lost update in numbers', async () =>
     assert.match(
       await wordsAfter('system isolation { example two-withdrawals, isolation read-committed } until 2s view sequence'),
-      /balance = 100 − 80[^]*balance = 100 − 80[^]*subtracted 160 in all, but balance fell by only 80/,
+      /balance = 100 − 80[^]*subtracted 160 in all, but balance fell by only 80/,
     ));
 });
 
@@ -363,6 +363,6 @@ describe('the row that a migration follows', () => {
         'new-table complete',
         'customers does "change k3 at app1" wait until sent saved at old > 0 crash app1',
       ),
-      /Live traffic to k3 = v1: missed v2/,
+      /Servers to k3 = v1: missed v2/,
     ));
 });

@@ -4,7 +4,9 @@ import type { Key } from '../../../engine/protocols/isolation/statements.ts';
 
 /** The value that a transaction last read under a key. A row that it only saw in a range doesn't count. */
 export function valueRead(notes: readonly IsolationNote[], transaction: TransactionId, key: Key): number | undefined {
-  const read = notes.findLast((note) => note.note === 'reads' && note.transaction === transaction && note.range === key);
+  const read = notes.findLast(
+    (note) => note.note === 'reads' && note.transaction === transaction && note.range === key,
+  );
   return (read?.note === 'reads' ? read.rows[0]?.value : undefined) ?? undefined;
 }
 

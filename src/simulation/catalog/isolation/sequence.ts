@@ -93,7 +93,14 @@ function anomaliesAt(notes: Notes, { values, nameOf }: Moment): Map<EventId, str
     const last = involved.at(-1);
     if (!last || anomalies.has(last.event)) continue;
     const ordered = involved.map(({ transaction }) => transaction);
-    const loss = phenomenon === 'lost-update' ? lossIn(ofDatabase.map(({ note }) => note), ordered, nameOf.word) : undefined;
+    const loss =
+      phenomenon === 'lost-update'
+        ? lossIn(
+            ofDatabase.map(({ note }) => note),
+            ordered,
+            nameOf.word,
+          )
+        : undefined;
     anomalies.set(last.event, `${titleOf(phenomenon)}: ${names} ${loss ?? ANOMALIES[phenomenon]}`);
   }
   return anomalies;

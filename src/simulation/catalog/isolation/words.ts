@@ -87,7 +87,9 @@ export const ISOLATION_WORDS = wordsFrom<IsolationMessage, IsolationNote>({
         ...rows.map(({ key, value }) => ({ label: nameOf.word(key), value: String(value ?? 'no row') })),
       ],
       headline: ({ message: { rows }, receiver }, nameOf) =>
- rows.length === 0 ? `The database confirms ${receiver}’s statement` : `${receiver} reads ${rows.map((row) => rowInWords(row, nameOf)).join(', ')}`,
+        rows.length === 0
+          ? `The database confirms ${receiver}’s statement`
+          : `${receiver} reads ${rows.map((row) => rowInWords(row, nameOf)).join(', ')}`,
       arrives: ({ receiver }) => [`${receiver} can continue with the next statement, if there is one.`],
     },
     refused: {

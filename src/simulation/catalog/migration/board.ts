@@ -42,13 +42,13 @@ export function boardOfMigration(moment: Moment): BoardView {
       ...tableCards(moment, 'old', keys, key),
       ...(former.old ? [{ ...cell('oldFormer', `${name} = v${former.old}`, 'plain', 'earlier'), isIdle: true }] : []),
       backfillCard(moment),
-      { id: 'servers', title: 'Live traffic', shape: 'label', covers: ['servers', THIRD], lines: [] },
+      { id: 'servers', title: 'Servers', lines: [remark('write customers’ changes')] },
       ...serverCards(moment),
       ...tableCards(moment, 'new', keys, key),
       ...(former.new ? [{ ...cell('newFormer', `${name} = v${former.new}`, 'bad', '✗ lost'), isIdle: true }] : []),
     ],
-    grid: gridOf(former, [23, 14, 26, 14, 23], 4),
-    narrowGrid: gridOf(former, [18, 22, 27, 22, 18], 7),
+    grid: gridOf(former, 24, 22),
+    narrowGrid: gridOf(former, 18, 22),
     arrows: arrowsOf(moment, key, accesses, former),
   });
 }
@@ -60,16 +60,24 @@ function withoutPastBackfill(accesses: Accesses): Accesses {
 }
 
 /** The backfill's lane is above that of the servers. A row's cell spans both, unless a former version takes one. */
-function gridOf(former: Former, columns: number[], serverHeight: number): Grid {
+function gridOf(former: Former, tableWidth: number, laneWidth: number): Grid {
   const [read, written] = [former.old ? 'oldFormer' : 'oldRow', former.new ? 'newFormer' : 'newRow'];
-  return filledGrid(columns, [
-    [2.6, OLD, '.', '.', '.', NEW],
-    [10, read, '.', JOB, '.', 'newRow'],
-    [6, former.old ? '.' : 'oldRow', '.', '.', '.', former.new ? '.' : 'newRow'],
-    [2.2, 'oldRow', '.', 'servers', '.', written],
-    ...[FIRST, SECOND, THIRD].map((server) => [serverHeight, 'oldRow', '.', server, '.', written] as const),
-    [serverHeight + 1, 'oldRows', '.', '.', '.', 'newRows'],
-  ]);
+  // The columns also divide the width into thirds, for the servers.
+  const side = [tableWidth, 100 / 3 - tableWidth, (100 / 3 - laneWidth) / 2];
+  const row = (height: number, left: string, middle: string, right: string) =>
+    [height, left, '.', '.', middle, '.', '.', right] as const;
+  return filledGrid(
+    [...side, laneWidth, ...side.toReversed()],
+    [
+      row(2.6, OLD, '.', NEW),
+      row(9, read, JOB, 'newRow'),
+      row(6, former.old ? '.' : 'oldRow', '.', former.new ? '.' : 'newRow'),
+      row(9, 'oldRow', 'servers', written),
+      row(5, 'oldRows', '.', 'newRows'),
+      [0.6],
+      [3.4, FIRST, FIRST, SECOND, SECOND, SECOND, THIRD, THIRD],
+    ],
+  );
 }
 
 const diskOf = ({ simulator }: Moment, table: TableName) => simulator.nodes[TABLES[table]]!.disk;
@@ -155,8 +163,8 @@ function backfillCard(moment: Moment): Card {
   const atRest = isDone ? 'done' : lives > 1 ? 'idle since its crash' : 'idle';
   return nodeCard(moment, BACKFILL, {
     lines: [
-      length > 0 ? remark(`${counted(length, 'row')} left to copy`, 'active') : remark(atRest),
-      remark('copies rows from a snapshot'),
+      length > 0 ? remark(`${counted(length, 'row')} left`, 'active') : remark(atRest),
+      remark('copies a snapshot'),
     ],
   });
 }
@@ -167,18 +175,22 @@ function serverCards(moment: Moment): Card[] {
   const lastSecond = customers instanceof Customers ? customers.state.past?.latest : undefined;
   return SERVERS.map(({ id }, position) => {
     const { life } = nodes[id]!;
-    if (!(life instanceof Application)) return nodeCard(moment, id);
+    if (!(life instanceof Application)) return nodeCard(moment, id, { shape: 'chip' });
     const { reads, compares, writes } = life.state.release;
     const release = `reads ${compares ? 'both' : reads}, writes ${writes.length > 1 ? 'both' : writes[0]}`;
     const pages = judgePages(lastSecond?.pages[position]);
-    return nodeCard(moment, id, { lines: [pages, remark(release)], ...(pages.tone === 'bad' && { tone: 'bad' }) });
+    return nodeCard(moment, id, {
+      shape: 'chip',
+      lines: [pages, remark(release)],
+      ...(pages.tone === 'bad' && { tone: 'bad' }),
+    });
   });
 }
 
 function judgePages(pages: Pages | undefined): Remark {
   if (pages?.missing) return remark('✗ empty pages', 'bad');
   if (pages?.outdated) return remark('✗ stale pages', 'bad');
-  return remark(pages?.right ? '✓ pages correct' : 'no page views');
+  return remark(pages?.right ? '✓ pages OK' : 'no page views');
 }
 
 /** The accesses are numbered in the order in which they happened, if both the servers and the backfill had some. */

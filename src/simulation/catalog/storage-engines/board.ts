@@ -43,7 +43,10 @@ export function boardOfStorage(moment: Moment): BoardView {
   return boardView(moment, {
     cards: [app, ...drawings.flatMap(({ cards }) => cards)],
     grid: filledGrid([3, 2].slice(0, ids.length), [[1.5, ...spanning(app.id, ids.length)], [2], [20, ...ids]]),
-    arrows: [...ids.map((id, place) => boldArrow(app.id, id, 'active', averageOf(moment, place))), ...drawings.flatMap(({ arrows }) => arrows)],
+    arrows: [
+      ...ids.map((id, place) => boldArrow(app.id, id, 'active', averageOf(moment, place))),
+      ...drawings.flatMap(({ arrows }) => arrows),
+    ],
   });
 }
 
@@ -79,7 +82,7 @@ function headOf(
   const { isBehind } = throughputAt(moment, id - FIRST_ENGINE);
   const amplification = writeAmplification(life.state.totals);
   return {
-    value: isBehind ? remark('can’t keep up', 'warning') : remark('keeps up'),
+    ...(isBehind && { value: remark('can’t keep up', 'warning') }),
     lines: amplification === undefined ? [] : [remark(`write amplification ${whole(amplification)}×`)],
   };
 }

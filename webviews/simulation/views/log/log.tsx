@@ -149,7 +149,11 @@ function Markers({ row: { markers }, labeled, line, widths }: RowProps) {
         </div>
       ))}
       {labeled.map(({ from, to, column, text, tone }) => (
-        <div key={text} class={`log-capsule log-${tone}`} style={{ '--at': String(column + (isPassing({ from, to }) ? 0.1 : 0.5)) }}>
+        <div
+          key={text}
+          class={`log-capsule log-${tone}`}
+          style={{ '--at': String(column + (isPassing({ from, to }) ? 0.1 : 0.5)) }}
+        >
           <b>{text}</b>
         </div>
       ))}
