@@ -31,7 +31,15 @@ const Cell = v.object({
 export type Cell = v.InferOutput<typeof Cell>;
 
 /** The answers that a node has collected, of `total` possible ones. It can go on once `needs` of them are yes. */
-const Tally = v.object({ yes: index, no: index, total: index, needs: index, text: v.string() });
+const Tally = v.object({
+  yes: index,
+  no: index,
+  /** Further yeses that are on their way. */
+  coming: v.exactOptional(index),
+  total: index,
+  needs: index,
+  text: v.string(),
+});
 export type Tally = v.InferOutput<typeof Tally>;
 
 const NetworkNode = v.object({
@@ -47,6 +55,8 @@ const NetworkNode = v.object({
   rank: v.exactOptional(v.picklist(['leader', 'contender'])),
   hue,
   timer: v.exactOptional(v.object({ from: v.number(), until: v.number() })),
+  /** Whether its caption is the time that its timer has left, which then counts down with the clock. */
+  isRacing: v.exactOptional(v.boolean()),
   tally: v.exactOptional(Tally),
   /** What it stores. A label may be empty. */
   fields: v.exactOptional(v.array(v.object({ label: v.string(), cell: v.nullable(Cell) }))),

@@ -29,7 +29,7 @@ const PASTS: Record<
 };
 
 /** What the participants see in either past. */
-const SEEN = ['vote yes', 'silence'].map((text) => remark(text, 'active'));
+const SEEN = ['vote yes', 'silence'].map((text): Cell => ({ ...remark(text, 'active'), isCurrent: true }));
 
 /** Two pasts fit what the participants have seen, and call for opposite decisions. Only the coordinator's log tells. */
 export function twoPasts({ coordinator, transaction }: Subject, moment: PicturedMoment<unknown>): Reasoning {
@@ -62,17 +62,16 @@ export function twoPasts({ coordinator, transaction }: Subject, moment: Pictured
     };
   };
   const name = moment.nameOf(coordinator);
-  const log = `${real === 'commit' ? 'a' : 'no'} commit record`;
   return {
     title: isBack ? `${name} reads its log` : `What did ${name} do?`,
     lines: [
       ...(['commit', 'abort'] as const).map(lineOf),
-      ...(isBack
-        ? [remark(`It finds ${log}, and answers “${real}”`, 'active')]
-        : [
-            remark('All participants see the same in both, so asking each other can’t help', 'active'),
-            remark(`They can’t read its log, which has ${log}`),
-          ]),
+      remark(
+        isBack
+          ? `It finds ${real === 'commit' ? 'a' : 'no'} commit record, and answers “${real}”`
+          : 'Every participant sees the same in both, and can’t read that disk. So all must wait',
+        'active',
+      ),
     ],
     isLasting: true,
   };

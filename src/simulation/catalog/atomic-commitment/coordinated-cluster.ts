@@ -55,9 +55,9 @@ export function coordinatedCluster<Message extends CommitMessage>(
   const subject = subjectOf(moment, tiers[1].map(doubtOf).find(Boolean) ?? latestNews(moment));
   const rowOf = (node: Node<Message>): TableRow => {
     const own = recordCells(standingOf(node, subject?.transaction));
-    const isUnlogged = node.id === subject?.coordinator && !own[1];
-    const isAwaited = isUnlogged && tiers[1].some(doubtOf);
-    const missing = isUnlogged && (heardBy(moment, subject) ? isAwaited && 'none yet' : 'no record');
+    const lacksDecision = node.id === subject?.coordinator && !own[1];
+    const isAwaited = lacksDecision && tiers[1].some(doubtOf);
+    const missing = lacksDecision && (heardBy(moment, subject) ? isAwaited && 'none yet' : 'no record');
     const cells = missing ? own.with(1, { ...remark(missing), isOpen: true }) : own;
     return {
       name: moment.nameOf(node.id),
@@ -83,6 +83,7 @@ export function coordinatedCluster<Message extends CommitMessage>(
     isObsolete: ({ to, message }) =>
       message.type === 'decision' && to < coordinators && nodes[to]!.status === 'crashed',
     labelOf: (message) => labelOf(message, coordinators > 1),
+    isRefusal: (message) => message.type === 'vote' && !message.yes,
     describeNode: (node) =>
       node.id < coordinators
         ? describeCoordinator(
@@ -159,17 +160,21 @@ function describeCoordinator(
     notesUntil<CommitNote>(moment).some(
       (each) => each.node === node.id && each.note.transaction === transaction && each.note.decision === 'abort',
     );
-  // The table keeps a logged decision in view. The card shows what the participants can find out.
-  const decision: Cell | null =
-    node.status === 'crashed'
-      ? { ...remark('unreachable', 'bad'), isOpen: true }
-      : (decisionCell(standingOf(node, transaction)) ??
-        (hasAborted ? remark(votes ? 'abort' : 'presumed abort', 'bad') : null));
+  const logged = decisionCell(standingOf(node, transaction));
+  if (node.status === 'crashed')
+    return {
+      detail: transaction,
+      caption: null,
+      fields: [{ label: 'on disk', cell: logged ?? { ...remark('no record'), isOpen: true } }],
+    };
+  const decision = logged ?? (hasAborted ? remark(votes ? 'abort' : 'presumed abort', 'bad') : null);
+  // The first no decides, and the coordinator counts no further.
+  const end = (votes?.findIndex(([, yes]) => !yes) ?? -1) + 1 || undefined;
   return {
     detail: transaction,
     caption: null,
     fields: [{ label: 'decision', cell: decision }],
-    ...(votes && { tally: tallyOfVotes(new Map(votes), participants.length) }),
+    ...(votes && { tally: tallyOfVotes(new Map(votes.slice(0, end)), participants.length) }),
   };
 }
 

@@ -123,7 +123,10 @@ export function adoption(
     columns: acceptors.map((acceptor) => nameOf(acceptor)),
     lines: [
       {
-        ...remark(`A ${isChosen ? 'majority' : 'minority'} accepted ${named(source)}`, isChosen ? 'good' : 'plain'),
+        ...remark(
+          `Only we see it: a ${isChosen ? 'majority' : 'minority'} accepted ${source.value}`,
+          isChosen ? 'good' : 'plain',
+        ),
         strips: [{ name: 'Accepted', cells: atShared({ ...remark(named(source)), hue: source.ballot }, holders) }],
       },
       {

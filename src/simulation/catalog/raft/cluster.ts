@@ -7,6 +7,7 @@ import type { Role } from '../../../engine/protocols/raft/parts.ts';
 import { isJoint, isMember, majority, membersOf } from '../../../engine/protocols/raft/quorum.ts';
 import { RaftServer } from '../../../engine/protocols/raft/server.ts';
 import type { Node } from '../../../engine/sim/node.ts';
+import { MILLISECOND } from '../../../engine/sim/time.ts';
 import type { Envelope } from '../../../engine/sim/trace.ts';
 import type { NameOf, PicturedMoment } from '../kit/definition.ts';
 import { counted } from '../kit/format.ts';
@@ -77,10 +78,35 @@ function describeServer(node: Node<RaftMessage>, moment: Moment): NodeLook {
   const timer = timerOf(node, 'election', life.options.electionTimeoutMax);
   if (role === 'follower') {
     const isWaiting = leader === null && votedFor !== null && votedFor !== node.id;
+    // Without a leader, the question is whose timer runs out first.
+    if (timer.timer && !isWaiting && !leaderOf(moment)) {
+      const left = Math.round((timer.timer.until - moment.simulator.now) / MILLISECOND);
+      return { ...look, ...timer, caption: remark(`${left} ms left`), isRacing: true };
+    }
     return { ...look, ...timer, caption: remark(isWaiting ? `voted for ${moment.nameOf(votedFor)}` : role) };
   }
   const tally = tallyAmong(life, life.elections.state.votes, role === 'candidate' ? 'vote' : 'pre-vote');
-  return { ...look, ...timer, caption: remark(role), rank: 'contender', ...(tally && { tally }) };
+  return {
+    ...look,
+    ...timer,
+    caption: remark(role),
+    rank: 'contender',
+    ...(tally && { tally: { ...tally, ...comingTo(life, tally, moment) } }),
+  };
+}
+
+/** Votes that are cast but haven't arrived, without which the tally would seem to disagree with the voters' captions. */
+function comingTo({ context, state }: RaftServer, { yes }: Tally, { simulator }: Moment): Partial<Tally> {
+  const coming = simulator
+    .messagesInFlight()
+    .filter(
+      ({ to, message }) =>
+        to === context.node &&
+        message.type === 'RequestVoteReply' &&
+        message.voteGranted &&
+        message.term === state.currentTerm,
+    ).length;
+  return coming > 0 ? { coming, text: `${counted(yes, 'vote')}, ${coming} coming` } : {};
 }
 
 /** A leader shows its votes as it wins, and then the copies of the entry that it is about to commit. */
@@ -157,8 +183,9 @@ function isObsolete({ from, to, message }: Envelope<RaftMessage>, moment: Moment
 /** The entry that a follower has to have before it takes an append. */
 function precedingOf(message: RaftMessage, moment: Moment): string | undefined {
   if (message.type !== 'AppendEntries' || message.prevLogIndex === 0) return undefined;
-  if (message.entries.length === 0 && !notesOfStep<RaftNote>(moment).mismatch) return undefined;
-  return `after entry ${message.prevLogIndex}, T${message.prevLogTerm}`;
+  const { prevLogIndex: index, prevLogTerm: term } = message;
+  if (notesOfStep<RaftNote>(moment).mismatch) return `(is entry ${index} from T${term}?)`;
+  return message.entries.length > 0 ? `after entry ${index}, T${term}` : undefined;
 }
 
 export function labelOf(message: RaftMessage, nameOf: NameOf): string {

@@ -47,7 +47,10 @@ function sketchOf(leader: Server, follower: Server, checked: number, moment: Mom
     cell && index === checked ? { ...cell, isCurrent: true } : cell;
   return {
     columns: indexes.map((index) => `entry ${index}`),
-    ofFollower: (cellAt: (cell: Cell | null, index: number) => Cell | null): Strip[] => [strip(follower, cellAt)],
+    /** The follower's log again, at a later stage. */
+    ofFollower: (stage: string, cellAt: (cell: Cell | null, index: number) => Cell | null): Strip[] => [
+      { ...strip(follower, cellAt), name: stage },
+    ],
     ofBoth: (linkAt: (index: number) => Link | false, cellAt = (cell: Cell | null, _: number) => cell): Strip[] => [
       strip(leader, marked),
       {
@@ -91,7 +94,7 @@ export function ofMismatch(
             : `It asks for entry ${retry} onward`,
           'active',
         ),
-        strips: ofFollower(suspect),
+        strips: ofFollower('', suspect),
       },
     ],
   };
@@ -157,11 +160,11 @@ export function ofRepair(leader: Server, follower: Server, moment: Moment): Reas
       {
         // A flawed leader may well lack a committed entry.
         ...remark(`It deletes the rest${raftFlaw(moment.values) ? '' : ', which was never committed'}`, 'bad'),
-        strips: ofFollower(deleted),
+        strips: ofFollower('then', deleted),
       },
       {
         ...remark('It appends the leader’s entries', 'active'),
-        strips: ofFollower((cell, index) => (cell && index >= first ? { ...cell, isCurrent: true } : cell)),
+        strips: ofFollower('now', (cell, index) => (cell && index >= first ? { ...cell, isCurrent: true } : cell)),
       },
     ],
   };

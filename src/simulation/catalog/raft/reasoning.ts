@@ -12,7 +12,7 @@ import { MILLISECOND } from '../../../engine/sim/time.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { actorAt, arrivalAt, notesOfStep } from '../kit/notes.ts';
 import { check, remark } from '../kit/views/network.ts';
-import { ballotOf } from './ballot.ts';
+import { ballotOf, compareEnds, END_COLUMNS } from './ballot.ts';
 import { abbreviateEntry } from './format.ts';
 import { ofBackUp, ofMismatch, ofRepair } from './log-matching.ts';
 import { entryAt, holdersOf } from './log-table.ts';
@@ -135,15 +135,19 @@ function ofVote(voter: Server, from: NodeId, request: Message<'RequestVote'>, mo
     'already-voted': () => [remark(`It has voted for ${nameOf(state.votedFor)} in term ${vote.term}`, 'bad')],
     others: () => [
       remark(`It remembers no other vote in term ${vote.term}`, 'good'),
-      check(
-        isUpToDate(theirs, own),
-        `${nameOf(from)}’s log, with ${endOf(theirs)}, is at least as up-to-date`,
-        `${nameOf(from)} has ${endOf(theirs)}, but ${nameOf(voter.id)} has ${endOf(own)}`,
-      ),
+      {
+        ...check(
+          isUpToDate(theirs, own),
+          `${nameOf(from)}’s log is at least as up-to-date`,
+          `${nameOf(from)} has ${endOf(theirs)}, but ${nameOf(voter.id)} has ${endOf(own)}`,
+        ),
+        ...(theirs.index + own.index > 0 && { strips: compareEnds([nameOf(from), nameOf(voter.id)], theirs, own) }),
+      },
     ],
   }[vote.why === 'granted' || vote.why === 'log-behind' ? 'others' : vote.why]();
   return {
     title: `${nameOf(voter.id)} checks ${nameOf(from)}’s request`,
+    columns: END_COLUMNS,
     lines: [...checks, remark(vote.granted ? 'It votes, and restarts its timer' : 'It refuses its vote', 'active')],
   };
 }
@@ -227,24 +231,26 @@ function ofTimers(moment: Moment): Reasoning {
 }
 
 function ofRace({ simulator: { nodes, now }, nameOf }: Moment): Reasoning {
-  const timers = nodes
-    .filter((node) => isServer(node) && node.status === 'up')
+  const [first] = nodes
+    .filter((node) => isServer(node))
     .flatMap((node) => {
       const timer = node.timerNamed('election');
-      return timer?.isSet ? { name: nameOf(node.id), left: Math.round((timer.firesAt - now) / MILLISECOND) } : [];
+      return node.status === 'up' && timer?.isSet ? { node, left: timer.firesAt - now } : [];
     })
     .sort((one, other) => one.left - other.left);
+  const inMs = (time: number): number => Math.round(time / MILLISECOND);
   return {
     title: 'Election timers',
     lines: [
       remark('Without a leader, they run down', 'warning'),
-      ...timers
-        .slice(0, 2)
-        .map(({ name, left }, place) =>
-          place === 0
-            ? remark(`${name} has the least time left: ${left} ms`, 'active')
-            : remark(`${name} is next, with ${left} ms`),
-        ),
+      ...(first
+        ? [
+            remark(
+              `Each restart draws a random timeout, from ${inMs(first.node.life.options.electionTimeoutMin)} to ${inMs(first.node.life.options.electionTimeoutMax)} ms`,
+            ),
+            remark(`${nameOf(first.node.id)}’s ends first, in ${inMs(first.left)} ms`, 'active'),
+          ]
+        : []),
     ],
   };
 }

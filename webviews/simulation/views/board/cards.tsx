@@ -1,10 +1,8 @@
 /** The board's cards, in a grid, and the rows of records in them. */
 import type { ReadonlySignal } from '@preact/signals';
-import { useRef } from 'preact/hooks';
 import type { Card, Grid, KeyRange, Shelf } from '../../../../src/shared/contract/views/board.ts';
 import { memo } from '../../../kit/memo.tsx';
-import { useClock } from '../clock.ts';
-import { TimerArc } from '../network/node.tsx';
+import { TimeLeft, TimerArc } from '../network/timer.tsx';
 import { ThresholdChart } from './chart.tsx';
 import { MetricGraph } from './graph.tsx';
 import { RoundTree } from './tree.tsx';
@@ -175,19 +173,10 @@ function RangeBar({ range: { from, until, keys } }: { readonly range: KeyRange }
 }
 
 function Countdown({ timer, time }: Pick<Shared, 'time'> & { readonly timer: NonNullable<Card['timer']> }) {
-  const text = useRef<HTMLSpanElement>(null);
-  useClock(
-    time,
-    (now) => {
-      const left = Math.max(0, Math.round((timer.until - now) / 1000));
-      if (text.current) text.current.textContent = left < 1000 ? `${left} ms` : `${(left / 1000).toFixed(1)} s`;
-    },
-    [timer.until],
-  );
   return (
     <span class="board-countdown">
       <TimerArc timer={timer} time={time} />
-      <span ref={text} />
+      <TimeLeft timer={timer} time={time} />
     </span>
   );
 }

@@ -1,11 +1,9 @@
 /** A node: a disc with its timer around it and its role beside it, or a card with what it stores. */
 import type { ReadonlySignal } from '@preact/signals';
-import { useRef } from 'preact/hooks';
-import type { NetworkNode } from '../../../../src/shared/contract/views/network.ts';
 import { memo } from '../../../kit/memo.tsx';
-import { useClock } from '../clock.ts';
 import type { Figure } from './figures.ts';
 import { CellBox, hueOf, styleOf, TallySlots } from './parts.tsx';
+import { TimeLeft, TimerArc } from './timer.tsx';
 
 interface NodeProps {
   readonly figure: Figure;
@@ -14,9 +12,6 @@ interface NodeProps {
   readonly isNearCut: boolean;
 }
 
-/** The share of its circle below which a timer warns. */
-const LOW = 0.25;
-
 /** A smaller disc only has room for its name. */
 const SMALLEST_WITH_DETAIL = 50;
 
@@ -24,13 +19,13 @@ const SMALLEST_WITH_DETAIL = 50;
 export const NodeFigure = memo(DrawnNode, ({ figure, time, isNearCut }) => [figure, time, isNearCut]);
 
 function DrawnNode({ figure: { node, isDisc, body, label, caption, tally }, time, isNearCut }: NodeProps) {
-  const { name, detail, status, rank, hue, timer, fields = [] } = node;
+  const { name, detail, status, rank, hue, timer, isRacing, fields = [] } = node;
   const look = { 'data-status': status, 'data-rank': status === 'crashed' ? undefined : rank, 'data-hue': hueOf(hue) };
   const texts = (
     <>
       {caption && (
         <span class="network-caption" data-tone={caption.tone}>
-          {caption.text}
+          {isRacing && timer && status === 'up' ? <TimeLeft timer={timer} time={time} suffix=" left" /> : caption.text}
         </span>
       )}
       {tally && <TallySlots tally={tally} />}
@@ -66,30 +61,5 @@ function DrawnNode({ figure: { node, isDisc, body, label, caption, tally }, time
         </div>
       )}
     </>
-  );
-}
-
-/** The arc runs out when the timer fires. */
-export function TimerArc({
-  timer: { from, until },
-  time,
-}: {
-  readonly timer: NonNullable<NetworkNode['timer']>;
-  readonly time: ReadonlySignal<number>;
-}) {
-  const arc = useRef<SVGCircleElement>(null);
-  useClock(
-    time,
-    (now) => {
-      const left = Math.min(1, Math.max(0, (until - now) / Math.max(1, until - from)));
-      arc.current?.setAttribute('stroke-dasharray', `${left.toFixed(3)} 1`);
-      arc.current?.toggleAttribute('data-low', left < LOW);
-    },
-    [from, until],
-  );
-  return (
-    <svg class="network-timer" viewBox="0 0 100 100">
-      <circle ref={arc} cx={50} cy={50} r={46} pathLength={1} />
-    </svg>
   );
 }

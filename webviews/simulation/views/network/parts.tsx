@@ -38,14 +38,14 @@ export function CellBox({ cell }: { readonly cell: Cell }) {
 }
 
 /** The slots fill from the left, up to a line that marks what is needed. */
-export function TallySlots({ tally: { yes, no, total, needs, text } }: { readonly tally: Tally }) {
+export function TallySlots({ tally: { yes, no, coming = 0, total, needs, text } }: { readonly tally: Tally }) {
   return (
     <span class="network-tally" data-complete={yes >= needs || undefined}>
       <span>
         {Array.from({ length: total }, (_, slot) => (
           <i
             key={slot}
-            data-answer={slot < yes ? 'yes' : slot < yes + no ? 'no' : undefined}
+            data-answer={slot < yes ? 'yes' : slot < yes + no ? 'no' : slot < yes + no + coming ? 'coming' : undefined}
             data-line={slot === needs - 1 || undefined}
           />
         ))}
