@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { isSettled } from '../../../../webviews/simulation/views/cluster/layout.ts';
 import { frames } from '../../panels.ts';
 import { played, simulationPanels } from '../panel.ts';
 
@@ -45,6 +46,13 @@ describe('the cluster view', () => {
       assert.ok(await view.getByText('write lost').isVisible());
       assert.deepEqual(await view.evaluate(findSpoiledLabels), []);
     });
+
+  it('sets aside only the requests that went well before a partition, and only while it lasts', () => {
+    const request = (tone, dividers = [], damage = null) => ({ kind: 'request', result: { tone }, dividers, damage });
+    const rows = [request('good'), request('bad'), request('good', [], { text: 'stale read' }), request('good', [2])];
+    const settledIn = (history) => [...history.keys()].filter((position) => isSettled(history, position));
+    assert.deepEqual([settledIn(rows), settledIn([...rows, { kind: 'event', dividers: [] }])], [[0], []]);
+  });
 
   it('dashes a message until it has arrived', async () => {
     const { session } = played(`scenario "Copies" system replicated-store { store last-writer-wins } until 1s

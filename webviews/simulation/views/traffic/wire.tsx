@@ -107,7 +107,7 @@ function BreakerCard({ breaker: { state, status, results, note } }: { readonly b
   return (
     <div class={`traffic-breaker traffic-${status.tone}`}>
       {state === 'open' && (
-        <span class="traffic-cause">
+        <span>
           {failures} of {results.length} calls failed
         </span>
       )}
