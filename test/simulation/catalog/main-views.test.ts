@@ -7,6 +7,7 @@ import { sceneOf } from '../../../src/simulation/scenario/compile/compile.ts';
 import { sessionOf } from '../../../src/simulation/scenario/session.ts';
 import { carryOut } from '../../../src/simulation/scenario/trial.ts';
 import { describeView } from '../../../webviews/simulation/views/text.ts';
+import { shareScale } from '../../../webviews/simulation/views/traffic/plot.ts';
 import { restoreSession } from '../../harness/sessions.ts';
 
 async function viewAfter(text: string) {
@@ -331,6 +332,16 @@ describe('the windows of a streaming job', () => {
 
   it('lead it back into its own window with event time', async () =>
     assert.deepEqual(partsOf(await afterOutage('time event-time')), ['10 s good 15→25', '30 s active 35→35']));
+
+  it('have one scale when two runs stand side by side', async () => {
+    const runWith = (clicks: number) => viewAfter(`system stream-processing { clicks ${clicks} } until 20s`);
+    const [quiet, busy] = [await runWith(10), await runWith(120)];
+    assert.ok(quiet.peak < busy.peak);
+    assert.deepEqual(
+      shareScale([quiet, busy]).map(({ peak }) => peak),
+      [busy.peak, busy.peak],
+    );
+  });
 
   it('draw both readings of a click that is billed twice', async () => {
     const view = await viewAfter(`system stream-processing { clicks 0, upload-interval 100ms } until 19s

@@ -37,6 +37,8 @@ export const WindowsView = v.object({
   job: Lane,
   sink: Lane,
   windows: v.array(Window),
+  /** The count that the bars' scale must reach. */
+  peak: v.number(),
   dropped: v.array(Reading),
   outages: v.array(v.object({ from: position, until: position, text: v.string() })),
   watermark: v.exactOptional(v.object({ at: position, text: v.string() })),

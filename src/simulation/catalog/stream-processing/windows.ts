@@ -20,6 +20,8 @@ type Moment = PicturedMoment<StreamMessage>;
 
 const MIN_WINDOWS = 4;
 const MAX_WINDOWS = 8;
+/** Otherwise, the first click would fill the whole height. */
+const MIN_PEAK = 10;
 
 const seconds = (time: Micros): number => Math.round(time / SECOND);
 
@@ -100,6 +102,11 @@ export function windowsOf(moment: Moment, showsCheckpoint = true): WindowsView {
   ];
   const checkpoint = savedAt === undefined ? 'no checkpoint' : `checkpoint at ${seconds(savedAt)} s`;
   const watermark = parameters.usesEventTime ? (job?.operator.watermark ?? 0) : 0;
+  const windows = starts.map(windowFrom);
+  const counts = windows.flatMap(({ events, parts }) => [
+    events.length,
+    parts.flatMap(({ readings }) => readings).length,
+  ]);
   return {
     kind: 'windows',
     now: positionOf(now),
@@ -107,7 +114,8 @@ export function windowsOf(moment: Moment, showsCheckpoint = true): WindowsView {
     source: { name: 'Real clicks', status: logLabel('by event time') },
     job: laneOf(moment, JOB, showsCheckpoint ? checkpoint : undefined),
     sink: laneOf(moment, BILL, `by ${parameters.usesEventTime ? 'event' : 'processing'} time`),
-    windows: starts.map(windowFrom),
+    windows,
+    peak: Math.max(MIN_PEAK, ...counts),
     dropped: starts.flatMap(droppedIn).map(readingOf),
     outages: outagesOf(moment)
       .filter(({ until = now }) => until > starts[0]!)

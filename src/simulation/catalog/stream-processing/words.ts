@@ -73,7 +73,7 @@ export const STREAM_WORDS = wordsFrom<StreamMessage, StreamNote>({
     },
     result: {
       meaning: 'The clicks of a window.',
-      label: (message) => `${clicks(message.clicks.length)} from ${inSeconds(message.window)} on`,
+      label: (message) => `result for ${inSeconds(message.window)} (${clicks(message.clicks.length)})`,
       headline: ({ message }) =>
         `The bill gets ${clicks(message.clicks.length)} for the window that starts at ${inSeconds(message.window)}`,
       fields: ({ window, clicks: all, round }) => [

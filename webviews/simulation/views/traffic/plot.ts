@@ -32,6 +32,8 @@ export function shareScale(views: readonly MainView[]): MainView[] {
   };
   return views.map((view) => {
     if (view.kind === 'board') return { ...view, cards: view.cards.map(scaled) };
+    if (view.kind === 'windows')
+      return { ...view, peak: Math.max(...views.map((each) => (each.kind === 'windows' ? each.peak : 0))) };
     return view.kind === 'traffic' ? { ...view, chart: { ...view.chart, peak } } : view;
   });
 }

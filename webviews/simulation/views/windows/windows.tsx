@@ -7,8 +7,6 @@ const UNIT = 100;
 /** The highest bar leaves the rest of the height to the lines. */
 const BAR_HEIGHT = 0.72;
 const BAR_WIDTH = 0.56;
-/** Without a least scale, the first event would fill the whole height. */
-const MIN_PEAK = 10;
 const TONES = ['good', 'warning', 'active', 'bad'] as const;
 
 const x = (position: number): string => (UNIT * position).toFixed(1);
@@ -21,11 +19,9 @@ interface WindowsProps extends TouchProps {
 }
 
 export function Windows({ view, label, touch }: WindowsProps) {
-  const { now, clients, source, job, sink, windows, dropped, outages, watermark, legend } = view;
+  const { now, clients, source, job, sink, windows, peak, dropped, outages, watermark, legend } = view;
   const share = (position: number): string => `${(100 * position) / windows.length}%`;
   const stretched = { viewBox: `0 0 ${UNIT * windows.length} ${UNIT}`, preserveAspectRatio: 'none' };
-  const counts = windows.map(({ parts }) => parts.flatMap(({ readings }) => readings).length);
-  const peak = Math.max(MIN_PEAK, ...counts, ...windows.map(({ events }) => events.length));
   const heightOf = (count: number): number => (UNIT * BAR_HEIGHT * count) / peak;
   const flows = windows.flatMap(({ parts }, column) =>
     parts
