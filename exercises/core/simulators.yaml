@@ -11,7 +11,7 @@ sections:
         title: Raft
         about: Commit a write, replace the leader, and see the next one repair the logs.
         motif: election
-        presets: [raft, diverged]
+        presets: [raft, outdated, diverged]
         next: [raft/depose-the-leader, raft/raft-election, raft/timed-out-write]
       - id: paxos
         title: Paxos

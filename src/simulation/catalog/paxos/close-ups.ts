@@ -83,7 +83,7 @@ export function overtaking(low: number, high: number, acceptors: readonly NodeId
 
 /**
  * A value passes from an earlier ballot to a later one, through the acceptors that took part in both.
- * @param source the reported proposal whose value the later ballot adopts
+ * @param source the highest proposal that the later ballot's promises have reported so far
  */
 export function adoption(
   ballot: number,
@@ -94,10 +94,12 @@ export function adoption(
 ): Reasoning {
   const { nameOf } = moment;
   const { value } = source;
-  const [earlier, { proposer, wish }] = [ballotOf(source.ballot, moment), ballotOf(ballot, moment)];
+  const [earlier, later] = [ballotOf(source.ballot, moment), ballotOf(ballot, moment)];
+  const { proposer, wish } = later;
   const holders = acceptors.filter((acceptor) => earlier.has('accepted', acceptor));
   const shared = reports.flatMap(({ acceptor, accepted }) => (accepted?.ballot === source.ballot ? acceptor : []));
   const isChosen = holders.length >= majority(acceptors.length);
+  const isSeen = shared.length >= majority(acceptors.length) || reports.length === acceptors.length;
   const names =
     shared.length > 2
       ? `${shared.length} acceptors`
@@ -108,30 +110,48 @@ export function adoption(
   const seenAt = (acceptor: NodeId): Cell => {
     const report = reports.find((each) => each.acceptor === acceptor);
     if (!report) return { ...remark('?'), isOpen: true, footnote: 'no answer' };
-    const text = report.accepted ? named(report.accepted) : 'nothing';
-    return { ...remark(text), hue: ballot, ...(shared.includes(acceptor) && { isCurrent: true }) };
+    if (!report.accepted) return { ...remark('nothing'), isOpen: true };
+    return {
+      ...remark(named(report.accepted)),
+      hue: report.accepted.ballot,
+      ...(shared.includes(acceptor) && { isCurrent: true }),
+    };
   };
   const atShared = <Each>(each: Each, columns = shared): (Each | null)[] =>
     acceptors.map((acceptor) => (columns.includes(acceptor) ? each : null));
-  const adopted: Cell = {
-    ...remark(value),
+  const sentTo = (acceptor: NodeId): Cell => ({
+    ...remark(named({ ballot, value })),
     hue: ballot,
-    ...(wish !== undefined && wish !== value && { replaces: wish }),
-  };
+    isOpen: !later.has('accepted', acceptor),
+  });
+  const isDropped = wish !== undefined && wish !== value;
+  const outcome: Reasoning['lines'] =
+    later.value === undefined
+      ? [remark(`${proposer} waits for a majority of promises`, 'active')]
+      : [
+          {
+            ...remark(
+              `As ${value} may be chosen, ${proposer} ${isDropped ? `drops ${wish}` : 'proposes it'}`,
+              'active',
+            ),
+            strips: [{ name: `${proposer} sends`, cells: acceptors.map(sentTo) }],
+          },
+          ...(isDropped ? [remark(`Otherwise, ${value} and ${wish} could both be chosen`)] : []),
+        ];
   return {
-    title: `Why ${proposer} adopts ${value}`,
+    title: later.value === undefined ? `${proposer} hears of ${value}` : `Why ${proposer} adopts ${value}`,
     columns: acceptors.map((acceptor) => nameOf(acceptor)),
     lines: [
       {
         ...remark(
-          `Only we see it: a ${isChosen ? 'majority' : 'minority'} accepted ${source.value}`,
+          `${isSeen ? 'A' : `Unknown to ${proposer}, a`} ${isChosen ? 'majority' : 'minority'} accepted ${value}`,
           isChosen ? 'good' : 'plain',
         ),
         strips: [{ name: 'Accepted', cells: atShared({ ...remark(named(source)), hue: source.ballot }, holders) }],
       },
       {
         ...remark(
-          isChosen ? `${proposer}’s majority overlaps that one` : `${proposer} hears of it from ${names}`,
+          isChosen ? 'Any other majority overlaps that one' : `${proposer} hears of it from ${names}`,
           'warning',
         ),
         strips: [
@@ -142,16 +162,7 @@ export function adoption(
           },
         ],
       },
-      {
-        ...remark(`${proposer} can’t rule out that ${value} is chosen`, 'active'),
-        strips: [
-          {
-            name: 'Proposal',
-            cells: atShared(adopted, shared.slice(0, 1)),
-            links: atShared({ ...DOWN, ...remark('adopts', 'active') }, shared.slice(0, 1)),
-          },
-        ],
-      },
+      ...outcome,
     ],
   };
 }

@@ -5,7 +5,7 @@ import type { PaxosMessage, PaxosNote } from '../../../engine/protocols/paxos/me
 import type { NodeId } from '../../../engine/sim/process.ts';
 import type { Envelope } from '../../../engine/sim/trace.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
-import { arrivalAt, notesOfStep, notesUntil } from '../kit/notes.ts';
+import { arrivalAt, notesOfStep, notesUntil, type Noted } from '../kit/notes.ts';
 import { check, phases, remark } from '../kit/views/network.ts';
 import { adoption, named, overtaking, type Report } from './close-ups.ts';
 
@@ -20,7 +20,26 @@ export function paxosReasoning(
   const refusal = refused ?? abandons;
   if (refusal && refusal.promised > refusal.ballot)
     return overtaking(refusal.ballot, refusal.promised, acceptors, moment);
-  return ofAcceptor(moment) ?? ofProposer(reports, acceptors, moment) ?? ofBallot(moment);
+  return ofAdoption(acceptors, moment) ?? ofAcceptor(moment) ?? ofProposer(reports, moment) ?? ofBallot(moment);
+}
+
+/** From the first promise that reports a value to the latest ballot, until that ballot is over. */
+function ofAdoption(acceptors: readonly NodeId[], moment: Moment): Reasoning | undefined {
+  const notes = notesUntil<PaxosNote>(moment);
+  const ballot = (notesOfStep<PaxosNote>(moment).proposes ?? latestBallot(moment)?.note)?.ballot;
+  const own = notes.flatMap(({ note }) => ('ballot' in note && note.ballot === ballot ? note : []));
+  if (ballot === undefined || own.some(({ note }) => note === 'chosen' || note === 'abandons')) return undefined;
+  const reports = reportsOf(ballot, moment);
+  const [source] = reports.flatMap(({ accepted }) => accepted ?? []).sort((one, other) => other.ballot - one.ballot);
+  // A flawed proposer may propose another value.
+  const isIgnored = own.some((note) => note.note === 'proposes' && !(note.adopted && note.value === source?.value));
+  return source && !isIgnored ? adoption(ballot, source, reports, acceptors, moment) : undefined;
+}
+
+function latestBallot(moment: Moment): Noted<Extract<PaxosNote, { note: 'prepares' }>> | undefined {
+  return notesUntil<PaxosNote>(moment).findLast(
+    (each): each is Noted<Extract<PaxosNote, { note: 'prepares' }>> => each.note.note === 'prepares',
+  );
 }
 
 function ofAcceptor(moment: Moment): Reasoning | undefined {
@@ -49,12 +68,10 @@ function ofAcceptor(moment: Moment): Reasoning | undefined {
   );
 }
 
-function ofProposer(reports: readonly Report[], acceptors: readonly NodeId[], moment: Moment): Reasoning | undefined {
+function ofProposer(reports: readonly Report[], moment: Moment): Reasoning | undefined {
   const proposal = notesOfStep<PaxosNote>(moment).proposes;
   if (!proposal || reports.length === 0) return undefined;
   const reported = reports.flatMap(({ accepted }) => accepted ?? []).sort((one, other) => other.ballot - one.ballot);
-  const source = reported.find(({ value }) => value === proposal.value);
-  if (proposal.adopted && source) return adoption(proposal.ballot, source, reports, acceptors, moment);
   const { nameOf } = moment;
   const proposer = nameOf(arrivalAt(moment)!.to);
   const names = listed(
@@ -73,14 +90,21 @@ function ofProposer(reports: readonly Report[], acceptors: readonly NodeId[], mo
 
 /** The promises from which a proposer picks its value in this step, if it does. */
 export function reportsOfStep(moment: Moment): Report[] {
+  const { proposes } = notesOfStep<PaxosNote>(moment);
+  return proposes ? reportsOf(proposes.ballot, moment) : [];
+}
+
+/** The promises that have reached a ballot's proposer before it picked its value. */
+function reportsOf(ballot: number, moment: Moment): Report[] {
   const { trace, step } = moment;
-  const ballot = notesOfStep<PaxosNote>(moment).proposes?.ballot;
-  const began = notesUntil<PaxosNote>(moment).findLast(
-    ({ note }) => note.note === 'prepares' && note.ballot === ballot,
+  const [began, proposed] = ['prepares', 'proposes'].map((name) =>
+    notesUntil<PaxosNote>(moment).findLast(
+      ({ note }) => note.note === name && 'ballot' in note && note.ballot === ballot,
+    ),
   );
   if (!began) return [];
   const reports = new Map<NodeId, Report>();
-  for (let event = began.event; event < trace.eventsUntil(step); event++) {
+  for (let event = began.event; event < (proposed?.event ?? trace.eventsUntil(step)); event++) {
     const { kind, node, payload } = trace.at(event);
     if (kind !== 'deliver' || node !== began.node) continue;
     const { from, message } = payload as Envelope<PaxosMessage>;
@@ -93,8 +117,8 @@ export function reportsOfStep(moment: Moment): Report[] {
 /** How far the latest ballot has come. */
 function ofBallot(moment: Moment): Reasoning | undefined {
   const notes = notesUntil<PaxosNote>(moment);
-  const began = notes.findLast(({ note }) => note.note === 'prepares');
-  if (began?.note.note !== 'prepares') return undefined;
+  const began = latestBallot(moment);
+  if (!began) return undefined;
   const { ballot } = began.note;
   const ends = notes.filter(
     ({ note }) => (note.note === 'proposes' || note.note === 'chosen') && note.ballot === ballot,

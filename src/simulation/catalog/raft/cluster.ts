@@ -47,7 +47,10 @@ export function raftCluster(moment: Moment): NetworkView {
     labelOf: (message) => labelOf(message, nameOf),
     detailOf: (message) => precedingOf(message, moment),
     isObsolete: (envelope) => isObsolete(envelope, moment),
-    isRefusal: (message) => message.type === 'AppendEntriesReply' && !message.success && message.index > 0,
+    isRefusal: (message) =>
+      message.type === 'RequestVoteReply'
+        ? !message.voteGranted
+        : message.type === 'AppendEntriesReply' && !message.success && message.index > 0,
     isMinor: (message) => message.type === 'AppendEntriesReply' && (message.success || message.index > 0),
     // During a change of membership, two majorities count.
     ...(!isJoint(configuration) && { voters: { nodes: voters, noun: 'servers' } }),
@@ -158,9 +161,11 @@ function outcomeOf({ command, result }: Extract<RaftNote, { note: 'completed' }>
 
 /** Whether the election or the leadership that the message belongs to is over. */
 function isObsolete({ from, to, message }: Envelope<RaftMessage>, moment: Moment): boolean {
+  const { nodes } = moment.simulator;
   const leader = leaderOf(moment);
+  const isDown = (node: number): boolean => nodes[node]!.status === 'crashed';
   const plays = (node: number, role: Role): boolean => {
-    const { life } = moment.simulator.nodes[node]!;
+    const { life } = nodes[node]!;
     return !(life instanceof RaftServer) || life.state.role === role;
   };
   switch (message.type) {
@@ -172,9 +177,9 @@ function isObsolete({ from, to, message }: Envelope<RaftMessage>, moment: Moment
         (!message.voteGranted && leader !== undefined && termOn(leader.disk) === message.term)
       );
     case 'AppendEntries':
-      return !plays(from, 'leader');
+      return !plays(from, 'leader') || (isDown(from) && termOn(nodes[to]!.disk) > message.term);
     case 'AppendEntriesReply':
-      return !plays(to, 'leader');
+      return !plays(to, 'leader') || (isDown(to) && !message.success);
     default:
       return false;
   }

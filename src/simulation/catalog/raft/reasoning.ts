@@ -141,7 +141,10 @@ function ofVote(voter: Server, from: NodeId, request: Message<'RequestVote'>, mo
           `${nameOf(from)}’s log is at least as up-to-date`,
           `${nameOf(from)} has ${endOf(theirs)}, but ${nameOf(voter.id)} has ${endOf(own)}`,
         ),
-        ...(theirs.index + own.index > 0 && { strips: compareEnds([nameOf(from), nameOf(voter.id)], theirs, own) }),
+        // Logs that end alike need no close-up.
+        ...((theirs.term !== own.term || theirs.index !== own.index) && {
+          strips: compareEnds([nameOf(from), nameOf(voter.id)], theirs, own),
+        }),
       },
     ],
   }[vote.why === 'granted' || vote.why === 'log-behind' ? 'others' : vote.why]();
