@@ -43,6 +43,8 @@ async function click(page, action, view) {
       return drawn('[data-gap][data-on]').click();
     case 'cut':
       return ofNode(`Cut its link to ${view.nodes[action.to].name}`);
+    case 'fire':
+      return ofNode(`Time out now (${action.timer} timer)`);
     case 'drop':
       return pick(`.network-capsule[data-message="${action.message}"]`, 'Drop this message');
     default:

@@ -5,7 +5,7 @@ import { Toolbar } from '../../kit/toolbar.tsx';
 import { isAwaited, isSameAction, selectorOf, targetOf, TARGETS, type Target, type TargetMenu } from './targets.ts';
 import type { Touch } from './touch.tsx';
 
-/** While the run plays, messages come and go faster than anyone can pick them, so the list follows at this interval. */
+/** While the run plays, messages come and go faster than anyone can pick them, so the list follows after this delay. */
 const RELIST_MS = 120;
 
 interface Listed {
@@ -40,12 +40,20 @@ export function TargetBar({ frame, touch, onOpen }: TargetBarProps) {
   };
   const latest = useRef({ relist, onOpen });
   latest.current = { relist, onOpen };
-  const isTimed = touch.isPlaying === true && listed.length > 0;
-  useLayoutEffect(() => void (isTimed || relist()));
+  const timer = useRef<ReturnType<typeof setTimeout>>(undefined);
+  const cancel = (): void => {
+    clearTimeout(timer.current);
+    timer.current = undefined;
+  };
+  const relistNow = (): void => {
+    cancel();
+    latest.current.relist();
+  };
   useLayoutEffect(() => {
-    const timer = isTimed ? setInterval(() => latest.current.relist(), RELIST_MS) : undefined;
-    return () => clearInterval(timer);
-  }, [isTimed]);
+    if (touch.isPlaying && listed.length > 0) timer.current ??= setTimeout(relistNow, RELIST_MS);
+    else relistNow();
+  });
+  useLayoutEffect(() => cancel, []);
   const mark = (selector: string | null): void => {
     frame.current?.querySelector('[data-focused]')?.removeAttribute('data-focused');
     if (selector !== null) drawn(selector)?.setAttribute('data-focused', '');

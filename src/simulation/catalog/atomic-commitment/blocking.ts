@@ -69,7 +69,7 @@ export function twoPasts({ coordinator, transaction }: Subject, moment: Pictured
       remark(
         isBack
           ? `It finds ${real === 'commit' ? 'a' : 'no'} commit record, and answers “${real}”`
-          : 'Every participant sees the same in both, and can’t read that disk. So all must wait',
+          : 'Every participant sees the same in both, so asking each other can’t help. All must wait',
         'active',
       ),
     ],

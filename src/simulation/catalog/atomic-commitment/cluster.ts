@@ -11,10 +11,10 @@ import {
 import type { TransactionId } from '../../../engine/protocols/atomic-commitment/transaction.ts';
 import type { Node } from '../../../engine/sim/node.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
-import { emptyRow, EVENT_CODES, type Envelope, type EventId } from '../../../engine/sim/trace.ts';
+import type { Envelope, EventId } from '../../../engine/sim/trace.ts';
 import type { TracedMoment } from '../kit/definition.ts';
 import { counted } from '../kit/format.ts';
-import { notesUntil } from '../kit/notes.ts';
+import { deliveredTo, notesUntil } from '../kit/notes.ts';
 import { remark, tallyOf, type NodeLook } from '../kit/views/network.ts';
 
 /** The transaction that the picture is about. */
@@ -71,14 +71,7 @@ export function heardBy<Message>(
   const { trace, step } = moment;
   if (trace.inputsUntil(step).some(({ id, kind, node }) => id > began && kind === 'crash' && node === coordinator))
     return undefined;
-  const heard: Envelope<Message>[] = [];
-  const end = Math.min(trace.eventsUntil(step), began + MAX_EVENTS_OF_VOTING);
-  for (let event = began, row = emptyRow(); event < end; event++) {
-    trace.read(event, row);
-    if (row.code === EVENT_CODES.deliver && row.node === coordinator)
-      heard.push(trace.at(event).payload as Envelope<Message>);
-  }
-  return heard;
+  return deliveredTo(moment, coordinator, began, MAX_EVENTS_OF_VOTING);
 }
 
 /** A commit needs every vote. @param votes whether each voter said yes */

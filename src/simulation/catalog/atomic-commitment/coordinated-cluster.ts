@@ -78,10 +78,14 @@ export function coordinatedCluster<Message extends CommitMessage>(
       subject.transaction,
     ) > 0;
   const successor = subject && options.successorOf?.(subject);
+  const lockOut = ofLockedOut(moment);
   return networkView<Message>(moment, {
     words,
+    // While another transaction is the news, the blocked one's inquiries only repeat themselves.
     isObsolete: ({ to, message }) =>
-      message.type === 'decision' && to < coordinators && nodes[to]!.status === 'crashed',
+      message.type === 'inquiry'
+        ? lockOut !== undefined
+        : message.type === 'decision' && to < coordinators && nodes[to]!.status === 'crashed',
     labelOf: (message) => labelOf(message, coordinators > 1),
     isRefusal: (message) => message.type === 'vote' && !message.yes,
     describeNode: (node) =>
@@ -103,7 +107,7 @@ export function coordinatedCluster<Message extends CommitMessage>(
       nodes.filter(({ id }) => id >= coordinators || id === (subject?.coordinator ?? id)).map(rowOf),
     ),
     reasoning:
-      ofLockedOut(moment) ??
+      lockOut ??
       (isOrphaned
         ? twoPasts(subject, moment)
         : subject && (options.recoveryOf?.(subject) ?? progressOf(subject, hasPrecommit, moment))),
@@ -160,14 +164,16 @@ function describeCoordinator(
     notesUntil<CommitNote>(moment).some(
       (each) => each.node === node.id && each.note.transaction === transaction && each.note.decision === 'abort',
     );
-  const logged = decisionCell(standingOf(node, transaction));
+  // The card shows what the participants can find out, and the table what the log has.
   if (node.status === 'crashed')
     return {
       detail: transaction,
       caption: null,
-      fields: [{ label: 'on disk', cell: logged ?? { ...remark('no record'), isOpen: true } }],
+      fields: [{ label: 'its log', cell: { ...remark('can’t be read'), isOpen: true } }],
     };
-  const decision = logged ?? (hasAborted ? remark(votes ? 'abort' : 'presumed abort', 'bad') : null);
+  const decision =
+    decisionCell(standingOf(node, transaction)) ??
+    (hasAborted ? remark(votes ? 'abort' : 'presumed abort', 'bad') : null);
   // The first no decides, and the coordinator counts no further.
   const end = (votes?.findIndex(([, yes]) => !yes) ?? -1) + 1 || undefined;
   return {

@@ -1,6 +1,7 @@
 /** The notes that processes have written up to a moment, and what happened in its step. */
 import type { Node } from '../../../engine/sim/node.ts';
-import type { Envelope, Noted } from '../../../engine/sim/trace.ts';
+import type { NodeId } from '../../../engine/sim/process.ts';
+import { emptyRow, EVENT_CODES, type Envelope, type EventId, type Noted } from '../../../engine/sim/trace.ts';
 import type { TracedMoment } from './definition.ts';
 
 export type { Noted };
@@ -31,4 +32,21 @@ export function arrivalAt<Message>({ trace, step }: TracedMoment<Message>): Enve
 /** The node that takes the moment's step, if a node does. */
 export function actorAt<Message>({ trace, step, simulator }: TracedMoment<Message>): Node<Message> | undefined {
   return step === 0 ? undefined : simulator.nodes[trace.at(trace.firstEvent(step)).node ?? -1];
+}
+
+/** The messages that a node has received since an event. @param most how many events to look at */
+export function deliveredTo<Message>(
+  { trace, step }: TracedMoment<Message>,
+  node: NodeId,
+  since: EventId,
+  most = Infinity,
+): Envelope<Message>[] {
+  const delivered: Envelope<Message>[] = [];
+  const end = Math.min(trace.eventsUntil(step), since + most);
+  for (let event = since, row = emptyRow(); event < end; event++) {
+    trace.read(event, row);
+    if (row.code === EVENT_CODES.deliver && row.node === node)
+      delivered.push(trace.at(event).payload as Envelope<Message>);
+  }
+  return delivered;
 }

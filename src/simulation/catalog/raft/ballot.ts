@@ -1,9 +1,8 @@
-/** Close-ups of an election: whose log is more up-to-date, and who has given its one vote of the term to whom. */
-import type { Cell, Link, Strip } from '../../../shared/contract/views/network.ts';
+/** A close-up of a contested election: who has given its one vote of the term to whom. */
+import type { Cell, Strip } from '../../../shared/contract/views/network.ts';
 import type { RaftMessage, RaftNote } from '../../../engine/protocols/raft/messages.ts';
 import { isJoint, majority, membersOf } from '../../../engine/protocols/raft/quorum.ts';
 import type { RaftServer } from '../../../engine/protocols/raft/server.ts';
-import type { LogEnd } from '../../../engine/protocols/raft/votes.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { notesUntil } from '../kit/notes.ts';
@@ -57,29 +56,4 @@ export function ballotOf(
     own: stripOf(self),
     rivals: rivals.slice(0, MAX_RIVALS).map(stripOf),
   };
-}
-
-export const END_COLUMNS = ['first: the last term', 'then: the length'];
-
-/** The ends of two logs. The later term wins, and their lengths count only if the terms are the same. */
-export function compareEnds(names: readonly [candidate: string, voter: string], theirs: LogEnd, own: LogEnd): Strip[] {
-  const cellsOf = ({ term, index }: LogEnd): Cell[] => [
-    { ...remark(index > 0 ? `T${term}` : 'none'), hue: term },
-    remark(String(index)),
-  ];
-  const linkOf = (lead: number, more: string, less: string): Link =>
-    lead === 0
-      ? { sign: 'equal', ...remark('same', 'good') }
-      : { sign: 'unequal', ...remark(`${names[0]}’s is ${lead > 0 ? more : less}`, lead > 0 ? 'good' : 'bad') };
-  return [
-    { name: names[0], cells: cellsOf(theirs) },
-    {
-      name: names[1],
-      cells: cellsOf(own),
-      links: [
-        linkOf(theirs.term - own.term, 'later', 'older'),
-        theirs.term === own.term ? linkOf(theirs.index - own.index, 'longer', 'shorter') : null,
-      ],
-    },
-  ];
 }

@@ -11,7 +11,7 @@ import { MILLISECOND } from '../../../engine/sim/time.ts';
 import type { Envelope } from '../../../engine/sim/trace.ts';
 import type { NameOf, PicturedMoment } from '../kit/definition.ts';
 import { counted } from '../kit/format.ts';
-import { actorAt, notesOfStep, notesUntil, type Noted } from '../kit/notes.ts';
+import { actorAt, deliveredTo, notesOfStep, notesUntil, type Noted } from '../kit/notes.ts';
 import { networkView, remark, tallyOf, timerOf, type NodeLook } from '../kit/views/network.ts';
 import { abbreviateCommand, abbreviateEntry, formatResult } from './format.ts';
 import { holdersOf, leaderOf, logTable } from './log-table.ts';
@@ -54,10 +54,24 @@ export function raftCluster(moment: Moment): NetworkView {
     isMinor: (message) => message.type === 'AppendEntriesReply' && (message.success || message.index > 0),
     // During a change of membership, two majorities count.
     ...(!isJoint(configuration) && { voters: { nodes: voters, noun: 'servers' } }),
+    recalled: winningVotes(notes, moment),
     table,
     reasoning: raftReasoning(moment),
     legend: [...(table.rows.some(({ cells }) => cells.some(Boolean)) ? LOG_LEGEND : []), ...RING_LEGEND],
   });
+}
+
+/** The votes that make a candidate the leader in this step. */
+function winningVotes(notes: Notes, moment: Moment): Envelope<RaftMessage>[] | undefined {
+  const { leader: won } = notesOfStep<RaftNote>(moment);
+  const winner = actorAt(moment)?.id;
+  const began = won && notes.findLast(({ node, note }) => node === winner && note.note === 'election');
+  return (
+    began &&
+    deliveredTo(moment, began.node, began.event).filter(
+      ({ message }) => message.type === 'RequestVoteReply' && message.voteGranted && message.term === won.term,
+    )
+  );
 }
 
 function describeServer(node: Node<RaftMessage>, moment: Moment): NodeLook {
@@ -177,7 +191,7 @@ function isObsolete({ from, to, message }: Envelope<RaftMessage>, moment: Moment
         (!message.voteGranted && leader !== undefined && termOn(leader.disk) === message.term)
       );
     case 'AppendEntries':
-      return !plays(from, 'leader') || (isDown(from) && termOn(nodes[to]!.disk) > message.term);
+      return !plays(from, 'leader') || isDown(from);
     case 'AppendEntriesReply':
       return !plays(to, 'leader') || (isDown(to) && !message.success);
     default:

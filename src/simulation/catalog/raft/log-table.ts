@@ -28,6 +28,7 @@ export function logTable(moment: Moment, notes: readonly Noted<RaftNote>[]): Net
   const indexes = latestIndexes(Math.max(...servers.map(({ disk }) => disk.log.length)));
   const leader = leaderOf(moment);
   const isCurrent = entriesOfStep(notes, moment);
+  const { vote } = notesOfStep<RaftNote>(moment);
   const verdicts: Remark[] = [];
   const rows = servers.map((server): TableRow => {
     const { id, life } = server;
@@ -49,7 +50,9 @@ export function logTable(moment: Moment, notes: readonly Noted<RaftNote>[]): Net
       );
     });
     const missing = server === leader ? missingCommit(server, servers, indexes) : undefined;
-    if (missing) verdicts.push(remark(`✗ ${name} leads without committed entry ${missing}`, 'bad'));
+    if (vote?.why === 'log-behind' && vote.candidate === id)
+      verdicts.push(remark(`✗ ${name}’s log is behind ${moment.nameOf(actorAt(moment)!.id)}’s`, 'bad'));
+    else if (missing) verdicts.push(remark(`✗ ${name} leads without committed entry ${missing}`, 'bad'));
     else if (cells.some((cell) => cell?.tone === 'bad'))
       verdicts.push(remark(`✗ ${name}’s log conflicts with leader ${moment.nameOf(leader!.id)}’s`, 'bad'));
     else if (repair)
@@ -72,7 +75,7 @@ export function logTable(moment: Moment, notes: readonly Noted<RaftNote>[]): Net
   return { title: 'Logs', columns: indexes.map(String), isLog: true, rows: [...rows, ...below] };
 }
 
-/** The entries that the step has compared or copied from the leader's log, or whose copies a leader has counted for a commit. */
+/** The entries that the step has compared or copied, or whose copies a leader has counted for a commit. */
 function entriesOfStep(notes: readonly Noted<RaftNote>[], moment: Moment) {
   const { trace, step, simulator } = moment;
   const arrival = arrivalAt(moment);
@@ -85,6 +88,8 @@ function entriesOfStep(notes: readonly Noted<RaftNote>[], moment: Moment) {
         const isCompared = note.truncated > 0 && index === note.first - 1;
         return [node, append?.from].includes(server.id) && (isCompared || (index >= note.first && index <= note.last));
       }
+      if (note.note === 'vote' && ['granted', 'log-behind'].includes(note.why))
+        return [node, note.candidate].includes(server.id) && index === server.disk.log.length;
       if (note.note === 'mismatch') return [node, append?.from].includes(server.id) && index === note.index;
       const { life } = simulator.nodes[node]!;
       if (note.note !== 'committed' || note.role !== 'leader' || !(life instanceof RaftServer)) return false;
@@ -171,7 +176,7 @@ function comparisonAt(
     return undefined;
   const previous = leader.life.replication.state.nextIndex[server.id]! - 1;
   if (previous === 0) return index === 1 ? '▲ resend' : undefined;
-  return index === previous ? '▲ check' : undefined;
+  return index === previous ? `▲ ${moment.nameOf(leader.id)} tries` : undefined;
 }
 
 /** An entry past the end of the leader's log goes too, if the logs differ at that end. */

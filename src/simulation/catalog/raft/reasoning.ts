@@ -5,14 +5,14 @@ import { listed } from '../../../shared/util/text.ts';
 import type { RaftMessage, RaftNote } from '../../../engine/protocols/raft/messages.ts';
 import { isJoint, membersOf } from '../../../engine/protocols/raft/quorum.ts';
 import { RaftServer } from '../../../engine/protocols/raft/server.ts';
-import { isUpToDate, type LogEnd } from '../../../engine/protocols/raft/votes.ts';
+import { isUpToDate } from '../../../engine/protocols/raft/votes.ts';
 import type { Node } from '../../../engine/sim/node.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
 import { MILLISECOND } from '../../../engine/sim/time.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { actorAt, arrivalAt, notesOfStep } from '../kit/notes.ts';
 import { check, remark } from '../kit/views/network.ts';
-import { ballotOf, compareEnds, END_COLUMNS } from './ballot.ts';
+import { ballotOf } from './ballot.ts';
 import { abbreviateEntry } from './format.ts';
 import { ofBackUp, ofMismatch, ofRepair } from './log-matching.ts';
 import { entryAt, holdersOf } from './log-table.ts';
@@ -135,22 +135,17 @@ function ofVote(voter: Server, from: NodeId, request: Message<'RequestVote'>, mo
     'already-voted': () => [remark(`It has voted for ${nameOf(state.votedFor)} in term ${vote.term}`, 'bad')],
     others: () => [
       remark(`It remembers no other vote in term ${vote.term}`, 'good'),
-      {
-        ...check(
-          isUpToDate(theirs, own),
-          `${nameOf(from)}’s log is at least as up-to-date`,
-          `${nameOf(from)} has ${endOf(theirs)}, but ${nameOf(voter.id)} has ${endOf(own)}`,
-        ),
-        // Logs that end alike need no close-up.
-        ...((theirs.term !== own.term || theirs.index !== own.index) && {
-          strips: compareEnds([nameOf(from), nameOf(voter.id)], theirs, own),
-        }),
-      },
+      check(
+        isUpToDate(theirs, own),
+        `${nameOf(from)}’s log is at least as up-to-date`,
+        theirs.term === own.term
+          ? `${nameOf(from)}’s log ends at entry ${theirs.index}, and its own at ${own.index}`
+          : `${nameOf(from)}’s log ${theirs.index > 0 ? `ends in T${theirs.term}` : 'is empty'}, and its own ends in T${own.term}`,
+      ),
     ],
   }[vote.why === 'granted' || vote.why === 'log-behind' ? 'others' : vote.why]();
   return {
     title: `${nameOf(voter.id)} checks ${nameOf(from)}’s request`,
-    columns: END_COLUMNS,
     lines: [...checks, remark(vote.granted ? 'It votes, and restarts its timer' : 'It refuses its vote', 'active')],
   };
 }
@@ -233,37 +228,39 @@ function ofTimers(moment: Moment): Reasoning {
   };
 }
 
-function ofRace({ simulator: { nodes, now }, nameOf }: Moment): Reasoning {
-  const [first] = nodes
+function ofRace(moment: Moment): Reasoning {
+  const { simulator, nameOf } = moment;
+  const inMs = (time: number): number => Math.round(time / MILLISECOND);
+  const timers = simulator.nodes
     .filter((node) => isServer(node))
     .flatMap((node) => {
       const timer = node.timerNamed('election');
-      return node.status === 'up' && timer?.isSet ? { node, left: timer.firesAt - now } : [];
+      return node.status === 'up' && timer?.isSet ? { node, left: inMs(timer.firesAt - simulator.now) } : [];
     })
     .sort((one, other) => one.left - other.left);
-  const inMs = (time: number): number => Math.round(time / MILLISECOND);
-  return {
-    title: 'Election timers',
-    lines: [
-      remark('Without a leader, they run down', 'warning'),
-      ...(first
-        ? [
-            remark(
-              `Each restart draws a random timeout, from ${inMs(first.node.life.options.electionTimeoutMin)} to ${inMs(first.node.life.options.electionTimeoutMax)} ms`,
-            ),
-            remark(`${nameOf(first.node.id)}’s ends first, in ${inMs(first.left)} ms`, 'active'),
-          ]
-        : []),
-    ],
-  };
+  const [first] = timers;
+  const lines = [remark('Without a leader, they run down', 'warning')];
+  if (!first) return { title: 'Election timers', lines };
+  const { electionTimeoutMin: least, electionTimeoutMax: most } = first.node.life.options;
+  const range = `${inMs(least)} to ${inMs(most)} ms`;
+  const next = remark(`${nameOf(first.node.id)} will time out first`, 'active');
+  const arrival = arrivalAt(moment);
+  const restarted = arrival?.message.type === 'AppendEntries' && timers.find(({ node }) => node.id === arrival.to);
+  // A new timeout may be shorter than what was left of the old one, which would look like a bug.
+  return restarted && restarted.left >= inMs(least) && restarted.node.life.state.leader === arrival.from
+    ? {
+        title: `${nameOf(arrival.to)} restarts its timer`,
+        lines: [
+          remark(`That was ${nameOf(arrival.from)}’s last heartbeat`, 'warning'),
+          remark(`It draws a new random timeout from ${range}, and gets ${restarted.left} ms`, 'good'),
+          next,
+        ],
+      }
+    : { title: 'Election timers', lines: [...lines, remark(`Each timeout is random, from ${range}`), next] };
 }
 
 function staleTerm(term: number, { life }: Server): Remark {
   return remark(`Term ${term} is older than its own, term ${life.state.currentTerm}`, 'bad');
-}
-
-function endOf({ term, index }: LogEnd): string {
-  return index === 0 ? 'no entries' : `T${term} at index ${index}`;
 }
 
 /** As in "n1, n2 and n4 (3 of 5)". A joint configuration has no single number of members. */

@@ -34,7 +34,8 @@ export function twoPhaseCluster(moment: PicturedMoment<TwoPhaseMessage>): Networ
       const isAskingPeers =
         cooperative && moment.simulator.messagesInFlight().some(({ message }) => message.type === 'inquiry');
       const hasTimedOut = inquiriesOf(moment, participants, transaction) > 0 && !isAskingPeers;
-      return (isOrphaned && !isKnown && hasTimedOut) || (!isBack && inquiriesOf(moment, [id], transaction) > 1);
+      if (isBack) return hasTimedOut;
+      return (isOrphaned && !isKnown && hasTimedOut) || inquiriesOf(moment, [id], transaction) > 1;
     },
   });
 }

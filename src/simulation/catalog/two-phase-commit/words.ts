@@ -39,8 +39,8 @@ const WHY_DECIDED: Reasons<DecisionReason> = {
     `Every participant has voted yes. The commit record is the decision. Once it is on ${node}'s disk, no crash can undo ${transaction}.`,
     mohan('2'),
   ],
-  'a-vote-was-no': (node, transaction) => [
-    `A participant has voted no. ${node} tells the others and forgets ${transaction} at once. It forces no record to disk and waits for no acknowledgments.`,
+  'a-vote-was-no': (node) => [
+    `A single no is enough, so ${node} tells the others to abort. It forces no record to disk and waits for no acknowledgments.`,
     mohan('3'),
   ],
   'a-vote-is-missing': (node) => [

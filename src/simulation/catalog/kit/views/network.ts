@@ -24,6 +24,8 @@ export interface NetworkOptions<Message> extends Partial<
   /** The simulation's dictionary. */
   readonly words: RoutineRules<Message>;
   readonly reasoning?: Reasoning | undefined;
+  /** Earlier messages that the step rests on, such as the votes of a majority. They are drawn again, as arrived. */
+  readonly recalled?: readonly Envelope<Message>[] | undefined;
   /** Undefined leaves the node out. */
   describeNode(node: Node<Message>): NodeLook | undefined;
   /** A few words for the message's capsule. Undefined makes it a dot, like a heartbeat. */
@@ -64,7 +66,7 @@ export function networkView<Message>(moment: PicturedMoment<Message>, options: N
     tiers,
     groups,
     ...(voters && { voters }),
-    flights: flightsAt(moment, options).filter(isDrawn),
+    flights: withRecalled(flightsAt(moment, options), options).filter(isDrawn),
     cuts: simulator.network.cuts().filter(isDrawn),
     // If every link has changed, none stands out.
     links:
@@ -75,6 +77,33 @@ export function networkView<Message>(moment: PicturedMoment<Message>, options: N
     ...(reasoning && { reasoning }),
     legend,
   };
+}
+
+/** They stand out like the step's own. */
+function withRecalled<Message>(
+  flights: Flight[],
+  { recalled = [], labelOf, hueOf }: NetworkOptions<Message>,
+): Flight[] {
+  if (recalled.length === 0) return flights;
+  const earlier = recalled
+    .filter(({ id }) => flights.every((flight) => flight.id !== id))
+    .map((envelope): Flight => {
+      const { id, from, to, sentAt, arrivesAt, message } = envelope;
+      const hue = hueOf?.(message);
+      const label = labelOf(message, envelope) ?? '';
+      return {
+        id,
+        from,
+        to,
+        sentAt,
+        arrivesAt,
+        label,
+        fate: 'arrived',
+        weight: 'current',
+        ...(hue !== undefined && { hue }),
+      };
+    });
+  return [...earlier, ...flights];
 }
 
 export function remark(text: string, tone: Remark['tone'] = 'plain'): Remark {
