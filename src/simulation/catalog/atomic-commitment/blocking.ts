@@ -15,13 +15,13 @@ const PASTS: Record<
   { readonly text: string; readonly events: Cell[]; readonly votes: Link; readonly risk: string }
 > = {
   commit: {
-    text: 'it decided, and then crashed',
+    text: 'it committed',
     events: [remark('logs commit', 'good'), CRASH],
     votes: { sign: 'up', ...remark('all votes arrive', 'good') },
     risk: 'Then it’s wrong to abort',
   },
   abort: {
-    text: 'it crashed before it could commit',
+    text: 'it never committed',
     events: [CRASH, { ...remark('no record'), isOpen: true }],
     votes: { sign: 'lost', ...remark('a vote doesn’t arrive', 'bad') },
     risk: 'Then it’s wrong to commit',
@@ -69,7 +69,7 @@ export function twoPasts({ coordinator, transaction }: Subject, moment: Pictured
       remark(
         isBack
           ? `It finds ${real === 'commit' ? 'a' : 'no'} commit record, and answers “${real}”`
-          : 'Every participant sees the same in both, so asking each other can’t help. All must wait',
+          : 'All participants see the same in both, so none can decide, or tell the others',
         'active',
       ),
     ],

@@ -1,4 +1,4 @@
-/** DynamoDB as a teacher would draw it: a lane for each zone down to its replica, above the phases of the leadership. */
+/** DynamoDB as a teacher would draw it: a lane for each zone down to its replica, and a timeline of who leads. */
 import type { ArchitectureView, Box, Phase, Sketch } from '../../../shared/contract/views/architecture.ts';
 import type { Card, Grid } from '../../../shared/contract/views/board.ts';
 import {
@@ -42,27 +42,28 @@ const LABELS: Partial<Record<InsideMessage['type'], string>> = {
 };
 
 const lanes = ([a, b, c]: readonly string[]): string[] => [a!, '.', b!, b!, '.', c!];
+const wideLanes = (nodes: readonly NodeId[]): string[] => nodes.flatMap((node) => [idOf(node), idOf(node), '.']);
 const [ANA, BEN] = APPLICATIONS.map(idOf) as [string, string];
 const [ROUTER_ROW, REPLICA_ROW, SPARE_ROW] = [ROUTERS, FIRST_ROUTE.members, SPARES].map((nodes) =>
   lanes(nodes.map(idOf)),
 );
 
-/** The parts outside the lanes stand beside the applications, where they take no room from the story. */
-const GRID = filledGrid(
-  [2, 0.85, 1, 1, 0.85, 2],
-  [
-    [2.4, ...spanning(ANA, 4), ...spanning('others', 2)],
-    [3.8],
-    [2.4, ...ROUTER_ROW!],
-    [4],
-    [6, ...REPLICA_ROW!],
-    [1.8],
-    [1.7, ...SPARE_ROW!],
-    [1.3, ...lanes(ZONE_IDS)],
-    [0.3],
-    [12, ...spanning('phases', 6)],
-  ],
-);
+/** The timeline comes first, and grows once it has a story. The parts outside the lanes stand beside the applications. */
+const wideGrid = (hasFailover: boolean): Grid =>
+  filledGrid(
+    [1.4, 0.6, 0.85, 1.4, 0.6, 0.85, 1.4, 0.6],
+    [
+      [hasFailover ? 14 : 2.8, ...spanning('phases', 8)],
+      [1.2],
+      [2.2, ...spanning(ANA, 5), ...spanning('others', 3)],
+      [3.5],
+      [2, ...wideLanes(ROUTERS)],
+      [3.7],
+      [5.4, ...wideLanes(FIRST_ROUTE.members)],
+      [1.6],
+      [1.6, ...SPARES.flatMap((node, zone) => [idOf(node), ZONE_IDS[zone]!, '.'])],
+    ],
+  );
 
 /** When the routers' metadata is the subject, its parts get a column of their own. */
 const METADATA_GRID = filledGrid(
@@ -126,7 +127,7 @@ export function sketchOfDynamo(moment: Moment, view: ArchitectureView): Sketch {
         ...phaseCards(view.phases!),
       ],
       leastHeight: 400,
-      grid: isAboutMetadata ? METADATA_GRID : GRID,
+      grid: isAboutMetadata ? METADATA_GRID : wideGrid(view.phases!.length > 1),
       narrowGrid: narrowGrid(isAboutMetadata),
       arrows: coldRouters.map((node) => boldArrow(idOf(node), idOf(METADATA), 'warning', 'cache misses')),
       messages: { words: INSIDE_WORDS, labelOf: ({ type }) => LABELS[type] },
@@ -171,6 +172,7 @@ function phaseCards(phases: readonly Phase[]): Card[] {
     lines: outcomes.map((each) => ({ ...each, text: `${each.tone === 'good' ? '✓' : '✗'} ${each.text}` })),
     shape: 'span',
   }));
+  if (cards.length === 1) return [rowCard('phases', ['phase0']), ...cards];
   const marks = phases.flatMap(({ cause, tone }, place): Card | [] =>
     cause ? { id: `mark${place}`, title: cause, tone, lines: [], shape: 'mark' } : [],
   );
@@ -183,8 +185,8 @@ function phaseCards(phases: readonly Phase[]): Card[] {
     phases.map(({ duration }) => Math.min(2, Math.max(1.35, duration / SECOND))),
     [
       [1, ...phases.map((_, place) => (place >= start && place <= end ? 'outage' : '.'))],
-      [0.8, ...phases.map(({ cause }, place) => (cause ? `mark${place}` : '.'))],
-      [2, ...cards.map(({ id }) => id)],
+      [0.7, ...phases.map(({ cause }, place) => (cause ? `mark${place}` : '.'))],
+      [2.4, ...cards.map(({ id }) => id)],
       [0.9, ...phases.map((_, place) => (isWaited && place >= start - 1 && place <= end ? 'lease' : '.'))],
     ],
   );

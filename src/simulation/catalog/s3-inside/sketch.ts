@@ -91,12 +91,12 @@ function wideGrid(hasWitness: boolean, hasMinor: boolean): Grid {
     [
       [5.4, ANA, '.', FRONT_A, '.', top, top],
       [3.6, '.', '.', '.', '.', ...gap],
-      [8.5, BEN, '.', FRONT_B, '.', middle, side],
+      [10, BEN, '.', FRONT_B, '.', middle, side],
       [1.2],
-      [4.2, '.', '.', '.', '.', ...(hasWitness ? ['index', 'index'] : ['.', '.'])],
+      [3.8, '.', '.', '.', '.', ...(hasWitness ? ['index', 'index'] : ['.', '.'])],
       [0.6],
-      [5.6, '.', '.', FRONT_C, '.', 'disks', 'disks'],
-      [3.4, ...(hasMinor ? spanning('minor', 4) : spanning('.', 4)), 'disks', 'disks'],
+      [4.6, '.', '.', FRONT_C, '.', 'disks', 'disks'],
+      [3.2, ...(hasMinor ? spanning('minor', 4) : spanning('.', 4)), 'disks', 'disks'],
     ],
   );
   return { ...grid, isSideways: true };
@@ -130,8 +130,10 @@ function frontEndCard(moment: Moment, node: NodeId, shown: Shown): Card {
       tone: isStale ? 'bad' : 'good',
       ...(replaced && { detail: 'refreshed' }),
     });
+  const isUp = moment.simulator.nodes[node]!.status === 'up';
+  if (isUp && records.length === 0) return chipOf(moment, node, { lines: [remark('empty cache')] });
   return nodeCard(moment, node, {
-    lines: moment.simulator.nodes[node]!.status === 'up' ? [remark('cache')] : [],
+    lines: isUp ? [remark('cache')] : [],
     ...((isStale || replaced) && {
       tone: 'warning',
       lines: [remark(isStale ? 'stale cache' : 'missed the PUT', 'warning')],
@@ -182,7 +184,7 @@ function witnessCards(moment: Moment, shown: Shown): Card[] {
   });
 }
 
-/** Each disk shows the number of its shard of each upload, in the order and the colors of the legend above. */
+/** Each disk shows its shard of each upload, in the order and the colors of the legend. Old ones need no number. */
 function diskCards(moment: Moment, view: ArchitectureView, { key, current }: Shown): Card[] {
   const uploads = uploadsOf(key, current, moment);
   const inZone = (zone: number): NodeId[] => DISKS.filter((node) => zoneOf(node) === zone);
@@ -194,7 +196,12 @@ function diskCards(moment: Moment, view: ArchitectureView, { key, current }: Sho
     const records = uploads.flatMap(({ data, standing: { tone } }, column) => {
       const shard = shardOn(store, data);
       return shard
-        ? { column, text: String(shard.place + 1), tone, ...(tone === 'warning' && ({ state: 'open' } as const)) }
+        ? {
+            column,
+            text: tone === 'plain' ? '' : String(shard.place + 1),
+            tone,
+            ...(tone === 'warning' && ({ state: 'open' } as const)),
+          }
         : [];
     });
     return chipOf(moment, node, {
