@@ -34,7 +34,7 @@ export interface CommitNote {
 }
 
 /** Every frame reads a transaction's votes anew, and they all come soon after its start. */
-const MAX_EVENTS_OF_VOTING = 1500;
+export const MAX_EVENTS_OF_VOTING = 1500;
 
 /** The latest transaction. @param blocking one that still holds locks, which then comes first */
 export function subjectOf(moment: TracedMoment<unknown>, blocking?: TransactionId): Subject | undefined {

@@ -38,6 +38,10 @@ interface CoordinatedOptions<Message> extends Pick<NetworkOptions<Message>, 'wor
   successorOf?(subject: Subject): number | undefined;
   /** How a transaction goes on after its coordinator's crash, if it does. */
   recoveryOf?(subject: Subject): Reasoning | undefined;
+  /** What a participant knows besides its locks. */
+  fieldsOf?(participant: Node<Message>, subject: Subject | undefined): NonNullable<NodeLook['fields']>;
+  /** The earlier messages that the step rests on. */
+  recalledOf?(subject: Subject): NetworkOptions<Message>['recalled'];
   isBlocked(participant: Node<Message>, transaction: TransactionId): boolean;
 }
 
@@ -79,14 +83,26 @@ export function coordinatedCluster<Message extends CommitMessage>(
     ) > 0;
   const successor = subject && options.successorOf?.(subject);
   const lockOut = ofLockedOut(moment);
+  const describeMember = (node: Node<Message>): NodeLook => {
+    const look = describeParticipant(node, subject, (transaction) => options.isBlocked(node, transaction));
+    return {
+      ...look,
+      fields: [...(options.fieldsOf?.(node, subject) ?? []), ...(look.fields ?? [])],
+      ...(node.id === successor && { detail: '★ leads', rank: 'leader', hue: 2 }),
+    };
+  };
+  // A successor moves up beside the coordinator, so that its messages take the same way down.
+  const isAbove = ({ id }: Node<Message>): boolean => id < coordinators || (id === successor && tiers[1].length > 1);
   return networkView<Message>(moment, {
     words,
+    recalled: subject && options.recalledOf?.(subject),
     // While another transaction is the news, the blocked one's inquiries only repeat themselves.
     isObsolete: ({ to, message }) =>
       message.type === 'inquiry'
         ? lockOut !== undefined
         : message.type === 'decision' && to < coordinators && nodes[to]!.status === 'crashed',
     labelOf: (message) => labelOf(message, coordinators > 1),
+    hueOf: ({ type }) => (type === 'precommit' || type === 'state' ? 2 : undefined),
     isRefusal: (message) => message.type === 'vote' && !message.yes,
     describeNode: (node) =>
       node.id < coordinators
@@ -96,11 +112,8 @@ export function coordinatedCluster<Message extends CommitMessage>(
             options.presumesAbort ?? false,
             moment,
           )
-        : {
-            ...describeParticipant(node, subject, (transaction) => options.isBlocked(node, transaction)),
-            ...(node.id === successor && { detail: '★ leads', rank: 'leader', hue: 2 }),
-          },
-    tiers: tiers.map((tier) => tier.map(({ id }) => id)),
+        : describeMember(node),
+    tiers: [nodes.filter(isAbove), nodes.filter((node) => !isAbove(node))].map((tier) => tier.map(({ id }) => id)),
     table: recordTable(
       subject,
       hasPrecommit ? ['Vote', 'Precommit', 'Decision'] : ['Vote', 'Decision'],
@@ -208,6 +221,6 @@ function labelOf(message: CommitMessage, isShared: boolean): string {
     case 'inquiry':
       return 'decision?';
     case 'state':
-      return message.state;
+      return message.state === 'uncertain' ? 'no precommit' : message.state;
   }
 }

@@ -17,7 +17,7 @@ import {
 import type { PicturedMoment } from '../kit/definition.ts';
 import { notesUntil } from '../kit/notes.ts';
 import { networkView, remark, timerOf, type NodeLook } from '../kit/views/network.ts';
-import { failoverOf, loggedBy } from './failover.ts';
+import { failoverOf, inheritance, loggedBy, wayOfVote } from './failover.ts';
 import { layoutOf } from './layout.ts';
 import { GROUP_WORDS } from './words.ts';
 
@@ -25,6 +25,8 @@ type Moment = PicturedMoment<GroupMessage>;
 type Member = Node<GroupMessage>;
 
 const isLeader = ({ life }: Member): boolean => life instanceof GroupMember && life.raft.state.role === 'leader';
+
+const isAck = ({ type }: GroupMessage): boolean => type === 'AppendEntriesReply' || type === 'acknowledgement';
 
 const after = (state: string | undefined): string => (state ? `: ${state}` : '');
 
@@ -55,10 +57,18 @@ export function groupsCluster(moment: Moment): NetworkView {
     node: member.id,
     cells: loggedBy(member, subject?.transaction),
   });
+  const failover = subject && failoverOf(subject, moment);
+  const recalled = failover && wayOfVote(failover, subject, moment);
   const view = networkView(moment, {
     words: GROUP_WORDS,
-    describeNode: (node) => describeMember(node, groupOf(node.id, layout), subject, moment),
-    labelOf,
+    describeNode: (node) => {
+      const [vote, decision] = loggedBy(node, subject?.transaction);
+      const detail = decision?.text ?? (vote && 'voted');
+      return { ...describeMember(node, groupOf(node.id, layout), subject, moment), ...(detail && { detail }) };
+    },
+    recalled,
+    // Acks would only distract from the way of the vote.
+    labelOf: (message) => (recalled && isAck(message) ? undefined : labelOf(message)),
     isMinor: ({ type }) => type === 'AppendEntriesReply',
     isObsolete: ({ to, message }) => isRedundant(message, nodes[to]!),
     groups: groupsOf(layout).map((group) => ({
@@ -67,7 +77,7 @@ export function groupsCluster(moment: Moment): NetworkView {
       nodes: [...membersOf(group, layout)],
     })),
     table: recordTable(subject, ['Vote', 'Decision'], nodes.map(rowOf)),
-    reasoning: subject && failoverOf(subject, moment),
+    reasoning: failover && inheritance(failover, subject, moment),
   });
   // The arrow to a group's leader stands for the copies that its followers ignore.
   const isSpareCopy = ({ from, to, weight }: Flight): boolean =>
@@ -119,7 +129,7 @@ function labelOf(message: GroupMessage): string | undefined {
   switch (message.type) {
     case 'AppendEntries': {
       const record = message.entries.map(recordIn).findLast(Boolean)?.record;
-      return record ? `log ${record}` : undefined;
+      return record ? `copy ${record === 'prepare' ? 'vote' : record}` : undefined;
     }
     case 'AppendEntriesReply':
       return 'ack';

@@ -6,16 +6,27 @@ import { groupName, groupOf } from '../../../engine/protocols/commit-over-groups
 import { recordIn, type GroupMessage, type GroupNote } from '../../../engine/protocols/commit-over-groups/messages.ts';
 import type { Entry } from '../../../engine/protocols/raft/messages.ts';
 import type { Node } from '../../../engine/sim/node.ts';
+import type { NodeId } from '../../../engine/sim/process.ts';
+import type { Envelope } from '../../../engine/sim/trace.ts';
 import { recordCells, type Subject } from '../atomic-commitment/cluster.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
-import { notesUntil } from '../kit/notes.ts';
+import { actorAt, deliveredTo, notesOfStep, notesUntil, type Noted } from '../kit/notes.ts';
 import { remark } from '../kit/views/network.ts';
 import { layoutOf } from './layout.ts';
 
+type Moment = PicturedMoment<GroupMessage>;
 type Member = Node<GroupMessage>;
 
 const entriesOf = ({ disk: { log } }: Member): Entry[] =>
   Array.from({ length: log.length - log.start }, (_, offset) => log.at(log.start + offset) as Entry);
+
+const decisionsOn = (transaction: TransactionId, moment: Moment): Noted<GroupNote>[] =>
+  notesUntil<GroupNote>(moment).filter(({ note }) => note.note === 'decided' && note.transaction === transaction);
+
+function isVote(entry: Entry, transaction: TransactionId): boolean {
+  const record = recordIn(entry);
+  return record?.record === 'prepare' && record.transaction === transaction;
+}
 
 /** The vote and the decision in a member's log, whether or not they are committed. */
 export function loggedBy(member: Member, transaction: TransactionId | undefined): (Cell | null)[] {
@@ -23,28 +34,61 @@ export function loggedBy(member: Member, transaction: TransactionId | undefined)
   return recordCells(standing ?? NO_STANDING).map((cell) => (cell?.isOpen ? null : cell));
 }
 
+export interface Failover {
+  /** The old leader, which logged the vote. */
+  readonly voter: NodeId;
+  readonly leader: Member;
+}
+
 /** Undefined unless a group has changed its leader between its vote and its decision. */
-export function failoverOf(
-  { transaction, began, coordinator }: Subject,
-  moment: PicturedMoment<GroupMessage>,
-): Reasoning | undefined {
-  const { nameOf, simulator } = moment;
+export function failoverOf({ transaction, began }: Subject, moment: Moment): Failover | undefined {
+  const { simulator } = moment;
   const layout = layoutOf(moment);
   const notes = notesUntil<GroupNote>(moment);
   const election = notes.findLast(({ event, note }) => event > began && note.note === 'leader');
   if (election?.note.note !== 'leader') return undefined;
-  const [group, deciding] = [groupOf(election.node, layout), groupOf(coordinator, layout)];
-  const decided = notes.filter(({ note }) => note.note === 'decided' && note.transaction === transaction);
-  const wasDecided = decided.some(({ event, node }) => event < election.event && node === election.node);
+  const group = groupOf(election.node, layout);
+  const wasDecided = decisionsOn(transaction, moment).some(
+    ({ event, node }) => event < election.event && node === election.node,
+  );
   const leader = simulator.nodes[election.node]!;
-  const vote = entriesOf(leader).find((entry) => {
-    const record = recordIn(entry);
-    return record?.record === 'prepare' && record.transaction === transaction;
-  });
+  const vote = entriesOf(leader).find((entry) => isVote(entry, transaction));
   const voter = notes.findLast(
     ({ node, note }) => note.note === 'leader' && note.term === vote?.term && groupOf(node, layout) === group,
   )?.node;
-  if (wasDecided || voter === undefined || voter === leader.id) return undefined;
+  return wasDecided || voter === undefined || voter === leader.id ? undefined : { voter, leader };
+}
+
+/** In the steps in which the new leader takes over and decides: the way of the vote, and that of the decision. */
+export function wayOfVote(
+  { voter, leader }: Failover,
+  { transaction, coordinator, began }: Subject,
+  moment: Moment,
+): Envelope<GroupMessage>[] | undefined {
+  const { leader: elected, decided } = notesOfStep<GroupNote>(moment);
+  if (actorAt(moment)?.id !== leader.id || !(elected ?? decided)) return undefined;
+  const received = deliveredTo(moment, leader.id, began);
+  const copy = received.find(
+    ({ from, message }) =>
+      from === voter && message.type === 'AppendEntries' && message.entries.some((entry) => isVote(entry, transaction)),
+  );
+  const vote = deliveredTo(moment, coordinator, began).find(
+    ({ from, message }) => from === voter && message.type === 'vote' && message.transaction === transaction,
+  );
+  const decision = received.findLast(
+    ({ message }) => message.type === 'decision' && message.transaction === transaction,
+  );
+  return [copy, vote, decided && decision].flatMap((envelope) => envelope ?? []);
+}
+
+export function inheritance(
+  { voter, leader }: Failover,
+  { transaction, coordinator }: Subject,
+  moment: Moment,
+): Reasoning {
+  const { nameOf, simulator } = moment;
+  const layout = layoutOf(moment);
+  const [group, deciding] = [groupOf(leader.id, layout), groupOf(coordinator, layout)];
   const title = `Group ${groupName(group)}’s vote outlives its leader`;
   const copied = remark(`Raft had copied the vote to ${nameOf(leader.id)}, the new leader`, 'good');
   // The table stays, and shows how the decision spreads from the coordinator's group.
@@ -58,7 +102,7 @@ export function failoverOf(
   const isDown = old.status === 'crashed';
   const [prepared = null, late = null] = loggedBy(old, transaction);
   const [inherited = null, learned] = loggedBy(leader, transaction);
-  const decider = decided.findLast(({ node }) => groupOf(node, layout) === deciding)?.node;
+  const decider = decisionsOn(transaction, moment).findLast(({ node }) => groupOf(node, layout) === deciding)?.node;
   const decision = decider === undefined ? null : (loggedBy(simulator.nodes[decider]!, transaction)[1] ?? null);
   const waiting: Cell = { ...remark('unknown', 'warning'), isOpen: true };
   const outcome = remark(

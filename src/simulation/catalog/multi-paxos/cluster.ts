@@ -1,8 +1,10 @@
 /** Shows the servers in a ring beside their slots, which are chosen in any order and executed in order. */
 import type { NetworkTable, NetworkView, TableRow } from '../../../shared/contract/views/network.ts';
+import type { SlotLog } from '../../../engine/protocols/multi-paxos/log.ts';
 import type { MultiPaxosMessage, MultiPaxosNote, Slot } from '../../../engine/protocols/multi-paxos/messages.ts';
 import { MultiPaxosServer } from '../../../engine/protocols/multi-paxos/server.ts';
 import type { Node } from '../../../engine/sim/node.ts';
+import { fitsDisc } from '../../../shared/util/fits-disc.ts';
 import type { NameOf, PicturedMoment } from '../kit/definition.ts';
 import { counted } from '../kit/format.ts';
 import { actorAt, notesOfStep, notesUntil } from '../kit/notes.ts';
@@ -11,10 +13,14 @@ import { abbreviateValue } from './format.ts';
 import { multiPaxosReasoning, slotsOfStep } from './reasoning.ts';
 import { callsIn, captionOf, type Call } from './requests.ts';
 import { logOf, slotCell } from './slots.ts';
+import { wayOfValue } from './takeover.ts';
 import { MULTI_PAXOS_WORDS } from './words.ts';
 
 type Moment = PicturedMoment<MultiPaxosMessage>;
 type Server = Node<MultiPaxosMessage>;
+
+/** A ring of more cards has no room for their logs. */
+const MAX_WITH_LOGS = 3;
 
 export function multiPaxosCluster(moment: Moment): NetworkView {
   const { nameOf } = moment;
@@ -25,19 +31,29 @@ export function multiPaxosCluster(moment: Moment): NetworkView {
   const isAdopted = ({ ballot, slot }: { readonly ballot: number; readonly slot: Slot }): boolean =>
     takeover?.note === 'took-over' && takeover.ballot === ballot && takeover.adopted.includes(slot);
   const leader = servers.find(({ life }) => life instanceof MultiPaxosServer && life.state.role === 'leader');
+  // Discs stay discs, because only they show the election timers.
+  const hasLogs = servers.length <= MAX_WITH_LOGS && !servers.every(({ id }) => fitsDisc(nameOf(id)));
+  const logs = servers.map(logOf);
+  const last = Math.max(2, ...logs.map((log) => log?.last ?? 0));
+  const latestSlotsOf = ({ id }: Server): NonNullable<NodeLook['fields']> =>
+    [last - 1, last].map((slot) => ({ label: `slot ${slot}`, cell: slotCell(logs[id], slot, nameOf) }));
   return networkView(moment, {
     words: MULTI_PAXOS_WORDS,
     describeNode: (node) =>
       node.kind === 'client'
         ? { ...describeClient(node, calls, nameOf), server: leader?.id ?? 0 }
-        : describeServer(node, servers.length),
+        : { ...describeServer(node, servers.length), ...(hasLogs && { fields: latestSlotsOf(node) }) },
     labelOf: (message) =>
       message.type === 'Accept' && isAdopted(message)
         ? `re-propose ${abbreviateValue(message.value, nameOf)}`
         : labelOf(message, nameOf),
+    hueOf: (message) => (message.type === 'Accept' || message.type === 'Promise' ? message.ballot : undefined),
+    recalled: wayOfValue(moment),
+    isObsolete: ({ to, message }) =>
+      message.type === 'Accept' && isAdopted(message) && servers[to]!.status === 'crashed',
     isMinor: ({ type }) => type === 'Accepted',
     voters: { nodes: servers.map(({ id }) => id), noun: 'servers' },
-    table: slotTable(servers, moment),
+    table: slotTable(servers, logs, moment),
     reasoning: multiPaxosReasoning(moment),
     legend: [
       { sign: 'tag', tag: '✓', text: 'chosen' },
@@ -66,11 +82,10 @@ function describeClient({ id }: Server, calls: readonly Call[], nameOf: NameOf):
   return { caption: latest ? captionOf(latest, calls, nameOf) : remark('client') };
 }
 
-function slotTable(servers: readonly Server[], moment: Moment): NetworkTable {
+function slotTable(servers: readonly Server[], logs: readonly (SlotLog | undefined)[], moment: Moment): NetworkTable {
   const { nameOf } = moment;
   const isCurrent = slotsOfStep(moment);
   const takeover = notesOfStep<MultiPaxosNote>(moment)['took-over'];
-  const logs = servers.map(logOf);
   const slots = latestIndexes(Math.max(...logs.map((log) => log?.last ?? 0)));
   const rowOf = ({ id, life }: Server, position: number): TableRow => {
     const cells = slots.map((slot) => {
@@ -99,8 +114,11 @@ function labelOf(message: MultiPaxosMessage, nameOf: NameOf): string {
   switch (message.type) {
     case 'Prepare':
       return `prepare #${message.ballot}`;
-    case 'Promise':
-      return `promise #${message.ballot}`;
+    case 'Promise': {
+      const [entry, ...more] = message.entries;
+      if (!entry) return `promise #${message.ballot}`;
+      return `promise, had ${more.length > 0 ? counted(more.length + 1, 'slot') : abbreviateValue(entry.value, nameOf)}`;
+    }
     case 'Accept':
       return `slot ${message.slot}: ${abbreviateValue(message.value, nameOf)}`;
     case 'Accepted':

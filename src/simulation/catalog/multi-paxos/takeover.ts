@@ -4,15 +4,17 @@ import { listed } from '../../../shared/util/text.ts';
 import type { Entry, MultiPaxosMessage, MultiPaxosNote } from '../../../engine/protocols/multi-paxos/messages.ts';
 import type { MultiPaxosServer } from '../../../engine/protocols/multi-paxos/server.ts';
 import type { Node } from '../../../engine/sim/node.ts';
+import type { Envelope } from '../../../engine/sim/trace.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { latestDeliveries } from '../kit/deliveries.ts';
-import { actorAt } from '../kit/notes.ts';
+import { actorAt, notesOfStep } from '../kit/notes.ts';
 import { remark } from '../kit/views/network.ts';
 import { abbreviateValue, slotsOf } from './format.ts';
 import { entryCell, logOf } from './slots.ts';
 
 type Moment = PicturedMoment<MultiPaxosMessage>;
 type Server = Node<MultiPaxosMessage>;
+type Promised = Extract<MultiPaxosMessage, { type: 'Promise' }>;
 type Takeover = Extract<MultiPaxosNote, { note: 'took-over' }>;
 
 /** A close-up has no room for more, so the table stays. */
@@ -101,13 +103,35 @@ function reportsTo(leader: Server, ballot: number, others: number, moment: Momen
   const { log } = leader.disk;
   const records = Array.from({ length: log.length - log.start }, (_, offset) => log.at(log.start + offset) as Entry);
   const own = records.filter((entry) => entry.ballot < ballot);
-  const seen = new Set<number>();
-  const received = latestDeliveries(moment, others, ({ from, to, message }) => {
-    if (to !== leader.id || message.type !== 'Promise' || message.ballot !== ballot || seen.has(from)) return undefined;
-    seen.add(from);
-    return [from, message.entries] as const;
-  });
+  const received = promisesTo(leader.id, ballot, others, moment).map(
+    ({ from, message }) => [from, message.entries] as const,
+  );
   return new Map([[leader.id, own], ...received]);
+}
+
+function promisesTo(leader: number, ballot: number, others: number, moment: Moment): Envelope<Promised>[] {
+  const seen = new Set<number>();
+  return latestDeliveries(moment, others, (envelope) => {
+    const { from, to, message } = envelope;
+    if (to !== leader || message.type !== 'Promise' || message.ballot !== ballot || seen.has(from)) return undefined;
+    seen.add(from);
+    return { ...envelope, message };
+  });
+}
+
+/** In the step of a takeover: the promises, and the old leader's request that left an adopted value with their sender. */
+export function wayOfValue(moment: Moment): Envelope<MultiPaxosMessage>[] | undefined {
+  const takeover = notesOfStep<MultiPaxosNote>(moment)['took-over'];
+  if (!takeover) return undefined;
+  const { ballot, promises, adopted } = takeover;
+  const leader = actorAt(moment)!.id;
+  const received = promisesTo(leader, ballot, promises.length - 1, moment);
+  const holder = received.find(({ message }) => message.entries.some(({ slot }) => slot === adopted[0]))?.from;
+  const origin = latestDeliveries(moment, adopted.length > 0 ? 1 : 0, (envelope) => {
+    const { to, message } = envelope;
+    return to === (holder ?? leader) && message.type === 'Accept' && message.slot === adopted[0] ? envelope : undefined;
+  });
+  return [...origin, ...received];
 }
 
 function slots(numbers: readonly number[]): string {

@@ -15,13 +15,17 @@ import {
   type Subject,
 } from '../atomic-commitment/cluster.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
+import { counted } from '../kit/format.ts';
 import { notesUntil, type Noted } from '../kit/notes.ts';
-import { networkView, remark, type NodeLook } from '../kit/views/network.ts';
+import { networkView, remark, tallyOf, type NodeLook } from '../kit/views/network.ts';
 import { paxosCommitParameters } from './parameters.ts';
-import { MAX_ACCEPTORS, takeoverOf, voteAt, voteCell } from './takeover.ts';
+import { MAX_ACCEPTORS, readBy, takeoverOf, voteAt, voteCell, votesTo } from './takeover.ts';
 import { PAXOS_COMMIT_WORDS } from './words.ts';
 
 type Moment = PicturedMoment<PaxosCommitMessage>;
+
+/** A card with more votes only counts them. */
+const MAX_FIELDS = 2;
 
 export function paxosCommitCluster(moment: Moment): NetworkView {
   const { simulator, nameOf } = moment;
@@ -34,29 +38,35 @@ export function paxosCommitCluster(moment: Moment): NetworkView {
   const notesOf = (server: NodeId): PaxosCommitNote[] =>
     notes.flatMap(({ node, note }) => (node === server ? note : []));
   const leader = notes.findLast(({ note }) => note.note === 'began' || note.note === 'ballot')?.node;
+  const isNew = leader !== undefined && leader !== subject?.coordinator;
+  const read = isNew ? [leader, ...readBy(leader, count, notes, moment)] : [];
+  const votesHeldBy = (server: NodeId): NonNullable<NodeLook['fields']> => {
+    const votes = managers.map(({ id }) => ({ label: nameOf(id), cell: voteCell(voteAt(server, id, notes)) }));
+    if (votes.length <= MAX_FIELDS) return votes;
+    const held = votes.filter(({ cell }) => cell).length;
+    return [{ label: 'votes', cell: held > 0 ? { ...remark(`${held} stored`), hue: 1 } : null }];
+  };
   const describeServer = ({ id }: Node<PaxosCommitMessage>): NodeLook => {
     const decision = notesOf(id).findLast((note) => note.note === 'chosen')?.decision;
-    const fields = [
-      { label: 'decision', cell: decision ? remark(decision, decision === 'commit' ? 'good' : 'bad') : null },
-    ];
-    if (!subject || id !== leader) {
-      const held = managers.filter((manager) => voteAt(id, manager.id, notes)).length;
-      const stored = { label: 'votes', cell: held > 0 ? { ...remark(`${held} stored`), hue: 1 } : null };
+    const fields = votesHeldBy(id);
+    if (!subject || id !== leader)
+      return { ...(id === subject?.coordinator && { detail: 'old leader' }), caption: remark('acceptor'), fields };
+    const look = { rank: 'leader', hue: 1, fields } as const;
+    if (isNew) {
+      const text = read.length >= majority(count) ? 'majority read' : `${read.length} read`;
       return {
-        ...(id === subject?.coordinator && { detail: 'old leader' }),
-        caption: remark('acceptor'),
-        fields: decision ? fields : [stored],
+        ...look,
+        detail: '★ new leader',
+        caption: null,
+        tally: tallyOf(read.length, count, majority(count), text),
       };
     }
-    const votes = id === subject.coordinator ? chosenVotes(moment, subject, majority(count)) : undefined;
-    const tally = votes && { tally: tallyOfVotes(votes, subject.participants.length) };
+    const votes = decision ? undefined : chosenVotes(moment, subject, majority(count));
     return {
+      ...look,
       detail: subject.transaction,
-      caption: remark(id === subject.coordinator ? '★ leader' : '★ new leader'),
-      rank: 'leader',
-      hue: 1,
-      fields,
-      ...tally,
+      caption: remark(decision ? `★ leader: ${decision}` : '★ leader'),
+      ...(votes && { tally: tallyOfVotes(votes, subject.participants.length) }),
     };
   };
   const rowOf = ({ id }: Node<PaxosCommitMessage>): TableRow => ({
@@ -64,10 +74,12 @@ export function paxosCommitCluster(moment: Moment): NetworkView {
     node: id,
     cells: managers.map((manager) => voteCell(voteAt(id, manager.id, notes))),
   });
-  const isTakenOver = leader !== undefined && leader !== subject?.coordinator && count <= MAX_ACCEPTORS;
+  const isTakenOver = isNew && count <= MAX_ACCEPTORS;
   return networkView(moment, {
     words: PAXOS_COMMIT_WORDS,
     labelOf,
+    hueOf: ({ type }) => (type === 'phase-2a' ? 1 : undefined),
+    recalled: subject && votesTo(read, subject, moment),
     describeNode: (node) =>
       node.id < count
         ? describeServer(node)
@@ -147,7 +159,7 @@ function labelOf(message: PaxosCommitMessage): string {
     case 'phase-1a':
       return `ballot #${message.ballot}`;
     case 'phase-1b':
-      return 'promise';
+      return message.accepted.length > 0 ? `reports ${counted(message.accepted.length, 'vote')}` : 'promise';
     case 'phase-2a':
       return message.ballot === 0 ? message.proposals[0]!.value : `accept #${message.ballot}`;
     case 'phase-2b':

@@ -1,18 +1,24 @@
 /** A close-up of the votes' way to a new leader: from the resource managers, through the acceptors. */
 import type { Cell, Link, Reasoning, Strip } from '../../../shared/contract/views/network.ts';
+import { majority } from '../../../engine/protocols/paxos/ballots.ts';
 import type { Value } from '../../../engine/protocols/paxos-commit/ballots.ts';
 import type { PaxosCommitMessage, PaxosCommitNote } from '../../../engine/protocols/paxos-commit/messages.ts';
 import type { Node } from '../../../engine/sim/node.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
-import type { Subject } from '../atomic-commitment/cluster.ts';
+import type { Envelope } from '../../../engine/sim/trace.ts';
+import { MAX_EVENTS_OF_VOTING, type Subject } from '../atomic-commitment/cluster.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
-import type { Noted } from '../kit/notes.ts';
+import { deliveredTo, notesOfStep, type Noted } from '../kit/notes.ts';
 import { remark } from '../kit/views/network.ts';
 
+type Moment = PicturedMoment<PaxosCommitMessage>;
 type Notes = readonly Noted<PaxosCommitNote>[];
 
 /** A close-up has no room for more. */
 export const MAX_ACCEPTORS = 5;
+
+/** More arrows would hide each other. */
+const MAX_RECALLED_VOTES = 6;
 
 export function voteCell(value: Value | undefined): Cell | null {
   return value ? remark(value, value === 'prepared' ? 'good' : 'bad') : null;
@@ -28,12 +34,39 @@ export function voteAt(acceptor: NodeId, manager: NodeId, notes: Notes): Value |
     .findLast(({ instance }) => instance === manager)?.value;
 }
 
+/** The other acceptors that a new leader has read in its latest ballot. Its own acceptor completes the majority. */
+export function readBy(leader: NodeId, servers: number, notes: Notes, moment: Moment): NodeId[] {
+  const began = notes.findLast(({ node, note }) => node === leader && note.note === 'ballot');
+  if (began?.note.note !== 'ballot') return [];
+  const { transaction, ballot } = began.note;
+  const senders = deliveredTo(moment, leader, began.event, MAX_EVENTS_OF_VOTING).flatMap(({ from, message }) =>
+    message.type === 'phase-1b' && message.transaction === transaction && message.ballot === ballot ? from : [],
+  );
+  return [...new Set(senders)].slice(0, majority(servers) - 1);
+}
+
+/** In a step that decides: the votes that went to the acceptors which the new leader has read. */
+export function votesTo(
+  acceptors: readonly NodeId[],
+  { transaction, began }: Subject,
+  moment: Moment,
+): Envelope<PaxosCommitMessage>[] {
+  const { chosen, decided } = notesOfStep<PaxosCommitNote>(moment);
+  if ((chosen ?? decided)?.transaction !== transaction) return [];
+  const votes = acceptors
+    .flatMap((acceptor) => deliveredTo(moment, acceptor, began, MAX_EVENTS_OF_VOTING))
+    .filter(
+      ({ message }) => message.type === 'phase-2a' && message.transaction === transaction && message.ballot === 0,
+    );
+  return votes.length <= MAX_RECALLED_VOTES ? votes : [];
+}
+
 export function takeoverOf(
   { coordinator, participants }: Subject,
   leader: NodeId,
   servers: readonly Node<PaxosCommitMessage>[],
   notes: Notes,
-  { nameOf }: PicturedMoment<PaxosCommitMessage>,
+  { nameOf }: Moment,
 ): Reasoning {
   const own = notes.flatMap(({ node, note }) => (node === leader ? note : []));
   const ballot = own.findLast((note) => note.note === 'ballot')?.ballot;

@@ -1,4 +1,4 @@
-/** Close-ups of the two rules that make Paxos safe. Each has a column for every acceptor, and time runs downward. */
+/** Close-ups of the two rules that make Paxos safe: a higher ballot wins, and it adopts what may be chosen. */
 import type { Cell, Link, Reasoning } from '../../../shared/contract/views/network.ts';
 import { listed } from '../../../shared/util/text.ts';
 import { majority, type Proposal } from '../../../engine/protocols/paxos/ballots.ts';
@@ -20,63 +20,56 @@ const DOWN: Link = { sign: 'down', ...remark('') };
 
 export const named = ({ ballot, value }: Proposal): string => `#${ballot} ${value}`;
 
-/** A request is refused because a higher ballot has reached the acceptor first. */
-export function overtaking(low: number, high: number, acceptors: readonly NodeId[], moment: Moment): Reasoning {
+/** An acceptor has refused a ballot, because it had promised a higher one. */
+export interface Refusal {
+  readonly acceptor: NodeId;
+  readonly ballot: number;
+  readonly promised: number;
+}
+
+/** A sequence diagram of two ballots that race to one acceptor. */
+export function overtaking({ acceptor, ballot: low, promised: high }: Refusal, moment: Moment): Reasoning {
   const [slow, fast] = [ballotOf(low, moment), ballotOf(high, moment)];
-  const isBound = (acceptor: NodeId): boolean => fast.has('promised', acceptor) || fast.has('accepted', acceptor);
-  const promises = acceptors.map((acceptor): Cell | null =>
-    slow.has('promised', acceptor)
-      ? { ...remark(`promise #${low}`), hue: low, isOpen: true, ...(isBound(acceptor) && { isVoid: true }) }
-      : null,
-  );
-  const isPhase2 = slow.value !== undefined;
-  const request = isPhase2 ? `accept #${low}` : `prepare #${low}`;
-  const answerOf = (acceptor: NodeId): [Link | null, Cell | null] => {
-    if (slow.has('accepted', acceptor)) return [null, { ...remark(request), hue: low, footnote: 'in time' }];
-    if (slow.has('refused', acceptor))
-      return [
-        { sign: 'lost', ...remark(isBound(acceptor) ? `${low} < ${high}` : '', 'bad') },
-        { ...remark(request, 'bad'), footnote: 'refused' },
-      ];
-    const isComing = moment.simulator
-      .messagesInFlight()
-      .some(({ to, message }) => to === acceptor && 'ballot' in message && message.ballot === low);
-    return [null, isComing ? { ...remark(request), isOpen: true, footnote: 'on its way' } : null];
-  };
-  const answers = acceptors.map(answerOf);
-  const first: Reasoning['lines'][number] = {
-    ...remark(`First, acceptors promise ${slow.proposer}’s ballot`),
-    strips: [{ name: slow.proposer, hue: low, cells: promises }],
-  };
+  const name = moment.nameOf(acceptor);
+  const event = (text: string, ballot: number): Cell => ({ ...remark(text), hue: ballot });
+  const request: Link = { ...DOWN, ...remark(`#${low}`) };
+  const hadPromised = slow.has('promised', acceptor);
+  const first = <Each>(each: Each): Each[] => (hadPromised ? [each] : []);
+  // An acceptor that missed the higher ballot's first phase is bound by its second.
+  const [rival, answer] = fast.has('promised', acceptor) ? ['prepare', 'promise'] : ['accept', 'accepted'];
   return {
     title: `Ballot #${high} overtakes ballot #${low}`,
-    columns: acceptors.map((acceptor) => moment.nameOf(acceptor)),
     lines: [
-      ...(isPhase2 ? [first] : []),
       {
-        ...remark(`${isPhase2 ? 'Then they' : 'First, acceptors'} promise ${fast.proposer}’s higher ballot`, 'warning'),
-        strips: [
-          {
-            name: fast.proposer,
-            hue: high,
-            cells: acceptors.map((each) => (isBound(each) ? { ...remark(`promise #${high}`), hue: high } : null)),
-            ...(isPhase2 && {
-              links: acceptors.map((each, column) => (isBound(each) && promises[column] ? DOWN : null)),
-            }),
-          },
-        ],
-      },
-      {
-        ...remark(`So ${slow.proposer}’s ${slow.value ?? 'request'} comes too late`, 'bad'),
+        ...remark(
+          hadPromised
+            ? `${fast.proposer} cuts in between ${slow.proposer}’s two phases`
+            : `${fast.proposer} gets there first`,
+          'warning',
+        ),
         strips: [
           {
             name: slow.proposer,
             hue: low,
-            cells: answers.map(([, cell]) => cell),
-            links: answers.map(([link]) => link),
+            isTimeline: true,
+            cells: [...first(event('prepare', low)), null, event(slow.value === undefined ? 'prepare' : 'accept', low)],
+          },
+          {
+            name,
+            isTimeline: true,
+            links: [...first(request), null, { ...request, tone: 'bad' }],
+            cells: [...first(event('promise', low)), event(answer, high), remark('✗ refuse', 'bad')],
+          },
+          {
+            name: fast.proposer,
+            hue: high,
+            isTimeline: true,
+            links: [...first(null), { sign: 'up', ...remark(`#${high} is higher`, 'active') }, null],
+            cells: [...first(null), event(rival, high), null],
           },
         ],
       },
+      remark(`${low} < ${high}, so ${name} refuses ${slow.proposer}’s ${slow.value ?? 'request'}`, 'bad'),
     ],
   };
 }

@@ -6,16 +6,17 @@ import { ensembleOf, rolesByName } from '../../../engine/protocols/paxos/ensembl
 import type { AcceptorRecord, PaxosMessage, PaxosNote } from '../../../engine/protocols/paxos/messages.ts';
 import type { Node } from '../../../engine/sim/node.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
+import type { Envelope } from '../../../engine/sim/trace.ts';
 import { groupBy } from '../../../shared/util/group-by.ts';
 import { listed } from '../../../shared/util/text.ts';
 import type { NameOf, PicturedMoment } from '../kit/definition.ts';
 import { counted } from '../kit/format.ts';
-import { arrivalAt, notesUntil, type Noted } from '../kit/notes.ts';
+import { arrivalAt, deliveredTo, notesUntil, type Noted } from '../kit/notes.ts';
 import { networkView, remark, tallyOf, type NodeLook } from '../kit/views/network.ts';
 import { choicesIn, type Choice } from './choices.ts';
-import { named, type Report } from './close-ups.ts';
+import { named, type Refusal, type Report } from './close-ups.ts';
 import { stateOf, type NodeState } from './node-state.ts';
-import { paxosReasoning, reportsOfStep } from './reasoning.ts';
+import { paxosReasoning, refusalOfStep, reportsOfStep } from './reasoning.ts';
 import { PAXOS_WORDS } from './words.ts';
 
 type Moment = PicturedMoment<PaxosMessage>;
@@ -29,6 +30,7 @@ export function paxosCluster(moment: Moment): NetworkView {
   const { proposers, acceptors, learners } = ensembleOf(nodes.map(({ name }) => rolesByName(name)));
   const notes = notesUntil<PaxosNote>(moment);
   const reports = reportsOfStep(moment);
+  const refusal = refusalOfStep(moment);
   const isApart = proposers.every((proposer) => !acceptors.includes(proposer));
   const describeNode = (node: Node<PaxosMessage>): NodeLook => {
     const state = stateOf(node);
@@ -46,7 +48,10 @@ export function paxosCluster(moment: Moment): NetworkView {
     labelOf,
     hueOf: (message) => ('ballot' in message ? message.ballot : undefined),
     isRefusal: ({ type }) => type === 'refused',
-    isObsolete: ({ to, message }) =>
+    recalled: refusal && racingRequests(refusal, notes, moment),
+    isObsolete: ({ from, to, message }) =>
+      // A refusal is the story of one acceptor, and the other messages would cross it.
+      (refusal !== undefined && !(from === refusal.acceptor && message.type === 'refused')) ||
       notes.some(({ node, note }) => node === to && PAXOS_WORDS.isSettledBy!(note, message)) ||
       isDoomed(message, nodes[to]!, notes),
     tiers: isApart ? [proposers, acceptors, learners].flatMap((tier) => (tier.length > 0 ? [[...tier]] : [])) : [],
@@ -59,6 +64,21 @@ export function paxosCluster(moment: Moment): NetworkView {
       { sign: 'routine', text: 'a late message' },
     ],
   });
+}
+
+/** The request that bound an acceptor to the higher ballot, and the one that it then refused. */
+function racingRequests(
+  { acceptor, ballot, promised }: Refusal,
+  notes: Notes,
+  moment: Moment,
+): Envelope<PaxosMessage>[] {
+  const began = notes.find(({ note }) => note.note === 'prepares' && note.ballot === promised);
+  const received = began ? deliveredTo(moment, acceptor, began.event) : [];
+  const requestsOf = (wanted: number): Envelope<PaxosMessage>[] =>
+    received.filter(
+      ({ message }) => (message.type === 'prepare' || message.type === 'accept') && message.ballot === wanted,
+    );
+  return [...requestsOf(promised).slice(0, 1), ...requestsOf(ballot).slice(-1)];
 }
 
 /** A request of a ballot that has been refused already, on its way to an acceptor that will refuse it too. */

@@ -5,9 +5,9 @@ import type { PaxosMessage, PaxosNote } from '../../../engine/protocols/paxos/me
 import type { NodeId } from '../../../engine/sim/process.ts';
 import type { Envelope } from '../../../engine/sim/trace.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
-import { arrivalAt, notesOfStep, notesUntil, type Noted } from '../kit/notes.ts';
+import { actorAt, arrivalAt, notesOfStep, notesUntil, type Noted } from '../kit/notes.ts';
 import { check, phases, remark } from '../kit/views/network.ts';
-import { adoption, named, overtaking, type Report } from './close-ups.ts';
+import { adoption, named, overtaking, type Refusal, type Report } from './close-ups.ts';
 
 type Moment = PicturedMoment<PaxosMessage>;
 
@@ -16,11 +16,18 @@ export function paxosReasoning(
   acceptors: readonly NodeId[],
   reports: readonly Report[],
 ): Reasoning | undefined {
-  const { refused, abandons } = notesOfStep<PaxosNote>(moment);
-  const refusal = refused ?? abandons;
-  if (refusal && refusal.promised > refusal.ballot)
-    return overtaking(refusal.ballot, refusal.promised, acceptors, moment);
+  const refusal = refusalOfStep(moment);
+  if (refusal) return overtaking(refusal, moment);
   return ofAdoption(acceptors, moment) ?? ofAcceptor(moment) ?? ofProposer(reports, moment) ?? ofBallot(moment);
+}
+
+/** The refusal that an acceptor sends in this step, or that makes a proposer give up. */
+export function refusalOfStep(moment: Moment): Refusal | undefined {
+  const { refused, abandons } = notesOfStep<PaxosNote>(moment);
+  const { ballot = 0, promised = 0 } = refused ?? abandons ?? {};
+  if (promised <= ballot) return undefined;
+  const acceptor = refused ? actorAt(moment)?.id : (arrivalAt(moment)?.from ?? actorAt(moment)?.id);
+  return acceptor === undefined ? undefined : { acceptor, ballot, promised };
 }
 
 /** From the first promise that reports a value to the latest ballot, until that ballot is over. */

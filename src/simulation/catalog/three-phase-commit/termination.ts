@@ -2,13 +2,19 @@
 import type { Remark } from '../../../shared/contract/views/cluster.ts';
 import type { Cell, Link, Reasoning } from '../../../shared/contract/views/network.ts';
 import type { ThreePhaseMessage, ThreePhaseNote } from '../../../engine/protocols/three-phase-commit/messages.ts';
+import { Participant } from '../../../engine/protocols/three-phase-commit/participant.ts';
+import type { Node } from '../../../engine/sim/node.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
+import type { Envelope } from '../../../engine/sim/trace.ts';
 import { decisionCell, standingOf, type Subject } from '../atomic-commitment/cluster.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
-import { notesUntil, type Noted } from '../kit/notes.ts';
+import { actorAt, deliveredTo, notesOfStep, notesUntil, type Noted } from '../kit/notes.ts';
 import { remark } from '../kit/views/network.ts';
 
 type Moment = PicturedMoment<ThreePhaseMessage>;
+
+const RECEIVED: Cell = { ...remark('received'), hue: 2 };
+const MISSING: Cell = { ...remark('none', 'warning'), isOpen: true };
 
 const notesOn = ({ transaction }: Subject, moment: Moment): Noted<ThreePhaseNote>[] =>
   notesUntil<ThreePhaseNote>(moment).filter(({ note }) => 'transaction' in note && note.transaction === transaction);
@@ -16,6 +22,34 @@ const notesOn = ({ transaction }: Subject, moment: Moment): Noted<ThreePhaseNote
 /** The participant that has taken over last. */
 export function successorOf(subject: Subject, moment: Moment): NodeId | undefined {
   return notesOn(subject, moment).findLast(({ note }) => note.note === 'terminating')?.node;
+}
+
+/** A participant keeps its precommit in memory, so a crash wipes it. */
+export function precommitAt(participant: Node<ThreePhaseMessage>, subject: Subject, moment: Moment): Cell | null {
+  const { id, life } = participant;
+  const { transaction } = subject;
+  if (!(life instanceof Participant)) return null;
+  const last = notesUntil<ThreePhaseNote>(moment).findLast(
+    ({ node, note }) =>
+      node === id && (note.note === 'recovered' || (note.note === 'precommitted' && note.transaction === transaction)),
+  );
+  // A successor precommits without a note, and every participant forgets its state once it has decided.
+  if (last?.note.note === 'precommitted' || life.state.active.get(transaction)?.state === 'precommitted')
+    return RECEIVED;
+  if (standingOf(participant, transaction).hasCommitted) return remark('done');
+  return successorOf(subject, moment) === undefined ? null : MISSING;
+}
+
+/** The states from which a successor decides in this step: the last that each participant has reported. */
+export function reportedStates(subject: Subject, moment: Moment): Envelope<ThreePhaseMessage>[] | undefined {
+  const { decided } = notesOfStep<ThreePhaseNote>(moment);
+  if (decided?.why !== 'termination') return undefined;
+  const leader = actorAt(moment)?.id;
+  const began = notesOn(subject, moment).findLast(({ node, note }) => node === leader && note.note === 'terminating');
+  const states = (began ? deliveredTo(moment, began.node, began.event) : []).filter(
+    ({ message }) => message.type === 'state' && message.transaction === decided.transaction,
+  );
+  return [...new Map(states.map((state) => [state.from, state])).values()];
 }
 
 export function terminationOf(subject: Subject, moment: Moment): Reasoning | undefined {
@@ -46,14 +80,8 @@ export function terminationOf(subject: Subject, moment: Moment): Reasoning | und
         { ...remark('crashed', 'bad'), isOpen: true },
       ];
     return isPrecommitted(id)
-      ? [
-          { sign: 'down', ...remark('', 'good') },
-          { ...remark('received'), hue: 2 },
-        ]
-      : [
-          { sign: 'lost', ...remark('', 'bad') },
-          { ...remark('none', 'warning'), isOpen: true },
-        ];
+      ? [{ sign: 'down', ...remark('', 'good') }, RECEIVED]
+      : [{ sign: 'lost', ...remark('', 'bad') }, MISSING];
   };
   const precommits = participants.map(precommitOf);
   const decisionOf = (id: NodeId): Cell | null => {

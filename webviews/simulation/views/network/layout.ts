@@ -3,6 +3,7 @@
  * from step to step.
  */
 import type { NetworkNode, NetworkView } from '../../../../src/shared/contract/views/network.ts';
+import { fitsDisc } from '../../../../src/shared/util/fits-disc.ts';
 import { inArc, inGrid, inRing, inRows, turned, type Footprint, type Slot } from './arrangement.ts';
 import type { Box, Size } from './geometry.ts';
 import type { Region } from './regions.ts';
@@ -51,7 +52,6 @@ const SCALES: readonly Scale[] = [
 /** For more nodes than captions fit. */
 const CROWDED: Scale = { disc: 36, lines: 0, width: 38 };
 const MAX_WITH_CAPTIONS = 16;
-const LONGEST_IN_DISC = 4;
 
 const PADDING = 6;
 const BETWEEN_SIDES = 22;
@@ -65,7 +65,7 @@ export function castOf({ nodes, tiers }: NetworkView, regions: readonly Region[]
       node,
       kind,
       fields: fields.length,
-      isShort: name.length <= LONGEST_IN_DISC,
+      isShort: fitsDisc(name),
     })),
     tiers,
     regions: regions.map(({ nodes: members, side, group, heading }) => ({

@@ -147,7 +147,7 @@ export function routesAlong(
         (line.end !== whole.end && stopped.has(key)) || (isCrowded && flight.weight === 'normal' && named.has(text));
       if (line.end !== whole.end) stopped.add(key);
       const asides = { current: isLabeled ? FAR_ASIDES.slice(0, 9) : FAR_ASIDES, normal: ASIDES, routine: [] }[
-        flight.weight
+        flight.fate === 'arrived' ? 'current' : flight.weight
       ];
       const width = measure(text) + CAPSULE_PADDING;
       const others = [...lines].flatMap(([each, way]) =>

@@ -79,7 +79,7 @@ export function networkView<Message>(moment: PicturedMoment<Message>, options: N
   };
 }
 
-/** They stand out like the step's own. */
+/** They stand out like the step's own, unless they have a hue, which then tells the cause from the effect. */
 function withRecalled<Message>(
   flights: Flight[],
   { recalled = [], labelOf, hueOf }: NetworkOptions<Message>,
@@ -99,7 +99,7 @@ function withRecalled<Message>(
         arrivesAt,
         label,
         fate: 'arrived',
-        weight: 'current',
+        weight: hue === undefined ? 'current' : 'normal',
         ...(hue !== undefined && { hue }),
       };
     });

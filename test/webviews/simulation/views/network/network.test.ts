@@ -94,6 +94,14 @@ describe('the network view', () => {
       await networkWhen(session, /in doubt/);
       return session;
     },
+    async 'an overtaken ballot'() {
+      const session = createSession('paxos', { learners: 0, wishes: 0, latencyMin: 60_000, latencyMax: 60_000 });
+      await session.act({ kind: 'command', node: 0, command: 'pizza' });
+      await networkWhen(session, /promises ballot 1/);
+      await session.act({ kind: 'command', node: 1, command: 'sushi' });
+      await networkWhen(session, /refuses ballot 1/);
+      return session;
+    },
     async 'a new leader of five Multi-Paxos servers'() {
       const session = createSession('multi-paxos', { nodes: 5 });
       await session.seek({ time: 700_000 });
