@@ -34,6 +34,14 @@ describe('the board of a saga', () => {
     );
   });
 
+  it('has each service below the first step that it carries out, in whatever order', async () => {
+    for (const flaw of ['none', 'the-parcel-leaves-before-the-customer-has-paid']) {
+      const { rows } = (await boardAfter(saga('c1 does "buy"', flaw))).grid;
+      const below = (step: string) => rows.at(-1)[rows.find((row) => row.includes(step)).indexOf(step)];
+      assert.deepEqual(['charge', 'reserve', 'ship'].map(below), ['node1', 'node2', 'node3']);
+    }
+  });
+
   it('keeps what the orchestrator knows apart from what a service did', async () => {
     const words = await wordsAfter(saga('c1 does "buy" wait 25ms crash orchestrator'));
     assert.match(words, /^Charge: waiting…$/m);
@@ -56,6 +64,17 @@ describe('the board of CQRS', () => {
     assert.match(await at('1s'), /^view: \$100; ✓ up to date/m);
   });
 
+  it('says what a stale read should have shown, and which event it missed', async () => {
+    const after = (wait: string) =>
+      wordsAfter(`system event-sourcing { clients 1, requests 0, delay 400ms, ${EVEN} } until ${wait} view projection
+        at 600ms { c1 does "deposit A 30" wait until done happens c1 does "read A" }`);
+    assert.match(
+      await after('720ms'),
+      /^c1: ✗ reads \$70; expected \$100$[^]*^store to view: \+\$30 not applied yet$/m,
+    );
+    assert.doesNotMatch(await after('2s'), /not applied yet|missing/);
+  });
+
   for (const [checkpoint, expected] of [
     ['with-the-balances', /^view: \$100; ✓ up to date.*\+\$30 applied(,|$)/ms],
     ['after-with-versions', /^view: \$100; ✓ up to date.*\+\$30 applied(,|$)/ms],
@@ -68,6 +87,17 @@ describe('the board of CQRS', () => {
         at 400ms { c1 does "deposit A 30" wait until counted happens within 1s crash view restart view }`);
       assert.match(words, expected);
     });
+});
+
+describe('the charts of storage engines', () => {
+  it('have one scale, and mark only the LSM tree’s stalls', async () => {
+    const { cards } = await boardAfter('system storage-engines { writes 1000 } until 20s view levels');
+    const [lsm, btree] = cards.flatMap(({ chart }) => chart ?? []);
+    const peakOf = ({ points }) => Math.max(...points.map(([, share]) => share));
+    assert.deepEqual([lsm.threshold, btree.threshold], ['load: 1,000/s', 'load: 1,000/s']);
+    assert.ok(peakOf(lsm) > 0.9 && peakOf(btree) < 0.4);
+    assert.deepEqual([lsm.bands.at(-1).text, btree.bands], ['stall', []]);
+  });
 });
 
 describe('the board of a queue', () => {

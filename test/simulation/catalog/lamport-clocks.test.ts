@@ -17,6 +17,23 @@ describe('a Lamport clock', () => {
     assert.deepEqual(await clocksAfter('go 1; tell p2 work; tell p2 work; tell p1 send p2; go 2'), [1, 3, 0]);
   });
 
+  it('is drawn with a link to the event before, if that has a higher timestamp', async () => {
+    const { main } = await viewAfter(
+      'lamport-clocks',
+      {},
+      'go 1; tell p1 work; tell p1 work; tell p3 work; tell p3 work; go 2',
+    );
+    assert.deepEqual(
+      main.rows.flatMap(({ marks }) => marks.map(({ stamp, concurrentWith }) => [stamp, concurrentWith])),
+      [
+        [1, undefined],
+        [2, undefined],
+        [1, { lane: 0, stamp: 2 }],
+        [2, undefined],
+      ],
+    );
+  });
+
   it('survives a crash', async () => {
     assert.deepEqual(
       await clocksAfter('go 1; tell p1 work; go 2; crash p1; restart p1; tell p1 work; go 3'),

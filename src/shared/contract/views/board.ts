@@ -35,7 +35,10 @@ const Shelf = v.object({
   name: v.string(),
   /** One heading for each place. A heading may be empty. */
   headings: v.array(v.string()),
-  records: v.array(v.object({ ...LogRecord.entries, span: v.exactOptional(v.number()), timer })),
+  /** Arrows can begin and end at a record with an ID. */
+  records: v.array(
+    v.object({ ...LogRecord.entries, id: v.exactOptional(v.string()), span: v.exactOptional(v.number()), timer }),
+  ),
   markers: v.array(LogMarker),
   note: v.exactOptional(Remark),
   /** Whether it keeps room for a countdown in each record. */
@@ -105,6 +108,8 @@ const Card = v.object({
   lines: v.array(Remark),
   timer,
   shelves: v.exactOptional(v.array(Shelf)),
+  /** Set if arrows come to its records from above, where they would cross its title. */
+  isTitleBelow: v.exactOptional(v.boolean()),
   range: v.exactOptional(KeyRange),
   chart: v.exactOptional(Chart),
   graph: v.exactOptional(Graph),

@@ -34,7 +34,14 @@ const Arrow = v.object({
 export type Arrow = v.InferOutput<typeof Arrow>;
 
 /** A change of state, written on a lifeline. */
-const Mark = v.object({ ...Phrase.entries, lane: position });
+const Mark = v.object({
+  ...Phrase.entries,
+  lane: position,
+  /** A logical timestamp. Where there is room, it stands on the lifeline, and the text beside it. */
+  stamp: v.exactOptional(position),
+  /** An earlier event with no causal path to this one, by its lane and timestamp. */
+  concurrentWith: v.exactOptional(v.object({ lane: position, stamp: position })),
+});
 export type Mark = v.InferOutput<typeof Mark>;
 
 const SequenceRow = v.object({

@@ -3,12 +3,13 @@ import type { Arrow, BoardView, Card, Shelf } from '../../../shared/contract/vie
 import type { LogRow } from '../../../shared/contract/views/log.ts';
 import { dollars } from '../../../engine/protocols/event-sourcing/account.ts';
 import { BUG_IN_FIRST_VERSION } from '../../../engine/protocols/event-sourcing/flaws.ts';
-import type { BankMessage } from '../../../engine/protocols/event-sourcing/messages.ts';
+import type { BankMessage, BankNote } from '../../../engine/protocols/event-sourcing/messages.ts';
+import { accountAt } from '../../../engine/protocols/event-sourcing/properties.ts';
 import { HANDLERS, READ_MODEL, STORE } from '../../../engine/protocols/event-sourcing/system.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
 import { counted } from '../kit/format.ts';
 import { notesUntil } from '../kit/notes.ts';
-import { arrow, boardView, idOf, nodeCard, remarkOf, shelvesOf, spanning } from '../kit/views/board.ts';
+import { arrow, boardView, boldArrow, idOf, nodeCard, remarkOf, shelvesOf, spanning } from '../kit/views/board.ts';
 import { inOrder, logView } from '../kit/views/log.ts';
 import { remark } from '../kit/views/network.ts';
 import {
@@ -43,8 +44,11 @@ export function boardOfBank(moment: BankMoment, tables: readonly LogRow[]): Boar
   const clients = clientsOf(moment).map(({ node, requests }) =>
     nodeCard(moment, node, {
       lines: requests.map(({ text, detail = '', tone }) => remark(text === '' ? detail : `${detail}: ${text}`, tone)),
+      ...staleReadOf(moment, node),
     }),
   );
+  // Arrows to a second table would cross the first.
+  const projection = applied.length === 1 ? projectionOf(stored!, applied[0]!) : undefined;
   const handlers = handlersInUse(moment, clients.length).map((id) => handlerCard(moment, id));
   const [clientIds, handlerIds] = [clients, handlers].map((cards) => cards.map(({ id }) => id)) as [string[], string[]];
   return boardView(moment, {
@@ -54,14 +58,63 @@ export function boardOfBank(moment: BankMoment, tables: readonly LogRow[]): Boar
       nodeCard(moment, STORE, {
         value: remark(balance.text, balance.tone),
         lines: [remark(balance.detail!, balance.tone)],
-        shelves: [stored!],
+        shelves: [projection?.log ?? stored!],
       }),
-      readModelCard(moment, tables, applied),
+      readModelCard(moment, tables, projection ? [projection.table] : applied),
     ],
     ...layoutOf(clientIds, handlerIds),
-    arrows: arrowsOf(clientIds, handlerIds),
+    links: [[LOG, MODEL]],
+    arrows: [
+      ...arrowsOf(clientIds, handlerIds),
+      ...(projection?.arrows ?? [arrow(LOG, MODEL, 'plain', 'projection', true)]),
+    ],
     messages: { words: BANK_WORDS, labelOf },
   });
+}
+
+/** What a client's latest read should have shown, if it missed the client's own command without going back. */
+function staleReadOf(moment: BankMoment, client: NodeId): Partial<Card> {
+  const last = notesUntil<BankNote>(moment).findLast(({ node }) => node === client)?.note;
+  if (last?.note !== 'saw' || last.version >= last.written || last.version < last.seen) return {};
+  const { balance } = accountAt(storedEvents(moment), last.account, last.written);
+  if (balance === last.balance) return {};
+  return {
+    tone: 'bad',
+    value: remark(`✗ reads ${dollars(last.balance)}`, 'bad'),
+    lines: [remark(`expected ${dollars(balance)}`, 'bad')],
+  };
+}
+
+/** Leads each event down to its place in the table, which is a gap until the event is applied. */
+function projectionOf(log: Shelf, table: Shelf): { log: Shelf; table: Shelf; arrows: Arrow[] } {
+  const pending = log.records.filter(({ column }) => !table.records.some((each) => each.column === column));
+  const gaps = pending.map(({ column }): Shelf['records'][number] => ({
+    column,
+    text: '',
+    detail: 'missing',
+    tone: 'warning',
+    state: 'open',
+  }));
+  const withIds = (name: string, shelf: Shelf, records: Shelf['records']): Shelf => ({
+    ...shelf,
+    isTall: true,
+    records: records.map((record) => ({ ...record, id: `${name}${record.column}` })),
+  });
+  return {
+    log: withIds(
+      'stored',
+      log,
+      log.records.map((record) =>
+        pending.includes(record) && record.tone === 'active' ? { ...record, tone: 'warning' } : record,
+      ),
+    ),
+    table: withIds('applied', table, [...table.records, ...gaps]),
+    arrows: log.records.map((record) => {
+      const ends = [`stored${record.column}`, `applied${record.column}`] as const;
+      if (!pending.includes(record)) return arrow(...ends, 'plain', record.column === 0 ? 'projection' : '');
+      return boldArrow(...ends, 'warning', record === pending[0] ? `${record.text} not applied yet`.trim() : '', true);
+    }),
+  };
 }
 
 /** A single client only needs the second handler if the first one fails it. */
@@ -96,6 +149,7 @@ function readModelCard(moment: BankMoment, tables: readonly LogRow[], shelves: r
     ...(result && { value: remark(result.text, result.tone) }),
     lines: [...(result?.detail ? [remark(result.detail, result.tone)] : []), ...(status ? [remarkOf(status)] : [])],
     shelves: [{ ...bare[0]!, name: '' }],
+    isTitleBelow: true,
   };
 }
 
@@ -120,18 +174,15 @@ function layoutOf(clients: readonly string[], handlers: readonly string[]): Pick
 }
 
 function arrowsOf(clients: readonly string[], handlers: readonly string[]): Arrow[] {
-  const projection = arrow(LOG, MODEL, 'plain', 'projection', true);
   // Between more cards, a label would hide its arrow.
   if (Math.max(clients.length, handlers.length) > 1)
     return [
       ...clients.map((id, place) => arrow(id, handlers[place % handlers.length]!)),
       ...handlers.map((id) => arrow(id, LOG)),
-      projection,
     ];
   return [
     ...clients.flatMap((id) => [arrow(id, handlers[0]!, 'plain', 'commands'), arrow(id, MODEL, 'plain', 'queries')]),
     arrow(handlers[0]!, LOG, 'plain', 'appends'),
-    projection,
   ];
 }
 

@@ -172,7 +172,7 @@ export const BANK_WORDS = wordsFrom<BankMessage, BankNote>({
       happens: ({ account, balance, version, written }, node) => [
         `${node} reads ${dollars(balance)} in account ${account}`,
         version < written
-          ? `Its own last command is missing. The read model has applied ${version} events of this account, and the command was number ${written}.`
+          ? 'This is a stale read: the client’s last command is in the event log, but the read model hasn’t applied it yet.'
           : "It includes all of the client's own commands.",
         CQRS,
       ],

@@ -8,7 +8,7 @@ import {
 } from '../../../engine/protocols/lamport-clocks/lamport-clocks.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
 import { count, SEED_PARAMETER } from '../kit/common-parameters.ts';
-import { defineSimulation, type TracedMoment, type Values } from '../kit/definition.ts';
+import { defineSimulation, type PicturedMoment, type Values } from '../kit/definition.ts';
 import { wordsFrom } from '../kit/dictionary.ts';
 import { drawFaults, FAULT_PARAMETERS } from '../kit/fault-level.ts';
 import { fieldsOf, rowsOf } from '../kit/fields.ts';
@@ -38,12 +38,17 @@ function sumOf(event: StampedEvent): string {
 function concurrencyOf(
   { timestamp }: StampedEvent,
   { event }: Occasion,
-  moment: TracedMoment<Stamped>,
-): Pick<Caption, 'tone' | 'remark'> {
+  moment: PicturedMoment<Stamped>,
+): Pick<Caption, 'tone' | 'remark' | 'stamped'> {
   const before = notesUntil<StampedEvent>(moment).findLast((each) => each.event < event);
-  if (!before || before.note.timestamp <= timestamp) return {};
+  if (!before || before.note.timestamp <= timestamp) return { stamped: { stamp: timestamp } };
   const text = `Later than ${moment.nameOf(before.node)}’s ${before.note.timestamp}, yet stamped ${timestamp}: the two are concurrent`;
-  return { tone: 'warning', remark: { text, tone: 'warning' } };
+  const lane = moment.shown?.indexOf(before.node) ?? before.node;
+  return {
+    tone: 'warning',
+    remark: { text, tone: 'warning' },
+    stamped: { stamp: timestamp, ...(lane >= 0 && { concurrentWith: { lane, stamp: before.note.timestamp } }) },
+  };
 }
 
 export const lamportSimulation = defineSimulation<Stamped>({
@@ -64,7 +69,7 @@ export const lamportSimulation = defineSimulation<Stamped>({
         meaning: 'A process has a local event.',
         fields: TIMESTAMP,
         happens: ({ timestamp }, node) => [
-          `${node} stamps a local event ${timestamp}`,
+          `${node}’s local event gets timestamp ${timestamp}`,
           'A process adds one to its clock for each event. No other process learns of this one.',
         ],
       },
@@ -72,7 +77,7 @@ export const lamportSimulation = defineSimulation<Stamped>({
         meaning: 'A process stamps a message that it sends.',
         fields: TIMESTAMP,
         happens: ({ timestamp }, node) => [
-          `${node} stamps a message ${timestamp}`,
+          `${node} sends a message with timestamp ${timestamp}`,
           'Sending is an event too, and the message carries its timestamp.',
         ],
       },

@@ -1,5 +1,5 @@
 /** Draws an order as the orchestrator knows it, steps forward and compensations back, above what the services did. */
-import type { Arrow, BoardView, Card } from '../../../shared/contract/views/board.ts';
+import type { Arrow, BoardView, Card, Grid } from '../../../shared/contract/views/board.ts';
 import type { Remark } from '../../../shared/contract/views/cluster.ts';
 import { capitalized } from '../../../shared/util/text.ts';
 import { countItems, countOf, readable } from '../../../engine/protocols/saga/ledger.ts';
@@ -14,14 +14,20 @@ import type {
 import { theOrder } from '../../../engine/protocols/saga/order-names.ts';
 import { Orchestrator } from '../../../engine/protocols/saga/orchestrator.ts';
 import { STEPS, type Step } from '../../../engine/protocols/saga/steps.ts';
-import { ORCHESTRATOR, PAYMENT, SHIPPING, STOCK } from '../../../engine/protocols/saga/system.ts';
+import {
+  ORCHESTRATOR,
+  PAYMENT,
+  SERVICES as SERVICE_OF,
+  SHIPPING,
+  STOCK,
+} from '../../../engine/protocols/saga/system.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
 import { EVENT_CODES, type Envelope } from '../../../engine/sim/trace.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { counted } from '../kit/format.ts';
 import { notesUntil, type Noted } from '../kit/notes.ts';
 import { scanner } from '../kit/scan.ts';
-import { arrow, boardView, idOf, nodeCard, shelfOf, spanning } from '../kit/views/board.ts';
+import { arrow, boardView, boldArrow, filledGrid, idOf, nodeCard, shelfOf, spanning } from '../kit/views/board.ts';
 import { inOrder, logLabel, type Box } from '../kit/views/log.ts';
 import { remark } from '../kit/views/network.ts';
 import { OUTCOMES } from './outcomes.ts';
@@ -33,6 +39,10 @@ type Moment = PicturedMoment<SagaMessage>;
 type Notes = readonly Noted<SagaNote>[];
 
 const SERVICES = [PAYMENT, STOCK, SHIPPING];
+const ROW_NAMES: readonly Card[] = [
+  { id: 'steps', title: 'Steps', shape: 'label', lines: [] },
+  { id: 'compensations', title: 'Compensations', shape: 'label', lines: [remark('in reverse order')] },
+];
 
 /** How often the orchestrator has sent each command of each order. A learner's code has no state that could tell. */
 const attemptsUntil = scanner(
@@ -58,24 +68,44 @@ export function boardOfSaga(moment: Moment): BoardView {
   const damage = [...mismatchesIn(notes)].map(([, text]) => remark(`✗ ${text}`, 'bad'));
   const orchestrator = nodeCard(moment, ORCHESTRATOR, {
     lines: [remark(order === '' ? 'no order yet' : capitalized(theOrder(order, nameOf))), ...damage.slice(-1)],
-    grid: { rows: [steps.map(({ action }) => action), steps.map(({ undo }) => undo ?? '.')] },
+    covers: [idOf(ORCHESTRATOR), 'foot'],
   });
   const customers = simulator.nodes.flatMap(({ id, kind }) =>
     kind === 'client' && (shown?.includes(id) ?? true) ? nodeCard(moment, id, { lines: [standingOf(id, all)] }) : [],
   );
-  const columns = Math.max(SERVICES.length, customers.length);
-  const inRow = (ids: readonly string[]): string[] =>
-    ids.length === 1 ? spanning(ids[0]!, columns) : ids.toSpliced(1, 0, ...spanning('.', columns - ids.length));
+  const ids = customers.map(({ id }) => id);
+  const services = SERVICES.map((id) => serviceCard(moment, id, order, notes));
   return boardView(moment, {
-    cards: [...customers, orchestrator, ...cards, ...SERVICES.map((id) => serviceCard(moment, id, order, notes))],
-    grid: {
-      rows: [customers.map(({ id }) => id), [orchestrator.id], SERVICES.map(idOf)]
-        .filter((ids) => ids.length > 0)
-        .map(inRow),
-    },
-    arrows,
+    cards: [...customers, orchestrator, ...ROW_NAMES, ...cards, ...services],
+    grid: gridOf(ids, steps, false),
+    narrowGrid: gridOf(ids, steps, true),
+    arrows: [...ids.map((id) => arrow(id, orchestrator.id)), ...arrows],
     messages: { words: SAGA_WORDS, labelOf },
   });
+}
+
+/** A step has its compensation and its service below it. Half a window has no room for the names of the rows. */
+function gridOf(customers: readonly string[], steps: readonly Step[], isNarrow: boolean): Grid {
+  const columns = isNarrow
+    ? [0, 3, 0.4, 1, 2, 0.4, 2.2, 1.1, 0.4, 2.6, 0]
+    : [3.8, 4, 0.5, 2, 2, 0.5, 2, 2, 0.5, 2.9, 0];
+  const inColumns = (name: string, [first = '.', second = '.', third = '.', fourth = '.']: readonly string[]) =>
+    [isNarrow ? '.' : name, first, '.', second, second, '.', third, third, '.', fourth] as const;
+  const forward = steps.map(({ action }) => action);
+  const back = steps.map(({ undo }) => undo ?? '.');
+  const services = [...new Set(forward.map((action) => idOf(SERVICE_OF[action])))];
+  const stepHeight = isNarrow ? 9 : 7;
+  return filledGrid(columns, [
+    [3.6, ...inColumns('.', customers.length === 1 ? ['.', ...customers] : customers)],
+    [3.4],
+    [2.8, ...spanning(idOf(ORCHESTRATOR), columns.length)],
+    [stepHeight, ...inColumns('steps', forward)],
+    [5],
+    [stepHeight, ...inColumns('compensations', back)],
+    [0.2, ...spanning('foot', columns.length)],
+    [4.2],
+    [7.4, ...(isNarrow ? ['.', ...services.flatMap((id) => spanning(id, 3))] : inColumns('.', services))],
+  ]);
 }
 
 function progressOf(
@@ -96,6 +126,7 @@ function progressOf(
     const card = (text: string, tone: Remark['tone']): Card => ({
       id: action,
       title: capitalized(action),
+      shape: 'cell',
       tone,
       lines: [remark(text, tone)],
     });
@@ -103,7 +134,8 @@ function progressOf(
     if (isLogged('done', action)) return isCompensation ? card('↩ done', 'warning') : card('✓ done', 'good');
     if (isLogged('refused', action)) return card(`✗ ${whyRefused(action, notes)}`, 'bad');
     if (attempts > 0 && hasEnded) return card('no answer', 'bad');
-    if (attempts > 0) return card(attempts > 1 ? `attempt ${attempts}…` : 'waiting…', 'active');
+    if (attempts > 1) return card(`attempt ${attempts}…`, 'active');
+    if (attempts > 0) return card(isCompensation ? '↩ undoing…' : 'waiting…', 'active');
     if (isCompensation) return { ...card(hasEnded ? 'not run' : 'on failure', 'plain'), isIdle: true };
     return hasEnded || failed >= 0 ? { ...card('never runs', 'plain'), isIdle: true } : card('not started', 'plain');
   };
@@ -112,10 +144,17 @@ function progressOf(
   const back =
     failed < 0 ? compensations : [...steps.slice(0, failed).flatMap(({ undo }) => undo ?? []), forward[failed]!];
   const chain = (actions: readonly Action[], tone: Remark['tone']): Arrow[] =>
-    actions.slice(1).map((to, place) => arrow(actions[place]!, to, attemptsAt(to) > 0 ? tone : 'plain'));
+    actions.slice(1).map((to, place) => {
+      const from = actions[place]!;
+      return attemptsAt(to) > 0 ? boldArrow(from, to, tone, from === forward[failed] ? 'undo' : '') : arrow(from, to);
+    });
   return {
     cards: [...forward.map((action) => cardOf(action, false)), ...compensations.map((action) => cardOf(action, true))],
-    arrows: [...chain(forward, 'good'), ...chain(back.toReversed(), 'warning')],
+    arrows: [
+      ...chain(forward, 'good'),
+      ...chain(back.toReversed(), 'warning'),
+      ...steps.flatMap(({ action, undo }) => (undo ? arrow(action, undo, 'plain', 'undone by', true) : [])),
+    ],
   };
 }
 
@@ -160,16 +199,17 @@ function totalsOf({ simulator, values }: Moment, id: NodeId, order: OrderId): Pa
       action,
     );
   if (id === SHIPPING) return { value: remark(times('ship') === 0 ? 'no parcel' : counted(times('ship'), 'parcel')) };
-  if (id === PAYMENT) return { value: balanceOf(times('charge') - times('refund')) };
+  if (id === PAYMENT) return { value: balanceOf(times('charge'), times('refund')) };
   const { free, onHold } = countItems(ledger, sagaParameters(values).items);
   return { value: remark(`${free} free`), lines: onHold > 0 ? [remark(`${onHold} reserved`, 'warning')] : [] };
 }
 
 /** The model has no prices, so money is counted in charges that weren't refunded. */
-function balanceOf(charges: number): Remark {
+function balanceOf(charged: number, refunded: number): Remark {
+  const charges = charged - refunded;
   if (charges < 0) return remark(counted(-charges, 'extra refund'), 'bad');
   if (charges > 1) return remark(`paid ${charges} times`, 'bad');
-  return remark(charges === 0 ? 'nothing paid' : 'paid once');
+  return remark(charges === 1 ? 'paid once' : refunded > 0 ? 'refunded' : 'not paid');
 }
 
 function labelOf(message: SagaMessage): string | undefined {

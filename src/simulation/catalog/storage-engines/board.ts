@@ -1,8 +1,6 @@
-/** Draws the engines side by side: the levels of the LSM tree, and the pages that the B-tree changes in place. */
-import type { Arrow, BoardView, Card, Shelf } from '../../../shared/contract/views/board.ts';
-import type { Remark } from '../../../shared/contract/views/cluster.ts';
+/** Draws the engines side by side: their throughput, above the LSM tree's levels and the B-tree's pages. */
+import type { Arrow, BoardView, Card, Grid, Shelf } from '../../../shared/contract/views/board.ts';
 import { BTreeEngine, MAX_PAGES } from '../../../engine/models/storage-engines/btree.ts';
-import { CONNECTIONS } from '../../../engine/models/storage-engines/clients.ts';
 import { sizeOf, type Run } from '../../../engine/models/storage-engines/lsm-tree.ts';
 import { BUFFER, LsmEngine, MAX_RUNS } from '../../../engine/models/storage-engines/lsm.ts';
 import type { StorageMessage } from '../../../engine/models/storage-engines/messages.ts';
@@ -14,6 +12,7 @@ import { arrow, boardView, boldArrow, filledGrid, idOf, nodeCard, shelfOf, spann
 import { remark } from '../kit/views/network.ts';
 import { writeAmplification } from './amplification.ts';
 import { APP, FIRST_ENGINE, loadOf, secondsOf, throughputAt } from './log.ts';
+import { throughputChart } from './throughput-chart.ts';
 
 type Moment = PicturedMoment<StorageMessage>;
 
@@ -25,8 +24,6 @@ interface Drawing {
 
 /** The places of the last level. Its files share them by their sizes. */
 const PLACES = 24;
-/** Waiting writes are drawn as blocks, up to the number that the app's connections allow. */
-const QUEUE_PLACES = 20;
 const AVERAGED_SECONDS = 10;
 
 export function boardOfStorage(moment: Moment): BoardView {
@@ -40,21 +37,20 @@ export function boardOfStorage(moment: Moment): BoardView {
   });
   const app = nodeCard(moment, APP, { title: `${moment.nameOf(APP)}: ${whole(loadOf(moment))} writes/s` });
   const ids = engines.map(({ id }) => idOf(id));
+  const gridOf = (widths: number[]): Grid =>
+    filledGrid(widths.slice(0, ids.length), [[1.3, ...spanning(app.id, ids.length)], [0.8], [22, ...ids]]);
   return boardView(moment, {
     cards: [app, ...drawings.flatMap(({ cards }) => cards)],
-    grid: filledGrid([3, 2].slice(0, ids.length), [[1.5, ...spanning(app.id, ids.length)], [2], [20, ...ids]]),
-    arrows: [
-      ...ids.map((id, place) => boldArrow(app.id, id, 'active', averageOf(moment, place))),
-      ...drawings.flatMap(({ arrows }) => arrows),
-    ],
+    grid: gridOf([1, 1]),
+    narrowGrid: gridOf([3, 2]),
+    arrows: [...ids.map((id) => arrow(app.id, id)), ...drawings.flatMap(({ arrows }) => arrows)],
   });
 }
 
 /** A stall comes and goes, so only an average compares the engines fairly. */
-function averageOf(moment: Moment, place: number): string {
+function averageOf(moment: Moment, place: number): number {
   const seconds = secondsOf(moment, place).slice(-AVERAGED_SECONDS);
-  const written = seconds.reduce((sum, second) => sum + second.written, 0);
-  return seconds.length > 0 ? `average ${whole(written / seconds.length)} writes/s` : '';
+  return seconds.reduce((sum, second) => sum + second.written, 0) / Math.max(1, seconds.length);
 }
 
 function rowCard(
@@ -67,11 +63,8 @@ function rowCard(
   return { id, title, shape: 'row', lines: [], shelves: [{ ...shelfOf(places, { records: [] }), records }], ...parts };
 }
 
-function queueCard(id: string, { state }: LsmEngine | BTreeEngine, tone: Remark['tone']): Card {
-  const waiting = state.jobs.reduce((sum, job) => sum + (job.kind === 'write' ? job.writes.length : 0), 0);
-  const length = Math.ceil(QUEUE_PLACES * Math.min(1, waiting / CONNECTIONS));
-  const blocks = Array.from({ length }, (_, column) => ({ column, text: '', tone: 'active' as const }));
-  return rowCard(id, `${whole(waiting)} waiting`, QUEUE_PLACES, blocks, { tone });
+function chartCard(moment: Moment, { id }: Node<StorageMessage>): Card {
+  return { id: `throughput${id}`, title: '', shape: 'label', lines: [], chart: throughputChart(moment, id) };
 }
 
 function headOf(
@@ -82,24 +75,29 @@ function headOf(
   const { isBehind } = throughputAt(moment, id - FIRST_ENGINE);
   const amplification = writeAmplification(life.state.totals);
   return {
-    ...(isBehind && { value: remark('can’t keep up', 'warning') }),
-    lines: amplification === undefined ? [] : [remark(`write amplification ${whole(amplification)}×`)],
+    value: remark(`avg. ${whole(averageOf(moment, id - FIRST_ENGINE))} writes/s`, 'active'),
+    lines: [
+      ...(isBehind ? [remark('can’t keep up', 'warning')] : []),
+      ...(amplification === undefined ? [] : [remark(`write amplification ${whole(amplification)}×`)]),
+    ],
   };
 }
 
 /** A write stall is a chain: writes wait for room in level 0, and level 0 waits for the only compactor. */
 function drawLsm(moment: Moment, engine: Node<StorageMessage>, tree: LsmEngine): Drawing {
   const { levels, isStalled } = tree;
-  const { table, flush, compacting } = tree.state;
+  const { table, flush, compacting, jobs } = tree.state;
+  const waiting = jobs.reduce((sum, job) => sum + (job.kind === 'write' ? job.writes.length : 0), 0);
+  const chart = chartCard(moment, engine);
   const longest = Math.max(0, ...secondsOf(moment, engine.id - FIRST_ENGINE).map((second) => second.longest));
   // The levels between the first and the last form a staircase, beside the compactor.
   const stairs = Math.max(1, levels.length - 2);
   const columns = [3, ...Array.from({ length: stairs }, () => 3.3 / stairs), 0.8, 4.6];
   const across = (height: number, id: string) => [height, ...spanning(id, columns.length)] as const;
   const grid = filledGrid(columns, [
-    across(2.5, 'queue'),
-    [4.5],
-    across(2.2, 'memtable'),
+    across(0, chart.id),
+    [0.6],
+    across(3, 'memtable'),
     [4.5],
     across(2.5, 'level0'),
     [4.5],
@@ -110,13 +108,7 @@ function drawLsm(moment: Moment, engine: Node<StorageMessage>, tree: LsmEngine):
     [2],
     across(2.5, `level${levels.length - 1}`),
   ]);
-  const head = headOf(moment, engine, tree);
-  const card = nodeCard(moment, engine.id, {
-    ...head,
-    lines: [...head.lines, ...(isStalled ? [] : [remark(`longest wait ${formatDuration(longest)}`)])],
-    ...(isStalled && { value: remark('✗ write stall', 'bad') }),
-    grid,
-  });
+  const card = nodeCard(moment, engine.id, { ...headOf(moment, engine, tree), grid });
   const rows = {
     column: 0,
     text: '',
@@ -127,17 +119,16 @@ function drawLsm(moment: Moment, engine: Node<StorageMessage>, tree: LsmEngine):
   return {
     cards: [
       card,
-      queueCard('queue', tree, isStalled ? 'bad' : 'plain'),
+      { ...chart, lines: isStalled ? [] : [remark(`longest wait ${formatDuration(longest)}`)] },
       rowCard('memtable', 'Memtable', 1, [
         isStalled
-          ? { column: 0, text: '', detail: 'takes no writes', tone: 'bad', state: 'open' }
+          ? { column: 0, text: `✗ write stall: ${whole(waiting)} waiting`, tone: 'bad', state: 'open' }
           : { ...rows, tone: 'active' },
       ]),
       ...levels.map((runs, level) => levelCard(tree, runs, level)),
       compactorCard(compacting),
     ],
     arrows: [
-      isStalled ? boldArrow('queue', 'memtable', 'bad', '✗ blocked', true) : boldArrow('queue', 'memtable', 'active'),
       isStalled
         ? boldArrow('memtable', 'level0', 'bad', '✗ no room', true)
         : boldArrow('memtable', 'level0', flush ? 'active' : 'plain', flush ? 'flush' : ''),
@@ -215,6 +206,7 @@ function drawBTree(moment: Moment, engine: Node<StorageMessage>, tree: BTreeEngi
     const state = page.isDirty ? remark('dirty page', 'warning') : remark('clean page');
     return { id, title: '', shape: 'chip', tone: state.tone, lines: [state] };
   });
+  const chart = chartCard(moment, engine);
   const root: Card = { id: 'root', title: 'Root', lines: [] };
   const pages = ROWS / ROWS_PER_PAGE;
   const disk: Card = {
@@ -237,24 +229,21 @@ function drawBTree(moment: Moment, engine: Node<StorageMessage>, tree: BTreeEngi
     grid: filledGrid(
       leaves.map(() => 1),
       [
-        [3, ...spanning('backlog', MAX_PAGES)],
-        [3],
+        [0, ...spanning(chart.id, MAX_PAGES)],
+        [0.6],
         [3, '.', ...spanning(root.id, MAX_PAGES - 2)],
-        [5],
-        [5, ...leaves.map(({ id }) => id)],
-        [5],
+        [3.5],
+        [3.6, ...leaves.map(({ id }) => id)],
+        [3.5],
         [7, ...spanning(disk.id, MAX_PAGES)],
       ],
     ),
   });
   return {
-    cards: [card, queueCard('backlog', tree, card.value?.tone ?? 'plain'), root, ...leaves, disk],
-    arrows: [
-      arrow('backlog', root.id),
-      ...leaves.flatMap(({ id, tone, isIdle }) => [
-        ...(isIdle ? [] : [arrow(root.id, id)]),
-        ...(tone === 'warning' ? [arrow(id, disk.id, tone)] : []),
-      ]),
-    ],
+    cards: [card, chart, root, ...leaves, disk],
+    arrows: leaves.flatMap(({ id, tone, isIdle }) => [
+      ...(isIdle ? [] : [arrow(root.id, id)]),
+      ...(tone === 'warning' ? [arrow(id, disk.id, tone)] : []),
+    ]),
   };
 }

@@ -61,7 +61,7 @@ function DrawnCard({
   cards,
   time,
 }: Shared & { readonly card: Card; readonly place?: Record<string, string> }) {
-  const { id, title, node, zone, shape, covers, tone = 'plain', isIdle } = card;
+  const { id, title, node, zone, shape, covers, tone = 'plain', isIdle, isTitleBelow } = card;
   const { value, lines, timer, shelves, range, chart, graph, tree, grid, members } = card;
   return (
     <div
@@ -74,6 +74,7 @@ function DrawnCard({
       data-frame={covers && ''}
       data-tone={tone}
       data-idle={isIdle || undefined}
+      data-title-below={isTitleBelow}
       data-holds={Boolean(shelves ?? chart ?? graph ?? tree ?? grid ?? members) || undefined}
     >
       <div class="board-head" style={covers && { gridArea: id }} data-card={covers && `${id} title`}>
@@ -124,10 +125,11 @@ function ShelfRow({ shelf, time }: Pick<Shared, 'time'> & { readonly shelf: Shel
         heading && <small style={{ gridArea: `2 / ${column + 1}` }}>{heading}</small>,
         <i key={column} style={{ gridArea: `3 / ${column + 1}` }} />,
       ])}
-      {records.map(({ column, span = 1, text, detail, tone, state, fill = 1, timer }) => (
+      {records.map(({ id, column, span = 1, text, detail, tone, state, fill = 1, timer }) => (
         <span
           key={`record ${column}`}
           class="board-record"
+          data-card={id}
           data-tone={tone}
           data-state={state}
           style={{ gridArea: `3 / ${column + 1} / 4 / span ${span}`, '--fill': `${100 * fill}%` }}

@@ -18,7 +18,7 @@ export function ThresholdChart({ chart }: { readonly chart: Chart }) {
             data-tone={band.tone}
             style={{ left: `${across(band.from)}%`, right: `${100 - across(band.until)}%` }}
           >
-            {band.text}
+            <span>{band.text}</span>
           </span>
         ))}
         {ticks.map((at, place) => (

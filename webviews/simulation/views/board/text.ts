@@ -11,7 +11,11 @@ import { formatValue } from '../../elements/values.ts';
 
 /** The board view in words. Routine messages and arrows without a label are left out. */
 export function describeBoard({ cards, timeline, arrows, flights, legend }: BoardView): readonly string[] {
-  const titleOf = (key: string | number): string => cards.find(({ id, node }) => id === key || node === key)!.title;
+  const titleOf = (key: string | number): string =>
+    cards.find(
+      ({ id, node, shelves }) =>
+        id === key || node === key || shelves?.some(({ records }) => records.some((record) => record.id === key)),
+    )!.title;
   return [
     ...cards.map(describeCard),
     ...(timeline ? describeTimeline(timeline, titleOf) : []),

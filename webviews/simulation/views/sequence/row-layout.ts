@@ -16,11 +16,12 @@ export interface Box extends Paragraph {
   readonly x: number;
   readonly y: number;
   readonly tone: Phrase['tone'];
+  readonly isStamp?: boolean;
 }
 
 export interface RowLayout {
   readonly row: SequenceRow;
-  /** One for each side on which the row has arrows, if there is room. */
+  /** One for each side on which the row has arrows, if there is room, and one beside each timestamp. */
   readonly labels: readonly Box[];
   /** By lane. */
   readonly marks: ReadonlyMap<number, Box>;
@@ -36,6 +37,7 @@ const PADDING = 4;
 const ARROW = 3;
 /** Room for an arrowhead beside a text. */
 const CLEARANCE = 10;
+const MIN_LANE_FOR_STAMPS = 200;
 
 export function laneX(lane: number, { width, lanes }: Sheet): number {
   return Math.round(((lane + 0.5) * width) / lanes);
@@ -63,7 +65,10 @@ export function layOutRow(row: SequenceRow, sheet: Sheet): RowLayout {
   const half = Math.max(row.arrows.length > 0 ? ARROW : 0, ...boxes.map(({ height }) => height / 2));
   const dips = row.arrows.map((arrow) => dipOf(arrow, row, marks));
   const depth = Math.max(half, ...dips);
-  const labels = placeLabels(row, boxes, sheet);
+  const notes = row.marks.flatMap((mark) =>
+    marks.get(mark.lane)!.isStamp ? placeNote(mark, marks.get(mark.lane)!, row, sheet) : [],
+  );
+  const labels = [...placeLabels(row, boxes, sheet), ...notes];
   const remark = row.remark && boxOf(row.remark, sheet.width / 2, sheet.width - 2 * CLEARANCE, sheet);
   return {
     row,
@@ -88,9 +93,25 @@ function dipOf({ from, to }: Arrow, { arrows }: SequenceRow, marks: RowLayout['m
 function placeMark(mark: Mark, { marks, arrows }: SequenceRow, sheet: Sheet): Box {
   const x = laneX(mark.lane, sheet);
   const laneWidth = sheet.width / sheet.lanes;
+  if (mark.stamp !== undefined && laneWidth >= MIN_LANE_FOR_STAMPS) {
+    const size = sheet.font === 'note' ? 38 : 26;
+    return { lines: [`${mark.stamp}`], tone: mark.tone, x, y: 0, width: size, height: size, isStamp: true };
+  }
   const hasNeighbor = marks.some(({ lane }) => Math.abs(lane - mark.lane) === 1);
   if (!hasNeighbor) return boxOf(mark, x, 1.4 * laneWidth - CLEARANCE, sheet);
   return boxOf(mark, x, laneWidth - PADDING, sheet, arrows.length > 0 ? CLEARANCE : 0);
+}
+
+/** The text of a timestamp stands on the side that its message doesn't take, or else on the outer one. */
+function placeNote(mark: Mark, stamp: Box, { arrows: [arrow] }: SequenceRow, sheet: Sheet): Box {
+  const other = arrow ? arrow.from + arrow.to - mark.lane : (mark.concurrentWith?.lane ?? sheet.lanes / 2);
+  const box = boxOf(
+    { ...mark, text: mark.text.replace(': ', '\n') },
+    0,
+    (sheet.width / sheet.lanes - stamp.width) / 2,
+    sheet,
+  );
+  return moved(box, stamp.x + ((other > mark.lane ? -1 : 1) * (stamp.width + box.width + CLEARANCE)) / 2, sheet);
 }
 
 function placeLabels({ label, arrows }: SequenceRow, marks: readonly Box[], sheet: Sheet): readonly Box[] {

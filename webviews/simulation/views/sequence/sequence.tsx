@@ -8,7 +8,7 @@ import type { ViewProps } from '../props.ts';
 import { useSize } from '../size.ts';
 import { MessageArrow } from './arrow.tsx';
 import { layOut, type Layout, type PlacedRow } from './layout.ts';
-import type { Box } from './row-layout.ts';
+import { boxOf, type Box } from './row-layout.ts';
 
 export function Sequence({ view, time }: ViewProps<SequenceView>) {
   const ref = useRef<HTMLDivElement>(null);
@@ -56,6 +56,9 @@ function Diagram({ view, layout, time }: DiagramProps) {
           ))}
         </g>
       ))}
+      {rows.map((row, position) => (
+        <Concurrency key={position} row={row} layout={layout} />
+      ))}
       {rows.map(({ y, labels, marks, remark }, position) => (
         <g key={position} class="seq-texts" transform={`translate(0 ${y})`} data-tone={remark?.tone}>
           {labels.map((box, side) => (
@@ -91,8 +94,35 @@ function Backdrop({
   return <rect class="seq-band" data-tone={remark.tone} {...across} y={y - above - 1} height={above + below + 1} />;
 }
 
+/** Rings two concurrent events, and joins them with a line that is crossed out. */
+function Concurrency({ row: { row, marks, y }, layout }: { readonly row: PlacedRow; readonly layout: Layout }) {
+  const later = row.marks.find((mark) => mark.concurrentWith);
+  const { lane, stamp } = later?.concurrentWith ?? {};
+  const earlier = layout.rows.find((each) => each.row.marks.some((mark) => mark.lane === lane && mark.stamp === stamp));
+  if (!earlier) return null;
+  const [from, to] = [earlier.marks.get(lane!)!, marks.get(later!.lane)!];
+  const label = boxOf({ text: '✕ no causal path', tone: 'warning' }, (from.x + to.x) / 2, Infinity, layout.sheet);
+  const bend = (3 * from.x + to.x) / 4;
+  return (
+    <g class="seq-concurrent" data-tone="warning">
+      <path d={`M${from.x} ${earlier.y}L${bend} ${y}H${to.x}`} />
+      {[
+        { ...from, y: earlier.y },
+        { ...to, y },
+      ].map((box) => (
+        <Text
+          kind="mark"
+          box={{ ...box, lines: [], tone: 'warning', width: box.width + 6, height: box.height + 6 }}
+          line={0}
+        />
+      ))}
+      <Text kind="link" box={{ ...label, y, width: label.width + 12 }} line={0} />
+    </g>
+  );
+}
+
 interface TextProps {
-  readonly kind: 'name' | 'status' | 'label' | 'mark' | 'remark';
+  readonly kind: 'name' | 'status' | 'label' | 'mark' | 'remark' | 'link';
   readonly box: Box | null;
   /** The height of a line. */
   readonly line: number;
@@ -100,12 +130,12 @@ interface TextProps {
 
 function Text({ kind, box, line }: TextProps) {
   if (!box) return null;
-  const { x, y, width, height, lines, tone } = box;
+  const { x, y, width, height, lines, tone, isStamp } = box;
   // A label hides the lines behind it, but not the arrowheads under it.
   const backing = kind === 'label' ? height - 3 : height;
   return (
-    <g class={`seq-${kind}`} data-tone={tone}>
-      <rect x={x - width / 2} y={y - height / 2} width={width} height={backing} rx={4} />
+    <g class={`seq-${kind}`} data-tone={tone} data-stamp={isStamp}>
+      <rect x={x - width / 2} y={y - height / 2} width={width} height={backing} rx={isStamp ? height : 4} />
       {lines.map((text, position) => (
         <text key={position} x={x} y={y + (position - (lines.length - 1) / 2) * line}>
           {text}

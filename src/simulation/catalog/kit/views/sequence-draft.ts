@@ -2,7 +2,7 @@
  * Puts messages and changes of state into as few rows as possible. A broadcast shares a row, and so do equal replies
  * and what a message causes where it arrives. Each lifeline keeps the order of its own events.
  */
-import type { Arrow, LaneState, Phrase } from '../../../../shared/contract/views/sequence.ts';
+import type { Arrow, LaneState, Mark, Phrase } from '../../../../shared/contract/views/sequence.ts';
 import { MILLISECOND, type Micros } from '../../../../engine/sim/time.ts';
 
 /** The words on an arrow or on a lifeline. */
@@ -18,6 +18,8 @@ export interface Caption {
   readonly isMinor?: boolean;
   /** For a change of state: how the lifeline continues until its next one. `up` by default. */
   readonly state?: LaneState;
+  /** For an event that a logical clock has stamped. */
+  readonly stamped?: Pick<Mark, 'stamp' | 'concurrentWith'>;
 }
 
 export interface DraftRow {
@@ -168,9 +170,11 @@ export class SequenceDraft {
     return row.marks.has(arrow.to) || later.some((each) => touches(each, arrow.to) && !isReply(each));
   }
 
-  private rowToMark(lane: number, { text }: Caption): DraftRow | undefined {
+  private rowToMark(lane: number, { text, stamped }: Caption): DraftRow | undefined {
     const own = this.cursor?.lane === lane ? this.drafted.findLast((row) => touches(row, lane)) : undefined;
     if (own && !own.marks.has(lane)) return own;
+    // Timestamps are compared with the real order of events, which a shared row would hide.
+    if (stamped) return undefined;
     return this.rowsOpenTo(lane).find((row) => {
       const isCurrent = row.at === this.now || (this.isLast(row) && row.arrows.length === 0);
       return isCurrent && [...row.marks.values()].some((mark) => mark.text === text);

@@ -26,7 +26,7 @@ export function finishRows(draft: SequenceDraft, initial: readonly LaneState[]):
       id,
       label: caption && arrows.length > 0 ? labelOf(row, caption) : null,
       arrows,
-      marks: [...marks].map(([lane, mark]) => ({ lane, ...phraseOf(mark) })),
+      marks: [...marks].map(([lane, mark]) => ({ lane, ...phraseOf(mark), ...mark.stamped })),
       remark,
       ...(repeatsFrom !== undefined && { repeatsFrom }),
       weight: isExpected ? 'minor' : weightOf(row),
