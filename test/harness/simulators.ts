@@ -9,10 +9,13 @@ const read = (file: string): string => readFileSync(new URL(`../../exercises/cor
 
 export const SIMULATORS = parse(read('simulators.yaml')).sections.flatMap(({ simulators }) => simulators);
 
+/** @param name such as `raft/diverged` */
+export const presetOf = (name: string): string => read(`simulators/${name}.dsim`);
+
 export function liveScriptOf(id: string): Script {
   const { presets, opening = presets[0] } = SIMULATORS.find((each) => each.id === id);
   return liveScript(
-    presets.map((name) => sceneOf(read(`simulators/${id}/${name}.dsim`))),
+    presets.map((name) => sceneOf(presetOf(`${id}/${name}`))),
     presets.indexOf(opening),
   );
 }

@@ -1,10 +1,8 @@
-import { readFileSync } from 'node:fs';
 import { expectText } from '../../harness/expected.ts';
 import { networkWhen } from '../../harness/network.ts';
 import { played } from '../../harness/played.ts';
 import { createSession } from '../../harness/sessions.ts';
-
-const DIVERGED = new URL('../../../exercises/core/simulators/raft/diverged.dsim', import.meta.url);
+import { presetOf } from '../../harness/simulators.ts';
 
 const STEADY = { latencyMin: 60_000, latencyMax: 60_000 };
 
@@ -38,8 +36,22 @@ const STORIES = {
     for (const node of [0, 1]) await session.act({ kind: 'fire', node, timer: 'election' });
     yield ['One of two candidates wins', await networkWhen(session, /becomes leader/)];
   },
+  async *'raft-outdated'() {
+    const { session } = played(presetOf('raft/outdated'));
+    await session.passTo(1_200_000);
+    await session.act({ kind: 'crash', node: 0 });
+    await session.act({ kind: 'restart', node: 4 });
+    await session.act({ kind: 'fire', node: 4, timer: 'election' });
+    yield ['A voter has more of the log', await networkWhen(session, /refuses to vote/)];
+  },
+  async *'paxos-reports'() {
+    const { session } = played(presetOf('paxos/reports'));
+    await session.passTo(900_000);
+    await session.act(command(2, 'tacos'));
+    yield ['The highest ballot wins', await networkWhen(session, /must adopt/)];
+  },
   async *'raft-diverged'() {
-    const { session } = played(readFileSync(DIVERGED, 'utf8'));
+    const { session } = played(presetOf('raft/diverged'));
     await session.passTo(2_600_000);
     await session.act({ kind: 'heal' });
     yield ['The follower finds a conflict', await networkWhen(session, /doesn't match/)];

@@ -25,7 +25,7 @@ const RUNS = {
   'Order 102 is confirmed, but the shard’s new server doesn’t have it': `
     system sharded-sql { rate 0 <, flaw the-old-server-keeps-serving> } until 3s view sequence
     at 1ms { cut admin to r2 admin does "move A" wait 2s heal c2 does "buy 1" }`,
-  'a copy of v1 overwrote v2': `
+  '"text":"overwrites"': `
     system migration { release write-both, changes 0 } until 3s view log
     at 1ms { backfill does "copy" wait 100ms <customers does "change k5"> }`,
   'alive, but declared dead': `

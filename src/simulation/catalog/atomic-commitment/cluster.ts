@@ -110,7 +110,7 @@ export function describeParticipant(
   if (doubt === undefined)
     return { caption: outcomeOf(standingOf(node, subject?.transaction)), fields: [{ label: 'locks', cell: null }] };
   return {
-    caption: isBlocked(doubt) ? remark('voted yes, blocked', 'warning') : remark('in doubt'),
+    caption: isBlocked(doubt) ? remark(`yes to ${doubt}, blocked`, 'warning') : remark('in doubt'),
     fields: [{ label: 'locks', cell: { ...remark(`for ${doubt}`, 'warning'), isLock: true } }],
   };
 }

@@ -1,6 +1,6 @@
 /** Close-ups of the two rules that make Paxos safe: a higher ballot wins, and it adopts what may be chosen. */
-import type { Cell, Link, Reasoning } from '../../../shared/contract/views/network.ts';
-import { listed } from '../../../shared/util/text.ts';
+import type { Remark } from '../../../shared/contract/views/cluster.ts';
+import type { Cell, Link, Reasoning, Strip } from '../../../shared/contract/views/network.ts';
 import { majority, type Proposal } from '../../../engine/protocols/paxos/ballots.ts';
 import type { PaxosMessage, PaxosNote } from '../../../engine/protocols/paxos/messages.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
@@ -92,70 +92,78 @@ export function adoption(
   const holders = acceptors.filter((acceptor) => earlier.has('accepted', acceptor));
   const shared = reports.flatMap(({ acceptor, accepted }) => (accepted?.ballot === source.ballot ? acceptor : []));
   const isChosen = holders.length >= majority(acceptors.length);
-  const isSeen = shared.length >= majority(acceptors.length) || reports.length === acceptors.length;
-  const names =
-    shared.length > 2
-      ? `${shared.length} acceptors`
-      : listed(
-          shared.map((acceptor) => nameOf(acceptor)),
-          'and',
-        );
-  const seenAt = (acceptor: NodeId): Cell => {
-    const report = reports.find((each) => each.acceptor === acceptor);
-    if (!report) return { ...remark('?'), isOpen: true, footnote: 'no answer' };
-    if (!report.accepted) return { ...remark('nothing'), isOpen: true };
-    return {
-      ...remark(named(report.accepted)),
-      hue: report.accepted.ballot,
-      ...(shared.includes(acceptor) && { isCurrent: true }),
-    };
+  const held: Cell = { ...remark(named(source)), hue: source.ballot };
+  const reportOf = (acceptor: NodeId): Report | undefined => reports.find((each) => each.acceptor === acceptor);
+  const reportedBy = (acceptor: NodeId): Cell => {
+    const accepted = reportOf(acceptor)?.accepted;
+    if (accepted === undefined) return { ...remark('?'), isOpen: true };
+    return accepted ? { ...remark(named(accepted)), hue: accepted.ballot } : remark('nothing');
   };
-  const atShared = <Each>(each: Each, columns = shared): (Each | null)[] =>
-    acceptors.map((acceptor) => (columns.includes(acceptor) ? each : null));
-  const sentTo = (acceptor: NodeId): Cell => ({
-    ...remark(named({ ballot, value })),
-    hue: ballot,
-    isOpen: !later.has('accepted', acceptor),
+  const seenAt = (acceptor: NodeId): Cell => ({
+    ...reportedBy(acceptor),
+    ...(shared.includes(acceptor) && { isCurrent: true }),
   });
+  const among = <Each>(columns: readonly NodeId[], each: Each): (Each | null)[] =>
+    acceptors.map((acceptor) => (columns.includes(acceptor) ? each : null));
+  const seen: Strip = { name: `${proposer} sees`, cells: acceptors.map(seenAt) };
+  const columns = acceptors.map((acceptor) => nameOf(acceptor));
+  if (later.value === undefined) {
+    const link: Link = { ...DOWN, ...remark(isChosen ? 'in both' : 'reports', 'active') };
+    return {
+      title: `${proposer} hears of ${value}`,
+      columns,
+      lines: [
+        {
+          ...remark(
+            `What happened: a ${isChosen ? 'majority' : 'minority'} accepted ${value}`,
+            isChosen ? 'good' : 'plain',
+          ),
+          strips: [{ name: `Ballot #${source.ballot}`, cells: among(holders, held) }],
+        },
+        {
+          ...remark(isChosen ? 'Any other majority overlaps that one' : 'A promise reports it', 'warning'),
+          strips: [{ ...seen, links: among(shared, link) }],
+        },
+        remark(`${proposer} waits for a majority of promises`, 'active'),
+      ],
+    };
+  }
+  const silent = acceptors.filter((acceptor) => !reportOf(acceptor));
   const isDropped = wish !== undefined && wish !== value;
-  const outcome: Reasoning['lines'] =
-    later.value === undefined
-      ? [remark(`${proposer} waits for a majority of promises`, 'active')]
-      : [
-          {
-            ...remark(
-              `As ${value} may be chosen, ${proposer} ${isDropped ? `drops ${wish}` : 'proposes it'}`,
-              'active',
-            ),
-            strips: [{ name: `${proposer} sends`, cells: acceptors.map(sentTo) }],
-          },
-          ...(isDropped ? [remark(`Otherwise, ${value} and ${wish} could both be chosen`)] : []),
-        ];
+  const hasRival = reports.some(({ accepted }) => accepted && accepted.value !== value);
+  const needs = majority(acceptors.length);
+  const supposedAt = (acceptor: NodeId, holding: readonly NodeId[]): Cell => {
+    if (reportOf(acceptor)) return reportedBy(acceptor);
+    return { ...(holding.includes(acceptor) ? held : remark(`no ${value}`)), isOpen: true };
+  };
+  const world = (text: string, holding: readonly NodeId[], verdict: Remark): Reasoning['lines'][number] => ({
+    ...remark(text, 'warning'),
+    strips: [{ name: '', cells: acceptors.map((acceptor) => supposedAt(acceptor, holding)), verdict }],
+  });
+  const worlds =
+    shared.length < needs && shared.length + silent.length >= needs
+      ? [
+          world(
+            `For all ${proposer} knows, a majority has ${value}`,
+            [...shared, ...silent],
+            remark('Then it’s chosen, and must stay', 'good'),
+          ),
+          world('Or only a minority has it', shared, remark('Then it does no harm to propose it')),
+        ]
+      : [];
   return {
-    title: later.value === undefined ? `${proposer} hears of ${value}` : `Why ${proposer} adopts ${value}`,
-    columns: acceptors.map((acceptor) => nameOf(acceptor)),
+    title: `Why ${proposer} adopts ${value}`,
+    columns,
     lines: [
       {
-        ...remark(
-          `${isSeen ? 'A' : `Unknown to ${proposer}, a`} ${isChosen ? 'majority' : 'minority'} accepted ${value}`,
-          isChosen ? 'good' : 'plain',
-        ),
-        strips: [{ name: 'Accepted', cells: atShared({ ...remark(named(source)), hue: source.ballot }, holders) }],
+        ...remark(`${hasRival ? 'The highest ballot reported is' : 'The promises report'} ${named(source)}`, 'good'),
+        strips: [seen],
       },
-      {
-        ...remark(
-          isChosen ? 'Any other majority overlaps that one' : `${proposer} hears of it from ${names}`,
-          'warning',
-        ),
-        strips: [
-          {
-            name: `${proposer} sees`,
-            cells: acceptors.map(seenAt),
-            links: atShared({ ...DOWN, ...remark(isChosen ? 'in both' : 'reports', 'active') }),
-          },
-        ],
-      },
-      ...outcome,
+      ...worlds,
+      remark(
+        `${worlds.length > 0 ? 'Unable to tell, ' : ''}${proposer} ${isDropped ? `drops ${wish} for` : 'proposes'} ${value}`,
+        'active',
+      ),
     ],
   };
 }

@@ -30,12 +30,12 @@ export function refusalOfStep(moment: Moment): Refusal | undefined {
   return acceptor === undefined ? undefined : { acceptor, ballot, promised };
 }
 
-/** From the first promise that reports a value to the latest ballot, until that ballot is over. */
+/** From the first promise that reports a value to the latest ballot, until an acceptor accepts in it. */
 function ofAdoption(acceptors: readonly NodeId[], moment: Moment): Reasoning | undefined {
   const notes = notesUntil<PaxosNote>(moment);
   const ballot = (notesOfStep<PaxosNote>(moment).proposes ?? latestBallot(moment)?.note)?.ballot;
   const own = notes.flatMap(({ note }) => ('ballot' in note && note.ballot === ballot ? note : []));
-  if (ballot === undefined || own.some(({ note }) => note === 'chosen' || note === 'abandons')) return undefined;
+  if (ballot === undefined || own.some(({ note }) => note === 'accepted' || note === 'abandons')) return undefined;
   const reports = reportsOf(ballot, moment);
   const [source] = reports.flatMap(({ accepted }) => accepted ?? []).sort((one, other) => other.ballot - one.ballot);
   // A flawed proposer may propose another value.

@@ -50,7 +50,7 @@ export function raftCluster(moment: Moment): NetworkView {
     isRefusal: (message) =>
       message.type === 'RequestVoteReply'
         ? !message.voteGranted
-        : message.type === 'AppendEntriesReply' && !message.success && message.index > 0,
+        : message.type === 'AppendEntriesReply' && !message.success,
     isMinor: (message) => message.type === 'AppendEntriesReply' && (message.success || message.index > 0),
     // During a change of membership, two majorities count.
     ...(!isJoint(configuration) && { voters: { nodes: voters, noun: 'servers' } }),
@@ -108,13 +108,13 @@ function describeServer(node: Node<RaftMessage>, moment: Moment): NodeLook {
     ...timer,
     caption: remark(role),
     rank: 'contender',
-    ...(tally && { tally: { ...tally, ...comingTo(life, tally, moment) } }),
+    ...(tally && { tally: { ...tally, ...answersTo(life, tally, moment) } }),
   };
 }
 
-/** Votes that are cast but haven't arrived, without which the tally would seem to disagree with the voters' captions. */
-function comingTo({ context, state }: RaftServer, { yes }: Tally, { simulator }: Moment): Partial<Tally> {
-  const coming = simulator
+/** Refusals, and votes that haven't arrived yet, without which the tally would seem to disagree with the voters. */
+function answersTo({ context, state }: RaftServer, { yes }: Tally, moment: Moment): Partial<Tally> {
+  const coming = moment.simulator
     .messagesInFlight()
     .filter(
       ({ to, message }) =>
@@ -123,7 +123,14 @@ function comingTo({ context, state }: RaftServer, { yes }: Tally, { simulator }:
         message.voteGranted &&
         message.term === state.currentTerm,
     ).length;
-  return coming > 0 ? { coming, text: `${counted(yes, 'vote')}, ${coming} coming` } : {};
+  const refusers = notesUntil<RaftNote>(moment).flatMap(({ node, note }) =>
+    note.note === 'vote' && !note.granted && note.candidate === context.node && note.term === state.currentTerm
+      ? node
+      : [],
+  );
+  const no = new Set(refusers).size;
+  const others = no > 0 ? `${no} refused` : coming > 0 && `${coming} coming`;
+  return others && state.role === 'candidate' ? { no, coming, text: `${counted(yes, 'vote')}, ${others}` } : {};
 }
 
 /** A leader shows its votes as it wins, and then the copies of the entry that it is about to commit. */

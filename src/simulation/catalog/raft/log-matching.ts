@@ -82,7 +82,7 @@ export function ofMismatch(
     lines: [
       {
         ...remark(
-          own ? `Entry ${checked} is from T${own.term}, not T${prevLogTerm}` : `It lacks entry ${checked}`,
+          own ? `Its own entry ${checked} is from T${own.term}, not T${prevLogTerm}` : `It lacks entry ${checked}`,
           'bad',
         ),
         strips: ofBoth((index) => index === checked && (own ? LINKS.differs : { ...LINKS.differs, text: 'missing' })),

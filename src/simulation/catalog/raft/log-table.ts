@@ -176,7 +176,7 @@ function comparisonAt(
     return undefined;
   const previous = leader.life.replication.state.nextIndex[server.id]! - 1;
   if (previous === 0) return index === 1 ? '▲ resend' : undefined;
-  return index === previous ? `▲ ${moment.nameOf(leader.id)} tries` : undefined;
+  return index === previous ? '▲ check' : undefined;
 }
 
 /** An entry past the end of the leader's log goes too, if the logs differ at that end. */

@@ -63,6 +63,14 @@ function ofStep(server: Server, moment: Moment): Reasoning | undefined {
         remark('It votes for itself, and asks the others', 'active'),
       ],
     };
+  if (notes.recovered)
+    return {
+      title: `${name} reads its disk`,
+      lines: [
+        remark('It has its term, its vote and its log', 'good'),
+        remark('What was committed isn’t stored, so a leader has to tell it again', 'warning'),
+      ],
+    };
   if (notes['stepped-down'])
     return {
       title: `${name} compares the terms`,
@@ -146,7 +154,11 @@ function ofVote(voter: Server, from: NodeId, request: Message<'RequestVote'>, mo
   }[vote.why === 'granted' || vote.why === 'log-behind' ? 'others' : vote.why]();
   return {
     title: `${nameOf(voter.id)} checks ${nameOf(from)}’s request`,
-    lines: [...checks, remark(vote.granted ? 'It votes, and restarts its timer' : 'It refuses its vote', 'active')],
+    lines: [
+      ...checks,
+      ...(vote.why === 'log-behind' ? [remark('The last term counts first, then the length')] : []),
+      remark(vote.granted ? 'It votes, and restarts its timer' : 'It refuses its vote', 'active'),
+    ],
   };
 }
 

@@ -40,7 +40,7 @@ const WHY_DECIDED: Reasons<DecisionReason> = {
     mohan('2'),
   ],
   'a-vote-was-no': (node) => [
-    `A single no is enough, so ${node} tells the others to abort. It forces no record to disk and waits for no acknowledgments.`,
+    `A single no is enough, so ${node} tells the others to abort. An abort needs no log record, and no acknowledgments.`,
     mohan('3'),
   ],
   'a-vote-is-missing': (node) => [

@@ -14,8 +14,8 @@ const HEAD = 9;
 /** A dot keeps this share of its way from both ends, where it would crowd the nodes and the arrowheads. */
 const INSET = 0.12;
 
-/** A routine message has no line, so a tail shows where it comes from. */
-const TAIL = 'M0 -3L-22 0L0 3z';
+/** A routine message has no line, so a tail shows where it comes from. A pointed one would look like an arrowhead. */
+const TAIL = 'M0 -1H-20v2H0z';
 
 const format = ({ x, y }: Point): string => `${x.toFixed(1)} ${y.toFixed(1)}`;
 

@@ -184,7 +184,8 @@ export function flightsAt<Message>(
   const sends = flights.filter(({ id, weight }) => id >= first.id && weight === 'normal');
   const minor = sends.filter(({ id }) => isMinor?.((trace.at(id).payload as Envelope<Message>).message));
   const sent = sends.filter((flight) => !minor.includes(flight));
-  const began = first.kind === 'deliver' || LOSSES.has(first.kind) ? (first.payload as Envelope).id : undefined;
+  const isLoss = LOSSES.has(first.kind) && !isObsolete?.(first.payload as Envelope<Message>);
+  const began = first.kind === 'deliver' || isLoss ? (first.payload as Envelope).id : undefined;
   const current = sent.length > 0 ? sent : flights.filter(({ id, label }) => id === began && label !== '');
   return flights
     .map((flight): Flight => (current.includes(flight) ? { ...flight, weight: 'current' } : flight))

@@ -1,11 +1,10 @@
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
 import { networkWhen } from '../../../../harness/network.ts';
 import { createSession } from '../../../../harness/sessions.ts';
+import { presetOf } from '../../../../harness/simulators.ts';
 import { expectNothingOverlaps } from '../../../overlaps.ts';
 import { played, simulationPanels } from '../../panel.ts';
 
-const DIVERGED = new URL('../../../../../exercises/core/simulators/raft/diverged.dsim', import.meta.url);
 const WIDTHS = [460, 930, 1600];
 const SMALLEST_TEXT = 11;
 
@@ -79,10 +78,17 @@ describe('the network view', () => {
   /** Each leads a session to the step with its tallest close-up. */
   const CLOSE_UPS = {
     async 'a log repair'() {
-      const { session } = played(readFileSync(DIVERGED, 'utf8'));
+      const { session } = played(presetOf('raft/diverged'));
       await session.passTo(2_600_000);
       await session.act({ kind: 'heal' });
       await networkWhen(session, /replaces its log/);
+      return session;
+    },
+    async 'an adopted value'() {
+      const { session } = played(presetOf('paxos/reports'));
+      await session.passTo(900_000);
+      await session.act({ kind: 'command', node: 2, command: 'tacos' });
+      await networkWhen(session, /must adopt/);
       return session;
     },
     async 'blocked participants'() {
