@@ -68,7 +68,7 @@ function ofStep(server: Server, moment: Moment): Reasoning | undefined {
       title: `${name} reads its disk`,
       lines: [
         remark('It has its term, its vote and its log', 'good'),
-        remark('What was committed isn’t stored, so a leader has to tell it again', 'warning'),
+        remark('Its commit index wasn’t on disk, and starts at 0', 'warning'),
       ],
     };
   if (notes['stepped-down'])

@@ -61,7 +61,7 @@ function describeStrip({ name, cells, links, verdict }: Strip): string {
     const link = links?.[column];
     return [link && LINK_SIGNS[link.sign], link?.text, cell && describeCell(cell)].filter(Boolean).join(' ') || [];
   });
-  return `${name}: ${[...parts, ...(verdict ? [verdict.text] : [])].join(', ')}`;
+  return `${name && `${name}: `}${[...parts, ...(verdict ? [verdict.text] : [])].join(', ')}`;
 }
 
 function describeCell({ tag, text, replaces, footnote, isOpen, isVoid }: Cell): string {
