@@ -1,5 +1,5 @@
 /** Shows the servers in a ring beside their slots, which are chosen in any order and executed in order. */
-import type { NetworkTable, NetworkView, TableRow } from '../../../shared/contract/views/network.ts';
+import type { Cell, NetworkTable, NetworkView, TableRow } from '../../../shared/contract/views/network.ts';
 import type { SlotLog } from '../../../engine/protocols/multi-paxos/log.ts';
 import type { MultiPaxosMessage, MultiPaxosNote, Slot } from '../../../engine/protocols/multi-paxos/messages.ts';
 import { MultiPaxosServer } from '../../../engine/protocols/multi-paxos/server.ts';
@@ -36,7 +36,7 @@ export function multiPaxosCluster(moment: Moment): NetworkView {
   const logs = servers.map(logOf);
   const last = Math.max(2, ...logs.map((log) => log?.last ?? 0));
   const latestSlotsOf = ({ id }: Server): NonNullable<NodeLook['fields']> =>
-    [last - 1, last].map((slot) => ({ label: `slot ${slot}`, cell: slotCell(logs[id], slot, nameOf) }));
+    [last - 1, last].map((slot) => ({ label: `slot ${slot}`, cell: withoutBallot(slotCell(logs[id], slot, nameOf)) }));
   return networkView(moment, {
     words: MULTI_PAXOS_WORDS,
     describeNode: (node) =>
@@ -62,6 +62,13 @@ export function multiPaxosCluster(moment: Moment): NetworkView {
       { sign: 'routine', text: 'heartbeat' },
     ],
   });
+}
+
+/** A card is too narrow for the ballot beside a value, and its hue tells the same. */
+function withoutBallot(cell: Cell | null): Cell | null {
+  if (!cell?.isOpen) return cell;
+  const { tag: _, ...rest } = cell;
+  return rest;
 }
 
 function describeServer(node: Server, servers: number): NodeLook {
