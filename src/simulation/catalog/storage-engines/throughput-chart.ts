@@ -2,10 +2,10 @@
 import type { Chart } from '../../../shared/contract/views/board.ts';
 import type { StorageMessage, StorageNote } from '../../../engine/models/storage-engines/messages.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
-import { SECOND } from '../../../engine/sim/time.ts';
+import { SECOND, type Micros } from '../../../engine/sim/time.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { whole } from '../kit/format.ts';
-import { notesUntil } from '../kit/notes.ts';
+import { noteScanner } from '../kit/scan.ts';
 import { FIRST_ENGINE, loadOf, secondsOf } from './log.ts';
 
 type Moment = PicturedMoment<StorageMessage>;
@@ -13,6 +13,15 @@ type Moment = PicturedMoment<StorageMessage>;
 const SECONDS = 20;
 /** The plot ends this far above its dashed line. */
 const HEADROOM = 1.5;
+
+const stallsUntil = noteScanner<StorageMessage, StorageNote, { node: NodeId; from: Micros; until?: Micros }[]>(
+  () => [],
+  (stalls, { note }, node, _received, time) => {
+    const last = stalls.at(-1);
+    if (last?.node === node && ['stalled', 'resumed', 'recovered'].includes(note)) last.until ??= time;
+    if (note === 'stalled') stalls.push({ node, from: time });
+  },
+);
 
 export function throughputChart(moment: Moment, engine: NodeId): Chart {
   const { nodes, now } = moment.simulator;
@@ -33,23 +42,20 @@ export function throughputChart(moment: Moment, engine: NodeId): Chart {
       [at, 0],
     ]),
     ticks: [],
-    bands: stallsOf(moment, engine).filter(({ until }) => until > from),
+    bands: stallsOf(moment, engine, from),
   };
 }
 
-function stallsOf(moment: Moment, engine: NodeId): Chart['bands'] {
-  const changes = notesUntil<StorageNote>(moment).filter(
-    ({ node, note }) => node === engine && ['stalled', 'resumed', 'recovered'].includes(note.note),
-  );
-  const latest = changes.findLastIndex(({ note }) => note.note === 'stalled');
-  return changes.flatMap(({ at, note }, place) =>
-    note.note === 'stalled'
-      ? {
-          from: at,
-          until: changes[place + 1]?.at ?? moment.simulator.now,
-          text: place === latest ? 'stall' : '',
-          tone: 'bad',
-        }
-      : [],
-  );
+function stallsOf(moment: Moment, engine: NodeId, since: Micros): Chart['bands'] {
+  const { now } = moment.simulator;
+  const all = stallsUntil(moment);
+  return all
+    .slice(all.findLastIndex(({ until = now }) => until <= since) + 1)
+    .filter(({ node }) => node === engine)
+    .map(({ from, until = now }, place, { length }) => ({
+      from,
+      until,
+      text: place === length - 1 ? 'stall' : '',
+      tone: 'bad',
+    }));
 }
