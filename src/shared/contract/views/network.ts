@@ -113,7 +113,7 @@ export type Link = v.InferOutput<typeof Link>;
 
 /** A row of a close-up, such as a log. */
 const Strip = v.object({
-  ...v.pick(TableRow, ['name', 'hue', 'cells', 'verdict']).entries,
+  ...v.pick(TableRow, ['name', 'hue', 'cells', 'bar', 'verdict']).entries,
   /** Set if its cells are events, which then stand on a line of time. */
   isTimeline: v.exactOptional(v.boolean()),
   /** One for each column. */

@@ -18,13 +18,13 @@ const PASTS: Record<
     text: 'it committed',
     events: [remark('logs commit', 'good'), CRASH],
     votes: { sign: 'up', ...remark('all votes arrive', 'good') },
-    risk: 'Then it’s wrong to abort',
+    risk: 'That’s final, so they can’t abort',
   },
   abort: {
     text: 'it never committed',
     events: [CRASH, { ...remark('no record'), isOpen: true }],
     votes: { sign: 'lost', ...remark('a vote doesn’t arrive', 'bad') },
-    risk: 'Then it’s wrong to commit',
+    risk: 'It will abort, so they can’t commit',
   },
 };
 
@@ -39,7 +39,8 @@ export function twoPasts({ coordinator, transaction }: Subject, moment: Pictured
   const lineOf = (decision: Decision, place: number): Reasoning['lines'][number] => {
     const { text, events, votes, risk } = PASTS[decision];
     const isVoid = isBack && decision !== real;
-    const drawn = (cell: Cell): Cell => (isVoid ? { ...remark(cell.text), isOpen: true, isVoid } : cell);
+    const drawn = (cell: Cell): Cell =>
+      isVoid ? { ...remark(cell.text), isOpen: true, ...(cell !== CRASH && { isVoid }) } : cell;
     const lead: Remark = isBack
       ? isVoid
         ? remark('Ruled out:')

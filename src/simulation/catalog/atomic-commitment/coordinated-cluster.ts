@@ -6,8 +6,10 @@ import type { VotingMessage } from '../../../engine/protocols/atomic-commitment/
 import type { ThreePhaseMessage } from '../../../engine/protocols/three-phase-commit/messages.ts';
 import type { TwoPhaseMessage } from '../../../engine/protocols/two-phase-commit/messages.ts';
 import type { Node } from '../../../engine/sim/node.ts';
+import type { NodeId } from '../../../engine/sim/process.ts';
+import type { Envelope } from '../../../engine/sim/trace.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
-import { notesUntil } from '../kit/notes.ts';
+import { arrivalAt, notesOfStep, notesUntil } from '../kit/notes.ts';
 import { networkView, phases, remark, type NetworkOptions, type NodeLook } from '../kit/views/network.ts';
 import { lockedOut, twoPasts } from './blocking.ts';
 import {
@@ -95,12 +97,13 @@ export function coordinatedCluster<Message extends CommitMessage>(
   const isAbove = ({ id }: Node<Message>): boolean => id < coordinators || (id === successor && tiers[1].length > 1);
   return networkView<Message>(moment, {
     words,
-    recalled: subject && options.recalledOf?.(subject),
-    // While another transaction is the news, the blocked one's inquiries only repeat themselves.
-    isObsolete: ({ to, message }) =>
-      message.type === 'inquiry'
-        ? lockOut !== undefined
-        : message.type === 'decision' && to < coordinators && nodes[to]!.status === 'crashed',
+    recalled: decidingNo(moment) ?? (subject && options.recalledOf?.(subject)),
+    isObsolete({ to, message }) {
+      if (message.type === 'vote') return hasAborted(to, message.transaction, moment);
+      // While another transaction is the news, the blocked one's inquiries only repeat themselves.
+      if (message.type === 'inquiry') return lockOut !== undefined;
+      return message.type === 'decision' && to < coordinators && nodes[to]!.status === 'crashed';
+    },
     labelOf: (message) => labelOf(message, coordinators > 1),
     hueOf: ({ type }) => (type === 'precommit' || type === 'state' ? 2 : undefined),
     isRefusal: (message) => message.type === 'vote' && !message.yes,
@@ -125,6 +128,13 @@ export function coordinatedCluster<Message extends CommitMessage>(
         ? twoPasts(subject, moment)
         : subject && (options.recoveryOf?.(subject) ?? progressOf(subject, hasPrecommit, moment))),
   });
+}
+
+/** The vote that makes a coordinator abort in this step, which its own messages would otherwise hide. */
+function decidingNo<Message extends CommitMessage>(moment: PicturedMoment<Message>): Envelope<Message>[] | undefined {
+  const arrival = arrivalAt(moment);
+  const isNo = arrival?.message.type === 'vote' && !arrival.message.yes;
+  return isNo && notesOfStep<CommitNote>(moment)['decided'] ? [arrival] : undefined;
 }
 
 /** The transaction that has begun or been decided last, so that the table stays with one that has just been resolved. */
@@ -172,11 +182,7 @@ function describeCoordinator(
     return vote.type === 'vote' && vote.transaction === transaction ? [[from, vote.yes] as const] : [];
   });
   // With presumed abort, the log has no record of that decision, and a restart without a commit record makes it.
-  const hasAborted =
-    (presumesAbort && !votes) ||
-    notesUntil<CommitNote>(moment).some(
-      (each) => each.node === node.id && each.note.transaction === transaction && each.note.decision === 'abort',
-    );
+  const isAborted = (presumesAbort && !votes) || hasAborted(node.id, transaction, moment);
   // The card shows what the participants can find out, and the table what the log has.
   if (node.status === 'crashed')
     return {
@@ -186,7 +192,7 @@ function describeCoordinator(
     };
   const decision =
     decisionCell(standingOf(node, transaction)) ??
-    (hasAborted ? remark(votes ? 'abort' : 'presumed abort', 'bad') : null);
+    (isAborted ? remark(votes ? 'abort' : 'presumed abort', 'bad') : null);
   // The first no decides, and the coordinator counts no further.
   const end = (votes?.findIndex(([, yes]) => !yes) ?? -1) + 1 || undefined;
   return {
@@ -195,6 +201,12 @@ function describeCoordinator(
     fields: [{ label: 'decision', cell: decision }],
     ...(votes && { tally: tallyOfVotes(new Map(votes.slice(0, end)), participants.length) }),
   };
+}
+
+function hasAborted(coordinator: NodeId, transaction: TransactionId, moment: PicturedMoment<unknown>): boolean {
+  return notesUntil<CommitNote>(moment).some(
+    ({ node, note }) => node === coordinator && note.transaction === transaction && note.decision === 'abort',
+  );
 }
 
 function precommitCell({ disk }: Node<unknown>, subject: Subject | undefined): Cell | null {

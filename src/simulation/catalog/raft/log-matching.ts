@@ -10,8 +10,8 @@ import type { Node } from '../../../engine/sim/node.ts';
 import type { Envelope } from '../../../engine/sim/trace.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { notesUntil } from '../kit/notes.ts';
-import { remark } from '../kit/views/network.ts';
-import { cellOf, entryAt } from './log-table.ts';
+import { commitBar, remark } from '../kit/views/network.ts';
+import { cellOf, commitIndexOf, entryAt } from './log-table.ts';
 import { raftFlaw } from './parameters.ts';
 import { repairOf } from './repair.ts';
 import { termOn } from './view.ts';
@@ -20,6 +20,7 @@ type Moment = PicturedMoment<RaftMessage>;
 type Server = Node<RaftMessage>;
 
 const MAX_COLUMNS = 4;
+const MAX_NAMES = 3;
 
 const LINKS = {
   match: { sign: 'equal', ...remark('match', 'good') },
@@ -33,7 +34,7 @@ function sketchOf(leader: Server, follower: Server, checked: number, moment: Mom
   const last = Math.max(leader.disk.log.length, follower.disk.log.length, checked, end);
   const first = Math.max(1, Math.min(checked, last - MAX_COLUMNS + 1));
   const indexes = Array.from({ length: Math.min(MAX_COLUMNS, last - first + 1) }, (_, offset) => first + offset);
-  // Whether an entry is committed plays no part in the comparison, so only a conflict is dashed.
+  // The bar shows what is committed, so only a conflict is dashed.
   const entryOf = (server: Server, index: number): Cell | null => {
     const cell = cellOf(server, index, Infinity, leader, moment);
     return cell && { ...cell, isOpen: cell.tone === 'bad' };
@@ -42,16 +43,27 @@ function sketchOf(leader: Server, follower: Server, checked: number, moment: Mom
     name: `${server === leader ? '★ ' : ''}${moment.nameOf(server.id)}`,
     ...(server === leader && { hue: termOn(leader.disk) }),
     cells: indexes.map((index) => cellAt(entryOf(server, index), index)),
+    ...commitBar(commitIndexOf(server), indexes),
   });
+  const peers = moment.simulator.nodes.filter(
+    (node) =>
+      node.kind === 'server' &&
+      node !== leader &&
+      node !== follower &&
+      indexes.every((index) => entryAt(node, index)?.term === entryAt(leader, index)?.term),
+  );
+  // The servers that have the leader's log share a row, with the commit index of the one that knows least.
+  const [least] = peers.toSorted((one, other) => commitIndexOf(one) - commitIndexOf(other));
+  const names =
+    peers.length > MAX_NAMES ? `${peers.length} others` : peers.map(({ id }) => moment.nameOf(id)).join(' ');
+  const others = least ? [{ ...strip(least, (cell) => cell), name: names }] : [];
   const marked = (cell: Cell | null, index: number): Cell | null =>
     cell && index === checked ? { ...cell, isCurrent: true } : cell;
   return {
     columns: indexes.map((index) => `entry ${index}`),
-    /** The follower's log again, at a later stage. */
-    ofFollower: (stage: string, cellAt: (cell: Cell | null, index: number) => Cell | null): Strip[] => [
-      { ...strip(follower, cellAt), name: stage },
-    ],
+    ofFollower: (cellAt: (cell: Cell | null, index: number) => Cell | null): Strip => strip(follower, cellAt),
     ofBoth: (linkAt: (index: number) => Link | false, cellAt = (cell: Cell | null, _: number) => cell): Strip[] => [
+      ...others,
       strip(leader, marked),
       {
         ...strip(follower, (cell, index) => marked(cellAt(cell, index), index)),
@@ -70,12 +82,9 @@ export function ofMismatch(
   const [name, leaders] = [follower, leader].map(({ id }) => moment.nameOf(id));
   const own = entryAt(follower, checked);
   const retry = retryOf(moment);
-  const { columns, ofBoth, ofFollower } = sketchOf(leader, follower, checked, moment);
-  const suspect = (cell: Cell | null, index: number): Cell | null => {
-    return index === retry
-      ? { ...(cell ?? { ...remark(''), isOpen: true }), footnote: '▲ from here', isCurrent: true }
-      : cell;
-  };
+  const { columns, ofBoth } = sketchOf(leader, follower, checked, moment);
+  const suspect = (cell: Cell | null, index: number): Cell | null =>
+    index === retry ? { ...(cell ?? { ...remark(''), isOpen: true }), footnote: '▲ from here' } : cell;
   return {
     title: `${name} checks ${leaders}’s entry ${checked}`,
     columns,
@@ -85,17 +94,17 @@ export function ofMismatch(
           own ? `Its own entry ${checked} is from T${own.term}, not T${prevLogTerm}` : `It lacks entry ${checked}`,
           'bad',
         ),
-        strips: ofBoth((index) => index === checked && (own ? LINKS.differs : { ...LINKS.differs, text: 'missing' })),
-      },
-      {
-        ...remark(
-          own
-            ? `All of its T${own.term} entries may be wrong, so it asks for entry ${retry} onward`
-            : `It asks for entry ${retry} onward`,
-          'active',
+        strips: ofBoth(
+          (index) => index === checked && (own ? LINKS.differs : { ...LINKS.differs, text: 'missing' }),
+          suspect,
         ),
-        strips: ofFollower('', suspect),
       },
+      remark(
+        own
+          ? `All of its T${own.term} entries may be wrong, so it asks for entry ${retry} onward`
+          : `It asks for entry ${retry} onward`,
+        'active',
+      ),
     ],
   };
 }
@@ -125,14 +134,14 @@ export function ofBackUp(leader: Server, follower: Server, next: number, moment:
       ...(before
         ? [
             remark(`${name} only takes them if its entry ${checked} is from T${before.term} too`, 'warning'),
-            remark('Otherwise, the leader backs up again'),
+            remark('One match is enough, since every earlier entry passed the same check'),
           ]
         : []),
     ],
   };
 }
 
-/** One step of the follower, in the three parts that the rule has. */
+/** One step of the follower, with its log before and after. */
 export function ofRepair(leader: Server, follower: Server, moment: Moment): Reasoning {
   const { index: first, dropped } = repairOf(follower.id, notesUntil<RaftNote>(moment), moment)!;
   const checked = first - 1;
@@ -141,31 +150,30 @@ export function ofRepair(leader: Server, follower: Server, moment: Moment): Reas
     if (index < first) return cell;
     if (index > checked + dropped.length) return null;
     const entry = dropped[index - first];
-    return { ...remark(entry?.text ?? 'old', 'bad'), isOpen: true, ...(entry && { tag: `T${entry.term}` }) };
+    return {
+      ...remark(entry?.text ?? 'old', 'bad'),
+      isOpen: true,
+      isVoid: true,
+      ...(entry && { tag: `T${entry.term}` }),
+    };
   };
-  const deleted = (cell: Cell | null, index: number): Cell | null => {
-    const old = before(cell, index);
-    return old && index >= first ? { ...old, tone: 'plain', isVoid: true } : old;
-  };
+  const name = moment.nameOf(follower.id);
+  const compared = ofBoth((index) => (index === checked ? LINKS.match : index === first && LINKS.differs), before);
+  const { bar: _, ...earlier } = compared.at(-1)!;
+  const repaired = ofFollower((cell, index) => (cell && index >= first ? { ...cell, isCurrent: true } : cell));
   return {
-    title: `${moment.nameOf(follower.id)} repairs its log`,
+    title: `${name} repairs its log`,
     columns,
     lines: [
       {
         ...(checked > 0
           ? remark(`The logs agree through entry ${checked}`, 'good')
           : remark('The logs share no entry', 'bad')),
-        strips: ofBoth((index) => (index === checked ? LINKS.match : index === first && LINKS.differs), before),
+        strips: compared.with(-1, { ...earlier, name: `${name} before` }),
       },
-      {
-        // A flawed leader may well lack a committed entry.
-        ...remark(`It deletes the rest${raftFlaw(moment.values) ? '' : ', which was never committed'}`, 'bad'),
-        strips: ofFollower('then', deleted),
-      },
-      {
-        ...remark('It appends the leader’s entries', 'active'),
-        strips: ofFollower('now', (cell, index) => (cell && index >= first ? { ...cell, isCurrent: true } : cell)),
-      },
+      // A flawed leader may well lack a committed entry.
+      remark(`It deletes the rest${raftFlaw(moment.values) ? '' : ', which was never committed'}`, 'bad'),
+      { ...remark('It appends the leader’s entries', 'active'), strips: [{ ...repaired, name: `${name} after` }] },
     ],
   };
 }

@@ -111,7 +111,7 @@ function lastCommitOf(server: number, notes: readonly Noted<RaftNote>[]): number
   return last?.note === 'committed' ? last.last : 0;
 }
 
-function commitIndexOf({ life }: Server): number {
+export function commitIndexOf({ life }: Server): number {
   return life instanceof RaftServer ? life.state.commitIndex : 0;
 }
 

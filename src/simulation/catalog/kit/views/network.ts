@@ -82,7 +82,7 @@ export function networkView<Message>(moment: PicturedMoment<Message>, options: N
 /** They stand out like the step's own, unless they have a hue, which then tells the cause from the effect. */
 function withRecalled<Message>(
   flights: Flight[],
-  { recalled = [], labelOf, hueOf }: NetworkOptions<Message>,
+  { recalled = [], labelOf, hueOf, isRefusal }: NetworkOptions<Message>,
 ): Flight[] {
   if (recalled.length === 0) return flights;
   const earlier = recalled
@@ -100,7 +100,7 @@ function withRecalled<Message>(
         label,
         fate: 'arrived',
         weight: hue === undefined ? 'current' : 'normal',
-        ...(hue !== undefined && { hue }),
+        ...(isRefusal?.(message) ? { isRefusal: true } : hue !== undefined && { hue }),
       };
     });
   return [...earlier, ...flights];
