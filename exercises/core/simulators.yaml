@@ -17,7 +17,7 @@ sections:
         title: Paxos
         about: Start two proposers, and follow each acceptor’s promise and value.
         motif: ballots
-        presets: [propose, reports, duel]
+        presets: [propose, duel, reports]
         next: [paxos/overtake-a-proposal, paxos/paxos-acceptor, paxos/which-value]
       - id: two-phase-commit
         title: Two-phase commit

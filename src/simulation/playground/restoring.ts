@@ -46,8 +46,10 @@ export function presetOf({ presets }: Script, saved: SavedPlay, run: SavedSessio
     const varied = [...(scene.controls ?? []), scene.comparison].map((control) => control?.parameter);
     const fixed = Object.entries(scene.system.parameters).filter(([name]) => !varied.includes(name));
     const differences = fixed.filter(([name, value]) => run.values[name] !== value).length;
+    // A preset with fewer settings would drop a stored choice.
+    const dropped = Math.max(0, saved.input.choices.length - (scene.controls?.length ?? 0));
     return (
-      2 * (differences + Number(!isSameData(scene.presentation, run.presentation))) +
+      2 * (differences + dropped + Number(!isSameData(scene.presentation, run.presentation))) +
       Number(scene !== candidates[saved.input.preset])
     );
   };

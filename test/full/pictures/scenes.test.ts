@@ -5,6 +5,7 @@ import { sceneView } from '../../../src/simulation/scenario/moments.ts';
 import { sessionOf } from '../../../src/simulation/scenario/session.ts';
 import { carryOut } from '../../../src/simulation/scenario/trial.ts';
 import { restoreSession } from '../../harness/sessions.ts';
+import { frames } from '../../webviews/panels.ts';
 import { expectToBeShown } from '../../webviews/simulation/guided.ts';
 import { simulationPanels } from '../../webviews/simulation/panel.ts';
 import { sceneOfFile } from '../../harness/scenes.ts';
@@ -35,7 +36,16 @@ describe('the pictures beside all scenes', () => {
       for (const [at, { target }] of told.moments.entries()) {
         await session.seek(target);
         await panel.opened.pushState();
-        await panel.page.getByText(`Scene · ${at + 1} of ${told.moments.length}`).waitFor();
+        await frames(panel.page, 2);
+        // Nodes slide to their places after a partition.
+        await panel.page.evaluate(() =>
+          Promise.allSettled(
+            document
+              .getAnimations()
+              .filter((each) => each instanceof CSSTransition)
+              .map(({ finished }) => finished),
+          ),
+        );
         await expectToBeShown(panel, `${name}, moment ${at + 1}`);
       }
     });

@@ -13,7 +13,6 @@ import type { Node } from '../../../engine/sim/node.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
 import type { Envelope, EventId } from '../../../engine/sim/trace.ts';
 import type { TracedMoment } from '../kit/definition.ts';
-import { counted } from '../kit/format.ts';
 import { deliveredTo, notesUntil } from '../kit/notes.ts';
 import { remark, tallyOf, type NodeLook } from '../kit/views/network.ts';
 
@@ -81,7 +80,7 @@ export function tallyOfVotes(votes: ReadonlyMap<number, boolean>, voters: number
   return {
     ...tallyOf(yes, voters, voters, `${yes} yes`),
     no,
-    ...(no > 0 && { text: `${counted(no, 'no vote')} ✗` }),
+    ...(no > 0 && { text: `${no} voted no` }),
   };
 }
 

@@ -188,7 +188,7 @@ function describeCoordinator(
     return {
       detail: transaction,
       caption: null,
-      fields: [{ label: 'its log', cell: { ...remark('can’t be read'), isOpen: true } }],
+      fields: [{ label: 'its log', cell: { ...remark('out of reach'), isOpen: true } }],
     };
   const decision =
     decisionCell(standingOf(node, transaction)) ??

@@ -102,6 +102,7 @@ export function adoption(
   const seenAt = (acceptor: NodeId): Cell => ({
     ...reportedBy(acceptor),
     ...(shared.includes(acceptor) && { isCurrent: true }),
+    ...((reportOf(acceptor)?.accepted?.value ?? value) !== value && { isVoid: true }),
   });
   const among = <Each>(columns: readonly NodeId[], each: Each): (Each | null)[] =>
     acceptors.map((acceptor) => (columns.includes(acceptor) ? each : null));
@@ -130,7 +131,7 @@ export function adoption(
   }
   const silent = acceptors.filter((acceptor) => !reportOf(acceptor));
   const isDropped = wish !== undefined && wish !== value;
-  const hasRival = reports.some(({ accepted }) => accepted && accepted.value !== value);
+  const rival = reports.find(({ accepted }) => accepted && accepted.value !== value)?.accepted;
   const needs = majority(acceptors.length);
   const supposedAt = (acceptor: NodeId, holding: readonly NodeId[]): Cell => {
     if (reportOf(acceptor)) return reportedBy(acceptor);
@@ -138,7 +139,13 @@ export function adoption(
   };
   const world = (text: string, holding: readonly NodeId[], verdict: Remark): Reasoning['lines'][number] => ({
     ...remark(text, 'warning'),
-    strips: [{ name: '', cells: acceptors.map((acceptor) => supposedAt(acceptor, holding)), verdict }],
+    strips: [
+      {
+        name: holding === shared ? 'Case 2' : 'Case 1',
+        cells: acceptors.map((acceptor) => supposedAt(acceptor, holding)),
+        verdict,
+      },
+    ],
   });
   const worlds =
     shared.length < needs && shared.length + silent.length >= needs
@@ -156,7 +163,10 @@ export function adoption(
     columns,
     lines: [
       {
-        ...remark(`${hasRival ? 'The highest ballot reported is' : 'The promises report'} ${named(source)}`, 'good'),
+        ...remark(
+          `${rival ? `Had ${rival.value} been chosen, ballot #${source.ballot} would have adopted it. So the highest counts:` : 'The promises report'} ${named(source)}`,
+          'good',
+        ),
         strips: [seen],
       },
       ...worlds,

@@ -156,7 +156,7 @@ function missingCommit(leader: Server, servers: readonly Server[], indexes: read
   return indexes.find((index) => earlier.some((server) => lacks(server, index)));
 }
 
-/** Where the leader compares a conflicting log with its own: how that came out in this step, or where it will next. */
+/** Where the leader compares a conflicting log with its own: how that came out in this step, or where it has backed up to. */
 function comparisonAt(
   index: number,
   server: Server,
@@ -175,6 +175,7 @@ function comparisonAt(
   if (moment.simulator.network.isBlocked(leader.id, server.id) || termOn(server.disk) < termOn(leader.disk))
     return undefined;
   const previous = leader.life.replication.state.nextIndex[server.id]! - 1;
+  if (previous >= leader.disk.log.length) return undefined;
   if (previous === 0) return index === 1 ? '▲ resend' : undefined;
   return index === previous ? '▲ check' : undefined;
 }

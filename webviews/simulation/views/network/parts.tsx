@@ -37,7 +37,7 @@ export function CellBox({ cell }: { readonly cell: Cell }) {
   );
 }
 
-/** The slots fill from the left, up to a line that marks what is needed. */
+/** Yeses fill the slots from the left, up to a line that marks what is needed. Noes come from the right. */
 export function TallySlots({ tally: { yes, no, coming = 0, total, needs, text } }: { readonly tally: Tally }) {
   return (
     <span class="network-tally" data-complete={yes >= needs || undefined}>
@@ -45,7 +45,7 @@ export function TallySlots({ tally: { yes, no, coming = 0, total, needs, text } 
         {Array.from({ length: total }, (_, slot) => (
           <i
             key={slot}
-            data-answer={slot < yes ? 'yes' : slot < yes + no ? 'no' : slot < yes + no + coming ? 'coming' : undefined}
+            data-answer={slot < yes ? 'yes' : slot >= total - no ? 'no' : slot < yes + coming ? 'coming' : undefined}
             data-line={slot === needs - 1 || undefined}
           />
         ))}

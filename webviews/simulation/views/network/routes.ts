@@ -155,7 +155,16 @@ export function routesAlong(
       );
       // On a short line, a capsule would hide the line, so it stands beside it if it can.
       const isShort = Math.hypot(line.end.x - line.start.x, line.end.y - line.start.y) < width + SHORT;
-      const first = isShort && flight.weight === 'current' ? [26, -26, 39, -39] : asides.slice(0, 5);
+      // A message that has arrived and its answer each stand beside their own arrow.
+      const isAnswered = flights.some(
+        (other) =>
+          other.from === flight.to &&
+          other.to === flight.from &&
+          other.weight !== 'routine' &&
+          [other, flight].some(({ fate }) => fate === 'arrived'),
+      );
+      const near = isShort && flight.weight === 'current' ? [26, -26, 39, -39] : asides.slice(0, 5);
+      const first = isAnswered && flight.weight !== 'routine' ? [besideOf(line, width)] : near;
       const capsule = isRepeated
         ? null
         : (freePlace(line, width, first, [...taken, ...spared(line)], room, others) ??
@@ -170,6 +179,12 @@ export function routesAlong(
       isLabeled ||= capsule !== null;
       return { ...line, flight, text, capsule };
     });
+}
+
+/** How far from a line a capsule has to stand to clear it. */
+function besideOf({ start, end }: Line, width: number): number {
+  const angle = Math.atan2(end.y - start.y, end.x - start.x);
+  return (Math.abs(Math.sin(angle)) * width + Math.abs(Math.cos(angle)) * CAPSULE_HEIGHT) / 2 + 2;
 }
 
 /** @param divider is upright or level */

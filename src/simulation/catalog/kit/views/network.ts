@@ -103,7 +103,18 @@ function withRecalled<Message>(
         ...(isRefusal?.(message) ? { isRefusal: true } : hue !== undefined && { hue }),
       };
     });
-  return [...earlier, ...flights];
+  return numbered([...earlier, ...flights]);
+}
+
+/** Messages of different times stand in one picture, so each kind gets a number, in the order of their arrivals. */
+function numbered(flights: readonly Flight[]): Flight[] {
+  const told = flights.filter(({ fate, weight }) => fate === 'arrived' || weight === 'current');
+  const labels = [...new Set(told.toSorted((one, other) => one.arrivesAt - other.arrivesAt).map(({ label }) => label))];
+  return flights.map((flight) =>
+    labels.length > 1 && told.includes(flight)
+      ? { ...flight, label: `${labels.indexOf(flight.label) + 1}. ${flight.label}` }
+      : flight,
+  );
 }
 
 export function remark(text: string, tone: Remark['tone'] = 'plain'): Remark {
