@@ -106,7 +106,7 @@ const STORIES = {
     await session.act({ kind: 'crash', node: 0 });
     yield ['The participants are blocked', await networkWhen(session, /in doubt/)];
     await session.act(command(1, 'T2'));
-    yield ['Another transaction is locked out', await networkWhen(session, /p\d aborts T2/)];
+    yield ['Another transaction is locked out', await networkWhen(session, /can’t prepare T2/)];
     await networkWhen(session, /in doubt/);
     await session.act({ kind: 'restart', node: 0 });
     yield ['The coordinator’s log settles it', await networkWhen(session, /no record of T1/)];

@@ -15,16 +15,16 @@ const PASTS: Record<
   { readonly text: string; readonly events: Cell[]; readonly votes: Link; readonly risk: string }
 > = {
   commit: {
-    text: 'it committed',
+    text: 'it committed, and may have told its client',
     events: [remark('logs commit', 'good'), CRASH],
     votes: { sign: 'up', ...remark('all votes arrive', 'good') },
-    risk: 'That’s final, so they can’t abort',
+    risk: 'Aborting would break its word',
   },
   abort: {
-    text: 'it never committed',
+    text: 'it never committed, and will abort',
     events: [CRASH, { ...remark('no record'), isOpen: true }],
     votes: { sign: 'lost', ...remark('a vote doesn’t arrive', 'bad') },
-    risk: 'It will abort, so they can’t commit',
+    risk: 'Committing would contradict it',
   },
 };
 
@@ -70,7 +70,7 @@ export function twoPasts({ coordinator, transaction }: Subject, moment: Pictured
       remark(
         isBack
           ? `It finds ${real === 'commit' ? 'a' : 'no'} commit record, and answers “${real}”`
-          : 'All participants see the same in both, so none can decide, or tell the others',
+          : 'All participants see the same in both. Even together, they can’t decide',
         'active',
       ),
     ],

@@ -223,7 +223,7 @@ function labelOf(message: CommitMessage, isShared: boolean): string {
     case 'precommit':
       return `${message.type} ${message.transaction}`;
     case 'vote':
-      return `${isShared ? `${message.transaction}: ` : ''}vote ${message.yes ? 'yes' : 'no'}`;
+      return `vote ${message.yes ? 'yes' : 'no'}${isShared ? ` on ${message.transaction}` : ''}`;
     case 'decision':
       return `${message.decision} ${message.transaction}`;
     case 'acknowledgement':

@@ -102,7 +102,11 @@ export const decidedNote = <Reason extends string>(reasons: Reasons<Reason>) => 
   meaning: 'A node decides, or learns the decision.',
   fields: [TRANSACTION, DECISION, text('why', 'The reason.')],
   happens: ({ transaction, decision, why }: Decided & { readonly why: Reason }, node: string) =>
-    [`${node} ${decision}s ${transaction}`, ...reasons[why](node, transaction, decision)] as const,
+    [
+      // Only its own part is aborted, and the coordinator has yet to decide.
+      why === 'not-able' ? `${node} can’t prepare ${transaction}` : `${node} ${decision}s ${transaction}`,
+      ...reasons[why](node, transaction, decision),
+    ] as const,
 });
 
 export const votesTimer = (explain: (node: string) => Said) => ({

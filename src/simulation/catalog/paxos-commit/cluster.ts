@@ -79,7 +79,7 @@ export function paxosCommitCluster(moment: Moment): NetworkView {
     words: PAXOS_COMMIT_WORDS,
     labelOf,
     hueOf: ({ type }) => (type === 'phase-2a' ? 1 : undefined),
-    recalled: subject && votesTo(read, subject, moment),
+    recalled: subject && isNew ? votesTo(leader, subject, moment) : undefined,
     describeNode: (node) =>
       node.id < count
         ? describeServer(node)

@@ -45,19 +45,17 @@ export function readBy(leader: NodeId, servers: number, notes: Notes, moment: Mo
   return [...new Set(senders)].slice(0, majority(servers) - 1);
 }
 
-/** In a step that decides: the votes that went to the acceptors which the new leader has read. */
+/** In a step that decides: the votes that the new leader got as an acceptor. Those to the others would cross them. */
 export function votesTo(
-  acceptors: readonly NodeId[],
+  leader: NodeId,
   { transaction, began }: Subject,
   moment: Moment,
 ): Envelope<PaxosCommitMessage>[] {
   const { chosen, decided } = notesOfStep<PaxosCommitNote>(moment);
   if ((chosen ?? decided)?.transaction !== transaction) return [];
-  const votes = acceptors
-    .flatMap((acceptor) => deliveredTo(moment, acceptor, began, MAX_EVENTS_OF_VOTING))
-    .filter(
-      ({ message }) => message.type === 'phase-2a' && message.transaction === transaction && message.ballot === 0,
-    );
+  const votes = deliveredTo(moment, leader, began, MAX_EVENTS_OF_VOTING).filter(
+    ({ message }) => message.type === 'phase-2a' && message.transaction === transaction && message.ballot === 0,
+  );
   return votes.length <= MAX_RECALLED_VOTES ? votes : [];
 }
 

@@ -1,7 +1,6 @@
-/** Close-ups of the two rules that make Paxos safe: a higher ballot wins, and it adopts what may be chosen. */
-import type { Remark } from '../../../shared/contract/views/cluster.ts';
-import type { Cell, Link, Reasoning, Strip } from '../../../shared/contract/views/network.ts';
-import { majority, type Proposal } from '../../../engine/protocols/paxos/ballots.ts';
+/** The close-up of a higher ballot that overtakes a lower one, and what all close-ups need to know of a ballot. */
+import type { Cell, Link, Reasoning } from '../../../shared/contract/views/network.ts';
+import type { Proposal } from '../../../engine/protocols/paxos/ballots.ts';
 import type { PaxosMessage, PaxosNote } from '../../../engine/protocols/paxos/messages.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
@@ -74,108 +73,12 @@ export function overtaking({ acceptor, ballot: low, promised: high }: Refusal, m
   };
 }
 
-/**
- * A value passes from an earlier ballot to a later one, through the acceptors that took part in both.
- * @param source the highest proposal that the later ballot's promises have reported so far
- */
-export function adoption(
-  ballot: number,
-  source: Proposal,
-  reports: readonly Report[],
-  acceptors: readonly NodeId[],
-  moment: Moment,
-): Reasoning {
-  const { nameOf } = moment;
-  const { value } = source;
-  const [earlier, later] = [ballotOf(source.ballot, moment), ballotOf(ballot, moment)];
-  const { proposer, wish } = later;
-  const holders = acceptors.filter((acceptor) => earlier.has('accepted', acceptor));
-  const shared = reports.flatMap(({ acceptor, accepted }) => (accepted?.ballot === source.ballot ? acceptor : []));
-  const isChosen = holders.length >= majority(acceptors.length);
-  const held: Cell = { ...remark(named(source)), hue: source.ballot };
-  const reportOf = (acceptor: NodeId): Report | undefined => reports.find((each) => each.acceptor === acceptor);
-  const reportedBy = (acceptor: NodeId): Cell => {
-    const accepted = reportOf(acceptor)?.accepted;
-    if (accepted === undefined) return { ...remark('?'), isOpen: true };
-    return accepted ? { ...remark(named(accepted)), hue: accepted.ballot } : remark('nothing');
-  };
-  const seenAt = (acceptor: NodeId): Cell => ({
-    ...reportedBy(acceptor),
-    ...(shared.includes(acceptor) && { isCurrent: true }),
-    ...((reportOf(acceptor)?.accepted?.value ?? value) !== value && { isVoid: true }),
-  });
-  const among = <Each>(columns: readonly NodeId[], each: Each): (Each | null)[] =>
-    acceptors.map((acceptor) => (columns.includes(acceptor) ? each : null));
-  const seen: Strip = { name: `${proposer} sees`, cells: acceptors.map(seenAt) };
-  const columns = acceptors.map((acceptor) => nameOf(acceptor));
-  if (later.value === undefined) {
-    const link: Link = { ...DOWN, ...remark(isChosen ? 'in both' : 'reports', 'active') };
-    return {
-      title: `${proposer} hears of ${value}`,
-      columns,
-      lines: [
-        {
-          ...remark(
-            `What happened: a ${isChosen ? 'majority' : 'minority'} accepted ${value}`,
-            isChosen ? 'good' : 'plain',
-          ),
-          strips: [{ name: `Ballot #${source.ballot}`, cells: among(holders, held) }],
-        },
-        {
-          ...remark(isChosen ? 'Any other majority overlaps that one' : 'A promise reports it', 'warning'),
-          strips: [{ ...seen, links: among(shared, link) }],
-        },
-        remark(`${proposer} waits for a majority of promises`, 'active'),
-      ],
-    };
-  }
-  const silent = acceptors.filter((acceptor) => !reportOf(acceptor));
-  const isDropped = wish !== undefined && wish !== value;
-  const rival = reports.find(({ accepted }) => accepted && accepted.value !== value)?.accepted;
-  const needs = majority(acceptors.length);
-  const supposedAt = (acceptor: NodeId, holding: readonly NodeId[]): Cell => {
-    if (reportOf(acceptor)) return reportedBy(acceptor);
-    return { ...(holding.includes(acceptor) ? held : remark(`no ${value}`)), isOpen: true };
-  };
-  const world = (text: string, holding: readonly NodeId[], verdict: Remark): Reasoning['lines'][number] => ({
-    ...remark(text, 'warning'),
-    strips: [
-      {
-        name: holding === shared ? 'Case 2' : 'Case 1',
-        cells: acceptors.map((acceptor) => supposedAt(acceptor, holding)),
-        verdict,
-      },
-    ],
-  });
-  const worlds =
-    shared.length < needs && shared.length + silent.length >= needs
-      ? [
-          world(
-            `For all ${proposer} knows, a majority has ${value}`,
-            [...shared, ...silent],
-            remark('Then it’s chosen, and must stay', 'good'),
-          ),
-          world('Or only a minority has it', shared, remark('Then it does no harm to propose it')),
-        ]
-      : [];
-  return {
-    title: `Why ${proposer} adopts ${value}`,
-    columns,
-    lines: [
-      {
-        ...remark(
-          `${rival ? `Had ${rival.value} been chosen, ballot #${source.ballot} would have adopted it. So the highest counts:` : 'The promises report'} ${named(source)}`,
-          'good',
-        ),
-        strips: [seen],
-      },
-      ...worlds,
-      remark(
-        `${worlds.length > 0 ? 'Unable to tell, ' : ''}${proposer} ${isDropped ? `drops ${wish} for` : 'proposes'} ${value}`,
-        'active',
-      ),
-    ],
-  };
+/** A value keeps the hue of the ballot that first proposed it, so that it can be followed into later ones. */
+export function hueOfValue(value: string, moment: Moment): number {
+  const first = notesUntil<PaxosNote>(moment).find(
+    ({ note }) => note.note === 'proposes' && note.value === value,
+  )?.note;
+  return first?.note === 'proposes' ? first.ballot : 0;
 }
 
 interface Ballot {
@@ -187,7 +90,7 @@ interface Ballot {
   has(answer: 'promised' | 'accepted' | 'refused', acceptor: NodeId): boolean;
 }
 
-function ballotOf(ballot: number, moment: Moment): Ballot {
+export function ballotOf(ballot: number, moment: Moment): Ballot {
   const notes = notesUntil<PaxosNote>(moment);
   const own = notes.filter(({ note }) => 'ballot' in note && note.ballot === ballot);
   const proposer = own[0]!.node;

@@ -14,7 +14,7 @@ import { counted } from '../kit/format.ts';
 import { arrivalAt, deliveredTo, notesUntil, type Noted } from '../kit/notes.ts';
 import { networkView, remark, tallyOf, type NodeLook } from '../kit/views/network.ts';
 import { choicesIn, type Choice } from './choices.ts';
-import { named, type Refusal, type Report } from './close-ups.ts';
+import { hueOfValue, named, type Refusal, type Report } from './close-ups.ts';
 import { stateOf, type NodeState } from './node-state.ts';
 import { paxosReasoning, refusalOfStep, reportsOfStep } from './reasoning.ts';
 import { PAXOS_WORDS } from './words.ts';
@@ -36,7 +36,7 @@ export function paxosCluster(moment: Moment): NetworkView {
     const state = stateOf(node);
     const parts = [
       proposers.includes(node.id) && describeProposer(state, node.id, notes, acceptors.length, moment),
-      state.acceptor && describeAcceptor(state.acceptor),
+      state.acceptor && describeAcceptor(state.acceptor, moment),
       learners.includes(node.id) && describeLearner(state),
     ].flatMap((part) => part || []);
     const fields = parts.flatMap((part) => part.fields ?? []);
@@ -132,13 +132,13 @@ function describeProposer(
   return { ...look, fields: [...look.fields], ...progress() };
 }
 
-function describeAcceptor(acceptor: AcceptorRecord | 'damaged'): Partial<NodeLook> {
+function describeAcceptor(acceptor: AcceptorRecord | 'damaged', moment: Moment): Partial<NodeLook> {
   if (acceptor === 'damaged') return { caption: remark('record damaged', 'bad') };
   const { promised, accepted } = acceptor;
   return {
     fields: [
       { label: 'promised', cell: promised > 0 ? { ...remark(`#${promised}`), hue: promised, isOpen: true } : null },
-      { label: 'accepted', cell: accepted && { ...remark(named(accepted)), hue: accepted.ballot } },
+      { label: 'accepted', cell: accepted && { ...remark(named(accepted)), hue: hueOfValue(accepted.value, moment) } },
     ],
   };
 }
@@ -166,6 +166,7 @@ function ballotTable(
       const cell = cellOf(
         ballot,
         own.flatMap(({ node, note }) => (node === acceptor ? note : [])),
+        moment,
       );
       return cell && isCurrent(acceptor, ballot) ? { ...cell, isCurrent: true } : cell;
     });
@@ -188,9 +189,9 @@ function cellsOfStep(reports: readonly Report[], moment: Moment): (acceptor: Nod
 }
 
 /** @param notes what one acceptor did in the ballot */
-function cellOf(ballot: number, notes: readonly PaxosNote[]): Cell | null {
+function cellOf(ballot: number, notes: readonly PaxosNote[], moment: Moment): Cell | null {
   const accepted = notes.find((note) => note.note === 'accepted');
-  if (accepted) return { ...remark(accepted.value), hue: ballot };
+  if (accepted) return { ...remark(accepted.value), hue: hueOfValue(accepted.value, moment) };
   if (notes.some(({ note }) => note === 'refused')) return { ...remark('refused', 'bad'), isOpen: true };
   const promise = notes.find((note) => note.note === 'promised');
   if (!promise) return null;

@@ -7,7 +7,8 @@ import type { Envelope } from '../../../engine/sim/trace.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { actorAt, arrivalAt, notesOfStep, notesUntil, type Noted } from '../kit/notes.ts';
 import { check, phases, remark } from '../kit/views/network.ts';
-import { adoption, named, overtaking, type Refusal, type Report } from './close-ups.ts';
+import { adoption } from './adoption.ts';
+import { named, overtaking, type Refusal, type Report } from './close-ups.ts';
 
 type Moment = PicturedMoment<PaxosMessage>;
 
@@ -40,7 +41,9 @@ function ofAdoption(acceptors: readonly NodeId[], moment: Moment): Reasoning | u
   const [source] = reports.flatMap(({ accepted }) => accepted ?? []).sort((one, other) => other.ballot - one.ballot);
   // A flawed proposer may propose another value.
   const isIgnored = own.some((note) => note.note === 'proposes' && !(note.adopted && note.value === source?.value));
-  return source && !isIgnored ? adoption(ballot, source, reports, acceptors, moment) : undefined;
+  return source && !isIgnored
+    ? adoption({ ballot, source, acceptors, moment, reportsOf: (each) => reportsOf(each, moment) })
+    : undefined;
 }
 
 function latestBallot(moment: Moment): Noted<Extract<PaxosNote, { note: 'prepares' }>> | undefined {

@@ -40,7 +40,7 @@ const WHY_DECIDED: Reasons<DecisionReason> = {
     mohan('2'),
   ],
   'a-vote-was-no': (node) => [
-    `A single no is enough, so ${node} tells the others to abort. An abort needs no log record, and no acknowledgments.`,
+    `A single no is enough, so ${node} tells the others to abort. It needn't log an abort itself, or wait for acknowledgments.`,
     mohan('3'),
   ],
   'a-vote-is-missing': (node) => [
@@ -48,7 +48,7 @@ const WHY_DECIDED: Reasons<DecisionReason> = {
     bernstein('7.4'),
   ],
   'not-able': (node, transaction) => [
-    `${node} is in doubt about an earlier transaction, which still holds the lock. It can't prepare ${transaction}, so it votes no.`,
+    `${node} is in doubt about an earlier transaction, which still holds the lock. So it votes no on ${transaction}.`,
     bernstein('7.4'),
   ],
   'asked-by-a-user': (node, transaction) => [
@@ -220,7 +220,7 @@ export const TWO_PHASE_WORDS = wordsFrom<TwoPhaseMessage, TwoPhaseNote>({
   },
   milestones: {
     began: ({ transaction }) => ({ text: `${transaction} begins`, tone: 'active' }),
-    decided: (note) => (note.why === 'told' ? undefined : decisionMilestone(note)),
+    decided: (note) => (note.why === 'told' || note.why === 'not-able' ? undefined : decisionMilestone(note)),
   },
   timers: {
     votes: votesTimer((node) => [
