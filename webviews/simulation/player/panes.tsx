@@ -7,7 +7,7 @@ import type { SimulationModel } from '../model/model.ts';
 import { isViolationWithheld } from '../scene/moments.ts';
 import { MainPicture } from '../views/main-picture.tsx';
 import { plainNetwork } from '../views/network/plain.ts';
-import type { Touch } from '../views/touch.tsx';
+import type { Touch } from '../views/targets.ts';
 import { shareScale } from '../views/traffic/plot.ts';
 import { Guarantees } from './guarantees.tsx';
 import { replayIn } from './replay.ts';

@@ -11,7 +11,8 @@ import { Traffic } from './traffic/traffic.tsx';
 import { LazyWindows } from './windows/lazy.ts';
 import type { ViewProps } from './props.ts';
 import { describeView } from './text.ts';
-import { Touchable, type Touch } from './touch.tsx';
+import type { Touch } from './targets.ts';
+import { Touchable } from './touch.tsx';
 
 export function MainPicture({ view, time, touch }: ViewProps<MainView> & { readonly touch?: Touch }) {
   const label = `The ${view.kind} view of the run. “As text” describes it.`;

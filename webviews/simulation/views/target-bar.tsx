@@ -2,8 +2,16 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { memo } from '../../kit/memo.tsx';
 import { Toolbar } from '../../kit/toolbar.tsx';
-import { isAwaited, isSameAction, selectorOf, targetOf, TARGETS, type Target, type TargetMenu } from './targets.ts';
-import type { Touch } from './touch.tsx';
+import {
+  isAwaited,
+  isSameAction,
+  selectorOf,
+  targetOf,
+  TARGETS,
+  type Target,
+  type TargetMenu,
+  type Touch,
+} from './targets.ts';
 
 /** While the run plays, messages come and go faster than anyone can pick them, so the list follows after this delay. */
 const RELIST_MS = 120;

@@ -91,3 +91,19 @@ export function isSameAction(one: Action, other: Action): boolean {
       .join('|');
   return keyOf(one) === keyOf(other);
 }
+
+export interface Touch {
+  /** Undefined if a click there offers nothing. */
+  menuOf(target: Target): TargetMenu | undefined;
+  /** What gets a visible button while the view doesn't draw it. */
+  readonly cast: readonly Exclude<Target, { readonly kind: 'gap' }>[];
+  /** Undefined while the player offers none. */
+  readonly faults?: Faults | undefined;
+  /** The nodes at which an experiment has shown its result. */
+  readonly marked?: readonly number[] | undefined;
+  readonly awaited?: AwaitedTarget | undefined;
+  /** The click that “Show me” is about to make. */
+  readonly pointedAt?: Action | null;
+  readonly isPlaying?: boolean;
+  onOpen(target: Target): void;
+}

@@ -1,34 +1,9 @@
 /** Makes a main view the control: its elements open menus, and a toolbar gives the keyboard the same ones. */
 import type { ComponentChildren } from 'preact';
 import { useRef, useState } from 'preact/hooks';
-import type { Action } from '../../../src/shared/contract/simulation.ts';
 import { Menu, type MenuEnd } from '../../kit/menu.tsx';
 import { TargetBar } from './target-bar.tsx';
-import {
-  clickedBy,
-  selectorOf,
-  targetOf,
-  type AwaitedTarget,
-  type Faults,
-  type Target,
-  type TargetMenu,
-} from './targets.ts';
-
-export interface Touch {
-  /** Undefined if a click there offers nothing. */
-  menuOf(target: Target): TargetMenu | undefined;
-  /** What gets a visible button while the view doesn't draw it. */
-  readonly cast: readonly Exclude<Target, { readonly kind: 'gap' }>[];
-  /** Undefined while the player offers none. */
-  readonly faults?: Faults | undefined;
-  /** The nodes at which an experiment has shown its result. */
-  readonly marked?: readonly number[] | undefined;
-  readonly awaited?: AwaitedTarget | undefined;
-  /** The click that “Show me” is about to make. */
-  readonly pointedAt?: Action | null;
-  readonly isPlaying?: boolean;
-  onOpen(target: Target): void;
-}
+import { clickedBy, selectorOf, targetOf, type Target, type TargetMenu, type Touch } from './targets.ts';
 
 interface OpenMenu extends TargetMenu {
   readonly selector: string;

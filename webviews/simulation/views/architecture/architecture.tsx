@@ -4,8 +4,8 @@ import type { About, ArchitectureView } from '../../../../src/shared/contract/vi
 import { Board } from '../board/board.tsx';
 import { Toned } from '../cluster/parts.tsx';
 import type { ViewProps } from '../props.ts';
-import type { Target } from '../targets.ts';
-import { Touchable, type Touch } from '../touch.tsx';
+import type { Target, Touch } from '../targets.ts';
+import { Touchable } from '../touch.tsx';
 import { AboutDialog } from './about.tsx';
 import { Diagram } from './diagram.tsx';
 import { leastHeightOf } from './layout.ts';

@@ -1,8 +1,7 @@
 /** What the board adds to a node's menu: cutting each of the node's links. */
 import type { BoardView } from '../../../../src/shared/contract/views/board.ts';
 import { cutLink, lazyMenu } from '../menu-parts.ts';
-import type { Target, TargetMenu } from '../targets.ts';
-import type { Touch } from '../touch.tsx';
+import type { Target, TargetMenu, Touch } from '../targets.ts';
 
 export function boardMenu(
   target: Target,
