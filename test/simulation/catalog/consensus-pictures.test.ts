@@ -38,9 +38,7 @@ const STORIES = {
   },
   async *'raft-outdated'() {
     const { session } = played(presetOf('raft/outdated'));
-    await session.passTo(1_200_000);
-    await session.act({ kind: 'crash', node: 0 });
-    await session.act({ kind: 'restart', node: 4 });
+    await session.passTo(1_095_000);
     await session.act({ kind: 'fire', node: 4, timer: 'election' });
     yield ['A voter has more of the log', await networkWhen(session, /refuses to vote/)];
   },

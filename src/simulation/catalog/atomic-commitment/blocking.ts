@@ -18,13 +18,13 @@ const PASTS: Record<
     text: 'it committed, and may have told its client',
     events: [remark('logs commit', 'good'), CRASH],
     votes: { sign: 'up', ...remark('all votes arrive', 'good') },
-    risk: 'Aborting would break its word',
+    risk: 'An abort would undo that commit',
   },
   abort: {
     text: 'it never committed, and will abort',
     events: [CRASH, { ...remark('no record'), isOpen: true }],
     votes: { sign: 'lost', ...remark('a vote doesn’t arrive', 'bad') },
-    risk: 'Committing would contradict it',
+    risk: 'A commit would split the outcome',
   },
 };
 

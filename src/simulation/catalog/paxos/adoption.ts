@@ -111,7 +111,7 @@ function casesOf(proposer: string, own: string | undefined, of: Adoption): Line[
     },
     {
       ...remark('Or only a minority has it', 'warning'),
-      strips: stripOf('Case 2', cellOf(null, of), remark('Then it does no harm to propose it', 'good')),
+      strips: stripOf('Case 2', cellOf(null, of), remark(`Then proposing ${source.value} does no harm`, 'good')),
     },
   ];
 }
@@ -126,7 +126,7 @@ function rulingOut(rival: Proposal, of: Adoption): Line[] | undefined {
   return [
     {
       ...remark(
-        `A majority had no ${rival.value} when it promised #${source.ballot}, and then took nothing lower`,
+        `A majority without ${rival.value} promised #${source.ballot}, and now refuses #${rival.ballot}`,
         'warning',
       ),
       strips: [

@@ -268,7 +268,7 @@ function ofRace(moment: Moment): Reasoning {
           next,
         ],
       }
-    : { title: 'Election timers', lines: [...lines, remark(`Each timeout is random, from ${range}`), next] };
+    : { title: 'Election timers', lines: [...lines, remark(`Timeouts are random: ${range}`), next] };
 }
 
 function staleTerm(term: number, { life }: Server): Remark {

@@ -220,7 +220,10 @@ export const TWO_PHASE_WORDS = wordsFrom<TwoPhaseMessage, TwoPhaseNote>({
   },
   milestones: {
     began: ({ transaction }) => ({ text: `${transaction} begins`, tone: 'active' }),
-    decided: (note) => (note.why === 'told' || note.why === 'not-able' ? undefined : decisionMilestone(note)),
+    decided: (note) => {
+      if (note.why === 'not-able') return { text: `${note.transaction} locked out`, tone: 'warning' };
+      return note.why === 'told' ? undefined : decisionMilestone(note);
+    },
   },
   timers: {
     votes: votesTimer((node) => [

@@ -128,6 +128,15 @@ describe('the network view', () => {
     },
   };
 
+  it('shows the table again once the clock has left the step of a close-up', async () => {
+    const session = await CLOSE_UPS['a log repair']();
+    await session.passTo((await session.snapshot()).cursor.time + 1000);
+    const { page } = await show(session, { width: 930, height: 700, kept: { look: { tools: false, isPaused: true } } });
+    await page.locator('.network-side > .network-table').waitFor();
+    assert.equal(await page.locator('.network-close-up').count(), 1, 'the step has a close-up');
+    assert.equal(await page.locator('.network-close-up').isVisible(), false);
+  });
+
   for (const [subject, reach] of Object.entries(CLOSE_UPS))
     it(`draws ${subject} in place of the table, unless the panel is too small for that`, async () => {
       const { page } = await show(await reach(), {
