@@ -44,7 +44,7 @@ async function click(page, action, view) {
     case 'cut':
       return ofNode(`Cut its link to ${view.nodes[action.to].name}`);
     case 'fire':
-      return ofNode(`Time out now (${action.timer} timer)`);
+      return ofNode(node.timers.find(({ name }) => name === action.timer).offer);
     case 'drop':
       return pick(`.network-capsule[data-message="${action.message}"]`, 'Drop this message');
     default:
