@@ -37,6 +37,7 @@ const architectureEntry = 'webviews/simulation/views/architecture/main.ts';
 const boardEntry = 'webviews/simulation/views/board/main.ts';
 const logEntry = 'webviews/simulation/views/log/main.ts';
 const ringEntry = 'webviews/simulation/views/ring/main.ts';
+const trafficEntry = 'webviews/simulation/views/traffic/main.ts';
 const windowsEntry = 'webviews/simulation/views/windows/main.ts';
 const arrangementEntry = 'webviews/simulation/elements/main.ts';
 const webviewEntries: Readonly<Record<string, string>> = {
@@ -177,6 +178,7 @@ export const parts: Readonly<Record<PartName, (production: boolean) => readonly 
         board: boardEntry,
         log: logEntry,
         ring: ringEntry,
+        traffic: trafficEntry,
         windows: windowsEntry,
         arrangement: arrangementEntry,
         timing: timingEntry,

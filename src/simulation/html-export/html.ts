@@ -47,6 +47,7 @@ export async function htmlOf(
       (await built('webviews/board.js')) +
       (await built('webviews/log.js')) +
       (await built('webviews/ring.js')) +
+      (await built('webviews/traffic.js')) +
       (await built('webviews/windows.js')) +
       (await built('webviews/arrangement.js')),
     style: (await built('webviews/simulation.css')) + (await ofDesigns('webviews/whiteboard.css')),

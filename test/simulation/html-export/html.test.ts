@@ -31,6 +31,7 @@ const BUILT = {
   'webviews/board.js': '',
   'webviews/log.js': '',
   'webviews/ring.js': '',
+  'webviews/traffic.js': '',
   'webviews/windows.js': '',
   'webviews/arrangement.js': '',
   'webviews/toolkit.js': 'toolkit',

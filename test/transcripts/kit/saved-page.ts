@@ -13,6 +13,7 @@ export function builtFiles(folder: string): Files {
     'board.js',
     'log.js',
     'ring.js',
+    'traffic.js',
     'windows.js',
     'arrangement.js',
     'toolkit.js',

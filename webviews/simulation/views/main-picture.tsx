@@ -7,7 +7,7 @@ import { LazyLog } from './log/lazy.ts';
 import { Network } from './network/network.tsx';
 import { LazyRing } from './ring/lazy.ts';
 import { Sequence } from './sequence/sequence.tsx';
-import { Traffic } from './traffic/traffic.tsx';
+import { LazyTraffic } from './traffic/lazy.ts';
 import { LazyWindows } from './windows/lazy.ts';
 import type { ViewProps } from './props.ts';
 import { describeView } from './text.ts';
@@ -20,6 +20,7 @@ export function MainPicture({ view, time, touch }: ViewProps<MainView> & { reado
   if (view.kind === 'board') return <LazyBoard view={view} time={time} label={label} touch={touch} />;
   if (view.kind === 'log') return <LazyLog view={view} time={time} label={label} touch={touch} />;
   if (view.kind === 'ring') return <LazyRing view={view} label={label} touch={touch} />;
+  if (view.kind === 'traffic') return <LazyTraffic view={view} time={time} label={label} touch={touch} />;
   if (view.kind === 'windows') return <LazyWindows view={view} label={label} touch={touch} />;
   return (
     <Touchable label={label} touch={touch}>
@@ -38,10 +39,7 @@ export function ViewText({ view }: { readonly view: MainView }) {
   );
 }
 
-function Drawing({
-  view,
-  time,
-}: ViewProps<Exclude<MainView, { kind: 'architecture' | 'board' | 'log' | 'ring' | 'windows' }>>) {
+function Drawing({ view, time }: ViewProps<Extract<MainView, { kind: 'cluster' | 'network' | 'sequence' }>>) {
   switch (view.kind) {
     case 'cluster':
       return <Cluster view={view} time={time} />;
@@ -49,7 +47,5 @@ function Drawing({
       return <Network view={view} time={time} />;
     case 'sequence':
       return <Sequence view={view} time={time} />;
-    case 'traffic':
-      return <Traffic view={view} time={time} />;
   }
 }
