@@ -142,7 +142,7 @@ sections:
         title: Multi-Paxos
         about: Crash the leader of a replicated log, and see the next one fill the gaps.
         motif: slots
-        presets: [log]
+        presets: [log, gap]
         next: [multi-paxos/stale-read, multi-paxos/change-of-leaders]
       - id: lease
         title: Distributed locks

@@ -20,6 +20,8 @@ export type Milestone = v.InferOutput<typeof Milestone>;
 export const Telling = v.object({
   /** Of the step at the cursor; null before the first. */
   now: v.nullable(Sentence),
+  /** Set if that step is routine, and `latest` can be told in its place. */
+  isRoutine: v.exactOptional(v.boolean()),
   /** Of the latest milestone up to the cursor. It is told while the run plays. */
   latest: v.nullable(Sentence),
   /** The nearest ones on either side of the cursor, in order. */

@@ -84,7 +84,10 @@ function narrateMessage(
         `The link from ${from} to ${to} is cut, so ${label} is lost.`,
       );
     default:
-      return plain(`Not delivered: ${label} from ${from}`, `${to} is down, so ${label} is lost. ${from} isn't told.`);
+      return plain(
+        `${to} is down, and misses “${label}” from ${from}`,
+        `A message to a crashed node is lost, and nothing tells ${from} so.`,
+      );
   }
 }
 

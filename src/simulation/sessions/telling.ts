@@ -49,8 +49,9 @@ export function tellingAt(run: Run, step: number, moment: () => RunMoment<unknow
   const latest = news > 0 ? sentenceOf(run, news) : null;
   // A pause usually falls after some heartbeat, which nobody stopped to see. One may even share the instant of the news.
   const timeOf = (each: number): number => trace.at(trace.firstEvent(each)).time;
-  const isQuiet = latest !== null && (isOver || timeOf(news) === timeOf(step)) && !matters(definition, trace, step);
-  return { now: isQuiet ? latest : sentenceOf(run, step), latest, milestones };
+  const isRoutine = latest !== null && !matters(definition, trace, step);
+  const isQuiet = isRoutine && (isOver || timeOf(news) === timeOf(step));
+  return { now: isQuiet ? latest : sentenceOf(run, step), isRoutine, latest, milestones };
 }
 
 /** A step's notes say what came of it, so they are told in place of the message or the timer that began it. */

@@ -45,10 +45,10 @@ export function awaitedButton(model: SimulationModel): number | undefined {
 
 /** The node or the scissors that the current experiment asks for, until the run has a fault. */
 export function awaitedTarget(model: SimulationModel): AwaitedTarget | undefined {
-  const { nodes, cuts } = model.view.value;
+  const { nodes, cuts, cursor } = model.view.value;
   const experiment = currentExperiment(model);
   const fault = experiment?.solution?.fault;
-  if (!fault || experiment.finding || !(fault.isFirst || experiment.breakpoint !== null)) return undefined;
+  if (!fault || experiment.finding || !(fault.isFirst || experiment.breakpoint === cursor.time)) return undefined;
   if (cuts.length > 0 || nodes.some(({ status }) => status === 'crashed')) return undefined;
   const meant = nodes.filter(({ name, role }) => fault.nodes.includes(name) || fault.nodes.includes(role));
   return meant.length > 0 ? { kind: fault.isPartition ? 'gap' : 'node', nodes: meant.map(({ id }) => id) } : undefined;

@@ -11,7 +11,10 @@ const READING_MS = 2000;
 export function StepSentence({ model }: { readonly model: SimulationModel }) {
   const view = model.view.value;
   const isPlaying = model.playback.playing.value;
-  const sentence = useHeld(isPlaying ? (view.telling?.latest ?? null) : sentenceIn(view), isPlaying);
+  // Only the network view and Details show a routine step, such as a heartbeat.
+  const showsRoutine = model.look.tools.value || (view.main?.kind ?? 'network') === 'network';
+  const tellsLatest = isPlaying || (view.telling?.isRoutine && !showsRoutine);
+  const sentence = useHeld(tellsLatest ? (view.telling?.latest ?? null) : sentenceIn(view), isPlaying);
   const source = model.look.tools.value && sentence?.reference;
   return (
     <section class="sentence" aria-label="This step" tabIndex={0} data-first-focus={model.isFigure ? undefined : true}>

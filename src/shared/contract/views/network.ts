@@ -58,8 +58,10 @@ const NetworkNode = v.object({
   /** Whether its caption is the time that its timer has left, which then counts down with the clock. */
   isRacing: v.exactOptional(v.boolean()),
   tally: v.exactOptional(Tally),
-  /** What it stores. A label may be empty. */
-  fields: v.exactOptional(v.array(v.object({ label: v.string(), cell: v.nullable(Cell) }))),
+  /** What it stores. A label may be empty. A field without a cell says "none", or its `blank`. */
+  fields: v.exactOptional(
+    v.array(v.object({ label: v.string(), cell: v.nullable(Cell), blank: v.exactOptional(v.string()) })),
+  ),
   /** For a client: the server that it talks to. The scissors leave it on that server's side. */
   server: v.exactOptional(index),
 });
@@ -144,6 +146,10 @@ const LegendEntry = v.object({
 });
 export type LegendEntry = v.InferOutput<typeof LegendEntry>;
 
+/** Nodes of one tier that have done something together. A frame goes around them, so two quorums are seen to overlap. */
+const Quorum = v.object({ nodes: v.array(index), text: v.string(), hue });
+export type Quorum = v.InferOutput<typeof Quorum>;
+
 const direction = { from: index, to: index };
 
 export const NetworkView = v.object({
@@ -157,6 +163,10 @@ export const NetworkView = v.object({
   groups: v.array(v.object({ name: v.string(), note: v.string(), nodes: v.array(index) })),
   /** The nodes whose majority decides, and what they are called. */
   voters: v.exactOptional(v.object({ nodes: v.array(index), noun: v.string() })),
+  /** Quorums of the voters. Each has a place of its own, for which the picture keeps room while it's null. */
+  quorums: v.exactOptional(v.array(v.nullable(Quorum))),
+  /** Who can't go on without whom. */
+  waits: v.exactOptional(v.array(v.object(direction))),
   flights: v.array(Flight),
   cuts: v.array(v.object(direction)),
   /** Links with something to say, such as a changed latency or their traffic. */

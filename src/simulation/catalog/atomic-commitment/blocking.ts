@@ -1,11 +1,10 @@
 /** Close-ups of blocking: why participants in doubt can't decide, and what their locks do to other transactions. */
-import type { Remark } from '../../../shared/contract/views/cluster.ts';
 import type { Cell, Link, Reasoning, Strip } from '../../../shared/contract/views/network.ts';
 import type { Decision, TransactionId } from '../../../engine/protocols/atomic-commitment/transaction.ts';
 import type { Node } from '../../../engine/sim/node.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { remark } from '../kit/views/network.ts';
-import { doubtOf, standingOf, type Subject } from './cluster.ts';
+import { doubtOf, resourceOf, standingOf, type Subject } from './cluster.ts';
 
 const CRASH = remark('✗ crashes', 'bad');
 
@@ -15,65 +14,53 @@ const PASTS: Record<
   { readonly text: string; readonly events: Cell[]; readonly votes: Link; readonly risk: string }
 > = {
   commit: {
-    text: 'it committed, and may have told its client',
+    text: 'Perhaps it committed before it crashed',
     events: [remark('logs commit', 'good'), CRASH],
     votes: { sign: 'up', ...remark('all votes arrive', 'good') },
-    risk: 'An abort would undo that commit',
+    risk: 'Then aborting is wrong',
   },
   abort: {
-    text: 'it never committed, and will abort',
+    text: 'Or it crashed first, which means abort',
     events: [CRASH, { ...remark('no record'), isOpen: true }],
     votes: { sign: 'lost', ...remark('a vote doesn’t arrive', 'bad') },
-    risk: 'A commit would split the outcome',
+    risk: 'Then committing is wrong',
   },
 };
 
 /** What the participants see in either past. */
-const SEEN = ['vote yes', 'silence'].map((text): Cell => ({ ...remark(text, 'active'), isCurrent: true }));
+const SEEN = ['vote yes', 'silence'].map((text): Cell => ({ ...remark(text), hue: 1 }));
 
 /** Two pasts fit what the participants have seen, and call for opposite decisions. Only the coordinator's log tells. */
-export function twoPasts({ coordinator, transaction }: Subject, moment: PicturedMoment<unknown>): Reasoning {
-  const node = moment.simulator.nodes[coordinator]!;
-  const isBack = node.status !== 'crashed';
-  const real = standingOf(node, transaction).hasCommitted ? 'commit' : 'abort';
-  const lineOf = (decision: Decision, place: number): Reasoning['lines'][number] => {
-    const { text, events, votes, risk } = PASTS[decision];
-    const isVoid = isBack && decision !== real;
-    const drawn = (cell: Cell): Cell =>
-      isVoid ? { ...remark(cell.text), isOpen: true, ...(cell !== CRASH && { isVoid }) } : cell;
-    const lead: Remark = isBack
-      ? isVoid
-        ? remark('Ruled out:')
-        : remark('In fact,', 'good')
-      : remark(place === 0 ? 'Either' : 'Or', 'warning');
-    return {
-      ...lead,
-      text: `${lead.text} ${text}`,
+export const TWO_PASTS: Reasoning = {
+  title: 'Why they can’t decide',
+  lines: [
+    ...Object.values(PASTS).map(({ text, events, votes, risk }) => ({
+      ...remark(text),
       strips: [
-        { name: 'Coordinator', cells: events.map(drawn), isTimeline: true },
-        {
-          name: 'Participants',
-          isTimeline: true,
-          cells: isVoid ? SEEN.map(({ text }) => ({ ...remark(text), isOpen: true })) : SEEN,
-          // The log doesn't say what became of the votes.
-          links: [isBack ? { ...votes, ...remark('', isVoid ? 'plain' : votes.tone) } : votes, null],
-          ...(!isBack && { verdict: remark(risk, 'warning') }),
-        },
+        { name: 'Coordinator', cells: events, isTimeline: true },
+        { name: 'Participants', cells: SEEN, isTimeline: true, links: [votes, null], verdict: remark(risk, 'bad') },
       ],
-    };
-  };
-  const name = moment.nameOf(coordinator);
+    })),
+    remark('Both look the same to them, so they wait', 'active'),
+  ],
+  isLasting: true,
+};
+
+/** What a restarted coordinator makes of its log, with presumed abort. */
+export function recovery({ coordinator, transaction }: Subject, moment: PicturedMoment<unknown>): Reasoning {
+  const { hasCommitted } = standingOf(moment.simulator.nodes[coordinator]!, transaction);
   return {
-    title: isBack ? `${name} reads its log` : `What did ${name} do?`,
-    lines: [
-      ...(['commit', 'abort'] as const).map(lineOf),
-      remark(
-        isBack
-          ? `It finds ${real === 'commit' ? 'a' : 'no'} commit record, and answers “${real}”`
-          : 'All participants see the same in both. Even together, they can’t decide',
-        'active',
-      ),
-    ],
+    title: `${moment.nameOf(coordinator)} is back`,
+    lines: hasCommitted
+      ? [
+          remark(`Its log has the commit of ${transaction}`, 'good'),
+          remark('It tells the participants again', 'active'),
+        ]
+      : [
+          remark(`It has no record of ${transaction}, so it waits to be asked`),
+          remark('No record means that it never committed', 'good'),
+          remark('It answers abort, which frees the locks', 'active'),
+        ],
     isLasting: true,
   };
 }
@@ -88,8 +75,8 @@ export function lockedOut(
   const hasRefused = (node: Node<unknown>): boolean =>
     doubtOf(node) === holder && standingOf(node, transaction).hasAborted;
   const held: Strip = {
-    name: holder,
-    cells: nodes.map((node) => (doubtOf(node) === holder ? { ...remark('held', 'warning'), isLock: true } : null)),
+    name: 'Lock',
+    cells: nodes.map((node) => (doubtOf(node) === holder ? { ...remark(holder, 'warning'), isLock: true } : null)),
   };
   const asking: Strip = {
     name: transaction,
@@ -100,13 +87,13 @@ export function lockedOut(
   };
   return {
     title: `${transaction} needs ${holder}’s locks`,
-    columns: participants.map(moment.nameOf),
+    columns: participants.map((id) => resourceOf(id, moment.nameOf) ?? moment.nameOf(id)),
     lines: [
-      { ...remark(`${holder} keeps its locks until it is decided`, 'warning'), strips: [held, asking] },
+      { ...remark(`${holder} keeps its locks until its outcome arrives`, 'warning'), strips: [held, asking] },
       ...(nodes.some(hasRefused)
         ? [
             remark(`A single no aborts ${transaction}`, 'bad'),
-            remark(`Every retry fails too, until ${holder} is decided`, 'active'),
+            remark(`Retries fail too, while ${holder} is in doubt`, 'active'),
           ]
         : []),
     ],

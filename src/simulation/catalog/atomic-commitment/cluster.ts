@@ -12,7 +12,7 @@ import type { TransactionId } from '../../../engine/protocols/atomic-commitment/
 import type { Node } from '../../../engine/sim/node.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
 import type { Envelope, EventId } from '../../../engine/sim/trace.ts';
-import type { TracedMoment } from '../kit/definition.ts';
+import type { NameOf, TracedMoment } from '../kit/definition.ts';
 import { deliveredTo, notesUntil } from '../kit/notes.ts';
 import { remark, tallyOf, type NodeLook } from '../kit/views/network.ts';
 
@@ -80,7 +80,7 @@ export function tallyOfVotes(votes: ReadonlyMap<number, boolean>, voters: number
   return {
     ...tallyOf(yes, voters, voters, `${yes} yes`),
     no,
-    ...(no > 0 && { text: `${no} voted no` }),
+    ...(no > 0 && { text: 'vetoed' }),
   };
 }
 
@@ -97,20 +97,33 @@ export function inquiriesOf(
 
 export function outcomeOf({ hasCommitted, hasAborted }: Standing): Remark | null {
   if (hasCommitted) return remark('✓ committed', 'good');
-  return hasAborted ? remark('✗ aborted') : null;
+  return hasAborted ? remark('↩ aborted') : null;
+}
+
+/** What a participant locks, if a scene has named it, as in `label p1-resource "seat 12A"`. */
+export function resourceOf(participant: NodeId, nameOf: NameOf): string | undefined {
+  const id = `${nameOf.id(participant)}-resource`;
+  return nameOf.word(id) === id ? undefined : nameOf.word(id);
 }
 
 export function describeParticipant(
   node: Node<unknown>,
   subject: Subject | undefined,
   isBlocked: (transaction: TransactionId) => boolean,
+  nameOf: NameOf,
 ): NodeLook {
   const doubt = doubtOf(node);
-  if (doubt === undefined)
-    return { caption: outcomeOf(standingOf(node, subject?.transaction)), fields: [{ label: 'locks', cell: null }] };
+  const label = resourceOf(node.id, nameOf) ?? 'data';
+  if (doubt === undefined) {
+    const standing = standingOf(node, subject?.transaction);
+    return {
+      caption: outcomeOf(standing),
+      fields: [{ label, cell: standing.hasPrepared ? remark('unlocked', 'good') : null, blank: 'no lock' }],
+    };
+  }
   return {
-    caption: isBlocked(doubt) ? remark(`yes to ${doubt}, blocked`, 'warning') : remark('in doubt'),
-    fields: [{ label: 'locks', cell: { ...remark(`for ${doubt}`, 'warning'), isLock: true } }],
+    caption: isBlocked(doubt) ? remark('blocked', 'warning') : remark('in doubt'),
+    fields: [{ label, cell: { ...remark(doubt, 'warning'), isLock: true } }],
   };
 }
 
@@ -125,9 +138,14 @@ export function recordCells(standing: Standing): (Cell | null)[] {
   return [standing.hasPrepared ? { ...remark('prepared'), hue: 1 } : null, decisionCell(standing) ?? unknown];
 }
 
-export function recordTable(subject: Subject | undefined, columns: readonly string[], rows: TableRow[]): NetworkTable {
+export function recordTable(
+  name: string,
+  subject: Subject | undefined,
+  columns: readonly string[],
+  rows: TableRow[],
+): NetworkTable {
   return {
-    title: subject ? `Log records of ${subject.transaction}` : 'Log records',
+    title: subject ? `${name} of ${subject.transaction}` : name,
     columns: [...columns],
     isLog: false,
     rows,

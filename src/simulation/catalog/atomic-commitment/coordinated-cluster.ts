@@ -11,7 +11,7 @@ import type { Envelope } from '../../../engine/sim/trace.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { arrivalAt, notesOfStep, notesUntil } from '../kit/notes.ts';
 import { networkView, phases, remark, type NetworkOptions, type NodeLook } from '../kit/views/network.ts';
-import { lockedOut, twoPasts } from './blocking.ts';
+import { lockedOut, TWO_PASTS } from './blocking.ts';
 import {
   decisionCell,
   describeParticipant,
@@ -32,8 +32,8 @@ type CommitMessage = TwoPhaseMessage | ThreePhaseMessage;
 
 interface CoordinatedOptions<Message> extends Pick<NetworkOptions<Message>, 'words'> {
   readonly coordinators: number;
-  /** Set if the logs have a record between the vote and the decision. */
-  readonly hasPrecommit?: true;
+  /** Set if there is a phase between the vote and the decision. Participants don't log it. */
+  precommitAt?(participant: Node<Message>, subject: Subject): Cell | null;
   /** Whether a coordinator that restarts without a commit record answers abort. */
   readonly presumesAbort?: boolean;
   /** The participant that has taken the coordinator's place, if one has. */
@@ -42,20 +42,19 @@ interface CoordinatedOptions<Message> extends Pick<NetworkOptions<Message>, 'wor
   recoveryOf?(subject: Subject): Reasoning | undefined;
   /** What a participant knows besides its locks. */
   fieldsOf?(participant: Node<Message>, subject: Subject | undefined): NonNullable<NodeLook['fields']>;
-  /** The earlier messages that the step rests on. */
-  recalledOf?(subject: Subject): NetworkOptions<Message>['recalled'];
   isBlocked(participant: Node<Message>, transaction: TransactionId): boolean;
 }
 
-const VOTING = 'Voting: a participant that votes yes logs “prepared”, and locks';
-const PRECOMMIT = 'Precommit: all learn that every vote was yes';
-const DECISION = 'Decision: each participant that hears it unlocks';
+const VOTING = 'Prepare: each locks, and votes';
+const PRECOMMIT = 'Precommit: each learns that all voted yes';
+const DECISION = 'Commit or abort: each unlocks';
 
 export function coordinatedCluster<Message extends CommitMessage>(
   moment: PicturedMoment<Message>,
   options: CoordinatedOptions<Message>,
 ): NetworkView {
-  const { words, coordinators, hasPrecommit } = options;
+  const { words, coordinators, precommitAt } = options;
+  const hasPrecommit = precommitAt !== undefined;
   const { nodes } = moment.simulator;
   const tiers = [nodes.slice(0, coordinators), nodes.slice(coordinators)] as const;
   const subject = subjectOf(moment, tiers[1].map(doubtOf).find(Boolean) ?? latestNews(moment));
@@ -68,8 +67,10 @@ export function coordinatedCluster<Message extends CommitMessage>(
     return {
       name: moment.nameOf(node.id),
       node: node.id,
-      ...(isAwaited && node.status === 'crashed' && { verdict: remark('The participants can’t read this row', 'bad') }),
-      cells: hasPrecommit ? cells.toSpliced(1, 0, precommitCell(node, subject)) : cells,
+      ...(isAwaited && node.status === 'crashed' && { verdict: remark('The participants can’t see this row', 'bad') }),
+      cells: hasPrecommit
+        ? cells.toSpliced(1, 0, precommitCell(node, subject) ?? (subject ? precommitAt(node, subject) : null))
+        : cells,
     };
   };
   // Without a precommit in their logs, nothing tells the participants how far the coordinator got.
@@ -85,24 +86,37 @@ export function coordinatedCluster<Message extends CommitMessage>(
     ) > 0;
   const successor = subject && options.successorOf?.(subject);
   const lockOut = ofLockedOut(moment);
+  // An abort is no failure, unless another node has committed.
+  const hasCommit = nodes.some((node) => standingOf(node, subject?.transaction).hasCommitted);
   const describeMember = (node: Node<Message>): NodeLook => {
-    const look = describeParticipant(node, subject, (transaction) => options.isBlocked(node, transaction));
+    const look = describeParticipant(
+      node,
+      subject,
+      (transaction) => options.isBlocked(node, transaction),
+      moment.nameOf,
+    );
     return {
       ...look,
       fields: [...(options.fieldsOf?.(node, subject) ?? []), ...(look.fields ?? [])],
-      ...(node.id === successor && { detail: '★ leads', rank: 'leader', hue: 2 }),
+      ...(hasCommit &&
+        look.caption &&
+        standingOf(node, subject?.transaction).hasAborted && { caption: { ...look.caption, tone: 'bad' } }),
+      ...(node.id === successor && { detail: '★ took over' }),
     };
   };
   // A successor moves up beside the coordinator, so that its messages take the same way down.
   const isAbove = ({ id }: Node<Message>): boolean => id < coordinators || (id === successor && tiers[1].length > 1);
   return networkView<Message>(moment, {
     words,
-    recalled: decidingNo(moment) ?? (subject && options.recalledOf?.(subject)),
+    recalled: decidingNo(moment),
     isObsolete({ to, message }) {
       if (message.type === 'vote') return hasAborted(to, message.transaction, moment);
       // While another transaction is the news, the blocked one's inquiries only repeat themselves.
       if (message.type === 'inquiry') return lockOut !== undefined;
-      return message.type === 'decision' && to < coordinators && nodes[to]!.status === 'crashed';
+      if (message.type !== 'decision') return false;
+      return to < coordinators
+        ? nodes[to]!.status === 'crashed'
+        : message.decision === 'abort' && standingOf(nodes[to]!, message.transaction).hasAborted;
     },
     labelOf: (message) => labelOf(message, coordinators > 1),
     hueOf: ({ type }) => (type === 'precommit' || type === 'state' ? 2 : undefined),
@@ -117,7 +131,15 @@ export function coordinatedCluster<Message extends CommitMessage>(
           )
         : describeMember(node),
     tiers: [nodes.filter(isAbove), nodes.filter((node) => !isAbove(node))].map((tier) => tier.map(({ id }) => id)),
+    waits: tiers[1].flatMap((node) => {
+      const doubt = node.status === 'up' && doubtOf(node);
+      // Another transaction's messages would cross these arrows.
+      return doubt && !lockOut && options.isBlocked(node, doubt)
+        ? { from: node.id, to: subjectOf(moment, doubt)!.coordinator }
+        : [];
+    }),
     table: recordTable(
+      hasPrecommit ? 'Progress' : 'Log records',
       subject,
       hasPrecommit ? ['Vote', 'Precommit', 'Decision'] : ['Vote', 'Decision'],
       nodes.filter(({ id }) => id >= coordinators || id === (subject?.coordinator ?? id)).map(rowOf),
@@ -125,7 +147,7 @@ export function coordinatedCluster<Message extends CommitMessage>(
     reasoning:
       lockOut ??
       (isOrphaned
-        ? twoPasts(subject, moment)
+        ? TWO_PASTS
         : subject && (options.recoveryOf?.(subject) ?? progressOf(subject, hasPrecommit, moment))),
   });
 }
@@ -145,7 +167,9 @@ function latestNews(moment: PicturedMoment<unknown>): TransactionId | undefined 
 
 /** For as long as the news is of a transaction that another one's locks keep out. */
 function ofLockedOut(moment: PicturedMoment<CommitMessage>): Reasoning | undefined {
-  const news = notesUntil<CommitNote>(moment).findLast(({ note }) => note.transaction !== undefined)?.note.transaction;
+  const news = notesUntil<CommitNote>(moment).findLast(
+    ({ note }) => note.transaction !== undefined || note.note === 'recovered',
+  )?.note.transaction;
   const later = news === undefined ? undefined : subjectOf(moment, news);
   const holder = later?.participants
     .map((id) => doubtOf(moment.simulator.nodes[id]!))
@@ -155,7 +179,7 @@ function ofLockedOut(moment: PicturedMoment<CommitMessage>): Reasoning | undefin
     : lockedOut(holder, later!, moment);
 }
 
-function progressOf(subject: Subject, hasPrecommit: true | undefined, moment: PicturedMoment<unknown>): Reasoning {
+function progressOf(subject: Subject, hasPrecommit: boolean, moment: PicturedMoment<unknown>): Reasoning {
   const { nodes } = moment.simulator;
   const { transaction, coordinator } = subject;
   const decided = nodes.filter((node) => decisionCell(standingOf(node, transaction)) !== null);
@@ -165,7 +189,7 @@ function progressOf(subject: Subject, hasPrecommit: true | undefined, moment: Pi
   // A transaction that aborts while it votes never has a precommit phase.
   const passed = decided.length > 0 && !isPrecommitting ? [VOTING, DECISION] : texts;
   const isDecided = decided.some(({ id }) => id === coordinator);
-  const finished = isOver ? passed.length : isDecided ? passed.length - 1 : Number(isPrecommitting ?? false);
+  const finished = isOver ? passed.length : isDecided ? passed.length - 1 : Number(isPrecommitting);
   return { title: `The phases of ${transaction}`, lines: phases(passed, finished), isLasting: true };
 }
 
@@ -181,18 +205,22 @@ function describeCoordinator(
     const vote = message as VotingMessage;
     return vote.type === 'vote' && vote.transaction === transaction ? [[from, vote.yes] as const] : [];
   });
-  // With presumed abort, the log has no record of that decision, and a restart without a commit record makes it.
-  const isAborted = (presumesAbort && !votes) || hasAborted(node.id, transaction, moment);
+  // With presumed abort, the log has no record of that decision.
+  const isAborted = hasAborted(node.id, transaction, moment);
   // The card shows what the participants can find out, and the table what the log has.
   if (node.status === 'crashed')
     return {
       detail: transaction,
       caption: null,
-      fields: [{ label: 'its log', cell: { ...remark('out of reach'), isOpen: true } }],
+      fields: [{ label: 'decision', cell: { ...remark('out of reach'), isOpen: true } }],
     };
-  const decision =
-    decisionCell(standingOf(node, transaction)) ??
-    (isAborted ? remark(votes ? 'abort' : 'presumed abort', 'bad') : null);
+  const decision = decisionCell(standingOf(node, transaction)) ?? (isAborted ? remark('abort', 'bad') : null);
+  if (!votes && !decision && presumesAbort)
+    return {
+      detail: transaction,
+      caption: remark('presumes abort'),
+      fields: [{ label: 'decision', cell: { ...remark('no record'), isOpen: true } }],
+    };
   // The first no decides, and the coordinator counts no further.
   const end = (votes?.findIndex(([, yes]) => !yes) ?? -1) + 1 || undefined;
   return {
@@ -213,7 +241,7 @@ function precommitCell({ disk }: Node<unknown>, subject: Subject | undefined): C
   const has = [...readable(disk.log)].some(
     ({ record, transaction }) => record === 'precommit' && transaction === subject?.transaction,
   );
-  return has ? { ...remark('precommit'), hue: 2 } : null;
+  return has ? { ...remark('logged'), hue: 2 } : null;
 }
 
 /** @param isShared whether several coordinators run transactions, whose votes then have to be told apart */
@@ -231,7 +259,7 @@ function labelOf(message: CommitMessage, isShared: boolean): string {
     case 'state-request':
       return 'your state?';
     case 'inquiry':
-      return 'decision?';
+      return 'commit or abort?';
     case 'state':
       return message.state === 'uncertain' ? 'no precommit' : message.state;
   }

@@ -17,7 +17,7 @@ import {
 import type { PicturedMoment } from '../kit/definition.ts';
 import { notesUntil } from '../kit/notes.ts';
 import { networkView, remark, timerOf, type NodeLook } from '../kit/views/network.ts';
-import { failoverOf, inheritance, loggedBy, wayOfVote } from './failover.ts';
+import { failoverOf, inheritance, loggedBy, wayOfDecision } from './failover.ts';
 import { layoutOf } from './layout.ts';
 import { GROUP_WORDS } from './words.ts';
 
@@ -48,17 +48,18 @@ export function groupsCluster(moment: Moment): NetworkView {
   const noteOn = (group: number): string => {
     const standing = standingOf(group);
     if (subject && groupOf(subject.coordinator, layout) === group)
-      return `coordinator${after(outcomeOf(standing)?.text)}`;
+      return `2PC coordinator${after(outcomeOf(standing)?.text)}`;
     if (!subject?.participants.includes(group)) return '';
-    return `participant${after(isInDoubt(standing) ? 'in doubt' : outcomeOf(standing)?.text)}`;
+    return `2PC participant${after(isInDoubt(standing) ? 'in doubt' : outcomeOf(standing)?.text)}`;
   };
   const rowOf = (member: Member): TableRow => ({
     name: nameOf(member.id),
     node: member.id,
+    hue: groupOf(member.id, layout) + 1,
     cells: loggedBy(member, subject?.transaction),
   });
   const failover = subject && failoverOf(subject, moment);
-  const recalled = failover && wayOfVote(failover, subject, moment);
+  const recalled = failover && wayOfDecision(failover, subject, moment);
   const view = networkView(moment, {
     words: GROUP_WORDS,
     describeNode: (node) => {
@@ -67,16 +68,17 @@ export function groupsCluster(moment: Moment): NetworkView {
       return { ...describeMember(node, groupOf(node.id, layout), subject, moment), ...(detail && { detail }) };
     },
     recalled,
-    // Acks would only distract from the way of the vote.
+    // Acks would only distract from the way of the decision.
     labelOf: (message) => (recalled && isAck(message) ? undefined : labelOf(message)),
     isMinor: ({ type }) => type === 'AppendEntriesReply',
     isObsolete: ({ to, message }) => isRedundant(message, nodes[to]!),
     groups: groupsOf(layout).map((group) => ({
-      name: `Group ${groupName(group)}`,
+      name: `Raft group ${groupName(group)}`,
       note: noteOn(group),
       nodes: [...membersOf(group, layout)],
     })),
-    table: recordTable(subject, ['Vote', 'Decision'], nodes.map(rowOf)),
+    table: recordTable('Raft log entries', subject, ['Vote', 'Decision'], nodes.map(rowOf)),
+    legend: [{ sign: 'timer', text: 'election timer' }],
     reasoning: failover && inheritance(failover, subject, moment),
   });
   // The arrow to a group's leader stands for the copies that its followers ignore.
@@ -115,7 +117,7 @@ function describeMember(node: Member, group: number, subject: Subject | undefine
   );
   if (isNew) return { ...look, caption: remark('★ new leader'), rank: 'leader' };
   const heard = subject?.coordinator === node.id ? heardBy(moment, subject) : undefined;
-  if (!subject || !heard) return { ...look, rank: 'leader' };
+  if (!subject || !heard || loggedBy(node, subject.transaction)[1]) return { ...look, rank: 'leader' };
   const votes = heard.flatMap(({ message }) =>
     message.type === 'vote' && message.transaction === subject.transaction
       ? [[message.group, message.yes] as const]
@@ -129,7 +131,7 @@ function labelOf(message: GroupMessage): string | undefined {
   switch (message.type) {
     case 'AppendEntries': {
       const record = message.entries.map(recordIn).findLast(Boolean)?.record;
-      return record ? `copy ${record === 'prepare' ? 'vote' : record}` : undefined;
+      return record ? `replicate ${record === 'prepare' ? 'vote' : record}` : undefined;
     }
     case 'AppendEntriesReply':
       return 'ack';

@@ -1,8 +1,8 @@
-/** A close-up of a failover: a group's vote passes from its old leader to the new one, through the Raft log. */
+/** A failover: a group's vote passes from its old leader to the new one, through the Raft log. */
 import type { Cell, Reasoning } from '../../../shared/contract/views/network.ts';
 import { ledgerOf, NO_STANDING } from '../../../engine/protocols/atomic-commitment/ledger.ts';
 import type { TransactionId } from '../../../engine/protocols/atomic-commitment/transaction.ts';
-import { groupName, groupOf } from '../../../engine/protocols/commit-over-groups/layout.ts';
+import { groupOf, membersOf } from '../../../engine/protocols/commit-over-groups/layout.ts';
 import { recordIn, type GroupMessage, type GroupNote } from '../../../engine/protocols/commit-over-groups/messages.ts';
 import type { Entry } from '../../../engine/protocols/raft/messages.ts';
 import type { Node } from '../../../engine/sim/node.ts';
@@ -59,28 +59,6 @@ export function failoverOf({ transaction, began }: Subject, moment: Moment): Fai
   return wasDecided || voter === undefined || voter === leader.id ? undefined : { voter, leader };
 }
 
-/** In the steps in which the new leader takes over and decides: the way of the vote, and that of the decision. */
-export function wayOfVote(
-  { voter, leader }: Failover,
-  { transaction, coordinator, began }: Subject,
-  moment: Moment,
-): Envelope<GroupMessage>[] | undefined {
-  const { leader: elected, decided } = notesOfStep<GroupNote>(moment);
-  if (actorAt(moment)?.id !== leader.id || !(elected ?? decided)) return undefined;
-  const received = deliveredTo(moment, leader.id, began);
-  const copy = received.find(
-    ({ from, message }) =>
-      from === voter && message.type === 'AppendEntries' && message.entries.some((entry) => isVote(entry, transaction)),
-  );
-  const vote = deliveredTo(moment, coordinator, began).find(
-    ({ from, message }) => from === voter && message.type === 'vote' && message.transaction === transaction,
-  );
-  const decision = received.findLast(
-    ({ message }) => message.type === 'decision' && message.transaction === transaction,
-  );
-  return [copy, vote, decided && decision].flatMap((envelope) => envelope ?? []);
-}
-
 export function inheritance(
   { voter, leader }: Failover,
   { transaction, coordinator }: Subject,
@@ -88,63 +66,45 @@ export function inheritance(
 ): Reasoning {
   const { nameOf, simulator } = moment;
   const layout = layoutOf(moment);
-  const [group, deciding] = [groupOf(leader.id, layout), groupOf(coordinator, layout)];
-  const title = `Group ${groupName(group)}’s vote outlives its leader`;
-  const copied = remark(`Raft had copied the vote to ${nameOf(leader.id)}, the new leader`, 'good');
-  // The table stays, and shows how the decision spreads from the coordinator's group.
-  if (group === deciding)
-    return {
-      title,
-      lines: [copied, remark(`${nameOf(leader.id)} coordinates ${transaction} now`, 'active')],
-      isLasting: true,
-    };
-  const old = simulator.nodes[voter]!;
-  const isDown = old.status === 'crashed';
-  const [prepared = null, late = null] = loggedBy(old, transaction);
-  const [inherited = null, learned] = loggedBy(leader, transaction);
-  const decider = decisionsOn(transaction, moment).findLast(({ node }) => groupOf(node, layout) === deciding)?.node;
-  const decision = decider === undefined ? null : (loggedBy(simulator.nodes[decider]!, transaction)[1] ?? null);
-  const waiting: Cell = { ...remark('unknown', 'warning'), isOpen: true };
-  const outcome = remark(
-    learned ? `${transaction} is decided, despite the failover` : `${nameOf(leader.id)} waits for the decision`,
-    'active',
-  );
+  const [name, decision] = [nameOf(leader.id), loggedBy(leader, transaction)[1]];
+  const task =
+    groupOf(leader.id, layout) === groupOf(coordinator, layout)
+      ? `coordinates ${transaction}`
+      : 'waits for the decision';
   return {
-    title,
-    columns: ['Vote', 'Decision'],
+    title: 'The vote outlives its leader',
     lines: [
-      {
-        ...remark(`Leader ${nameOf(voter)} prepared, and then ${isDown ? 'crashed' : 'lost the lead'}`, 'bad'),
-        strips: [
-          {
-            name: nameOf(voter),
-            cells: [prepared, late ?? (isDown ? { ...remark('✗ crashed', 'bad'), isOpen: true } : null)],
-          },
-        ],
-      },
-      {
-        ...copied,
-        strips: [
-          {
-            name: nameOf(leader.id),
-            hue: group + 1,
-            cells: [inherited, learned ?? waiting],
-            links: [{ sign: 'down', ...remark('replicated', 'good') }, null],
-          },
-        ],
-      },
-      {
-        ...outcome,
-        strips: [
-          {
-            name: 'Coordinator',
-            hue: deciding + 1,
-            cells: [null, decision ?? { ...remark('none yet'), isOpen: true }],
-            links: [null, learned ? { sign: 'up', ...remark(`tells ${nameOf(leader.id)}`, 'active') } : null],
-          },
-        ],
-      },
+      remark(
+        `${nameOf(voter)} prepared, and then ${simulator.nodes[voter]!.status === 'crashed' ? 'crashed' : 'lost the lead'}`,
+        'bad',
+      ),
+      remark(`Raft had replicated that record to ${name}`, 'good'),
+      remark(`${name} leads now, and ${decision ? `logs the ${decision.text}` : task}`, 'active'),
     ],
     isLasting: true,
   };
+}
+
+/** In the step in which the new leader decides: the decision's way from the coordinator's group into its own. */
+export function wayOfDecision(
+  { leader }: Failover,
+  { transaction, began }: Subject,
+  moment: Moment,
+): Envelope<GroupMessage>[] | undefined {
+  if (actorAt(moment)?.id !== leader.id || !notesOfStep<GroupNote>(moment).decided) return undefined;
+  const told = deliveredTo(moment, leader.id, began).findLast(
+    ({ message }) => message.type === 'decision' && message.transaction === transaction,
+  );
+  if (!told) return undefined;
+  const layout = layoutOf(moment);
+  const copies = membersOf(groupOf(leader.id, layout), layout).flatMap(
+    (member) =>
+      deliveredTo(moment, member, told.id).find(
+        ({ from, message }) =>
+          from === leader.id &&
+          message.type === 'AppendEntries' &&
+          message.entries.some((entry) => recordIn(entry)?.transaction === transaction && !isVote(entry, transaction)),
+      ) ?? [],
+  );
+  return [told, ...copies];
 }

@@ -28,7 +28,7 @@ export function isRoutineLoss<Message>(rules: RoutineRules<Message>, trace: Trac
 
 /** Whether a step changes anything that a learner should be told. */
 export function matters(rules: RoutineRules, trace: TraceView, step: number): boolean {
-  if (isJoiningIn(trace, step)) return false;
+  if (isJoiningIn(trace, step) || isRepeatedAnswer(rules, trace, step)) return false;
   return trace.eventsOf(step).some((event, position) => {
     switch (event.kind) {
       case 'note':
@@ -36,7 +36,9 @@ export function matters(rules: RoutineRules, trace: TraceView, step: number): bo
       case 'deliver':
         return isRoutineMessage(rules, trace, event.payload as Envelope)
           ? isLastOfCrashed(trace, event.payload as Envelope, step)
-          : !isLate(rules, trace, event) && !isEcho(trace, step);
+          : !isLate(rules, trace, event.payload as Envelope, step) &&
+              !isAnsweredInVain(rules, trace, step) &&
+              !isEcho(trace, step);
       case 'lose':
       case 'blocked':
       case 'refused':
@@ -103,11 +105,28 @@ function isLastOfCrashed(trace: TraceView, { id, from, arrivesAt }: Envelope, st
   );
 }
 
-function isLate({ isSettledBy }: RoutineRules, trace: TraceView, { id, payload }: TraceEvent): boolean {
+/** Whether a message's receiver had moved on before a step. */
+function isLate({ isSettledBy }: RoutineRules, trace: TraceView, { to, message }: Envelope, step: number): boolean {
   if (!isSettledBy) return false;
-  const { to, message } = payload as Envelope;
-  const notes = trace.notesUntil(trace.stepOf(id) - 1).slice(-MAX_NOTES_BACK);
+  const notes = trace.notesUntil(step - 1).slice(-MAX_NOTES_BACK);
   return notes.some(({ node, note }) => node === to && isSettledBy(note, message));
+}
+
+/** Whether a step's answers are no news to their receivers, as a rejection isn't to a leader that has stepped down. */
+function isAnsweredInVain(rules: RoutineRules, trace: TraceView, step: number): boolean {
+  const sends = trace.eventsOf(step).filter(({ kind }) => kind === 'send');
+  return sends.length > 0 && sends.every(({ payload }) => isLate(rules, trace, payload as Envelope, step));
+}
+
+/** Whether a node only notes again what has settled a message, as when a second participant gets the same answer. */
+function isRepeatedAnswer(rules: RoutineRules, trace: TraceView, step: number): boolean {
+  const [first, ...rest] = trace.eventsOf(step);
+  const notes = rest.filter(({ kind }) => kind === 'note');
+  if (first?.kind !== 'deliver' || notes.length === 0) return false;
+  const envelope = first.payload as Envelope;
+  return (
+    isLate(rules, trace, envelope, step) && notes.every(({ payload }) => rules.isSettledBy!(payload, envelope.message))
+  );
 }
 
 /** The event that began the step in which a message was sent. */

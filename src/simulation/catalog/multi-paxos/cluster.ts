@@ -1,10 +1,9 @@
 /** Shows the servers in a ring beside their slots, which are chosen in any order and executed in order. */
-import type { Cell, NetworkTable, NetworkView, TableRow } from '../../../shared/contract/views/network.ts';
+import type { NetworkTable, NetworkView, TableRow } from '../../../shared/contract/views/network.ts';
 import type { SlotLog } from '../../../engine/protocols/multi-paxos/log.ts';
-import type { MultiPaxosMessage, MultiPaxosNote, Slot } from '../../../engine/protocols/multi-paxos/messages.ts';
+import type { MultiPaxosMessage, MultiPaxosNote } from '../../../engine/protocols/multi-paxos/messages.ts';
 import { MultiPaxosServer } from '../../../engine/protocols/multi-paxos/server.ts';
 import type { Node } from '../../../engine/sim/node.ts';
-import { fitsDisc } from '../../../shared/util/fits-disc.ts';
 import type { NameOf, PicturedMoment } from '../kit/definition.ts';
 import { counted } from '../kit/format.ts';
 import { actorAt, notesOfStep, notesUntil } from '../kit/notes.ts';
@@ -13,44 +12,27 @@ import { abbreviateValue } from './format.ts';
 import { multiPaxosReasoning, slotsOfStep } from './reasoning.ts';
 import { callsIn, captionOf, type Call } from './requests.ts';
 import { logOf, slotCell } from './slots.ts';
-import { wayOfValue } from './takeover.ts';
 import { MULTI_PAXOS_WORDS } from './words.ts';
 
 type Moment = PicturedMoment<MultiPaxosMessage>;
 type Server = Node<MultiPaxosMessage>;
-
-/** A ring of more cards has no room for their logs. */
-const MAX_WITH_LOGS = 3;
 
 export function multiPaxosCluster(moment: Moment): NetworkView {
   const { nameOf } = moment;
   const servers = moment.simulator.nodes.filter(({ kind }) => kind === 'server');
   const notes = notesUntil<MultiPaxosNote>(moment);
   const calls = callsIn(notes);
-  const takeover = notes.findLast(({ note }) => note.note === 'took-over')?.note;
-  const isAdopted = ({ ballot, slot }: { readonly ballot: number; readonly slot: Slot }): boolean =>
-    takeover?.note === 'took-over' && takeover.ballot === ballot && takeover.adopted.includes(slot);
   const leader = servers.find(({ life }) => life instanceof MultiPaxosServer && life.state.role === 'leader');
-  // Discs stay discs, because only they show the election timers.
-  const hasLogs = servers.length <= MAX_WITH_LOGS && !servers.every(({ id }) => fitsDisc(nameOf(id)));
   const logs = servers.map(logOf);
-  const last = Math.max(2, ...logs.map((log) => log?.last ?? 0));
-  const latestSlotsOf = ({ id }: Server): NonNullable<NodeLook['fields']> =>
-    [last - 1, last].map((slot) => ({ label: `slot ${slot}`, cell: withoutBallot(slotCell(logs[id], slot, nameOf)) }));
   return networkView(moment, {
     words: MULTI_PAXOS_WORDS,
     describeNode: (node) =>
       node.kind === 'client'
         ? { ...describeClient(node, calls, nameOf), server: leader?.id ?? 0 }
-        : { ...describeServer(node, servers.length), ...(hasLogs && { fields: latestSlotsOf(node) }) },
-    labelOf: (message) =>
-      message.type === 'Accept' && isAdopted(message)
-        ? `re-propose ${abbreviateValue(message.value, nameOf)}`
-        : labelOf(message, nameOf),
+        : describeServer(node, servers.length),
+    labelOf: (message) => labelOf(message, nameOf),
     hueOf: (message) => (message.type === 'Accept' || message.type === 'Promise' ? message.ballot : undefined),
-    recalled: wayOfValue(moment),
-    isObsolete: ({ to, message }) =>
-      message.type === 'Accept' && isAdopted(message) && servers[to]!.status === 'crashed',
+    isObsolete: ({ to, message }) => message.type === 'Accept' && servers[to]!.status === 'crashed',
     isMinor: ({ type }) => type === 'Accepted',
     voters: { nodes: servers.map(({ id }) => id), noun: 'servers' },
     table: slotTable(servers, logs, moment),
@@ -59,16 +41,9 @@ export function multiPaxosCluster(moment: Moment): NetworkView {
       { sign: 'tag', tag: '✓', text: 'chosen' },
       { sign: 'open', text: 'accepted' },
       { sign: 'bar', text: 'executed' },
-      { sign: 'routine', text: 'heartbeat' },
+      { sign: 'routine', text: 'message' },
     ],
   });
-}
-
-/** A card is too narrow for the ballot beside a value, and its hue tells the same. */
-function withoutBallot(cell: Cell | null): Cell | null {
-  if (!cell?.isOpen) return cell;
-  const { tag: _, ...rest } = cell;
-  return rest;
 }
 
 function describeServer(node: Server, servers: number): NodeLook {
@@ -76,7 +51,7 @@ function describeServer(node: Server, servers: number): NodeLook {
   if (!(life instanceof MultiPaxosServer)) return { caption: null };
   const { state, ballot, candidacy, options, quorum } = life;
   if (state.damage !== null) return { caption: remark('out of service', 'bad') };
-  const look = { detail: `#${ballot}`, hue: ballot, caption: remark(state.role) };
+  const look = { detail: `ballot ${ballot}`, hue: ballot, caption: remark(state.role) };
   if (state.role === 'leader') return { ...look, caption: remark('★ leader'), rank: 'leader' };
   const timer = timerOf(node, 'election', options.electionTimeoutMax);
   if (state.role === 'follower') return { ...look, ...timer };

@@ -39,24 +39,21 @@ export function takeoverOf({ ballot, promises, adopted, holes }: Takeover, momen
     adopted.length === 0
       ? 'The leader fills the gap with a no-op'
       : holes.length === 0
-        ? 'It may be chosen, so the leader keeps it'
+        ? 'It might be chosen already, so it stays'
         : 'The leader keeps that, and fills the gaps',
     'active',
   );
   const servers = simulator.nodes.filter(({ kind }) => kind === 'server');
   if (servers.length > MAX_SERVERS || open.length > MAX_SLOTS) return { title, lines: [found, outcome] };
   const { leadership, log } = leader.life as MultiPaxosServer;
-  const next = leadership.state.horizon + 1;
-  const columns = open.length < MAX_SLOTS ? [...open, next] : open;
   const stripOf = ({ id }: Server, entries: readonly Entry[]): Strip => ({
     name: nameOf(id),
-    cells: columns.map((slot) => {
+    cells: open.map((slot) => {
       const entry = entries.findLast((each) => each.slot === slot);
-      return entry ? entryCell(entry, nameOf) : null;
+      return entry ? entryCell(entry, nameOf) : remark('nothing');
     }),
   });
-  const proposalIn = (slot: number): [Link | null, Cell] => {
-    if (slot === next) return [null, { ...remark('free'), isOpen: true }];
+  const proposalIn = (slot: number): [Link, Cell] => {
     // An adopted value moves into the log once the leader has proposed it.
     const value = adopted.includes(slot) ? (leadership.state.adopted.get(slot) ?? log.at(slot)?.value) : undefined;
     return [
@@ -64,12 +61,12 @@ export function takeoverOf({ ballot, promises, adopted, holes }: Takeover, momen
       { ...remark(value ? abbreviateValue(value, nameOf) : 'no-op'), tag: `#${ballot}`, hue: ballot, isCurrent: true },
     ];
   };
-  const proposals = columns.map(proposalIn);
+  const proposals = open.map(proposalIn);
   const reports = reportsTo(leader, ballot, promises.length - 1, moment);
   const silent = servers.filter(({ id }) => !promises.includes(id));
   const unseen = {
     ...remark(
-      `The leader can’t see the log of ${listed(
+      `${nameOf(leader.id)} can’t see the log of ${listed(
         silent.map(({ id }) => nameOf(id)),
         'or',
       )}`,
@@ -79,7 +76,7 @@ export function takeoverOf({ ballot, promises, adopted, holes }: Takeover, momen
   };
   return {
     title,
-    columns: columns.map((slot) => `slot ${slot}`),
+    columns: open.map((slot) => `slot ${slot}`),
     lines: [
       ...(silent.length > 0 ? [unseen] : []),
       { ...found, strips: promises.map((id) => stripOf(servers[id]!, reports.get(id) ?? [])) },
@@ -87,7 +84,7 @@ export function takeoverOf({ ballot, promises, adopted, holes }: Takeover, momen
         ...outcome,
         strips: [
           {
-            name: nameOf(leader.id),
+            name: `${nameOf(leader.id)} now`,
             hue: ballot,
             cells: proposals.map(([, cell]) => cell),
             links: proposals.map(([link]) => link),
@@ -117,21 +114,6 @@ function promisesTo(leader: number, ballot: number, others: number, moment: Mome
     seen.add(from);
     return { ...envelope, message };
   });
-}
-
-/** In the step of a takeover: the promises, and the old leader's request that left an adopted value with their sender. */
-export function wayOfValue(moment: Moment): Envelope<MultiPaxosMessage>[] | undefined {
-  const takeover = notesOfStep<MultiPaxosNote>(moment)['took-over'];
-  if (!takeover) return undefined;
-  const { ballot, promises, adopted } = takeover;
-  const leader = actorAt(moment)!.id;
-  const received = promisesTo(leader, ballot, promises.length - 1, moment);
-  const holder = received.find(({ message }) => message.entries.some(({ slot }) => slot === adopted[0]))?.from;
-  const origin = latestDeliveries(moment, adopted.length > 0 ? 1 : 0, (envelope) => {
-    const { to, message } = envelope;
-    return to === (holder ?? leader) && message.type === 'Accept' && message.slot === adopted[0] ? envelope : undefined;
-  });
-  return [...origin, ...received];
 }
 
 function slots(numbers: readonly number[]): string {

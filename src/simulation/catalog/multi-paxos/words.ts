@@ -324,6 +324,7 @@ export const MULTI_PAXOS_ENTRIES: Entries<MultiPaxosMessage, MultiPaxosNote> = {
       ],
     },
   },
+  isSettledBy: (note, message) => message.type === 'Accepted' && note.note === 'chosen' && note.slot === message.slot,
   milestones: {
     campaign: (_, node) => ({ text: `${node} times out`, tone: 'warning' }),
     'took-over': (_, node) => ({ text: `${node} takes over`, tone: 'good' }),

@@ -17,9 +17,9 @@ import {
 import type { PicturedMoment } from '../kit/definition.ts';
 import { counted } from '../kit/format.ts';
 import { notesUntil, type Noted } from '../kit/notes.ts';
-import { networkView, remark, tallyOf, type NodeLook } from '../kit/views/network.ts';
+import { networkView, phases, remark, tallyOf, type NodeLook } from '../kit/views/network.ts';
 import { paxosCommitParameters } from './parameters.ts';
-import { MAX_ACCEPTORS, readBy, takeoverOf, voteAt, voteCell, votesTo } from './takeover.ts';
+import { readBy, voteAt, voteCell } from './votes.ts';
 import { PAXOS_COMMIT_WORDS } from './words.ts';
 
 type Moment = PicturedMoment<PaxosCommitMessage>;
@@ -52,15 +52,10 @@ export function paxosCommitCluster(moment: Moment): NetworkView {
     if (!subject || id !== leader)
       return { ...(id === subject?.coordinator && { detail: 'old leader' }), caption: remark('acceptor'), fields };
     const look = { rank: 'leader', hue: 1, fields } as const;
-    if (isNew) {
-      const text = read.length >= majority(count) ? 'majority read' : `${read.length} read`;
-      return {
-        ...look,
-        detail: '★ new leader',
-        caption: null,
-        tally: tallyOf(read.length, count, majority(count), text),
-      };
-    }
+    if (isNew)
+      return read.length >= majority(count)
+        ? { ...look, caption: remark(decision ? `★ new leader: ${decision}` : '★ new leader') }
+        : { ...look, caption: null, tally: tallyOf(read.length, count, majority(count), `${read.length} read`) };
     const votes = decision ? undefined : chosenVotes(moment, subject, majority(count));
     return {
       ...look,
@@ -69,71 +64,73 @@ export function paxosCommitCluster(moment: Moment): NetworkView {
       ...(votes && { tally: tallyOfVotes(votes, subject.participants.length) }),
     };
   };
-  const rowOf = ({ id }: Node<PaxosCommitMessage>): TableRow => ({
-    name: nameOf(id),
-    node: id,
-    cells: managers.map((manager) => voteCell(voteAt(id, manager.id, notes))),
-  });
-  const isTakenOver = isNew && count <= MAX_ACCEPTORS;
+  const rowOf = ({ id }: Node<PaxosCommitMessage>): TableRow => {
+    const votes = servers.map((server) => voteAt(server.id, id, notes));
+    const yes = votes.filter((vote) => vote === 'prepared').length;
+    return {
+      name: nameOf(id),
+      node: id,
+      cells: votes.map(voteCell),
+      ...(yes >= majority(count) && { verdict: remark(`✓ ${nameOf(id)}: yes on ${yes} of ${count}`, 'good') }),
+    };
+  };
+  const canDecide = (manager: NodeId): boolean =>
+    servers.filter(({ id, status }) => status === 'up' && !simulator.network.isBlocked(id, manager)).length >=
+    majority(count);
+  const holders = servers.flatMap(({ id }) =>
+    subject?.participants.every((manager) => voteAt(id, manager, notes) === 'prepared') ? id : [],
+  );
   return networkView(moment, {
     words: PAXOS_COMMIT_WORDS,
     labelOf,
     hueOf: ({ type }) => (type === 'phase-2a' ? 1 : undefined),
-    recalled: subject && isNew ? votesTo(leader, subject, moment) : undefined,
+    isObsolete: ({ to, message }) =>
+      to < count && (message.type === 'decision' || (isNew && servers[to]!.status === 'crashed')),
     describeNode: (node) =>
       node.id < count
         ? describeServer(node)
-        : describeParticipant(node, subject, (transaction) => inquiriesOf(moment, [node.id], transaction) > 1),
+        : describeParticipant(
+            node,
+            subject,
+            (transaction) => !canDecide(node.id) && inquiriesOf(moment, [node.id], transaction) > 1,
+            nameOf,
+          ),
     tiers: [servers, managers].map((tier) => tier.map(({ id }) => id)),
     voters: { nodes: servers.map(({ id }) => id), noun: 'acceptors' },
+    quorums: [holders.length >= majority(count) ? { nodes: holders, text: '✓ A majority stores every vote' } : null],
     table: {
-      title: 'Votes that each acceptor holds',
-      columns: managers.map(({ id }) => nameOf(id)),
+      title: 'A Paxos instance for each vote',
+      columns: servers.map(({ id }) => nameOf(id)),
       isLog: false,
-      rows: servers.map(rowOf),
+      rows: managers.map(rowOf),
     },
     reasoning:
-      subject &&
-      (isTakenOver ? takeoverOf(subject, leader, servers, notes, moment) : reasoningOf(subject, leader, notes, moment)),
+      subject && reasoningOf(subject, isNew ? leader : undefined, holders.length >= majority(count), notes, moment),
   });
 }
 
-/** Whether a majority holds each vote, which is all that a new leader needs. */
+/** @param isStored whether a majority holds a yes from every participant */
 function reasoningOf(
-  { transaction, coordinator, participants }: Subject,
-  leader: NodeId | undefined,
+  { transaction, coordinator }: Subject,
+  successor: NodeId | undefined,
+  isStored: boolean,
   notes: readonly Noted<PaxosCommitNote>[],
-  { nameOf, values }: Moment,
+  { nameOf }: Moment,
 ): Reasoning {
-  const { servers } = paxosCommitParameters(values);
-  const holders = (manager: NodeId): number =>
-    new Set(
-      notes.flatMap(({ node, note }) =>
-        note.note === 'accepted' &&
-        note.proposals.some(({ instance, value }) => instance === manager && value === 'prepared')
-          ? node
-          : [],
-      ),
-    ).size;
-  const decision = notes.flatMap(({ note }) => (note.note === 'chosen' ? note.decision : []))[0];
+  const [decision] = notes.flatMap(({ note }) => (note.note === 'chosen' ? note.decision : []));
+  const outcome =
+    decision && (decision === 'commit' ? 'All voted yes, so it commits' : 'A yes is missing, so it aborts');
+  const texts = [
+    'Votes go to every acceptor',
+    `${successor === undefined ? 'The leader hears' : 'The new leader reads'} them from a majority`,
+    ...(outcome ? [outcome] : []),
+  ];
   return {
     title:
-      leader === undefined || leader === coordinator
+      successor === undefined
         ? `The votes on ${transaction} are replicated`
-        : `${nameOf(leader)} takes over from ${nameOf(coordinator)}`,
-    lines: [
-      ...participants.slice(0, 3).map((manager) => {
-        const count = holders(manager);
-        return remark(
-          `${nameOf(manager)}: “prepared” on ${count} of ${servers} acceptors`,
-          count >= majority(servers) ? 'good' : 'plain',
-        );
-      }),
-      remark(
-        decision ? `Any leader would decide the same: ${decision}` : 'A vote counts once a majority holds it',
-        'active',
-      ),
-    ],
+        : `${nameOf(successor)} takes over from ${nameOf(coordinator)}`,
+    lines: phases(texts, decision ? 2 : Number(isStored || successor !== undefined)),
     isLasting: true,
   };
 }
@@ -161,7 +158,7 @@ function labelOf(message: PaxosCommitMessage): string {
     case 'phase-1b':
       return message.accepted.length > 0 ? `reports ${counted(message.accepted.length, 'vote')}` : 'promise';
     case 'phase-2a':
-      return message.ballot === 0 ? message.proposals[0]!.value : `accept #${message.ballot}`;
+      return message.ballot === 0 ? `vote ${voteCell(message.proposals[0]!.value)!.text}` : `accept #${message.ballot}`;
     case 'phase-2b':
       return 'accepted';
     case 'decision':

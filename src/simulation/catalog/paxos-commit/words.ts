@@ -183,7 +183,7 @@ export const PAXOS_COMMIT_WORDS = wordsFrom<PaxosCommitMessage, PaxosCommitNote>
       happens: ({ transaction, ballot, decision }, node) => [
         `${node} knows that ${transaction} ${decision}s`,
         decision === 'commit'
-          ? `In every instance, a majority has accepted "prepared", in ballot ${ballot} or earlier. That is the decision. It is on the acceptors' disks, and ${node} only announces it.`
+          ? `A majority has stored every participant's yes, by ballot ${ballot}. That is the decision, and ${node} only announces it.`
           : `One instance has chosen "aborted", and one is enough. The decision is on the acceptors' disks, and ${node} only announces it.`,
       ],
     },

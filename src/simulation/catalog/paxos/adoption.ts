@@ -1,6 +1,6 @@
 /** Close-ups of how a value passes from an earlier ballot to a later one, through the acceptors that are in both. */
 import type { Remark } from '../../../shared/contract/views/cluster.ts';
-import type { Cell, Link, Reasoning, Strip } from '../../../shared/contract/views/network.ts';
+import type { Cell, Reasoning, Strip } from '../../../shared/contract/views/network.ts';
 import { majority, type Proposal } from '../../../engine/protocols/paxos/ballots.ts';
 import type { PaxosMessage } from '../../../engine/protocols/paxos/messages.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
@@ -36,8 +36,11 @@ export function adoption(of: Adoption): Reasoning {
   if (value === undefined)
     return {
       title: `${proposer} hears of ${source.value}`,
-      columns,
-      lines: [...overlapOf(seen, of), remark(`${proposer} waits for a majority of promises`, 'active')],
+      lines: [
+        remark(`A promise reports ${named(source)}`, 'warning'),
+        remark('Another may report a higher ballot'),
+        remark(`${proposer} waits for a majority of promises`, 'active'),
+      ],
     };
   const own = wish === value ? undefined : wish;
   const rival = reports.find(({ accepted }) => accepted && accepted.value !== value)?.accepted;
@@ -47,11 +50,11 @@ export function adoption(of: Adoption): Reasoning {
     columns,
     lines: [
       {
-        ...remark(`${rival ? 'The highest ballot reported is' : 'The promises report'} ${named(source)}`, 'good'),
+        ...remark(`${rival ? 'The highest ballot reported is' : 'A promise reports'} ${named(source)}`, 'good'),
         strips: [seen],
       },
       ...reasons,
-      remark(`As ${value} may be chosen, ${proposer} ${own ? `drops ${own}` : 'proposes it'}`, 'active'),
+      remark(`Only ${value} is safe, so ${proposer} ${own ? `drops ${own}` : 'proposes it'}`, 'active'),
     ],
   };
 }
@@ -66,27 +69,6 @@ function cellOf(accepted: Proposal | null | undefined, { moment }: Adoption): Ce
   return accepted ? { ...remark(named(accepted)), hue: hueOfValue(accepted.value, moment) } : remark('nothing');
 }
 
-function overlapOf(seen: Strip, of: Adoption): Line[] {
-  const { source, acceptors, moment } = of;
-  const earlier = ballotOf(source.ballot, moment);
-  const cells = acceptors.map((acceptor) => (earlier.has('accepted', acceptor) ? cellOf(source, of) : null));
-  const isChosen = cells.filter(Boolean).length >= majority(acceptors.length);
-  const link: Link = { sign: 'down', ...remark(isChosen ? 'in both' : 'reports', 'active') };
-  return [
-    {
-      ...remark(
-        `What happened: a ${isChosen ? 'majority' : 'minority'} accepted ${source.value}`,
-        isChosen ? 'good' : 'plain',
-      ),
-      strips: [{ name: `Ballot #${source.ballot}`, cells }],
-    },
-    {
-      ...remark(isChosen ? 'Any other majority overlaps that one' : 'A promise reports it', 'warning'),
-      strips: [{ ...seen, links: seen.cells.map((cell) => (cell?.isCurrent ? link : null)) }],
-    },
-  ];
-}
-
 /** What the silent acceptors may hold, if that decides whether the value is chosen. */
 function casesOf(proposer: string, own: string | undefined, of: Adoption): Line[] {
   const { source, acceptors } = of;
@@ -97,20 +79,20 @@ function casesOf(proposer: string, own: string | undefined, of: Adoption): Line[
   const stripOf = (name: string, guess: Cell, verdict: Remark): Strip[] => [
     {
       name,
-      cells: reported.map((each) => (each === undefined ? { ...guess, isOpen: true } : cellOf(each, of))),
+      cells: reported.map((each) => (each === undefined ? { ...guess, text: `${guess.text}?` } : cellOf(each, of))),
       verdict,
     },
   ];
   const harm = own
-    ? remark(`Then ${own} must not be chosen too`, 'bad')
+    ? remark(`Then ${own} would break agreement`, 'bad')
     : remark('Then it’s chosen, and must stay', 'good');
   return [
     {
-      ...remark(`For all ${proposer} knows, a majority has ${source.value}`, 'warning'),
+      ...remark(`Perhaps a majority has accepted ${source.value}`),
       strips: stripOf('Case 1', cellOf(source, of), harm),
     },
     {
-      ...remark('Or only a minority has it', 'warning'),
+      ...remark(`Perhaps not, and ${proposer} can’t tell`),
       strips: stripOf('Case 2', cellOf(null, of), remark(`Then proposing ${source.value} does no harm`, 'good')),
     },
   ];

@@ -8,14 +8,14 @@ import type { Node } from '../../../engine/sim/node.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
 import type { Envelope } from '../../../engine/sim/trace.ts';
 import { groupBy } from '../../../shared/util/group-by.ts';
-import { listed } from '../../../shared/util/text.ts';
-import type { NameOf, PicturedMoment } from '../kit/definition.ts';
+import type { PicturedMoment } from '../kit/definition.ts';
 import { counted } from '../kit/format.ts';
 import { arrivalAt, deliveredTo, notesUntil, type Noted } from '../kit/notes.ts';
 import { networkView, remark, tallyOf, type NodeLook } from '../kit/views/network.ts';
 import { choicesIn, type Choice } from './choices.ts';
 import { hueOfValue, named, type Refusal, type Report } from './close-ups.ts';
 import { stateOf, type NodeState } from './node-state.ts';
+import { quorumsOf } from './quorums.ts';
 import { paxosReasoning, refusalOfStep, reportsOfStep } from './reasoning.ts';
 import { PAXOS_WORDS } from './words.ts';
 
@@ -29,6 +29,8 @@ export function paxosCluster(moment: Moment): NetworkView {
   const { nodes } = moment.simulator;
   const { proposers, acceptors, learners } = ensembleOf(nodes.map(({ name }) => rolesByName(name)));
   const notes = notesUntil<PaxosNote>(moment);
+  const choices = choicesIn(notes, majority(acceptors.length));
+  const quorums = quorumsOf(choices[0], majority(acceptors.length), moment);
   const reports = reportsOfStep(moment);
   const refusal = refusalOfStep(moment);
   const isApart = proposers.every((proposer) => !acceptors.includes(proposer));
@@ -36,9 +38,13 @@ export function paxosCluster(moment: Moment): NetworkView {
     const state = stateOf(node);
     const parts = [
       proposers.includes(node.id) && describeProposer(state, node.id, notes, acceptors.length, moment),
+      isApart &&
+        quorums.every((quorum) => quorum?.nodes.includes(node.id)) && {
+          caption: remark('in both majorities', 'active'),
+        },
       state.acceptor && describeAcceptor(state.acceptor, moment),
       learners.includes(node.id) && describeLearner(state),
-    ].flatMap((part) => part || []);
+    ].flatMap((part): Partial<NodeLook> | [] => part || []);
     const fields = parts.flatMap((part) => part.fields ?? []);
     return parts.reduce<NodeLook>((look, part) => ({ ...look, ...part, fields }), { caption: null });
   };
@@ -56,12 +62,12 @@ export function paxosCluster(moment: Moment): NetworkView {
       isDoomed(message, nodes[to]!, notes),
     tiers: isApart ? [proposers, acceptors, learners].flatMap((tier) => (tier.length > 0 ? [[...tier]] : [])) : [],
     voters: { nodes: [...acceptors], noun: 'acceptors' },
-    table: ballotTable(notes, acceptors, reports, moment),
+    quorums,
+    table: ballotTable(notes, choices, acceptors, reports, moment),
     reasoning: paxosReasoning(moment, acceptors, reports),
     legend: [
       { sign: 'filled', text: 'accepted' },
       { sign: 'open', text: 'promised' },
-      { sign: 'routine', text: 'a late message' },
     ],
   });
 }
@@ -149,19 +155,19 @@ function describeLearner({ learner }: NodeState): Partial<NodeLook> {
 
 function ballotTable(
   notes: Notes,
+  choices: readonly Choice[],
   acceptors: readonly NodeId[],
   reports: readonly Report[],
   moment: Moment,
 ): NetworkTable {
   const { nameOf } = moment;
   const isCurrent = cellsOfStep(reports, moment);
-  const choices = choicesIn(notes, majority(acceptors.length));
   const byBallot = groupBy(notes, ({ note }) => ('ballot' in note ? note.ballot : undefined));
   const ballots = [...byBallot.keys()].filter((ballot) => ballot !== undefined).sort((one, other) => one - other);
   const kept = new Set([...choices.map(({ ballot }) => ballot), ...ballots.toReversed()].slice(0, MAX_BALLOTS));
   const rowOf = (ballot: number): TableRow => {
     const own = byBallot.get(ballot)!;
-    const verdict = verdictOn(ballot, choices) ?? overlapIn(ballot, own, choices, acceptors.length, nameOf);
+    const verdict = verdictOn(ballot, choices);
     const cells = acceptors.map((acceptor) => {
       const cell = cellOf(
         ballot,
@@ -170,10 +176,22 @@ function ballotTable(
       );
       return cell && isCurrent(acceptor, ballot) ? { ...cell, isCurrent: true } : cell;
     });
-    return { name: `#${ballot}`, hue: ballot, cells, ...(verdict && { verdict }) };
+    return {
+      name: `#${ballot}`,
+      hue: ballot,
+      cells: verdict ? cells.map(withoutReport) : cells,
+      ...(verdict && { verdict }),
+    };
   };
   const rows = ballots.filter((ballot) => kept.has(ballot)).map(rowOf);
   return { title: 'Ballots', columns: acceptors.map((acceptor) => nameOf(acceptor)), isLog: false, rows };
+}
+
+/** Once a ballot has chosen its value, its promises' reports no longer matter. */
+function withoutReport(cell: Cell | null): Cell | null {
+  if (!cell) return null;
+  const { footnote: _, ...rest } = cell;
+  return rest;
 }
 
 /** An acceptor's answer in this step, or the promises that a proposer reads, with the acceptances that they report. */
@@ -205,21 +223,6 @@ function verdictOn(ballot: number, choices: readonly Choice[]): Remark | undefin
   return choice === choices[0]
     ? remark(`✓ a majority accepted: ${choice.value} is chosen`, 'good')
     : remark(`✗ a second value is chosen: ${choice.value}`, 'bad');
-}
-
-/** The acceptors through which a later ballot hears of the chosen value, if some of its majority never saw that. */
-function overlapIn(
-  ballot: number,
-  own: Notes,
-  [choice]: readonly Choice[],
-  acceptors: number,
-  nameOf: NameOf,
-): Remark | undefined {
-  const promises = own.flatMap(({ node, note }) => (note.note === 'promised' ? { node, ...note } : []));
-  if (!choice || choice.ballot >= ballot || promises.length < majority(acceptors)) return undefined;
-  const shared = promises.filter(({ accepted }) => accepted?.ballot === choice.ballot).map(({ node }) => nameOf(node));
-  if (shared.length === 0 || shared.length === promises.length) return undefined;
-  return remark(`${listed(shared, 'and')} ${shared.length > 1 ? 'are' : 'is'} in both majorities`, 'active');
 }
 
 function labelOf(message: PaxosMessage): string {

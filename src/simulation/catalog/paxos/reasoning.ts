@@ -46,7 +46,7 @@ function ofAdoption(acceptors: readonly NodeId[], moment: Moment): Reasoning | u
     : undefined;
 }
 
-function latestBallot(moment: Moment): Noted<Extract<PaxosNote, { note: 'prepares' }>> | undefined {
+export function latestBallot(moment: Moment): Noted<Extract<PaxosNote, { note: 'prepares' }>> | undefined {
   return notesUntil<PaxosNote>(moment).findLast(
     (each): each is Noted<Extract<PaxosNote, { note: 'prepares' }>> => each.note.note === 'prepares',
   );

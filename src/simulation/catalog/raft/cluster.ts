@@ -22,6 +22,9 @@ import { raftReasoning } from './reasoning.ts';
 type Moment = PicturedMoment<RaftMessage>;
 type Notes = readonly Noted<RaftNote>[];
 
+/** Every frame reads a candidate's replies anew, and a paused one may stay a candidate for long. */
+const MAX_EVENTS_OF_ELECTION = 2000;
+
 const LOG_LEGEND: readonly LegendEntry[] = [
   { sign: 'tag', tag: 'T1', text: 'term' },
   { sign: 'bar', text: 'known to be committed' },
@@ -29,7 +32,7 @@ const LOG_LEGEND: readonly LegendEntry[] = [
 ];
 const RING_LEGEND: readonly LegendEntry[] = [
   { sign: 'timer', text: 'election timer' },
-  { sign: 'routine', text: 'heartbeat, ack' },
+  { sign: 'routine', text: 'heartbeat' },
 ];
 
 export function raftCluster(moment: Moment): NetworkView {
@@ -45,7 +48,7 @@ export function raftCluster(moment: Moment): NetworkView {
     describeNode: (node) =>
       node.kind === 'client' ? describeClient(node, notes, moment) : describeServer(node, moment),
     labelOf: (message) => labelOf(message, nameOf),
-    detailOf: (message) => precedingOf(message, moment),
+    detailOf: (message) => detailOf(message, moment),
     isObsolete: (envelope) => isObsolete(envelope, moment),
     isRefusal: (message) =>
       message.type === 'RequestVoteReply'
@@ -54,7 +57,7 @@ export function raftCluster(moment: Moment): NetworkView {
     isMinor: (message) => message.type === 'AppendEntriesReply' && (message.success || message.index > 0),
     // During a change of membership, two majorities count.
     ...(!isJoint(configuration) && { voters: { nodes: voters, noun: 'servers' } }),
-    recalled: winningVotes(notes, moment),
+    recalled: winningVotes(moment),
     table,
     reasoning: raftReasoning(moment),
     legend: [...(table.rows.some(({ cells }) => cells.some(Boolean)) ? LOG_LEGEND : []), ...RING_LEGEND],
@@ -62,16 +65,22 @@ export function raftCluster(moment: Moment): NetworkView {
 }
 
 /** The votes that make a candidate the leader in this step. */
-function winningVotes(notes: Notes, moment: Moment): Envelope<RaftMessage>[] | undefined {
+function winningVotes(moment: Moment): Envelope<RaftMessage>[] | undefined {
   const { leader: won } = notesOfStep<RaftNote>(moment);
-  const winner = actorAt(moment)?.id;
-  const began = won && notes.findLast(({ node, note }) => node === winner && note.note === 'election');
-  return (
-    began &&
-    deliveredTo(moment, began.node, began.event).filter(
-      ({ message }) => message.type === 'RequestVoteReply' && message.voteGranted && message.term === won.term,
-    )
+  return won && repliesTo(actorAt(moment)!.id, won.term, true, moment);
+}
+
+/** The votes, or the refusals, that have reached a candidate in its latest election. */
+function repliesTo(candidate: number, term: number, isGranted: boolean, moment: Moment): Envelope<RaftMessage>[] {
+  const began = notesUntil<RaftNote>(moment).findLast(
+    ({ node, note }) => node === candidate && note.note === 'election',
   );
+  const received = began ? deliveredTo(moment, candidate, began.event, MAX_EVENTS_OF_ELECTION) : [];
+  return received.filter(({ message }) => isReply(message, term, isGranted));
+}
+
+function isReply(message: RaftMessage, term: number, isGranted: boolean): boolean {
+  return message.type === 'RequestVoteReply' && message.term === term && message.voteGranted === isGranted;
 }
 
 function describeServer(node: Node<RaftMessage>, moment: Moment): NodeLook {
@@ -116,21 +125,10 @@ function describeServer(node: Node<RaftMessage>, moment: Moment): NodeLook {
 function answersTo({ context, state }: RaftServer, { yes }: Tally, moment: Moment): Partial<Tally> {
   const coming = moment.simulator
     .messagesInFlight()
-    .filter(
-      ({ to, message }) =>
-        to === context.node &&
-        message.type === 'RequestVoteReply' &&
-        message.voteGranted &&
-        message.term === state.currentTerm,
-    ).length;
-  const refusers = notesUntil<RaftNote>(moment).flatMap(({ node, note }) =>
-    note.note === 'vote' && !note.granted && note.candidate === context.node && note.term === state.currentTerm
-      ? node
-      : [],
-  );
-  const no = new Set(refusers).size;
-  const others = no > 0 ? `${no} refused` : coming > 0 && `${coming} coming`;
-  return others && state.role === 'candidate' ? { no, coming, text: `${counted(yes, 'vote')}, ${others}` } : {};
+    .filter(({ to, message }) => to === context.node && isReply(message, state.currentTerm, true)).length;
+  const no = new Set(repliesTo(context.node, state.currentTerm, false, moment).map(({ from }) => from)).size;
+  if (state.role !== 'candidate') return {};
+  return { no, coming, ...(no > 0 && { text: `${counted(yes, 'vote')}, ${no} refused` }) };
 }
 
 /** A leader shows its votes as it wins, and then the copies of the entry that it is about to commit. */
@@ -206,12 +204,13 @@ function isObsolete({ from, to, message }: Envelope<RaftMessage>, moment: Moment
   }
 }
 
-/** The entry that a follower has to have before it takes an append. */
-function precedingOf(message: RaftMessage, moment: Moment): string | undefined {
+/** The part of an append that decides this step: the entry that the follower has to have, or the term. */
+function detailOf(message: RaftMessage, moment: Moment): string | undefined {
   if (message.type !== 'AppendEntries' || message.prevLogIndex === 0) return undefined;
   const { prevLogIndex: index, prevLogTerm: term } = message;
+  const isOfOtherTerm = notesOfStep<RaftNote>(moment)['stepped-down'] || termOn(actorAt(moment)!.disk) > message.term;
   if (notesOfStep<RaftNote>(moment).mismatch) return `(is entry ${index} from T${term}?)`;
-  return message.entries.length > 0 ? `after entry ${index}, T${term}` : undefined;
+  return isOfOtherTerm ? `(term ${message.term})` : undefined;
 }
 
 export function labelOf(message: RaftMessage, nameOf: NameOf): string {
@@ -223,11 +222,11 @@ export function labelOf(message: RaftMessage, nameOf: NameOf): string {
     case 'AppendEntries': {
       const [entry, ...more] = message.entries;
       if (!entry) return 'heartbeat';
-      return `append ${more.length > 0 ? `${more.length + 1} entries` : abbreviateEntry(entry, nameOf)}`;
+      return `append ${more.length > 0 ? `entries ${message.prevLogIndex + 1}–${message.prevLogIndex + 1 + more.length}` : abbreviateEntry(entry, nameOf)}`;
     }
     case 'AppendEntriesReply':
       if (message.success) return 'ack';
-      return message.index > 0 ? `no match, try from ${message.index}` : `rejected: term ${message.term}`;
+      return message.index > 0 ? `no match, try from ${message.index}` : `no, it’s term ${message.term}`;
     case 'InstallSnapshotReply':
       return 'ack';
     case 'ClientRequest':

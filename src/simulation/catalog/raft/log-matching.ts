@@ -122,7 +122,7 @@ export function ofBackUp(leader: Server, follower: Server, next: number, moment:
   const { columns, ofBoth } = sketchOf(leader, follower, checked, moment);
   const before = entryAt(leader, checked);
   return {
-    title: `${moment.nameOf(leader.id)} backs up to entry ${next}`,
+    title: `${moment.nameOf(leader.id)} backs up, and tries again`,
     columns,
     lines: [
       {
@@ -134,7 +134,7 @@ export function ofBackUp(leader: Server, follower: Server, next: number, moment:
       ...(before
         ? [
             remark(`${name} only takes them if its entry ${checked} is from T${before.term} too`, 'warning'),
-            remark('One match is enough, since every earlier entry passed the same check'),
+            remark('If not, the leader backs up further'),
           ]
         : []),
     ],
@@ -158,7 +158,11 @@ export function ofRepair(leader: Server, follower: Server, moment: Moment): Reas
     };
   };
   const name = moment.nameOf(follower.id);
-  const compared = ofBoth((index) => (index === checked ? LINKS.match : index === first && LINKS.differs), before);
+  const compared = ofBoth(
+    (index) =>
+      index === checked ? LINKS.match : index > checked && index <= checked + dropped.length && LINKS.differs,
+    before,
+  );
   const { bar: _, ...earlier } = compared.at(-1)!;
   const repaired = ofFollower((cell, index) => (cell && index >= first ? { ...cell, isCurrent: true } : cell));
   return {

@@ -12,7 +12,6 @@ import { MILLISECOND } from '../../../engine/sim/time.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { actorAt, arrivalAt, notesOfStep } from '../kit/notes.ts';
 import { check, remark } from '../kit/views/network.ts';
-import { ballotOf } from './ballot.ts';
 import { abbreviateEntry } from './format.ts';
 import { ofBackUp, ofMismatch, ofRepair } from './log-matching.ts';
 import { entryAt, holdersOf } from './log-table.ts';
@@ -105,27 +104,12 @@ function ofStep(server: Server, moment: Moment): Reasoning | undefined {
 function ofCount(candidate: Server, votes: readonly NodeId[], moment: Moment): Reasoning {
   const { role, currentTerm } = candidate.life.state;
   const hasWon = role === 'leader';
-  const ballot = ballotOf(candidate.life, votes, moment);
   const voters = share(candidate, votes, moment);
   return {
     title: `${moment.nameOf(candidate.id)} counts its votes`,
-    ...(ballot && { columns: ballot.columns }),
     lines: [
-      {
-        ...check(hasWon, `${voters} voted for it`, `Only ${voters} so far`),
-        ...(ballot && { strips: [ballot.own] }),
-      },
-      ...(ballot
-        ? [
-            {
-              ...remark(`Each server has one vote in term ${currentTerm}, so only one candidate can win`, 'warning'),
-              strips: ballot.rivals,
-            },
-          ]
-        : []),
-      hasWon
-        ? remark(`${moment.nameOf(candidate.id)} leads term ${currentTerm}, and sends heartbeats`, 'active')
-        : WAITS,
+      hasWon ? remark(`${voters} voted for it`, 'good') : remark(`So far: ${voters}`),
+      hasWon ? remark(`${moment.nameOf(candidate.id)} is the leader of term ${currentTerm}`, 'active') : WAITS,
     ],
   };
 }
@@ -140,7 +124,12 @@ function ofVote(voter: Server, from: NodeId, request: Message<'RequestVote'>, mo
   const checks = {
     'has-leader': () => [remark('It has just heard from a leader', 'bad')],
     'stale-term': () => [staleTerm(request.term, voter)],
-    'already-voted': () => [remark(`It has voted for ${nameOf(state.votedFor)} in term ${vote.term}`, 'bad')],
+    'already-voted': () => [
+      remark(
+        `It has voted for ${state.votedFor === voter.id ? 'itself' : nameOf(state.votedFor)} in term ${vote.term}`,
+        'bad',
+      ),
+    ],
     others: () => [
       remark(`It remembers no other vote in term ${vote.term}`, 'good'),
       check(

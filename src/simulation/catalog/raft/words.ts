@@ -124,7 +124,9 @@ export const RAFT_MESSAGES: RaftEntries['messages'] = {
     headline: ({ message: { success, index }, sender, receiver }) =>
       success
         ? `${receiver} hears that ${sender} has its log through index ${index}`
-        : `${receiver} hears that ${sender} rejected its AppendEntries`,
+        : index > 0
+          ? `${receiver} hears that ${sender}'s log doesn't match`
+          : `${receiver} hears that ${sender} rejected its AppendEntries`,
     label({ term, success, index }) {
       if (success) return `accepted (up to ${index})`;
       return index > 0 ? `rejected (back to ${index})` : `rejected (term ${term})`;
@@ -617,6 +619,7 @@ export const RAFT_WORDS = wordsFrom<RaftMessage, RaftNote>({
     election: (_, node) => ({ text: `${node} times out`, tone: 'warning' }),
     leader: (_, node) => ({ text: `${node} elected`, tone: 'good' }),
     'stepped-down': ({ was }, node) => (was === 'leader' ? { text: `${node} steps down`, tone: 'warning' } : undefined),
+    mismatch: (_, node) => ({ text: `${node}’s log differs`, tone: 'warning' }),
     appended: ({ truncated }, node) => (truncated > 0 ? { text: `${node} repaired`, tone: 'warning' } : undefined),
     committed: ({ last, role }) => (role === 'leader' ? { text: `entry ${last} committed`, tone: 'good' } : undefined),
   },
@@ -642,7 +645,7 @@ function explainRefusal(why: VoteReason, node: string, candidate: string, term: 
     case 'stale-term':
       return `${node} is already in term ${term}, which is later than ${candidate}'s.`;
     case 'already-voted':
-      return `${node} has already voted for another server in term ${term}, and it has only one vote per term.`;
+      return `${node} has already cast its one vote of term ${term}. That rule keeps two candidates from both winning.`;
     case 'has-leader':
       return `${node} heard from a leader within the minimum election timeout, so the cluster doesn't need a new one. This keeps servers that were removed or cut off from disrupting the cluster.`;
     default:

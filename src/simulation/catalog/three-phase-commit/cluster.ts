@@ -4,18 +4,17 @@ import type { ThreePhaseMessage } from '../../../engine/protocols/three-phase-co
 import { coordinatedCluster } from '../atomic-commitment/coordinated-cluster.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { threePhaseParameters } from './parameters.ts';
-import { precommitAt, reportedStates, successorOf, terminationOf } from './termination.ts';
+import { precommitAt, successorOf, terminationOf } from './termination.ts';
 import { THREE_PHASE_WORDS } from './words.ts';
 
 export function threePhaseCluster(moment: PicturedMoment<ThreePhaseMessage>): NetworkView {
   return coordinatedCluster(moment, {
     words: THREE_PHASE_WORDS,
     coordinators: threePhaseParameters(moment.values).coordinators,
-    hasPrecommit: true,
+    precommitAt: (node, subject) => precommitAt(node, subject, moment),
     successorOf: (subject) => successorOf(subject, moment),
     recoveryOf: (subject) => terminationOf(subject, moment),
     fieldsOf: (node, subject) => [{ label: 'precommit', cell: subject ? precommitAt(node, subject, moment) : null }],
-    recalledOf: (subject) => reportedStates(subject, moment),
     // The survivors decide without their coordinator.
     isBlocked: () => false,
   });

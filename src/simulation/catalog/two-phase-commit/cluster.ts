@@ -1,10 +1,20 @@
 /** Two-phase commit in the network view. */
-import type { NetworkView } from '../../../shared/contract/views/network.ts';
-import type { TwoPhaseMessage } from '../../../engine/protocols/two-phase-commit/messages.ts';
-import { twoPasts } from '../atomic-commitment/blocking.ts';
-import { doubtOf, heardBy, inquiriesOf, outcomeOf, standingOf, subjectOf } from '../atomic-commitment/cluster.ts';
+import type { Cell, NetworkView } from '../../../shared/contract/views/network.ts';
+import type { TwoPhaseMessage, TwoPhaseNote } from '../../../engine/protocols/two-phase-commit/messages.ts';
+import { recovery } from '../atomic-commitment/blocking.ts';
+import {
+  doubtOf,
+  heardBy,
+  inquiriesOf,
+  outcomeOf,
+  standingOf,
+  subjectOf,
+  type Subject,
+} from '../atomic-commitment/cluster.ts';
 import { coordinatedCluster } from '../atomic-commitment/coordinated-cluster.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
+import { notesUntil } from '../kit/notes.ts';
+import { remark } from '../kit/views/network.ts';
 import { twoPhaseFlaw, twoPhaseParameters } from './parameters.ts';
 import { TWO_PHASE_WORDS } from './words.ts';
 
@@ -17,12 +27,15 @@ export function twoPhaseCluster(moment: PicturedMoment<TwoPhaseMessage>): Networ
     words: TWO_PHASE_WORDS,
     coordinators,
     presumesAbort,
+    fieldsOf(node, subject) {
+      const vote = subject && voteOf(node.id, subject, moment);
+      return [{ label: `${subject?.transaction ?? ''} vote`.trim(), cell: vote ?? null }];
+    },
     recoveryOf(subject) {
       const { coordinator, transaction } = subject;
       const isAwaited = nodes.some((node) => doubtOf(node) === transaction);
       const isBack = nodes[coordinator]!.status === 'up' && !heardBy(moment, subject);
-      const haveAllVoted = subject.participants.every((id) => standingOf(nodes[id]!, transaction).hasPrepared);
-      return presumesAbort && isBack && isAwaited && haveAllVoted ? twoPasts(subject, moment) : undefined;
+      return presumesAbort && isBack && isAwaited ? recovery(subject, moment) : undefined;
     },
     isBlocked({ id }, transaction) {
       const isKnown = nodes.slice(coordinators).some((peer) => outcomeOf(standingOf(peer, transaction)) !== null);
@@ -38,4 +51,12 @@ export function twoPhaseCluster(moment: PicturedMoment<TwoPhaseMessage>): Networ
       return (isOrphaned && !isKnown && hasTimedOut) || inquiriesOf(moment, [id], transaction) > 1;
     },
   });
+}
+
+function voteOf(participant: number, { transaction }: Subject, moment: PicturedMoment<TwoPhaseMessage>): Cell | null {
+  const vote = notesUntil<TwoPhaseNote>(moment).findLast(
+    ({ node, note }) => node === participant && note.note === 'voted' && note.transaction === transaction,
+  )?.note;
+  if (vote?.note !== 'voted') return null;
+  return vote.yes ? { ...remark('yes'), hue: 1 } : remark('no', 'bad');
 }

@@ -62,11 +62,11 @@ const WHY_DECIDED: Reasons<DecisionReason> = {
   told: (node, transaction, decision) =>
     decision === 'commit'
       ? [
-          `${node} is no longer in doubt. It forces its commit record to disk before it acknowledges, because after that no other node remembers ${transaction} for it.`,
+          `${node} now knows the decision, and releases its locks. It logs the commit before it acknowledges, because the coordinator then forgets ${transaction}.`,
           mohan('2'),
         ]
       : [
-          `${node} is no longer in doubt. If a crash loses its abort record, it asks again and gets the same answer.`,
+          `${node} now knows the decision, so it rolls back its part of ${transaction} and releases its locks.`,
           mohan('3'),
         ],
   'gave-up': (node) => [
@@ -175,7 +175,7 @@ export const TWO_PHASE_WORDS = wordsFrom<TwoPhaseMessage, TwoPhaseNote>({
       fields: [TRANSACTION],
       happens: ({ transaction, asked }, node, nameOf) => [
         `${node} has no record of ${transaction}, and answers abort`,
-        `${nameOf(asked)} asks for the decision. A commit would be in the log until everyone had acknowledged it, so no record means abort. This rule is called presumed abort.`,
+        `A commit would stay in its log until ${nameOf(asked)} had acknowledged it. So no record means abort, a rule called presumed abort.`,
         mohan('3'),
       ],
     },
@@ -224,6 +224,10 @@ export const TWO_PHASE_WORDS = wordsFrom<TwoPhaseMessage, TwoPhaseNote>({
       if (note.why === 'not-able') return { text: `${note.transaction} locked out`, tone: 'warning' };
       return note.why === 'told' ? undefined : decisionMilestone(note);
     },
+  },
+  isSettledBy(note, { type, transaction }) {
+    if (note.note === 'presumed-abort') return type === 'inquiry' && note.transaction === transaction;
+    return note.note === 'decided' && (type === 'vote' || type === 'decision') && note.transaction === transaction;
   },
   timers: {
     votes: votesTimer((node) => [

@@ -15,10 +15,14 @@ export interface Slot extends Box {
 }
 
 const GAP = 8;
+/** Cards that stand further apart than this leave room for a quorum's frame between them. */
+const ROOMY_PITCH = 160;
 /** Between two rows that exchange messages, whose capsules need the room. */
 const TIER_GAP = { least: 52, most: 230 };
 /** A ring's radius, in heights of its nodes. A larger ring would only have longer arrows. */
 const MAX_RADIUS = 2.3;
+/** Where a ring's upper part begins, between -1 at its top and 1 at its bottom. */
+const UPPER = -0.1;
 
 /** Undefined if the rows need more height. An empty tier keeps its place, so rows align across a partition. */
 export function inRows(
@@ -116,14 +120,19 @@ function ring(nodes: readonly Footprint[], area: Box): Slot[] {
   const most = height * Math.max(MAX_RADIUS, nodes.length / 4);
   const across = Math.min((area.width - width) / 2, most);
   const down = Math.min((area.height - height) / 2, most * 0.9, across * 1.2 + height * 0.5);
+  // A caption above a disc pushes it down, which would leave the nodes on the sides too close to those below.
+  const liftOf = (y: number): number => (y < UPPER && down > height ? 0.28 * height * (1 + y) : 0);
   return nodes.map(({ node }, place) => ({
     ...boxAround(
-      { x: area.x + area.width / 2 + across * xs[place]!, y: area.y + area.height / 2 + down * ys[place]! },
+      {
+        x: area.x + area.width / 2 + across * xs[place]!,
+        y: area.y + area.height / 2 + down * ys[place]! - liftOf(ys[place]!),
+      },
       width,
       height,
     ),
     node,
-    isCaptionAbove: ys[place]! < -0.9,
+    isCaptionAbove: ys[place]! < UPPER,
   }));
 }
 
@@ -155,7 +164,7 @@ function spread(row: readonly Footprint[], area: Box, y: number): Slot[] {
   const pitch = Math.min((area.width + GAP) / row.length, row[0]!.widest * 1.7);
   const left = area.x + (area.width - pitch * row.length) / 2;
   return row.map(({ node, height, width: least, widest }, place) => {
-    const width = Math.max(least, Math.min(widest, pitch - GAP));
+    const width = Math.max(least, Math.min(widest, pitch - (pitch > ROOMY_PITCH ? 2 : 1) * GAP));
     return { node, x: left + pitch * (place + 0.5) - width / 2, y, width, height };
   });
 }

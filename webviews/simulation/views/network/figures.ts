@@ -2,7 +2,7 @@
 import type { Remark } from '../../../../src/shared/contract/views/cluster.ts';
 import type { NetworkNode, Tally } from '../../../../src/shared/contract/views/network.ts';
 import { boxAround, centerOf, type Box } from './geometry.ts';
-import { CARD, cardLines, LINE, type Layout } from './layout.ts';
+import { cardLines, LINE, type Layout } from './layout.ts';
 import type { Measure } from '../measure.ts';
 
 export interface Figure {
@@ -38,11 +38,12 @@ export function figureOf(node: NetworkNode, { slots, scale, hasDiscs }: Layout, 
   const captionWidth = caption ? measure(caption.text) : 0;
   const captionLines = Math.min(mostLines, Math.ceil(captionWidth / room));
   if (!isDisc) {
-    const foot = fields > 0 ? (tally || caption ? CARD.foot : 0) : Math.max(1, captionLines) * LINE;
+    // A card with fields keeps its size when it gets a caption.
+    const height = fields > 0 ? slot.height : scale.card.head + Math.max(1, captionLines) * LINE;
     return {
       node,
       isDisc,
-      body: { ...slot, height: CARD.head + fields * CARD.field + foot },
+      body: { ...slot, height },
       label: null,
       caption,
       tally,

@@ -34,3 +34,14 @@ export function along(start: Point, end: Point, share: number, aside = 0): Point
   const length = Math.hypot(dx, dy) || 1;
   return { x: start.x + dx * share - (dy / length) * aside, y: start.y + dy * share + (dx / length) * aside };
 }
+
+/** An SVG path around a polygon, with rounded corners. */
+export function roundedPath(corners: readonly Point[], radius: number): string {
+  const curves = corners.map((corner, place) => {
+    const [start, end] = [corners.at(place - 1)!, corners[(place + 1) % corners.length]!].map((other) =>
+      along(corner, other, radius / Math.hypot(other.x - corner.x, other.y - corner.y)),
+    );
+    return `${start!.x} ${start!.y}Q${corner.x} ${corner.y} ${end!.x} ${end!.y}`;
+  });
+  return `M${curves.join('L')}z`;
+}

@@ -9,11 +9,12 @@ import type { ViewProps } from '../props.ts';
 import { useSize } from '../size.ts';
 import { cutPlacesOf, dividersOf, type CutPlace } from './cuts.ts';
 import { figureOf, type Figure } from './figures.ts';
-import { boxAround, type Box } from './geometry.ts';
-import { castOf, layOut, leastHeight, LINE } from './layout.ts';
+import { boxAround, roundedPath, type Box } from './geometry.ts';
+import { castOf, LARGE_CARD, layOut, leastHeight, LINE } from './layout.ts';
 import { linksOf } from './links.ts';
 import { NodeFigure } from './node.tsx';
-import { styleOf } from './parts.tsx';
+import { hueOf, styleOf } from './parts.tsx';
+import { framesOf, QUORUM_LANE, sideOfQuorums } from './quorums.ts';
 import { regionsOf, type Region } from './regions.ts';
 import { areCrowded, routesOf } from './routes.ts';
 import { Capsules, headOf, pathOf, Wires } from './wires.tsx';
@@ -26,7 +27,21 @@ export function Graph({ view, time, measure }: ViewProps<NetworkView> & { readon
   const cast = castOf(view, regions);
   const key = JSON.stringify(cast);
   const least = useMemo(() => leastHeight(cast, size.width), [key, size.width]);
-  const layout = useMemo(() => layOut(cast, size), [key, size]);
+  const { quorums = [], voters } = view;
+  const lanes = quorums.length * QUORUM_LANE;
+  // A partition has frames of its own, and the table says the same where room is short.
+  const side = regions.length === 1 && least + lanes <= size.height ? sideOfQuorums(view) : undefined;
+  const layout = useMemo(
+    () => layOut(cast, { ...size, height: size.height - (side ? lanes : 0) }, side === 'above' ? lanes : 0),
+    [key, size, side],
+  );
+  const frames = side
+    ? framesOf(
+        quorums,
+        voters!.nodes.map((node) => layout.slots.get(node)!),
+        side,
+      )
+    : [];
   // A node that a step leaves as it is keeps its figure, and isn't drawn again.
   const known = useMemo(() => new WeakMap<NetworkNode, Figure>(), [layout]);
   for (const node of view.nodes) if (!known.has(node)) known.set(node, figureOf(node, layout, measure));
@@ -38,7 +53,11 @@ export function Graph({ view, time, measure }: ViewProps<NetworkView> & { readon
   const dividers = dividersOf(regions, layout);
   const servers = view.nodes.map(({ server }) => server).join();
   const scissors = useMemo(() => cutPlacesOf(view, regions, layout), [layout, servers]);
-  const obstacles = [...headings, ...scissors.map(({ at }) => boxAround(at, 12, 12))];
+  const obstacles = [
+    ...headings,
+    ...frames.map(({ label }) => label),
+    ...scissors.map(({ at }) => boxAround(at, 12, 12)),
+  ];
   const routes = routesOf(view.flights, figures, obstacles, dividers, size, measure, view.tiers.length > 1);
   const links = linksOf(
     view,
@@ -53,6 +72,7 @@ export function Graph({ view, time, measure }: ViewProps<NetworkView> & { readon
     <div
       ref={frame}
       class="network-graph"
+      data-large={layout.scale.card === LARGE_CARD || undefined}
       data-crowded={areCrowded(view.flights) || undefined}
       data-has-current={view.flights.some(({ weight }) => weight === 'current') || undefined}
       style={{ minHeight: `${least}px` }}
@@ -61,6 +81,9 @@ export function Graph({ view, time, measure }: ViewProps<NetworkView> & { readon
         <RegionFrame key={`${region.side} ${region.group}`} region={region} area={layout.areas[place]!} />
       ))}
       <svg class="network-lines">
+        {frames.map(({ quorum, outline }, place) => (
+          <path key={place} class="network-quorum" data-hue={hueOf(quorum.hue)} d={roundedPath(outline, 12)} />
+        ))}
         {dividers.map((line) => (
           <path key={line.region} class="network-divider" d={pathOf(line)} />
         ))}
@@ -72,6 +95,16 @@ export function Graph({ view, time, measure }: ViewProps<NetworkView> & { readon
         ))}
         <Wires routes={routes} time={time} />
       </svg>
+      {frames.map(({ quorum: { text, hue }, label, align }, place) => (
+        <b
+          key={place}
+          class="network-quorum"
+          data-hue={hueOf(hue)}
+          style={{ ...styleOf(label), justifyContent: align }}
+        >
+          {text}
+        </b>
+      ))}
       <Gaps scissors={scissors} setNearCut={setNearCut} />
       {[...figures].map(([node, figure]) => (
         <NodeFigure key={node} figure={figure} time={time} isNearCut={nearCut.includes(node)} />

@@ -3,7 +3,6 @@
  * from step to step.
  */
 import type { NetworkNode, NetworkView } from '../../../../src/shared/contract/views/network.ts';
-import { fitsDisc } from '../../../../src/shared/util/fits-disc.ts';
 import { inArc, inGrid, inRing, inRows, turned, type Footprint, type Slot } from './arrangement.ts';
 import type { Box, Size } from './geometry.ts';
 import type { Region } from './regions.ts';
@@ -23,6 +22,7 @@ export interface Scale {
   readonly disc: number;
   readonly lines: number;
   readonly width: number;
+  readonly card: typeof CARD;
   /** Set if a client has only one line for what it does. */
   readonly isTight?: true;
 }
@@ -38,19 +38,22 @@ export interface Layout {
 
 export const LINE = 17;
 /** These must match network.css. */
-export const CARD = { head: 32, field: 26, foot: 20 };
-const CARD_WIDTH = { least: 122, most: 184 };
+const CARD = { head: 32, field: 26, foot: 20 };
+export const LARGE_CARD = { head: 40, field: 30, foot: 24 };
+const CARD_WIDTH = { least: 122, most: 200 };
+/** A server with a longer name needs a card. */
+const LONGEST_IN_DISC = 4;
 const CLIENT_WIDTH = 104;
 
 const SCALES: readonly Scale[] = [
-  { disc: 92, lines: 3, width: 150 },
-  { disc: 70, lines: 3, width: 124 },
-  { disc: 58, lines: 3, width: 116 },
-  { disc: 56, lines: 2, width: 100 },
-  { disc: 50, lines: 2, width: 96, isTight: true },
+  { disc: 92, lines: 3, width: 150, card: CARD },
+  { disc: 70, lines: 3, width: 124, card: CARD },
+  { disc: 58, lines: 3, width: 116, card: CARD },
+  { disc: 56, lines: 2, width: 100, card: CARD },
+  { disc: 50, lines: 2, width: 96, card: CARD, isTight: true },
 ];
 /** For more nodes than captions fit. */
-const CROWDED: Scale = { disc: 36, lines: 0, width: 38 };
+const CROWDED: Scale = { disc: 36, lines: 0, width: 38, card: CARD };
 const MAX_WITH_CAPTIONS = 16;
 
 const PADDING = 6;
@@ -65,7 +68,7 @@ export function castOf({ nodes, tiers }: NetworkView, regions: readonly Region[]
       node,
       kind,
       fields: fields.length,
-      isShort: fitsDisc(name),
+      isShort: name.length <= LONGEST_IN_DISC,
     })),
     tiers,
     regions: regions.map(({ nodes: members, side, group, heading }) => ({
@@ -81,8 +84,11 @@ export function leastHeight(cast: Cast, width: number): number {
   return sum(bandsOf(cast, scalesOf(cast).at(-1)!, width).map(({ height }) => height + BETWEEN_SIDES)) - BETWEEN_SIDES;
 }
 
-/** Takes the largest scale that fits, and shares the spare height among the bands. */
-export function layOut(cast: Cast, { width, height }: Size): Layout {
+/**
+ * Takes the largest scale that fits, and shares the spare height among the bands.
+ * @param offset where the first band begins
+ */
+export function layOut(cast: Cast, { width, height }: Size, offset = 0): Layout {
   const plans = scalesOf(cast).map((scale) => {
     const bands = bandsOf(cast, scale, width);
     return { scale, bands, needed: sum(bands.map((band) => band.height + BETWEEN_SIDES)) - BETWEEN_SIDES };
@@ -92,14 +98,14 @@ export function layOut(cast: Cast, { width, height }: Size): Layout {
   const { scale, bands, needed } =
     plans.find(
       (plan) =>
-        plan.needed * 1.12 <= height &&
+        plan.needed * (plan.scale.card === CARD ? 1.12 : 1.25) <= height &&
         plan.bands.length <= smallest.bands.length &&
         plan.bands.every(({ isRoomy }) => isRoomy),
     ) ??
     plans.slice(-2).find((plan) => plan.needed <= height) ??
     smallest;
   const spare = Math.max(0, height - needed) / bands.length;
-  let y = 0;
+  let y = offset;
   const areas = bands.flatMap(({ columns, height: least }) => {
     const top = y;
     y += least + spare + BETWEEN_SIDES;
@@ -216,7 +222,8 @@ function footprintsOf(cast: Cast, ids: readonly number[], scale: Scale): Footpri
         widest: scale.width,
         height: scale.disc + scale.lines * LINE + (scale.isTight ? 2 : 4),
       };
-    const height = CARD.head + fields * CARD.field + (fields > 0 ? CARD.foot : cardLines(kind, scale) * LINE);
+    const height =
+      scale.card.head + fields * scale.card.field + (fields > 0 ? scale.card.foot : cardLines(kind, scale) * LINE);
     if (kind === 'client') return { node, width: CLIENT_WIDTH, widest: CLIENT_WIDTH, height };
     return { node, width: CARD_WIDTH.least, widest: CARD_WIDTH.most, height };
   });
@@ -231,6 +238,7 @@ function hasDiscs({ nodes }: Cast): boolean {
 }
 
 function scalesOf(cast: Cast): readonly Scale[] {
+  if (cast.tiers.length > 0 && !hasDiscs(cast)) return [{ ...SCALES[0]!, card: LARGE_CARD }, ...SCALES];
   return hasDiscs(cast) && cast.nodes.length > MAX_WITH_CAPTIONS ? [CROWDED] : SCALES;
 }
 

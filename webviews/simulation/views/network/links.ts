@@ -1,14 +1,14 @@
-/** The links that the picture draws: those that are cut or changed, or that carry traffic. Healthy ones are left out. */
+/** The links that the picture draws: those that are cut or changed, that carry traffic, or along which a node waits. */
 import type { NetworkView } from '../../../../src/shared/contract/views/network.ts';
 import type { Measure } from '../measure.ts';
 import type { Figure } from './figures.ts';
 import type { Box, Size } from './geometry.ts';
 import type { Region } from './regions.ts';
-import { freePlace, lineBetween, type Line } from './routes.ts';
+import { freePlace, isSameLink, lineBetween, type Line } from './routes.ts';
 
 interface Link extends Line {
   readonly key: string;
-  readonly kind: 'cut' | 'changed' | 'traffic';
+  readonly kind: 'cut' | 'changed' | 'traffic' | 'wait';
   readonly isOneWay: boolean;
   readonly text: string;
   readonly label: Box | null;
@@ -16,7 +16,7 @@ interface Link extends Line {
 
 /** The cuts of a partition are left out, because its line stands for them. */
 export function linksOf(
-  { cuts, links }: NetworkView,
+  { cuts, links, waits = [], flights }: NetworkView,
   regions: readonly Region[],
   figures: ReadonlyMap<number, Figure>,
   obstacles: readonly Box[],
@@ -32,6 +32,9 @@ export function linksOf(
       kind: isFaulty ? ('changed' as const) : ('traffic' as const),
       text: label,
     })),
+    ...waits
+      .filter((wait) => !flights.some((flight) => flight.weight !== 'routine' && isSameLink(flight, wait)))
+      .map((wait) => ({ ...wait, kind: 'wait' as const, text: 'waits' })),
   ];
   const taken = [...obstacles, ...[...figures.values()].flatMap(({ body, label }) => (label ? [body, label] : body))];
   return all.flatMap(({ from, to, kind, text }, place): Link | [] => {

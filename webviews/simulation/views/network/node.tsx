@@ -47,10 +47,10 @@ function DrawnNode({ figure: { node, isDisc, body, label, caption, tally }, time
           <strong>{name}</strong>
           {detail && body.width >= SMALLEST_WITH_DETAIL && <small>{detail}</small>}
         </span>
-        {fields.map(({ label: what, cell }) => (
+        {fields.map(({ label: what, cell, blank = 'none' }) => (
           <span key={what} class="network-field" data-alone={what === '' || undefined}>
             {what && <small>{what}</small>}
-            {cell ? <CellBox cell={cell} /> : <small class="network-nothing">none</small>}
+            {cell ? <CellBox cell={cell} /> : <small class="network-nothing">{blank}</small>}
           </span>
         ))}
         {!isDisc && texts}

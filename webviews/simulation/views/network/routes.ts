@@ -200,7 +200,7 @@ function boxOf({ start, end }: Line): Box {
   return { ...start, width: end.x - start.x, height: end.y - start.y };
 }
 
-function isSameLink(one: Flight, other: Flight): boolean {
+export function isSameLink(one: Flight, other: Pick<Flight, 'from' | 'to'>): boolean {
   return [one.from, one.to].every((node) => node === other.from || node === other.to);
 }
 

@@ -27,6 +27,12 @@ export function describeNetwork(view: NetworkView): readonly string[] {
       ({ group, nodes, heading }) => `${group ?? `side of ${nodes.map(nameOf).join(', ')}`}: ${heading!.text}`,
     ),
     ...view.nodes.map(describeNode),
+    ...(view.quorums ?? []).flatMap((quorum) =>
+      quorum ? `${quorum.text}: ${quorum.nodes.map(nameOf).join(', ')}` : [],
+    ),
+    ...[...groupBy(view.waits ?? [], ({ to }) => to)].map(
+      ([to, same]) => `waiting for ${nameOf(to)}: ${same.map(({ from }) => nameOf(from)).join(', ')}`,
+    ),
     ...[...flights].map(([what, same]) => `${what} to ${same.map(({ to }) => nameOf(to)).join(', ')}`),
     ...(view.table ? describeTable(view.table) : []),
     ...(view.reasoning ? [describeReasoning(view.reasoning)] : []),
@@ -34,7 +40,9 @@ export function describeNetwork(view: NetworkView): readonly string[] {
 }
 
 function describeNode({ name, status, detail, caption, tally, fields = [] }: NetworkNode): string {
-  const stored = fields.map(({ label, cell }) => `${label} ${cell ? describeCell(cell) : 'none'}`.trim());
+  const stored = fields.map(({ label, cell, blank = 'none' }) =>
+    `${label} ${cell ? describeCell(cell) : blank}`.trim(),
+  );
   const parts = [status !== 'up' && status, caption?.text, detail, ...stored, status !== 'crashed' && tally?.text];
   return `${name}: ${parts.filter(Boolean).join('; ') || 'idle'}`;
 }
@@ -64,11 +72,11 @@ function describeStrip({ name, cells, links, verdict }: Strip): string {
   return `${name && `${name}: `}${[...parts, ...(verdict ? [verdict.text] : [])].join(', ')}`;
 }
 
-function describeCell({ tag, text, replaces, footnote, isOpen, isVoid }: Cell): string {
+function describeCell({ tag, text, replaces, footnote, isOpen, isLock, isVoid }: Cell): string {
   const remarks = [
     replaces && `instead of ${replaces}`,
     footnote,
     isVoid ? 'struck out' : tag && isOpen && 'not final',
   ].filter(Boolean);
-  return `${tag ? `${tag} ` : ''}${text}${remarks.length > 0 ? ` (${remarks.join(', ')})` : ''}`;
+  return `${isLock ? 'locked by ' : ''}${tag ? `${tag} ` : ''}${text}${remarks.length > 0 ? ` (${remarks.join(', ')})` : ''}`;
 }

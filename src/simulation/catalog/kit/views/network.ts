@@ -19,7 +19,7 @@ import { maxFlights } from '../../../../shared/util/max-flights.ts';
 export type NodeLook = Omit<NetworkNode, 'node' | 'name' | 'kind' | 'status'>;
 
 export interface NetworkOptions<Message> extends Partial<
-  Pick<NetworkView, 'tiers' | 'groups' | 'voters' | 'table' | 'legend'>
+  Pick<NetworkView, 'tiers' | 'groups' | 'voters' | 'quorums' | 'waits' | 'table' | 'legend'>
 > {
   /** The simulation's dictionary. */
   readonly words: RoutineRules<Message>;
@@ -51,7 +51,7 @@ const LOSSES: ReadonlySet<EventKind> = new Set(['lose', 'drop', 'blocked', 'refu
 
 export function networkView<Message>(moment: PicturedMoment<Message>, options: NetworkOptions<Message>): NetworkView {
   const { simulator, nameOf } = moment;
-  const { tiers = [], groups = [], voters, table, reasoning, legend = [] } = options;
+  const { tiers = [], groups = [], voters, quorums, waits, table, reasoning, legend = [] } = options;
   const nodes = simulator.nodes.flatMap((node): NetworkNode | [] => {
     const look = options.describeNode(node);
     return look ? { node: node.id, name: nameOf(node.id), kind: node.kind, status: node.status, ...look } : [];
@@ -66,6 +66,8 @@ export function networkView<Message>(moment: PicturedMoment<Message>, options: N
     tiers,
     groups,
     ...(voters && { voters }),
+    ...(quorums && { quorums }),
+    ...(waits && { waits }),
     flights: withRecalled(flightsAt(moment, options), options).filter(isDrawn),
     cuts: simulator.network.cuts().filter(isDrawn),
     // If every link has changed, none stands out.
@@ -80,30 +82,27 @@ export function networkView<Message>(moment: PicturedMoment<Message>, options: N
 }
 
 /** They stand out like the step's own, unless they have a hue, which then tells the cause from the effect. */
-function withRecalled<Message>(
-  flights: Flight[],
-  { recalled = [], labelOf, hueOf, isRefusal }: NetworkOptions<Message>,
-): Flight[] {
+function withRecalled<Message>(flights: Flight[], options: NetworkOptions<Message>): Flight[] {
+  const { recalled = [], hueOf } = options;
   if (recalled.length === 0) return flights;
   const earlier = recalled
     .filter(({ id }) => flights.every((flight) => flight.id !== id))
-    .map((envelope): Flight => {
-      const { id, from, to, sentAt, arrivesAt, message } = envelope;
-      const hue = hueOf?.(message);
-      const label = labelOf(message, envelope) ?? '';
-      return {
-        id,
-        from,
-        to,
-        sentAt,
-        arrivesAt,
-        label,
-        fate: 'arrived',
-        weight: hue === undefined ? 'current' : 'normal',
-        ...(isRefusal?.(message) ? { isRefusal: true } : hue !== undefined && { hue }),
-      };
-    });
+    .map((envelope): Flight => ({
+      ...lookOf(envelope, options),
+      fate: 'arrived',
+      weight: hueOf?.(envelope.message) === undefined ? 'current' : 'normal',
+    }));
   return numbered([...earlier, ...flights]);
+}
+
+function lookOf<Message>(
+  envelope: Envelope<Message>,
+  { labelOf, hueOf, isRefusal }: Pick<NetworkOptions<Message>, 'labelOf' | 'hueOf' | 'isRefusal'>,
+): Omit<Flight, 'fate' | 'weight'> {
+  const { id, from, to, sentAt, arrivesAt, message } = envelope;
+  const hue = hueOf?.(message);
+  const color = isRefusal?.(message) ? { isRefusal: true } : hue !== undefined && { hue };
+  return { id, from, to, label: labelOf(message, envelope) ?? '', sentAt, arrivesAt, ...color };
 }
 
 /** Messages of different times stand in one picture, so each kind gets a number, in the order of their arrivals. */
@@ -143,37 +142,22 @@ export function timerOf<Message>(node: Node<Message>, name: string, longest: Mic
 /** The step's own messages are those that it sent. If it sent none, it's the one that began it. */
 export function flightsAt<Message>(
   moment: PicturedMoment<Message>,
-  {
-    words,
-    labelOf,
-    detailOf,
-    hueOf,
-    isRefusal,
-    isMinor,
-    isObsolete,
-  }: Pick<NetworkOptions<Message>, 'words' | 'labelOf' | 'detailOf' | 'hueOf' | 'isRefusal' | 'isMinor' | 'isObsolete'>,
+  options: Pick<
+    NetworkOptions<Message>,
+    'words' | 'labelOf' | 'detailOf' | 'hueOf' | 'isRefusal' | 'isMinor' | 'isObsolete'
+  >,
 ): Flight[] {
   const { simulator, trace, step } = moment;
+  const { words, detailOf, isMinor, isObsolete } = options;
   if (step === 0) return [];
   const first = trace.at(trace.firstEvent(step));
   const flightOf = (envelope: Envelope<Message>, fate: Flight['fate']): Flight => {
-    const { id, from, to, sentAt, arrivesAt, message } = envelope;
     const isRoutine = (fate === 'lost' ? isRoutineLoss : isRoutineMessage)(words, trace, envelope);
-    const label = labelOf(message, envelope);
-    const weight = isRoutine || label === undefined || isObsolete?.(envelope) ? 'routine' : 'normal';
-    const hue = hueOf?.(message);
-    const detail = fate === 'arrived' && label ? detailOf?.(message) : undefined;
-    return {
-      id,
-      from,
-      to,
-      ...(detail ? { label: `${label} ${detail}`, shortLabel: label! } : { label: label ?? '' }),
-      sentAt,
-      arrivesAt,
-      fate,
-      weight,
-      ...(isRefusal?.(message) ? { isRefusal: true } : hue !== undefined && { hue }),
-    };
+    const look = lookOf(envelope, options);
+    const { label } = look;
+    const weight = isRoutine || label === '' || isObsolete?.(envelope) ? 'routine' : 'normal';
+    const detail = fate === 'arrived' && label ? detailOf?.(envelope.message) : undefined;
+    return { ...look, ...(detail && { label: `${label} ${detail}`, shortLabel: label }), fate, weight };
   };
   const isHeld = (envelope: Envelope): boolean =>
     waitsAtNode(envelope, simulator.nodes[envelope.to]!, simulator.now) ||

@@ -1,0 +1,33 @@
+/** The two majorities whose overlap makes Paxos safe: one that accepted a value, and one that promised a later ballot. */
+import type { Quorum } from '../../../shared/contract/views/network.ts';
+import type { PaxosMessage, PaxosNote } from '../../../engine/protocols/paxos/messages.ts';
+import type { NodeId } from '../../../engine/sim/process.ts';
+import type { PicturedMoment } from '../kit/definition.ts';
+import { notesUntil } from '../kit/notes.ts';
+import type { Choice } from './choices.ts';
+import { hueOfValue } from './close-ups.ts';
+import { latestBallot } from './reasoning.ts';
+
+export function quorumsOf(
+  choice: Choice | undefined,
+  needs: number,
+  moment: PicturedMoment<PaxosMessage>,
+): (Quorum | null)[] {
+  const those = (answer: 'promised' | 'accepted', ballot: number): NodeId[] => [
+    ...new Set(
+      notesUntil<PaxosNote>(moment).flatMap(({ node, note }) =>
+        note.note === answer && note.ballot === ballot ? node : [],
+      ),
+    ),
+  ];
+  const ballot = latestBallot(moment)?.note.ballot ?? 0;
+  const promisers = ballot > (choice?.ballot ?? 0) ? those('promised', ballot) : [];
+  const promised =
+    promisers.length >= needs ? { nodes: promisers, text: `A majority promised #${ballot}`, hue: ballot } : null;
+  if (!choice) return [promised, null];
+  const { value } = choice;
+  return [
+    { nodes: those('accepted', choice.ballot), text: `✓ A majority chose ${value}`, hue: hueOfValue(value, moment) },
+    promised,
+  ];
+}
