@@ -94,6 +94,7 @@ export function Arrangement({ model, arrangement, verdict }: ArrangementProps) {
           onPointerUp={() => (drag.current = null)}
           onPointerCancel={() => (drag.current = null)}
         >
+          <small class="arrangement-time">time →</small>
           {lastWrite && lastWrite.to <= now && (
             <span
               class="arrangement-done"
@@ -205,9 +206,10 @@ function Examples({
   readonly onChoose: () => void;
 }) {
   const parameter = model.view.value.parameters.find((each) => each.name === name);
-  // A scene brings its own operations.
-  const isScene = model.view.value.scene !== null && !model.look.tools.value;
-  if (parameter?.unit !== 'choice' || isScene) return null;
+  // A scene brings its own operations, and a simulator has presets.
+  const { scene, play } = model.view.value;
+  const isGiven = (scene !== null || play?.simulator) && !model.look.tools.value;
+  if (parameter?.unit !== 'choice' || isGiven) return null;
   return (
     <div class="arrangement-example">
       <label>

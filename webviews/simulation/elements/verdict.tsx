@@ -40,7 +40,8 @@ export function Verdict({ verdict: { summary, rungs }, chosen, onChoose }: Verdi
             ))}
           </div>
           <p class="verdict-why small">
-            {chosen.meaning} {isSaid(chosen, summary) ? null : <strong>{chosen.why}</strong>}
+            <strong>{chosen.name}:</strong> {chosen.meaning}{' '}
+            {isSaid(chosen, summary) ? null : <strong>{chosen.why}</strong>}
           </p>
         </>
       )}

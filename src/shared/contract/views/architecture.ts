@@ -96,6 +96,8 @@ const Sketch = v.object({
   board: BoardView,
   /** The height below which it has to scroll, if that is more than usual. */
   leastHeight: v.exactOptional(v.number()),
+  /** Set if each path is in the order of its steps, and its arrows should say so. */
+  isNumbered: v.exactOptional(v.boolean()),
   /** The arrows of each of the view's requests. */
   paths: v.array(v.array(BoardArrow)),
 });

@@ -4,6 +4,7 @@
  */
 import * as v from 'valibot';
 import { SeriesUnit } from '../elements.ts';
+import { NodeIcon } from '../node-icon.ts';
 import { Remark } from './cluster.ts';
 import { LogMarker, LogRecord } from './log.ts';
 import { Flight } from './network.ts';
@@ -88,6 +89,7 @@ export type Tree = v.InferOutput<typeof Tree>;
 const Card = v.object({
   id: v.string(),
   title: v.string(),
+  icon: v.exactOptional(NodeIcon),
   node: v.exactOptional(v.number()),
   /** The node that it is a part of. Messages that name this card begin or end here, and not at the node's own. */
   partOf: v.exactOptional(v.number()),

@@ -42,6 +42,8 @@ interface CoordinatedOptions<Message> extends Pick<NetworkOptions<Message>, 'wor
   recoveryOf?(subject: Subject): Reasoning | undefined;
   /** What a participant knows besides its locks. */
   fieldsOf?(participant: Node<Message>, subject: Subject | undefined): NonNullable<NodeLook['fields']>;
+  /** The earlier messages that the step rests on. */
+  recalledOf?(subject: Subject): NetworkOptions<Message>['recalled'];
   isBlocked(participant: Node<Message>, transaction: TransactionId): boolean;
 }
 
@@ -104,16 +106,18 @@ export function coordinatedCluster<Message extends CommitMessage>(
       ...(node.id === successor && { detail: '★ took over' }),
     };
   };
-  // A successor moves up beside the coordinator, so that its messages take the same way down.
-  const isAbove = ({ id }: Node<Message>): boolean => id < coordinators || (id === successor && tiers[1].length > 1);
+  // A successor moves up beside a crashed coordinator, so that its messages take the same way down.
+  const isAbove = ({ id }: Node<Message>): boolean =>
+    id < coordinators || (id === successor && tiers[1].length > 1 && nodes[subject!.coordinator]!.status === 'crashed');
   return networkView<Message>(moment, {
     words,
-    recalled: decidingNo(moment),
-    isObsolete({ to, message }) {
+    recalled: decidingNo(moment) ?? (subject && options.recalledOf?.(subject)),
+    isObsolete({ from, to, message }) {
       if (message.type === 'vote') return hasAborted(to, message.transaction, moment);
       // While another transaction is the news, the blocked one's inquiries only repeat themselves.
       if (message.type === 'inquiry') return lockOut !== undefined;
       if (message.type !== 'decision') return false;
+      if (from === successor && moment.simulator.network.isBlocked(from, to)) return true;
       return to < coordinators
         ? nodes[to]!.status === 'crashed'
         : message.decision === 'abort' && standingOf(nodes[to]!, message.transaction).hasAborted;

@@ -33,7 +33,7 @@ function arrowsOf(request: TracedRequest): Arrow[] {
     if (word === undefined) return [];
     const [from, to] = [idOf(sender), idOf(receiver)];
     const isReply = APPLICATIONS.includes(receiver) || (ROUTERS.includes(receiver) && !APPLICATIONS.includes(sender));
-    if (isLost && STORAGE_NODES.includes(sender) && !isReply) return arrow(from, to, 'plain', 'no ack', true);
+    if (isLost && STORAGE_NODES.includes(sender) && !isReply) return arrow(from, to, 'plain', 'lost', true);
     if (isLost) return (isReply ? arrow : boldArrow)(from, to, 'bad', '✗ lost', true);
     if (!isReply) return boldArrow(from, to, 'active', word);
     return tone === 'warning' ? arrow(from, to, 'bad', `✗ ${word}`) : arrow(from, to, 'good', `✓ ${word}`);

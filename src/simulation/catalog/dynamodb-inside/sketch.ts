@@ -51,15 +51,15 @@ const [ROUTER_ROW, REPLICA_ROW, SPARE_ROW] = [ROUTERS, FIRST_ROUTE.members, SPAR
 /** The timeline comes first, and grows once it has a story. The parts outside the lanes stand beside the applications. */
 const wideGrid = (hasFailover: boolean): Grid =>
   filledGrid(
-    [1.4, 0.6, 0.85, 1.4, 0.6, 0.85, 1.4, 0.6],
+    [1.6, 0.6, 0.85, 1.6, 0.6, 0.85, 1.6, 0.6],
     [
-      [hasFailover ? 14 : 2.8, ...spanning('phases', 8)],
+      [hasFailover ? 12 : 2.8, ...spanning('phases', 8)],
       [1.2],
-      [2.2, ...spanning(ANA, 5), ...spanning('others', 3)],
-      [3.5],
-      [2, ...wideLanes(ROUTERS)],
-      [3.7],
-      [5.4, ...wideLanes(FIRST_ROUTE.members)],
+      [2.6, ...spanning(ANA, 5), ...spanning('others', 3)],
+      [4.2],
+      [2.6, ...wideLanes(ROUTERS)],
+      [4.2],
+      [6.2, ...wideLanes(FIRST_ROUTE.members)],
       [1.6],
       [1.6, ...SPARES.flatMap((node, zone) => [idOf(node), ZONE_IDS[zone]!, '.'])],
     ],
@@ -182,7 +182,7 @@ function phaseCards(phases: readonly Phase[]): Card[] {
   const isWaited = phases[end]?.tone === 'warning';
   const grid = filledGrid(
     // The strip is roughly to scale, but each phase keeps room for its words.
-    phases.map(({ duration }) => Math.min(2, Math.max(1.35, duration / SECOND))),
+    phases.map(({ duration }) => Math.min(2.4, Math.max(1.1, duration / SECOND))),
     [
       [1, ...phases.map((_, place) => (place >= start && place <= end ? 'outage' : '.'))],
       [0.7, ...phases.map(({ cause }, place) => (cause ? `mark${place}` : '.'))],

@@ -355,6 +355,18 @@ export const INSIDE_WORDS = wordsFrom<InsideMessage, InsideNote>({
     timeout: { meaning: 'A router gives up on a request.', of: 'application' },
     retry: { meaning: 'An application stops waiting, or retries.' },
   },
+  milestones: {
+    answered: ({ command }) => ({ text: command.op === 'get' ? 'read done' : 'write done', tone: 'good' }),
+    failed: ({ willRetry }) => (willRetry ? undefined : { text: 'request fails', tone: 'bad' }),
+    'drops-election': () => ({ text: 'no election', tone: 'good' }),
+    elected: (_, node) => ({ text: `${node} elected`, tone: 'warning' }),
+    'takes-over': (_, node) => ({ text: `${node} serves`, tone: 'good' }),
+    'lease-expired': () => ({ text: 'lease expires', tone: 'bad' }),
+    replaced: ({ by }, _, nameOf) => ({ text: `${nameOf(by)} joins`, tone: 'good' }),
+    overloaded: () => ({ text: 'overload', tone: 'bad' }),
+    'mostly-unavailable': () => ({ text: 'outage', tone: 'bad' }),
+    'fleet-recovered': () => ({ text: 'recovery', tone: 'good' }),
+  },
   routine: {
     messages: [
       'Heartbeat',

@@ -125,6 +125,11 @@ export const RING_WORDS = wordsFrom<RingMessage, RingNote>({
       ],
     },
   },
+  milestones: {
+    change: ({ joins }) => ({ text: joins.length > 0 ? 'server joins' : 'server leaves', tone: 'active' }),
+    changed: () => ({ text: 'keys moved', tone: 'good' }),
+    unreadable: () => ({ text: 'read fails', tone: 'bad' }),
+  },
   routine: { messages: ['read', 'value'], timers: ['read', 'next'] },
   timers: {
     next: {

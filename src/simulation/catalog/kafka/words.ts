@@ -176,6 +176,14 @@ export const KAFKA_WORDS = wordsFrom<KafkaMessage, KafkaNote>({
       ],
     },
   },
+  milestones: {
+    acknowledged: ({ sequence }) => ({ text: `r${sequence} acked`, tone: 'good' }),
+    rejected: ({ sequence }) => ({ text: `r${sequence} rejected`, tone: 'bad' }),
+    truncated: (_, node) => ({ text: `${node} truncates`, tone: 'bad' }),
+    'isr-changed': ({ isr }) => ({ text: `${isr.length} in sync`, tone: 'warning' }),
+    elected: ({ leader }, _, nameOf) => ({ text: `${nameOf(leader)} elected`, tone: 'good' }),
+    offline: () => ({ text: 'offline', tone: 'bad' }),
+  },
   routine: { messages: ['heartbeat', 'fetch'] },
   timers: {
     heartbeat: { meaning: 'A broker sends a heartbeat, and fetches or checks on its followers.' },

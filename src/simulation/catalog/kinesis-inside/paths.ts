@@ -1,4 +1,5 @@
 /** The arrows of a put: each attempt from the producer through a front end to the record that it left. */
+import { groupBy } from '../../../shared/util/group-by.ts';
 import type { TracedRequest } from '../../../shared/contract/views/architecture.ts';
 import type { Arrow } from '../../../shared/contract/views/board.ts';
 import { FRONT_ENDS, PRODUCER, STORAGE_NODES } from '../../../engine/protocols/kinesis-inside/fleet.ts';
@@ -29,7 +30,7 @@ export function pathOfPut(request: TracedRequest, notes: readonly Noted<StreamNo
       : boldArrow(from, cell, 'bad', 'commit again');
   };
 
-  return hops.flatMap((hop): Arrow[] => {
+  const arrowsOf = (hop: Hop): Arrow[] => {
     const { sender, receiver, attempt, isLost } = hop;
     const [from, to] = [idOf(sender), idOf(receiver)];
     if (sender === PRODUCER) {
@@ -43,13 +44,16 @@ export function pathOfPut(request: TracedRequest, notes: readonly Noted<StreamNo
           attempt > 0 ? `retry ${name}` : record === SPLIT ? name : `put ${name}`,
           isLost,
         ),
-        ...(hasTimedOut && !hasReply ? [arrow(to, from, 'bad', '✗ no reply', true)] : []),
+        ...(hasTimedOut && !hasReply ? [arrow(to, from, 'bad', 'no reply', true)] : []),
       ];
     }
-    if (receiver === PRODUCER)
-      return [isLost ? arrow(from, to, 'bad', '✗ lost', true) : arrow(from, to, 'good', '✓ reply')];
+    if (receiver === PRODUCER) return [isLost ? arrow(from, to, 'bad', '✗ lost', true) : arrow(from, to, 'good', 'OK')];
     return isToStorage(hop) ? [storingOf(hop)] : [];
-  });
+  };
+  // An attempt's reply, or its timeout, comes last.
+  const isBack = ({ to }: Arrow): number => Number(to === idOf(PRODUCER));
+  const attempts = [...groupBy(hops, ({ attempt }) => attempt).values()];
+  return attempts.flatMap((each) => each.flatMap(arrowsOf).sort((one, other) => isBack(one) - isBack(other)));
 }
 
 const isToStorage = ({ sender, receiver }: Hop): boolean =>

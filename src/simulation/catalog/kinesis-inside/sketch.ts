@@ -42,7 +42,7 @@ const LABELS: Partial<Record<StreamMessage['type'], string>> = {
 
 const COPIES: Card = {
   id: 'copies',
-  title: 'Storage',
+  title: 'Copies',
   shape: 'chip',
   lines: [],
   grid: filledGrid(
@@ -97,12 +97,14 @@ export function sketchOfKinesis(moment: Moment, view: ArchitectureView): Sketch 
         COPIES,
         ...STORAGE_NODES.map((node, zone) => storageCard(moment, node, ZONE_LETTERS[zone]!)),
         ...CONSUMERS.map((node) => consumerCard(moment, node, reads)),
-        chipOf(moment, SHARD_MAP),
+        chipOf(moment, SHARD_MAP, { lines: [remark('routes puts')] }),
         chipOf(moment, LEASES, {
-          lines: checkpoints.length > 0 ? [remark(`⚑ checkpoint ${checkpoints.join(', ')}`)] : [],
+          lines:
+            checkpoints.length > 0 ? [remark(`⚑ checkpoint ${checkpoints.join(', ')}`)] : [remark('no checkpoint')],
         }),
       ],
-      grid: gridOf(stream, 0.85),
+      isNumbered: true,
+      grid: gridOf(stream, 0.7),
       narrowGrid: gridOf(stream, 0.78),
       arrows: CONSUMERS.flatMap((node) => readingOf(moment, node, stream, reads)),
       messages: { words: STREAM_WORDS, labelOf: ({ type }) => LABELS[type] },

@@ -144,5 +144,14 @@ export const STREAM_WORDS = wordsFrom<StreamMessage, StreamNote>({
     lease: { meaning: 'A consumer’s leases expire.' },
     checkpoint: { meaning: 'A consumer saves its progress.' },
   },
+  milestones: {
+    committed: () => ({ text: 'commit', tone: 'good' }),
+    'timed-out': () => ({ text: 'timeout', tone: 'warning' }),
+    'gave-up': () => ({ text: 'put fails', tone: 'bad' }),
+    processed: ({ record }) => ({ text: `r${record} processed`, tone: 'active' }),
+    checkpointed: () => ({ text: 'checkpoint', tone: 'good' }),
+    elected: (_, node) => ({ text: `${node} elected`, tone: 'good' }),
+    'lease-expired': () => ({ text: 'lease expires', tone: 'warning' }),
+  },
   routine: { messages: ['consensus', 'leading', 'heartbeat', 'leases', 'get-records', 'subscribe'] },
 });

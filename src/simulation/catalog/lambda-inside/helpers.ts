@@ -23,6 +23,8 @@ type Moment = PicturedMoment<InvokeMessage>;
 
 export const HELPERS = 'helpers';
 
+const JOBS = { admitting: 'Admit the call', finding: 'Find a microVM', loading: 'Load its code' };
+
 export function helperCards(moment: Moment): Card[] {
   const { hasJournal, loadsOnDemand } = invokeSettings(moment.values);
   const [counting, journal, placement, origin] = [idOf(COUNTING), idOf(JOURNAL), idOf(PLACEMENT), idOf(ORIGIN)];
@@ -35,19 +37,20 @@ export function helperCards(moment: Moment): Card[] {
       grid: filledGrid(
         [1, 1.3],
         [
+          [1.5, 'admitting', 'admitting'],
           [3.5, counting, counting],
-          [0.5],
           [1.5, 'finding', 'finding'],
           [3.5, 'assigners', 'assigners'],
           [2, hasJournal ? journal : placement, placement],
+          [1.5, 'loading', 'loading'],
           loadsOnDemand ? [5, 'caches', 'caches'] : [5],
           [2, origin, origin],
-          [2],
+          [0.3],
         ],
       ),
     },
     countingCard(moment),
-    { id: 'finding', title: '', shape: 'label', lines: [remark('To find a microVM:')] },
+    ...Object.entries(JOBS).map(([id, job]): Card => ({ id, title: job, shape: 'label', lines: [] })),
     ...assignerCards(moment, hasJournal ? 'Assignment' : 'Worker managers'),
     ...[...(hasJournal ? [JOURNAL] : []), PLACEMENT, ORIGIN].map((node) => chipOf(moment, node)),
     ...(loadsOnDemand ? cacheCards(moment) : []),

@@ -35,8 +35,8 @@ export function pathOfOrder(
     if (sender === CALLER) return forward(attempt === 0 ? 'invoke' : 'retry');
     if (receiver === CALLER) {
       if (isLost) return arrow(from, to, 'bad', '✗ lost', true);
-      if (hop.tone === 'good') return arrow(from, to, 'good', '✓ result');
-      return arrow(from, to, 'bad', isThrottled && attempt === hops.at(-1)!.attempt ? '✗ throttled' : '✗ error');
+      if (hop.tone === 'good') return arrow(from, to, 'good', 'result');
+      return arrow(from, to, 'bad', isThrottled && attempt === hops.at(-1)!.attempt ? 'throttled' : 'error');
     }
     if (FRONT_ENDS.includes(sender) && WORKERS.includes(receiver)) {
       const isCold = hops.some(
@@ -65,8 +65,15 @@ export function pathOfOrder(
   // A front end gets over a silent assignment node by itself.
   const silences = own.flatMap(({ node, note }) =>
     note.note === 'timed-out' && (node === CALLER || FRONT_ENDS.includes(node)) && !ASSIGNERS.includes(note.peer)
-      ? arrow(idOf(note.peer), idOf(node), 'bad', '✗ no reply', true)
+      ? arrow(idOf(note.peer), idOf(node), 'bad', 'no reply', true)
       : [],
   );
-  return [...hops.flatMap(arrowOf), ...silences];
+  const arrows = hops.flatMap(arrowOf);
+  // A timeout comes just before whatever its node does next.
+  for (const silence of silences) {
+    const asked = arrows.findIndex(({ from, to }) => from === silence.to && to === silence.from);
+    const next = arrows.findIndex(({ from }, place) => place > asked && from === silence.to);
+    arrows.splice(next < 0 ? arrows.length : next, 0, silence);
+  }
+  return arrows;
 }

@@ -135,5 +135,14 @@ export const INVOKE_WORDS = wordsFrom<InvokeMessage, InvokeNote>({
     charge: { meaning: 'The handler charges the order.', of: 'call' },
     handler: { meaning: 'The handler returns.', of: 'call' },
   },
+  milestones: {
+    invoked: ({ order }) => ({ text: `order ${order} sent`, tone: 'active' }),
+    loaded: () => ({ text: 'code loaded', tone: 'active' }),
+    charged: ({ times }) => (times > 1 ? { text: 'charged again', tone: 'bad' } : { text: 'charged', tone: 'good' }),
+    deduplicated: () => ({ text: 'deduplicated', tone: 'good' }),
+    'timed-out': () => ({ text: 'timeout', tone: 'warning' }),
+    answered: ({ order }) => ({ text: `order ${order} returns`, tone: 'plain' }),
+    'took-over': (_, node) => ({ text: `${node} leads`, tone: 'good' }),
+  },
   routine: { messages: ['keep-alive', 'heartbeat', 'follow', 'entries', 'release', 'refill', 'fill', 'unhealthy'] },
 });

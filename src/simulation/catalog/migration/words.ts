@@ -238,6 +238,15 @@ export const MIGRATION_WORDS = wordsFrom<MigrationMessage, MigrationNote>({
       ],
     },
   },
+  milestones: {
+    deployed: () => ({ text: 'deployment', tone: 'active' }),
+    outdated: () => ({ text: 'stale read', tone: 'bad' }),
+    missing: () => ({ text: 'row missing', tone: 'bad' }),
+    difference: () => ({ text: 'tables differ', tone: 'warning' }),
+    overwritten: () => ({ text: 'change overwritten', tone: 'bad' }),
+    copied: () => ({ text: 'backfill done', tone: 'good' }),
+    dropped: () => ({ text: 'old table dropped', tone: 'warning' }),
+  },
   routine: { messages: ['requests', 'replies', 'get', 'found', 'saved'], timers: ['tick'] },
   timers: {
     tick: {

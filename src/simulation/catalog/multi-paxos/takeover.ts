@@ -7,7 +7,7 @@ import type { Node } from '../../../engine/sim/node.ts';
 import type { Envelope } from '../../../engine/sim/trace.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { latestDeliveries } from '../kit/deliveries.ts';
-import { actorAt, notesOfStep } from '../kit/notes.ts';
+import { actorAt } from '../kit/notes.ts';
 import { remark } from '../kit/views/network.ts';
 import { abbreviateValue, slotsOf } from './format.ts';
 import { entryCell, logOf } from './slots.ts';

@@ -209,7 +209,7 @@ function detailOf(message: RaftMessage, moment: Moment): string | undefined {
   if (message.type !== 'AppendEntries' || message.prevLogIndex === 0) return undefined;
   const { prevLogIndex: index, prevLogTerm: term } = message;
   const isOfOtherTerm = notesOfStep<RaftNote>(moment)['stepped-down'] || termOn(actorAt(moment)!.disk) > message.term;
-  if (notesOfStep<RaftNote>(moment).mismatch) return `(is entry ${index} from T${term}?)`;
+  if (notesOfStep<RaftNote>(moment).mismatch) return `(entry ${index} is T${term})`;
   return isOfOtherTerm ? `(term ${message.term})` : undefined;
 }
 

@@ -1,164 +1,162 @@
 /**
- * Draws the DNS record as a pointer above the plans, and the enactors below them. Once an old plan has replaced a newer
- * one, the steps of that race stay, and so does the place from which the pointer moved.
+ * Draws the race for the DNS record from left to right, with a lane for each enactor, and one for what the record says
+ * after each step. Once an old plan has replaced a newer one, the steps of that race stay.
  */
-import type { Arrow, BoardView, Card, Grid } from '../../../shared/contract/views/board.ts';
+import type { BoardView, Card } from '../../../shared/contract/views/board.ts';
 import type { Remark } from '../../../shared/contract/views/cluster.ts';
 import { Enactor } from '../../../engine/protocols/regional-outage/enactor.ts';
 import type { OutageMessage, OutageNote, PlanNumber } from '../../../engine/protocols/regional-outage/messages.ts';
-import { endpointIn, type Endpoint } from '../../../engine/protocols/regional-outage/name-service.ts';
+import { endpointIn } from '../../../engine/protocols/regional-outage/name-service.ts';
 import { PARTS } from '../../../engine/protocols/regional-outage/system.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
 import { MINUTE, type Micros } from '../../../engine/sim/time.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { noteScanner } from '../kit/scan.ts';
-import { arrow, boardView, boldArrow, filledGrid, idOf, nodeCard } from '../kit/views/board.ts';
+import { boardView, boldArrow, filledGrid, idOf, nodeCard } from '../kit/views/board.ts';
 import { remark } from '../kit/views/network.ts';
 
 type Moment = PicturedMoment<OutageMessage>;
 
-/** What an enactor did to a plan, and how long after its check. */
-interface Write extends Remark {
+/** An enactor's check that its plan is newer than the one in use. */
+interface Check {
   readonly enactor: NodeId;
+  readonly at: Micros;
+  readonly current: PlanNumber;
+}
+
+interface Step extends Remark {
+  readonly enactor: NodeId;
+  readonly verb: 'Check' | 'Apply' | 'Delete';
+  /** What the record says afterward. */
+  readonly record: Pick<Card, 'title' | 'tone' | 'lines'>;
+}
+
+/** An enactor whose plan has been overtaken since its check. */
+interface Stall extends Check {
   readonly plan: PlanNumber;
-  readonly delay: Micros;
+  readonly until: Micros;
 }
 
 interface Past {
   /** The latest write. In a race, it's followed by the late one and the cleanup. */
-  writes: Write[];
-  /** By enactor, when it last checked, and which plan was in use then. */
-  readonly checks: Map<NodeId, { readonly at: Micros; readonly current: PlanNumber }>;
+  writes: Step[];
+  stall: Stall | undefined;
+  readonly checks: Map<NodeId, Check>;
 }
 
-const [DNS, APPS] = [idOf(PARTS.names), idOf(PARTS.applications)];
-/** The cards of the plans, and of the pointer's former place. */
-const [OLD, BETWEEN, NEWEST, BEFORE] = ['old', 'between', 'newest', 'before'];
+/** The check, the newer plan, the late write and the cleanup. */
+const COLUMNS = [0, 1, 2, 3];
+
+const record = (title: string, text: string, tone: Remark['tone']): Step['record'] => ({
+  title,
+  tone,
+  lines: [remark(text)],
+});
 
 const pastAt = noteScanner<OutageMessage, OutageNote, Past>(
-  () => ({ writes: [], checks: new Map() }),
+  () => ({ writes: [], stall: undefined, checks: new Map() }),
   (past, note, node, received, time) => {
-    const write = (plan: PlanNumber, text: string, tone: Remark['tone']): Write => {
-      const enactor = received!.from;
-      return { enactor, plan, text, tone, delay: time - (past.checks.get(enactor)?.at ?? time) };
+    const write = (verb: Step['verb'], text: string, tone: Remark['tone'], after: Step['record']): void =>
+      void past.writes.push({ enactor: received!.from, verb, text, tone, record: after });
+    const writeLate = (plan: PlanNumber, after: Step['record']): void => {
+      const check = past.checks.get(received!.from);
+      past.stall = check && { ...check, plan, until: time };
+      write('Apply', `old plan ${plan}`, 'warning', after);
     };
-    if (note.note === 'started') past.checks.set(node, { at: time, current: note.current });
-    else if (note.note === 'restored') past.writes = [];
-    else if (note.note === 'emptied') past.writes.push(write(note.plan, `deletes plan ${note.plan}`, 'bad'));
-    else if (note.note === 'applied' && note.plan >= note.before)
-      past.writes = [write(note.plan, `applies plan ${note.plan}`, 'good')];
-    else if (note.note === 'applied') past.writes.push(write(note.plan, `applies old plan ${note.plan}`, 'warning'));
+    const forget = (): void => void Object.assign(past, { writes: [], stall: undefined });
+    if (note.note === 'started') past.checks.set(node, { enactor: node, at: time, current: note.current });
+    else if (note.note === 'restored') forget();
+    else if (note.note === 'emptied')
+      write('Delete', `old plan ${note.plan}`, 'bad', record('✗ Empty', 'no addresses', 'bad'));
+    else if (note.note === 'applied' && note.plan >= note.before) {
+      forget();
+      write('Apply', `new plan ${note.plan}`, 'good', record(`Plan ${note.plan}`, 'newest', 'good'));
+    } else if (note.note === 'applied') writeLate(note.plan, record(`Plan ${note.plan}`, 'outdated', 'warning'));
     else if (note.note === 'refused' && note.reason !== 'nothing-to-replace')
-      past.writes.push(write(note.plan, `✓ old plan ${note.plan} refused`, 'good'));
+      writeLate(note.plan, record('✓ Refused', 'no change', 'good'));
   },
 );
 
 export function boardOfRace(moment: Moment): BoardView {
   const past = pastAt(moment);
-  const { writes } = past;
-  const endpoint = endpointIn(moment.simulator.nodes[PARTS.names]!.disk);
-  const { plan, newest, deletedUpTo, isEmpty } = endpoint;
-  const hasMoved = plan < newest;
-  const tone = isEmpty ? 'bad' : hasMoved ? 'warning' : 'good';
-  // The oldest plan that matters: the one in use, one that was refused, or else the oldest that is kept.
-  const old = hasMoved ? plan : Math.min(deletedUpTo + 1, ...writes.map((write) => write.plan));
-  const cardOf = (each: PlanNumber): string => (each === newest ? NEWEST : each === old ? OLD : BETWEEN);
-  const numberOf = (write: Write | undefined): string =>
-    write && writes.length > 1 ? `${writes.indexOf(write) + 1}. ` : '';
-  const late = writes.findLast((write) => write.tone === 'warning');
-  const before: Card = { id: BEFORE, title: 'Before', isIdle: true, lines: [remark(`DNS pointed to plan ${newest}`)] };
-  const moved: Arrow[] = [
-    boldArrow(BEFORE, DNS, 'warning', `${numberOf(late)}pointer moves back`),
-    arrow(BEFORE, NEWEST, 'plain', '', true),
+  const { plan, newest, isEmpty } = endpointIn(moment.simulator.nodes[PARTS.names]!.disk);
+  const stall = past.stall ?? stallAt(moment, past, newest);
+  const steps = [...(stall ? [checkOf(stall)] : []), ...past.writes.slice(1 - COLUMNS.length)];
+  const laneOf = (enactor: NodeId): string[] => [
+    idOf(enactor),
+    ...COLUMNS.map((column) => {
+      if (steps[column]?.enactor === enactor) return `step${column}`;
+      return column === 1 && stall?.enactor === enactor ? 'stall' : '.';
+    }),
   ];
+  const [first, second, third] = PARTS.enactors.map(laneOf);
+  const last = Math.max(0, steps.length - 1);
+  const outcomes = COLUMNS.map((column) => (column > last ? '.' : isEmpty && column === last ? 'outage' : 'served'));
   return boardView(moment, {
     cards: [
-      nodeCard(moment, PARTS.applications, {
-        tone: isEmpty ? 'bad' : 'plain',
-        lines: [isEmpty ? remark('✗ can’t find DynamoDB', 'bad') : remark('✓ can find DynamoDB', 'good')],
-      }),
+      ...PARTS.enactors.map((id) => nodeCard(moment, id, { icon: 'worker' })),
       nodeCard(moment, PARTS.names, {
-        tone,
-        lines: [remark('DynamoDB’s record')],
-        value: remark(isEmpty ? '✗ no addresses' : `points to plan ${plan}`, tone),
+        icon: 'database',
+        lines: [remark(steps.length > 0 ? 'DynamoDB’s record' : `points to plan ${plan}`)],
       }),
-      ...(hasMoved ? [before] : []),
-      ...(old < newest ? [planCard(OLD, old, endpoint)] : []),
-      ...plansBetween(Math.max(old, deletedUpTo) + 1, newest - 1),
-      planCard(NEWEST, newest, endpoint),
-      ...PARTS.enactors.map((id) => enactorCard(moment, id, past)),
+      nodeCard(moment, PARTS.applications, { icon: 'client' }),
+      ...steps.flatMap(({ verb, text, tone, record: after }, column): Card[] => [
+        { id: `step${column}`, title: `${column + 1}. ${verb}`, tone, lines: [remark(text, tone)] },
+        { id: `record${column}`, shape: 'cell', ...after },
+      ]),
+      ...(stall ? [stallCard(stall)] : []),
+      { id: 'served', shape: 'chip', title: '✓ find DynamoDB', tone: 'good', lines: [] },
+      ...(isEmpty ? [{ id: 'outage', title: '✗ can’t find DynamoDB', tone: 'bad' as const, lines: [] }] : []),
     ],
-    grid: gridOf(hasMoved, false),
-    narrowGrid: gridOf(hasMoved, true),
-    legend: 'A plan is a list of addresses. Enactors point DNS to new plans, and delete old ones.',
-    links: PARTS.enactors.map((id) => [idOf(id), DNS]),
-    arrows: [
-      arrow(APPS, DNS, isEmpty ? 'bad' : 'plain', '', isEmpty),
-      boldArrow(DNS, cardOf(plan), tone),
-      ...(hasMoved ? moved : []),
-      ...PARTS.enactors.flatMap((id) =>
-        old < newest && planOf(moment, id) === old && !writes.some((write) => write.plan === old)
-          ? arrow(idOf(id), OLD, 'warning', 'about to apply', true)
-          : [],
-      ),
-      ...writes.map((write) =>
-        boldArrow(idOf(write.enactor), cardOf(write.plan), write.tone, numberOf(write) + write.text),
-      ),
-    ],
+    grid: filledGrid(
+      [1, 1, 1, 1, 1],
+      [
+        [6, ...first!],
+        [4],
+        [7.5, idOf(PARTS.names), ...COLUMNS.map((column) => `record${column}`)],
+        [4],
+        [6, ...second!],
+        [4.5, ...third!],
+        [1],
+        [4.5, idOf(PARTS.applications), ...outcomes],
+      ],
+    ),
+    legend:
+      'Time runs to the right. A plan is a list of addresses. Enactors point DNS to new plans, and delete old ones.',
+    links: [...PARTS.enactors, PARTS.applications].map((id) => [idOf(id), idOf(PARTS.names)]),
+    arrows: steps.map(({ verb, tone }, column) =>
+      verb === 'Check'
+        ? boldArrow(`record${column}`, `step${column}`, tone)
+        : boldArrow(`step${column}`, `record${column}`, tone),
+    ),
   });
 }
 
-function gridOf(hasMoved: boolean, isNarrow: boolean): Grid {
-  return filledGrid(isNarrow ? [1, 0, 1, 0, 1] : [1, 0.15, 1, 0.15, 1], [
-    [5, '.', '.', APPS],
-    [1.4],
-    hasMoved ? [6, DNS, '.', '.', '.', BEFORE] : [6, '.', '.', '.', '.', DNS],
-    [4],
-    [6.5, OLD, '.', BETWEEN, '.', NEWEST],
-    [8],
-    [isNarrow ? 7 : 5, ...PARTS.enactors.flatMap((id) => [idOf(id), '.'])],
-  ]);
+/** An enactor that is still applying a plan older than the newest. */
+function stallAt({ simulator }: Moment, { checks }: Past, newest: PlanNumber): Stall | undefined {
+  return [...checks.values()].flatMap((check) => {
+    const { life } = simulator.nodes[check.enactor]!;
+    const plan = life instanceof Enactor && life.state.step === 'applying' ? life.state.plan : null;
+    return plan !== null && plan < newest ? { ...check, plan, until: simulator.now } : [];
+  })[0];
 }
 
-function isDeleted(each: PlanNumber, { plan, deletedUpTo, isEmpty }: Endpoint): boolean {
-  return each === plan ? isEmpty : each <= deletedUpTo;
+function checkOf({ enactor, plan, current }: Stall): Step {
+  return {
+    enactor,
+    verb: 'Check',
+    ...remark(`plan ${plan} is newer`, 'active'),
+    record: record(`Plan ${current}`, 'in use', 'plain'),
+  };
 }
 
-function planCard(id: string, plan: PlanNumber, endpoint: Endpoint): Card {
-  const card = { id, shape: 'cell', title: `Plan ${plan}` } as const;
-  const isInUse = plan === endpoint.plan;
-  if (isDeleted(plan, endpoint))
-    return { ...card, tone: isInUse ? 'bad' : 'plain', isIdle: !isInUse, lines: [remark('✗ deleted')] };
-  return id === NEWEST
-    ? { ...card, tone: 'good', lines: [remark('newest')] }
-    : { ...card, tone: isInUse ? 'warning' : 'plain', lines: [remark('outdated')] };
-}
-
-function plansBetween(first: PlanNumber, last: PlanNumber): Card[] {
-  const title = first < last ? `Plans ${first}–${last}` : `Plan ${first}`;
-  return first > last ? [] : [{ id: BETWEEN, shape: 'chip', title, lines: [] }];
-}
-
-/** The plan that an enactor is applying. */
-function planOf({ simulator }: Moment, enactor: NodeId): PlanNumber | null {
-  const { life } = simulator.nodes[enactor]!;
-  return life instanceof Enactor && life.state.step === 'applying' ? life.state.plan : null;
-}
-
-function enactorCard(moment: Moment, id: NodeId, { writes, checks }: Past): Card {
-  const { life } = moment.simulator.nodes[id]!;
-  const late = writes.find(({ enactor, delay, tone }) => enactor === id && tone !== 'bad' && delay >= MINUTE);
-  if (late)
-    return nodeCard(moment, id, {
-      tone: 'warning',
-      lines: [remark(`stalled for ${Math.floor(late.delay / MINUTE)} min`, 'warning')],
-    });
-  if (!(life instanceof Enactor)) return nodeCard(moment, id);
-  const { step, plan } = life.state;
-  if (step !== 'applying')
-    return nodeCard(moment, id, { lines: [remark(step === 'cleaning' ? 'cleaning up' : 'idle')] });
-  const current = checks.get(id)?.current;
-  return current
-    ? nodeCard(moment, id, { tone: 'active', lines: [remark(`checked: ${plan} is newer than ${current}`, 'active')] })
-    : nodeCard(moment, id, { lines: [remark(`tries plan ${plan}`)] });
+function stallCard({ at, until }: Stall): Card {
+  const minutes = Math.floor((until - at) / MINUTE);
+  return {
+    id: 'stall',
+    title: 'Stalled',
+    tone: 'warning',
+    isIdle: true,
+    lines: minutes > 0 ? [remark(`for ${minutes} min`, 'warning')] : [],
+  };
 }

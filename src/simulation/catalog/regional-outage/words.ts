@@ -204,7 +204,9 @@ export const OUTAGE_WORDS = wordsFrom<OutageMessage, OutageNote>({
   },
   milestones: {
     applied: ({ plan, before }) => (plan < before ? { text: 'old plan applied', tone: 'warning' } : undefined),
-    refused: ({ plan }) => ({ text: `plan ${plan} refused`, tone: 'plain' }),
+    // An empty record refuses every plan, which is no news after the first.
+    refused: ({ plan, reason }) =>
+      reason === 'nothing-to-replace' ? undefined : { text: `plan ${plan} refused`, tone: 'plain' },
     emptied: () => ({ text: 'record empty', tone: 'bad' }),
     restored: () => ({ text: 'record restored', tone: 'good' }),
     overloaded: () => ({ text: 'EC2 overloaded', tone: 'bad' }),

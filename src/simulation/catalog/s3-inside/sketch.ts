@@ -87,13 +87,13 @@ function wideGrid(hasWitness: boolean, hasMinor: boolean): Grid {
   const [top, middle, side] = hasWitness ? ['journal', 'witnesses', '.'] : ['index', 'index', 'index'];
   const gap = hasWitness ? ['.', '.'] : ['index', 'index'];
   const grid = filledGrid(
-    [0.75, 1.55, 1.8, 1.7, 3.5, 0.95],
+    [0.8, 1.6, 1.85, 1.9, 3.5, 0.95],
     [
-      [5.4, ANA, '.', FRONT_A, '.', top, top],
+      [6.4, ANA, '.', FRONT_A, '.', top, top],
       [3.6, '.', '.', '.', '.', ...gap],
-      [10, BEN, '.', FRONT_B, '.', middle, side],
+      [9.2, BEN, '.', FRONT_B, '.', middle, side],
       [1.2],
-      [3.8, '.', '.', '.', '.', ...(hasWitness ? ['index', 'index'] : ['.', '.'])],
+      [4.4, '.', '.', '.', '.', ...(hasWitness ? ['index', 'index'] : ['.', '.'])],
       [0.6],
       [4.6, '.', '.', FRONT_C, '.', 'disks', 'disks'],
       [3.2, ...(hasMinor ? spanning('minor', 4) : spanning('.', 4)), 'disks', 'disks'],
@@ -146,7 +146,7 @@ function frontEndCard(moment: Moment, node: NodeId, shown: Shown): Card {
 function fleetCards(moment: Moment, id: string, title: string, nodes: readonly NodeId[], parts: Partial<Card>): Card[] {
   return [
     { ...rowCard(id, nodes.map(idOf)), title, shape: 'group', ...parts },
-    ...nodes.map((node) => chipOf(moment, node, { title: ZONE_LETTERS[zoneOf(node)]! })),
+    ...nodes.map((node) => chipOf(moment, node, { title: ZONE_LETTERS[zoneOf(node)]!, icon: 'service' })),
   ];
 }
 
@@ -163,7 +163,7 @@ function journalCards(moment: Moment): Card[] {
       ],
     ),
   });
-  return [...journal, chipOf(moment, CONFIGURATION, { title: 'Config' })];
+  return [...journal, chipOf(moment, CONFIGURATION, { title: 'Chain config' })];
 }
 
 function witnessCards(moment: Moment, shown: Shown): Card[] {

@@ -1,5 +1,5 @@
-/** Draws the engines side by side: their throughput, above the LSM tree's levels and the B-tree's pages. */
-import type { Arrow, BoardView, Card, Grid, Shelf } from '../../../shared/contract/views/board.ts';
+/** Draws the engines side by side: the LSM tree's levels, and the B-tree's pages. */
+import type { Arrow, BoardView, Card, Shelf } from '../../../shared/contract/views/board.ts';
 import { BTreeEngine, MAX_PAGES } from '../../../engine/models/storage-engines/btree.ts';
 import { sizeOf, type Run } from '../../../engine/models/storage-engines/lsm-tree.ts';
 import { BUFFER, LsmEngine, MAX_RUNS } from '../../../engine/models/storage-engines/lsm.ts';
@@ -7,12 +7,11 @@ import type { StorageMessage } from '../../../engine/models/storage-engines/mess
 import { ROWS, ROWS_PER_PAGE } from '../../../engine/models/storage-engines/settings.ts';
 import type { Node } from '../../../engine/sim/node.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
-import { counted, formatDuration, percent, whole } from '../kit/format.ts';
+import { counted, percent, whole } from '../kit/format.ts';
 import { arrow, boardView, boldArrow, filledGrid, idOf, nodeCard, shelfOf, spanning } from '../kit/views/board.ts';
 import { remark } from '../kit/views/network.ts';
 import { writeAmplification } from './amplification.ts';
 import { APP, FIRST_ENGINE, loadOf, secondsOf, throughputAt } from './log.ts';
-import { throughputChart } from './throughput-chart.ts';
 
 type Moment = PicturedMoment<StorageMessage>;
 
@@ -37,12 +36,10 @@ export function boardOfStorage(moment: Moment): BoardView {
   });
   const app = nodeCard(moment, APP, { title: `${moment.nameOf(APP)}: ${whole(loadOf(moment))} writes/s` });
   const ids = engines.map(({ id }) => idOf(id));
-  const gridOf = (widths: number[]): Grid =>
-    filledGrid(widths.slice(0, ids.length), [[1.3, ...spanning(app.id, ids.length)], [0.8], [22, ...ids]]);
+  const grid = filledGrid([3, 2].slice(0, ids.length), [[1.6, ...spanning(app.id, ids.length)], [1.2], [22, ...ids]]);
   return boardView(moment, {
     cards: [app, ...drawings.flatMap(({ cards }) => cards)],
-    grid: gridOf([1, 1]),
-    narrowGrid: gridOf([3, 2]),
+    grid,
     arrows: [...ids.map((id) => arrow(app.id, id)), ...drawings.flatMap(({ arrows }) => arrows)],
   });
 }
@@ -61,10 +58,6 @@ function rowCard(
   parts: Partial<Card> = {},
 ): Card {
   return { id, title, shape: 'row', lines: [], shelves: [{ ...shelfOf(places, { records: [] }), records }], ...parts };
-}
-
-function chartCard(moment: Moment, { id }: Node<StorageMessage>): Card {
-  return { id: `throughput${id}`, title: '', shape: 'label', lines: [], chart: throughputChart(moment, id) };
 }
 
 function headOf(
@@ -88,26 +81,13 @@ function drawLsm(moment: Moment, engine: Node<StorageMessage>, tree: LsmEngine):
   const { levels, isStalled } = tree;
   const { table, flush, compacting, jobs } = tree.state;
   const waiting = jobs.reduce((sum, job) => sum + (job.kind === 'write' ? job.writes.length : 0), 0);
-  const chart = chartCard(moment, engine);
-  const longest = Math.max(0, ...secondsOf(moment, engine.id - FIRST_ENGINE).map((second) => second.longest));
-  // The levels between the first and the last form a staircase, beside the compactor.
-  const stairs = Math.max(1, levels.length - 2);
-  const columns = [3, ...Array.from({ length: stairs }, () => 3.3 / stairs), 0.8, 4.6];
-  const across = (height: number, id: string) => [height, ...spanning(id, columns.length)] as const;
-  const grid = filledGrid(columns, [
-    across(0, chart.id),
-    [0.6],
-    across(3, 'memtable'),
-    [4.5],
-    across(2.5, 'level0'),
-    [4.5],
-    ...Array.from({ length: stairs }, (_, stair) => {
-      const id = stair + 2 < levels.length ? `level${stair + 1}` : '.';
-      return [7.5 / stairs, ...spanning(id, stair + 2), ...spanning('.', stairs - stair), 'compactor'] as const;
-    }),
-    [2],
-    across(2.5, `level${levels.length - 1}`),
-  ]);
+  const lower = levels
+    .slice(1)
+    .map((_, above) => [13 / (levels.length - 1), `level${above + 1}`, '.', 'compactor'] as const);
+  const grid = filledGrid(
+    [7.5, 1, 3.6],
+    [[0.5], [3.5, ...spanning('memtable', 3)], [4.5], [3.5, ...spanning('level0', 3)], [4.5], ...lower],
+  );
   const card = nodeCard(moment, engine.id, { ...headOf(moment, engine, tree), grid });
   const rows = {
     column: 0,
@@ -119,10 +99,9 @@ function drawLsm(moment: Moment, engine: Node<StorageMessage>, tree: LsmEngine):
   return {
     cards: [
       card,
-      { ...chart, lines: isStalled ? [] : [remark(`longest wait ${formatDuration(longest)}`)] },
       rowCard('memtable', 'Memtable', 1, [
         isStalled
-          ? { column: 0, text: `✗ write stall: ${whole(waiting)} waiting`, tone: 'bad', state: 'open' }
+          ? { column: 0, text: `✗ ${whole(waiting)} writes stalled`, tone: 'bad', state: 'open' }
           : { ...rows, tone: 'active' },
       ]),
       ...levels.map((runs, level) => levelCard(tree, runs, level)),
@@ -130,7 +109,7 @@ function drawLsm(moment: Moment, engine: Node<StorageMessage>, tree: LsmEngine):
     ],
     arrows: [
       isStalled
-        ? boldArrow('memtable', 'level0', 'bad', '✗ no room', true)
+        ? boldArrow('memtable', 'level0', 'bad', '✗ can’t flush', true)
         : boldArrow('memtable', 'level0', flush ? 'active' : 'plain', flush ? 'flush' : ''),
       ...(isStalled && merge?.level !== 0 ? [boldArrow('level0', 'compactor', 'bad', 'waits its turn', true)] : []),
       ...(merge
@@ -153,7 +132,7 @@ function levelCard(tree: LsmEngine, runs: readonly Run[], level: number): Card {
   if (level === 0) {
     const files = runs.map((_, column): Shelf['records'][number] => ({
       column,
-      text: String(column + 1),
+      text: 'file',
       tone,
     }));
     return rowCard(id, isFull ? `${title} full` : title, Math.max(runs.length, MAX_RUNS), files, {
@@ -162,8 +141,7 @@ function levelCard(tree: LsmEngine, runs: readonly Run[], level: number): Card {
   }
   let column = 0;
   const files = runs.toReversed().map((run): Shelf['records'][number] => {
-    // A file's width grows with the root of its size, because each level is several times as large as the one above.
-    const span = Math.max(1, Math.round(PLACES * Math.sqrt(run.keys.length / ROWS)));
+    const span = Math.max(1, Math.round((PLACES * run.keys.length) / ROWS));
     column += span;
     return {
       column: column - span,
@@ -173,9 +151,8 @@ function levelCard(tree: LsmEngine, runs: readonly Run[], level: number): Card {
       detail: counted(pagesIn([run]), 'page'),
     };
   });
-  const depth = level / (tree.levels.length - 1);
-  const places = Math.round(PLACES * depth * depth);
-  return rowCard(id, title, Math.max(column, places, 3), files);
+  const empty = { column: 0, text: '', detail: 'empty', tone: 'plain', fill: 0 } as const;
+  return files.length > 0 ? rowCard(id, title, Math.max(column, PLACES), files) : rowCard(id, title, 1, [empty]);
 }
 
 function compactorCard(compacting: LsmEngine['state']['compacting']): Card {
@@ -187,10 +164,10 @@ function compactorCard(compacting: LsmEngine['state']['compacting']): Card {
     ...card,
     title: 'Compacting',
     tone: 'warning',
-    lines: [],
+    lines: [remark(`level ${merge.level} into ${merge.into}`)],
     shelves: [
       shelfOf(1, {
-        records: [{ column: 0, text: '', detail: `level ${merge.level}: ${percent(fill)}`, tone: 'warning', fill }],
+        records: [{ column: 0, text: '', detail: percent(fill), tone: 'warning', fill }],
       }),
     ],
   };
@@ -206,13 +183,12 @@ function drawBTree(moment: Moment, engine: Node<StorageMessage>, tree: BTreeEngi
     const state = page.isDirty ? remark('dirty page', 'warning') : remark('clean page');
     return { id, title: '', shape: 'chip', tone: state.tone, lines: [state] };
   });
-  const chart = chartCard(moment, engine);
-  const root: Card = { id: 'root', title: 'Root', lines: [] };
+  const root: Card = { id: 'root', title: 'Root page', lines: [] };
   const pages = ROWS / ROWS_PER_PAGE;
   const disk: Card = {
     id: 'disk',
     title: 'Disk',
-    lines: [remark('rewrites whole pages')],
+    lines: [remark('whole pages, rewritten in place')],
     shelves: [
       {
         ...shelfOf(PLACES, { records: [] }),
@@ -229,7 +205,6 @@ function drawBTree(moment: Moment, engine: Node<StorageMessage>, tree: BTreeEngi
     grid: filledGrid(
       leaves.map(() => 1),
       [
-        [0, ...spanning(chart.id, MAX_PAGES)],
         [0.6],
         [3, '.', ...spanning(root.id, MAX_PAGES - 2)],
         [3.5],
@@ -240,7 +215,7 @@ function drawBTree(moment: Moment, engine: Node<StorageMessage>, tree: BTreeEngi
     ),
   });
   return {
-    cards: [card, chart, root, ...leaves, disk],
+    cards: [card, root, ...leaves, disk],
     arrows: leaves.flatMap(({ id, tone, isIdle }) => [
       ...(isIdle ? [] : [arrow(root.id, id)]),
       ...(tone === 'warning' ? [arrow(id, disk.id, tone)] : []),

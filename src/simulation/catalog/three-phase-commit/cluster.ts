@@ -4,7 +4,7 @@ import type { ThreePhaseMessage } from '../../../engine/protocols/three-phase-co
 import { coordinatedCluster } from '../atomic-commitment/coordinated-cluster.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { threePhaseParameters } from './parameters.ts';
-import { precommitAt, successorOf, terminationOf } from './termination.ts';
+import { missedPrecommits, precommitAt, successorOf, terminationOf } from './termination.ts';
 import { THREE_PHASE_WORDS } from './words.ts';
 
 export function threePhaseCluster(moment: PicturedMoment<ThreePhaseMessage>): NetworkView {
@@ -15,6 +15,7 @@ export function threePhaseCluster(moment: PicturedMoment<ThreePhaseMessage>): Ne
     successorOf: (subject) => successorOf(subject, moment),
     recoveryOf: (subject) => terminationOf(subject, moment),
     fieldsOf: (node, subject) => [{ label: 'precommit', cell: subject ? precommitAt(node, subject, moment) : null }],
+    recalledOf: (subject) => missedPrecommits(subject, moment),
     // The survivors decide without their coordinator.
     isBlocked: () => false,
   });

@@ -5,11 +5,12 @@ import type { ThreePhaseMessage, ThreePhaseNote } from '../../../engine/protocol
 import { Participant } from '../../../engine/protocols/three-phase-commit/participant.ts';
 import type { Node } from '../../../engine/sim/node.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
+import type { Envelope } from '../../../engine/sim/trace.ts';
 import { listed } from '../../../shared/util/text.ts';
-import { standingOf, type Subject } from '../atomic-commitment/cluster.ts';
+import { MAX_EVENTS_OF_VOTING, standingOf, type Subject } from '../atomic-commitment/cluster.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
-import { notesUntil, type Noted } from '../kit/notes.ts';
-import { remark } from '../kit/views/network.ts';
+import { notesOfStep, notesUntil, type Noted } from '../kit/notes.ts';
+import { remark, type NetworkOptions } from '../kit/views/network.ts';
 
 type Moment = PicturedMoment<ThreePhaseMessage>;
 
@@ -38,6 +39,31 @@ export function precommitAt(participant: Node<ThreePhaseMessage>, subject: Subje
     return RECEIVED;
   if (standingOf(participant, transaction).hasCommitted) return remark('done');
   return successorOf(subject, moment) === undefined ? null : MISSING;
+}
+
+/** In the step in which a successor aborts although the coordinator has committed: the precommits, and who missed them. */
+export function missedPrecommits(subject: Subject, moment: Moment): NetworkOptions<ThreePhaseMessage>['recalled'] {
+  const { trace, simulator } = moment;
+  const { decided } = notesOfStep<ThreePhaseNote>(moment);
+  const { coordinator, transaction, began } = subject;
+  if (
+    decided?.why !== 'termination' ||
+    decided.decision !== 'abort' ||
+    !standingOf(simulator.nodes[coordinator]!, transaction).hasCommitted
+  )
+    return undefined;
+  const fates = Array.from(
+    { length: Math.min(trace.eventsUntil(moment.step) - began, MAX_EVENTS_OF_VOTING) },
+    (_, offset) => trace.at(began + offset),
+  );
+  return fates.flatMap(({ kind, payload }) => {
+    if (kind !== 'deliver' && kind !== 'blocked') return [];
+    const envelope = payload as Envelope<ThreePhaseMessage>;
+    const { from, message } = envelope;
+    return from === coordinator && message.type === 'precommit' && message.transaction === transaction
+      ? { ...envelope, isLost: kind === 'blocked' }
+      : [];
+  });
 }
 
 export function terminationOf(subject: Subject, moment: Moment): Reasoning | undefined {

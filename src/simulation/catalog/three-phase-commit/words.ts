@@ -62,7 +62,7 @@ const WHY_DECIDED: Reasons<DecisionReason> = {
   termination: (_, __, decision) => [
     decision === 'commit'
       ? `A survivor is precommitted, so everyone voted yes, and by now no survivor is uncertain. If the silent nodes have really crashed, they can't have aborted.`
-      : `No survivor is precommitted, so the coordinator can't have committed. That holds only if no message was late or lost.`,
+      : `It finds no precommit, and concludes that the coordinator can't have committed. That holds only if no message was late or lost.`,
   ],
   'all-have-crashed': () => [
     `All the others crashed after voting, too. A node that had decided would know, so none did, and it is safe to abort.`,

@@ -11,7 +11,7 @@ import { Diagram } from './diagram.tsx';
 import { leastHeightOf } from './layout.ts';
 import { architectureMenu } from './menus.ts';
 import { Requests } from './requests.tsx';
-import { boardOf, SKETCH_HEIGHT } from './sketch.ts';
+import { boardOf, numbered, SKETCH_HEIGHT } from './sketch.ts';
 
 interface ArchitectureProps extends ViewProps<ArchitectureView> {
   readonly label: string;
@@ -31,7 +31,12 @@ export function Architecture({ view, time, label, touch }: ArchitectureProps) {
   const step = lit !== null && drawn?.steps[lit] ? lit : null;
   const menus = touch && { ...touch, menuOf: (target: Target) => architectureMenu(target, view, touch, setAbout) };
   const picture = sketch ? (
-    <Board view={boardOf(sketch, requests, drawn, step)} time={time} label={label} touch={menus} />
+    <Board
+      view={boardOf(wantsSteps ? sketch : numbered(sketch), requests, drawn, step)}
+      time={time}
+      label={label}
+      touch={menus}
+    />
   ) : (
     <Touchable label={label} touch={menus}>
       <Diagram view={view} time={time} request={drawn} lit={step} />

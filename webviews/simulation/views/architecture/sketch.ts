@@ -44,3 +44,9 @@ export function boardOf(
   const cards = board.cards.map((card) => (card.node === step.node && !card.isIdle ? { ...card, tone } : card));
   return { ...board, cards, arrows, flights: [] };
 }
+
+/** Not for use beside the list of steps, which has more of them, and so other numbers. */
+export function numbered(sketch: Sketch): Sketch {
+  const number = (each: Arrow, place: number): Arrow => ({ ...each, text: `${place + 1}. ${each.text}` });
+  return sketch.isNumbered ? { ...sketch, paths: sketch.paths.map((path) => path.map(number)) } : sketch;
+}

@@ -94,7 +94,8 @@ export function Board({
 function outlinesIn(frame: HTMLElement): Outlines {
   const origin = frame.getBoundingClientRect();
   // The gallery shows a picture scaled down.
-  const unscaled = (length: number): number => Math.round((length * frame.offsetWidth) / (origin.width || 1));
+  const scale = origin.width / frame.offsetWidth || 1;
+  const unscaled = (length: number): number => Math.round(length / scale);
   return [...frame.querySelectorAll<HTMLElement>('[data-card]')].map((card) => {
     const { x, y, width, height } = card.getBoundingClientRect();
     return [

@@ -2,6 +2,7 @@
 import type { ReadonlySignal } from '@preact/signals';
 import type { Card, Grid, KeyRange, Shelf } from '../../../../src/shared/contract/views/board.ts';
 import { memo } from '../../../kit/memo.tsx';
+import { ICONS } from '../icons.ts';
 import { TimeLeft, TimerArc } from '../network/timer.tsx';
 import { ThresholdChart } from './chart.tsx';
 import { MetricGraph } from './graph.tsx';
@@ -63,6 +64,7 @@ function DrawnCard({
 }: Shared & { readonly card: Card; readonly place?: Record<string, string> }) {
   const { id, title, node, zone, shape, covers, tone = 'plain', isIdle, isTitleBelow } = card;
   const { value, lines, timer, shelves, range, chart, graph, tree, grid, members } = card;
+  const Icon = card.icon && ICONS[card.icon];
   return (
     <div
       class="board-card"
@@ -78,7 +80,10 @@ function DrawnCard({
       data-holds={Boolean(shelves ?? chart ?? graph ?? tree ?? grid ?? members) || undefined}
     >
       <div class="board-head" style={covers && { gridArea: id }} data-card={covers && `${id} title`}>
-        <strong>{title}</strong>
+        <strong>
+          {Icon && <Icon size={14} />}
+          {title}
+        </strong>
         {value && <b data-tone={value.tone}>{value.text}</b>}
         {lines.map((line, position) => (
           <span key={position} data-tone={line.tone}>

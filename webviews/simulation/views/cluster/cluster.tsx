@@ -51,7 +51,7 @@ export function Cluster({ view, time }: ViewProps<ClusterView>) {
             </div>
           ))}
         </div>
-        {view.quorums && <Quorums quorums={view.quorums} />}
+        {view.quorums && <Quorums quorums={view.quorums} servers={servers.length} />}
         <Gaps columns={servers.map(({ node, clients }) => [node, ...clients.map((client) => client.node)])} />
       </div>
       <History view={view} />

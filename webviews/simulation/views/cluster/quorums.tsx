@@ -3,18 +3,18 @@ import type { Quorum } from '../../../../src/shared/contract/views/cluster.ts';
 import { overlapOf } from './layout.ts';
 import { Toned } from './parts.tsx';
 
-export function Quorums({ quorums }: { readonly quorums: readonly Quorum[] }) {
+export function Quorums({ quorums, servers }: { readonly quorums: readonly Quorum[]; readonly servers: number }) {
   const overlap = overlapOf(quorums);
   return (
     <div class="cluster-quorums cluster-columns">
       {quorums.map(({ name, columns }, row) =>
-        columns.map((column) => (
+        runsOf(columns).map(([first, last]) => (
           <b
-            key={`${row} ${column}`}
+            key={`${row} ${first}`}
             class={`cluster-member-${row}`}
-            style={{ gridArea: `${row + 1} / ${column + 1}` }}
+            style={{ gridArea: `${row + 1} / ${first + 1} / auto / ${last + 2}` }}
           >
-            {name}
+            {name}: {columns.length} of {servers}
           </b>
         )),
       )}
@@ -25,9 +25,15 @@ export function Quorums({ quorums }: { readonly quorums: readonly Quorum[] }) {
       ))}
       {overlap?.length === 0 && (
         <div class="cluster-disjoint">
-          <Toned remark={{ text: 'No overlap: no replica is in both quorums', tone: 'bad' }} />
+          <Toned remark={{ text: 'no overlap', tone: 'bad' }} />
         </div>
       )}
     </div>
   );
+}
+
+/** Neighbors share one bar. */
+function runsOf(columns: readonly number[]): [first: number, last: number][] {
+  const endOf = (column: number): number => (columns.includes(column + 1) ? endOf(column + 1) : column);
+  return columns.filter((column) => !columns.includes(column - 1)).map((first) => [first, endOf(first)]);
 }

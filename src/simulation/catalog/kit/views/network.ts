@@ -24,8 +24,8 @@ export interface NetworkOptions<Message> extends Partial<
   /** The simulation's dictionary. */
   readonly words: RoutineRules<Message>;
   readonly reasoning?: Reasoning | undefined;
-  /** Earlier messages that the step rests on, such as the votes of a majority. They are drawn again, as arrived. */
-  readonly recalled?: readonly Envelope<Message>[] | undefined;
+  /** Earlier messages that the step rests on, such as the votes of a majority. They are drawn again. */
+  readonly recalled?: readonly (Envelope<Message> & { readonly isLost?: boolean })[] | undefined;
   /** Undefined leaves the node out. */
   describeNode(node: Node<Message>): NodeLook | undefined;
   /** A few words for the message's capsule. Undefined makes it a dot, like a heartbeat. */
@@ -89,8 +89,8 @@ function withRecalled<Message>(flights: Flight[], options: NetworkOptions<Messag
     .filter(({ id }) => flights.every((flight) => flight.id !== id))
     .map((envelope): Flight => ({
       ...lookOf(envelope, options),
-      fate: 'arrived',
-      weight: hueOf?.(envelope.message) === undefined ? 'current' : 'normal',
+      fate: envelope.isLost ? 'lost' : 'arrived',
+      weight: envelope.isLost || hueOf?.(envelope.message) === undefined ? 'current' : 'normal',
     }));
   return numbered([...earlier, ...flights]);
 }

@@ -21,15 +21,21 @@ export interface Hop extends Pick<Step, 'attempt' | 'tone' | 'word'> {
 
 export function sketchOf<Message>(
   moment: PicturedMoment<Message>,
-  { requests, flights }: ArchitectureView,
-  { leastHeight, ...parts }: BoardSketch<Message> & Pick<Sketch, 'leastHeight'>,
+  { requests, flights, tiers }: ArchitectureView,
+  { leastHeight, isNumbered, ...parts }: BoardSketch<Message> & Pick<Sketch, 'leastHeight' | 'isNumbered'>,
   pathOf: (request: TracedRequest) => readonly Arrow[],
 ): Sketch {
-  const board = boardView(moment, parts);
+  const icons = new Map(tiers.flatMap(({ boxes }) => boxes.map(({ node, icon }) => [node, icon] as const)));
+  const cards = parts.cards.map((card) => {
+    const icon = card.shape === undefined && icons.get(card.node ?? -1);
+    return icon ? { ...card, icon } : card;
+  });
+  const board = boardView(moment, { ...parts, cards });
   const isCut = ({ from, to }: Arrow): boolean =>
     board.arrows.some((each) => each.isDashed && [from, to].includes(each.from) && [from, to].includes(each.to));
   return {
     ...(leastHeight && { leastHeight }),
+    ...(isNumbered && { isNumbered }),
     // Heartbeats would hide the request. What has landed is part of its path.
     board: { ...board, flights: board.flights.filter(({ id }) => flights.some(({ message }) => message === id)) },
     paths: requests.map((request) =>
