@@ -34,8 +34,8 @@ export type Cell = v.InferOutput<typeof Cell>;
 const Tally = v.object({
   yes: index,
   no: index,
-  /** Further yeses that are on their way. */
-  coming: v.exactOptional(index),
+  /** Set if each slot belongs to one voter: its answer, or null before it has arrived. */
+  answers: v.exactOptional(v.array(v.nullable(v.picklist(['yes', 'no'])))),
   total: index,
   needs: index,
   text: v.string(),

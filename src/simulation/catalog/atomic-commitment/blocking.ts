@@ -20,7 +20,7 @@ const PASTS: Record<
     risk: 'Then aborting is wrong',
   },
   abort: {
-    text: 'Or it crashed first, which means abort',
+    text: 'Or it crashed first, and will abort later',
     events: [CRASH, { ...remark('no record'), isOpen: true }],
     votes: { sign: 'lost', ...remark('a vote doesn’t arrive', 'bad') },
     risk: 'Then committing is wrong',

@@ -118,7 +118,7 @@ export function describeParticipant(
     const standing = standingOf(node, subject?.transaction);
     return {
       caption: outcomeOf(standing),
-      fields: [{ label, cell: standing.hasPrepared ? remark('unlocked', 'good') : null, blank: 'no lock' }],
+      fields: [{ label, cell: standing.hasPrepared ? remark('unlocked') : null, blank: 'no lock' }],
     };
   }
   return {
@@ -134,8 +134,8 @@ export function decisionCell({ hasCommitted, hasAborted }: Standing): Cell | nul
 
 /** A log's vote and decision. Where a participant is in doubt, the missing decision is marked. */
 export function recordCells(standing: Standing): (Cell | null)[] {
-  const unknown: Cell | null = isInDoubt(standing) ? { ...remark('unknown', 'warning'), isOpen: true } : null;
-  return [standing.hasPrepared ? { ...remark('prepared'), hue: 1 } : null, decisionCell(standing) ?? unknown];
+  const unknown: Cell | null = isInDoubt(standing) ? { ...remark('?', 'warning'), isOpen: true } : null;
+  return [standing.hasPrepared ? { ...remark('yes'), hue: 1 } : null, decisionCell(standing) ?? unknown];
 }
 
 export function recordTable(

@@ -64,7 +64,7 @@ export function coordinatedCluster<Message extends CommitMessage>(
     const own = recordCells(standingOf(node, subject?.transaction));
     const lacksDecision = node.id === subject?.coordinator && !own[1];
     const isAwaited = lacksDecision && tiers[1].some(doubtOf);
-    const missing = lacksDecision && (heardBy(moment, subject) ? isAwaited && 'none yet' : 'no record');
+    const missing = lacksDecision && (heardBy(moment, subject) ? isAwaited && 'none' : 'no record');
     const cells = missing ? own.with(1, { ...remark(missing), isOpen: true }) : own;
     return {
       name: moment.nameOf(node.id),
@@ -118,9 +118,7 @@ export function coordinatedCluster<Message extends CommitMessage>(
       if (message.type === 'inquiry') return lockOut !== undefined;
       if (message.type !== 'decision') return false;
       if (from === successor && moment.simulator.network.isBlocked(from, to)) return true;
-      return to < coordinators
-        ? nodes[to]!.status === 'crashed'
-        : message.decision === 'abort' && standingOf(nodes[to]!, message.transaction).hasAborted;
+      return to < coordinators && nodes[to]!.status === 'crashed';
     },
     labelOf: (message) => labelOf(message, coordinators > 1),
     hueOf: ({ type }) => (type === 'precommit' || type === 'state' ? 2 : undefined),
@@ -137,8 +135,7 @@ export function coordinatedCluster<Message extends CommitMessage>(
     tiers: [nodes.filter(isAbove), nodes.filter((node) => !isAbove(node))].map((tier) => tier.map(({ id }) => id)),
     waits: tiers[1].flatMap((node) => {
       const doubt = node.status === 'up' && doubtOf(node);
-      // Another transaction's messages would cross these arrows.
-      return doubt && !lockOut && options.isBlocked(node, doubt)
+      return doubt && options.isBlocked(node, doubt)
         ? { from: node.id, to: subjectOf(moment, doubt)!.coordinator }
         : [];
     }),
@@ -216,7 +213,7 @@ function describeCoordinator(
     return {
       detail: transaction,
       caption: null,
-      fields: [{ label: 'decision', cell: { ...remark('out of reach'), isOpen: true } }],
+      fields: [{ label: 'decision', cell: { ...remark('?'), isOpen: true } }],
     };
   const decision = decisionCell(standingOf(node, transaction)) ?? (isAborted ? remark('abort', 'bad') : null);
   if (!votes && !decision && presumesAbort)
@@ -227,11 +224,13 @@ function describeCoordinator(
     };
   // The first no decides, and the coordinator counts no further.
   const end = (votes?.findIndex(([, yes]) => !yes) ?? -1) + 1 || undefined;
+  const counted = new Map(votes?.slice(0, end));
+  const answers = participants.map((id) => (counted.has(id) ? (counted.get(id) ? 'yes' : 'no') : null));
   return {
     detail: transaction,
     caption: null,
     fields: [{ label: 'decision', cell: decision }],
-    ...(votes && { tally: tallyOfVotes(new Map(votes.slice(0, end)), participants.length) }),
+    ...(votes && { tally: { ...tallyOfVotes(counted, participants.length), answers } }),
   };
 }
 

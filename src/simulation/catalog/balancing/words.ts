@@ -188,4 +188,17 @@ export const BALANCING_WORDS = wordsFrom<BalancingMessage, BalancingNote>({
       fires: (node) => [`${node} has finished a request`, 'It sends the answer and takes the next one.'],
     },
   },
+  commanded(command, node) {
+    const [verb, value] = command.split(' ');
+    if (verb === 'service-time')
+      return [
+        `${node} now takes ${value} ms for a request`,
+        'If requests arrive faster than it finishes them, they queue up, and then time out.',
+      ];
+    if (verb === 'load') return [`${node} now gets ${value} req/s`, 'It has to spread them over its servers.'];
+    if (verb !== 'broken') return [`${node}: “${command}”`, 'It applies from now on.'];
+    return value === 'on'
+      ? [`${node} now fails every request`, 'It answers at once, so it looks less busy than the healthy servers.']
+      : [`${node} is repaired`, 'It serves its requests again.'];
+  },
 });

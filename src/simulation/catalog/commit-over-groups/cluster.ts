@@ -17,7 +17,7 @@ import {
 import type { PicturedMoment } from '../kit/definition.ts';
 import { notesUntil } from '../kit/notes.ts';
 import { networkView, remark, timerOf, type NodeLook } from '../kit/views/network.ts';
-import { failoverOf, inheritance, loggedBy, wayOfDecision } from './failover.ts';
+import { failoverOf, inheritance, loggedBy, wayOfVote } from './failover.ts';
 import { layoutOf } from './layout.ts';
 import { GROUP_WORDS } from './words.ts';
 
@@ -56,19 +56,18 @@ export function groupsCluster(moment: Moment): NetworkView {
     name: nameOf(member.id),
     node: member.id,
     hue: groupOf(member.id, layout) + 1,
-    cells: loggedBy(member, subject?.transaction),
+    cells: loggedBy(member, subject?.transaction).map(
+      (cell) => cell ?? (member.status === 'crashed' ? { ...remark('✗ crashed', 'bad'), isOpen: true } : null),
+    ),
   });
   const failover = subject && failoverOf(subject, moment);
-  const recalled = failover && wayOfDecision(failover, subject, moment);
+  const recalled = failover && wayOfVote(failover, subject, moment);
   const view = networkView(moment, {
     words: GROUP_WORDS,
-    describeNode: (node) => {
-      const [vote, decision] = loggedBy(node, subject?.transaction);
-      const detail = decision?.text ?? (vote && 'voted');
-      return { ...describeMember(node, groupOf(node.id, layout), subject, moment), ...(detail && { detail }) };
-    },
+    describeNode: (node) => describeMember(node, groupOf(node.id, layout), subject, moment),
+    hueOf: ({ type }) => (recalled && type === 'AppendEntries' ? 1 : undefined),
     recalled,
-    // Acks would only distract from the way of the decision.
+    // Acks would only distract from the way of the vote.
     labelOf: (message) => (recalled && isAck(message) ? undefined : labelOf(message)),
     isMinor: ({ type }) => type === 'AppendEntriesReply',
     isObsolete: ({ to, message }) => isRedundant(message, nodes[to]!),
@@ -131,7 +130,7 @@ function labelOf(message: GroupMessage): string | undefined {
   switch (message.type) {
     case 'AppendEntries': {
       const record = message.entries.map(recordIn).findLast(Boolean)?.record;
-      return record ? `replicate ${record === 'prepare' ? 'vote' : record}` : undefined;
+      return record ? `copy ${record === 'prepare' ? 'vote' : record}` : undefined;
     }
     case 'AppendEntriesReply':
       return 'ack';

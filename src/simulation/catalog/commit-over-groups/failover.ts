@@ -75,36 +75,29 @@ export function inheritance(
     title: 'The vote outlives its leader',
     lines: [
       remark(
-        `${nameOf(voter)} prepared, and then ${simulator.nodes[voter]!.status === 'crashed' ? 'crashed' : 'lost the lead'}`,
+        `${nameOf(voter)} logged a yes, and then ${simulator.nodes[voter]!.status === 'crashed' ? 'crashed' : 'lost the lead'}`,
         'bad',
       ),
-      remark(`Raft had replicated that record to ${name}`, 'good'),
+      remark(`Raft had replicated that vote to ${name}`, 'good'),
       remark(`${name} leads now, and ${decision ? `logs the ${decision.text}` : task}`, 'active'),
     ],
     isLasting: true,
   };
 }
 
-/** In the step in which the new leader decides: the decision's way from the coordinator's group into its own. */
-export function wayOfDecision(
-  { leader }: Failover,
+/** In the step in which the new leader decides: how the vote had spread in its group, and the decision that it was told. */
+export function wayOfVote(
+  { voter, leader }: Failover,
   { transaction, began }: Subject,
   moment: Moment,
 ): Envelope<GroupMessage>[] | undefined {
   if (actorAt(moment)?.id !== leader.id || !notesOfStep<GroupNote>(moment).decided) return undefined;
+  const layout = layoutOf(moment);
+  const isCopy = ({ from, message }: Envelope<GroupMessage>): boolean =>
+    from === voter && message.type === 'AppendEntries' && message.entries.some((entry) => isVote(entry, transaction));
+  const copies = membersOf(groupOf(leader.id, layout), layout).map((id) => deliveredTo(moment, id, began).find(isCopy));
   const told = deliveredTo(moment, leader.id, began).findLast(
     ({ message }) => message.type === 'decision' && message.transaction === transaction,
   );
-  if (!told) return undefined;
-  const layout = layoutOf(moment);
-  const copies = membersOf(groupOf(leader.id, layout), layout).flatMap(
-    (member) =>
-      deliveredTo(moment, member, told.id).find(
-        ({ from, message }) =>
-          from === leader.id &&
-          message.type === 'AppendEntries' &&
-          message.entries.some((entry) => recordIn(entry)?.transaction === transaction && !isVote(entry, transaction)),
-      ) ?? [],
-  );
-  return [told, ...copies];
+  return [...copies, told].flatMap((envelope) => envelope ?? []);
 }

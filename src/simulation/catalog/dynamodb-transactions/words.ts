@@ -183,7 +183,7 @@ export const TRANSACTION_WORDS = wordsFrom<TransactionMessage, TransactionNote>(
       meaning: 'A leader declines to read or write an item.',
       fields: [KEY, WHY],
       happens: ({ key, why }, node) => [
-        `${node} refuses the request for ${key}`,
+        `${node} refuses a request for the item “${key}”`,
         `The reason is ${why}: ${WHYS[why]}.`,
         GUIDE,
       ],

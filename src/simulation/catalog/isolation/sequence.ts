@@ -60,6 +60,11 @@ export function sequenceOfIsolation(moment: Moment): SequenceView {
       refused: ({ why }) => ({ text: ABORTS[why], tone: 'warning' }),
     },
     notes: {
+      // Every write takes a lock, which is only news if another transaction has had to wait for it.
+      writes: ({ transaction, client, key }) =>
+        notes.some(({ note }) => note.note === 'waits' && note.on === key && note.holders.includes(transaction))
+          ? `${moment.nameOf(client)} has the lock`
+          : undefined,
       waits: ({ client }) => ({ text: `${moment.nameOf(client)} waits for a lock`, tone: 'warning' }),
       commits({ transaction }, { event }) {
         const written = notes.flatMap(({ note }) =>
@@ -113,6 +118,14 @@ function statusOf({ id, life, disk }: Node<IsolationMessage>, database: number, 
   }
   if (!(life instanceof Application)) return undefined;
   const { transaction, outcome } = life.state;
-  if (transaction !== null) return { text: 'in a transaction', tone: 'active' };
+  if (transaction !== null) {
+    // The database ends a transaction before its client hears of that.
+    const last = notesUntil<IsolationNote>(moment).findLast(
+      ({ note }) => isOfDatabase(note) && 'client' in note && note.client === id,
+    )?.note;
+    const isAnswered = moment.simulator.messagesInFlight().some(({ to }) => to === id);
+    if (isAnswered && last?.note === 'commits') return 'committed';
+    return isAnswered && last?.note === 'refuses' ? 'aborted' : { text: 'in a transaction', tone: 'active' };
+  }
   return outcome === 'none' ? undefined : outcome.replace('refused', 'aborted');
 }

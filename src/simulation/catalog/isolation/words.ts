@@ -115,8 +115,8 @@ export const ISOLATION_WORDS = wordsFrom<IsolationMessage, IsolationNote>({
     reads: {
       meaning: 'A transaction reads.',
       fields: [TRANSACTION],
-      happens: ({ transaction, range, rows }, _, nameOf) => [
-        `T${transaction} reads ${rowsInWords(rows, range, nameOf)}`,
+      happens: ({ transaction, client, range, rows }, _, nameOf) => [
+        `${nameOf(client)}’s T${transaction} reads ${rowsInWords(rows, range, nameOf)}`,
         rows.length === 0
           ? 'There is no such row that this transaction could see.'
           : 'This is the version that the transaction sees. There may be a newer one.',
@@ -126,8 +126,8 @@ export const ISOLATION_WORDS = wordsFrom<IsolationMessage, IsolationNote>({
     writes: {
       meaning: 'A transaction writes a row.',
       fields: [TRANSACTION, text('key', 'The key of the row.'), number('value', 'The new value.')],
-      happens: ({ transaction, key, value }, _, nameOf) => [
-        `T${transaction} writes ${nameOf.word(key)} = ${value}`,
+      happens: ({ transaction, client, key, value }, _, nameOf) => [
+        `${nameOf(client)}’s T${transaction} writes ${nameOf.word(key)} = ${value}`,
         `It is a new version, and until T${transaction} commits, only T${transaction} sees it. The row is locked for other writers.`,
         MANUAL,
       ],
@@ -135,43 +135,46 @@ export const ISOLATION_WORDS = wordsFrom<IsolationMessage, IsolationNote>({
     waits: {
       meaning: 'A transaction waits for a lock.',
       fields: [TRANSACTION],
-      happens: ({ transaction, on, holders }, _, nameOf) => [
-        `T${transaction} waits for ${namesOf(holders)}`,
+      happens: ({ transaction, client, on, holders }, _, nameOf) => [
+        `${nameOf(client)}’s T${transaction} waits for ${namesOf(holders)}`,
         `${namesOf(holders)} ${holders.length === 1 ? 'has' : 'have'} locked ${nameOf.word(on)}. A lock lasts until its transaction ends.`,
       ],
     },
     commits: {
       meaning: 'A transaction commits.',
       fields: [TRANSACTION],
-      happens: ({ transaction }) => [
-        `T${transaction} commits`,
+      happens: ({ transaction, client }, _, nameOf) => [
+        `${nameOf(client)}’s T${transaction} commits`,
         'All of its writes become visible at once. Transactions that read a snapshot from before still don’t see them.',
       ],
     },
     'rolls-back': {
       meaning: 'A transaction is rolled back, because its application wants it or has restarted.',
       fields: [TRANSACTION],
-      happens: ({ transaction }) => [`T${transaction} is rolled back`, 'Its writes are gone, and so are its locks.'],
+      happens: ({ transaction, client }, _, nameOf) => [
+        `${nameOf(client)}’s T${transaction} is rolled back`,
+        'Its writes are gone, and so are its locks.',
+      ],
     },
     refuses: {
       meaning: 'The database aborts a transaction and rolls it back.',
       fields: [TRANSACTION, text('why', 'changed, deadlock or circle.')],
-      happens({ transaction, why, on, others }, _, nameOf) {
+      happens({ transaction, client, why, on, others }, _, nameOf) {
         switch (why) {
           case 'changed':
             return [
-              `T${transaction} may not write ${nameOf.word(on)}`,
+              `${nameOf(client)}’s T${transaction} may not write ${nameOf.word(on)}`,
               `Another transaction has changed ${nameOf.word(on)} since T${transaction}’s snapshot. If T${transaction} wrote it now, that change would be lost. So the first committer wins.`,
               CRITIQUE,
             ];
           case 'deadlock':
             return [
-              `T${transaction} is the deadlock victim`,
+              `${nameOf(client)}’s T${transaction} is the deadlock victim`,
               `T${transaction} would wait for ${namesOf(others)}, and in the end for itself. That is a deadlock, so the database aborts T${transaction}.`,
             ];
           case 'circle':
             return [
-              `T${transaction} may not commit`,
+              `${nameOf(client)}’s T${transaction} may not commit`,
               `T${transaction} and ${namesOf(others)} have missed each other’s writes. There may be no equivalent serial order.`,
               SERIALIZABLE,
             ];

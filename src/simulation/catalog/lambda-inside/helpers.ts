@@ -23,7 +23,7 @@ type Moment = PicturedMoment<InvokeMessage>;
 
 export const HELPERS = 'helpers';
 
-const JOBS = { admitting: 'Admit the call', finding: 'Find a microVM', loading: 'Load its code' };
+const JOBS = { admitting: 'To admit a call:', finding: 'To find a microVM:', loading: 'To load its code:' };
 
 export function helperCards(moment: Moment): Card[] {
   const { hasJournal, loadsOnDemand } = invokeSettings(moment.values);
@@ -50,7 +50,7 @@ export function helperCards(moment: Moment): Card[] {
       ),
     },
     countingCard(moment),
-    ...Object.entries(JOBS).map(([id, job]): Card => ({ id, title: job, shape: 'label', lines: [] })),
+    ...Object.entries(JOBS).map(([id, job]): Card => ({ id, title: '', shape: 'label', lines: [remark(job)] })),
     ...assignerCards(moment, hasJournal ? 'Assignment' : 'Worker managers'),
     ...[...(hasJournal ? [JOURNAL] : []), PLACEMENT, ORIGIN].map((node) => chipOf(moment, node)),
     ...(loadsOnDemand ? cacheCards(moment) : []),
@@ -74,7 +74,7 @@ function countingCard(moment: Moment): Card {
   const tone = size < quota ? 'active' : 'bad';
   const records: Shelf['records'] = Array.from({ length: size }, (_, column) => ({ column, text: '', tone }));
   return chipOf(moment, COUNTING, {
-    lines: [remark(`concurrency ${size}/${quota}`, size < quota ? 'plain' : 'bad')],
+    lines: [remark(`${size} of ${quota} calls`, size < quota ? 'plain' : 'bad')],
     shelves: [shelfOf(Math.max(quota, size), { records })],
   });
 }

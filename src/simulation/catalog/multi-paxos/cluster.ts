@@ -23,6 +23,7 @@ export function multiPaxosCluster(moment: Moment): NetworkView {
   const notes = notesUntil<MultiPaxosNote>(moment);
   const calls = callsIn(notes);
   const leader = servers.find(({ life }) => life instanceof MultiPaxosServer && life.state.role === 'leader');
+  const isTakeover = notesOfStep<MultiPaxosNote>(moment)['took-over'] !== undefined;
   const logs = servers.map(logOf);
   return networkView(moment, {
     words: MULTI_PAXOS_WORDS,
@@ -32,7 +33,9 @@ export function multiPaxosCluster(moment: Moment): NetworkView {
         : describeServer(node, servers.length),
     labelOf: (message) => labelOf(message, nameOf),
     hueOf: (message) => (message.type === 'Accept' || message.type === 'Promise' ? message.ballot : undefined),
-    isObsolete: ({ to, message }) => message.type === 'Accept' && servers[to]!.status === 'crashed',
+    isObsolete: ({ to, message }) =>
+      // Clients retry all through a takeover, and their messages would cross its own.
+      isTakeover && (message.type !== 'Accept' || servers[to]!.status === 'crashed'),
     isMinor: ({ type }) => type === 'Accepted',
     voters: { nodes: servers.map(({ id }) => id), noun: 'servers' },
     table: slotTable(servers, logs, moment),

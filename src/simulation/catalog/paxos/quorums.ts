@@ -20,14 +20,18 @@ export function quorumsOf(
       ),
     ),
   ];
-  const ballot = latestBallot(moment)?.note.ballot ?? 0;
-  const promisers = ballot > (choice?.ballot ?? 0) ? those('promised', ballot) : [];
-  const promised =
-    promisers.length >= needs ? { nodes: promisers, text: `A majority promised #${ballot}`, hue: ballot } : null;
-  if (!choice) return [promised, null];
+  if (!choice) return [null, null];
   const { value } = choice;
+  const chose = {
+    nodes: those('accepted', choice.ballot),
+    text: `✓ A majority chose ${value}`,
+    hue: hueOfValue(value, moment),
+  };
+  const { ballot } = latestBallot(moment)!.note;
+  const answer =
+    ballot > choice.ballot && (['accepted', 'promised'] as const).find((each) => those(each, ballot).length >= needs);
   return [
-    { nodes: those('accepted', choice.ballot), text: `✓ A majority chose ${value}`, hue: hueOfValue(value, moment) },
-    promised,
+    chose,
+    answer ? { nodes: those(answer, ballot), text: `A majority ${answer} #${ballot}`, hue: ballot } : null,
   ];
 }

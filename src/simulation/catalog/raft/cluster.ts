@@ -32,7 +32,7 @@ const LOG_LEGEND: readonly LegendEntry[] = [
 ];
 const RING_LEGEND: readonly LegendEntry[] = [
   { sign: 'timer', text: 'election timer' },
-  { sign: 'routine', text: 'heartbeat' },
+  { sign: 'routine', text: 'heartbeat or reply' },
 ];
 
 export function raftCluster(moment: Moment): NetworkView {
@@ -76,11 +76,9 @@ function repliesTo(candidate: number, term: number, isGranted: boolean, moment: 
     ({ node, note }) => node === candidate && note.note === 'election',
   );
   const received = began ? deliveredTo(moment, candidate, began.event, MAX_EVENTS_OF_ELECTION) : [];
-  return received.filter(({ message }) => isReply(message, term, isGranted));
-}
-
-function isReply(message: RaftMessage, term: number, isGranted: boolean): boolean {
-  return message.type === 'RequestVoteReply' && message.term === term && message.voteGranted === isGranted;
+  return received.filter(
+    ({ message }) => message.type === 'RequestVoteReply' && message.term === term && message.voteGranted === isGranted,
+  );
 }
 
 function describeServer(node: Node<RaftMessage>, moment: Moment): NodeLook {
@@ -117,18 +115,13 @@ function describeServer(node: Node<RaftMessage>, moment: Moment): NodeLook {
     ...timer,
     caption: remark(role),
     rank: 'contender',
-    ...(tally && { tally: { ...tally, ...answersTo(life, tally, moment) } }),
+    ...(tally && { tally: { ...tally, ...refusalsOf(life, tally, moment) } }),
   };
 }
 
-/** Refusals, and votes that haven't arrived yet, without which the tally would seem to disagree with the voters. */
-function answersTo({ context, state }: RaftServer, { yes }: Tally, moment: Moment): Partial<Tally> {
-  const coming = moment.simulator
-    .messagesInFlight()
-    .filter(({ to, message }) => to === context.node && isReply(message, state.currentTerm, true)).length;
+function refusalsOf({ context, state }: RaftServer, { yes }: Tally, moment: Moment): Partial<Tally> {
   const no = new Set(repliesTo(context.node, state.currentTerm, false, moment).map(({ from }) => from)).size;
-  if (state.role !== 'candidate') return {};
-  return { no, coming, ...(no > 0 && { text: `${counted(yes, 'vote')}, ${no} refused` }) };
+  return no > 0 && state.role === 'candidate' ? { no, text: `${counted(yes, 'vote')}, ${no} refused` } : {};
 }
 
 /** A leader shows its votes as it wins, and then the copies of the entry that it is about to commit. */
@@ -191,6 +184,8 @@ function isObsolete({ from, to, message }: Envelope<RaftMessage>, moment: Moment
     case 'RequestVote':
       return !plays(from, 'candidate');
     case 'RequestVoteReply':
+      // A vote that the winner no longer needs stays in view, since its sender says that it has voted.
+      if (message.voteGranted && leader?.id === to) return false;
       return (
         !plays(to, 'candidate') ||
         (!message.voteGranted && leader !== undefined && termOn(leader.disk) === message.term)
@@ -210,7 +205,7 @@ function detailOf(message: RaftMessage, moment: Moment): string | undefined {
   const { prevLogIndex: index, prevLogTerm: term } = message;
   const isOfOtherTerm = notesOfStep<RaftNote>(moment)['stepped-down'] || termOn(actorAt(moment)!.disk) > message.term;
   if (notesOfStep<RaftNote>(moment).mismatch) return `(entry ${index} is T${term})`;
-  return isOfOtherTerm ? `(term ${message.term})` : undefined;
+  return isOfOtherTerm && message.entries.length < 2 ? `(term ${message.term})` : undefined;
 }
 
 export function labelOf(message: RaftMessage, nameOf: NameOf): string {
@@ -222,7 +217,7 @@ export function labelOf(message: RaftMessage, nameOf: NameOf): string {
     case 'AppendEntries': {
       const [entry, ...more] = message.entries;
       if (!entry) return 'heartbeat';
-      return `append ${more.length > 0 ? `entries ${message.prevLogIndex + 1}–${message.prevLogIndex + 1 + more.length}` : abbreviateEntry(entry, nameOf)}`;
+      return `append ${more.length > 0 ? `${message.prevLogIndex + 1}–${message.prevLogIndex + 1 + more.length}, term ${message.term}` : abbreviateEntry(entry, nameOf)}`;
     }
     case 'AppendEntriesReply':
       if (message.success) return 'ack';

@@ -26,7 +26,6 @@ const LINKS = {
   match: { sign: 'equal', ...remark('match', 'good') },
   differs: { sign: 'unequal', ...remark('differs', 'bad') },
   check: { sign: 'unknown', ...remark('check', 'active') },
-  send: { sign: 'down', ...remark('send', 'active') },
 } as const satisfies Record<string, Link>;
 
 /** Draws the last entries of both logs, or those from `checked` on if it lies before them. */
@@ -59,17 +58,20 @@ function sketchOf(leader: Server, follower: Server, checked: number, moment: Mom
   const others = least ? [{ ...strip(least, (cell) => cell), name: names }] : [];
   const marked = (cell: Cell | null, index: number): Cell | null =>
     cell && index === checked ? { ...cell, isCurrent: true } : cell;
+  const isFollowerAbove = follower.id < leader.id;
   return {
     columns: indexes.map((index) => `entry ${index}`),
     ofFollower: (cellAt: (cell: Cell | null, index: number) => Cell | null): Strip => strip(follower, cellAt),
-    ofBoth: (linkAt: (index: number) => Link | false, cellAt = (cell: Cell | null, _: number) => cell): Strip[] => [
-      ...others,
-      strip(leader, marked),
-      {
-        ...strip(follower, (cell, index) => marked(cellAt(cell, index), index)),
-        links: indexes.map((index) => linkAt(index) || null),
-      },
-    ],
+    isFollowerAbove,
+    /** The two logs keep the order that they have in the table, with the links between them. */
+    ofBoth(linkAt: (index: number) => Link | false, cellAt = (cell: Cell | null, _: number) => cell): Strip[] {
+      const links = indexes.map((index) => linkAt(index) || null);
+      const [leaders, own] = [
+        strip(leader, marked),
+        strip(follower, (cell, index) => marked(cellAt(cell, index), index)),
+      ];
+      return isFollowerAbove ? [own, { ...leaders, links }, ...others] : [...others, leaders, { ...own, links }];
+    },
   };
 }
 
@@ -83,8 +85,6 @@ export function ofMismatch(
   const own = entryAt(follower, checked);
   const retry = retryOf(moment);
   const { columns, ofBoth } = sketchOf(leader, follower, checked, moment);
-  const suspect = (cell: Cell | null, index: number): Cell | null =>
-    index === retry ? { ...(cell ?? { ...remark(''), isOpen: true }), footnote: '▲ from here' } : cell;
   return {
     title: `${name} checks ${leaders}’s entry ${checked}`,
     columns,
@@ -94,10 +94,7 @@ export function ofMismatch(
           own ? `Its own entry ${checked} is from T${own.term}, not T${prevLogTerm}` : `It lacks entry ${checked}`,
           'bad',
         ),
-        strips: ofBoth(
-          (index) => index === checked && (own ? LINKS.differs : { ...LINKS.differs, text: 'missing' }),
-          suspect,
-        ),
+        strips: ofBoth((index) => index === checked && (own ? LINKS.differs : { ...LINKS.differs, text: 'missing' })),
       },
       remark(
         own
@@ -119,7 +116,8 @@ function retryOf({ trace, step }: Moment): number {
 export function ofBackUp(leader: Server, follower: Server, next: number, moment: Moment): Reasoning {
   const name = moment.nameOf(follower.id);
   const checked = next - 1;
-  const { columns, ofBoth } = sketchOf(leader, follower, checked, moment);
+  const { columns, isFollowerAbove, ofBoth } = sketchOf(leader, follower, checked, moment);
+  const send: Link = { sign: isFollowerAbove ? 'up' : 'down', ...remark('send', 'active') };
   const before = entryAt(leader, checked);
   return {
     title: `${moment.nameOf(leader.id)} backs up, and tries again`,
@@ -128,7 +126,7 @@ export function ofBackUp(leader: Server, follower: Server, next: number, moment:
       {
         ...remark(checked > 0 ? `It resends its log from entry ${next} on` : 'It resends its whole log', 'active'),
         strips: ofBoth((index) =>
-          index === checked ? LINKS.check : index > checked && entryAt(leader, index) !== undefined && LINKS.send,
+          index === checked ? LINKS.check : index > checked && entryAt(leader, index) !== undefined && send,
         ),
       },
       ...(before
@@ -145,7 +143,13 @@ export function ofBackUp(leader: Server, follower: Server, next: number, moment:
 export function ofRepair(leader: Server, follower: Server, moment: Moment): Reasoning {
   const { index: first, dropped } = repairOf(follower.id, notesUntil<RaftNote>(moment), moment)!;
   const checked = first - 1;
-  const { columns, ofBoth, ofFollower } = sketchOf(leader, follower, checked, moment, checked + dropped.length);
+  const { columns, isFollowerAbove, ofBoth, ofFollower } = sketchOf(
+    leader,
+    follower,
+    checked,
+    moment,
+    checked + dropped.length,
+  );
   const before = (cell: Cell | null, index: number): Cell | null => {
     if (index < first) return cell;
     if (index > checked + dropped.length) return null;
@@ -163,7 +167,8 @@ export function ofRepair(leader: Server, follower: Server, moment: Moment): Reas
       index === checked ? LINKS.match : index > checked && index <= checked + dropped.length && LINKS.differs,
     before,
   );
-  const { bar: _, ...earlier } = compared.at(-1)!;
+  const place = isFollowerAbove ? 0 : -1;
+  const { bar: _, ...earlier } = compared.at(place)!;
   const repaired = ofFollower((cell, index) => (cell && index >= first ? { ...cell, isCurrent: true } : cell));
   return {
     title: `${name} repairs its log`,
@@ -173,10 +178,10 @@ export function ofRepair(leader: Server, follower: Server, moment: Moment): Reas
         ...(checked > 0
           ? remark(`The logs agree through entry ${checked}`, 'good')
           : remark('The logs share no entry', 'bad')),
-        strips: compared.with(-1, { ...earlier, name: `${name} before` }),
+        strips: compared.with(place, { ...earlier, name: `${name} before` }),
       },
       // A flawed leader may well lack a committed entry.
-      remark(`It deletes the rest${raftFlaw(moment.values) ? '' : ', which was never committed'}`, 'bad'),
+      remark(`It deletes the rest${raftFlaw(moment.values) ? '' : ', which was never committed'}`, 'active'),
       { ...remark('It appends the leader’s entries', 'active'), strips: [{ ...repaired, name: `${name} after` }] },
     ],
   };

@@ -57,7 +57,7 @@ function ofStep(server: Server, moment: Moment): Reasoning | undefined {
     return {
       title: `${name} becomes a candidate`,
       lines: [
-        ...(arrival ? [] : [remark('No heartbeat came within its timeout', 'bad')]),
+        ...(arrival ? [] : [remark('No heartbeat came within its timeout', 'warning')]),
         remark(`It moves from term ${currentTerm - 1} to term ${currentTerm}`, 'active'),
         remark('It votes for itself, and asks the others', 'active'),
       ],
@@ -73,7 +73,10 @@ function ofStep(server: Server, moment: Moment): Reasoning | undefined {
   if (notes['stepped-down'])
     return {
       title: `${name} compares the terms`,
-      lines: [remark(`Term ${currentTerm} is later than its own`, 'bad'), remark('It becomes a follower', 'active')],
+      lines: [
+        remark(`Term ${currentTerm} is later than its own`, 'warning'),
+        remark('It becomes a follower', 'active'),
+      ],
     };
   const commit = notes.committed;
   if (commit?.role === 'leader') return ofCommit(server, commit.last, moment);
@@ -108,7 +111,7 @@ function ofCount(candidate: Server, votes: readonly NodeId[], moment: Moment): R
   return {
     title: `${moment.nameOf(candidate.id)} counts its votes`,
     lines: [
-      hasWon ? remark(`${voters} voted for it`, 'good') : remark(`So far: ${voters}`),
+      hasWon ? remark(`It has the votes of ${voters}`, 'good') : remark(`Arrived so far: ${voters}`),
       hasWon ? remark(`${moment.nameOf(candidate.id)} is the leader of term ${currentTerm}`, 'active') : WAITS,
     ],
   };
@@ -210,6 +213,7 @@ function ofTimers(moment: Moment): Reasoning {
         remark(`${nameOf(outdated.id)} still leads term ${outdated.life.state.currentTerm}`, 'warning'),
         remark('A later term will make it step down'),
       ],
+      isLasting: true,
     };
   const leftover = simulator.messagesInFlight().find(({ message }) => message.type === 'AppendEntries');
   const candidate = simulator.nodes
@@ -223,9 +227,10 @@ function ofTimers(moment: Moment): Reasoning {
       latest
         ? remark(`${nameOf(latest.id)} keeps sending heartbeats`, 'good')
         : remark(`${nameOf(leftover!.from)}’s last heartbeats are still on their way`, 'warning'),
-      remark('Each heartbeat restarts a timer, with a new random timeout'),
+      remark('Each one restarts a follower’s timer'),
       remark('The first to time out runs for leader'),
     ],
+    isLasting: true,
   };
 }
 

@@ -139,7 +139,7 @@ export const RAFT_MESSAGES: RaftEntries['messages'] = {
         ];
       return index > 0
         ? [
-            `${sender} names index ${index} as the first that may be wrong. ${receiver} backs up, and resends from there.`,
+            `${sender} names entry ${index} as the first that may be wrong. ${receiver} backs up, and resends from there.`,
             paper('section 5.3'),
           ]
         : [`${sender} is already in term ${term}, so ${receiver}'s time as leader is over.`, paper('section 5.1')];
@@ -424,7 +424,7 @@ export const RAFT_WORDS = wordsFrom<RaftMessage, RaftNote>({
       happens: ({ first, last, truncated }, node) =>
         truncated > 0
           ? [
-              `${node} replaces its log from index ${first} on`,
+              `${node} replaces its log from entry ${first} on`,
               `Where logs conflict, the leader's wins, so ${node} drops ${counted(truncated, 'entry', 'entries')}. Raft's voting rule makes that safe: a leader has every committed entry.`,
               paper('section 5.3'),
             ]
@@ -438,7 +438,7 @@ export const RAFT_WORDS = wordsFrom<RaftMessage, RaftNote>({
       meaning: "A follower can't append the leader's entries because the one before them is missing.",
       fields: [number('index', 'The index of the missing entry.')],
       happens: ({ index }, node) => [
-        `${node}'s log doesn't match at index ${index}`,
+        `${node}'s log doesn't match at entry ${index}`,
         'A follower appends entries only after one that it shares with the leader. That keeps logs identical up to any entry that they share.',
         paper('section 5.3'),
       ],

@@ -146,7 +146,7 @@ function checkOf({ enactor, plan, current }: Stall): Step {
     enactor,
     verb: 'Check',
     ...remark(`plan ${plan} is newer`, 'active'),
-    record: record(`Plan ${current}`, 'in use', 'plain'),
+    record: record(`Plan ${current}`, 'at the check', 'plain'),
   };
 }
 

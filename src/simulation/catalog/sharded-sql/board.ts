@@ -53,7 +53,7 @@ export function boardOfShards(moment: Moment): BoardView {
       ...[...admins, ...lookups].map((id) =>
         nodeCard(moment, id, { lines: [remark(summaryOf(moment.simulator.nodes[id]!))] }),
       ),
-      ...databases.map((id) => databaseCard(moment, id, layout)),
+      ...databases.map((id) => databaseCard(moment, id, layout, keyed?.query)),
     ],
     grid: gridOf(callers, databases, admins),
     links: routers.flatMap((router) => databases.map((server) => [idOf(router), idOf(server)])),
@@ -77,7 +77,7 @@ function gridOf(callers: readonly string[][], databases: readonly NodeId[], [adm
     ...shards.map((id) => [KEYED, '.', id, '.', UNKEYED]),
     ...(admin === undefined ? [] : [['.', '.', servers.at(-1) ?? '.', '.', idOf(admin)]]),
   ];
-  return { rows, columns: [1, 0.8, 1.1, 0.8, 1], isDense: true };
+  return { rows, columns: [1.1, 0.75, 1.1, 0.75, 1.1], isDense: true };
 }
 
 /** A query's messages to and from the shards begin or end at its card. */
@@ -107,6 +107,7 @@ function routerCard(moment: Moment, id: NodeId, layout: Layout): Card {
   const { nodes } = moment.simulator;
   const [own = 0, latest = 0] = [id, layout.admin].map((node) => mapOf(nodes[node]!)?.version);
   return nodeCard(moment, id, {
+    icon: 'balancer',
     lines: [remark('shard key: customer'), ...(own < latest ? [remark('its shard map is stale', 'warning')] : [])],
   });
 }
@@ -116,12 +117,14 @@ const emptyCard = (id: string, title: string): Card => ({ id, title, isIdle: tru
 function queryCard(routed: Routed, { lookup, firstMap }: Layout): Card {
   const { router, query, hasKey } = routed;
   const isScattered = !hasKey && lookup === null;
-  const value = isScattered ? remark(`all ${firstMap.servers.length} shards`, 'warning') : remark('1 shard', 'good');
+  const value = isScattered
+    ? remark(`asks all ${firstMap.servers.length} shards`, 'warning')
+    : remark('asks 1 shard', 'good');
   const route = hasKey ? 'has the shard key' : isScattered ? 'no key: scatter-gather' : 'no key: global index';
   return {
     id: cardOf(routed),
     partOf: router,
-    title: shortLabel(query),
+    title: `Query: ${shortLabel(query)}`,
     tone: value.tone,
     value,
     lines: [remark(route)],
@@ -132,14 +135,14 @@ function answerArrows({ simulator }: Moment, routed: Routed): Arrow[] {
   return [...routed.answers].map(([server, rows]) => {
     const ends = [cardOf(routed), idOf(server)] as const;
     if (rows !== null)
-      return boldArrow(...ends, routed.answers.size > 1 ? 'warning' : 'good', rows === 0 ? 'no rows' : rowCount(rows));
+      return boldArrow(ends[1], ends[0], rows === 0 ? 'warning' : 'good', rows === 0 ? 'no match' : rowCount(rows));
     return simulator.nodes[server]!.status === 'up'
       ? arrow(...ends, 'active', 'waiting…', true)
       : boldArrow(...ends, 'bad', '✗ no answer', true);
   });
 }
 
-function databaseCard(moment: Moment, id: NodeId, { firstMap }: Layout): Card {
+function databaseCard(moment: Moment, id: NodeId, { firstMap }: Layout, keyed: Query | undefined): Card {
   const holding = holdingOn(moment.simulator.nodes[id]!.disk);
   if (!holding) return nodeCard(moment, id, { isIdle: true, lines: [remark('no shard')] });
   const { shard, mode, rows } = holding;
@@ -147,9 +150,12 @@ function databaseCard(moment: Moment, id: NodeId, { firstMap }: Layout): Card {
   const customers = [...new Set(rows.map(({ customer }) => customer))].sort((one, other) => one - other);
   const places = Math.ceil(CUSTOMERS / firstMap.servers.length);
   const records = inOrder(
-    customers.map((customer) => logLabel(String(customer), mode === 'stopped' ? 'plain' : 'active')),
+    customers.map((customer) =>
+      logLabel(String(customer), keyed && 'customer' in keyed && keyed.customer === customer ? 'good' : 'plain'),
+    ),
   );
   return nodeCard(moment, id, {
+    icon: 'database',
     tone,
     lines: [remark(mode === 'serving' ? 'customers' : `${mode}: ${shardName(shard)}`, tone)],
     shelves: [shelfOf(places, { records })],

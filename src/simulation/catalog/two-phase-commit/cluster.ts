@@ -1,19 +1,18 @@
 /** Two-phase commit in the network view. */
-import type { Cell, NetworkView } from '../../../shared/contract/views/network.ts';
-import type { TwoPhaseMessage, TwoPhaseNote } from '../../../engine/protocols/two-phase-commit/messages.ts';
+import type { NetworkView } from '../../../shared/contract/views/network.ts';
+import type { TwoPhaseMessage } from '../../../engine/protocols/two-phase-commit/messages.ts';
 import { recovery } from '../atomic-commitment/blocking.ts';
 import {
+  decisionCell,
   doubtOf,
   heardBy,
   inquiriesOf,
   outcomeOf,
   standingOf,
   subjectOf,
-  type Subject,
 } from '../atomic-commitment/cluster.ts';
 import { coordinatedCluster } from '../atomic-commitment/coordinated-cluster.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
-import { notesUntil } from '../kit/notes.ts';
 import { remark } from '../kit/views/network.ts';
 import { twoPhaseFlaw, twoPhaseParameters } from './parameters.ts';
 import { TWO_PHASE_WORDS } from './words.ts';
@@ -28,8 +27,9 @@ export function twoPhaseCluster(moment: PicturedMoment<TwoPhaseMessage>): Networ
     coordinators,
     presumesAbort,
     fieldsOf(node, subject) {
-      const vote = subject && voteOf(node.id, subject, moment);
-      return [{ label: `${subject?.transaction ?? ''} vote`.trim(), cell: vote ?? null }];
+      const standing = standingOf(node, subject?.transaction);
+      const cell = decisionCell(standing) ?? (standing.hasPrepared ? { ...remark('voted yes'), hue: 1 } : null);
+      return [{ label: subject?.transaction ?? 'state', cell, blank: subject ? 'not voted' : 'idle' }];
     },
     recoveryOf(subject) {
       const { coordinator, transaction } = subject;
@@ -51,12 +51,4 @@ export function twoPhaseCluster(moment: PicturedMoment<TwoPhaseMessage>): Networ
       return (isOrphaned && !isKnown && hasTimedOut) || inquiriesOf(moment, [id], transaction) > 1;
     },
   });
-}
-
-function voteOf(participant: number, { transaction }: Subject, moment: PicturedMoment<TwoPhaseMessage>): Cell | null {
-  const vote = notesUntil<TwoPhaseNote>(moment).findLast(
-    ({ node, note }) => node === participant && note.note === 'voted' && note.transaction === transaction,
-  )?.note;
-  if (vote?.note !== 'voted') return null;
-  return vote.yes ? { ...remark('yes'), hue: 1 } : remark('no', 'bad');
 }

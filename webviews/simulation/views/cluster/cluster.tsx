@@ -51,9 +51,9 @@ export function Cluster({ view, time }: ViewProps<ClusterView>) {
             </div>
           ))}
         </div>
-        {view.quorums && <Quorums quorums={view.quorums} servers={servers.length} />}
         <Gaps columns={servers.map(({ node, clients }) => [node, ...clients.map((client) => client.node)])} />
       </div>
+      {view.quorums && <Quorums quorums={view.quorums} servers={servers.length} />}
       <History view={view} />
     </div>
   );

@@ -12,7 +12,7 @@ export function Quorums({ quorums, servers }: { readonly quorums: readonly Quoru
           <b
             key={`${row} ${first}`}
             class={`cluster-member-${row}`}
-            style={{ gridArea: `${row + 1} / ${first + 1} / auto / ${last + 2}` }}
+            style={{ gridArea: `${overlap?.length === 0 ? 1 : row + 1} / ${first + 1} / auto / ${last + 2}` }}
           >
             {name}: {columns.length} of {servers}
           </b>
@@ -25,7 +25,7 @@ export function Quorums({ quorums, servers }: { readonly quorums: readonly Quoru
       ))}
       {overlap?.length === 0 && (
         <div class="cluster-disjoint">
-          <Toned remark={{ text: 'no overlap', tone: 'bad' }} />
+          <Toned remark={{ text: 'No replica is in both quorums', tone: 'bad' }} />
         </div>
       )}
     </div>

@@ -4,7 +4,7 @@ import type { Measure } from '../measure.ts';
 import type { Figure } from './figures.ts';
 import type { Box, Size } from './geometry.ts';
 import type { Region } from './regions.ts';
-import { freePlace, isSameLink, lineBetween, type Line } from './routes.ts';
+import { freePlace, lineBetween, type Line } from './routes.ts';
 
 interface Link extends Line {
   readonly key: string;
@@ -24,6 +24,8 @@ export function linksOf(
   measure: Measure,
 ): Link[] {
   const isPartitioned = regions.some(({ side }) => side > 0);
+  const isBusy = (node: number): boolean =>
+    flights.some(({ from, to, weight }) => weight !== 'routine' && (from === node || to === node));
   const all = [
     ...(isPartitioned ? [] : cuts.map((cut) => ({ ...cut, kind: 'cut' as const, text: '✕ cut' }))),
     ...links.map(({ from, to, label, isFaulty }) => ({
@@ -33,8 +35,8 @@ export function linksOf(
       text: label,
     })),
     ...waits
-      .filter((wait) => !flights.some((flight) => flight.weight !== 'routine' && isSameLink(flight, wait)))
-      .map((wait) => ({ ...wait, kind: 'wait' as const, text: 'waits' })),
+
+      .map((wait) => ({ ...wait, kind: 'wait' as const, text: isBusy(wait.from) ? '' : 'waiting' })),
   ];
   const taken = [...obstacles, ...[...figures.values()].flatMap(({ body, label }) => (label ? [body, label] : body))];
   return all.flatMap(({ from, to, kind, text }, place): Link | [] => {
@@ -45,6 +47,6 @@ export function linksOf(
     const line = lineBetween(figures.get(from)!, figures.get(to)!, isOneWay ? 6 : 0);
     const label = text === '' ? null : freePlace(line, measure(text) + 8, [0, 13, -13], taken, room);
     if (label) taken.push(label);
-    return { ...line, key: `${from} ${to} ${place}`, kind, isOneWay, text, label };
+    return { ...line, key: `${from} ${to} ${place}`, kind, isOneWay: isOneWay && kind !== 'wait', text, label };
   });
 }

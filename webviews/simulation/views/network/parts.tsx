@@ -37,15 +37,15 @@ export function CellBox({ cell }: { readonly cell: Cell }) {
   );
 }
 
-/** Yeses fill the slots from the left, up to a line that marks what is needed. Noes come from the right. */
-export function TallySlots({ tally: { yes, no, coming = 0, total, needs, text } }: { readonly tally: Tally }) {
+/** A line marks what is needed. Unless each voter has a slot, yeses fill them from the left, and noes from the right. */
+export function TallySlots({ tally: { yes, no, answers, total, needs, text } }: { readonly tally: Tally }) {
   return (
     <span class="network-tally" data-complete={yes >= needs || undefined}>
       <span>
         {Array.from({ length: total }, (_, slot) => (
           <i
             key={slot}
-            data-answer={slot < yes ? 'yes' : slot >= total - no ? 'no' : slot < yes + coming ? 'coming' : undefined}
+            data-answer={answers ? answers[slot] : slot < yes ? 'yes' : slot >= total - no ? 'no' : undefined}
             data-line={slot === needs - 1 || undefined}
           />
         ))}

@@ -32,10 +32,15 @@ const SHORT = 40;
 const SHARES = [0.5, 0.62, 0.38, 0.72, 0.28, 0.82, 0.18];
 const ASIDES = [0, 13, -13, 26, -26];
 /** The step's own message is labeled even if that takes it further from its line. */
-const FAR_ASIDES = Array.from({ length: 29 }, (_, place) => Math.ceil(place / 2) * (place % 2 === 0 ? -13 : 13));
+const FAR_ASIDES = Array.from({ length: 45 }, (_, place) => Math.ceil(place / 2) * (place % 2 === 0 ? -13 : 13));
 
 /** With more messages than this, those of earlier steps recede further, and share a label if they say the same. */
 const MAX_LABELS = 5;
+
+const AXES = [
+  ['x', 'width'],
+  ['y', 'height'],
+] as const;
 
 const ORDER = { current: 0, normal: 1, routine: 2 };
 
@@ -154,7 +159,9 @@ export function routesAlong(
         each.weight === 'routine' || isSameLink(each, flight) ? [] : way,
       );
       // On a short line, a capsule would hide the line, so it stands beside it if it can.
-      const isShort = Math.hypot(line.end.x - line.start.x, line.end.y - line.start.y) < width + SHORT;
+      const isShort =
+        Math.abs(line.end.x - line.start.x) < width + SHORT &&
+        Math.abs(line.end.y - line.start.y) < CAPSULE_HEIGHT + SHORT / 2;
       // A message that has arrived and its answer each stand beside their own arrow.
       const isAnswered = flights.some(
         (other) =>
@@ -168,6 +175,7 @@ export function routesAlong(
       const capsule = isRepeated
         ? null
         : (freePlace(line, width, first, [...taken, ...spared(line)], room, others) ??
+          freePlace(line, width, asides.slice(0, 7), [...taken, ...spared(line)], room, others) ??
           freePlace(line, width, asides, [...taken, ...spared(line)], room) ??
           freePlace(line, width, asides, taken, room));
       const { shortLabel, ...rest } = flight;
@@ -200,17 +208,20 @@ function boxOf({ start, end }: Line): Box {
   return { ...start, width: end.x - start.x, height: end.y - start.y };
 }
 
-export function isSameLink(one: Flight, other: Pick<Flight, 'from' | 'to'>): boolean {
+function isSameLink(one: Flight, other: Flight): boolean {
   return [one.from, one.to].every((node) => node === other.from || node === other.to);
 }
 
-/** A capsule is far wider than high, so it's enough to look where the line passes its top, middle and bottom. */
-function crosses({ start, end }: Line, { x, y, width, height }: Box): boolean {
-  return [0, 0.5, 1].some((part) => {
-    const share = (y + part * height - start.y) / (end.y - start.y);
-    const at = start.x + (end.x - start.x) * share;
-    return share >= 0 && share <= 1 && at >= x && at <= x + width;
-  });
+/** Whether some stretch of a straight line lies within a box on both axes. */
+function crosses({ start, end }: Line, box: Box): boolean {
+  let [first, last] = [0, 1];
+  for (const [axis, extent] of AXES) {
+    const length = end[axis] - start[axis] || Number.EPSILON;
+    const [near, far] = [(box[axis] - start[axis]) / length, (box[axis] + box[extent] - start[axis]) / length];
+    first = Math.max(first, Math.min(near, far));
+    last = Math.min(last, Math.max(near, far));
+  }
+  return first <= last;
 }
 
 /** @param lines those that it should keep clear of, too */

@@ -117,15 +117,6 @@ describe('the network view', () => {
       await networkWhen(session, /leads in ballot/);
       return session;
     },
-    async 'a new leader of five acceptors of votes'() {
-      const session = createSession('paxos-commit', { servers: 5 });
-      await session.seek({ time: 1000 });
-      await session.act({ kind: 'command', node: 0, command: 'T1' });
-      await networkWhen(session, /accepts/);
-      await session.act({ kind: 'crash', node: 0 });
-      await networkWhen(session, /(commits|aborts) T1/);
-      return session;
-    },
   };
 
   it('shows the table again once the clock has left the step of a close-up', async () => {
