@@ -106,8 +106,6 @@ export type Sketch = v.InferOutput<typeof Sketch>;
 /** A stretch of the run in which the service's availability didn't change, such as the wait for an election. */
 const Phase = v.object({
   ...Remark.entries,
-  /** The event that began it. */
-  cause: v.exactOptional(v.string()),
   duration: v.number(),
   /** How its latest requests turned out. */
   outcomes: v.array(Remark),

@@ -97,9 +97,9 @@ const Card = v.object({
   /**
    * A box by default. A label has no outline, and neither has a row, whose title stands before its shelf. A chip is a
    * minor part. A cell is a record that an arrow can point at, or without a title, a free place for one. A group
-   * is a service with its replicas. A span is a stretch of time, a mark names its start, and a bracket names several.
+   * is a service with its replicas. A span is a stretch of time, and a bracket names several.
    */
-  shape: v.exactOptional(v.picklist(['disc', 'label', 'row', 'chip', 'cell', 'group', 'span', 'mark', 'bracket'])),
+  shape: v.exactOptional(v.picklist(['disc', 'label', 'row', 'chip', 'cell', 'group', 'span', 'bracket'])),
   /** Makes it a frame behind other cards, from the top left area to the bottom right one. Its own area has its title. */
   covers: v.exactOptional(v.tuple([v.string(), v.string()])),
   tone: v.exactOptional(tone),
@@ -117,6 +117,8 @@ const Card = v.object({
   graph: v.exactOptional(Graph),
   tree: v.exactOptional(Tree),
   grid: v.exactOptional(Grid),
+  /** Stands for the replicas in its grid, until one of them has a fault or is pointed at. */
+  summary: v.exactOptional(v.string()),
   /** The IDs of small cards that it holds, in as many lines as they need. */
   members: v.exactOptional(v.array(v.string())),
 });

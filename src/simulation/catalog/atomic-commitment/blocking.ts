@@ -32,7 +32,7 @@ const SEEN = ['vote yes', 'silence'].map((text): Cell => ({ ...remark(text), hue
 
 /** Two pasts fit what the participants have seen, and call for opposite decisions. Only the coordinator's log tells. */
 export const TWO_PASTS: Reasoning = {
-  title: 'Why they can’t decide',
+  title: 'What the participants can’t know',
   lines: [
     ...Object.values(PASTS).map(({ text, events, votes, risk }) => ({
       ...remark(text),
@@ -41,7 +41,7 @@ export const TWO_PASTS: Reasoning = {
         { name: 'Participants', cells: SEEN, isTimeline: true, links: [votes, null], verdict: remark(risk, 'bad') },
       ],
     })),
-    remark('Both look the same to them, so they wait', 'active'),
+    remark('They all see the same in both, so even asking each other won’t help', 'active'),
   ],
   isLasting: true,
 };
@@ -57,9 +57,9 @@ export function recovery({ coordinator, transaction }: Subject, moment: Pictured
           remark('It tells the participants again', 'active'),
         ]
       : [
-          remark(`It has no record of ${transaction}, so it waits to be asked`),
-          remark('No record means that it never committed', 'good'),
-          remark('It answers abort, which frees the locks', 'active'),
+          remark(`It has no record of ${transaction}`),
+          remark('An unfinished commit would have one', 'good'),
+          remark('So it answers every inquiry with abort', 'active'),
         ],
     isLasting: true,
   };

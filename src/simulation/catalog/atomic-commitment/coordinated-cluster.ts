@@ -87,9 +87,11 @@ export function coordinatedCluster<Message extends CommitMessage>(
       subject.transaction,
     ) > 0;
   const successor = subject && options.successorOf?.(subject);
-  const lockOut = ofLockedOut(moment);
+  const lockOut = lockOutAt(moment);
   // An abort is no failure, unless another node has committed.
   const hasCommit = nodes.some((node) => standingOf(node, subject?.transaction).hasCommitted);
+  const isAnswered = (id: NodeId): boolean =>
+    moment.simulator.messagesInFlight().some(({ to, message }) => to === id && message.type === 'decision');
   const describeMember = (node: Node<Message>): NodeLook => {
     const look = describeParticipant(
       node,
@@ -99,7 +101,7 @@ export function coordinatedCluster<Message extends CommitMessage>(
     );
     return {
       ...look,
-      fields: [...(options.fieldsOf?.(node, subject) ?? []), ...(look.fields ?? [])],
+      fields: [...(options.fieldsOf?.(node, lockOut?.later ?? subject) ?? []), ...(look.fields ?? [])],
       ...(hasCommit &&
         look.caption &&
         standingOf(node, subject?.transaction).hasAborted && { caption: { ...look.caption, tone: 'bad' } }),
@@ -135,7 +137,8 @@ export function coordinatedCluster<Message extends CommitMessage>(
     tiers: [nodes.filter(isAbove), nodes.filter((node) => !isAbove(node))].map((tier) => tier.map(({ id }) => id)),
     waits: tiers[1].flatMap((node) => {
       const doubt = node.status === 'up' && doubtOf(node);
-      return doubt && options.isBlocked(node, doubt)
+      // The tethers would cross another transaction's messages, and the cards still say who is blocked.
+      return doubt && !lockOut && options.isBlocked(node, doubt) && !isAnswered(node.id)
         ? { from: node.id, to: subjectOf(moment, doubt)!.coordinator }
         : [];
     }),
@@ -146,7 +149,7 @@ export function coordinatedCluster<Message extends CommitMessage>(
       nodes.filter(({ id }) => id >= coordinators || id === (subject?.coordinator ?? id)).map(rowOf),
     ),
     reasoning:
-      lockOut ??
+      (lockOut && lockedOut(lockOut.holder, lockOut.later, moment)) ??
       (isOrphaned
         ? TWO_PASTS
         : subject && (options.recoveryOf?.(subject) ?? progressOf(subject, hasPrecommit, moment))),
@@ -167,7 +170,7 @@ function latestNews(moment: PicturedMoment<unknown>): TransactionId | undefined 
 }
 
 /** For as long as the news is of a transaction that another one's locks keep out. */
-function ofLockedOut(moment: PicturedMoment<CommitMessage>): Reasoning | undefined {
+function lockOutAt(moment: PicturedMoment<CommitMessage>): { holder: TransactionId; later: Subject } | undefined {
   const news = notesUntil<CommitNote>(moment).findLast(
     ({ note }) => note.transaction !== undefined || note.note === 'recovered',
   )?.note.transaction;
@@ -177,7 +180,7 @@ function ofLockedOut(moment: PicturedMoment<CommitMessage>): Reasoning | undefin
     .find((each) => each && each !== news);
   return holder === undefined || moment.simulator.nodes[later!.coordinator]!.status !== 'up'
     ? undefined
-    : lockedOut(holder, later!, moment);
+    : { holder, later: later! };
 }
 
 function progressOf(subject: Subject, hasPrecommit: boolean, moment: PicturedMoment<unknown>): Reasoning {
@@ -208,18 +211,11 @@ function describeCoordinator(
   });
   // With presumed abort, the log has no record of that decision.
   const isAborted = hasAborted(node.id, transaction, moment);
-  // The card shows what the participants can find out, and the table what the log has.
-  if (node.status === 'crashed')
-    return {
-      detail: transaction,
-      caption: null,
-      fields: [{ label: 'decision', cell: { ...remark('?'), isOpen: true } }],
-    };
   const decision = decisionCell(standingOf(node, transaction)) ?? (isAborted ? remark('abort', 'bad') : null);
-  if (!votes && !decision && presumesAbort)
+  if (!votes && !decision)
     return {
       detail: transaction,
-      caption: remark('presumes abort'),
+      caption: presumesAbort && node.status === 'up' ? remark('presumes abort') : null,
       fields: [{ label: 'decision', cell: { ...remark('no record'), isOpen: true } }],
     };
   // The first no decides, and the coordinator counts no further.

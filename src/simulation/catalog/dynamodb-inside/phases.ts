@@ -15,15 +15,14 @@ const MAX_OUTCOMES = 2;
 interface Stretch extends Remark {
   readonly from: Micros;
   readonly leader: NodeId | null;
-  readonly cause: string;
   readonly outcomes: Remark[];
 }
 
 export function phasesOfLeadership(moment: PicturedMoment<InsideMessage>): Phase[] {
   const { trace, step, simulator, nameOf } = moment;
   const stretches: Stretch[] = [];
-  const begin = (from: Micros, leader: NodeId | null, text: string, tone: Remark['tone'], cause = ''): void => {
-    if (stretches.at(-1)?.text !== text) stretches.push({ from, leader, text, tone, cause, outcomes: [] });
+  const begin = (from: Micros, leader: NodeId | null, text: string, tone: Remark['tone']): void => {
+    if (stretches.at(-1)?.text !== text) stretches.push({ from, leader, text, tone, outcomes: [] });
   };
   begin(0, FIRST_ROUTE.leader, `${nameOf(FIRST_ROUTE.leader)} leads`, 'good');
   const crashes = trace
@@ -35,11 +34,9 @@ export function phasesOfLeadership(moment: PicturedMoment<InsideMessage>): Phase
   for (const { node, at, note } of events) {
     const { leader, outcomes } = stretches.at(-1)!;
     if (note === null || note.note === 'lease-expired' || note.note === 'preempted') {
-      const cause = note === null ? 'crashes' : note.note === 'preempted' ? 'is deposed' : 'loses its lease';
-      if (node === leader) begin(at, null, 'No leader', 'bad', `${nameOf(node)} ${cause}`);
-    } else if (note.note === 'elected')
-      begin(at, node, 'Waiting out the old lease', 'warning', `${nameOf(node)} is elected`);
-    else if (note.note === 'takes-over') begin(at, node, `${nameOf(node)} leads`, 'good', 'The old lease is over');
+      if (node === leader) begin(at, null, 'No leader', 'bad');
+    } else if (note.note === 'elected') begin(at, node, 'Waiting out the old lease', 'warning');
+    else if (note.note === 'takes-over') begin(at, node, `${nameOf(node)} leads`, 'good');
     else if (note.note === 'called')
       failures.set(node, () => outcomes.push({ text: `attempt ${note.attempt}`, tone: 'bad' }));
     else if (note.note === 'failed') failures.get(node)!();
@@ -49,10 +46,9 @@ export function phasesOfLeadership(moment: PicturedMoment<InsideMessage>): Phase
         tone: 'good',
       });
   }
-  return stretches.slice(-MAX_PHASES).map(({ from, text, tone, cause, outcomes }, place, shown) => ({
+  return stretches.slice(-MAX_PHASES).map(({ from, text, tone, outcomes }, place, shown) => ({
     text,
     tone,
-    ...(cause && { cause }),
     duration: (shown[place + 1]?.from ?? simulator.now) - from,
     outcomes: outcomes.slice(-MAX_OUTCOMES),
   }));

@@ -48,22 +48,21 @@ const [ROUTER_ROW, REPLICA_ROW, SPARE_ROW] = [ROUTERS, FIRST_ROUTE.members, SPAR
   lanes(nodes.map(idOf)),
 );
 
-/** The timeline comes first, and grows once it has a story. The parts outside the lanes stand beside the applications. */
-const wideGrid = (hasFailover: boolean): Grid =>
-  filledGrid(
-    [1.6, 0.6, 0.85, 1.6, 0.6, 0.85, 1.6, 0.6],
-    [
-      [hasFailover ? 12 : 2.8, ...spanning('phases', 8)],
-      [1.2],
-      [2.6, ...spanning(ANA, 5), ...spanning('others', 3)],
-      [4.2],
-      [2.6, ...wideLanes(ROUTERS)],
-      [4.2],
-      [6.2, ...wideLanes(FIRST_ROUTE.members)],
-      [1.6],
-      [1.6, ...SPARES.flatMap((node, zone) => [idOf(node), ZONE_IDS[zone]!, '.'])],
-    ],
-  );
+/** The parts outside the lanes stand beside the applications. */
+const WIDE_GRID = filledGrid(
+  [1.6, 0.6, 0.85, 1.6, 0.6, 0.85, 1.6, 0.6],
+  [
+    [3, ...spanning(ANA, 5), ...spanning('others', 3)],
+    [4.2],
+    [2.6, ...wideLanes(ROUTERS)],
+    [4.2],
+    [6.2, ...wideLanes(FIRST_ROUTE.members)],
+    [1.6],
+    [1.6, ...SPARES.flatMap((node, zone) => [idOf(node), ZONE_IDS[zone]!, '.'])],
+    [1],
+    [8.6, ...spanning('phases', 8)],
+  ],
+);
 
 /** When the routers' metadata is the subject, its parts get a column of their own. */
 const METADATA_GRID = filledGrid(
@@ -120,14 +119,16 @@ export function sketchOfDynamo(moment: Moment, view: ArchitectureView): Sketch {
         ...ROUTERS.map((node) => nodeCard(moment, node, hasMemDs && !coldRouters.includes(node) ? {} : stated(node))),
         ...FIRST_ROUTE.members.map((node) => replicaCard(moment, boxOf(view, node)!)),
         ...SPARES.map((node) => spareCard(moment, boxOf(view, node)!)),
-        ...aside.map((node) => chipOf(moment, node, isAboutMetadata ? stated(node) : {})),
-        rowCard('others', [BEN, idOf(METADATA), idOf(AUTOADMIN)], [1.7, 0.9, 1.1]),
-        chipOf(moment, AUTOADMIN),
+        ...aside.map((node) =>
+          chipOf(moment, node, isAboutMetadata ? stated(node) : { lines: [remark('routing map')] }),
+        ),
+        rowCard('others', [BEN, idOf(METADATA), idOf(AUTOADMIN)], [1.3, 1, 1]),
+        chipOf(moment, AUTOADMIN, isAboutMetadata ? {} : { lines: [remark('repairs')] }),
         rowCard('top', [...APPLICATIONS, ...aside, AUTOADMIN].map(idOf), [1.1, 1, ...aside.map(() => 1.35), 0.85]),
         ...phaseCards(view.phases!),
       ],
       leastHeight: 400,
-      grid: isAboutMetadata ? METADATA_GRID : wideGrid(view.phases!.length > 1),
+      grid: isAboutMetadata ? METADATA_GRID : WIDE_GRID,
       narrowGrid: narrowGrid(isAboutMetadata),
       arrows: coldRouters.map((node) => boldArrow(idOf(node), idOf(METADATA), 'warning', 'cache misses')),
       messages: { words: INSIDE_WORDS, labelOf: ({ type }) => LABELS[type] },
@@ -172,42 +173,28 @@ function phaseCards(phases: readonly Phase[]): Card[] {
     lines: outcomes.map((each) => ({ ...each, text: `${each.tone === 'good' ? '✓' : '✗'} ${each.text}` })),
     shape: 'span',
   }));
-  if (cards.length === 1) return [rowCard('phases', ['phase0']), ...cards];
-  const marks = phases.flatMap(({ cause, tone }, place): Card | [] =>
-    cause ? { id: `mark${place}`, title: cause, tone, lines: [], shape: 'mark' } : [],
-  );
   const end = phases.findLastIndex(({ tone }) => tone !== 'good');
   const start = phases.findLastIndex(({ tone }, place) => place < end && tone === 'good') + 1;
   const outage = phases.slice(start, end + 1).reduce((sum, { duration }) => sum + duration, 0);
-  const isWaited = phases[end]?.tone === 'warning';
   const grid = filledGrid(
     // The strip is roughly to scale, but each phase keeps room for its words.
     phases.map(({ duration }) => Math.min(2.4, Math.max(1.1, duration / SECOND))),
     [
-      [1, ...phases.map((_, place) => (place >= start && place <= end ? 'outage' : '.'))],
-      [0.7, ...phases.map(({ cause }, place) => (cause ? `mark${place}` : '.'))],
+      [end < 0 ? 0 : 1.1, ...phases.map((_, place) => (place >= start && place <= end ? 'outage' : '.'))],
       [2.4, ...cards.map(({ id }) => id)],
-      [0.9, ...phases.map((_, place) => (isWaited && place >= start - 1 && place <= end ? 'lease' : '.'))],
     ],
   );
+  const bracket: Card = {
+    id: 'outage',
+    title: '',
+    shape: 'bracket',
+    tone: 'bad',
+    lines: [],
+    value: remark(`No writes for ${inSeconds(outage)}`, 'bad'),
+  };
   return [
-    { id: 'phases', title: '', shape: 'label', lines: [], grid },
-    {
-      id: 'outage',
-      title: '',
-      shape: 'bracket',
-      tone: 'bad',
-      lines: [],
-      value: remark(`No writes for ${inSeconds(outage)}`, 'bad'),
-    },
-    {
-      id: 'lease',
-      title: 'The old leader’s lease: it may still be serving reads',
-      shape: 'chip',
-      tone: 'warning',
-      lines: [],
-    },
-    ...marks,
+    { id: 'phases', title: end < 0 ? 'Leadership over time' : '', lines: [], grid },
+    ...(end < 0 ? [] : [bracket]),
     ...cards,
   ];
 }

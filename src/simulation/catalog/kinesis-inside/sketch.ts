@@ -42,7 +42,8 @@ const LABELS: Partial<Record<StreamMessage['type'], string>> = {
 
 const COPIES: Card = {
   id: 'copies',
-  title: 'Copies',
+  title: 'Storage',
+  summary: 'one copy in each zone',
   shape: 'chip',
   lines: [],
   grid: filledGrid(
@@ -97,7 +98,7 @@ export function sketchOfKinesis(moment: Moment, view: ArchitectureView): Sketch 
         COPIES,
         ...STORAGE_NODES.map((node, zone) => storageCard(moment, node, ZONE_LETTERS[zone]!)),
         ...CONSUMERS.map((node) => consumerCard(moment, node, reads)),
-        chipOf(moment, SHARD_MAP),
+        chipOf(moment, SHARD_MAP, { lines: [remark('for routing')] }),
         chipOf(moment, LEASES, {
           lines: checkpoints.length > 0 ? [remark(`⚑ checkpoint ${checkpoints.join(', ')}`)] : [],
         }),

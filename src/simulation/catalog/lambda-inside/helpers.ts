@@ -23,8 +23,6 @@ type Moment = PicturedMoment<InvokeMessage>;
 
 export const HELPERS = 'helpers';
 
-const JOBS = { admitting: 'To admit a call:', finding: 'To find a microVM:', loading: 'To load its code:' };
-
 export function helperCards(moment: Moment): Card[] {
   const { hasJournal, loadsOnDemand } = invokeSettings(moment.values);
   const [counting, journal, placement, origin] = [idOf(COUNTING), idOf(JOURNAL), idOf(PLACEMENT), idOf(ORIGIN)];
@@ -37,32 +35,30 @@ export function helperCards(moment: Moment): Card[] {
       grid: filledGrid(
         [1, 1.3],
         [
-          [1.5, 'admitting', 'admitting'],
+          [1.5, 'heading', 'heading'],
           [3.5, counting, counting],
-          [1.5, 'finding', 'finding'],
-          [3.5, 'assigners', 'assigners'],
+          [4, 'assigners', 'assigners'],
           [2, hasJournal ? journal : placement, placement],
-          [1.5, 'loading', 'loading'],
           loadsOnDemand ? [5, 'caches', 'caches'] : [5],
           [2, origin, origin],
-          [0.3],
+          [1],
         ],
       ),
     },
     countingCard(moment),
-    ...Object.entries(JOBS).map(([id, job]): Card => ({ id, title: '', shape: 'label', lines: [remark(job)] })),
+    { id: 'heading', title: '', shape: 'label', lines: [remark('Supporting services')] },
     ...assignerCards(moment, hasJournal ? 'Assignment' : 'Worker managers'),
     ...[...(hasJournal ? [JOURNAL] : []), PLACEMENT, ORIGIN].map((node) => chipOf(moment, node)),
     ...(loadsOnDemand ? cacheCards(moment) : []),
   ];
 }
 
-function groupOf(id: string, title: string, rows: readonly (readonly Card[])[]): Card[] {
+function groupOf(id: string, title: string, summary: string, rows: readonly (readonly Card[])[]): Card[] {
   const grid = filledGrid(
     rows[0]!.map(() => 1),
     rows.map((row) => [1, ...row.map((card) => card.id)]),
   );
-  return [{ id, title, shape: 'chip', lines: [], grid }, ...rows.flat()];
+  return [{ id, title, shape: 'chip', lines: [], summary, grid }, ...rows.flat()];
 }
 
 /** A place for each unit of the concurrency quota. */
@@ -74,7 +70,7 @@ function countingCard(moment: Moment): Card {
   const tone = size < quota ? 'active' : 'bad';
   const records: Shelf['records'] = Array.from({ length: size }, (_, column) => ({ column, text: '', tone }));
   return chipOf(moment, COUNTING, {
-    lines: [remark(`${size} of ${quota} calls`, size < quota ? 'plain' : 'bad')],
+    lines: [remark(`quota: ${size} of ${quota}`, size < quota ? 'plain' : 'bad')],
     shelves: [shelfOf(Math.max(quota, size), { records })],
   });
 }
@@ -93,7 +89,7 @@ function assignerCards(moment: Moment, title: string): Card[] {
       lines: vms.length > 0 ? [remark(`has ${vms.length > 1 ? vms.length : vms[0]}`, 'good')] : [],
     });
   });
-  return groupOf('assigners', title, [chips]);
+  return groupOf('assigners', title, 'finds a warm microVM', [chips]);
 }
 
 /** A row of nodes for each zone. */
@@ -104,5 +100,5 @@ function cacheCards(moment: Moment): Card[] {
       chipOf(moment, node, { title: '', tone: stateOf(moment.simulator.nodes[node]!).remark?.tone ?? 'plain' }),
     ),
   ]);
-  return groupOf('caches', 'Chunk cache', rows);
+  return groupOf('caches', 'Chunk cache', 'has the code for a cold start', rows);
 }

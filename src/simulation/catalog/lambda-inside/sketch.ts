@@ -76,7 +76,6 @@ export function sketchOfLambda(moment: Moment, view: ArchitectureView): Sketch {
         ...paymentCards(moment, charges),
         ...helperCards(moment),
       ],
-      leastHeight: 370,
       isNumbered: true,
       grid: gridOf(0.72),
       narrowGrid: gridOf(1.2),

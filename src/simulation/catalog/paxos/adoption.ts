@@ -38,7 +38,7 @@ export function adoption(of: Adoption): Reasoning {
       title: `${proposer} hears of ${source.value}`,
       lines: [
         remark(`A promise reports ${named(source)}`, 'warning'),
-        remark('Another may report a higher ballot'),
+        remark('The report with the highest ballot will count'),
         remark(`${proposer} waits for a majority of promises`, 'active'),
       ],
     };

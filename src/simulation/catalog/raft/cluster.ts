@@ -205,7 +205,7 @@ function detailOf(message: RaftMessage, moment: Moment): string | undefined {
   const { prevLogIndex: index, prevLogTerm: term } = message;
   const isOfOtherTerm = notesOfStep<RaftNote>(moment)['stepped-down'] || termOn(actorAt(moment)!.disk) > message.term;
   if (notesOfStep<RaftNote>(moment).mismatch) return `(entry ${index} is T${term})`;
-  return isOfOtherTerm && message.entries.length < 2 ? `(term ${message.term})` : undefined;
+  return isOfOtherTerm ? `(term ${message.term})` : undefined;
 }
 
 export function labelOf(message: RaftMessage, nameOf: NameOf): string {
@@ -215,9 +215,9 @@ export function labelOf(message: RaftMessage, nameOf: NameOf): string {
     case 'PreVoteReply':
       return message.voteGranted ? 'pre-vote ✓' : 'no pre-vote';
     case 'AppendEntries': {
-      const [entry, ...more] = message.entries;
-      if (!entry) return 'heartbeat';
-      return `append ${more.length > 0 ? `${message.prevLogIndex + 1}–${message.prevLogIndex + 1 + more.length}, term ${message.term}` : abbreviateEntry(entry, nameOf)}`;
+      const { entries } = message;
+      if (entries.length === 0) return 'heartbeat';
+      return `append ${entries.length > 2 ? `${entries.length} entries` : entries.map((entry) => abbreviateEntry(entry, nameOf)).join(', ')}`;
     }
     case 'AppendEntriesReply':
       if (message.success) return 'ack';

@@ -139,7 +139,7 @@ export function ofBackUp(leader: Server, follower: Server, next: number, moment:
   };
 }
 
-/** One step of the follower, with its log before and after. */
+/** One step of the follower, in its three parts: compare, delete and append. */
 export function ofRepair(leader: Server, follower: Server, moment: Moment): Reasoning {
   const { index: first, dropped } = repairOf(follower.id, notesUntil<RaftNote>(moment), moment)!;
   const checked = first - 1;
@@ -157,7 +157,6 @@ export function ofRepair(leader: Server, follower: Server, moment: Moment): Reas
     return {
       ...remark(entry?.text ?? 'old', 'bad'),
       isOpen: true,
-      isVoid: true,
       ...(entry && { tag: `T${entry.term}` }),
     };
   };
@@ -167,9 +166,14 @@ export function ofRepair(leader: Server, follower: Server, moment: Moment): Reas
       index === checked ? LINKS.match : index > checked && index <= checked + dropped.length && LINKS.differs,
     before,
   );
-  const place = isFollowerAbove ? 0 : -1;
-  const { bar: _, ...earlier } = compared.at(place)!;
+  const emptied = ofFollower((cell, index) => {
+    const old = before(cell, index);
+    return old && index >= first ? { ...old, isVoid: true } : old;
+  });
   const repaired = ofFollower((cell, index) => (cell && index >= first ? { ...cell, isCurrent: true } : cell));
+  // The follower's commit index only moves at the end of the step.
+  const earlier = ({ bar, ...strip }: Strip): Strip =>
+    strip.name === name || bar === undefined ? strip : { ...strip, bar };
   return {
     title: `${name} repairs its log`,
     columns,
@@ -178,11 +182,14 @@ export function ofRepair(leader: Server, follower: Server, moment: Moment): Reas
         ...(checked > 0
           ? remark(`The logs agree through entry ${checked}`, 'good')
           : remark('The logs share no entry', 'bad')),
-        strips: compared.with(place, { ...earlier, name: `${name} before` }),
+        strips: (isFollowerAbove ? compared.slice(0, 2) : compared.slice(-2)).map(earlier),
       },
-      // A flawed leader may well lack a committed entry.
-      remark(`It deletes the rest${raftFlaw(moment.values) ? '' : ', which was never committed'}`, 'active'),
-      { ...remark('It appends the leader’s entries', 'active'), strips: [{ ...repaired, name: `${name} after` }] },
+      {
+        // A flawed leader may well lack a committed entry.
+        ...remark(`It deletes the rest${raftFlaw(moment.values) ? '' : ', which was never committed'}`, 'active'),
+        strips: [earlier(emptied)],
+      },
+      { ...remark('Then it appends the leader’s entries', 'active'), strips: [repaired] },
     ],
   };
 }

@@ -145,7 +145,7 @@ function frontEndCard(moment: Moment, node: NodeId, shown: Shown): Card {
 /** A service with a replica in each zone. */
 function fleetCards(moment: Moment, id: string, title: string, nodes: readonly NodeId[], parts: Partial<Card>): Card[] {
   return [
-    { ...rowCard(id, nodes.map(idOf)), title, shape: 'group', ...parts },
+    { ...rowCard(id, nodes.map(idOf)), title, shape: 'group', summary: `${nodes.length} replicas`, ...parts },
     ...nodes.map((node) => chipOf(moment, node, { title: ZONE_LETTERS[zoneOf(node)]!, icon: 'service' })),
   ];
 }

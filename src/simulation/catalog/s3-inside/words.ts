@@ -113,7 +113,7 @@ export const INSIDE_WORDS = wordsFrom<InsideMessage, InsideNote>({
           ? notes.answered.happens(note, node, ...rest)
           : [
               `${node} gets ${note.value}`,
-              'The front end took the version from an index entry, and rebuilt it from the shards.',
+              'An index entry names the version, and the front end rebuilds the object from that version’s shards.',
             ],
     },
     'backs-off': notes['backs-off'],

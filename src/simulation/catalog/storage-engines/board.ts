@@ -85,7 +85,7 @@ function drawLsm(moment: Moment, engine: Node<StorageMessage>, tree: LsmEngine):
     .slice(1)
     .map((_, above) => [13 / (levels.length - 1), `level${above + 1}`, '.', 'compactor'] as const);
   const grid = filledGrid(
-    [7.5, 1, 3.6],
+    [7.5, 0.8, 4.6],
     [[0.5], [3.5, ...spanning('memtable', 3)], [4.5], [3.5, ...spanning('level0', 3)], [4.5], ...lower],
   );
   const card = nodeCard(moment, engine.id, { ...headOf(moment, engine, tree), grid });

@@ -166,7 +166,7 @@ export const TWO_PHASE_WORDS = wordsFrom<TwoPhaseMessage, TwoPhaseNote>({
             ]
           : [
               `${node} is in doubt about ${transaction}, and asks ${named(asks, nameOf)}`,
-              `After its yes, ${node} may not decide alone. It keeps its locks until it gets an answer.`,
+              `After its yes, ${node} may not decide alone. If no answer comes, it is blocked, and keeps its locks.`,
               mohan('2'),
             ],
     },

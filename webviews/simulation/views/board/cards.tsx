@@ -20,7 +20,8 @@ export function CardGrid({
   grid: { rows, columns, heights, isDense, isStacked, isFilled, isSideways },
   cards,
   time,
-}: Shared & { readonly grid: Grid }) {
+  summary,
+}: Shared & { readonly grid: Grid; readonly summary?: string | undefined }) {
   const style = {
     gridTemplateAreas: rows.map((row) => `"${row.join(' ')}"`).join(' '),
     gridTemplateColumns: rows[0]?.map((_, column) => `minmax(0, ${columns?.[column] ?? 1}fr)`).join(' '),
@@ -35,6 +36,7 @@ export function CardGrid({
       data-stacked={isStacked || undefined}
       data-filled={isFilled}
       data-sideways={isSideways}
+      data-summary={summary}
     >
       {cards.map(
         (card) =>
@@ -92,7 +94,7 @@ function DrawnCard({
         ))}
         {timer && <Countdown timer={timer} time={time} />}
       </div>
-      {grid && <CardGrid grid={grid} cards={cards} time={time} />}
+      {grid && <CardGrid grid={grid} cards={cards} time={time} summary={card.summary} />}
       {members && (
         <div class="board-members" data-crowded={members.length > MAX_LARGE_MEMBERS || undefined}>
           {cards.map(

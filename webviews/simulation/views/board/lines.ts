@@ -147,7 +147,8 @@ function facing(one: Outline, other: Outline, axis: 'x' | 'y', extent: 'width' |
   const first = Math.max(one[axis], other[axis]);
   const last = Math.min(one[axis] + one[extent], other[axis] + other[extent]);
   const least = Math.min(LEAST_FACING, one[extent], other[extent]);
-  return last - first >= least && !(one.isRound && other.isRound) ? (first + last) / 2 : undefined;
+  // Outlines are rounded to whole pixels.
+  return last - first >= least - 1 && !(one.isRound && other.isRound) ? (first + last) / 2 : undefined;
 }
 
 function leaving(box: Outline, start: Point, end: Point): Point {

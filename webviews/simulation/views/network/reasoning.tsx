@@ -33,7 +33,7 @@ export function CloseUp({ reasoning: { title, lines, columns = [], isLasting } }
           line.strips?.map((strip) => [
             strip === strips[0] && headings,
             strip.links && <Links links={strip.links} />,
-            <Row key={strip.name} row={strip} />,
+            <Row key={`${line.text} ${strip.name}`} row={strip} />,
           ]),
         ])}
       </div>
