@@ -53,7 +53,7 @@ export async function* playElection(workbench: Workbench): AsyncGenerator<number
   for (let steps = 0; steps < 12; steps++) {
     await press(frame, 'Step forward', 1);
     const isWon = (await sentence.innerText()).includes('becomes leader');
-    if (!(await sentence.innerText()).startsWith('Not delivered')) yield isWon ? TO_READ : STEP * 0.9;
+    if (!(await sentence.innerText()).includes('is down, and misses')) yield isWon ? TO_READ : STEP * 0.9;
     if (isWon) return;
   }
   throw new Error('No server won the election.');

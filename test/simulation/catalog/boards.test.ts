@@ -89,14 +89,13 @@ describe('the board of CQRS', () => {
     });
 });
 
-describe('the charts of storage engines', () => {
-  it('have one scale, and mark only the LSM tree’s stalls', async () => {
-    const { cards } = await boardAfter('system storage-engines { writes 1000 } until 20s view levels');
-    const [lsm, btree] = cards.flatMap(({ chart }) => chart ?? []);
-    const peakOf = ({ points }) => Math.max(...points.map(([, share]) => share));
-    assert.deepEqual([lsm.threshold, btree.threshold], ['load: 1,000/s', 'load: 1,000/s']);
-    assert.ok(peakOf(lsm) > 0.9 && peakOf(btree) < 0.4);
-    assert.deepEqual([lsm.bands.at(-1).text, btree.bands], ['stall', []]);
+describe('the board of storage engines', () => {
+  it('leads from stalled writes to a full level 0, and only under load', async () => {
+    const at = (writes) =>
+      wordsAfter(`system storage-engines { writes ${writes} } until 20s view levels
+      when lsm is stalled { pause lsm }`);
+    assert.match(await at(1000), /writes stalled[^]*Level 0 full[^]*✗ can’t flush/);
+    assert.doesNotMatch(await at(50), /stalled|full|can’t/);
   });
 });
 
@@ -177,23 +176,25 @@ describe('the scale of a timeline', () => {
 describe('the board of sharded SQL', () => {
   const after = (steps: string, index = 'local') =>
     wordsAfter(`system sharded-sql { rate 0, index ${index}, ${EVEN} } until 200ms view shards at 1ms { ${steps} }`);
-  const asked = (words: string) => words.match(/^find .* to db.*/gm);
+  const asked = (words: string) => words.match(/(?<= to )db.*|^db\d: (✓|no match)[^;]*/gm);
 
   it('shows one shard asked by the shard key or through a global index, and all of them otherwise', async () => {
-    assert.deepEqual(asked(await after('c1 does "find customer 5"')), ['find customer 5 to db2: 5 rows']);
-    assert.deepEqual(asked(await after('c1 does "find order 23"', 'global')), ['find order 23 to db2: 1 row']);
+    assert.deepEqual(asked(await after('c1 does "find customer 5"')), ['db2: ✓ 5 rows', 'db2: find customer 5']);
+    assert.deepEqual(asked(await after('c1 does "find order 23"', 'global')), ['db2: ✓ 1 row', 'db2: find order 23']);
     assert.deepEqual(asked(await after('crash db3 c1 does "find order 23"')), [
-      'find order 23 to db1: no rows',
-      'find order 23 to db2: 1 row',
-      'find order 23 to db3: ✗ no answer',
+      'db1: no match',
+      'db2: ✓ 1 row',
+      'db1: find order 23',
+      'db2: find order 23',
+      'db3: ✗ no answer',
     ]);
   });
 
   it('keeps the latest query with the key beside one without it', async () => {
     const words = await after('c1 does "find customer 4" c1 does "find customer 5" wait 50ms c1 does "find order 23"');
-    assert.deepEqual(words.match(/^find [^:]*: [^;]*shards?/gm), [
-      'find customer 5: 1 shard',
-      'find order 23: all 3 shards',
+    assert.deepEqual(words.match(/“find.*/g), [
+      '“find customer 5” asks 1 of 3 shards',
+      '“find order 23” asks 3 of 3 shards',
     ]);
   });
 });
@@ -242,25 +243,30 @@ describe('the board of the enactors’ race', () => {
   const withGuard = (guard: string, until: string) =>
     wordsAfter(`system regional-outage { guard ${guard} } until ${until} view race`);
 
-  it('keeps the three steps that emptied the record, long after them', async () => {
+  const stepsOf = (words: string) => words.match(/^\d\. \w+: .*\n.*/gm).map((step) => step.replace('\n', ' → '));
+
+  it('keeps the four steps that emptied the record, long after them', async () => {
     const words = await withGuard('a-check-at-the-start', '30min');
-    assert.deepEqual(words.match(/\d\. .*/g).sort(), [
-      '1. applies plan 21',
-      '2. applies old plan 11',
-      '2. pointer moves back',
-      '3. deletes plan 11',
+    assert.deepEqual(stepsOf(words), [
+      '1. Check: plan 11 is newer → Plan 10: at the check',
+      '2. Apply: new plan 21 → Plan 21: newest',
+      '3. Apply: old plan 11 → Plan 11: outdated',
+      '4. Delete: old plan 11 → ✗ Empty: no addresses',
     ]);
-    assert.match(words, /no addresses[^]*DNS pointed to plan 21[^]*^Plan 11: ✗ deleted[^]*stalled for 10 min/m);
+    assert.match(words, /Stalled: for 10 min[^]*can’t find DynamoDB/);
   });
 
   it('points to the old plan, which stays, if the cleanup spares it', async () =>
-    assert.match(
-      await withGuard('clean-up-spares-the-plan-in-use', '1247s'),
-      /points to plan 11[^]*^Plan 11: outdated/m,
+    assert.equal(
+      stepsOf(await withGuard('clean-up-spares-the-plan-in-use', '1247s')).at(-1),
+      '3. Apply: old plan 11 → Plan 11: outdated',
     ));
 
   it('shows the old plan refused by a check at the write', async () =>
-    assert.match(await withGuard('a-check-at-the-write', '1245s'), /points to plan 21[^]*✓ old plan 11 refused/));
+    assert.equal(
+      stepsOf(await withGuard('a-check-at-the-write', '1245s')).at(-1),
+      '3. Apply: old plan 11 → ✓ Refused: no change',
+    ));
 });
 
 describe('the board of gossip', () => {

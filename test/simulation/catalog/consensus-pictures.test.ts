@@ -51,9 +51,9 @@ const STORIES = {
   async *'raft-diverged'() {
     const { session } = played(presetOf('raft/diverged'));
     await session.passTo(2_600_000);
-    await session.act({ kind: 'heal' });
+    await session.act({ kind: 'restart', node: 0 });
     yield ['The follower finds a conflict', await networkWhen(session, /doesn't match/)];
-    yield ['The leader backs up', await networkWhen(session, /hears that n1 rejected/)];
+    yield ['The leader backs up', await networkWhen(session, /hears that n1's log/)];
     yield ['The follower replaces two entries', await networkWhen(session, /replaces its log/)];
   },
   async *paxos() {
@@ -134,6 +134,12 @@ const STORIES = {
     await networkWhen(session, /accepts/);
     await session.act({ kind: 'crash', node: 0 });
     yield ['Another server finishes the transaction', await networkWhen(session, /(commits|aborts) T1/)];
+  },
+  async *'three-phase-commit-split'() {
+    const { session } = played(presetOf('three-phase-commit/three-phase-commit'));
+    await session.passTo(120_000);
+    await session.act({ kind: 'partition', groups: [[0, 1, 2], [3]] });
+    yield ['The side without a precommit aborts', await networkWhen(session, /Cars aborts/)];
   },
   async *'commit-over-groups'() {
     const B1 = 3;

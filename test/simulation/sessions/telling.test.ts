@@ -24,7 +24,7 @@ describe('telling a run', () => {
     const titles = await titlesOf(session, FORWARD, 4);
     assert.deepEqual(titles, [
       'n2 starts an election in term 2.',
-      'Not delivered: RequestVote (term 2) from n2.',
+      'n1 is down, and misses “RequestVote (term 2)” from n2.',
       'n3 votes for n2 in term 2.',
       'n2 becomes leader of term 2.',
     ]);

@@ -73,7 +73,7 @@ export function Timeline({ model }: { readonly model: SimulationModel }) {
           }
         />
         <div class="scrubber-marks" aria-hidden="true">
-          {milestones.map(({ step, time, tone }) => (
+          {named.map(({ milestone: { step, time, tone } }) => (
             <i key={step} data-tone={tone} style={shareOf(time)} />
           ))}
           {bookmarksOf(view).map(({ step, time, label }) => (

@@ -58,7 +58,7 @@ export function recovery({ coordinator, transaction }: Subject, moment: Pictured
         ]
       : [
           remark(`It has no record of ${transaction}`),
-          remark('An unfinished commit would have one', 'good'),
+          remark('It logs a commit before it tells anyone', 'good'),
           remark('So it answers every inquiry with abort', 'active'),
         ],
     isLasting: true,

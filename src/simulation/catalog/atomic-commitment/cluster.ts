@@ -134,7 +134,7 @@ export function decisionCell({ hasCommitted, hasAborted }: Standing): Cell | nul
 
 /** A log's vote and decision. Where a participant is in doubt, the missing decision is marked. */
 export function recordCells(standing: Standing): (Cell | null)[] {
-  const unknown: Cell | null = isInDoubt(standing) ? { ...remark('?', 'warning'), isOpen: true } : null;
+  const unknown: Cell | null = isInDoubt(standing) ? { ...remark('in doubt', 'warning'), isOpen: true } : null;
   return [standing.hasPrepared ? { ...remark('yes'), hue: 1 } : null, decisionCell(standing) ?? unknown];
 }
 

@@ -7,9 +7,8 @@ import type { ThreePhaseMessage } from '../../../engine/protocols/three-phase-co
 import type { TwoPhaseMessage } from '../../../engine/protocols/two-phase-commit/messages.ts';
 import type { Node } from '../../../engine/sim/node.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
-import type { Envelope } from '../../../engine/sim/trace.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
-import { arrivalAt, notesOfStep, notesUntil } from '../kit/notes.ts';
+import { notesUntil } from '../kit/notes.ts';
 import { networkView, phases, remark, type NetworkOptions, type NodeLook } from '../kit/views/network.ts';
 import { lockedOut, TWO_PASTS } from './blocking.ts';
 import {
@@ -69,7 +68,7 @@ export function coordinatedCluster<Message extends CommitMessage>(
     return {
       name: moment.nameOf(node.id),
       node: node.id,
-      ...(isAwaited && node.status === 'crashed' && { verdict: remark('The participants can’t see this row', 'bad') }),
+      ...(isAwaited && node.status === 'crashed' && { verdict: remark('It can’t answer while it’s down', 'bad') }),
       cells: hasPrecommit
         ? cells.toSpliced(1, 0, precommitCell(node, subject) ?? (subject ? precommitAt(node, subject) : null))
         : cells,
@@ -87,7 +86,7 @@ export function coordinatedCluster<Message extends CommitMessage>(
       subject.transaction,
     ) > 0;
   const successor = subject && options.successorOf?.(subject);
-  const lockOut = lockOutAt(moment);
+  const lockOut = ofLockedOut(moment);
   // An abort is no failure, unless another node has committed.
   const hasCommit = nodes.some((node) => standingOf(node, subject?.transaction).hasCommitted);
   const isAnswered = (id: NodeId): boolean =>
@@ -101,7 +100,7 @@ export function coordinatedCluster<Message extends CommitMessage>(
     );
     return {
       ...look,
-      fields: [...(options.fieldsOf?.(node, lockOut?.later ?? subject) ?? []), ...(look.fields ?? [])],
+      fields: [...(options.fieldsOf?.(node, subject) ?? []), ...(look.fields ?? [])],
       ...(hasCommit &&
         look.caption &&
         standingOf(node, subject?.transaction).hasAborted && { caption: { ...look.caption, tone: 'bad' } }),
@@ -113,7 +112,7 @@ export function coordinatedCluster<Message extends CommitMessage>(
     id < coordinators || (id === successor && tiers[1].length > 1 && nodes[subject!.coordinator]!.status === 'crashed');
   return networkView<Message>(moment, {
     words,
-    recalled: decidingNo(moment) ?? (subject && options.recalledOf?.(subject)),
+    recalled: subject && options.recalledOf?.(subject),
     isObsolete({ from, to, message }) {
       if (message.type === 'vote') return hasAborted(to, message.transaction, moment);
       // While another transaction is the news, the blocked one's inquiries only repeat themselves.
@@ -149,18 +148,11 @@ export function coordinatedCluster<Message extends CommitMessage>(
       nodes.filter(({ id }) => id >= coordinators || id === (subject?.coordinator ?? id)).map(rowOf),
     ),
     reasoning:
-      (lockOut && lockedOut(lockOut.holder, lockOut.later, moment)) ??
+      lockOut ??
       (isOrphaned
         ? TWO_PASTS
         : subject && (options.recoveryOf?.(subject) ?? progressOf(subject, hasPrecommit, moment))),
   });
-}
-
-/** The vote that makes a coordinator abort in this step, which its own messages would otherwise hide. */
-function decidingNo<Message extends CommitMessage>(moment: PicturedMoment<Message>): Envelope<Message>[] | undefined {
-  const arrival = arrivalAt(moment);
-  const isNo = arrival?.message.type === 'vote' && !arrival.message.yes;
-  return isNo && notesOfStep<CommitNote>(moment)['decided'] ? [arrival] : undefined;
 }
 
 /** The transaction that has begun or been decided last, so that the table stays with one that has just been resolved. */
@@ -170,7 +162,7 @@ function latestNews(moment: PicturedMoment<unknown>): TransactionId | undefined 
 }
 
 /** For as long as the news is of a transaction that another one's locks keep out. */
-function lockOutAt(moment: PicturedMoment<CommitMessage>): { holder: TransactionId; later: Subject } | undefined {
+function ofLockedOut(moment: PicturedMoment<CommitMessage>): Reasoning | undefined {
   const news = notesUntil<CommitNote>(moment).findLast(
     ({ note }) => note.transaction !== undefined || note.note === 'recovered',
   )?.note.transaction;
@@ -180,7 +172,7 @@ function lockOutAt(moment: PicturedMoment<CommitMessage>): { holder: Transaction
     .find((each) => each && each !== news);
   return holder === undefined || moment.simulator.nodes[later!.coordinator]!.status !== 'up'
     ? undefined
-    : { holder, later: later! };
+    : lockedOut(holder, later!, moment);
 }
 
 function progressOf(subject: Subject, hasPrecommit: boolean, moment: PicturedMoment<unknown>): Reasoning {
@@ -203,7 +195,7 @@ function describeCoordinator(
   presumesAbort: boolean,
   moment: PicturedMoment<unknown>,
 ): NodeLook {
-  if (!subject) return { caption: null, fields: [{ label: 'decision', cell: null }] };
+  if (!subject) return { caption: remark('no transaction'), fields: [{ label: 'decision', cell: null }] };
   const { transaction, participants } = subject;
   const votes = heardBy(moment, subject)?.flatMap(({ from, message }) => {
     const vote = message as VotingMessage;

@@ -4,7 +4,6 @@ import { isInDoubt, NO_STANDING, type Standing } from '../../../engine/protocols
 import { groupName, groupOf, groupsOf, membersOf } from '../../../engine/protocols/commit-over-groups/layout.ts';
 import { GroupMember } from '../../../engine/protocols/commit-over-groups/member.ts';
 import { recordIn, type GroupMessage, type GroupNote } from '../../../engine/protocols/commit-over-groups/messages.ts';
-import type { Entry } from '../../../engine/protocols/raft/messages.ts';
 import type { Node } from '../../../engine/sim/node.ts';
 import {
   heardBy,
@@ -17,7 +16,8 @@ import {
 import type { PicturedMoment } from '../kit/definition.ts';
 import { notesUntil } from '../kit/notes.ts';
 import { networkView, remark, timerOf, type NodeLook } from '../kit/views/network.ts';
-import { failoverOf, inheritance, loggedBy, wayOfVote } from './failover.ts';
+import { isResent } from '../raft/log-table.ts';
+import { decisionTo, failoverOf, inheritance, loggedBy, recapOf } from './failover.ts';
 import { layoutOf } from './layout.ts';
 import { GROUP_WORDS } from './words.ts';
 
@@ -61,14 +61,13 @@ export function groupsCluster(moment: Moment): NetworkView {
     ),
   });
   const failover = subject && failoverOf(subject, moment);
-  const recalled = failover && wayOfVote(failover, subject, moment);
+  const told = failover && decisionTo(failover, subject, moment);
   const view = networkView(moment, {
     words: GROUP_WORDS,
     describeNode: (node) => describeMember(node, groupOf(node.id, layout), subject, moment),
-    hueOf: ({ type }) => (recalled && type === 'AppendEntries' ? 1 : undefined),
-    recalled,
-    // Acks would only distract from the way of the vote.
-    labelOf: (message) => (recalled && isAck(message) ? undefined : labelOf(message)),
+    recalled: told && [told],
+    // Acks would only distract from the decision.
+    labelOf: (message) => (told && isAck(message) ? undefined : labelOf(message)),
     isMinor: ({ type }) => type === 'AppendEntriesReply',
     isObsolete: ({ to, message }) => isRedundant(message, nodes[to]!),
     groups: groupsOf(layout).map((group) => ({
@@ -78,7 +77,8 @@ export function groupsCluster(moment: Moment): NetworkView {
     })),
     table: recordTable('Raft log entries', subject, ['Vote', 'Decision'], nodes.map(rowOf)),
     legend: [{ sign: 'timer', text: 'election timer' }],
-    reasoning: failover && inheritance(failover, subject, moment),
+    reasoning:
+      failover && (told ? recapOf(failover, subject, told.from, moment) : inheritance(failover, subject, moment)),
   });
   // The arrow to a group's leader stands for the copies that its followers ignore.
   const isSpareCopy = ({ from, to, weight }: Flight): boolean =>
@@ -95,10 +95,7 @@ export function groupsCluster(moment: Moment): NetworkView {
 function isRedundant(message: GroupMessage, receiver: Member): boolean {
   if (!('term' in message)) return !isLeader(receiver);
   if (message.type !== 'AppendEntries' || message.entries.length === 0) return false;
-  const { log } = receiver.disk;
-  const last = message.prevLogIndex + message.entries.length;
-  const held = last > log.start && last <= log.length ? (log.at(last - 1) as Entry | undefined) : undefined;
-  return receiver.status === 'crashed' || held?.term === message.entries.at(-1)!.term;
+  return receiver.status === 'crashed' || isResent(message, receiver);
 }
 
 function describeMember(node: Member, group: number, subject: Subject | undefined, moment: Moment): NodeLook {

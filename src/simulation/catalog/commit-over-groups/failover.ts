@@ -2,7 +2,7 @@
 import type { Cell, Reasoning } from '../../../shared/contract/views/network.ts';
 import { ledgerOf, NO_STANDING } from '../../../engine/protocols/atomic-commitment/ledger.ts';
 import type { TransactionId } from '../../../engine/protocols/atomic-commitment/transaction.ts';
-import { groupOf, membersOf } from '../../../engine/protocols/commit-over-groups/layout.ts';
+import { groupOf } from '../../../engine/protocols/commit-over-groups/layout.ts';
 import { recordIn, type GroupMessage, type GroupNote } from '../../../engine/protocols/commit-over-groups/messages.ts';
 import type { Entry } from '../../../engine/protocols/raft/messages.ts';
 import type { Node } from '../../../engine/sim/node.ts';
@@ -16,6 +16,8 @@ import { layoutOf } from './layout.ts';
 
 type Moment = PicturedMoment<GroupMessage>;
 type Member = Node<GroupMessage>;
+
+const TITLE = 'The vote outlives its leader';
 
 const entriesOf = ({ disk: { log } }: Member): Entry[] =>
   Array.from({ length: log.length - log.start }, (_, offset) => log.at(log.start + offset) as Entry);
@@ -72,7 +74,7 @@ export function inheritance(
       ? `coordinates ${transaction}`
       : 'waits for the decision';
   return {
-    title: 'The vote outlives its leader',
+    title: TITLE,
     lines: [
       remark(
         `${nameOf(voter)} logged a yes, and then ${simulator.nodes[voter]!.status === 'crashed' ? 'crashed' : 'lost the lead'}`,
@@ -85,19 +87,49 @@ export function inheritance(
   };
 }
 
-/** In the step in which the new leader decides: how the vote had spread in its group, and the decision that it was told. */
-export function wayOfVote(
-  { voter, leader }: Failover,
+/** In the step in which the new leader decides: the message that told it the decision. */
+export function decisionTo(
+  { leader }: Failover,
   { transaction, began }: Subject,
   moment: Moment,
-): Envelope<GroupMessage>[] | undefined {
+): Envelope<GroupMessage> | undefined {
   if (actorAt(moment)?.id !== leader.id || !notesOfStep<GroupNote>(moment).decided) return undefined;
-  const layout = layoutOf(moment);
-  const isCopy = ({ from, message }: Envelope<GroupMessage>): boolean =>
-    from === voter && message.type === 'AppendEntries' && message.entries.some((entry) => isVote(entry, transaction));
-  const copies = membersOf(groupOf(leader.id, layout), layout).map((id) => deliveredTo(moment, id, began).find(isCopy));
-  const told = deliveredTo(moment, leader.id, began).findLast(
+  return deliveredTo(moment, leader.id, began).findLast(
     ({ message }) => message.type === 'decision' && message.transaction === transaction,
   );
-  return [...copies, told].flatMap((envelope) => envelope ?? []);
+}
+
+/** A sequence diagram of the whole failover. @param decider the node that sent the decision */
+export function recapOf(
+  { voter, leader }: Failover,
+  { transaction }: Subject,
+  decider: NodeId,
+  { nameOf, simulator }: Moment,
+): Reasoning {
+  const [vote = null, decision = null] = loggedBy(leader, transaction);
+  const end = remark(simulator.nodes[voter]!.status === 'crashed' ? '✗ crashes' : 'deposed', 'bad');
+  return {
+    title: TITLE,
+    lines: [
+      {
+        ...remark(`Leader ${nameOf(voter)} put its vote into the Raft log`, 'good'),
+        strips: [
+          { name: nameOf(voter), isTimeline: true, cells: [vote && { ...vote, text: 'logs yes' }, end, null] },
+          {
+            name: nameOf(leader.id),
+            isTimeline: true,
+            links: [{ sign: 'down', ...remark('Raft replicates it', 'good') }, null, null],
+            cells: [vote && { ...vote, text: 'has yes' }, remark('elected', 'active'), decision],
+          },
+          {
+            name: nameOf(decider),
+            isTimeline: true,
+            links: [null, null, { sign: 'up', ...remark('2PC', 'active') }],
+            cells: [null, null, decision],
+          },
+        ],
+      },
+      remark(`${nameOf(leader.id)} finishes ${transaction} in ${nameOf(voter)}’s place`, 'active'),
+    ],
+  };
 }

@@ -98,7 +98,7 @@ export function sketchOfKinesis(moment: Moment, view: ArchitectureView): Sketch 
         COPIES,
         ...STORAGE_NODES.map((node, zone) => storageCard(moment, node, ZONE_LETTERS[zone]!)),
         ...CONSUMERS.map((node) => consumerCard(moment, node, reads)),
-        chipOf(moment, SHARD_MAP, { lines: [remark('for routing')] }),
+        chipOf(moment, SHARD_MAP),
         chipOf(moment, LEASES, {
           lines: checkpoints.length > 0 ? [remark(`⚑ checkpoint ${checkpoints.join(', ')}`)] : [],
         }),

@@ -37,7 +37,7 @@ export function helperCards(moment: Moment): Card[] {
         [
           [1.5, 'heading', 'heading'],
           [3.5, counting, counting],
-          [4, 'assigners', 'assigners'],
+          [3.5, 'assigners', 'assigners'],
           [2, hasJournal ? journal : placement, placement],
           loadsOnDemand ? [5, 'caches', 'caches'] : [5],
           [2, origin, origin],
@@ -46,7 +46,7 @@ export function helperCards(moment: Moment): Card[] {
       ),
     },
     countingCard(moment),
-    { id: 'heading', title: '', shape: 'label', lines: [remark('Supporting services')] },
+    { id: 'heading', title: '', shape: 'label', lines: [remark('Support')] },
     ...assignerCards(moment, hasJournal ? 'Assignment' : 'Worker managers'),
     ...[...(hasJournal ? [JOURNAL] : []), PLACEMENT, ORIGIN].map((node) => chipOf(moment, node)),
     ...(loadsOnDemand ? cacheCards(moment) : []),
@@ -100,5 +100,5 @@ function cacheCards(moment: Moment): Card[] {
       chipOf(moment, node, { title: '', tone: stateOf(moment.simulator.nodes[node]!).remark?.tone ?? 'plain' }),
     ),
   ]);
-  return groupOf('caches', 'Chunk cache', 'has the code for a cold start', rows);
+  return groupOf('caches', 'Chunk cache', 'has the code for cold starts', rows);
 }

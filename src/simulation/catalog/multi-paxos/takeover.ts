@@ -46,11 +46,17 @@ export function takeoverOf({ ballot, promises, adopted, holes }: Takeover, momen
   const servers = simulator.nodes.filter(({ kind }) => kind === 'server');
   if (servers.length > MAX_SERVERS || open.length > MAX_SLOTS) return { title, lines: [found, outcome] };
   const { leadership, log } = leader.life as MultiPaxosServer;
+  const reports = reportsTo(leader, ballot, promises.length - 1, moment);
+  // Ballots only matter where the reports of a slot come from different ones.
+  const cellOf = (entry: Entry): Cell =>
+    [...reports.values()].flat().some((other) => other.slot === entry.slot && other.ballot !== entry.ballot)
+      ? entryCell(entry, nameOf)
+      : { ...remark(abbreviateValue(entry.value, nameOf)), hue: entry.ballot };
   const stripOf = ({ id }: Server, entries: readonly Entry[]): Strip => ({
     name: nameOf(id),
     cells: open.map((slot) => {
       const entry = entries.findLast((each) => each.slot === slot);
-      return entry ? entryCell(entry, nameOf) : remark('nothing');
+      return entry ? cellOf(entry) : remark('nothing');
     }),
   });
   const proposalIn = (slot: number): [Link, Cell] => {
@@ -58,11 +64,10 @@ export function takeoverOf({ ballot, promises, adopted, holes }: Takeover, momen
     const value = adopted.includes(slot) ? (leadership.state.adopted.get(slot) ?? log.at(slot)?.value) : undefined;
     return [
       { sign: 'down', ...remark(value ? 'adopts' : 'fills', 'active') },
-      { ...remark(value ? abbreviateValue(value, nameOf) : 'no-op'), tag: `#${ballot}`, hue: ballot, isCurrent: true },
+      { ...remark(value ? abbreviateValue(value, nameOf) : 'no-op'), hue: ballot, isCurrent: true },
     ];
   };
   const proposals = open.map(proposalIn);
-  const reports = reportsTo(leader, ballot, promises.length - 1, moment);
   const silent = servers.filter(({ id }) => !promises.includes(id));
   const unseen = {
     ...remark(

@@ -133,7 +133,7 @@ export const PAXOS_WORDS = wordsFrom<PaxosMessage, PaxosNote>({
             ]
           : [
               `${node} proposes ${formatProposal({ ballot, value })}`,
-              `A majority has promised, and ${node} proposes its own value. The rules allow that only if no promise reports an accepted value, because then no lower ballot can choose one anymore.`,
+              `A majority has promised. A proposer may use its own value only if none of those promises reports an accepted one.`,
               paper('section 2.2, phase 2a'),
             ],
     },

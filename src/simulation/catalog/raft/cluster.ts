@@ -14,7 +14,7 @@ import { counted } from '../kit/format.ts';
 import { actorAt, deliveredTo, notesOfStep, notesUntil, type Noted } from '../kit/notes.ts';
 import { networkView, remark, tallyOf, timerOf, type NodeLook } from '../kit/views/network.ts';
 import { abbreviateCommand, abbreviateEntry, formatResult } from './format.ts';
-import { holdersOf, leaderOf, logTable } from './log-table.ts';
+import { holdersOf, isResent, leaderOf, logTable } from './log-table.ts';
 import { termOn } from './view.ts';
 import { RAFT_WORDS } from './words.ts';
 import { raftReasoning } from './reasoning.ts';
@@ -191,7 +191,7 @@ function isObsolete({ from, to, message }: Envelope<RaftMessage>, moment: Moment
         (!message.voteGranted && leader !== undefined && termOn(leader.disk) === message.term)
       );
     case 'AppendEntries':
-      return !plays(from, 'leader') || isDown(from);
+      return !plays(from, 'leader') || isDown(from) || isResent(message, nodes[to]!);
     case 'AppendEntriesReply':
       return !plays(to, 'leader') || (isDown(to) && !message.success);
     default:

@@ -1,7 +1,7 @@
 /** Raft's logs as a table: each entry with its term, each server's commit index, and what conflicts with the leader. */
 import type { Remark } from '../../../shared/contract/views/cluster.ts';
 import type { Cell, NetworkTable, TableRow } from '../../../shared/contract/views/network.ts';
-import type { Entry, RaftMessage, RaftNote } from '../../../engine/protocols/raft/messages.ts';
+import type { AppendEntries, Entry, RaftMessage, RaftNote } from '../../../engine/protocols/raft/messages.ts';
 import { RaftServer } from '../../../engine/protocols/raft/server.ts';
 import type { Node } from '../../../engine/sim/node.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
@@ -115,7 +115,7 @@ export function commitIndexOf({ life }: Server): number {
   return life instanceof RaftServer ? life.state.commitIndex : 0;
 }
 
-export function entryAt({ disk: { log } }: Server, index: number): Entry | undefined {
+export function entryAt({ disk: { log } }: Pick<Node<unknown>, 'disk'>, index: number): Entry | undefined {
   return index > log.start && index <= log.length ? (log.at(index - 1) as Entry | undefined) : undefined;
 }
 
@@ -185,4 +185,9 @@ function conflictsAt(server: Server, leader: Server | undefined, index: number):
   const compared = Math.min(index, leader?.disk.log.length ?? 0);
   const [own, leaders] = [entryAt(server, compared), leader && entryAt(leader, compared)];
   return own !== undefined && leaders !== undefined && own.term !== leaders.term;
+}
+
+/** A leader resends entries with every heartbeat until they are acknowledged, even to a follower that has them by now. */
+export function isResent({ prevLogIndex, entries }: AppendEntries, follower: Pick<Node<unknown>, 'disk'>): boolean {
+  return entries.length > 0 && entryAt(follower, prevLogIndex + entries.length)?.term === entries.at(-1)!.term;
 }

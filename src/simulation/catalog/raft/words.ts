@@ -123,7 +123,7 @@ export const RAFT_MESSAGES: RaftEntries['messages'] = {
           ],
     headline: ({ message: { success, index }, sender, receiver }) =>
       success
-        ? `${receiver} hears that ${sender} has its log through index ${index}`
+        ? `${receiver} hears that ${sender} has its log through entry ${index}`
         : index > 0
           ? `${receiver} hears that ${sender}'s log doesn't match`
           : `${receiver} hears that ${sender} rejected its AppendEntries`,
@@ -134,7 +134,7 @@ export const RAFT_MESSAGES: RaftEntries['messages'] = {
     arrives({ message: { term, success, index }, sender, receiver }) {
       if (success)
         return [
-          'The leader counts the copies of each entry. An entry of its own term is committed once a majority has stored it.',
+          'The leader tracks how far each follower’s log matches its own. That tells it what to send next, and what a majority has.',
           paper('section 5.3'),
         ];
       return index > 0

@@ -53,18 +53,15 @@ export function boardOfShards(moment: Moment): BoardView {
       tallyCard(KEYED, 'With the shard key', keyed, layout),
       tallyCard(UNKEYED, 'Without the shard key', unkeyed, layout),
     ],
-    grid: filledGrid(
-      [3, admins.length + lookups.length > 0 ? 0.8 : 0],
-      [
-        [3.5, 'clients', aside(lookups)],
-        [4],
-        [4.5, 'routers', aside(admins)],
-        [6],
-        [8, 'shards', aside(spares)],
-        [1],
-        [5.5, 'tallies', 'tallies'],
-      ],
-    ),
+    grid: filledGrid(admins.length + lookups.length > 0 ? [2.7, 0.3, 0.8] : [1], [
+      [3.5, 'clients', '.', aside(lookups)],
+      [4],
+      [4.5, 'routers', '.', aside(admins)],
+      [6],
+      [8, 'shards', 'shards', aside(spares)],
+      [1],
+      [5.5, 'tallies', 'tallies', 'tallies'],
+    ]),
     links: routers.flatMap((router) => databases.map((server) => [idOf(router), idOf(server)])),
     arrows: [
       ...layout.clients.map((client, place) => arrow(idOf(client), idOf(layout.routers[place]!))),

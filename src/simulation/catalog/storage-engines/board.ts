@@ -1,5 +1,5 @@
 /** Draws the engines side by side: the LSM tree's levels, and the B-tree's pages. */
-import type { Arrow, BoardView, Card, Shelf } from '../../../shared/contract/views/board.ts';
+import type { Arrow, BoardView, Card, Grid, Shelf } from '../../../shared/contract/views/board.ts';
 import { BTreeEngine, MAX_PAGES } from '../../../engine/models/storage-engines/btree.ts';
 import { sizeOf, type Run } from '../../../engine/models/storage-engines/lsm-tree.ts';
 import { BUFFER, LsmEngine, MAX_RUNS } from '../../../engine/models/storage-engines/lsm.ts';
@@ -21,7 +21,7 @@ interface Drawing {
   readonly arrows: readonly Arrow[];
 }
 
-/** The places of the last level. Its files share them by their sizes. */
+/** The places of the B-tree's disk. */
 const PLACES = 24;
 const AVERAGED_SECONDS = 10;
 
@@ -36,10 +36,12 @@ export function boardOfStorage(moment: Moment): BoardView {
   });
   const app = nodeCard(moment, APP, { title: `${moment.nameOf(APP)}: ${whole(loadOf(moment))} writes/s` });
   const ids = engines.map(({ id }) => idOf(id));
-  const grid = filledGrid([3, 2].slice(0, ids.length), [[1.6, ...spanning(app.id, ids.length)], [1.2], [22, ...ids]]);
+  const gridOf = (widths: number[]): Grid =>
+    filledGrid(widths.slice(0, ids.length), [[1.6, ...spanning(app.id, ids.length)], [1.2], [22, ...ids]]);
   return boardView(moment, {
     cards: [app, ...drawings.flatMap(({ cards }) => cards)],
-    grid,
+    grid: gridOf([3, 2]),
+    narrowGrid: gridOf([2, 1]),
     arrows: [...ids.map((id) => arrow(app.id, id)), ...drawings.flatMap(({ arrows }) => arrows)],
   });
 }
@@ -68,9 +70,9 @@ function headOf(
   const { isBehind } = throughputAt(moment, id - FIRST_ENGINE);
   const amplification = writeAmplification(life.state.totals);
   return {
-    value: remark(`avg. ${whole(averageOf(moment, id - FIRST_ENGINE))} writes/s`, 'active'),
+    value: remark(`avg. ${whole(averageOf(moment, id - FIRST_ENGINE))} writes/s`, isBehind ? 'bad' : 'active'),
     lines: [
-      ...(isBehind ? [remark('can’t keep up', 'warning')] : []),
+      ...(isBehind ? [remark('can’t keep up', 'bad')] : []),
       ...(amplification === undefined ? [] : [remark(`write amplification ${whole(amplification)}×`)]),
     ],
   };
@@ -81,13 +83,26 @@ function drawLsm(moment: Moment, engine: Node<StorageMessage>, tree: LsmEngine):
   const { levels, isStalled } = tree;
   const { table, flush, compacting, jobs } = tree.state;
   const waiting = jobs.reduce((sum, job) => sum + (job.kind === 'write' ? job.writes.length : 0), 0);
-  const lower = levels
-    .slice(1)
-    .map((_, above) => [13 / (levels.length - 1), `level${above + 1}`, '.', 'compactor'] as const);
-  const grid = filledGrid(
-    [7.5, 0.8, 4.6],
-    [[0.5], [3.5, ...spanning('memtable', 3)], [4.5], [3.5, ...spanning('level0', 3)], [4.5], ...lower],
-  );
+  // Each level may hold several times as much as the one above, so they form a staircase, beside the compactor.
+  const stairs = levels.length - 1;
+  const columns = [4, ...Array.from({ length: stairs }, () => 4.2 / stairs), 0.8, 4.6];
+  const grid = filledGrid(columns, [
+    [0.5],
+    [3.5, ...spanning('memtable', columns.length)],
+    [4.5],
+    [3.5, ...spanning('level0', columns.length)],
+    [4.5],
+    ...Array.from(
+      { length: stairs },
+      (_, stair) =>
+        [
+          13 / stairs,
+          ...spanning(`level${stair + 1}`, stair + 2),
+          ...spanning('.', stairs - stair),
+          'compactor',
+        ] as const,
+    ),
+  ]);
   const card = nodeCard(moment, engine.id, { ...headOf(moment, engine, tree), grid });
   const rows = {
     column: 0,
@@ -101,7 +116,7 @@ function drawLsm(moment: Moment, engine: Node<StorageMessage>, tree: LsmEngine):
       card,
       rowCard('memtable', 'Memtable', 1, [
         isStalled
-          ? { column: 0, text: `✗ ${whole(waiting)} writes stalled`, tone: 'bad', state: 'open' }
+          ? { column: 0, text: `✗ ${whole(waiting)} writes stalled`, tone: 'bad' }
           : { ...rows, tone: 'active' },
       ]),
       ...levels.map((runs, level) => levelCard(tree, runs, level)),
@@ -139,20 +154,14 @@ function levelCard(tree: LsmEngine, runs: readonly Run[], level: number): Card {
       tone: isFull ? 'bad' : 'plain',
     });
   }
-  let column = 0;
-  const files = runs.toReversed().map((run): Shelf['records'][number] => {
-    const span = Math.max(1, Math.round((PLACES * run.keys.length) / ROWS));
-    column += span;
-    return {
-      column: column - span,
-      span,
-      text: '',
-      tone,
-      detail: counted(pagesIn([run]), 'page'),
-    };
-  });
+  const files = runs.toReversed().map((run, column): Shelf['records'][number] => ({
+    column,
+    text: '',
+    tone,
+    detail: counted(pagesIn([run]), 'page'),
+  }));
   const empty = { column: 0, text: '', detail: 'empty', tone: 'plain', fill: 0 } as const;
-  return files.length > 0 ? rowCard(id, title, Math.max(column, PLACES), files) : rowCard(id, title, 1, [empty]);
+  return rowCard(id, title, Math.max(1, files.length), files.length > 0 ? files : [empty]);
 }
 
 function compactorCard(compacting: LsmEngine['state']['compacting']): Card {

@@ -43,9 +43,11 @@ export function twoPhaseCluster(moment: PicturedMoment<TwoPhaseMessage>): Networ
       const isOrphaned = nodes[subject.coordinator]!.status === 'crashed';
       const isBack = !isOrphaned && !heardBy(moment, subject);
       const participants = nodes.slice(coordinators).map((node) => node.id);
-      // Before their timeout they are only waiting, and so is one that may yet hear from a peer.
+      // Before their timeout they are only waiting, and so is one that may yet hear from a peer in the first round.
       const isAskingPeers =
-        cooperative && moment.simulator.messagesInFlight().some(({ message }) => message.type === 'inquiry');
+        cooperative &&
+        inquiriesOf(moment, participants, transaction) <= participants.length &&
+        moment.simulator.messagesInFlight().some(({ message }) => message.type === 'inquiry');
       const hasTimedOut = inquiriesOf(moment, participants, transaction) > 0 && !isAskingPeers;
       if (isBack) return hasTimedOut;
       return (isOrphaned && !isKnown && hasTimedOut) || inquiriesOf(moment, [id], transaction) > 1;

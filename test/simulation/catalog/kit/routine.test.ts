@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { networkWhen } from '../../../harness/network.ts';
+import { played } from '../../../harness/played.ts';
 import { createSession } from '../../../harness/sessions.ts';
 
 /** The titles of the next steps, up to and without the one that matches. */
@@ -20,7 +21,7 @@ describe('the steps that matter', () => {
     await networkWhen(session, /votes yes/);
     await session.act({ kind: 'crash', node: 0 });
     const titles = await stepsUntil(session, /in doubt/);
-    assert.equal(titles.filter((title) => title.startsWith('Not delivered')).length, 1, titles.join('\n'));
+    assert.equal(titles.filter((title) => title.includes('is down, and misses')).length, 1, titles.join('\n'));
   });
 
   it('tell once that several participants ask for the same decision', async () => {
@@ -30,7 +31,37 @@ describe('the steps that matter', () => {
     await networkWhen(session, /votes yes/);
     await session.act({ kind: 'crash', node: 0 });
     await networkWhen(session, /in doubt/);
-    assert.deepEqual(await stepsUntil(session, /Not delivered/), []);
+    assert.deepEqual(await stepsUntil(session, /is down, and misses/), []);
+  });
+
+  it('tell once that a restarted coordinator presumes abort', async () => {
+    const session = createSession('two-phase-commit', { latencyMin: 10_000, latencyMax: 10_000 });
+    await session.seek({ time: 1000 });
+    await session.act({ kind: 'command', node: 0, command: 'T1' });
+    await networkWhen(session, /votes yes/);
+    await session.act({ kind: 'crash', node: 0 });
+    await networkWhen(session, /in doubt/);
+    await session.act({ kind: 'restart', node: 0 });
+    assert.deepEqual(await stepsUntil(session, /aborts T1/), ['c has no record of T1, and answers abort.']);
+  });
+
+  it('leave out the rejection of a leader that has stepped down already', async () => {
+    const { session } = played(`scenario "two leaders"
+      system raft { nodes 3, clients 1, latency-min 20ms, latency-max 20ms, heartbeat-interval 100ms, election-timeout-min 400ms, election-timeout-max 600ms }
+      until 1s view cluster
+      at 1ms { fire election of n1 }
+      at 250ms { partition n1, c1 from the rest c1 does "set x 1" }
+      at 290ms { fire election of n2 }
+      at 400ms { heal }`);
+    await session.passTo(400_000);
+    await networkWhen(session, /n1 steps down/);
+    const { messages } = await session.snapshot();
+    assert.equal(messages.filter(({ from, type }) => from === 0 && type === 'AppendEntries').length, 2);
+    const titles = await stepsUntil(session, /n2 appends/);
+    assert.deepEqual(
+      titles.filter((title) => title.includes('rejects')),
+      [],
+    );
   });
 
   it('tell once that several followers reject a stale leader', async () => {

@@ -34,9 +34,7 @@ export function linksOf(
       kind: isFaulty ? ('changed' as const) : ('traffic' as const),
       text: label,
     })),
-    ...waits
-
-      .map((wait) => ({ ...wait, kind: 'wait' as const, text: isBusy(wait.from) ? '' : 'waiting' })),
+    ...waits.filter(({ from }) => !isBusy(from)).map((wait) => ({ ...wait, kind: 'wait' as const, text: 'waiting' })),
   ];
   const taken = [...obstacles, ...[...figures.values()].flatMap(({ body, label }) => (label ? [body, label] : body))];
   return all.flatMap(({ from, to, kind, text }, place): Link | [] => {

@@ -75,7 +75,7 @@ describe('a simulator of a pack', () => {
     const cards = (await simulatorGallery(services).state()).sections.flatMap((section) => section.cards);
     assert.deepEqual(
       cards.filter(({ id }) => id.includes('commit')).map(({ id, experiments }) => ({ id, ...experiments })),
-      [{ id: 'two-phase-commit', done: 1, of: 9 }],
+      [{ id: 'two-phase-commit', done: 1, of: 10 }],
     );
   });
 

@@ -22,12 +22,12 @@ describe('Lambda’s sketch', () => {
       'Shop → Front end A: invoke',
       'Front end A → Worker A: cold start',
       'Worker A → [Order 1 charged]: charge',
-      'Front end A → Shop: ✗ error',
+      'Worker A → Front end A: no reply',
+      'Front end A → Shop: error',
       'Shop → Front end B: retry',
       'Front end B → Worker B: cold start',
       'Worker B → [Order 1 charged again]: charge again',
-      'Front end B → Shop: ✓ result',
-      'Worker A → Front end A: ✗ no reply',
+      'Front end B → Shop: result',
     ]));
 
   it('draws no second charge if the idempotency key is known', async () =>
@@ -38,10 +38,7 @@ describe('Lambda’s sketch', () => {
       (await lambda('app does "invoke" wait 400ms app does "invoke"'))[1],
       'Front end A → Worker A: warm start',
     );
-    assert.deepEqual(await lambda('app does "burst"'), [
-      'Shop → Front end A: invoke',
-      'Front end A → Shop: ✗ throttled',
-    ]);
+    assert.deepEqual(await lambda('app does "burst"'), ['Shop → Front end A: invoke', 'Front end A → Shop: throttled']);
   });
 });
 
@@ -52,11 +49,11 @@ describe('Kinesis’s sketch', () => {
   it('leads each attempt to the record that it left, and on to its reader', async () =>
     assert.deepEqual(await kinesis('wait until committed happens crash front-a'), [
       'Producer → Front end A: put r1',
-      'Front end A → Producer: ✗ no reply',
       'Front end A → [Record r1 #1 key A]: commit',
+      'Front end A → Producer: no reply',
       'Producer → Front end B: retry r1',
       'Front end B → [Record r1 #2 duplicate]: commit again',
-      'Front end B → Producer: ✓ reply',
+      'Front end B → Producer: OK',
       '[Record r1 #1 key A] → Consumer 1: read',
       '[Record r1 #2 duplicate] → Consumer 1: read again',
     ]));

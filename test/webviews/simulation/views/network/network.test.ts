@@ -80,7 +80,7 @@ describe('the network view', () => {
     async 'a log repair'() {
       const { session } = played(presetOf('raft/diverged'));
       await session.passTo(2_600_000);
-      await session.act({ kind: 'heal' });
+      await session.act({ kind: 'restart', node: 0 });
       await networkWhen(session, /replaces its log/);
       return session;
     },
@@ -98,6 +98,15 @@ describe('the network view', () => {
       await networkWhen(session, /receives vote yes/);
       await session.act({ kind: 'crash', node: 0 });
       await networkWhen(session, /in doubt/);
+      return session;
+    },
+    async 'a group’s failover'() {
+      const session = createSession('commit-over-groups', { groups: 2, latencyMin: 20_000, latencyMax: 20_000 });
+      await session.seek({ time: 800_000 });
+      await session.act({ kind: 'command', node: 0, command: 'T1' });
+      await networkWhen(session, /b1 learns that group b has prepared/);
+      await session.act({ kind: 'crash', node: 3 });
+      await networkWhen(session, /b\d commits T1/);
       return session;
     },
     async 'an overtaken ballot'() {
