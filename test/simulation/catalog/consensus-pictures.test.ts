@@ -53,7 +53,7 @@ const STORIES = {
     await session.passTo(2_600_000);
     await session.act({ kind: 'restart', node: 0 });
     yield ['The follower finds a conflict', await networkWhen(session, /doesn't match/)];
-    yield ['The leader backs up', await networkWhen(session, /hears that n1's log/)];
+    yield ['The leader backs up', await networkWhen(session, /hears that n1's log doesn't/)];
     yield ['The follower replaces two entries', await networkWhen(session, /replaces its log/)];
   },
   async *paxos() {

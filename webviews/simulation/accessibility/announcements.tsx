@@ -14,7 +14,11 @@ export function Announcements({ model }: { readonly model: SimulationModel }) {
   return (
     <>
       <Alert text={announceViolation(view)} />
-      <LiveRegion text={model.playback.playing.value ? 'Playing.' : announceStep(view)} />
+      <LiveRegion
+        text={
+          model.playback.playing.value ? 'Playing.' : (model.walkthrough.sentence.value?.title ?? announceStep(view))
+        }
+      />
       <LiveRegion text={model.notice.value ?? ''} />
       <LiveRegion text={describeCutShort(view)} />
       <LiveRegion text={announceJob(view.job)} />

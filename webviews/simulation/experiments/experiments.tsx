@@ -28,7 +28,10 @@ export function Experiments({ model }: { readonly model: SimulationModel }) {
         </Task>
       </section>
     );
-  const { id, title, hint, explanation, finding, isDone, solution } = current;
+  const { id, title, hint, explanation, isDone, solution } = current;
+  // Success waits for the last line of the close-up that shows it.
+  const finding =
+    model.walkthrough.hasMore.value && current.finding?.time === model.clock.peek() ? null : current.finding;
   const next = unread ?? [...own.slice(own.indexOf(current)), ...own, ...experiments].find((each) => !each.isDone);
   const isBehind = next !== undefined && own.slice(0, own.indexOf(current)).includes(next);
   const isShowing = model.demonstration.isShowing.value;

@@ -25,6 +25,7 @@ import { Choices } from './choices.ts';
 import { Dialogs } from './dialogs.ts';
 import { Investigations } from './investigations.ts';
 import { Predictions } from './predictions.ts';
+import { Walkthrough } from './walkthrough.ts';
 import { Sharing } from './sharing.ts';
 import type { ModelCore } from './core.ts';
 import { Draft } from './drafts.ts';
@@ -128,6 +129,11 @@ export class SimulationModel implements ModelCore {
   /** Whether “Show me” is playing, and the click that it's about to make. */
   readonly demonstration = { isShowing: signal(false), click: signal<Action | null>(null) };
   readonly choices: Choices = new Choices(this);
+  /** A story or a puzzle has its own words, and a comparison two close-ups. */
+  readonly walkthrough: Walkthrough = new Walkthrough(() => {
+    const { main, scene, twin } = this.view.value;
+    return main?.kind === 'network' && !scene && !twin && !this.look.tools.value ? main.reasoning : undefined;
+  });
   readonly panel: Panel<SimulationContract>;
   readonly queue = new RequestQueue();
   private scrubTo: Micros | null = null;
@@ -197,6 +203,8 @@ export class SimulationModel implements ModelCore {
     // Restores the question that was open when the page was left.
     const from = this.look.foreseesFrom.value;
     if (from !== null) this.predictions.lookAhead(from);
+    // Whatever moves the run ends a walkthrough.
+    computed(() => `${this.view.value.cursor.step} ${this.clock.value}`).subscribe(() => this.walkthrough.end());
   }
 
   /** Called once the player is on the page. */
@@ -257,18 +265,21 @@ export class SimulationModel implements ModelCore {
     this.look.isPaused.value = true;
     this.playback.arrive();
     this.playback.stop();
-    void this.seek(() => {
+    if (this.walkthrough.move(1)) return;
+    const target = (): SeekTarget => {
       const { play, nextTime, cursor, horizon } = this.view.value;
       // A puzzle's run only goes on with the next move.
       if (play?.puzzle && nextTime === null) return { time: cursor.time };
       return this.look.tools.value ? { step: cursor.step + 1 } : { skip: 'forward', limit: horizon };
-    });
+    };
+    void this.walkthrough.enter(() => this.seek(target));
   }
 
   stepBack(): void {
     this.look.isPaused.value = true;
     this.playback.arrive();
     this.playback.stop();
+    if (this.walkthrough.move(-1)) return;
     void this.seek(() => {
       const { cursor } = this.view.value;
       return this.look.tools.value ? { step: Math.max(0, cursor.step - 1) } : { skip: 'back', limit: cursor.time };

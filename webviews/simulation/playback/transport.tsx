@@ -59,7 +59,9 @@ function Steps({ model }: { readonly model: SimulationModel }) {
   const atStart = useComputed(() => view.cursor.step === 0 && view.cursor.time === 0).value;
   const atEnd = useComputed(() => view.nextTime === null).value;
   const isTaskNext = useComputed(
-    () => Boolean(currentExperiment(model)?.finding) || awaitedButton(model) !== undefined,
+    () =>
+      !model.walkthrough.hasMore.value &&
+      (Boolean(currentExperiment(model)?.finding) || awaitedButton(model) !== undefined),
   ).value;
   const hasWords = view.scene === null;
   const appearance = hasWords ? 'secondary' : 'icon';

@@ -7,6 +7,7 @@ import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import type { SimulationModel } from '../model/model.ts';
 import { TextEquivalent } from '../accessibility/text-equivalent.tsx';
 import { Transport } from '../playback/transport.tsx';
+import { LinesShown } from '../views/network/reasoning.tsx';
 import { Narration } from './narration.tsx';
 import { Picture } from './picture.tsx';
 import { Puzzle, PuzzleGoal } from './puzzle.tsx';
@@ -47,7 +48,9 @@ export function Player({ model, ...around }: Surroundings & { readonly model: Si
         {!model.isStill && <Settings model={model} />}
       </div>
       <div class="picture" onPointerMove={() => model.playback.notePointer()}>
-        <Picture model={model} spaceTime={around.spaceTime} />
+        <LinesShown.Provider value={model.walkthrough.linesShown}>
+          <Picture model={model} spaceTime={around.spaceTime} />
+        </LinesShown.Provider>
         <TextEquivalent model={model} shown={model.look.asText.value} />
       </div>
       <div class="below">

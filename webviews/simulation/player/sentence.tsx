@@ -14,8 +14,9 @@ export function StepSentence({ model }: { readonly model: SimulationModel }) {
   // Only the network view and Details show a routine step, such as a heartbeat.
   const showsRoutine = model.look.tools.value || (view.main?.kind ?? 'network') === 'network';
   const tellsLatest = isPlaying || (view.telling?.isRoutine && !showsRoutine);
-  const sentence = useHeld(tellsLatest ? (view.telling?.latest ?? null) : sentenceIn(view), isPlaying);
-  const source = model.look.tools.value && sentence?.reference;
+  const own = useHeld(tellsLatest ? (view.telling?.latest ?? null) : sentenceIn(view), isPlaying);
+  const sentence = model.walkthrough.sentence.value ?? own;
+  const source = model.look.tools.value && own?.reference;
   return (
     <section class="sentence" aria-label="This step" tabIndex={0} data-first-focus={model.isFigure ? undefined : true}>
       <p class="sentence-title">{sentence?.title ?? (isPlaying ? 'Running.' : 'Nothing has happened yet.')}</p>

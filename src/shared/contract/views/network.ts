@@ -128,9 +128,12 @@ const Reasoning = v.object({
   title: v.string(),
   /**
    * A good one is a check that passes, a bad one is a check that fails, and an active one is what follows. Strips draw
-   * what their line says. They make a close-up, which takes the table's place where there is room for it.
+   * what their line says. They make a close-up, which takes the table's place where there is room for it. Step stops
+   * at each line that has a rule, and tells it.
    */
-  lines: v.array(v.object({ ...Remark.entries, strips: v.exactOptional(v.array(Strip)) })),
+  lines: v.array(
+    v.object({ ...Remark.entries, strips: v.exactOptional(v.array(Strip)), rule: v.exactOptional(v.string()) }),
+  ),
   /** The headings of the strips' columns. */
   columns: v.exactOptional(v.array(v.string())),
   /** Whether it holds beyond its step, and so stays once the clock moves on. */

@@ -1,6 +1,6 @@
 /** Close-ups of blocking: why participants in doubt can't decide, and what their locks do to other transactions. */
 import type { Cell, Link, Reasoning, Strip } from '../../../shared/contract/views/network.ts';
-import type { Decision, TransactionId } from '../../../engine/protocols/atomic-commitment/transaction.ts';
+import type { TransactionId } from '../../../engine/protocols/atomic-commitment/transaction.ts';
 import type { Node } from '../../../engine/sim/node.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { remark } from '../kit/views/network.ts';
@@ -8,40 +8,43 @@ import { doubtOf, resourceOf, standingOf, type Subject } from './cluster.ts';
 
 const CRASH = remark('✗ crashes', 'bad');
 
-/** What the coordinator may have done, for each decision that the participants would then have to follow. */
-const PASTS: Record<
-  Decision,
-  { readonly text: string; readonly events: Cell[]; readonly votes: Link; readonly risk: string }
-> = {
-  commit: {
-    text: 'Perhaps it committed before it crashed',
-    events: [remark('logs commit', 'good'), CRASH],
-    votes: { sign: 'up', ...remark('all votes arrive', 'good') },
-    risk: 'Then aborting is wrong',
-  },
-  abort: {
-    text: 'Or it crashed first, and will abort later',
-    events: [CRASH, { ...remark('no record'), isOpen: true }],
-    votes: { sign: 'lost', ...remark('a vote doesn’t arrive', 'bad') },
-    risk: 'Then committing is wrong',
-  },
-};
-
 /** What the participants see in either past. */
 const SEEN = ['vote yes', 'silence'].map((text): Cell => ({ ...remark(text), hue: 1 }));
+
+/** @param events what the coordinator did */
+function past(events: Cell[], votes: Link, risk: string): Strip[] {
+  return [
+    { name: 'Coordinator', cells: events, isTimeline: true },
+    { name: 'Participants', cells: SEEN, isTimeline: true, links: [votes, null], verdict: remark(risk, 'bad') },
+  ];
+}
 
 /** Two pasts fit what the participants have seen, and call for opposite decisions. Only the coordinator's log tells. */
 export const TWO_PASTS: Reasoning = {
   title: 'What the participants can’t know',
   lines: [
-    ...Object.values(PASTS).map(({ text, events, votes, risk }) => ({
-      ...remark(text),
-      strips: [
-        { name: 'Coordinator', cells: events, isTimeline: true },
-        { name: 'Participants', cells: SEEN, isTimeline: true, links: [votes, null], verdict: remark(risk, 'bad') },
-      ],
-    })),
-    remark('They all see the same in both, so even asking each other won’t help', 'active'),
+    {
+      ...remark('Perhaps the coordinator has committed'),
+      rule: 'For all they know, every vote arrived, and it logged a commit before it crashed. So they must not abort.',
+      strips: past(
+        [remark('logs commit', 'good'), CRASH],
+        { sign: 'up', ...remark('all votes arrive', 'good') },
+        'Then aborting is wrong',
+      ),
+    },
+    {
+      ...remark('Or it crashed before it could decide'),
+      rule: 'A coordinator that restarts without a commit record aborts. So they must not commit either.',
+      strips: past(
+        [CRASH, { ...remark('will abort'), isOpen: true }],
+        { sign: 'lost', ...remark('a vote is missing', 'bad') },
+        'Then committing is wrong',
+      ),
+    },
+    {
+      ...remark('Both look the same, so they are blocked', 'active'),
+      rule: 'Asking each other doesn’t help, since all have seen the same. They keep their locks until the coordinator is back.',
+    },
   ],
   isLasting: true,
 };
@@ -58,7 +61,7 @@ export function recovery({ coordinator, transaction }: Subject, moment: Pictured
         ]
       : [
           remark(`It has no record of ${transaction}`),
-          remark('It logs a commit before it tells anyone', 'good'),
+          remark('Had it committed, its log would say so'),
           remark('So it answers every inquiry with abort', 'active'),
         ],
     isLasting: true,

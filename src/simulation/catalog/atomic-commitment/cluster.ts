@@ -118,7 +118,7 @@ export function describeParticipant(
     const standing = standingOf(node, subject?.transaction);
     return {
       caption: outcomeOf(standing),
-      fields: [{ label, cell: standing.hasPrepared ? remark('unlocked') : null, blank: 'no lock' }],
+      fields: [{ label, cell: null, blank: 'unlocked' }],
     };
   }
   return {

@@ -63,7 +63,13 @@ export function coordinatedCluster<Message extends CommitMessage>(
     const own = recordCells(standingOf(node, subject?.transaction));
     const lacksDecision = node.id === subject?.coordinator && !own[1];
     const isAwaited = lacksDecision && tiers[1].some(doubtOf);
-    const missing = lacksDecision && (heardBy(moment, subject) ? isAwaited && 'none' : 'no record');
+    const missing =
+      lacksDecision &&
+      (heardBy(moment, subject)
+        ? decisionOf(node.id, subject.transaction, moment)
+          ? 'not kept'
+          : 'none'
+        : 'no record');
     const cells = missing ? own.with(1, { ...remark(missing), isOpen: true }) : own;
     return {
       name: moment.nameOf(node.id),
@@ -114,7 +120,7 @@ export function coordinatedCluster<Message extends CommitMessage>(
     words,
     recalled: subject && options.recalledOf?.(subject),
     isObsolete({ from, to, message }) {
-      if (message.type === 'vote') return hasAborted(to, message.transaction, moment);
+      if (message.type === 'vote') return decisionOf(to, message.transaction, moment) === 'abort';
       // While another transaction is the news, the blocked one's inquiries only repeat themselves.
       if (message.type === 'inquiry') return lockOut !== undefined;
       if (message.type !== 'decision') return false;
@@ -201,9 +207,11 @@ function describeCoordinator(
     const vote = message as VotingMessage;
     return vote.type === 'vote' && vote.transaction === transaction ? [[from, vote.yes] as const] : [];
   });
-  // With presumed abort, the log has no record of that decision.
-  const isAborted = hasAborted(node.id, transaction, moment);
-  const decision = decisionCell(standingOf(node, transaction)) ?? (isAborted ? remark('abort', 'bad') : null);
+  // The log never has a presumed abort, and drops a commit once all have acknowledged it. A crash leaves only the log.
+  const decided = votes && decisionOf(node.id, transaction, moment);
+  const decision =
+    decisionCell(standingOf(node, transaction)) ??
+    (decided ? remark(decided, decided === 'commit' ? 'good' : 'bad') : null);
   if (!votes && !decision)
     return {
       detail: transaction,
@@ -222,10 +230,14 @@ function describeCoordinator(
   };
 }
 
-function hasAborted(coordinator: NodeId, transaction: TransactionId, moment: PicturedMoment<unknown>): boolean {
-  return notesUntil<CommitNote>(moment).some(
-    ({ node, note }) => node === coordinator && note.transaction === transaction && note.decision === 'abort',
-  );
+function decisionOf(
+  coordinator: NodeId,
+  transaction: TransactionId,
+  moment: PicturedMoment<unknown>,
+): string | undefined {
+  return notesUntil<CommitNote>(moment).findLast(
+    ({ node, note }) => node === coordinator && note.transaction === transaction && note.note === 'decided',
+  )?.note.decision;
 }
 
 function precommitCell({ disk }: Node<unknown>, subject: Subject | undefined): Cell | null {

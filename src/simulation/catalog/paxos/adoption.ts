@@ -89,10 +89,12 @@ function casesOf(proposer: string, own: string | undefined, of: Adoption): Line[
   return [
     {
       ...remark(`Perhaps a majority has accepted ${source.value}`),
+      rule: `An acceptor that hasn’t answered may have it too. Then ${source.value} is chosen, and must never change.`,
       strips: stripOf('Case 1', cellOf(source, of), harm),
     },
     {
       ...remark(`Perhaps not, and ${proposer} can’t tell`),
+      rule: `The promises would look the same. It does no harm to finish a proposal that another proposer began.`,
       strips: stripOf('Case 2', cellOf(null, of), remark(`Then proposing ${source.value} does no harm`, 'good')),
     },
   ];

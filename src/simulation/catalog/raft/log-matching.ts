@@ -33,11 +33,8 @@ function sketchOf(leader: Server, follower: Server, checked: number, moment: Mom
   const last = Math.max(leader.disk.log.length, follower.disk.log.length, checked, end);
   const first = Math.max(1, Math.min(checked, last - MAX_COLUMNS + 1));
   const indexes = Array.from({ length: Math.min(MAX_COLUMNS, last - first + 1) }, (_, offset) => first + offset);
-  // The bar shows what is committed, so only a conflict is dashed.
-  const entryOf = (server: Server, index: number): Cell | null => {
-    const cell = cellOf(server, index, Infinity, leader, moment);
-    return cell && { ...cell, isOpen: cell.tone === 'bad' };
-  };
+  const entryOf = (server: Server, index: number): Cell | null =>
+    cellOf(server, index, commitIndexOf(server), leader, moment);
   const strip = (server: Server, cellAt: (cell: Cell | null, index: number) => Cell | null): Strip => ({
     name: `${server === leader ? '★ ' : ''}${moment.nameOf(server.id)}`,
     ...(server === leader && { hue: termOn(leader.disk) }),
@@ -96,12 +93,12 @@ export function ofMismatch(
         ),
         strips: ofBoth((index) => index === checked && (own ? LINKS.differs : { ...LINKS.differs, text: 'missing' })),
       },
-      remark(
-        own
-          ? `All of its T${own.term} entries may be wrong, so it asks for entry ${retry} onward`
-          : `It asks for entry ${retry} onward`,
-        'active',
-      ),
+      {
+        ...remark(`${name} asks for entry ${retry} onward`, 'active'),
+        ...(own && {
+          rule: `That is its first entry from T${own.term}. Going back a whole term at once saves a round trip for each entry.`,
+        }),
+      },
     ],
   };
 }
@@ -186,10 +183,15 @@ export function ofRepair(leader: Server, follower: Server, moment: Moment): Reas
       },
       {
         // A flawed leader may well lack a committed entry.
-        ...remark(`It deletes the rest${raftFlaw(moment.values) ? '' : ', which was never committed'}`, 'active'),
-        strips: [earlier(emptied)],
+        ...remark(`${name} deletes the rest${raftFlaw(moment.values) ? '' : ', which was never committed'}`, 'active'),
+        rule: 'A follower drops an entry that conflicts with the leader’s, along with all that follow it.',
+        strips: [{ ...earlier(emptied), name: 'then' }],
       },
-      { ...remark('Then it appends the leader’s entries', 'active'), strips: [repaired] },
+      {
+        ...remark(`${name} appends the leader’s entries`, 'active'),
+        rule: 'The same message tells it how far the log is committed, and it acknowledges what it now has.',
+        strips: [{ ...repaired, name: 'now' }],
+      },
     ],
   };
 }

@@ -215,6 +215,17 @@ function ofTimers(moment: Moment): Reasoning {
       ],
       isLasting: true,
     };
+  const diverged = latest && simulator.nodes.find((node) => node.kind === 'server' && conflictsWith(node, latest));
+  if (diverged)
+    return {
+      title: `${nameOf(diverged.id)}’s log has diverged`,
+      lines: [
+        remark(`It ends with an entry from term ${entryAt(diverged, diverged.disk.log.length)!.term}`, 'warning'),
+        remark('The leader has another one in that place', 'warning'),
+        remark('The leader’s log wins, once they compare', 'active'),
+      ],
+      isLasting: true,
+    };
   const leftover = simulator.messagesInFlight().find(({ message }) => message.type === 'AppendEntries');
   const candidate = simulator.nodes
     .filter((node) => isServer(node))
@@ -232,6 +243,13 @@ function ofTimers(moment: Moment): Reasoning {
     ],
     isLasting: true,
   };
+}
+
+function conflictsWith(server: Node<RaftMessage>, leader: Server): boolean {
+  const [own, leaders] = [server, leader].map((each) => entryAt(each, server.disk.log.length));
+  return (
+    own !== undefined && leaders !== undefined && own.term !== leaders.term && own.term < leader.life.state.currentTerm
+  );
 }
 
 function ofRace(moment: Moment): Reasoning {

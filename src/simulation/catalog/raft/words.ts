@@ -123,7 +123,7 @@ export const RAFT_MESSAGES: RaftEntries['messages'] = {
           ],
     headline: ({ message: { success, index }, sender, receiver }) =>
       success
-        ? `${receiver} hears that ${sender} has its log through entry ${index}`
+        ? `${receiver} hears that ${sender}'s log matches through entry ${index}`
         : index > 0
           ? `${receiver} hears that ${sender}'s log doesn't match`
           : `${receiver} hears that ${sender} rejected its AppendEntries`,
@@ -405,7 +405,7 @@ export const RAFT_WORDS = wordsFrom<RaftMessage, RaftNote>({
       ],
       happens: ({ term, entries, snapshot }, node) => [
         `${node} recovers from its disk`,
-        `${node} finds term ${term}${snapshot > 0 ? `, a snapshot up to index ${snapshot}` : ''} and ${counted(entries, 'log entry', 'log entries')}. Its commit index restarts at ${snapshot}. A leader will tell it how much of the log is committed.`,
+        `${node} is in term ${term}, with ${snapshot > 0 ? `a snapshot up to index ${snapshot} and ` : ''}${counted(entries, 'log entry', 'log entries')}. Its commit index restarts at ${snapshot}. A leader will tell it how much of the log is committed.`,
         paper('Figure 2, persistent state'),
       ],
     },

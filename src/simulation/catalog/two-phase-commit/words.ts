@@ -166,7 +166,7 @@ export const TWO_PHASE_WORDS = wordsFrom<TwoPhaseMessage, TwoPhaseNote>({
             ]
           : [
               `${node} is in doubt about ${transaction}, and asks ${named(asks, nameOf)}`,
-              `After its yes, ${node} may not decide alone. If no answer comes, it is blocked, and keeps its locks.`,
+              `After its yes, ${node} may not decide alone. It keeps its locks until it gets an answer.`,
               mohan('2'),
             ],
     },
@@ -184,7 +184,7 @@ export const TWO_PHASE_WORDS = wordsFrom<TwoPhaseMessage, TwoPhaseNote>({
       fields: [TRANSACTION],
       happens: ({ transaction }, node) => [
         `${node} forgets ${transaction}`,
-        `${node} no longer keeps a record of ${transaction}. It may forget a commit once everyone has acknowledged it, and an abort at once. Anyone who asks later is told “abort” anyway.`,
+        'A commit may be forgotten once all have acknowledged it, since none will ask again. An abort needs no record at all.',
         mohan('3'),
       ],
     },

@@ -1,6 +1,7 @@
 /** What has happened so far, from top to bottom: each request with its result, and the servers that answered it. */
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { ClusterView, HistoryRow, RequestRow } from '../../../../src/shared/contract/views/cluster.ts';
+import { useSize } from '../size.ts';
 import { isSettled, rowsToHide } from './layout.ts';
 import { Dividers, Toned } from './parts.tsx';
 
@@ -10,12 +11,9 @@ const MAX_AIR = 10;
 /** Shows as many whole rows as fit. */
 export function History({ view: { history, dividers } }: { readonly view: ClusterView }) {
   const box = useRef<HTMLDivElement>(null);
-  useLayoutEffect(() => {
-    // An observer reports after the browser's own layout, so measuring forces none. It also follows the box's size.
-    const observer = new ResizeObserver(() => fitRows(box.current!, history));
-    observer.observe(box.current!);
-    return () => observer.disconnect();
-  }, [JSON.stringify(history)]);
+  const { width, height } = useSize(box);
+  // Measuring forces a layout, and most steps leave the history as it is.
+  useLayoutEffect(() => fitRows(box.current!, history), [JSON.stringify(history), width, height]);
   return (
     <div class="cluster-history" ref={box}>
       <div class="cluster-gap">Some steps are hidden</div>
@@ -37,24 +35,22 @@ export function History({ view: { history, dividers } }: { readonly view: Cluste
 
 /** Only the browser knows how texts wrap. Requests are large if all rows then fit. What is left out keeps its height. */
 function fitRows(box: HTMLElement, history: readonly HistoryRow[]): void {
-  const air = parseFloat(box.style.getPropertyValue('--air')) || 0;
+  box.style.removeProperty('--air');
   const gap = box.querySelector<HTMLElement>('.cluster-gap')!;
   const rows = [...box.querySelectorAll('.cluster-row')];
   // The gallery scales the picture down.
   const scale = box.getBoundingClientRect().width / box.offsetWidth || 1;
   const measure = (isLarge: boolean): { readonly heights: number[]; readonly spare: number } => {
     box.toggleAttribute('data-large', isLarge);
-    const heights = rows.map((row) => row.getBoundingClientRect().height / scale - 2 * air);
+    const heights = rows.map((row) => row.getBoundingClientRect().height / scale);
     return { heights, spare: heights.reduce((left, height) => left - height, box.clientHeight) };
   };
-  // Each change of size forces a layout, so large rows are only tried where the present ones fit.
-  const present = measure(box.hasAttribute('data-large'));
-  const large = present.spare >= 0 ? measure(true) : present;
+  const large = measure(true);
   const { heights, spare } = large.spare >= 0 ? large : measure(false);
   const hidden = rowsToHide(history, heights, box.clientHeight - (spare < 0 ? gap.offsetHeight : 0));
   gap.toggleAttribute('data-left-out', hidden.size === 0);
   rows.forEach((row, position) => row.toggleAttribute('data-left-out', hidden.has(position)));
-  box.style.setProperty('--air', `${spare > 0 ? Math.min(MAX_AIR, Math.floor(spare / 2 / rows.length)) : 0}px`);
+  if (spare > 0) box.style.setProperty('--air', `${Math.min(MAX_AIR, Math.floor(spare / 2 / rows.length))}px`);
 }
 
 function Event({ row }: { readonly row: Extract<HistoryRow, { kind: 'event' }> }) {

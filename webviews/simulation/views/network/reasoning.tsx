@@ -1,14 +1,21 @@
 /** The checks that a node makes in this step: in words beneath the table, or drawn as a close-up in its place. */
+import { createContext } from 'preact';
+import { useContext } from 'preact/hooks';
 import type { Remark } from '../../../../src/shared/contract/views/cluster.ts';
 import type { Reasoning, Strip } from '../../../../src/shared/contract/views/network.ts';
 import { hasFootnotes, Row } from './table.tsx';
 import { LINK_SIGNS, SIGNS } from './text.ts';
 
+/** How many lines of a close-up Step has reached. */
+export const LinesShown = createContext<{ readonly value: number }>({ value: Infinity });
+
 export function Checks({ reasoning: { title, lines, isLasting } }: { readonly reasoning: Reasoning }) {
+  const shown = useContext(LinesShown).value;
+  if (shown === 0) return null;
   return (
     <div class="network-reasoning" data-lasting={isLasting}>
       <strong>{title}</strong>
-      {lines.map((line) => (
+      {lines.slice(0, shown).map((line) => (
         <Check key={line.text} line={line} />
       ))}
     </div>
@@ -16,6 +23,8 @@ export function Checks({ reasoning: { title, lines, isLasting } }: { readonly re
 }
 
 export function CloseUp({ reasoning: { title, lines, columns = [], isLasting } }: { readonly reasoning: Reasoning }) {
+  const shown = useContext(LinesShown).value;
+  if (shown === 0) return null;
   const strips = lines.flatMap((line) => line.strips ?? []);
   const headings = columns.length > 0 && [
     <span key="" />,
@@ -28,8 +37,8 @@ export function CloseUp({ reasoning: { title, lines, columns = [], isLasting } }
         class="network-table"
         style={{ '--columns': strips[0]!.cells.length, '--rows': strips.length, '--lines': linesIn(lines) }}
       >
-        {lines.map((line) => [
-          <Check key={line.text} line={line} />,
+        {lines.map((line, place) => [
+          <Check key={line.text} line={line} isAhead={place >= shown} />,
           line.strips?.map((strip) => [
             strip === strips[0] && headings,
             strip.links && <Links links={strip.links} />,
@@ -49,9 +58,9 @@ function linesIn(lines: Reasoning['lines']): number {
   return 2 * lines.length + extras.reduce((sum: number, each) => sum + (each || 0), 0);
 }
 
-function Check({ line: { text, tone } }: { readonly line: Remark }) {
+function Check({ line: { text, tone }, isAhead }: { readonly line: Remark; readonly isAhead?: boolean }) {
   return (
-    <span class="network-check" data-tone={tone}>
+    <span class="network-check" data-tone={tone} data-ahead={isAhead || undefined}>
       <i>{SIGNS[tone]}</i>
       {text}
     </span>

@@ -128,6 +128,22 @@ describe('the network view', () => {
     },
   };
 
+  it('reveals a close-up line by line with Step, and then goes on with the run', async () => {
+    const session = await CLOSE_UPS['a log repair']();
+    await session.seek({ skip: 'back', limit: (await session.snapshot()).cursor.time });
+    const { page } = await show(session, { width: 930, height: 700, kept: { look: { tools: false, isPaused: true } } });
+    for (const [sentence, lines] of [
+      [/replaces its log/, 1],
+      [/deletes the rest/, 2],
+      [/appends the leader’s/, 3],
+      [/log matches/, 0],
+    ]) {
+      await page.getByRole('button', { name: 'Step forward' }).click();
+      await page.locator('.sentence-title', { hasText: sentence }).waitFor();
+      assert.equal(await page.locator('.network-close-up .network-check:visible').count(), lines, String(sentence));
+    }
+  });
+
   it('shows the table again once the clock has left the step of a close-up', async () => {
     const session = await CLOSE_UPS['a log repair']();
     await session.passTo((await session.snapshot()).cursor.time + 1000);
