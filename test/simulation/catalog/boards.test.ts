@@ -176,7 +176,7 @@ describe('the scale of a timeline', () => {
 describe('the board of sharded SQL', () => {
   const after = (steps: string, index = 'local') =>
     wordsAfter(`system sharded-sql { rate 0, index ${index}, ${EVEN} } until 200ms view shards at 1ms { ${steps} }`);
-  const asked = (words: string) => words.match(/(?<= to )db.*|^db\d: (✓|no match)[^;]*/gm);
+  const asked = (words: string) => words.match(/(?<= to )db\d: .*|^db\d: (✓|no match)[^;]*/gm);
 
   it('shows one shard asked by the shard key or through a global index, and all of them otherwise', async () => {
     assert.deepEqual(asked(await after('c1 does "find customer 5"')), ['db2: ✓ 5 rows', 'db2: find customer 5']);

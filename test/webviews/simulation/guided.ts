@@ -12,6 +12,7 @@ export async function expectToBeShown(panel: Panel, when: string): Promise<void>
   const { page } = panel;
   for (const width of WIDTHS) {
     await page.setViewportSize({ width, height: HEIGHT });
+    await page.evaluate(settle);
     await expectNothingOverlaps(page, `${when}, at ${width} pixels`);
     const hidden = await page.evaluate(() => {
       return [...document.querySelectorAll<HTMLElement>('.mention')].flatMap((mention) => {
@@ -25,5 +26,15 @@ export async function expectToBeShown(panel: Panel, when: string): Promise<void>
     });
     assert.deepEqual(hidden, [], `${when}, at ${width} pixels`);
     await page.evaluate('scrollTo(0, 0)');
+  }
+}
+
+/** Runs in the page. A new width reaches the nodes through several observers, each of which may take a frame. */
+async function settle(): Promise<void> {
+  const layout = () =>
+    [...document.querySelectorAll('.picture [style]')].map((each) => each.getAttribute('style')).join();
+  for (let frames = 0, before; frames < 10 && before !== layout(); frames++) {
+    before = layout();
+    for (let frame = 0; frame < 2; frame++) await new Promise(requestAnimationFrame);
   }
 }

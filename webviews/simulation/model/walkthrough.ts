@@ -24,17 +24,22 @@ export class Walkthrough {
     this.reasoning = reasoning;
   }
 
+  /** The step's own sentence comes first, unless it would give away the last state of rows that change in place. */
+  private get first(): number {
+    return this.reasoning()?.isInPlace && this.stops.value[0] === 0 ? 1 : 0;
+  }
+
   /** Takes a step, and begins at its close-up, unless the step before had the same one. */
   async enter(step: () => Promise<unknown>): Promise<void> {
     const before = this.reasoning()?.title;
     await step();
-    this.told.value = this.stops.value.length > 0 && this.reasoning()!.title !== before ? 0 : null;
+    this.told.value = this.stops.value.length > 0 && this.reasoning()!.title !== before ? this.first : null;
   }
 
   /** @returns whether there was a line to go to */
   move(by: 1 | -1): boolean {
     const told = (this.told.value ?? NaN) + by;
-    const isWithin = told >= 0 && told <= this.stops.value.length;
+    const isWithin = told >= this.first && told <= this.stops.value.length;
     if (isWithin) this.told.value = told;
     return isWithin;
   }

@@ -134,6 +134,8 @@ const Reasoning = v.object({
   lines: v.array(
     v.object({ ...Remark.entries, strips: v.exactOptional(v.array(Strip)), rule: v.exactOptional(v.string()) }),
   ),
+  /** Set if the lines' strips are states of the same rows. Only the latest that Step has reached is drawn. */
+  isInPlace: v.exactOptional(v.boolean()),
   /** The headings of the strips' columns. */
   columns: v.exactOptional(v.array(v.string())),
   /** Whether it holds beyond its step, and so stays once the clock moves on. */

@@ -60,7 +60,7 @@ const WIDE_GRID = filledGrid(
     [1.6],
     [1.6, ...SPARES.flatMap((node, zone) => [idOf(node), ZONE_IDS[zone]!, '.'])],
     [1],
-    [8.6, ...spanning('phases', 8)],
+    [9.4, ...spanning('phases', 8)],
   ],
 );
 
@@ -122,7 +122,7 @@ export function sketchOfDynamo(moment: Moment, view: ArchitectureView): Sketch {
         ...aside.map((node) =>
           chipOf(moment, node, isAboutMetadata ? stated(node) : { lines: [remark('routing map')] }),
         ),
-        rowCard('others', [BEN, idOf(METADATA), idOf(AUTOADMIN)], [1.3, 1, 1]),
+        rowCard('others', [BEN, idOf(METADATA), idOf(AUTOADMIN)], [1, 1, 1.15]),
         chipOf(moment, AUTOADMIN, isAboutMetadata ? {} : { lines: [remark('repairs')] }),
         rowCard('top', [...APPLICATIONS, ...aside, AUTOADMIN].map(idOf), [1.1, 1, ...aside.map(() => 1.35), 0.85]),
         ...phaseCards(view.phases!),

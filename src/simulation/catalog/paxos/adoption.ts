@@ -93,7 +93,7 @@ function casesOf(proposer: string, own: string | undefined, of: Adoption): Line[
       strips: stripOf('Case 1', cellOf(source, of), harm),
     },
     {
-      ...remark(`Perhaps not, and ${proposer} can’t tell`),
+      ...remark(`Or only a minority has, and ${proposer} can’t tell`),
       rule: `The promises would look the same. It does no harm to finish a proposal that another proposer began.`,
       strips: stripOf('Case 2', cellOf(null, of), remark(`Then proposing ${source.value} does no harm`, 'good')),
     },

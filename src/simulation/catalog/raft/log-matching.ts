@@ -25,6 +25,7 @@ const MAX_NAMES = 3;
 const LINKS = {
   match: { sign: 'equal', ...remark('match', 'good') },
   differs: { sign: 'unequal', ...remark('differs', 'bad') },
+  suspect: { sign: 'unknown', ...remark('suspect', 'warning') },
   check: { sign: 'unknown', ...remark('check', 'active') },
 } as const satisfies Record<string, Link>;
 
@@ -58,7 +59,6 @@ function sketchOf(leader: Server, follower: Server, checked: number, moment: Mom
   const isFollowerAbove = follower.id < leader.id;
   return {
     columns: indexes.map((index) => `entry ${index}`),
-    ofFollower: (cellAt: (cell: Cell | null, index: number) => Cell | null): Strip => strip(follower, cellAt),
     isFollowerAbove,
     /** The two logs keep the order that they have in the table, with the links between them. */
     ofBoth(linkAt: (index: number) => Link | false, cellAt = (cell: Cell | null, _: number) => cell): Strip[] {
@@ -82,23 +82,24 @@ export function ofMismatch(
   const own = entryAt(follower, checked);
   const retry = retryOf(moment);
   const { columns, ofBoth } = sketchOf(leader, follower, checked, moment);
+  const failure = own ? LINKS.differs : { ...LINKS.differs, text: 'missing' };
   return {
-    title: `${name} checks ${leaders}’s entry ${checked}`,
+    title: `${name} compares its log with ${leaders}’s`,
     columns,
     lines: [
       {
         ...remark(
-          own ? `Its own entry ${checked} is from T${own.term}, not T${prevLogTerm}` : `It lacks entry ${checked}`,
+          own ? `Its entry ${checked} is from term ${own.term}, not term ${prevLogTerm}` : `It lacks entry ${checked}`,
           'bad',
         ),
-        strips: ofBoth((index) => index === checked && (own ? LINKS.differs : { ...LINKS.differs, text: 'missing' })),
+        strips: ofBoth((index) =>
+          index === checked ? failure : own !== undefined && index >= retry && index < checked && LINKS.suspect,
+        ),
       },
-      {
-        ...remark(`${name} asks for entry ${retry} onward`, 'active'),
-        ...(own && {
-          rule: `That is its first entry from T${own.term}. Going back a whole term at once saves a round trip for each entry.`,
-        }),
-      },
+      ...(own && retry < checked
+        ? [remark(`Entry ${retry} is from the same term, so it may be wrong too`, 'warning')]
+        : []),
+      remark(`It asks for entry ${retry} onward`, 'active'),
     ],
   };
 }
@@ -140,57 +141,49 @@ export function ofBackUp(leader: Server, follower: Server, next: number, moment:
 export function ofRepair(leader: Server, follower: Server, moment: Moment): Reasoning {
   const { index: first, dropped } = repairOf(follower.id, notesUntil<RaftNote>(moment), moment)!;
   const checked = first - 1;
-  const { columns, isFollowerAbove, ofBoth, ofFollower } = sketchOf(
-    leader,
-    follower,
-    checked,
-    moment,
-    checked + dropped.length,
-  );
-  const before = (cell: Cell | null, index: number): Cell | null => {
-    if (index < first) return cell;
-    if (index > checked + dropped.length) return null;
-    const entry = dropped[index - first];
-    return {
-      ...remark(entry?.text ?? 'old', 'bad'),
-      isOpen: true,
-      ...(entry && { tag: `T${entry.term}` }),
-    };
-  };
+  const { columns, ofBoth } = sketchOf(leader, follower, checked, moment, checked + dropped.length);
   const name = moment.nameOf(follower.id);
-  const compared = ofBoth(
-    (index) =>
-      index === checked ? LINKS.match : index > checked && index <= checked + dropped.length && LINKS.differs,
-    before,
+  const wasDropped = (index: number): boolean => index > checked && index <= checked + dropped.length;
+  const old = (index: number): Cell => {
+    const entry = dropped[index - first];
+    return { ...remark(entry?.text ?? 'old', 'bad'), isOpen: true, ...(entry && { tag: `T${entry.term}` }) };
+  };
+  const before = (link: Link, look: Partial<Cell>): Strip[] =>
+    ofBoth(
+      (index) => (index === checked ? LINKS.match : wasDropped(index) && link),
+      (cell, index) => (index < first ? cell : wasDropped(index) ? { ...old(index), ...look } : null),
+      // The follower's commit index only moves at the end of the step.
+    ).map(({ bar, ...strip }) => (strip.name === name || bar === undefined ? strip : { ...strip, bar }));
+  const after = ofBoth(
+    (index) => index >= checked && entryAt(follower, index) !== undefined && LINKS.match,
+    (cell, index) =>
+      cell && index >= first
+        ? { ...cell, isCurrent: true, ...(wasDropped(index) && { replaces: old(index).text }) }
+        : cell,
   );
-  const emptied = ofFollower((cell, index) => {
-    const old = before(cell, index);
-    return old && index >= first ? { ...old, isVoid: true } : old;
-  });
-  const repaired = ofFollower((cell, index) => (cell && index >= first ? { ...cell, isCurrent: true } : cell));
-  // The follower's commit index only moves at the end of the step.
-  const earlier = ({ bar, ...strip }: Strip): Strip =>
-    strip.name === name || bar === undefined ? strip : { ...strip, bar };
+  // A flawed leader may well lack a committed entry.
+  const isSafe = !raftFlaw(moment.values);
   return {
     title: `${name} repairs its log`,
     columns,
+    isInPlace: true,
     lines: [
       {
         ...(checked > 0
-          ? remark(`The logs agree through entry ${checked}`, 'good')
+          ? remark(`${name} finds a match at entry ${checked}`, 'good')
           : remark('The logs share no entry', 'bad')),
-        strips: (isFollowerAbove ? compared.slice(0, 2) : compared.slice(-2)).map(earlier),
+        rule: 'If two logs have an entry with the same index and term, they are identical up to there. The repair begins after that.',
+        strips: before(LINKS.differs, {}),
       },
       {
-        // A flawed leader may well lack a committed entry.
-        ...remark(`${name} deletes the rest${raftFlaw(moment.values) ? '' : ', which was never committed'}`, 'active'),
-        rule: 'A follower drops an entry that conflicts with the leader’s, along with all that follow it.',
-        strips: [{ ...earlier(emptied), name: 'then' }],
+        ...remark(`${name} deletes the rest${isSafe ? ', which was never committed' : ''}`, 'active'),
+        rule: `Where logs conflict, the leader’s wins.${isSafe ? ' That is safe, because only a server with every committed entry can be elected.' : ''}`,
+        strips: before({ sign: 'lost', ...remark('delete', 'bad') }, { isVoid: true }),
       },
       {
         ...remark(`${name} appends the leader’s entries`, 'active'),
         rule: 'The same message tells it how far the log is committed, and it acknowledges what it now has.',
-        strips: [{ ...repaired, name: 'now' }],
+        strips: after,
       },
     ],
   };

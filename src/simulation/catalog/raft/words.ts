@@ -439,7 +439,7 @@ export const RAFT_WORDS = wordsFrom<RaftMessage, RaftNote>({
       fields: [number('index', 'The index of the missing entry.')],
       happens: ({ index }, node) => [
         `${node}'s log doesn't match at entry ${index}`,
-        'A follower appends entries only after one that it shares with the leader. That keeps logs identical up to any entry that they share.',
+        'A follower takes on the leader’s term, but only accepts an AppendEntries if it has the entry that comes just before.',
         paper('section 5.3'),
       ],
     },
@@ -620,7 +620,7 @@ export const RAFT_WORDS = wordsFrom<RaftMessage, RaftNote>({
     leader: (_, node) => ({ text: `${node} elected`, tone: 'good' }),
     'stepped-down': ({ was }, node) => (was === 'leader' ? { text: `${node} steps down`, tone: 'warning' } : undefined),
     mismatch: (_, node) => ({ text: `${node}’s log differs`, tone: 'warning' }),
-    appended: ({ truncated }, node) => (truncated > 0 ? { text: `${node} repaired`, tone: 'warning' } : undefined),
+    appended: ({ truncated }, node) => (truncated > 0 ? { text: `${node}’s repair`, tone: 'warning' } : undefined),
     committed: ({ last, role }) => (role === 'leader' ? { text: `entry ${last} committed`, tone: 'good' } : undefined),
   },
   timers: RAFT_TIMERS,

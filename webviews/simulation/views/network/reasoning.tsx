@@ -22,9 +22,11 @@ export function Checks({ reasoning: { title, lines, isLasting } }: { readonly re
   );
 }
 
-export function CloseUp({ reasoning: { title, lines, columns = [], isLasting } }: { readonly reasoning: Reasoning }) {
+export function CloseUp({ reasoning }: { readonly reasoning: Reasoning }) {
   const shown = useContext(LinesShown).value;
   if (shown === 0) return null;
+  const { title, columns = [], isLasting, isInPlace } = reasoning;
+  const lines = isInPlace ? inPlace(reasoning.lines, shown) : reasoning.lines;
   const strips = lines.flatMap((line) => line.strips ?? []);
   const headings = columns.length > 0 && [
     <span key="" />,
@@ -48,6 +50,11 @@ export function CloseUp({ reasoning: { title, lines, columns = [], isLasting } }
       </div>
     </div>
   );
+}
+
+function inPlace(lines: Reasoning['lines'], shown: number): Reasoning['lines'] {
+  const { strips = [] } = lines.slice(0, shown).at(-1)!;
+  return lines.map((line, place) => ({ ...line, strips: place === 0 ? strips : [] }));
 }
 
 /** How many lines of text and of links take height from the strips. A check may wrap, and has a margin. */

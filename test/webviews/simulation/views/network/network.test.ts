@@ -133,7 +133,7 @@ describe('the network view', () => {
     await session.seek({ skip: 'back', limit: (await session.snapshot()).cursor.time });
     const { page } = await show(session, { width: 930, height: 700, kept: { look: { tools: false, isPaused: true } } });
     for (const [sentence, lines] of [
-      [/replaces its log/, 1],
+      [/finds a match/, 1],
       [/deletes the rest/, 2],
       [/appends the leader’s/, 3],
       [/log matches/, 0],
