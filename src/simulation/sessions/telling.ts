@@ -49,8 +49,8 @@ export function tellingAt(run: Run, step: number, moment: () => RunMoment<unknow
   const latest = news > 0 ? sentenceOf(run, news) : null;
   // A pause usually falls after some heartbeat, which nobody stopped to see. One may even share the instant of the news.
   const timeOf = (each: number): number => trace.at(trace.firstEvent(each)).time;
-  const isRoutine = latest !== null && !matters(definition, trace, step);
-  const isQuiet = isRoutine && (isOver || timeOf(news) === timeOf(step));
+  const isRoutine = (latest !== null || latestNews(trace, step) === 0) && !matters(definition, trace, step);
+  const isQuiet = isRoutine && latest !== null && (isOver || timeOf(news) === timeOf(step));
   return { now: isQuiet ? latest : sentenceOf(run, step), isRoutine, latest, milestones };
 }
 

@@ -36,7 +36,7 @@ export function Experiments({ model }: { readonly model: SimulationModel }) {
   const isBehind = next !== undefined && own.slice(0, own.indexOf(current)).includes(next);
   const isShowing = model.demonstration.isShowing.value;
   const isWatched = finding !== null && !isDone;
-  const isOver = !unread && own.every((each) => each.isDone);
+  const isOver = !unread && finding === current.finding && own.every((each) => each.isDone);
   const show = (): void => {
     model.look.experiment.value = id;
     void showMe(model, id);

@@ -87,7 +87,7 @@ function Steps({ model }: { readonly model: SimulationModel }) {
         {hasWords ? playing ? 'Pause' : 'Play' : playing ? <PauseIcon /> : <PlayIcon />}
       </Button>
       <Button
-        appearance={hasWords && !playing && !isTaskNext ? 'primary' : appearance}
+        appearance={hasWords && !playing && !atEnd && !isTaskNext ? 'primary' : appearance}
         aria-label="Step forward"
         title="Step forward (Right arrow)"
         aria-disabled={atEnd}

@@ -19,10 +19,13 @@ export function StepSentence({ model }: { readonly model: SimulationModel }) {
   const source = model.look.tools.value && own?.reference;
   return (
     <section class="sentence" aria-label="This step" tabIndex={0} data-first-focus={model.isFigure ? undefined : true}>
-      <p class="sentence-title">{sentence?.title ?? (isPlaying ? 'Running.' : 'Nothing has happened yet.')}</p>
+      <p class="sentence-title">
+        {sentence?.title ??
+          (isPlaying ? 'Running.' : tellsLatest ? 'Only routine traffic so far.' : 'Nothing has happened yet.')}
+      </p>
       <p class="muted">
         {sentence?.rule ??
-          (isPlaying
+          (tellsLatest
             ? 'Faults and changes of state are told here.'
             : 'Press Play to start the run, or Step to see one event at a time.')}
         {source && ` (${describeReference(source)})`}

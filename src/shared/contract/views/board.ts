@@ -117,7 +117,7 @@ const Card = v.object({
   graph: v.exactOptional(Graph),
   tree: v.exactOptional(Tree),
   grid: v.exactOptional(Grid),
-  /** Stands for the replicas in its grid, until one of them lights up, has a fault or is pointed at. */
+  /** While arrows tell of trouble, it stands for the replicas in its grid, until one of them lights up, has a fault or is pointed at. */
   summary: v.exactOptional(v.string()),
   /** The IDs of small cards that it holds, in as many lines as they need. */
   members: v.exactOptional(v.array(v.string())),

@@ -132,7 +132,13 @@ const Reasoning = v.object({
    * at each line that has a rule, and tells it.
    */
   lines: v.array(
-    v.object({ ...Remark.entries, strips: v.exactOptional(v.array(Strip)), rule: v.exactOptional(v.string()) }),
+    v.object({
+      ...Remark.entries,
+      strips: v.exactOptional(v.array(Strip)),
+      rule: v.exactOptional(v.string()),
+      /** The step's reply, which stands out from this line on. */
+      reply: v.exactOptional(index),
+    }),
   ),
   /** Set if the lines' strips are states of the same rows. Only the latest that Step has reached is drawn. */
   isInPlace: v.exactOptional(v.boolean()),

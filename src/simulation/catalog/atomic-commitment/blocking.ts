@@ -37,7 +37,7 @@ export const TWO_PASTS: Reasoning = {
       rule: 'A coordinator that restarts without a commit record aborts. So they must not commit either.',
       strips: past(
         [CRASH, { ...remark('will abort'), isOpen: true }],
-        { sign: 'lost', ...remark('a vote is missing', 'bad') },
+        { sign: 'lost', ...remark('too late', 'bad') },
         'Then committing is wrong',
       ),
     },

@@ -67,7 +67,7 @@ export function coordinatedCluster<Message extends CommitMessage>(
       lacksDecision &&
       (heardBy(moment, subject)
         ? decisionOf(node.id, subject.transaction, moment)
-          ? 'not kept'
+          ? 'finished'
           : 'none'
         : 'no record');
     const cells = missing ? own.with(1, { ...remark(missing), isOpen: true }) : own;

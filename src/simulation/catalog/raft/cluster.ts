@@ -42,6 +42,7 @@ export function raftCluster(moment: Moment): NetworkView {
   const configuration = leader instanceof RaftServer ? leader.membership.configuration : [];
   const servers = moment.simulator.nodes.filter(({ kind }) => kind === 'server').map(({ id }) => id);
   const voters = configuration.length > 0 ? [...membersOf(configuration)] : servers;
+  const { mismatch } = notesOfStep<RaftNote>(moment);
   const table = logTable(moment, notes);
   return networkView(moment, {
     words: RAFT_WORDS,
@@ -49,7 +50,9 @@ export function raftCluster(moment: Moment): NetworkView {
       node.kind === 'client' ? describeClient(node, notes, moment) : describeServer(node, moment),
     labelOf: (message) => labelOf(message, nameOf),
     detailOf: (message) => detailOf(message, moment),
-    isObsolete: (envelope) => isObsolete(envelope, moment),
+    // A rejection waits for its line of the close-up.
+    isObsolete: (envelope) =>
+      isObsolete(envelope, moment) || (mismatch !== undefined && envelope.from === actorAt(moment)!.id),
     isRefusal: (message) =>
       message.type === 'RequestVoteReply'
         ? !message.voteGranted
@@ -204,7 +207,9 @@ function detailOf(message: RaftMessage, moment: Moment): string | undefined {
   if (message.type !== 'AppendEntries' || message.prevLogIndex === 0) return undefined;
   const { prevLogIndex: index, prevLogTerm: term } = message;
   const isOfOtherTerm = notesOfStep<RaftNote>(moment)['stepped-down'] || termOn(actorAt(moment)!.disk) > message.term;
-  if (notesOfStep<RaftNote>(moment).mismatch) return `(entry ${index} is T${term})`;
+  const { mismatch, appended } = notesOfStep<RaftNote>(moment);
+  if (mismatch) return `(entry ${index} is T${term})`;
+  if (appended?.truncated) return `(after entry ${index})`;
   return isOfOtherTerm ? `(term ${message.term})` : undefined;
 }
 
@@ -221,7 +226,7 @@ export function labelOf(message: RaftMessage, nameOf: NameOf): string {
     }
     case 'AppendEntriesReply':
       if (message.success) return 'ack';
-      return message.index > 0 ? `no match, try from ${message.index}` : `no, it’s term ${message.term}`;
+      return message.index > 0 ? `no match, send from entry ${message.index}` : `no, it’s term ${message.term}`;
     case 'InstallSnapshotReply':
       return 'ack';
     case 'ClientRequest':

@@ -25,7 +25,6 @@ const MAX_NAMES = 3;
 const LINKS = {
   match: { sign: 'equal', ...remark('match', 'good') },
   differs: { sign: 'unequal', ...remark('differs', 'bad') },
-  suspect: { sign: 'unknown', ...remark('suspect', 'warning') },
   check: { sign: 'unknown', ...remark('check', 'active') },
 } as const satisfies Record<string, Link>;
 
@@ -75,39 +74,50 @@ function sketchOf(leader: Server, follower: Server, checked: number, moment: Mom
 export function ofMismatch(
   leader: Server,
   follower: Server,
-  { prevLogIndex: checked, prevLogTerm }: AppendEntries,
+  { prevLogIndex: checked, prevLogTerm, term, entries }: AppendEntries,
   moment: Moment,
 ): Reasoning {
   const [name, leaders] = [follower, leader].map(({ id }) => moment.nameOf(id));
   const own = entryAt(follower, checked);
-  const retry = retryOf(moment);
+  const reply = replyOf(moment);
+  const retry = reply.message.index;
   const { columns, ofBoth } = sketchOf(leader, follower, checked, moment);
   const failure = own ? LINKS.differs : { ...LINKS.differs, text: 'missing' };
   return {
-    title: `${name} compares its log with ${leaders}’s`,
+    title: `${name} runs the consistency check`,
     columns,
+    isInPlace: true,
     lines: [
       {
+        ...remark(`${leaders} asks ${name} to check entry ${checked}`),
+        rule: `${name} takes ${leaders} as its leader, and term ${term} as its own. ${entries.length > 0 ? 'An append' : 'Even a heartbeat'} names the index and term of the last entry that the leader expects it to have.`,
+        strips: ofBoth((index) => index === checked && LINKS.check),
+      },
+      {
         ...remark(
-          own ? `Its entry ${checked} is from term ${own.term}, not term ${prevLogTerm}` : `It lacks entry ${checked}`,
+          own ? `${name}’s entry is from term ${own.term}, not term ${prevLogTerm}` : `${name} lacks that entry`,
           'bad',
         ),
-        strips: ofBoth((index) =>
-          index === checked ? failure : own !== undefined && index >= retry && index < checked && LINKS.suspect,
+        rule: 'The check fails. A follower only appends after an entry that it shares with the leader.',
+        strips: ofBoth((index) => index === checked && failure),
+      },
+      {
+        ...remark(`${name} asks for entry ${retry} onward`, 'active'),
+        rule: own
+          ? `Its other entries from term ${own.term} may be wrong too. Going back a whole term at once saves round trips.`
+          : 'Its log ends just before that one.',
+        reply: reply.id,
+        strips: ofBoth(
+          (index) => index === checked && failure,
+          (cell, index) => (cell && index >= retry && index <= checked ? { ...cell, isCurrent: true } : cell),
         ),
       },
-      ...(own && retry < checked
-        ? [remark(`Entry ${retry} is from the same term, so it may be wrong too`, 'warning')]
-        : []),
-      remark(`It asks for entry ${retry} onward`, 'active'),
     ],
   };
 }
 
-/** The index that the follower names in its reply. */
-function retryOf({ trace, step }: Moment): number {
-  const sent = trace.eventsOf(step).findLast(({ kind }) => kind === 'send')!;
-  return (sent.payload as Envelope<AppendEntriesReply>).message.index;
+function replyOf({ trace, step }: Moment): Envelope<AppendEntriesReply> {
+  return trace.eventsOf(step).findLast(({ kind }) => kind === 'send')!.payload as Envelope<AppendEntriesReply>;
 }
 
 /** @param next the first entry that the leader now sends */

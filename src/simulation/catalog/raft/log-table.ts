@@ -67,7 +67,7 @@ export function logTable(moment: Moment, notes: readonly Noted<RaftNote>[]): Net
       node: id,
       ...(life instanceof RaftServer && life.state.role !== 'follower' && { hue: life.state.currentTerm }),
       cells,
-      ...commitBar(commitIndex, indexes),
+      ...commitBar(commitIndexOf(server), indexes),
     };
   });
   // The verdicts follow all the logs, which so keep their places.
@@ -103,7 +103,7 @@ export function holdersOf({ replication, context }: RaftServer, index: number): 
   return [...matchIndex.keys()].filter((server) => server === context.node || matchIndex[server]! >= index);
 }
 
-/** A crashed server is drawn as it last was. Its restart then shows that the commit index wasn't on its disk. */
+/** A crashed server has forgotten its commit index, but its entries stay committed. */
 function lastCommitOf(server: number, notes: readonly Noted<RaftNote>[]): number {
   const last = notes.findLast(
     ({ node, note }) => node === server && ['committed', 'recovered'].includes(note.note),
@@ -131,11 +131,15 @@ export function cellOf(
   if (index <= log.start) return remark('snapshot');
   const entry = entryAt(server, index);
   if (!entry) return remark('damaged', 'warning');
+  // The fill says that an entry is committed, and the bar that this server knows it.
+  const isCommitted =
+    index <= commitIndex ||
+    (leader !== undefined && index <= commitIndexOf(leader) && entryAt(leader, index)?.term === entry.term);
   return {
     ...remark(abbreviateEntry(entry, nameOf), conflictsAt(server, leader, index) ? 'bad' : 'plain'),
     tag: `T${entry.term}`,
     hue: entry.term,
-    isOpen: index > commitIndex,
+    isOpen: !isCommitted,
     ...(isRetry(entry, entryAt(server, index - 1)) && { footnote: 'duplicate' }),
   };
 }

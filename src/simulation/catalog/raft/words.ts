@@ -439,7 +439,7 @@ export const RAFT_WORDS = wordsFrom<RaftMessage, RaftNote>({
       fields: [number('index', 'The index of the missing entry.')],
       happens: ({ index }, node) => [
         `${node}'s log doesn't match at entry ${index}`,
-        'A follower takes on the leader’s term, but only accepts an AppendEntries if it has the entry that comes just before.',
+        'A follower appends entries only after one that it shares with the leader. That keeps logs identical up to any entry that they share.',
         paper('section 5.3'),
       ],
     },

@@ -183,8 +183,8 @@ export const TWO_PHASE_WORDS = wordsFrom<TwoPhaseMessage, TwoPhaseNote>({
       meaning: 'A coordinator forgets a transaction.',
       fields: [TRANSACTION],
       happens: ({ transaction }, node) => [
-        `${node} forgets ${transaction}`,
-        'A commit may be forgotten once all have acknowledged it, since none will ask again. An abort needs no record at all.',
+        `${node} is done with ${transaction}`,
+        'It drops a commit record once all participants have acknowledged it, and keeps none for an abort.',
         mohan('3'),
       ],
     },

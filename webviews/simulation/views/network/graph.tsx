@@ -29,8 +29,8 @@ export function Graph({ view, time, measure }: ViewProps<NetworkView> & { readon
   const least = useMemo(() => leastHeight(cast, size.width), [key, size.width]);
   const { quorums = [], voters } = view;
   const lanes = quorums.length * QUORUM_LANE;
-  // A partition has frames of its own, and the table says the same where room is short.
-  const side = regions.length === 1 && least + lanes <= size.height ? sideOfQuorums(view) : undefined;
+  // A partition has frames of its own, and where room is short, the messages need it more.
+  const side = regions.length === 1 && least + 2 * lanes <= size.height ? sideOfQuorums(view) : undefined;
   const layout = useMemo(
     () => layOut(cast, { ...size, height: size.height - (side ? lanes : 0) }, side === 'above' ? lanes : 0),
     [key, size, side],

@@ -1,11 +1,11 @@
 /** The network view. Its table stands beside the nodes, or beneath them in half a window. */
-import { useMemo, useRef } from 'preact/hooks';
+import { useContext, useMemo, useRef } from 'preact/hooks';
 import type { NetworkView } from '../../../../src/shared/contract/views/network.ts';
 import { measurer } from '../measure.ts';
 import type { ViewProps } from '../props.ts';
 import { useSize } from '../size.ts';
 import { Graph } from './graph.tsx';
-import { Checks, CloseUp } from './reasoning.tsx';
+import { Checks, CloseUp, LinesShown } from './reasoning.tsx';
 import { fitted, hasRoomForCloseUp, widthOf } from './table-layout.ts';
 import { Legend, Table } from './table.tsx';
 
@@ -21,6 +21,7 @@ export function Network({ view, time }: ViewProps<NetworkView>) {
   const { width } = useSize(frame);
   const measure = useMemo(measurer, []);
   const { table, reasoning, legend } = view;
+  const linesShown = useContext(LinesShown).value;
   const side = Math.min(WIDEST_TABLE, width * SHARE);
   // Most steps leave the table as it is, and Preact skips an element that it has seen before.
   const [fitsBeside, drawnTable] = useMemo(() => {
@@ -31,7 +32,7 @@ export function Network({ view, time }: ViewProps<NetworkView>) {
   }, [table, width]);
   return (
     <div ref={frame} class="network" data-beside={fitsBeside || undefined} style={{ '--side': `${side}px` }}>
-      <Graph view={view} time={time} measure={measure} />
+      <Graph view={withReply(view, linesShown)} time={time} measure={measure} />
       {(table || legend.length > 0) && (
         <div class="network-side">
           {drawnTable}
@@ -42,4 +43,13 @@ export function Network({ view, time }: ViewProps<NetworkView>) {
       )}
     </div>
   );
+}
+
+/** Once a close-up has come to the node's reply, that takes the place of the request. */
+function withReply(view: NetworkView, linesShown: number): NetworkView {
+  const id = view.reasoning?.lines.slice(0, linesShown).find((line) => line.reply !== undefined)?.reply;
+  const reply = view.flights.find((flight) => flight.id === id);
+  if (!reply) return view;
+  const others = view.flights.filter((flight) => flight !== reply && flight.fate !== 'arrived');
+  return { ...view, flights: [{ ...reply, weight: 'current' }, ...others] };
 }
