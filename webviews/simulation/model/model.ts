@@ -591,7 +591,7 @@ function describeFork(before: SimulationView, after: SimulationView): string {
   return `You acted in the past, so a new branch begins here: “${label(after)}”. “${label(before)}” is kept under Branches.`;
 }
 
-/** Only the page knows where the pointer and the focus are. Every frame asks, and a single selector is far quicker than a list. */
+/** Only the page knows where the pointer and the focus are. */
 function attention(): 'choosing' | 'pointing' | null {
   const isOpen = document.querySelector('.player .menu') ?? document.querySelector('.pane dialog');
   if (isOpen || document.activeElement?.matches('.targets [data-for^="[data-message"]:focus')) return 'choosing';

@@ -188,7 +188,7 @@ export const BALANCING_WORDS = wordsFrom<BalancingMessage, BalancingNote>({
       fires: (node) => [`${node} has finished a request`, 'It sends the answer and takes the next one.'],
     },
   },
-  commanded(command, node) {
+  commanded(command, node, nameOf) {
     const [verb, value] = command.split(' ');
     if (verb === 'service-time')
       return [
@@ -196,7 +196,7 @@ export const BALANCING_WORDS = wordsFrom<BalancingMessage, BalancingNote>({
         'If requests arrive faster than it finishes them, they queue up, and then time out.',
       ];
     if (verb === 'load') return [`${node} now gets ${value} req/s`, 'It has to spread them over its servers.'];
-    if (verb !== 'broken') return [`${node}: “${command}”`, 'It applies from now on.'];
+    if (verb !== 'broken') return [`${node}: “${nameOf.command(command)}”`, 'It applies from now on.'];
     return value === 'on'
       ? [`${node} now fails every request`, 'It answers at once, so it looks less busy than the healthy servers.']
       : [`${node} is repaired`, 'It serves its requests again.'];

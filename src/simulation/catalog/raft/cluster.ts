@@ -206,11 +206,10 @@ function isObsolete({ from, to, message }: Envelope<RaftMessage>, moment: Moment
 function detailOf(message: RaftMessage, moment: Moment): string | undefined {
   if (message.type !== 'AppendEntries' || message.prevLogIndex === 0) return undefined;
   const { prevLogIndex: index, prevLogTerm: term } = message;
-  const isOfOtherTerm = notesOfStep<RaftNote>(moment)['stepped-down'] || termOn(actorAt(moment)!.disk) > message.term;
-  const { mismatch, appended } = notesOfStep<RaftNote>(moment);
+  const { mismatch, appended, 'stepped-down': stepsDown } = notesOfStep<RaftNote>(moment);
   if (mismatch) return `(entry ${index} is T${term})`;
   if (appended?.truncated) return `(after entry ${index})`;
-  return isOfOtherTerm ? `(term ${message.term})` : undefined;
+  return stepsDown || termOn(actorAt(moment)!.disk) > message.term ? `(term ${message.term})` : undefined;
 }
 
 export function labelOf(message: RaftMessage, nameOf: NameOf): string {
