@@ -31,15 +31,15 @@ describe('the experiments on consistency models', () => {
   };
   const AS_HINTED = {
     async overlap(page) {
-      await page.getByRole('button', { name: /by c2/ }).focus();
+      await page.getByRole('button', { name: /by Ben/ }).focus();
       for (let press = 0; press < 3; press++) await page.keyboard.press('ArrowLeft');
     },
     async 'one-order'(page) {
-      await letReturn(page, /by c4, from 7/, '1');
-      await letReturn(page, /by c4, from 12/, '2');
+      await letReturn(page, /by Dev, from 7/, '1');
+      await letReturn(page, /by Dev, from 12/, '2');
     },
-    forward: (page) => letReturn(page, /by c3, from 14/, '2'),
-    'break-it': (page) => letReturn(page, /by c3, from 10/, 'nothing'),
+    forward: (page) => letReturn(page, /by Cleo, from 14/, '2'),
+    'break-it': (page) => letReturn(page, /by Cleo, from 10/, 'nothing'),
   };
   const script = liveScriptOf('consistency-ladder');
 
