@@ -33,6 +33,8 @@ export interface ClientOptions {
   readonly retries: number;
   readonly backoff: Strategy;
   readonly hasRetryBudget: boolean;
+  /** Whether pages need another service. An answer can then be a fallback, so the tally keeps each call. */
+  readonly hasDependency: boolean;
   /**
    * What the clients' circuit breaker sees: each attempt (inside the retry loop) or only how a call ends (outside it).
    */
@@ -127,7 +129,7 @@ export class CallingClients extends Actor<CallsMessage, CallsNote> {
       this.budget.earn();
       this.tally.count({ answered: 1, paid: call.isPayment ? 1 : 0 });
       this.record(call, false);
-      this.end(call, false);
+      this.end(call, attempt);
     }
     for (const attempt of message.rejected) this.fail(attempt);
   }
@@ -164,7 +166,7 @@ export class CallingClients extends Actor<CallsMessage, CallsNote> {
     if (breaker === 'none' || (breaker === 'calls' && call.retries > 0)) return call;
     const admitted = this.breaker.admit(now);
     if (admitted !== null) return { ...call, admitted };
-    this.end(call, true);
+    this.end(call, null);
     return undefined;
   }
 
@@ -182,7 +184,7 @@ export class CallingClients extends Actor<CallsMessage, CallsNote> {
     if (state.options.breaker === 'attempts') this.record(call, true);
     if (call.retries >= state.options.retries || (state.options.hasRetryBudget && !this.budget.pay())) {
       if (state.options.breaker === 'calls') this.record(call, true);
-      return this.end(call, true);
+      return this.end(call, null);
     }
     const retries = call.retries + 1;
     const waited = backoff(state.options.backoff, BACKOFF, this.context.random, retries, call.waited);
@@ -200,9 +202,14 @@ export class CallingClients extends Actor<CallsMessage, CallsNote> {
     return call;
   }
 
-  private end({ begun }: Call, hasFailed: boolean): void {
+  /** @param attempt the one that was answered, or null if the call has failed */
+  private end({ begun, isPayment }: Call, attempt: number | null): void {
     const now = this.context.now();
     this.load.end(now);
-    this.tally.end(now - begun, hasFailed);
+    this.tally.end(
+      now - begun,
+      attempt === null,
+      this.state.options.hasDependency ? { begun, isPayment, attempt } : undefined,
+    );
   }
 }

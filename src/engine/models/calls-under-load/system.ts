@@ -10,10 +10,7 @@ import { Dependency } from './dependency.ts';
 import type { CallsMessage } from './messages.ts';
 import { QueueingService, type ServiceOptions } from './service.ts';
 
-export interface CallsParameters extends ClientOptions, ServiceOptions {
-  /** Whether pages need another service. */
-  readonly hasDependency: boolean;
-}
+export type CallsParameters = ClientOptions & ServiceOptions;
 
 export const CLIENTS = 0;
 export const SERVICE = 1;

@@ -3,6 +3,13 @@ import { Stateful } from '../../sim/stateful.ts';
 import { SECOND, type Micros } from '../../sim/time.ts';
 import type { Past } from '../../protocols/past.ts';
 
+export interface EndedCall {
+  readonly begun: Micros;
+  readonly isPayment: boolean;
+  /** The attempt that was answered. Null if the call failed. */
+  readonly attempt: number | null;
+}
+
 export interface Second {
   readonly at: Micros;
   readonly begun: number;
@@ -16,6 +23,8 @@ export interface Second {
   readonly failureRate: number;
   /** The duration of each call that ended in this second, answered or abandoned. */
   readonly durations: readonly Micros[];
+  /** The calls themselves, from callers that keep them. */
+  readonly calls?: readonly EndedCall[];
 }
 
 /**
@@ -58,11 +67,15 @@ export class Tally extends Stateful {
     };
   }
 
-  end(duration: Micros, hasFailed: boolean): void {
+  end(duration: Micros, hasFailed: boolean, call?: EndedCall): void {
     const { present, failed } = this.state;
     this.state = {
       ...this.state,
-      present: { ...present, durations: [...present.durations, duration] },
+      present: {
+        ...present,
+        durations: [...present.durations, duration],
+        ...(call && { calls: [...(present.calls ?? []), call] }),
+      },
       failed: failed + (hasFailed ? 1 : 0),
     };
   }

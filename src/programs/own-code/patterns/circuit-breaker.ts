@@ -2,7 +2,6 @@
 import type { Attempt, CallsMessage } from '../../../engine/models/calls-under-load/messages.ts';
 import { QueueingService } from '../../../engine/models/calls-under-load/service.ts';
 import { CLIENTS, DEPENDENCY, SERVICE } from '../../../engine/models/calls-under-load/system.ts';
-import { itemsOf } from '../../../engine/protocols/past.ts';
 import { BREAKER, type BreakerNote } from '../../../engine/queueing/breaker.ts';
 import type { Context } from '../../../engine/sim/process.ts';
 import { SECOND, type Micros } from '../../../engine/sim/time.ts';
@@ -11,7 +10,6 @@ import { callsSimulation } from '../../../simulation/catalog/calls-under-load/de
 import { callsParameters } from '../../../simulation/catalog/calls-under-load/parameters.ts';
 import { trafficOfCalls } from '../../../simulation/catalog/calls-under-load/traffic.ts';
 import type { PicturedMoment, Values } from '../../../simulation/catalog/kit/definition.ts';
-import { secondsShown } from '../../../simulation/catalog/kit/tallies.ts';
 import { status } from '../../../simulation/catalog/kit/views/traffic.ts';
 import type { Deferred, Drive } from './driver.ts';
 import { BREAKER_PROPERTIES, ObservedBreaker, OPTIONS, type Code, type Input } from './observed-breaker.ts';
@@ -77,8 +75,7 @@ function drawTraffic(moment: PicturedMoment<CallsMessage>): TrafficView {
   if (!(shop instanceof Shop)) return trafficOfCalls(moment);
   const { state, code } = shop.breaker;
   const { condition } = state;
-  const refused = new Map(itemsOf(state.refused, secondsShown(moment) + 1));
-  const view = trafficOfCalls(moment, (at) => refused.get(Math.floor(at / SECOND)) ?? 0);
+  const view = trafficOfCalls(moment);
   const breaker = view.stations[DEPENDENCY]!.wire?.breaker;
   if (!breaker) return view;
   if (code.hasStopped) {

@@ -1,6 +1,5 @@
 /** What the decisions of a learner's circuit breaker show of its state, and of its mistakes. */
 import type { Property } from '../../../engine/check/monitor.ts';
-import type { Past } from '../../../engine/protocols/past.ts';
 import { BREAKER, Breaker, type BreakerNote, type BreakerState } from '../../../engine/queueing/breaker.ts';
 import type { Parts } from '../../../engine/sim/stateful.ts';
 import { MILLISECOND, SECOND, type Micros } from '../../../engine/sim/time.ts';
@@ -54,8 +53,6 @@ interface Observed extends BreakerState {
   /** When a call last succeeded, and when the latest few failed. */
   readonly succeededAt: Micros;
   readonly failedAt: readonly Micros[];
-  /** How many calls it has refused in each second that had any. */
-  readonly refused: Past<readonly [second: number, calls: number]> | null;
   /** The properties that it has violated. */
   readonly violated: readonly string[];
 }
@@ -73,7 +70,6 @@ export class ObservedBreaker extends Breaker {
     probedAt: 0,
     succeededAt: 0,
     failedAt: [],
-    refused: null,
     violated: [],
   };
   readonly code: Code;
@@ -136,7 +132,6 @@ export class ObservedBreaker extends Breaker {
 
   private onRefused(now: Micros): void {
     const { condition, hasProbeFailed, probedAt } = this.state;
-    this.countRefusal(now);
     if (condition.kind === 'open') {
       if (now > condition.until + SECOND)
         this.violate(
@@ -161,17 +156,6 @@ export class ObservedBreaker extends Breaker {
     const recent = failedAt.filter((at) => now - at < 0.75 * WINDOW);
     if (now - succeededAt > 2 * WINDOW && recent.length === OPTIONS.minimumCalls)
       this.violate(OPENS, `No call has succeeded for ${(2 * WINDOW) / SECOND} s, and it still lets calls through.`);
-  }
-
-  private countRefusal(now: Micros): void {
-    const { refused } = this.state;
-    const second = Math.floor(now / SECOND);
-    const isSame = refused?.latest[0] === second;
-    this.update({
-      refused: isSame
-        ? { ...refused, latest: [second, refused.latest[1] + 1] }
-        : { latest: [second, 1], before: refused },
-    });
   }
 
   private violate({ id }: Property, message: string): void {

@@ -11,6 +11,7 @@ const Mark = v.picklist([
   'retry',
   'waiting',
   'success',
+  'degraded',
   'failure',
   'rejected',
   'taken',
@@ -99,6 +100,8 @@ const Station = v.object({
   node: v.exactOptional(v.number()),
   icon: NodeIcon,
   status: Status,
+  /** What its status means. A narrow picture has no room for it. */
+  note: v.exactOptional(v.string()),
   /** From the station before it. */
   wire: v.exactOptional(Wire),
   parts: v.array(Part),

@@ -4,6 +4,7 @@ import type { Second } from '../../../engine/models/calls-under-load/tally.ts';
 import type { TracedMoment } from '../kit/definition.ts';
 import { failedIn } from '../kit/tallies.ts';
 import { messagesOfSecond } from '../kit/views/traffic-messages.ts';
+import { fallbacksIn } from './outcomes.ts';
 
 export interface Rates extends Pick<Second, 'begun' | 'retries' | 'answered' | 'paid'> {
   /** Calls that failed for good. */
@@ -13,6 +14,7 @@ export interface Rates extends Pick<Second, 'begun' | 'retries' | 'answered' | '
   /** Answers that reached no waiting caller. */
   readonly late: number;
   readonly rejected: number;
+  readonly fallbacks: number;
   readonly lookups: number;
   readonly results: number;
 }
@@ -23,7 +25,8 @@ export const blockedIn = ({ begun, sent, retries }: Second): number => begun - (
 /** The rates of a completed second; all 0 before the first. The trace adds what the callers don't count. */
 export function ratesIn(moment: TracedMoment<CallsMessage>, second: Second | undefined): Rates {
   const sent = { answers: 0, rejected: 0, lookups: 0, results: 0 };
-  if (!second) return { ...sent, begun: 0, retries: 0, answered: 0, paid: 0, failed: 0, blocked: 0, late: 0 };
+  if (!second)
+    return { ...sent, begun: 0, retries: 0, answered: 0, paid: 0, failed: 0, blocked: 0, late: 0, fallbacks: 0 };
   for (const { message } of messagesOfSecond(moment, second.at)) {
     if (message.type === 'answers') {
       sent.answers += message.answered.length;
@@ -31,5 +34,12 @@ export function ratesIn(moment: TracedMoment<CallsMessage>, second: Second | und
     } else if (message.type !== 'calls') sent[message.type] += message.attempts.length;
   }
   const late = sent.answers - second.answered;
-  return { ...second, ...sent, late, failed: failedIn(second), blocked: blockedIn(second) };
+  return {
+    ...second,
+    ...sent,
+    late,
+    failed: failedIn(second),
+    blocked: blockedIn(second),
+    fallbacks: fallbacksIn(moment, second),
+  };
 }

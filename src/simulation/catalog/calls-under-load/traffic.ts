@@ -1,19 +1,14 @@
 /** The traffic view of calls under load: callers, the service's queue and workers, and its dependency. */
-import type { Chart, Station, Status, TrafficView, Wire } from '../../../shared/contract/views/traffic.ts';
+import type { Station, Status, TrafficView, Wire } from '../../../shared/contract/views/traffic.ts';
 import { CallingClients } from '../../../engine/models/calls-under-load/clients.ts';
 import { Dependency } from '../../../engine/models/calls-under-load/dependency.ts';
-import type { CallsMessage, CallsNote } from '../../../engine/models/calls-under-load/messages.ts';
+import type { CallsMessage } from '../../../engine/models/calls-under-load/messages.ts';
 import { QueueingService } from '../../../engine/models/calls-under-load/service.ts';
 import { CLIENTS, DEPENDENCY, SERVICE } from '../../../engine/models/calls-under-load/system.ts';
-import type { Second } from '../../../engine/models/calls-under-load/tally.ts';
-import { itemsOf } from '../../../engine/protocols/past.ts';
-import { BREAKER } from '../../../engine/queueing/breaker.ts';
 import { RETRY_BUDGET } from '../../../engine/queueing/retry-budget.ts';
-import { MILLISECOND, SECOND, type Micros } from '../../../engine/sim/time.ts';
+import { MILLISECOND, SECOND } from '../../../engine/sim/time.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
-import { counted, formatDuration } from '../kit/format.ts';
-import { failedIn, secondsShown } from '../kit/tallies.ts';
-import { chartOf, eventsOf, withTotal } from '../kit/views/traffic-chart.ts';
+import { formatDuration } from '../kit/format.ts';
 import {
   boundedQueue,
   meter,
@@ -26,35 +21,28 @@ import {
   type Counted,
 } from '../kit/views/traffic.ts';
 import { breakerAt } from './breaker.ts';
+import { chartOfCalls } from './chart.ts';
 import { WORKERS } from './parameters.ts';
-import { blockedIn, ratesIn, type Rates } from './rates.ts';
+import { ratesIn, type Rates } from './rates.ts';
 
 type Moment = PicturedMoment<CallsMessage>;
 
-/** How many pages were served without the dependency in the second that begins at a time. */
-type Degraded = (at: Micros) => number;
-
-export function trafficOfCalls(moment: Moment, degraded?: Degraded): TrafficView {
+export function trafficOfCalls(moment: Moment): TrafficView {
   const { nodes } = moment.simulator;
   const clients = nodes.map(({ life }) => life).find((life) => life instanceof CallingClients);
   const latest = clients?.tally.state.past?.latest;
   const rates = ratesIn(moment, latest);
-  const isDegraded = latest !== undefined && rates.failed === 0 && degradedIn(latest, degraded) > 0;
   return {
     kind: 'traffic',
     crossing: 3 * SECOND,
     fullRate: 160,
     stations: [
-      { ...callersOf(moment, clients, rates), ...(isDegraded && { status: status('warning', 'degraded pages') }) },
+      callersOf(moment, clients, rates),
       { ...serviceOf(moment, clients), wire: wireToService(moment, rates) },
       ...(nodes.length > DEPENDENCY ? [dependencyOf(moment, rates)] : []),
     ],
-    chart: chartOfCalls(moment, clients, degraded),
+    chart: chartOfCalls(moment, clients),
   };
-}
-
-function degradedIn({ at, answered, paid }: Second, degraded: Degraded | undefined): number {
-  return Math.min(answered - paid, degraded?.(at) ?? 0);
 }
 
 function callersOf(moment: Moment, clients: CallingClients | undefined, rates: Rates): Station {
@@ -62,6 +50,7 @@ function callersOf(moment: Moment, clients: CallingClients | undefined, rates: R
   return stationOf(moment, CLIENTS, {
     icon: 'client',
     status: experienceOf(rates),
+    ...(rates.fallbacks > 0 && { note: 'with fallback pages' }),
     parts: budget ? [meter('Retry budget', Math.floor(budget.saved), RETRY_BUDGET.most)] : [],
   });
 }
@@ -77,7 +66,7 @@ function wireToService(moment: Moment, rates: Rates): Wire {
   const { life } = moment.simulator.nodes[SERVICE]!;
   const queued = life instanceof QueueingService ? life.state.waiting.length : 0;
   const calls: Counted = ['active', rates.begun, 'new calls'];
-  const answers: Counted = ['success', rates.answered, 'answered'];
+  const answers: Counted = ['success', rates.answered - rates.fallbacks, rates.fallbacks > 0 ? 'as usual' : 'answered'];
   const trouble: Counted[] = [
     ['retry', rates.retries, 'retries'],
     ['failure', rates.late, 'too late'],
@@ -85,7 +74,10 @@ function wireToService(moment: Moment, rates: Rates): Wire {
     ['rejected', rates.rejected, 'rejected'],
   ];
   const hasTrouble = trouble.some(([, rate]) => rate > 0);
-  const traffic = hasTrouble ? wire(calls, answers, ...trouble) : requestWire(queued, calls, answers);
+  const fallbacks: Counted = ['degraded', rates.fallbacks, 'fallback'];
+  const traffic = hasTrouble
+    ? wire(calls, answers, fallbacks, ...trouble)
+    : requestWire(queued, calls, answers, fallbacks);
   return { ...traffic, ...(breaker && { breaker }) };
 }
 
@@ -133,8 +125,9 @@ function dependencyOf(moment: Moment, { lookups, results, answered, paid }: Rate
   const latency = life instanceof Dependency ? life.state.latency : undefined;
   const breaker = breakerAt(moment, SERVICE);
   const pages = answered - paid;
-  const isInTime = latency !== undefined && latency < moment.values['timeout']!;
-  const skipped = wire(['active', pages, 'calls'], ['rejected', pages, 'skipped']);
+  const timeout = moment.values['timeout']!;
+  const isInTime = latency !== undefined && latency < timeout;
+  const skipped = wire(['active', pages, 'calls'], ['rejected', pages, 'fail fast']);
   const calls: Counted = ['active', lookups, 'calls'];
   const attempted = isInTime
     ? requestWire(0, calls, ['success', results, 'answered'])
@@ -144,43 +137,8 @@ function dependencyOf(moment: Moment, { lookups, results, answered, paid }: Rate
     icon: 'service',
     ...(latency !== undefined && {
       status: status(latency < SLOW ? 'plain' : 'warning', `takes ${formatDuration(latency)}`),
+      ...(!isInTime && { note: `calls time out after ${formatDuration(timeout)}` }),
     }),
     wire: { ...traffic, ...(breaker && { breaker }) },
   });
-}
-
-function chartOfCalls(moment: Moment, clients: CallingClients | undefined, degraded?: Degraded): Chart {
-  // With a dependency, retries are a side effect, and would dwarf the results.
-  const showsRetries = moment.simulator.nodes.length <= DEPENDENCY;
-  const seconds = itemsOf(clients?.tally.state.past ?? null, secondsShown(moment));
-  return chartOf(seconds, {
-    since: moment.since,
-    title: showsRetries ? 'Calls per second' : 'Calls per second, by final result',
-    layers: [
-      ['success', 'answered', (second) => second.answered - degradedIn(second, degraded)],
-      withTotal(seconds, ['waiting', 'degraded', (second) => degradedIn(second, degraded)]),
-      withTotal(seconds, ['failure', 'failed', (second) => failedIn(second) - blockedIn(second)]),
-      withTotal(seconds, ['rejected', 'failed fast', blockedIn]),
-      ['retry', 'retries', ({ retries }) => (showsRetries ? retries : 0)],
-    ],
-    events: eventsOf(moment, {
-      commands: {
-        workers: (count) => counted(Number(count), 'worker'),
-        latency: (latency, name) => `${name} takes ${formatDuration(Number(latency) * MILLISECOND)}`,
-        'queue-limit': (limit) => (limit === '0' ? 'no queue limit' : `queue limit ${limit}`),
-        'retry-budget': (state) => `retry budget ${state}`,
-        breaker: (state) => (state === 'off' ? 'breaker removed' : 'breaker added'),
-        retries: (count) => counted(Number(count), 'retry', 'retries'),
-        backoff: (kind) => (kind === 'none' ? 'no backoff' : 'backoff'),
-        order: (order) => (order === 'newest-first' ? 'LIFO' : 'FIFO'),
-      },
-      note: labelOfNote,
-    }),
-  });
-}
-
-/** A breaker that reopens after each probe would fill the chart with labels. */
-function labelOfNote(note: CallsNote): string | undefined {
-  if (note.note === 'closed') return 'breaker closes';
-  return note.note === 'opened' && note.results === BREAKER.window ? 'breaker opens' : undefined;
 }

@@ -52,7 +52,7 @@ describe('a simulator with the code of an exercise', function () {
     assert.match(main.stations[0].status.text, /fail$/);
     assert.deepEqual(
       [main.chart.layers.map(({ mark }) => mark), violations[0].place.file],
-      [['success', 'failure'], 'index.ts'],
+      [['success', 'failure', 'idle'], 'index.ts'],
     );
   });
 
@@ -60,7 +60,8 @@ describe('a simulator with the code of an exercise', function () {
     const { tell, wait } = await lab.open('circuit-breaker');
     await tell('Recommender', 'latency 800');
     const { main, violations } = await wait(20_000);
-    assert.match(main.chart.layers.find(({ mark }) => mark === 'waiting').name, /^degraded \(\d+ total/);
+    const { name, values } = main.chart.layers.find(({ mark }) => mark === 'degraded');
+    assert.deepEqual([name, values[0], values.at(-1) > 0.5], ['fallback', 0, true]);
     assert.deepEqual(violations, []);
   });
 

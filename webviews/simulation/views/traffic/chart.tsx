@@ -1,17 +1,29 @@
 /** The chart of the traffic view: stacked results over time, with a flag at each event. */
 import type { Chart } from '../../../../src/shared/contract/views/traffic.ts';
+import { memo } from '../../../kit/memo.tsx';
 import { timeAxis, valueAxis } from '../../elements/axes.ts';
 import { placeFlags, reachOf, stack } from './plot.ts';
 
 /** The room beside the plot, for the labels of its axes. */
 const MARGIN = { left: 48, right: 18 };
 
-/** The time axis grows in steps of 5 s, so the first seconds don't fill it. */
-const TIME_STEP = 5_000_000;
+/** The time axis grows in steps, so that it holds still. In a short run they are small, or half of it would be empty. */
+function endOfAxis(latest: number): number {
+  const step = latest < 10_000_000 ? 2_000_000 : 5_000_000;
+  return Math.max(2, Math.ceil(latest / step)) * step;
+}
 
 const toPercent = (share: number): string => `${(100 * share).toFixed(2)}%`;
 
-export function TrafficChart({ chart, width }: { readonly chart: Chart; readonly width: number }) {
+/** A chart changes once a second, and the stations above it with every step. */
+export const TrafficChart = memo(DrawnChart, ({ chart, width }) => [
+  width,
+  chart.limit,
+  chart.since,
+  ...Object.values(chart),
+]);
+
+function DrawnChart({ chart, width }: { readonly chart: Chart; readonly width: number }) {
   const { title, unit, times, end, layers, events } = chart;
   const edges = stack(layers);
   const reach = reachOf(chart);
@@ -19,7 +31,7 @@ export function TrafficChart({ chart, width }: { readonly chart: Chart; readonly
   const top = 1.05 * reach || 1;
   const ticks = valueAxis(top, unit).ticks.filter(({ value }) => value < top);
   const latest = Math.max(1, end, events.at(-1)?.at ?? 0);
-  const time = timeAxis(chart.since ?? 0, Math.ceil(latest / TIME_STEP) * TIME_STEP);
+  const time = timeAxis(chart.since ?? 0, endOfAxis(latest));
   const plotWidth = width - MARGIN.left - MARGIN.right;
   const poles = events.map(({ at, label }) => ({ label, x: MARGIN.left + time.place(at) * plotWidth }));
   const flags = placeFlags(poles, width - MARGIN.right);

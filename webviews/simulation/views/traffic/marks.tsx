@@ -1,8 +1,10 @@
 /** The signs of the traffic view. They are drawn, because fonts differ too much at this size. */
 import type { Group, Mark, Status } from '../../../../src/shared/contract/views/traffic.ts';
+import { memo } from '../../../kit/memo.tsx';
 
 const SIGNS: Readonly<Partial<Record<Mark, string>>> = {
   success: 'M-2.6 0l1.9 2 3.3-4',
+  degraded: 'M-2.4 0h4.8',
   failure: 'M-2.2-2.2l4.4 4.4m0-4.4l-4.4 4.4',
   rejected: 'M-3.2 3.2l6.4-6.4',
   retry: 'M2.5 1A2.6 2.6 0 1 1 1.6-2M2.4-3v1.8h-1.8',
@@ -27,8 +29,10 @@ export function Shape({ mark, isSlot }: MarkProps) {
   );
 }
 
-/** A mark among text. */
-export function Cell(props: MarkProps) {
+/** A mark among text. A pool has dozens, of which a step changes few. */
+export const Cell = memo(DrawnCell, ({ mark, isSlot }) => [mark, isSlot]);
+
+function DrawnCell(props: MarkProps) {
   return (
     <svg class="traffic-cell" viewBox="-6 -6 12 12">
       <Shape {...props} />

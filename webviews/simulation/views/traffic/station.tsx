@@ -16,7 +16,7 @@ const TRACK_CELLS = 30;
 const widthOf = (share: number): { width: string } => ({ width: `${100 * share}%` });
 
 export function StationBox({
-  station: { name, node, icon, status, parts },
+  station: { name, node, icon, status, note, parts },
   ...clock
 }: { readonly station: Station } & Clock) {
   const Icon = ICONS[icon];
@@ -26,6 +26,7 @@ export function StationBox({
         <Icon size={16} strokeWidth={1.75} />
         <strong>{name}</strong>
         <StatusText status={status} />
+        {note && <span class="traffic-note muted">{note}</span>}
       </div>
       {parts.map((part, place) => (
         <StationPart key={place} part={part} {...clock} />
@@ -46,6 +47,7 @@ function PoolCells({ pool: { kind, title, cells, groups, scale, isShort } }: { r
       <div class="traffic-legend">
         <span class="muted">{title}</span>
         <Amounts groups={groups} isSlot={isSlot} />
+        {groups.length === 0 && <span>empty</span>}
       </div>
       <div class={`traffic-cells ${isShort ? 'traffic-short' : ''}`}>
         {cells.map((mark, place) => (

@@ -12,10 +12,10 @@ export function describeTraffic({ stations, chart }: TrafficView): readonly stri
 
 const listGroups = (groups: readonly Group[]): string => groups.map(({ label }) => label).join(', ');
 
-function describeStation({ name, status, wire, parts }: Station, before: Station | undefined): string[] {
+function describeStation({ name, status, note, wire, parts }: Station, before: Station | undefined): string[] {
   return [
     ...(wire ? describeWire(wire, wire.isReversed ? before!.name : name) : []),
-    ...(status.text ? [`${name}: ${status.text}`] : []),
+    ...(status.text ? [`${name}: ${status.text}${note ? `, ${note}` : ''}`] : []),
     ...parts.map(describePart),
   ];
 }

@@ -11,13 +11,20 @@ interface Sent<Message> {
 }
 
 /** The messages that were sent in the second from `start`, latest first. */
-export function messagesOfSecond<Message>({ trace, step }: TracedMoment<Message>, start: Micros): Sent<Message>[] {
+export const messagesOfSecond = <Message>(moment: TracedMoment<Message>, start: Micros): Sent<Message>[] =>
+  messagesBetween(moment, start, start + SECOND);
+
+export function messagesBetween<Message>(
+  { trace, step }: TracedMoment<Message>,
+  start: Micros,
+  end: Micros,
+): Sent<Message>[] {
   const messages: Sent<Message>[] = [];
   const row = emptyRow();
-  for (let event = trace.eventsUntil(step) - 1; event >= 0; event--) {
+  for (let event = trace.eventsUntil(Math.min(step, trace.stepAt(end))) - 1; event >= 0; event--) {
     trace.read(event, row);
     if (row.time < start) break;
-    if (row.code === EVENT_CODES.send && row.time < start + SECOND)
+    if (row.code === EVENT_CODES.send && row.time < end)
       messages.push({ at: row.time, from: row.node, message: row.detail as Message });
   }
   return messages;

@@ -86,7 +86,7 @@ export function requestWire(queued: number, requests: Counted, successes: Counte
   });
   if (!first || !second) return { ...rates, returned: rates.returned.map((group) => worded(group, 'all')) };
   // The rate that matters is the goodput in an outage, and otherwise that of the failures.
-  const [stated, rest] = failed >= OUTAGE * ended ? [first, second] : [second, first];
+  const [stated, rest] = failed >= OUTAGE * ended && second.mark !== 'degraded' ? [first, second] : [second, first];
   return stated.amount < sent ? { ...rates, returned: [stated, worded(rest, 'the rest')] } : rates;
 }
 
