@@ -2,6 +2,7 @@
 import { Crown, Database, User } from 'lucide-preact';
 import { useRef } from 'preact/hooks';
 import type { ClusterServer, ClusterView, Remark } from '../../../../src/shared/contract/views/cluster.ts';
+import { memo } from '../../../kit/memo.tsx';
 import { Gaps } from '../gaps.tsx';
 import type { ViewProps } from '../props.ts';
 import { useSize } from '../size.ts';
@@ -42,13 +43,7 @@ export function Cluster({ view, time }: ViewProps<ClusterView>) {
             <Server key={server.node} server={server} />
           ))}
           {servers.map(({ node, clients }) => (
-            <div key={`clients ${node}`} class="cluster-clients cluster-line">
-              {clients.map((client) => (
-                <span key={client.node} class="cluster-name cluster-client" data-node={client.node}>
-                  <User size={14} /> {client.name}
-                </span>
-              ))}
-            </div>
+            <Clients key={`clients ${node}`} clients={clients} />
           ))}
         </div>
         <Gaps columns={servers.map(({ node, clients }) => [node, ...clients.map((client) => client.node)])} />
@@ -64,7 +59,23 @@ function densityOf(columnWidth: number, height: number): 'narrow' | 'normal' | '
   return columnWidth >= 170 && height >= 460 ? 'roomy' : 'normal';
 }
 
-function Server({ server }: { readonly server: ClusterServer }) {
+// Most steps only move a message.
+const Clients = memo(DrawnClients, ({ clients }) => [clients]);
+const Server = memo(DrawnServer, ({ server }) => [server]);
+
+function DrawnClients({ clients }: Pick<ClusterServer, 'clients'>) {
+  return (
+    <div class="cluster-clients cluster-line">
+      {clients.map((client) => (
+        <span key={client.node} class="cluster-name cluster-client" data-node={client.node}>
+          <User size={14} /> {client.name}
+        </span>
+      ))}
+    </div>
+  );
+}
+
+function DrawnServer({ server }: { readonly server: ClusterServer }) {
   const { node, name, role, isLeader, holds, remarks } = server;
   const outage = OUTAGES[server.status];
   const Icon = isLeader ? Crown : Database;

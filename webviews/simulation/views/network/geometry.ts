@@ -45,3 +45,31 @@ export function roundedPath(corners: readonly Point[], radius: number): string {
   });
   return `M${curves.join('L')}z`;
 }
+
+const AXES = [
+  ['x', 'width'],
+  ['y', 'height'],
+] as const;
+
+/** The shares of the way from `start` to `end` at which it enters and leaves a box. Undefined if it misses the box. */
+export function stretchIn(box: Box, start: Point, end: Point, margin = 0): [first: number, last: number] | undefined {
+  let [first, last] = [0, 1];
+  for (const [axis, extent] of AXES) {
+    const length = end[axis] - start[axis] || Number.EPSILON;
+    const near = (box[axis] - margin - start[axis]) / length;
+    const far = (box[axis] + box[extent] + margin - start[axis]) / length;
+    first = Math.max(first, Math.min(near, far));
+    last = Math.min(last, Math.max(near, far));
+  }
+  return first <= last ? [first, last] : undefined;
+}
+
+/** The share of the way from `start`, which is in a box or its disc, at which it leaves that shape and its margin. */
+export function exitFrom(box: Box, isDisc: boolean, start: Point, end: Point, margin: number): number {
+  if (!isDisc) return stretchIn(box, start, end, margin)?.[1] ?? 0;
+  const center = centerOf(box);
+  const [dx, dy, x, y] = [end.x - start.x, end.y - start.y, center.x - start.x, center.y - start.y];
+  const length = Math.hypot(dx, dy) || 1;
+  const [ahead, aside] = [(x * dx + y * dy) / length, (x * dy - y * dx) / length];
+  return Math.min(1, (ahead + Math.sqrt(Math.max(0, (box.width / 2 + margin) ** 2 - aside ** 2))) / length);
+}

@@ -2,7 +2,17 @@
 import type { Flight } from '../../../../src/shared/contract/views/network.ts';
 import type { Measure } from '../measure.ts';
 import type { Figure } from './figures.ts';
-import { along, boxAround, centerOf, overlap, type Box, type Point, type Size } from './geometry.ts';
+import {
+  along,
+  boxAround,
+  centerOf,
+  exitFrom,
+  overlap,
+  stretchIn,
+  type Box,
+  type Point,
+  type Size,
+} from './geometry.ts';
 
 export interface Line {
   readonly start: Point;
@@ -36,11 +46,6 @@ const FAR_ASIDES = Array.from({ length: 45 }, (_, place) => Math.ceil(place / 2)
 
 /** With more messages than this, those of earlier steps recede further, and share a label if they say the same. */
 const MAX_LABELS = 5;
-
-const AXES = [
-  ['x', 'width'],
-  ['y', 'height'],
-] as const;
 
 const ORDER = { current: 0, normal: 1, routine: 2 };
 
@@ -89,16 +94,8 @@ function anchorOf({ body, isDisc }: Figure, other: Figure): Point {
 
 /** The point at which a line from a node's middle has passed its body and its label. */
 function leaving({ body, label, isDisc }: Figure, start: Point, end: Point): Point {
-  const length = Math.hypot(end.x - start.x, end.y - start.y);
-  const center = centerOf(body);
-  const covers = (point: Point): boolean =>
-    (isDisc
-      ? Math.hypot(point.x - center.x, point.y - center.y) < body.width / 2 + MARGIN
-      : overlap(boxAround(point, 0, 0), body, MARGIN)) ||
-    (label !== null && overlap(boxAround(point, 0, 0), label, 1));
-  let distance = Math.min(length / 2, Math.max(body.width, body.height) + (label?.height ?? 0));
-  while (distance > 0 && !covers(along(start, end, (distance - 2) / length))) distance -= 2;
-  return along(start, end, distance / length);
+  const pastLabel = label ? (stretchIn(label, start, end, 2)?.[1] ?? 0) : 0;
+  return along(start, end, Math.min(0.5, Math.max(exitFrom(body, isDisc, start, end, MARGIN), pastLabel)));
 }
 
 /**
@@ -154,6 +151,7 @@ export function routesAlong(
       const asides = { current: isLabeled ? FAR_ASIDES.slice(0, 9) : FAR_ASIDES, normal: ASIDES, routine: [] }[
         flight.fate === 'arrived' ? 'current' : flight.weight
       ];
+      if (asides.length === 0 && flight.shortLabel === undefined) return { ...line, flight, text, capsule: null };
       const width = measure(text) + CAPSULE_PADDING;
       const others = [...lines].flatMap(([each, way]) =>
         each.weight === 'routine' || isSameLink(each, flight) ? [] : way,
@@ -212,18 +210,6 @@ function isSameLink(one: Flight, other: Flight): boolean {
   return [one.from, one.to].every((node) => node === other.from || node === other.to);
 }
 
-/** Whether some stretch of a straight line lies within a box on both axes. */
-function crosses({ start, end }: Line, box: Box): boolean {
-  let [first, last] = [0, 1];
-  for (const [axis, extent] of AXES) {
-    const length = end[axis] - start[axis] || Number.EPSILON;
-    const [near, far] = [(box[axis] - start[axis]) / length, (box[axis] + box[extent] - start[axis]) / length];
-    first = Math.max(first, Math.min(near, far));
-    last = Math.min(last, Math.max(near, far));
-  }
-  return first <= last;
-}
-
 /** @param lines those that it should keep clear of, too */
 export function freePlace(
   own: Line,
@@ -241,7 +227,7 @@ export function freePlace(
         box.y >= 0 &&
         box.y + box.height <= room.height &&
         taken.every((other) => !overlap(box, other, 2)) &&
-        !lines.some((line) => !line.bend && crosses(line, box))
+        !lines.some((line) => !line.bend && stretchIn(box, line.start, line.end))
       )
         return box;
     }
