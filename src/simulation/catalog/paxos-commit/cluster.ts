@@ -121,7 +121,7 @@ function reasoningOf(
   const outcome =
     decision && (decision === 'commit' ? 'All voted yes, so it commits' : 'A yes is missing, so it aborts');
   const texts = [
-    'Votes go to every acceptor',
+    'Votes go to the acceptors',
     `${successor === undefined ? 'The leader hears' : 'The new leader reads'} them from a majority`,
     ...(outcome ? [outcome] : []),
   ];

@@ -60,11 +60,21 @@ export function raftCluster(moment: Moment): NetworkView {
     isMinor: (message) => message.type === 'AppendEntriesReply' && (message.success || message.index > 0),
     // During a change of membership, two majorities count.
     ...(!isJoint(configuration) && { voters: { nodes: voters, noun: 'servers' } }),
+    waits: moment.simulator.nodes.flatMap(({ id, life }) =>
+      life instanceof RaftClient && life.state.pending && isStaleLeader(life.state.server, moment)
+        ? { from: id, to: life.state.server }
+        : [],
+    ),
     recalled: winningVotes(moment),
     table,
     reasoning: raftReasoning(moment),
     legend: [...(table.rows.some(({ cells }) => cells.some(Boolean)) ? LOG_LEGEND : []), ...RING_LEGEND],
   });
+}
+
+function isStaleLeader(node: number, moment: Moment): boolean {
+  const { life, disk } = moment.simulator.nodes[node]!;
+  return life instanceof RaftServer && life.state.role === 'leader' && termOn(leaderOf(moment)!.disk) > termOn(disk);
 }
 
 /** The votes that make a candidate the leader in this step. */
@@ -95,7 +105,7 @@ function describeServer(node: Node<RaftMessage>, moment: Moment): NodeLook {
     const tally = tallyOfLeader(life, moment);
     return {
       ...look,
-      caption: remark(termOn(leaderOf(moment)!.disk) > term ? '★ stale leader' : '★ leader'),
+      caption: remark(isStaleLeader(node.id, moment) ? '★ stale leader' : '★ leader'),
       rank: 'leader',
       ...(tally && { tally }),
     };
@@ -225,7 +235,7 @@ export function labelOf(message: RaftMessage, nameOf: NameOf): string {
     }
     case 'AppendEntriesReply':
       if (message.success) return 'ack';
-      return message.index > 0 ? `no match, send from entry ${message.index}` : `no, it’s term ${message.term}`;
+      return message.index > 0 ? `no match, send from entry ${message.index}` : `rejected: term ${message.term}`;
     case 'InstallSnapshotReply':
       return 'ack';
     case 'ClientRequest':

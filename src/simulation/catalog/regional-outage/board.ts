@@ -105,7 +105,7 @@ export function boardOfRace(moment: Moment): BoardView {
         { id: `record${column}`, shape: 'cell', ...after },
       ]),
       ...(stall ? [stallCard(stall)] : []),
-      { id: 'served', shape: 'chip', title: '✓ find DynamoDB', tone: 'good', lines: [] },
+      { id: 'served', shape: 'chip', title: 'DNS has an address', tone: 'good', lines: [] },
       ...(isEmpty ? [{ id: 'outage', title: '✗ can’t find DynamoDB', tone: 'bad' as const, lines: [] }] : []),
     ],
     grid: filledGrid(
