@@ -4,7 +4,7 @@ import { BTreeEngine, MAX_PAGES } from '../../../engine/models/storage-engines/b
 import { sizeOf, type Run } from '../../../engine/models/storage-engines/lsm-tree.ts';
 import { BUFFER, LsmEngine, MAX_RUNS } from '../../../engine/models/storage-engines/lsm.ts';
 import type { StorageMessage } from '../../../engine/models/storage-engines/messages.ts';
-import { ROWS, ROWS_PER_PAGE } from '../../../engine/models/storage-engines/settings.ts';
+import { ROWS_PER_PAGE } from '../../../engine/models/storage-engines/settings.ts';
 import type { Node } from '../../../engine/sim/node.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { counted, percent, whole } from '../kit/format.ts';
@@ -21,8 +21,6 @@ interface Drawing {
   readonly arrows: readonly Arrow[];
 }
 
-/** The places of the B-tree's disk. */
-const PLACES = 24;
 const AVERAGED_SECONDS = 10;
 
 export function boardOfStorage(moment: Moment): BoardView {
@@ -62,19 +60,24 @@ function rowCard(
   return { id, title, shape: 'row', lines: [], shelves: [{ ...shelfOf(places, { records: [] }), records }], ...parts };
 }
 
-function headOf(
-  moment: Moment,
-  { id }: Node<StorageMessage>,
-  life: LsmEngine | BTreeEngine,
-): Pick<Card, 'value' | 'lines'> {
+function headOf({ state }: LsmEngine | BTreeEngine): Pick<Card, 'lines'> {
+  const amplification = writeAmplification(state.totals);
+  return { lines: amplification === undefined ? [] : [remark(`write amplification ${whole(amplification)}×`)] };
+}
+
+/** A bar that fills as far as an engine keeps up with the load. */
+function throughputCard(moment: Moment, { id }: Node<StorageMessage>): Card {
+  const average = averageOf(moment, id - FIRST_ENGINE);
   const { isBehind } = throughputAt(moment, id - FIRST_ENGINE);
-  const amplification = writeAmplification(life.state.totals);
+  const tone = isBehind ? 'bad' : 'good';
+  const fill = Math.min(1, average / Math.max(1, loadOf(moment)));
   return {
-    value: remark(`avg. ${whole(averageOf(moment, id - FIRST_ENGINE))} writes/s`, isBehind ? 'bad' : 'active'),
-    lines: [
-      ...(isBehind ? [remark('can’t keep up', 'bad')] : []),
-      ...(amplification === undefined ? [] : [remark(`write amplification ${whole(amplification)}×`)]),
-    ],
+    id: `throughput${id}`,
+    title: '',
+    shape: 'label',
+    value: remark(`avg. ${whole(average)} writes/s`, tone),
+    lines: isBehind ? [remark('can’t keep up', 'bad')] : [],
+    shelves: [shelfOf(1, { records: [{ column: 0, text: '', tone, fill }] })],
   };
 }
 
@@ -86,7 +89,9 @@ function drawLsm(moment: Moment, engine: Node<StorageMessage>, tree: LsmEngine):
   // Each level may hold several times as much as the one above, so they form a staircase, beside the compactor.
   const stairs = levels.length - 1;
   const columns = [4, ...Array.from({ length: stairs }, () => 4.2 / stairs), 0.8, 4.6];
+  const throughput = throughputCard(moment, engine);
   const grid = filledGrid(columns, [
+    [4, ...spanning(throughput.id, columns.length)],
     [0.5],
     [3.5, ...spanning('memtable', columns.length)],
     [4.5],
@@ -103,7 +108,7 @@ function drawLsm(moment: Moment, engine: Node<StorageMessage>, tree: LsmEngine):
         ] as const,
     ),
   ]);
-  const card = nodeCard(moment, engine.id, { ...headOf(moment, engine, tree), grid });
+  const card = nodeCard(moment, engine.id, { ...headOf(tree), grid });
   const rows = {
     column: 0,
     text: '',
@@ -114,6 +119,7 @@ function drawLsm(moment: Moment, engine: Node<StorageMessage>, tree: LsmEngine):
   return {
     cards: [
       card,
+      throughput,
       rowCard('memtable', 'Memtable', 1, [
         isStalled
           ? { column: 0, text: `✗ ${whole(waiting)} writes stalled`, tone: 'bad' }
@@ -124,9 +130,11 @@ function drawLsm(moment: Moment, engine: Node<StorageMessage>, tree: LsmEngine):
     ],
     arrows: [
       isStalled
-        ? boldArrow('memtable', 'level0', 'bad', '✗ can’t flush', true)
+        ? boldArrow('memtable', 'level0', 'warning', '✗ can’t flush', true)
         : boldArrow('memtable', 'level0', flush ? 'active' : 'plain', flush ? 'flush' : ''),
-      ...(isStalled && merge?.level !== 0 ? [boldArrow('level0', 'compactor', 'bad', 'waits its turn', true)] : []),
+      ...(isStalled && merge?.level !== 0
+        ? [boldArrow('level0', 'compactor', 'warning', 'waits for compaction', true)]
+        : []),
       ...(merge
         ? [
             boldArrow(`level${merge.level}`, 'compactor', 'warning'),
@@ -142,7 +150,7 @@ const pagesIn = (runs: readonly Run[]): number => Math.ceil(sizeOf(runs) / ROWS_
 function levelCard(tree: LsmEngine, runs: readonly Run[], level: number): Card {
   const isFull = level === 0 && tree.isStalled;
   const merge = tree.state.compacting?.merge;
-  const tone = isFull ? 'bad' : merge?.level === level || merge?.into === level ? 'warning' : 'plain';
+  const tone = isFull || merge?.level === level || merge?.into === level ? 'warning' : 'plain';
   const [id, title] = [`level${level}`, `Level ${level}`];
   if (level === 0) {
     const files = runs.map((_, column): Shelf['records'][number] => ({
@@ -151,7 +159,7 @@ function levelCard(tree: LsmEngine, runs: readonly Run[], level: number): Card {
       tone,
     }));
     return rowCard(id, isFull ? `${title} full` : title, Math.max(runs.length, MAX_RUNS), files, {
-      tone: isFull ? 'bad' : 'plain',
+      tone: isFull ? 'warning' : 'plain',
     });
   }
   const files = runs.toReversed().map((run, column): Shelf['records'][number] => ({
@@ -193,38 +201,31 @@ function drawBTree(moment: Moment, engine: Node<StorageMessage>, tree: BTreeEngi
     return { id, title: '', shape: 'chip', tone: state.tone, lines: [state] };
   });
   const root: Card = { id: 'root', title: 'Root page', lines: [] };
-  const pages = ROWS / ROWS_PER_PAGE;
+  const throughput = throughputCard(moment, engine);
+  const isSaturated = tree.state.jobs.length > 0 && throughputAt(moment, engine.id - FIRST_ENGINE).isBehind;
   const disk: Card = {
     id: 'disk',
     title: 'Disk',
-    lines: [remark('whole pages, rewritten in place')],
-    shelves: [
-      {
-        ...shelfOf(PLACES, { records: [] }),
-        records: [
-          ...new Set(
-            cached.flatMap(([number, { isDirty }]) => (isDirty ? Math.floor(((number - 1) * PLACES) / pages) : [])),
-          ),
-        ].map((column) => ({ column, text: '', tone: 'warning' })),
-      },
-    ],
+    ...(isSaturated && { tone: 'bad', value: remark('✗ saturated', 'bad') }),
+    lines: [remark(`rewrites a page of ${ROWS_PER_PAGE} rows to change one`)],
   };
   const card = nodeCard(moment, engine.id, {
-    ...headOf(moment, engine, tree),
+    ...headOf(tree),
     grid: filledGrid(
       leaves.map(() => 1),
       [
+        [3, ...spanning(throughput.id, MAX_PAGES)],
         [0.6],
         [3, '.', ...spanning(root.id, MAX_PAGES - 2)],
         [3.5],
         [3.6, ...leaves.map(({ id }) => id)],
         [3.5],
-        [7, ...spanning(disk.id, MAX_PAGES)],
+        [5, ...spanning(disk.id, MAX_PAGES)],
       ],
     ),
   });
   return {
-    cards: [card, root, ...leaves, disk],
+    cards: [card, throughput, root, ...leaves, disk],
     arrows: leaves.flatMap(({ id, tone, isIdle }) => [
       ...(isIdle ? [] : [arrow(root.id, id)]),
       ...(tone === 'warning' ? [arrow(id, disk.id, tone)] : []),

@@ -15,7 +15,7 @@ export function situationOfStorage({ simulator: { nodes }, nameOf }: RunMoment<S
   if (stalled)
     return told(
       `${nameOf(stalled.id)} is in a write stall`,
-      `Level 0 is at its limit of ${MAX_RUNS} files, so writes wait until compaction has merged them into level 1.`,
+      `Level 0 is at its limit of ${MAX_RUNS} files. Writes wait until compaction gets to those files, and then resume.`,
     );
   return told(
     'Writes go to the write-ahead log first',
