@@ -8,6 +8,8 @@ export const ExperimentView = v.object({
   title: v.string(),
   hint: v.string(),
   explanation: v.string(),
+  /** The nodes that it is about, if its author has named any. */
+  nodes: v.array(v.number()),
   /** What its solution uses: the positions of controls, its commands, and the one that it begins with. Null if it has none. */
   solution: v.nullable(
     v.object({

@@ -22,7 +22,7 @@ import type {
 import type { SpaceTimePage, SpaceTimeRequest } from '../../shared/contract/space-time.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import type { Monitor } from '../../engine/sim/monitor.ts';
-import { commandWithIds, namesOf } from '../../engine/sim/names.ts';
+import { commandWithIds, type Labels, namesOf } from '../../engine/sim/names.ts';
 import { objectionToNew } from '../../engine/sim/objections.ts';
 import { validateAction } from '../../engine/sim/schedule.ts';
 import type { Micros } from '../../engine/sim/time.ts';
@@ -366,6 +366,11 @@ export class Session {
   /** The monitor of the current run, which may have seen further than the cursor's step. */
   get monitored(): { readonly monitor: Monitor<unknown> | undefined; readonly step: number } {
     return { monitor: this.branches.current.run.monitor, step: this.cursor.position.step };
+  }
+
+  /** Those of the system, and of its scene. */
+  get labels(): Labels | undefined {
+    return this.branches.current.system.labels;
   }
 
   /** The starting point for a search of this simulation. */

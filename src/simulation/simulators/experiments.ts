@@ -56,7 +56,8 @@ export function describeSimulator(
         title,
         hint,
         explanation,
-        solution: describeSolution(experiment, presets[preset]!),
+        nodes: [...experiment.nodes],
+        solution: describeSolution(experiment, presets[preset]!, own.session.labels),
         continues: beginsWith(solution?.body, all[position - 1]?.solution?.body),
         breakpoint: breakpointIn(own.session, id),
         isDone: finding !== null && finding.time > shownUntil,
@@ -70,7 +71,8 @@ export function describeSimulator(
 
 function describeSolution(
   { solution, parameters }: Experiment,
-  { controls = [], comparison, presentation }: Scene,
+  { controls = [], comparison }: Scene,
+  labels: Labels | undefined,
 ): Solution | null {
   if (!solution) return null;
   const changed = Object.keys({ ...parameters, ...solution.parameters });
@@ -82,7 +84,7 @@ function describeSolution(
     changesSide: comparison !== undefined && changed.includes(comparison.parameter),
     commands: commands.filter((command) => command !== null),
     firstCommand: commands[0] ?? null,
-    ...faultOf(solution.body, presentation?.labels),
+    ...faultOf(solution.body, labels),
   };
 }
 

@@ -55,6 +55,17 @@ async function click(page, action, view) {
 describe('a simulator’s opening view', () => {
   const { showModel } = simulationPanels();
 
+  it('draws only the parts of a service that its experiment is about, and rings the one to crash', async () => {
+    const script = liveScriptOf('dynamodb');
+    const session = createSession(script.presets[0].system.type);
+    const model = modelOf(session, { playground: await Playground.open(session, script, async () => {}) });
+    const { page } = await showModel(model, { ...WIDE, kept: { look: { tools: false, isPaused: true } } });
+    assert.match(await page.locator('[data-awaited]').innerText(), /^Storage A1/);
+    assert.doesNotMatch(await page.locator('.board').innerText(), /Autoadmin/);
+    await page.getByRole('button', { name: 'Show steps' }).click();
+    await page.locator('.board').getByText('Autoadmin').waitFor();
+  });
+
   for (const { id: simulator, title } of SIMULATORS)
     it(`${title}: takes the clicks of each experiment, and shows its result without overlaps`, async () => {
       const script = liveScriptOf(simulator);
@@ -62,8 +73,12 @@ describe('a simulator’s opening view', () => {
       const playground = await Playground.open(session, script, async () => {});
       const model = modelOf(session, { playground });
       const look = { tools: false, settings: true, isPaused: true, speed: 0, hasPaired: true };
-      const { page, opened } = await showModel(model, { ...WIDE, kept: { look } });
-      page.setDefaultTimeout(20_000);
+      let page, opened;
+      const open = async (chosen = {}) => {
+        await opened?.close();
+        ({ page, opened } = await showModel(model, { ...WIDE, kept: { look: { ...look, ...chosen } } }));
+        page.setDefaultTimeout(20_000);
+      };
       const show = async (time) => {
         // A request has started the playback, which would go back to a breakpoint.
         await page.getByRole('button', { name: 'Pause', exact: true }).evaluateAll(([button]) => button?.click());
@@ -80,11 +95,14 @@ describe('a simulator’s opening view', () => {
           await expectNothingOverlaps(page, `${when}, at ${size.width} pixels`);
         }
       };
+      await open();
       await expectReadable('The opening');
       for (const { id } of script.presets.flatMap(({ experiments = [] }) =>
         experiments.filter((each) => each.solution),
       )) {
         const { clicks, to } = await model.methods.demonstrate({ id });
+        // A service's sketch draws only the parts that the chosen experiment is about.
+        if ((await model.state()).main?.sketch) await open({ experiment: id });
         for (const { at, action } of clicks) {
           const view = await show(at);
           // One click cuts both directions.
@@ -99,6 +117,13 @@ describe('a simulator’s opening view', () => {
           `The clicks don’t lead to the result of "${id}".`,
         );
         await expectReadable(`The result of "${id}"`);
+        const more = page.getByRole('button', { name: 'Show all parts' });
+        if ((await more.count()) === 0) continue;
+        const nodes = page.locator('[role=img] [data-node]');
+        const before = await nodes.count();
+        await more.press('Enter');
+        await expectReadable(`All parts in "${id}"`);
+        assert.ok((await nodes.count()) > before, `“Show all parts” adds nothing in "${id}".`);
       }
     });
 });

@@ -50,6 +50,20 @@ export function awaitedTarget(model: SimulationModel): AwaitedTarget | undefined
   const fault = experiment?.solution?.fault;
   if (!fault || experiment.finding || !(fault.isFirst || experiment.breakpoint === cursor.time)) return undefined;
   if (cuts.length > 0 || nodes.some(({ status }) => status === 'crashed')) return undefined;
-  const meant = nodes.filter(({ name, role }) => fault.nodes.includes(name) || fault.nodes.includes(role));
-  return meant.length > 0 ? { kind: fault.isPartition ? 'gap' : 'node', nodes: meant.map(({ id }) => id) } : undefined;
+  const meant = nodesNamed(model, fault.nodes);
+  return meant.length > 0 ? { kind: fault.isPartition ? 'gap' : 'node', nodes: meant } : undefined;
+}
+
+/** The nodes that the current experiment is about, with those that its solution fails first. None if it names none. */
+export function subjectOf(model: SimulationModel): readonly number[] {
+  const { nodes = [], solution } = currentExperiment(model) ?? {};
+  const failed = (solution?.fault?.nodes ?? []).map((name) => nodesNamed(model, [name]));
+  // A name that isn't a node's is a group's, such as a zone, whose failure concerns every part.
+  return [nodes, ...failed].some(({ length }) => length === 0) ? [] : [...nodes, ...failed.flat()];
+}
+
+function nodesNamed({ view }: SimulationModel, namesOrRoles: readonly string[]): number[] {
+  return view.value.nodes.flatMap(({ id, name, role }) =>
+    namesOrRoles.includes(name) || namesOrRoles.includes(role) ? id : [],
+  );
 }

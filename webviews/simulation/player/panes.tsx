@@ -12,7 +12,7 @@ import { shareScale } from '../views/traffic/plot.ts';
 import { Guarantees } from './guarantees.tsx';
 import { replayIn } from './replay.ts';
 import { Turn } from './turn.tsx';
-import { awaitedTarget } from '../experiments/selection.ts';
+import { awaitedTarget, subjectOf } from '../experiments/selection.ts';
 
 export function Panes({ model }: { readonly model: SimulationModel }) {
   const view = model.view.value;
@@ -28,6 +28,7 @@ export function Panes({ model }: { readonly model: SimulationModel }) {
   const replay = replayIn(model, main);
   const scaled = shareScale([...runs.map((run) => run.main), ...(replay?.earlier ? [replay.earlier.main] : [])]);
   const finding = play?.simulator?.experiments.find(({ id }) => id === model.look.experiment.value)?.finding;
+  const subject = subjectOf(model);
   const { playback } = model;
   const isLive = model.isLive.value;
   const isTold = view.scene !== null && !play?.puzzle && !model.narrator.place.value.hasLeft;
@@ -38,7 +39,7 @@ export function Panes({ model }: { readonly model: SimulationModel }) {
           <p class="pane-label">
             {replay.earlier.label} <Turn label="Close" onClick={() => (model.choices.earlier.value = null)} />
           </p>
-          <MainPicture view={scaled.at(-1)!} time={signal(replay.earlier.view.cursor.time)} />
+          <MainPicture view={scaled.at(-1)!} subject={subject} time={signal(replay.earlier.view.cursor.time)} />
           <Foot
             run={{ ...replay.earlier.view, main: replay.earlier.main, broken: violatedIn(replay.earlier.view) }}
             isLive
@@ -58,6 +59,7 @@ export function Panes({ model }: { readonly model: SimulationModel }) {
             )}
             <MainPicture
               view={scaled[position]!}
+              subject={subject}
               time={model.clock}
               touch={{
                 menuOf: (target) => menuOf(model, target, scope),

@@ -14,9 +14,16 @@ import { describeView } from './text.ts';
 import type { Touch } from './targets.ts';
 import { Touchable } from './touch.tsx';
 
-export function MainPicture({ view, time, touch }: ViewProps<MainView> & { readonly touch?: Touch }) {
+interface MainPictureProps extends ViewProps<MainView> {
+  /** The nodes that the current experiment is about. */
+  readonly subject?: readonly number[];
+  readonly touch?: Touch;
+}
+
+export function MainPicture({ view, time, subject = [], touch }: MainPictureProps) {
   const label = `The ${view.kind} view of the run. “As text” describes it.`;
-  if (view.kind === 'architecture') return <LazyArchitecture view={view} time={time} label={label} touch={touch} />;
+  if (view.kind === 'architecture')
+    return <LazyArchitecture view={view} subject={subject} time={time} label={label} touch={touch} />;
   if (view.kind === 'board') return <LazyBoard view={view} time={time} label={label} touch={touch} />;
   if (view.kind === 'log') return <LazyLog view={view} time={time} label={label} touch={touch} />;
   if (view.kind === 'ring') return <LazyRing view={view} label={label} touch={touch} />;

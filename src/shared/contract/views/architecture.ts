@@ -4,7 +4,7 @@
  */
 import * as v from 'valibot';
 import { NodeIcon } from '../node-icon.ts';
-import { Arrow as BoardArrow, BoardView } from './board.ts';
+import { Arrow as BoardArrow, BoardView, Card, Grid } from './board.ts';
 import { Remark } from './cluster.ts';
 
 const position = v.pipe(v.number(), v.integer(), v.minValue(0));
@@ -91,6 +91,26 @@ export type Cut = v.InferOutput<typeof Cut>;
 const ServiceEvent = v.object({ ...Remark.entries, time: v.string() });
 export type ServiceEvent = v.InferOutput<typeof ServiceEvent>;
 
+/** A part of a service that a teacher would only draw once it matters. */
+const SupportingPart = v.object({
+  /** An experiment about one of these needs it. */
+  nodes: v.array(v.number()),
+  /** The IDs of its cards. */
+  cards: v.array(v.string()),
+  /** What else differs while it is left out. A card replaces the one with its ID. */
+  without: v.exactOptional(
+    v.object({
+      cards: v.exactOptional(v.array(Card)),
+      /** For every width. */
+      grid: v.exactOptional(Grid),
+      /** Cards that go, each with the ID of the card that takes its arrows. */
+      merged: v.exactOptional(v.record(v.string(), v.string())),
+      gauges: v.exactOptional(v.array(Remark)),
+    }),
+  ),
+});
+export type SupportingPart = v.InferOutput<typeof SupportingPart>;
+
 /** A drawing made for one service, which takes the place of the rows of tiers. */
 const Sketch = v.object({
   board: BoardView,
@@ -98,6 +118,8 @@ const Sketch = v.object({
   leastHeight: v.exactOptional(v.number()),
   /** Set if each path is in the order of its steps, and its arrows should say so. */
   isNumbered: v.exactOptional(v.boolean()),
+  /** Those that have had no fault, and that no arrow reaches. */
+  supporting: v.array(SupportingPart),
   /** The arrows of each of the view's requests. */
   paths: v.array(v.array(BoardArrow)),
 });

@@ -13,7 +13,7 @@ const { tone } = Remark.entries;
 const span = { from: v.number(), until: v.number() };
 const timer = v.exactOptional(v.object(span));
 
-const Grid = v.object({
+export const Grid = v.object({
   /** Card IDs, like CSS grid areas: a repeated ID spans, and `.` is empty. */
   rows: v.array(v.array(v.string())),
   /** Relative widths. */
@@ -86,13 +86,17 @@ const Tree = v.object({
 });
 export type Tree = v.InferOutput<typeof Tree>;
 
-const Card = v.object({
+export const Card = v.object({
   id: v.string(),
   title: v.string(),
+  /** What it is for, if its title doesn't say. Only a sideways grid has room for it. */
+  purpose: v.exactOptional(v.string()),
   icon: v.exactOptional(NodeIcon),
   node: v.exactOptional(v.number()),
   /** The node that it is a part of. Messages that name this card begin or end here, and not at the node's own. */
   partOf: v.exactOptional(v.number()),
+  /** Nodes without a card of their own. Their messages begin and end here. */
+  standsFor: v.exactOptional(v.array(v.number())),
   zone: v.exactOptional(v.number()),
   /**
    * A box by default. A label has no outline, and neither has a row, whose title stands before its shelf. A chip is a
@@ -117,8 +121,6 @@ const Card = v.object({
   graph: v.exactOptional(Graph),
   tree: v.exactOptional(Tree),
   grid: v.exactOptional(Grid),
-  /** While arrows tell of trouble, it stands for the replicas in its grid, until one of them lights up, has a fault or is pointed at. */
-  summary: v.exactOptional(v.string()),
   /** The IDs of small cards that it holds, in as many lines as they need. */
   members: v.exactOptional(v.array(v.string())),
 });

@@ -1,5 +1,11 @@
 /** DynamoDB as a teacher would draw it: a lane for each zone down to its replica, and a timeline of who leads. */
-import type { ArchitectureView, Box, Phase, Sketch } from '../../../shared/contract/views/architecture.ts';
+import type {
+  ArchitectureView,
+  Box,
+  Phase,
+  Sketch,
+  SupportingPart,
+} from '../../../shared/contract/views/architecture.ts';
 import type { Card, Grid } from '../../../shared/contract/views/board.ts';
 import {
   APPLICATIONS,
@@ -19,7 +25,7 @@ import type { PicturedMoment } from '../kit/definition.ts';
 import { notesUntil } from '../kit/notes.ts';
 import { boldArrow, filledGrid, idOf, nodeCard, shelfOf, spanning } from '../kit/views/board.ts';
 import { remark } from '../kit/views/network.ts';
-import { boxOf, chipOf, rowCard, sketchOf, ZONE_IDS, zoneCards } from '../kit/views/sketch.ts';
+import { boxOf, chipOf, rowCard, sketchOf, supportingPart, ZONE_IDS, zoneCards } from '../kit/views/sketch.ts';
 import { insideParameters } from './parameters.ts';
 import { pathOfAttempt } from './paths.ts';
 import { INSIDE_WORDS } from './words.ts';
@@ -50,17 +56,17 @@ const [ROUTER_ROW, REPLICA_ROW, SPARE_ROW] = [ROUTERS, FIRST_ROUTE.members, SPAR
 
 /** The parts outside the lanes stand beside the applications. */
 const WIDE_GRID = filledGrid(
-  [1.6, 0.6, 0.85, 1.6, 0.6, 0.85, 1.6, 0.6],
+  [1.6, 0.6, 0.9, 1.6, 0.6, 0.9, 1.6, 0.6],
   [
     [3, ...spanning(ANA, 5), ...spanning('others', 3)],
     [4.2],
     [2.6, ...wideLanes(ROUTERS)],
     [4.2],
-    [6.2, ...wideLanes(FIRST_ROUTE.members)],
-    [1.6],
+    [7, ...wideLanes(FIRST_ROUTE.members)],
+    [1.4],
     [1.6, ...SPARES.flatMap((node, zone) => [idOf(node), ZONE_IDS[zone]!, '.'])],
     [1],
-    [9.4, ...spanning('phases', 8)],
+    [8.6, ...spanning('phases', 8)],
   ],
 );
 
@@ -127,6 +133,7 @@ export function sketchOfDynamo(moment: Moment, view: ArchitectureView): Sketch {
         rowCard('top', [...APPLICATIONS, ...aside, AUTOADMIN].map(idOf), [1.1, 1, ...aside.map(() => 1.35), 0.85]),
         ...phaseCards(view.phases!),
       ],
+      supporting: isAboutMetadata ? [] : [supportingPart([METADATA]), ...repairParts(view)],
       leastHeight: 400,
       grid: isAboutMetadata ? METADATA_GRID : WIDE_GRID,
       narrowGrid: narrowGrid(isAboutMetadata),
@@ -137,9 +144,16 @@ export function sketchOfDynamo(moment: Moment, view: ArchitectureView): Sketch {
   );
 }
 
+/** The spares matter once one of them has a log, and so does the count of the group's logs. */
+function repairParts(view: ArchitectureView): SupportingPart[] {
+  if (SPARES.some((node) => boxOf(view, node)!.items)) return [];
+  const gauges = view.gauges.filter(({ tone }) => tone === 'bad');
+  return [{ ...supportingPart([...SPARES, AUTOADMIN]), without: { gauges } }];
+}
+
 function replicaCard(moment: Moment, { node, status, isLeader, wasLeader, remark: role, items = [] }: Box): Card {
   const records = items.map(({ text, tone }, column) => ({ text, tone, column }));
-  const shelves = [shelfOf(SHOWN_RECORDS, { records })];
+  const shelves = [shelfOf(SHOWN_RECORDS, { name: 'Log', records })];
   if (status !== 'up') return nodeCard(moment, node, { lines: wasLeader ? [remark('was leader')] : [], shelves });
   return nodeCard(moment, node, {
     ...(isLeader ? { value: { ...role!, text: `★ ${role!.text}` } } : { lines: [role!] }),

@@ -122,7 +122,7 @@ function gridsOf(
     ],
   );
   const narrowGrid = filledGrid(
-    [14, 9, 1, 9, 14],
+    [16, 9, 1, 9, 16],
     [
       [24, first, ...spanning(top, 3), second],
       [12],

@@ -77,7 +77,7 @@ export function shardCards(moment: Moment, { records, shards }: Stream): Card[] 
         tone: isDuplicate ? 'bad' : 'good',
         lines: [
           remark(
-            `${each.sequence === checkpoint ? '⚑ ' : ''}#${each.sequence} ${isDuplicate ? 'duplicate' : `key ${each.key}`}`,
+            `${each.sequence === checkpoint ? '⚑ ' : ''}#${each.sequence}, ${isDuplicate ? 'duplicate' : `key ${each.key}`}`,
           ),
         ],
       };

@@ -1,6 +1,6 @@
 /** Kinesis as a teacher would draw it: puts come down through the zones into a shard's log, and its readers stand below. */
-import type { ArchitectureView, Sketch } from '../../../shared/contract/views/architecture.ts';
-import type { Arrow, Card, Grid } from '../../../shared/contract/views/board.ts';
+import type { ArchitectureView, Sketch, SupportingPart } from '../../../shared/contract/views/architecture.ts';
+import type { Arrow, Card, Grid, Shelf } from '../../../shared/contract/views/board.ts';
 import { Consumer } from '../../../engine/protocols/kinesis-inside/consumer.ts';
 import {
   CONSUMERS,
@@ -23,7 +23,7 @@ import { notesUntil, type Noted } from '../kit/notes.ts';
 import { boldArrow, filledGrid, idOf, nodeCard, shelfOf, spanning } from '../kit/views/board.ts';
 import { inOrder, logLabel } from '../kit/views/log.ts';
 import { remark } from '../kit/views/network.ts';
-import { chipOf, sketchOf, ZONE_IDS, zoneCards } from '../kit/views/sketch.ts';
+import { chipOf, rowCard, sketchOf, supportingPart, ZONE_IDS, zoneCards } from '../kit/views/sketch.ts';
 import { pathOfPut } from './paths.ts';
 import { cardOfRecord, leasesAt, rowOf, shardCards, STREAM, streamAt, type Stream } from './shards.ts';
 import { stateOf } from './view.ts';
@@ -43,7 +43,6 @@ const LABELS: Partial<Record<StreamMessage['type'], string>> = {
 const COPIES: Card = {
   id: 'copies',
   title: 'Storage',
-  summary: 'one copy in each zone',
   shape: 'chip',
   lines: [],
   grid: filledGrid(
@@ -52,22 +51,22 @@ const COPIES: Card = {
   ),
 };
 
-function gridOf({ shards }: Stream, aside: number): Grid {
+function gridOf({ shards }: Stream, isNarrow: boolean): Grid {
   const [one, other] = CONSUMERS.map(idOf) as [string, string];
+  const aside = isNarrow ? 0.78 : 0.6;
   return filledGrid(
     [aside, 1, 1, 1, aside],
     [
       [3, '.', ...spanning(idOf(PRODUCER), 3)],
-      [4.5],
+      [5],
       [1, '.', ...ZONE_IDS],
-      [3, idOf(SHARD_MAP), ...FRONT_ENDS.map(idOf)],
-      [4],
-      [1.5, 'title'],
+      [3.4, '.', ...FRONT_ENDS.map(idOf), idOf(SHARD_MAP)],
+      [5.5],
       ...shards
         .map(rowOf)
-        .map(([name, log]) => [shards.length > 1 ? 3.5 : 8, name, ...spanning(log, 3), COPIES.id] as const),
+        .map(([name, log]) => [shards.length > 1 ? 3.5 : 7, name, ...spanning(log, 3), COPIES.id] as const),
       [5],
-      [5.5, idOf(LEASES), one, one, other, other],
+      isNarrow ? [5.5, idOf(LEASES), one, one, other, other] : [5.5, idOf(LEASES), ...spanning('consumers', 3)],
     ],
   );
 }
@@ -84,8 +83,7 @@ export function sketchOfKinesis(moment: Moment, view: ArchitectureView): Sketch 
     {
       cards: [
         ...zoneCards(view, (zone) => [ZONE_IDS[zone]!, idOf(FRONT_ENDS[zone]!)]),
-        { id: 'title', title: 'Stream', shape: 'label', lines: [] },
-        { id: STREAM, title: '', covers: [rowOf(PARENT)[0], COPIES.id], lines: [] },
+        { id: STREAM, title: '', covers: [rowOf(PARENT)[0], rowOf(stream.shards.at(-1)!)[1]], lines: [] },
         ...shardCards(moment, stream),
         nodeCard(
           moment,
@@ -95,6 +93,7 @@ export function sketchOfKinesis(moment: Moment, view: ArchitectureView): Sketch 
             : {},
         ),
         ...FRONT_ENDS.map((node) => nodeCard(moment, node)),
+        rowCard('consumers', CONSUMERS.map(idOf)),
         COPIES,
         ...STORAGE_NODES.map((node, zone) => storageCard(moment, node, ZONE_LETTERS[zone]!)),
         ...CONSUMERS.map((node) => consumerCard(moment, node, reads)),
@@ -103,14 +102,33 @@ export function sketchOfKinesis(moment: Moment, view: ArchitectureView): Sketch 
           lines: checkpoints.length > 0 ? [remark(`⚑ checkpoint ${checkpoints.join(', ')}`)] : [],
         }),
       ],
+      supporting: supportingParts(moment, view, stream, reads),
       isNumbered: true,
-      grid: gridOf(stream, 0.7),
-      narrowGrid: gridOf(stream, 0.78),
+      grid: gridOf(stream, false),
+      narrowGrid: gridOf(stream, true),
       arrows: CONSUMERS.flatMap((node) => readingOf(moment, node, stream, reads)),
       messages: { words: STREAM_WORDS, labelOf: ({ type }) => LABELS[type] },
     },
     (request) => pathOfPut(request, notes, stream),
   );
+}
+
+/** With one shard and one reader, key ranges, leases and checkpoints are beside the point. */
+function supportingParts(
+  moment: Moment,
+  { gauges }: ArchitectureView,
+  { shards }: Stream,
+  reads: readonly Read[],
+): SupportingPart[] {
+  const storage = supportingPart([...STORAGE_NODES, SHARD_MAP], COPIES.id, ...ZONE_IDS);
+  if (shards.length > 1) return [storage];
+  const [reader, standby] = CONSUMERS as readonly [NodeId, NodeId];
+  const cards: Card[] = [
+    { id: rowOf(PARENT)[0], title: '', shape: 'label', value: remark('Stream'), lines: [remark('one shard’s log')] },
+    nodeCard(moment, reader, { icon: 'worker', shelves: [readShelf(reader, reads, 2 * SHOWN_RECORDS)] }),
+  ];
+  const without = { cards, gauges: gauges.filter(({ tone }) => tone === 'bad') };
+  return [storage, { nodes: [LEASES, ...CONSUMERS], cards: [LEASES, standby].map(idOf), without }];
 }
 
 function storageCard(moment: Moment, node: NodeId, title: string): Card {
@@ -150,12 +168,16 @@ function readingOf({ simulator }: Moment, node: NodeId, stream: Stream, reads: r
 }
 
 function consumerCard(moment: Moment, node: NodeId, reads: readonly Read[]): Card {
-  const boxes = reads
-    .filter(({ consumer }) => consumer === node)
-    .map(({ record, flaw }) => logLabel(`r${record} ${flaw ?? ''}`.trim(), flaw ? 'bad' : 'good'));
   const { remark: standing } = stateOf(moment.simulator.nodes[node]!, moment.nameOf);
   return nodeCard(moment, node, {
     lines: standing ? [standing] : [],
-    shelves: [shelfOf(SHOWN_RECORDS, { records: inOrder(boxes) })],
+    shelves: [readShelf(node, reads, SHOWN_RECORDS)],
   });
+}
+
+function readShelf(node: NodeId, reads: readonly Read[], places: number): Shelf {
+  const boxes = reads
+    .filter(({ consumer }) => consumer === node)
+    .map(({ record, flaw }) => logLabel(`r${record} ${flaw ?? ''}`.trim(), flaw ? 'bad' : 'good'));
+  return shelfOf(places, { records: inOrder(boxes) });
 }

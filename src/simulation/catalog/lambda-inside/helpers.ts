@@ -15,30 +15,35 @@ import { ZONE_LETTERS } from '../../../engine/protocols/zones.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { filledGrid, idOf, shelfOf } from '../kit/views/board.ts';
 import { remark } from '../kit/views/network.ts';
-import { chipOf } from '../kit/views/sketch.ts';
+import { chipOf, rowCard, supportingPart } from '../kit/views/sketch.ts';
 import { invokeSettings } from './parameters.ts';
 import { stateOf } from './view.ts';
 
 type Moment = PicturedMoment<InvokeMessage>;
 
-export const HELPERS = 'helpers';
+/** The IDs of their two arrangements: above a wide sketch, and beside a narrow one. */
+export const [HELPER_ROW, HELPER_COLUMN] = ['helper-row', 'helper-column'];
+
+export const HELPER_PARTS = [
+  supportingPart([COUNTING]),
+  supportingPart([...ASSIGNERS, JOURNAL, PLACEMENT], 'assigners'),
+  supportingPart([...CACHES.flat(), ORIGIN], 'caches'),
+];
 
 export function helperCards(moment: Moment): Card[] {
   const { hasJournal, loadsOnDemand } = invokeSettings(moment.values);
-  const [counting, journal, placement, origin] = [idOf(COUNTING), idOf(JOURNAL), idOf(PLACEMENT), idOf(ORIGIN)];
+  const [counting, placement, origin] = [idOf(COUNTING), idOf(PLACEMENT), idOf(ORIGIN)];
+  const journal = hasJournal ? idOf(JOURNAL) : placement;
   return [
+    rowCard(HELPER_ROW, [counting, 'assigners', journal, placement], [1.2, 2, 1, 1.2]),
     {
-      id: HELPERS,
-      title: '',
-      shape: 'label',
-      lines: [],
+      ...rowCard(HELPER_COLUMN, []),
       grid: filledGrid(
         [1, 1.3],
         [
-          [1.5, 'heading', 'heading'],
           [3.5, counting, counting],
           [3.5, 'assigners', 'assigners'],
-          [2, hasJournal ? journal : placement, placement],
+          [2, journal, placement],
           loadsOnDemand ? [5, 'caches', 'caches'] : [5],
           [2, origin, origin],
           [1],
@@ -46,19 +51,20 @@ export function helperCards(moment: Moment): Card[] {
       ),
     },
     countingCard(moment),
-    { id: 'heading', title: '', shape: 'label', lines: [remark('Support')] },
     ...assignerCards(moment, hasJournal ? 'Assignment' : 'Worker managers'),
-    ...[...(hasJournal ? [JOURNAL] : []), PLACEMENT, ORIGIN].map((node) => chipOf(moment, node)),
+    ...(hasJournal ? [chipOf(moment, JOURNAL, { purpose: 'logs each microVM' })] : []),
+    chipOf(moment, PLACEMENT, { purpose: 'starts a new microVM' }),
+    chipOf(moment, ORIGIN, { purpose: 'stores the function’s code' }),
     ...(loadsOnDemand ? cacheCards(moment) : []),
   ];
 }
 
-function groupOf(id: string, title: string, summary: string, rows: readonly (readonly Card[])[]): Card[] {
+function groupOf(id: string, title: string, purpose: string, rows: readonly (readonly Card[])[]): Card[] {
   const grid = filledGrid(
     rows[0]!.map(() => 1),
     rows.map((row) => [1, ...row.map((card) => card.id)]),
   );
-  return [{ id, title, shape: 'chip', lines: [], summary, grid }, ...rows.flat()];
+  return [{ id, title, purpose, shape: 'chip', lines: [], grid }, ...rows.flat()];
 }
 
 /** A place for each unit of the concurrency quota. */
@@ -100,5 +106,5 @@ function cacheCards(moment: Moment): Card[] {
       chipOf(moment, node, { title: '', tone: stateOf(moment.simulator.nodes[node]!).remark?.tone ?? 'plain' }),
     ),
   ]);
-  return groupOf('caches', 'Chunk cache', 'has the code for cold starts', rows);
+  return groupOf('caches', 'Chunk cache', 'one in each zone', rows);
 }

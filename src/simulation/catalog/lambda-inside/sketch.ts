@@ -1,8 +1,8 @@
-/** Lambda as a teacher would draw it: a lane for each zone from the shop down to its charges, and the helpers aside. */
+/** Lambda as a teacher would draw it: a lane for each zone from the shop to its charges, and the helpers aside. */
 import type { ArchitectureView, Sketch } from '../../../shared/contract/views/architecture.ts';
 import type { Card, Grid } from '../../../shared/contract/views/board.ts';
 import { chargesIn } from '../../../engine/protocols/lambda-inside/customer.ts';
-import { CALLER, FRONT_ENDS, PAYMENTS, WORKERS } from '../../../engine/protocols/lambda-inside/fleet.ts';
+import { CALLER, FRONT_ENDS, ORIGIN, PAYMENTS, WORKERS } from '../../../engine/protocols/lambda-inside/fleet.ts';
 import { orderOf, type InvokeMessage, type InvokeNote } from '../../../engine/protocols/lambda-inside/messages.ts';
 import { Worker } from '../../../engine/protocols/lambda-inside/worker.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
@@ -11,7 +11,7 @@ import { notesUntil } from '../kit/notes.ts';
 import { filledGrid, idOf, nodeCard, shelfOf, spanning } from '../kit/views/board.ts';
 import { remark } from '../kit/views/network.ts';
 import { cellsOf, hopsOf, sketchOf, ZONE_IDS, zoneCards } from '../kit/views/sketch.ts';
-import { helperCards, HELPERS } from './helpers.ts';
+import { HELPER_COLUMN, HELPER_PARTS, HELPER_ROW, helperCards } from './helpers.ts';
 import { CHARGE_CELLS, pathOfOrder } from './paths.ts';
 import { stateOf } from './view.ts';
 import { INVOKE_WORDS } from './words.ts';
@@ -34,22 +34,39 @@ const LABELS: Partial<Record<InvokeMessage['type'], string>> = {
   response: 'response',
 };
 
-function gridOf(aside: number): Grid {
-  const lanes = (nodes: readonly NodeId[]): string[] => [HELPERS, ...nodes.map(idOf)];
-  return filledGrid(
-    [aside, 1, 1, 1],
+const [SHOP, LEDGER] = [idOf(CALLER), idOf(PAYMENTS)];
+
+/** Each attempt reads from left to right, in its zone's row. */
+const WIDE_GRID: Grid = {
+  ...filledGrid(
+    [1.05, 1.15, 1.6, 1.35, 1.7, 1.6, 1.6],
     [
-      [4, HELPERS, ...spanning(idOf(CALLER), 3)],
-      [4.5, HELPERS],
-      [1, HELPERS, ...ZONE_IDS],
-      [3.5, ...lanes(FRONT_ENDS)],
-      [6, HELPERS],
-      [7.5, ...lanes(WORKERS)],
-      [6, HELPERS],
-      [6.5, idOf(PAYMENTS), ...CHARGE_CELLS],
+      [8.5, ...spanning(HELPER_ROW, 4), idOf(ORIGIN), 'caches', 'caches'],
+      [0.5],
+      [2.6, SHOP, '.', 'service', 'service', '.', '.', LEDGER],
+      ...ZONE_IDS.flatMap((id, zone) => [
+        [1.5, SHOP, '.', id, '.', '.', '.', zone === 0 ? LEDGER : '.'] as const,
+        [7, SHOP, '.', idOf(FRONT_ENDS[zone]!), '.', idOf(WORKERS[zone]!), '.', CHARGE_CELLS[zone]!] as const,
+        [1, SHOP] as const,
+      ]).slice(0, -1),
     ],
-  );
-}
+  ),
+  isSideways: true,
+};
+
+const NARROW_GRID = filledGrid(
+  [1.2, 1, 1, 1],
+  [
+    [4, HELPER_COLUMN, ...spanning(SHOP, 3)],
+    [4.5, HELPER_COLUMN],
+    [1, HELPER_COLUMN, ...ZONE_IDS],
+    [3.5, HELPER_COLUMN, ...FRONT_ENDS.map(idOf)],
+    [6, HELPER_COLUMN],
+    [7.5, HELPER_COLUMN, ...WORKERS.map(idOf)],
+    [6, HELPER_COLUMN],
+    [6.5, LEDGER, ...CHARGE_CELLS],
+  ],
+);
 
 export function sketchOfLambda(moment: Moment, view: ArchitectureView): Sketch {
   const charges = chargesIn(moment.simulator.nodes[PAYMENTS]!.disk);
@@ -57,9 +74,7 @@ export function sketchOfLambda(moment: Moment, view: ArchitectureView): Sketch {
   const orders = view.requests
     .slice(-SHOWN_ORDERS)
     .map(({ title, result }) =>
-      result
-        ? remark(`${title}: ${result.text}`, result.tone)
-        : remark(`calls the function for ${title.toLowerCase()}`),
+      result ? remark(`${title}: ${result.text}`, result.tone) : remark(`waits for ${title.toLowerCase()}`),
     );
   const hops = view.requests.slice(-1).flatMap(hopsOf);
   const hasCharged = (worker: NodeId): boolean =>
@@ -70,6 +85,7 @@ export function sketchOfLambda(moment: Moment, view: ArchitectureView): Sketch {
     {
       cards: [
         ...zoneCards(view, (zone) => [ZONE_IDS[zone]!, idOf(WORKERS[zone]!)]),
+        { id: 'service', title: 'Lambda', shape: 'label', lines: [remark('runs the shop’s function')] },
         nodeCard(moment, CALLER, { lines: orders }),
         ...FRONT_ENDS.map((node) => nodeCard(moment, node)),
         ...WORKERS.map((node) => workerCard(moment, node, hasCharged(node))),
@@ -77,8 +93,9 @@ export function sketchOfLambda(moment: Moment, view: ArchitectureView): Sketch {
         ...helperCards(moment),
       ],
       isNumbered: true,
-      grid: gridOf(0.72),
-      narrowGrid: gridOf(1.2),
+      grid: WIDE_GRID,
+      narrowGrid: NARROW_GRID,
+      supporting: HELPER_PARTS,
       messages: { words: INVOKE_WORDS, labelOf: ({ type }) => LABELS[type] },
     },
     (request) => pathOfOrder(request, notes, charges),

@@ -65,7 +65,7 @@ function stepOfMessage(message: InvokeMessage, { from, to, nameOf, values }: Way
     case 'unusable':
       return { text: `That microVM is ${message.finding}, so no code has run.`, tone: 'warning' };
     case 'charge':
-      return { text: 'Your handler runs, and charges the order.', tone: 'warning', word: 'charge' };
+      return { text: 'Your handler runs, and charges the order.', tone: 'active', word: 'charge' };
     case 'response':
       if (message.outcome === 'throttled') return { text: 'The quota is used up: HTTP 429.', tone: 'bad' };
       if (message.outcome === 'function-error')

@@ -107,10 +107,13 @@ export const INVOKE_WORDS = wordsFrom<InvokeMessage, InvokeNote>({
     charged: {
       meaning: 'The payment service charges an order.',
       fields: [ORDER],
-      happens: ({ order, times }, node) => [
-        `${node} charges order ${order}`,
-        `The order now has ${counted(times, 'charge')}.`,
-      ],
+      happens: ({ order, times }, node) =>
+        times === 1
+          ? [`${node} charges order ${order}`, 'The charge stands, whether or not the shop ever gets the result.']
+          : [
+              `${node} charges order ${order} again`,
+              `The retry ran the handler again, and the handler isn’t idempotent. The order now has ${counted(times, 'charge')}.`,
+            ],
     },
     deduplicated: {
       meaning: 'The payment service recognizes an idempotency key.',

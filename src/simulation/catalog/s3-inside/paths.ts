@@ -16,14 +16,9 @@ export function pathOfRequest(request: TracedRequest, all: readonly TracedReques
   if (!own.some(({ from, tone }) => from === 'witnesses' && tone === 'warning')) return own;
   const write = all.findLast(({ id, steps }) => id < request.id && steps.some(({ isCommit }) => isCommit));
   const earlier = (write ? arrowsOf(write, false) : [])
-    .filter(({ to }) => to !== 'disks' && !APPLICATIONS.map(idOf).includes(to))
-    .map(({ from, to, text }, place) => boldArrow(from, to, 'good', place === 0 ? `earlier: ${text}` : text));
-  // What follows the check is any GET's way.
-  const quiet = (each: Arrow): Arrow =>
-    each.tone === 'active' && ['index', 'disks'].includes(each.to)
-      ? arrow(each.from, each.to, 'plain', each.text)
-      : each;
-  return [...earlier, ...own.map(quiet)];
+    .filter(({ to }) => !APPLICATIONS.map(idOf).includes(to))
+    .map(({ from, to, text }, place) => arrow(from, to, 'good', place === 0 ? `earlier: ${text}` : text));
+  return [...earlier, ...own];
 }
 
 /** @param isNumbered whether a word follows its step's number, which tells the order of arrows that leave one card */

@@ -1,6 +1,6 @@
 /** S3 as a teacher would draw it: requests run from the applications through the front ends' caches to the services. */
 import type { ArchitectureView, Sketch } from '../../../shared/contract/views/architecture.ts';
-import type { Card, Grid, Shelf } from '../../../shared/contract/views/board.ts';
+import type { Card, Shelf } from '../../../shared/contract/views/board.ts';
 import {
   APPLICATIONS,
   CODE,
@@ -24,6 +24,8 @@ import { filledGrid, idOf, nodeCard, shelfOf, spanning } from '../kit/views/boar
 import { remark } from '../kit/views/network.ts';
 import { boxOf, chipOf, rowCard, sketchOf, ZONE_IDS, zoneCards } from '../kit/views/sketch.ts';
 import { insideParameters } from './parameters.ts';
+import { narrowGrid, wideGrid } from './grids.ts';
+import { supportingParts } from './supporting.ts';
 import { pathOfRequest } from './paths.ts';
 import { cachedBy, shownAt, staleVersionOf, type Shown } from './shown.ts';
 import { contentOf, contentOfWrite } from './steps.ts';
@@ -70,50 +72,13 @@ export function sketchOfS3(moment: Moment, view: ArchitectureView): Sketch {
         ...minor.map((node) => chipOf(moment, node.id, { lines: [remark(summaryOf(node))] })),
         ...diskCards(moment, view, shown),
       ],
+      supporting: minor.length > 0 ? [] : supportingParts(moment, view, shown),
       leastHeight: 360,
       grid: wideGrid(hasWitness, minor.length > 0),
       narrowGrid: narrowGrid(hasWitness),
       messages: { words: INSIDE_WORDS, labelOf: ({ type }) => LABELS[type] },
     },
     (request) => pathOfRequest(request, view.requests),
-  );
-}
-
-const [ANA, BEN] = APPLICATIONS.map(idOf) as [string, string];
-const [FRONT_A, FRONT_B, FRONT_C] = FRONT_ENDS.map(idOf) as [string, string, string];
-
-/** Ana's PUT runs along the top, and Ben's GET beneath it. The journal reaches the index past the witnesses. */
-function wideGrid(hasWitness: boolean, hasMinor: boolean): Grid {
-  const [top, middle, side] = hasWitness ? ['journal', 'witnesses', '.'] : ['index', 'index', 'index'];
-  const gap = hasWitness ? ['.', '.'] : ['index', 'index'];
-  const grid = filledGrid(
-    [0.8, 1.6, 1.85, 1.9, 3.5, 0.95],
-    [
-      [6.4, ANA, '.', FRONT_A, '.', top, top],
-      [3.6, '.', '.', '.', '.', ...gap],
-      [9.2, BEN, '.', FRONT_B, '.', middle, side],
-      [1.2],
-      [4.4, '.', '.', '.', '.', ...(hasWitness ? ['index', 'index'] : ['.', '.'])],
-      [0.6],
-      [4.6, '.', '.', FRONT_C, '.', 'disks', 'disks'],
-      [3.2, ...(hasMinor ? spanning('minor', 4) : spanning('.', 4)), 'disks', 'disks'],
-    ],
-  );
-  return { ...grid, isSideways: true };
-}
-
-function narrowGrid(hasWitness: boolean): Grid {
-  const metadata = hasWitness ? ['journal', '.', 'witnesses', '.', 'index'] : spanning('index', 5);
-  return filledGrid(
-    [1, 0.12, 1.35, 0, 1.1, 0, 3.4],
-    [
-      [2.6, ...spanning('clients', 7)],
-      [3.6],
-      [5.8, ...spanning('fronts', 7)],
-      [7],
-      [11, ...metadata, '.', 'disks'],
-      [2.4, ...spanning('minor', 5), '.', 'disks'],
-    ],
   );
 }
 
@@ -128,7 +93,7 @@ function frontEndCard(moment: Moment, node: NodeId, shown: Shown): Card {
     records.push({
       text: contentOf(entry.data, notes),
       tone: isStale ? 'bad' : 'good',
-      ...(replaced && { detail: 'refreshed' }),
+      ...(replaced && { detail: 'fresh' }),
     });
   const isUp = moment.simulator.nodes[node]!.status === 'up';
   if (isUp && records.length === 0) return chipOf(moment, node, { lines: [remark('empty cache')] });
@@ -136,7 +101,7 @@ function frontEndCard(moment: Moment, node: NodeId, shown: Shown): Card {
     lines: isUp ? [remark('cache')] : [],
     ...((isStale || replaced) && {
       tone: 'warning',
-      lines: [remark(isStale ? 'stale cache' : 'missed the PUT', 'warning')],
+      lines: [remark(isStale ? 'stale cache' : 'cache was stale', 'warning')],
     }),
     shelves: [shelfOf(Math.max(1, records.length), { records: records.map((each, column) => ({ ...each, column })) })],
   });
@@ -145,7 +110,7 @@ function frontEndCard(moment: Moment, node: NodeId, shown: Shown): Card {
 /** A service with a replica in each zone. */
 function fleetCards(moment: Moment, id: string, title: string, nodes: readonly NodeId[], parts: Partial<Card>): Card[] {
   return [
-    { ...rowCard(id, nodes.map(idOf)), title, shape: 'group', summary: `${nodes.length} replicas`, ...parts },
+    { ...rowCard(id, nodes.map(idOf)), title, shape: 'group', ...parts },
     ...nodes.map((node) => chipOf(moment, node, { title: ZONE_LETTERS[zoneOf(node)]!, icon: 'service' })),
   ];
 }
@@ -175,13 +140,24 @@ function witnessCards(moment: Moment, shown: Shown): Card[] {
   const value = remark(
     version > 0 ? `latest: ${contentOfWrite(version, notesUntil<InsideNote>(moment))}` : 'no writes',
   );
-  return fleetCards(moment, 'witnesses', 'Witnesses', WITNESSES, {
+  const [stale] = FRONT_ENDS.flatMap((node) => staleVersionOf(moment, node) ?? []);
+  const cards = fleetCards(moment, 'witnesses', 'Witnesses', WITNESSES, {
+    purpose: 'track each write',
     value,
-    ...(FRONT_ENDS.some((node) => staleVersionOf(moment, node)) && {
-      tone: 'active',
-      lines: [remark('stale read avoided', 'active')],
-    }),
+    ...(stale && { tone: 'active' }),
   });
+  if (!stale) return cards;
+  const old = contentOfWrite(stale, notesUntil<InsideNote>(moment));
+  return [
+    ...cards,
+    {
+      id: 'finding',
+      title: '',
+      shape: 'label',
+      value: remark('✓ Stale read avoided', 'good'),
+      lines: [remark(`The cache alone would have served ${old}.`)],
+    },
+  ];
 }
 
 /** Each disk shows its shard of each upload, in the order and the colors of the legend. Old ones need no number. */

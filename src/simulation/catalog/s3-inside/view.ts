@@ -124,7 +124,7 @@ function summaryOfApplication({ state: { request, last, failures, hasGivenUp } }
   if (request) return failures > 0 ? `attempt ${failures + 1}` : 'waiting';
   if (hasGivenUp) return 'gave up';
   if (!last) return 'idle';
-  return last.value === null ? `got ${last.status}` : `got ${last.value}`;
+  return last.value === null ? `HTTP ${last.status}` : `got ${last.value}`;
 }
 
 export const describeNode = describeByRole(

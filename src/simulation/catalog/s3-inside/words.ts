@@ -113,7 +113,7 @@ export const INSIDE_WORDS = wordsFrom<InsideMessage, InsideNote>({
           ? notes.answered.happens(note, node, ...rest)
           : [
               `${node} gets ${note.value}`,
-              'An index entry names the version, and the front end rebuilds the object from that version’s shards.',
+              'An index entry names the version to fetch. Since 2020, a front end trusts a cached entry only if the witnesses confirm it.',
             ],
     },
     'backs-off': notes['backs-off'],

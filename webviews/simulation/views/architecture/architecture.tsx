@@ -1,6 +1,8 @@
 /** The architecture view: the diagram, and beside it the steps of a request. */
-import { useState } from 'preact/hooks';
+import { useRef, useState } from 'preact/hooks';
+import { sharing } from '../../../../src/shared/contract/changes.ts';
 import type { About, ArchitectureView } from '../../../../src/shared/contract/views/architecture.ts';
+import type { BoardView } from '../../../../src/shared/contract/views/board.ts';
 import { Board } from '../board/board.tsx';
 import { Toned } from '../cluster/parts.tsx';
 import type { ViewProps } from '../props.ts';
@@ -12,31 +14,40 @@ import { leastHeightOf } from './layout.ts';
 import { architectureMenu } from './menus.ts';
 import { Requests } from './requests.tsx';
 import { boardOf, numbered, SKETCH_HEIGHT } from './sketch.ts';
+import { unneeded, withoutParts } from './supporting.ts';
 
 interface ArchitectureProps extends ViewProps<ArchitectureView> {
   readonly label: string;
+  /** The nodes that the current experiment is about. */
+  readonly subject: readonly number[];
   /** Left out for a thumbnail and for the earlier side of a comparison, which list no steps. */
   readonly touch: Touch | undefined;
 }
 
-export function Architecture({ view, time, label, touch }: ArchitectureProps) {
+export function Architecture({ view, time, label, subject, touch }: ArchitectureProps) {
   const [about, setAbout] = useState<About | null>(null);
   const [lit, setLit] = useState<number | null>(null);
   // A pick lasts until another request begins.
   const [pick, setPick] = useState<{ readonly id: number; readonly latest: number } | null>(null);
   const [wantsSteps, setWantsSteps] = useState(false);
-  const { requests, events, gauges, sketch } = view;
+  const [wantsAll, setWantsAll] = useState(false);
+  const { requests, events, sketch } = view;
+  // The list of steps names every part.
+  const spare = sketch && !wantsSteps ? unneeded(sketch.supporting, subject) : [];
+  const leftOut = wantsAll ? [] : spare;
+  const gauges = leftOut.find(({ without }) => without?.gauges)?.without!.gauges ?? view.gauges;
   const latest = requests.at(-1);
   const drawn = requests.find(({ id }) => id === pick?.id && pick.latest === latest!.id) ?? latest;
   const step = lit !== null && drawn?.steps[lit] ? lit : null;
   const menus = touch && { ...touch, menuOf: (target: Target) => architectureMenu(target, view, touch, setAbout) };
-  const picture = sketch ? (
-    <Board
-      view={boardOf(wantsSteps ? sketch : numbered(sketch), requests, drawn, step)}
-      time={time}
-      label={label}
-      touch={menus}
-    />
+  // Cards that are equal to the last ones stay the same objects, so they are neither drawn nor measured again.
+  const board = useRef<BoardView>(undefined);
+  board.current = sharing(
+    board.current,
+    sketch && withoutParts(boardOf(wantsSteps ? sketch : numbered(sketch), requests, drawn, step), leftOut),
+  );
+  const picture = board.current ? (
+    <Board view={board.current} time={time} label={label} touch={menus} />
   ) : (
     <Touchable label={label} touch={menus}>
       <Diagram view={view} time={time} request={drawn} lit={step} />
@@ -87,6 +98,11 @@ export function Architecture({ view, time, label, touch }: ArchitectureProps) {
           )}
           <div class="architecture-gauges">
             {figures}
+            {spare.length > 0 && (
+              <button type="button" class="architecture-fold" onClick={() => setWantsAll(!wantsAll)}>
+                {wantsAll ? 'Show fewer parts' : 'Show all parts'}
+              </button>
+            )}
             {sketch && (
               <button
                 type="button"

@@ -20,8 +20,7 @@ export function CardGrid({
   grid: { rows, columns, heights, isDense, isStacked, isFilled, isSideways },
   cards,
   time,
-  summary,
-}: Shared & { readonly grid: Grid; readonly summary?: string | undefined }) {
+}: Shared & { readonly grid: Grid }) {
   const style = {
     gridTemplateAreas: rows.map((row) => `"${row.join(' ')}"`).join(' '),
     gridTemplateColumns: rows[0]?.map((_, column) => `minmax(0, ${columns?.[column] ?? 1}fr)`).join(' '),
@@ -36,7 +35,6 @@ export function CardGrid({
       data-stacked={isStacked || undefined}
       data-filled={isFilled}
       data-sideways={isSideways}
-      data-summary={summary}
     >
       {cards.map(
         (card) =>
@@ -86,6 +84,7 @@ function DrawnCard({
           {Icon && <Icon size={14} />}
           {title}
         </strong>
+        {card.purpose && <span class="board-purpose">{card.purpose}</span>}
         {value && <b data-tone={value.tone}>{value.text}</b>}
         {lines.map((line, position) => (
           <span key={position} data-tone={line.tone}>
@@ -94,7 +93,7 @@ function DrawnCard({
         ))}
         {timer && <Countdown timer={timer} time={time} />}
       </div>
-      {grid && <CardGrid grid={grid} cards={cards} time={time} summary={card.summary} />}
+      {grid && <CardGrid grid={grid} cards={cards} time={time} />}
       {members && (
         <div class="board-members" data-crowded={members.length > MAX_LARGE_MEMBERS || undefined}>
           {cards.map(

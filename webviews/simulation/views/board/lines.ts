@@ -1,7 +1,7 @@
 /** Leads the board's arrows and messages from card to card, and finds a free place for each label. */
-import type { Arrow, BoardView } from '../../../../src/shared/contract/views/board.ts';
+import type { Arrow, BoardView, Card } from '../../../../src/shared/contract/views/board.ts';
 import type { Measure } from '../measure.ts';
-import { along, centerOf, type Box, type Point, type Size } from '../network/geometry.ts';
+import { along, centerOf, exitFrom, type Box, type Point, type Size } from '../network/geometry.ts';
 import { freePlace, routesAlong, type Line, type Route } from '../network/routes.ts';
 
 export interface Outline extends Box {
@@ -20,8 +20,8 @@ const MARGIN = 3;
 const LANE = 8;
 /** An arrow that goes back along a bold one runs this share of their cards' common width from it. */
 const RETURN_LANE = 0.44;
-/** A request that runs sideways has its label above that of its answer. */
-const SIDEWAYS_LANE = -13;
+/** A request that runs sideways and its answer are each this far from the middle. */
+const SIDEWAYS_LANE = 13;
 /** On a shorter arrow, a bold label would hide that the line is dashed. */
 const SHORTEST_LABELED = 44;
 const ARC_DEPTH = 44;
@@ -29,13 +29,17 @@ export const BOLD_PADDING = 18;
 /** Cards that face each other for this long are joined by a horizontal or vertical line. */
 const LEAST_FACING = 36;
 
+export function cardOf(cards: readonly Card[], node: number): Card | undefined {
+  return cards.find((card) => card.node === node || card.standsFor?.includes(node));
+}
+
 export function linesOf(
   { cards, arrows, flights, grid: { isSideways } }: BoardView,
   outlines: ReadonlyMap<string, Outline>,
   room: Size,
   measure: Measure,
 ): { readonly routes: Route[]; readonly arrows: DrawnArrow[] } {
-  const idOf = (node: number): string => cards.find((card) => card.node === node)!.id;
+  const idOf = (node: number): string => cardOf(cards, node)!.id;
   const endsOf = ({ from, to, part }: BoardView['flights'][number]): [string, string] => {
     const owner = cards.find(({ id }) => id === part)?.partOf;
     return [from === owner ? part! : idOf(from), to === owner ? part! : idOf(to)];
@@ -51,9 +55,10 @@ export function linesOf(
   const solid = [...outlines].flatMap(([id, outline]) => (frames.has(id) ? [] : outline));
   const line = (from: string, to: string, aside: number): Line => {
     const [start, end] = [outlines.get(from)!, outlines.get(to)!];
-    if (isSideways) return lineBetween(nearSide(pastOthers(start, end, solid), end), nearSide(end, start), aside);
+    if (isSideways)
+      return lineBetween(nearEdge(pastOthers(start, end, solid), end, true), nearEdge(end, start, true), aside);
     if (grounds.size === 0) return lineBetween(start, end, aside);
-    return arcAround(start, end, solid) ?? lineBetween(nearEnd(start, end), nearEnd(end, start), aside);
+    return arcAround(start, end, solid) ?? lineBetween(nearEdge(start, end), nearEdge(end, start), aside);
   };
   const routes = routesAlong(
     flights.filter((flight) => areDrawn(...endsOf(flight))),
@@ -70,25 +75,46 @@ export function linesOf(
     .filter((arrow) => areDrawn(arrow.from, arrow.to) && messagesOn(arrow).every(({ fate }) => fate === 'arrived'))
     .toSorted((one, other) => Number(other.isBold ?? false) - Number(one.isBold ?? false))
     .map((arrow): DrawnArrow => {
-      const isReturn =
-        !arrow.isBold && arrows.some(({ from, to, isBold }) => isBold && from === arrow.to && to === arrow.from);
-      const shared = sharedWidth(outlines.get(arrow.from)!, outlines.get(arrow.to)!);
-      const isAnswered = arrows.some(({ from, to }) => from === arrow.to && to === arrow.from);
-      const lane = isSideways ? (isAnswered ? SIDEWAYS_LANE : 0) : isReturn ? RETURN_LANE * shared : 0;
-      const way = line(arrow.from, arrow.to, lane);
       const width = measure(arrow.text) + (arrow.isBold ? BOLD_PADDING : 6);
-      const beside = width / 2 + MARGIN;
+      const ends = [outlines.get(arrow.from)!, outlines.get(arrow.to)!] as const;
+      const { lane, asides: preferred } = laneOf(arrow, arrows, ends, width, isSideways ? room : undefined);
+      const way = line(arrow.from, arrow.to, lane);
       const isShort =
         arrow.isBold &&
         arrow.isDashed &&
         Math.hypot(way.end.x - way.start.x, way.end.y - way.start.y) < SHORTEST_LABELED;
-      const besideReturn = isSideways ? [-12, 12] : [beside, beside + 13];
-      const asides = isReturn ? besideReturn : isShort ? [beside + 6, -beside - 6, 0] : [0, 13, -13, 26, -26];
+      const beside = width / 2 + MARGIN + 6;
+      const asides = [...(isShort ? [beside, -beside] : preferred), 0, 13, -13, 26, -26];
       const label = arrow.text ? freePlace(way, width, asides, taken, room) : null;
       if (label) taken.push(label);
       return { ...way, arrow, label, isCovered: messagesOn(arrow).length > 0 };
     });
   return { routes, arrows: drawn };
+}
+
+/**
+ * How far an arrow runs from the middle between its cards, and how far from the arrow its label would best be.
+ * @param sideways the room of a sideways grid
+ */
+function laneOf(
+  arrow: Arrow,
+  all: readonly Arrow[],
+  [start, end]: readonly [Outline, Outline],
+  labelWidth: number,
+  sideways: Size | undefined,
+): { readonly lane: number; readonly asides: readonly number[] } {
+  const opposite = all.filter(({ from, to }) => from === arrow.to && to === arrow.from);
+  const isReturn = !arrow.isBold && opposite.some(({ isBold }) => isBold);
+  if (sideways && facing(start, end, 'x', 'width') === undefined) {
+    // Whichever way a request runs, it is above its answer.
+    const outward = start.x < end.x === isReturn ? SIDEWAYS_LANE : -SIDEWAYS_LANE;
+    return { lane: opposite.length > 0 ? outward : 0, asides: arrow.isBold ? [] : [outward, -outward] };
+  }
+  if (!isReturn) return { lane: 0, asides: [] };
+  // A sideways grid's cards are narrow, and leave a label no room toward the edge.
+  const side = sideways && start.x > sideways.width / 2 ? -1 : 1;
+  const beside = labelWidth / 2 + MARGIN;
+  return { lane: side * RETURN_LANE * sharedWidth(start, end), asides: [side * beside, side * (beside + 13)] };
 }
 
 /** Undefined unless another card of their row stands between two cards. The line then swings below the row. */
@@ -103,20 +129,18 @@ function arcAround(from: Box, to: Box, cards: readonly Box[]): Line | undefined 
   return { start, end, bend: { x: (start.x + end.x) / 2, y: start.y + ARC_DEPTH } };
 }
 
-/** The corner of a card that is nearest to a card of another row. A line between their middles would cross others. */
-function nearEnd(card: Outline, other: Outline): Outline {
+/**
+ * The stretch of a card's edge that is nearest to a card which it doesn't face. A line between their middles would
+ * cross others. It's on the left or the right in a sideways grid, and otherwise on the top or the bottom.
+ */
+function nearEdge(card: Outline, other: Outline, isSideways = false): Outline {
   if (facing(card, other, 'x', 'width') !== undefined || facing(card, other, 'y', 'height') !== undefined) return card;
-  const width = Math.min(card.width, 2 * LEAST_FACING);
-  const x = centerOf(other).x > centerOf(card).x ? card.x + card.width - width : card.x;
-  return { ...card, x, y: other.y > card.y ? card.y + card.height : card.y, width, height: 0 };
-}
-
-/** The part of a card's side that is nearest to a card of another column. */
-function nearSide(card: Outline, other: Outline): Outline {
-  if (facing(card, other, 'x', 'width') !== undefined || facing(card, other, 'y', 'height') !== undefined) return card;
-  const height = Math.min(card.height, LEAST_FACING);
-  const y = centerOf(other).y > centerOf(card).y ? card.y + card.height - height : card.y;
-  return { ...card, x: other.x > card.x ? card.x + card.width : card.x, y, width: 0, height };
+  const width = isSideways ? 0 : Math.min(card.width, 2 * LEAST_FACING);
+  const height = isSideways ? Math.min(card.height, LEAST_FACING) : 0;
+  const [own, toward] = [centerOf(card), centerOf(other)];
+  const x = toward.x > own.x ? card.x + card.width - width : card.x;
+  const y = toward.y > own.y ? card.y + card.height - height : card.y;
+  return { ...card, x, y, width, height };
 }
 
 /** The right end of a card, if a narrower one stands between it and a card below. */
@@ -152,13 +176,5 @@ function facing(one: Outline, other: Outline, axis: 'x' | 'y', extent: 'width' |
 }
 
 function leaving(box: Outline, start: Point, end: Point): Point {
-  const center = centerOf(box);
-  const covers = ({ x, y }: Point): boolean =>
-    box.isRound
-      ? Math.hypot(x - center.x, y - center.y) < box.width / 2 + MARGIN
-      : Math.abs(x - center.x) < box.width / 2 + MARGIN && Math.abs(y - center.y) < box.height / 2 + MARGIN;
-  const length = Math.hypot(end.x - start.x, end.y - start.y) || 1;
-  let distance = 0;
-  while (distance < length && covers(along(start, end, distance / length))) distance++;
-  return along(start, end, distance / length);
+  return along(start, end, exitFrom(box, box.isRound, start, end, MARGIN));
 }

@@ -4,13 +4,14 @@ import type {
   Box,
   Sketch,
   Step,
+  SupportingPart,
   TracedRequest,
 } from '../../../../shared/contract/views/architecture.ts';
 import type { Arrow, Card } from '../../../../shared/contract/views/board.ts';
 import type { Remark } from '../../../../shared/contract/views/cluster.ts';
 import type { NodeId } from '../../../../engine/sim/process.ts';
 import type { PicturedMoment } from '../definition.ts';
-import { boardView, filledGrid, nodeCard, type BoardSketch } from './board.ts';
+import { boardView, filledGrid, idOf, nodeCard, type BoardSketch } from './board.ts';
 
 /** A message of a request that has arrived or is lost. */
 export interface Hop extends Pick<Step, 'attempt' | 'tone' | 'word'> {
@@ -22,7 +23,7 @@ export interface Hop extends Pick<Step, 'attempt' | 'tone' | 'word'> {
 export function sketchOf<Message>(
   moment: PicturedMoment<Message>,
   { requests, flights, tiers }: ArchitectureView,
-  { leastHeight, isNumbered, ...parts }: BoardSketch<Message> & Pick<Sketch, 'leastHeight' | 'isNumbered'>,
+  { leastHeight, isNumbered, supporting, ...parts }: BoardSketch<Message> & Omit<Sketch, 'board' | 'paths'>,
   pathOf: (request: TracedRequest) => readonly Arrow[],
 ): Sketch {
   const icons = new Map(tiers.flatMap(({ boxes }) => boxes.map(({ node, icon }) => [node, icon] as const)));
@@ -33,18 +34,41 @@ export function sketchOf<Message>(
   const board = boardView(moment, { ...parts, cards });
   const isCut = ({ from, to }: Arrow): boolean =>
     board.arrows.some((each) => each.isDashed && [from, to].includes(each.from) && [from, to].includes(each.to));
+  const paths = requests.map((request) =>
+    pathOf(request).filter(
+      (one, place, all) =>
+        !isCut(one) && all.findLastIndex(({ from, to }) => from === one.from && to === one.to) === place,
+    ),
+  );
   return {
     ...(leastHeight && { leastHeight }),
     ...(isNumbered && { isNumbered }),
     // Heartbeats would hide the request. What has landed is part of its path.
     board: { ...board, flights: board.flights.filter(({ id }) => flights.some(({ message }) => message === id)) },
-    paths: requests.map((request) =>
-      pathOf(request).filter(
-        (one, place, all) =>
-          !isCut(one) && all.findLastIndex(({ from, to }) => from === one.from && to === one.to) === place,
-      ),
-    ),
+    paths,
+    supporting: uninvolved(moment, supporting, [...board.arrows, ...paths.flat()]),
   };
+}
+
+/** A part stays in the picture after its restart, so that it doesn't vanish under the learner's pointer. */
+function uninvolved(
+  { trace, step, simulator }: PicturedMoment<unknown>,
+  parts: readonly SupportingPart[],
+  arrows: readonly Arrow[],
+): SupportingPart[] {
+  const touched = new Set([
+    ...trace.inputsUntil(step).map(({ node }) => node),
+    ...simulator.network.cuts().flatMap(({ from, to }) => [from, to]),
+  ]);
+  const reached = new Set(arrows.flatMap(({ from, to }) => [from, to]));
+  return parts.filter(
+    ({ nodes, cards }) => !nodes.some((node) => touched.has(node)) && !cards.some((id) => reached.has(id)),
+  );
+}
+
+/** @param others the IDs of cards that go with those of the nodes */
+export function supportingPart(nodes: readonly NodeId[], ...others: string[]): SupportingPart {
+  return { nodes: [...nodes], cards: [...nodes.map(idOf), ...others] };
 }
 
 export function hopsOf({ steps }: TracedRequest): Hop[] {

@@ -1,0 +1,57 @@
+import assert from 'node:assert/strict';
+import { unneeded, withoutParts } from '../../../../../webviews/simulation/views/architecture/supporting.ts';
+
+const card = (id, rest = {}) => ({ id, title: id, lines: [], ...rest });
+/** Each row is a word, with a letter for each card. */
+const grid = (text) => ({ rows: text.split(' ').map((row) => [...row]) });
+const without = (ids, board) =>
+  withoutParts({ cards: [], flights: [], arrows: [], ...board }, [{ nodes: [], cards: [...ids] }]);
+const rowsWithout = (ids, text) =>
+  without(ids, { grid: grid(text) })
+    .grid.rows.map((row) => row.join(''))
+    .join(' ');
+
+describe('a sketch without its supporting parts', () => {
+  it('keeps the parts that the experiment names, or all if it names none', () => {
+    const parts = [{ nodes: [1, 2] }, { nodes: [3] }];
+    assert.deepEqual(unneeded(parts, [2]), [parts[1]]);
+    assert.deepEqual(unneeded(parts, []), []);
+  });
+
+  it('closes a row or a column that has become empty', () => {
+    assert.equal(rowsWithout('x', 'xx ab'), 'ab');
+    assert.equal(rowsWithout('x', 'ax bx'), 'a b');
+    assert.equal(rowsWithout('x', 'ax bb'), 'a. bb');
+  });
+
+  it('moves the arrows of a merged card, and drops the one that led to it', () => {
+    const board = {
+      cards: [],
+      flights: [],
+      grid: grid('axb'),
+      arrows: [
+        { from: 'a', to: 'x' },
+        { from: 'x', to: 'b' },
+      ],
+    };
+    assert.deepEqual(withoutParts(board, [{ cards: [], without: { merged: { x: 'a' } } }]).arrows, [
+      { from: 'a', to: 'b' },
+    ]);
+  });
+
+  it('keeps the gaps in which arrows run', () => assert.equal(rowsWithout('x', 'xa x. xb .. .c'), 'a . b . c'));
+
+  it('leads messages to the service of a hidden replica, and drops those within it or to a hidden part', () => {
+    const { cards, flights } = without('xyz', {
+      grid: grid('asz'),
+      cards: [card('s', { grid: grid('xy') }), ...[...'axyz'].map((id, node) => card(id, { node }))],
+      flights: [
+        { from: 0, to: 1 },
+        { from: 1, to: 2 },
+        { from: 0, to: 3 },
+      ],
+    });
+    assert.deepEqual(cards, [card('s', { standsFor: [1, 2] }), card('a', { node: 0 })]);
+    assert.deepEqual(flights, [{ from: 0, to: 1 }]);
+  });
+});
