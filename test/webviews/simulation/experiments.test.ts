@@ -55,11 +55,23 @@ async function click(page, action, view) {
 describe('a simulator’s opening view', () => {
   const { showModel } = simulationPanels();
 
-  it('draws only the parts of a service that its experiment is about, and rings the one to crash', async () => {
-    const script = liveScriptOf('dynamodb');
+  async function opening(simulator) {
+    const script = liveScriptOf(simulator);
     const session = createSession(script.presets[0].system.type);
     const model = modelOf(session, { playground: await Playground.open(session, script, async () => {}) });
-    const { page } = await showModel(model, { ...WIDE, kept: { look: { tools: false, isPaused: true } } });
+    return showModel(model, { ...WIDE, kept: { look: { tools: false, isPaused: true } } });
+  }
+
+  it('highlights the button that the hint asks for, although another one’s command begins the same', async () => {
+    const { page } = await opening('saga');
+    assert.equal(
+      (await page.locator('.task-buttons [appearance=primary]').innerText()).trim(),
+      'Ana: Order to an unknown address',
+    );
+  });
+
+  it('draws only the parts of a service that its experiment is about, and rings the one to crash', async () => {
+    const { page } = await opening('dynamodb');
     assert.match(await page.locator('[data-awaited]').innerText(), /^Storage A1/);
     assert.doesNotMatch(await page.locator('.board').innerText(), /Autoadmin/);
     await page.getByRole('button', { name: 'Show steps' }).click();

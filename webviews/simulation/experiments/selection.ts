@@ -39,8 +39,10 @@ export function awaitedButton(model: SimulationModel): number | undefined {
   const experiment = currentExperiment(model);
   const first = experiment?.solution?.firstCommand;
   if (!first || experiment.finding || undoes !== undefined) return undefined;
-  const position = play!.simulator!.buttons.findIndex(({ command }) => first.startsWith(command));
-  return position < 0 ? undefined : position;
+  // One button's command may begin with another's, so the longest match counts.
+  const matches = play!.simulator!.buttons.map(({ command }) => (first.startsWith(command) ? command.length : 0));
+  const longest = Math.max(0, ...matches);
+  return longest > 0 ? matches.indexOf(longest) : undefined;
 }
 
 /** The node or the scissors that the current experiment asks for, until the run has a fault. */
