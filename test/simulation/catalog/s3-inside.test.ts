@@ -27,7 +27,7 @@ describe('the picture of S3', () => {
       'Front end B → Shards on disks: 5. fetch',
       'Front end B → App 2: 6. v2 ✓',
     ]);
-    assert.deepEqual(cacheOfB(view), ['missed the PUT', 'v1, struck', 'v2']);
+    assert.deepEqual(cacheOfB(view), ['cache was stale', 'v1, struck', 'v2']);
   });
 
   it('shows the stale entry that the design before 2020 keeps', async () => {

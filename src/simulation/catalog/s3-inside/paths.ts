@@ -16,7 +16,7 @@ export function pathOfRequest(request: TracedRequest, all: readonly TracedReques
   if (!own.some(({ from, tone }) => from === 'witnesses' && tone === 'warning')) return own;
   const write = all.findLast(({ id, steps }) => id < request.id && steps.some(({ isCommit }) => isCommit));
   const earlier = (write ? arrowsOf(write, false) : [])
-    .filter(({ to }) => !APPLICATIONS.map(idOf).includes(to))
+    .filter(({ to }) => to !== 'disks' && !APPLICATIONS.map(idOf).includes(to))
     .map(({ from, to, text }, place) => arrow(from, to, 'good', place === 0 ? `earlier: ${text}` : text));
   return [...earlier, ...own];
 }
