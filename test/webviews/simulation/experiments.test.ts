@@ -65,7 +65,7 @@ describe('a simulator’s opening view', () => {
   it('highlights the button that the hint asks for, although another one’s command begins the same', async () => {
     const { page } = await opening('saga');
     assert.equal(
-      (await page.locator('.task-buttons [appearance=primary]').innerText()).trim(),
+      (await page.locator('.task-buttons .turn-primary').innerText()).trim(),
       'Ana: Order to an unknown address',
     );
   });
