@@ -114,7 +114,9 @@ describe('two transactions side by side', () => {
 describe('two storage engines side by side', () => {
   it('both say their average throughput, which a stall lowers only a little', async () => {
     const { cards } = await viewAfter('system storage-engines until 22s view levels at 4s { app does "writes 1000" }');
-    const [lsm, btree] = cards.flatMap(({ value }) => (value ? Number(/avg\. (\d+)/.exec(value.text)[1]) : []));
+    const [lsm, btree] = cards
+      .filter(({ id }) => id.startsWith('throughput'))
+      .map(({ value }) => Number(/avg\. (\d+)/.exec(value.text)[1]));
     assert.ok(lsm < 1000 && lsm > 3 * btree, `${lsm} and ${btree}`);
   });
 });
