@@ -1,7 +1,6 @@
 /** What has happened so far, from top to bottom: each request with its result, and the servers that answered it. */
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { ClusterView, HistoryRow, RequestRow } from '../../../../src/shared/contract/views/cluster.ts';
-import { memo } from '../../../kit/memo.tsx';
 import { useSize } from '../size.ts';
 import { isSettled, rowsToHide } from './layout.ts';
 import { Dividers, Toned } from './parts.tsx';
@@ -9,13 +8,12 @@ import { Dividers, Toned } from './parts.tsx';
 /** The most space above and below a row, in pixels. */
 const MAX_AIR = 10;
 
-/** Shows as many whole rows as fit. Most steps leave them as they are. */
-export const History = memo(Rows, ({ view }) => [view.history, view.dividers]);
-
-function Rows({ view: { history, dividers } }: { readonly view: ClusterView }) {
+/** Shows as many whole rows as fit. */
+export function History({ view: { history, dividers } }: { readonly view: ClusterView }) {
   const box = useRef<HTMLDivElement>(null);
   const { width, height } = useSize(box);
-  useLayoutEffect(() => fitRows(box.current!, history), [history, width, height]);
+  // Measuring forces a layout, and most steps leave the history as it is.
+  useLayoutEffect(() => fitRows(box.current!, history), [JSON.stringify(history), width, height]);
   return (
     <div class="cluster-history" ref={box}>
       <div class="cluster-gap">Some steps are hidden</div>
@@ -40,21 +38,16 @@ function fitRows(box: HTMLElement, history: readonly HistoryRow[]): void {
   box.style.removeProperty('--air');
   const gap = box.querySelector<HTMLElement>('.cluster-gap')!;
   const rows = [...box.querySelectorAll('.cluster-row')];
+  // The gallery scales the picture down.
+  const scale = box.getBoundingClientRect().width / box.offsetWidth || 1;
   const measure = (isLarge: boolean): { readonly heights: number[]; readonly spare: number } => {
     box.toggleAttribute('data-large', isLarge);
-    // The gallery scales the picture down.
-    const scale = box.getBoundingClientRect().width / box.offsetWidth || 1;
     const heights = rows.map((row) => row.getBoundingClientRect().height / scale);
     return { heights, spare: heights.reduce((left, height) => left - height, box.clientHeight) };
   };
-  // Each change of size costs a layout, and rows that don't fit while they are small won't fit large.
-  const small = box.hasAttribute('data-large') ? undefined : measure(false);
-  const large = small && small.spare < 0 ? undefined : measure(true);
-  const fitsLarge = large !== undefined && large.spare >= 0;
-  const { heights, spare } = fitsLarge ? large : (small ?? measure(false));
-  const room = box.clientHeight - (spare < 0 ? gap.offsetHeight : 0);
-  box.toggleAttribute('data-large', fitsLarge);
-  const hidden = rowsToHide(history, heights, room);
+  const large = measure(true);
+  const { heights, spare } = large.spare >= 0 ? large : measure(false);
+  const hidden = rowsToHide(history, heights, box.clientHeight - (spare < 0 ? gap.offsetHeight : 0));
   gap.toggleAttribute('data-left-out', hidden.size === 0);
   rows.forEach((row, position) => row.toggleAttribute('data-left-out', hidden.has(position)));
   if (spare > 0) box.style.setProperty('--air', `${Math.min(MAX_AIR, Math.floor(spare / 2 / rows.length))}px`);
