@@ -10,7 +10,11 @@ import * as v from 'valibot';
  */
 export type Change =
   | { readonly to: unknown }
-  | { readonly parts: readonly (readonly [name: string, change: Change])[] }
+  | {
+      readonly parts: readonly (readonly [name: string, change: Change])[];
+      /** All of its fields, in their order, if any has been added or removed. */
+      readonly names?: readonly string[];
+    }
   | { readonly items: readonly ItemChange[] };
 
 /** The item's position in the old list, and its change if there is one. */
@@ -26,7 +30,12 @@ function isChange(value: unknown): boolean {
   if ('to' in value) return true;
   if ('items' in value)
     return Array.isArray(value.items) && value.items.every((item) => isPlace(item) || isPair(item, isPlace));
-  return Array.isArray(value.parts) && value.parts.every((part) => isPair(part, (name) => typeof name === 'string'));
+  if ('names' in value && !(Array.isArray(value.names) && value.names.every(isName))) return false;
+  return Array.isArray(value.parts) && value.parts.every((part) => isPair(part, isName));
+}
+
+function isName(value: unknown): boolean {
+  return typeof value === 'string';
 }
 
 function isPlace(value: unknown): boolean {
@@ -53,7 +62,8 @@ export function changed(before: unknown, change: Change | null): unknown {
   if (change === null) return before;
   if ('to' in change) return change.to;
   if ('items' in change) return change.items.map((item) => changedItem(before as readonly unknown[], item));
-  const after = { ...(before as Plain) };
+  const record = before as Plain;
+  const after = change.names ? Object.fromEntries(change.names.map((name) => [name, record[name]])) : { ...record };
   for (const [name, part] of change.parts) after[name] = changed(after[name], part);
   return after;
 }
@@ -75,13 +85,17 @@ function isRecord(value: unknown): value is Plain {
 
 function changeOfRecord(before: Plain, after: Plain): Change | null {
   const names = Object.keys(after);
-  if (names.length !== Object.keys(before).length || !names.every((name) => Object.hasOwn(before, name)))
-    return { to: after };
+  let hasSameFields = names.length === Object.keys(before).length;
   const parts: [string, Change][] = [];
   for (const name of names) {
-    const change = changeOf(before[name], after[name]);
+    // JSON can't carry a change to undefined.
+    if (after[name] === undefined && before[name] !== undefined) return { to: after };
+    const isKnown = Object.hasOwn(before, name);
+    hasSameFields &&= isKnown;
+    const change = changeOf(isKnown ? before[name] : undefined, after[name]);
     if (change !== null) parts.push([name, change]);
   }
+  if (!hasSameFields) return { parts, names };
   return parts.length === 0 ? null : { parts };
 }
 

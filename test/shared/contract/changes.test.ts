@@ -32,6 +32,8 @@ describe('the change from one state to the next', () => {
       { items: [[0, 1]] },
       { items: [['a', { to: 1 }]] },
       { parts: [[1, { to: 1 }]] },
+      { parts: [], names: [1] },
+      { parts: [], names: 'a' },
     ];
     assert.deepEqual(
       malformed.filter((each) => v.is(Change, each)),
@@ -59,6 +61,19 @@ describe('the change from one state to the next', () => {
       parts: [['nodes', { items: [0, [1, { parts: [['term', { to: 2 }]] }]] }]],
     });
     assert.equal(changeOf(before, structuredClone(before)), null);
+  });
+
+  it('leaves out the other fields when one is added or removed, and keeps their order', () => {
+    const before = { gone: 1, log: [1, 2] };
+    const change = changeOf(before, { added: 2, log: [1, 2] });
+    assert.deepEqual(change, { parts: [['added', { to: 2 }]], names: ['added', 'log'] });
+    assert.equal(JSON.stringify(changed(before, change)), '{"added":2,"log":[1,2]}');
+    assert.equal(changed(before, change).log, before.log);
+  });
+
+  it('can be sent if a field becomes undefined', () => {
+    const change = v.parse(Change, asSent(changeOf({ a: 1, b: 2 }, { a: undefined, b: 2 })));
+    assert.deepEqual(changed({ a: 1, b: 2 }, change), { b: 2 });
   });
 
   it('contains only the new entry when a log moves on', () => {
