@@ -1,5 +1,5 @@
 /** Mounts a panel on the page: waits for the first state, shows errors, and gives the view everything it needs. */
-import { signal, type ReadonlySignal, type Signal } from '@preact/signals';
+import { computed, signal, type ReadonlySignal, type Signal } from '@preact/signals';
 import { render, type ComponentChildren } from 'preact';
 import { messageOf } from '../../src/shared/contract/errors.ts';
 import type { MethodName, PanelContract, Params, Result, State } from '../../src/shared/contract/protocol.ts';
@@ -48,8 +48,9 @@ export function mountPanel<C extends PanelContract>(contract: C, view: (panel: P
     });
     return <UnlessBroken>{view(panel)}</UnlessBroken>;
   };
+  const hasState = computed(() => bridge.state.value !== null);
   const Shell = () => {
-    if (bridge.state.value !== null) drawn ??= firstView();
+    if (hasState.value) drawn ??= firstView();
     return (
       <>
         {bridge.fault.value === null ? null : (

@@ -1,5 +1,5 @@
 /** Lets components subscribe to single parts of the state, so only those whose part has changed render again. */
-import { computed, type ReadonlySignal } from '@preact/signals';
+import { computed, effect, signal, type ReadonlySignal } from '@preact/signals';
 import { sharing } from '../../src/shared/contract/changes.ts';
 
 export interface Parts<State> {
@@ -29,4 +29,24 @@ export function partsOf<State extends object>(state: ReadonlySignal<State>, name
 export function derived<Data>(make: () => Data): ReadonlySignal<Data> {
   let last: Data | undefined;
   return computed(() => (last = sharing(last, make())));
+}
+
+/** Follows `source` at once, or while `isOn`, with its latest value after a delay. */
+export function throttled<Data>(
+  source: ReadonlySignal<Data>,
+  isOn: ReadonlySignal<boolean>,
+  delayMs: number,
+): ReadonlySignal<Data> {
+  const latest = signal(source.peek());
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  const catchUp = (): void => {
+    timer = undefined;
+    latest.value = source.peek();
+  };
+  effect(() => {
+    const { value } = source;
+    if (isOn.value) timer ??= setTimeout(catchUp, delayMs);
+    else latest.value = value;
+  });
+  return latest;
 }

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
+import { setTimeout } from 'node:timers/promises';
 import { effect, signal } from '@preact/signals';
-import { derived, partsOf } from '../../../webviews/kit/parts.ts';
+import { derived, partsOf, throttled } from '../../../webviews/kit/parts.ts';
 
 describe('the parts of a state', () => {
   const nodes = [{ id: 0, term: 1 }];
@@ -39,5 +40,31 @@ describe('the parts of a state', () => {
     assert.equal(times, 2);
     assert.deepEqual(ids.value, [{ id: 0 }, { id: 1 }]);
     stop();
+  });
+});
+
+describe('a throttled signal', () => {
+  it('skips to the latest value after each delay', async () => {
+    const source = signal(0);
+    const seen = [];
+    throttled(source, signal(true), 1).subscribe((value) => seen.push(value));
+    for (const burst of [
+      [1, 2],
+      [3, 4],
+    ]) {
+      for (const value of burst) source.value = value;
+      await setTimeout(1);
+    }
+    assert.deepEqual(seen, [0, 2, 4]);
+  });
+
+  it('catches up as soon as it is turned off, and then follows at once', () => {
+    const [source, isOn] = [signal(0), signal(true)];
+    const late = throttled(source, isOn, 1);
+    source.value = 1;
+    isOn.value = false;
+    assert.equal(late.value, 1);
+    source.value = 2;
+    assert.equal(late.value, 2);
   });
 });

@@ -92,8 +92,8 @@ function panelIn(opened: PanelPage) {
 }
 
 /** Every element of the network view with its attributes and its text, one to a line. */
-export function drawingOf({ page }: Panel): Promise<string> {
-  return page.locator('.network *').evaluateAll((elements) =>
+export function drawingOf({ page }: Panel, within = '.network'): Promise<string> {
+  return page.locator(`${within} *`).evaluateAll((elements) =>
     elements
       .map(({ tagName, attributes, children, textContent }) => {
         const listed = [...attributes]

@@ -4,8 +4,11 @@
  */
 import assert from 'node:assert/strict';
 import type { Action } from '../../../src/shared/contract/simulation.ts';
+import { Playground } from '../../../src/simulation/playground/playground.ts';
 import { createSession } from '../../harness/sessions.ts';
+import { liveScriptOf } from '../../harness/simulators.ts';
 import { frames } from '../panels.ts';
+import { modelOf } from '../simulation-model.ts';
 import { drawingOf, simulationPanels } from './panel.ts';
 
 const POOR = { latency: { kind: 'constant', value: 40_000 }, loss: 0.5, duplication: 0 } as const;
@@ -32,7 +35,7 @@ const ROUNDS: readonly (readonly (Action | number)[])[] = [
 ];
 
 describe('the simulation panel: after a change', () => {
-  const { show } = simulationPanels();
+  const { show, showModel } = simulationPanels();
 
   for (const type of ['raft', 'balancing'])
     it(`draws what a new panel draws: ${type}`, async () => {
@@ -54,5 +57,37 @@ describe('the simulation panel: after a change', () => {
         assert.match(expected, /network-node/);
         assert.equal(await drawingOf(panel), expected, `After ${JSON.stringify(round)}`);
       }
+    });
+
+  for (const [simulator, experiment] of [
+    ['cap', 'stale-read'],
+    ['two-phase-commit', 'block'],
+    ['calls-under-load', 'open'],
+    ['messaging', 'redeliver'],
+    ['s3', 'stale-cache'],
+  ])
+    it(`draws what a new panel draws after an experiment: ${simulator}`, async () => {
+      const script = liveScriptOf(simulator);
+      const session = createSession(script.presets[0].system.type);
+      const model = modelOf(session, { playground: await Playground.open(session, script, async () => {}) });
+      const { clicks, to } = await model.methods.demonstrate({ id: experiment });
+      const open = () => showModel(model, { kept: { look: { tools: false, isPaused: true, experiment } } });
+      const drawn = async (panel) => {
+        await panel.opened.pushState();
+        await panel.page.locator('[role=img] [data-node]').first().waitFor();
+        await frames(panel.page, 4);
+        return drawingOf(panel, '.main-picture > [role=img]');
+      };
+      const panel = await open();
+      const opening = await drawn(panel);
+      for (const { at, action } of clicks) {
+        await session.passTo(at);
+        await model.methods.act(action);
+        await drawn(panel);
+      }
+      await session.passTo(to);
+      const result = await drawn(panel);
+      assert.notEqual(result, opening);
+      assert.equal(result, await drawn(await open()));
     });
 });

@@ -10,7 +10,7 @@ import { announceViolation } from '../violations/violation.tsx';
 
 /** The live regions that tell screen readers about the run. While playing, steps are too fast to be read out. */
 export function Announcements({ model }: { readonly model: SimulationModel }) {
-  const view = model.view.value;
+  const view = model.deferredView.value;
   return (
     <>
       <Alert text={announceViolation(view)} />

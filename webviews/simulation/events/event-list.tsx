@@ -118,7 +118,7 @@ interface RowProps {
 }
 
 /** Most rows don't change from step to step. */
-const Row = memo(DrawnRow, (props) => Object.values(props));
+const Row = memo(DrawnRow);
 
 function DrawnRow({ model, event, position, size, current, selected, consequence, active }: RowProps) {
   const classes = ['event'];

@@ -107,11 +107,12 @@ function useBreakpoint(model: SimulationModel, experiment: ExperimentView | unde
       if (playback.playing.value) model.goTo({ time });
     });
   }, [experiment?.id, time]);
+  if (!isWanted || playback.playing.value) return false;
   // A click at the breakpoint takes no time, but it is a step. The click that reached the breakpoint doesn't count.
   const { cursor, now } = view.value;
   const isClick = now[0] !== undefined && !['deliver', 'timer', 'sync'].includes(now[0].kind);
   const hasActed = isClick && cursor.step !== reachedInStep.current;
-  return isWanted && !playback.playing.value && cursor.time === time && !hasActed;
+  return cursor.time === time && !hasActed;
 }
 
 /**

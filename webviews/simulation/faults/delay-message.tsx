@@ -12,7 +12,9 @@ const MILLISECOND = 1_000;
 const USUAL = 100;
 
 export function DelayMessage({ model }: { readonly model: SimulationModel }) {
-  const message = model.view.value.messages.find(({ id }) => id === model.dialogs.delaying.value);
+  const delaying = model.dialogs.delaying.value;
+  if (delaying === null) return null;
+  const message = model.view.value.messages.find(({ id }) => id === delaying);
   if (message === undefined) return null;
   return (
     <DelayDialog

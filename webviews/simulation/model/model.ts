@@ -20,7 +20,7 @@ import type { ArrangedOperation } from '../../../src/shared/contract/elements.ts
 import { reducedMotion } from '../../kit/motion.ts';
 import type { OnwardLink } from '../../../src/shared/contract/next-step.ts';
 import type { Panel } from '../../kit/panel.tsx';
-import { derived, partsOf, type Parts } from '../../kit/parts.ts';
+import { derived, partsOf, throttled, type Parts } from '../../kit/parts.ts';
 import { Choices } from './choices.ts';
 import { Dialogs } from './dialogs.ts';
 import { Investigations } from './investigations.ts';
@@ -45,11 +45,16 @@ import { Marks } from '../space-time/vocabulary.ts';
 /** Where the player is. A figure has no tools, and a still one belongs to a question that is open. */
 export type Place = 'panel' | 'figure' | 'still';
 
+/** Long enough for the picture to be painted first, and too short to notice. */
+const DEFERRAL_MS = 50;
+
 export class SimulationModel implements ModelCore {
   readonly isFigure: boolean;
   readonly isStill: boolean;
   /** Until the learner opens the tools, it has only the cards that belong to the point of the scene. */
   readonly view: Parts<SimulationView>;
+  /** For the texts around the picture. While the run plays it lags behind, so a step's frame only draws the picture. */
+  readonly deferredView: Parts<SimulationView>;
   /** The nodes' identities, which stay the same while their states change. */
   readonly members = derived(() => this.view.value.nodes.map(({ id, name, kind }) => ({ id, name, kind })));
   /** The groups of nodes, without their notes, which change more often. */
@@ -143,10 +148,9 @@ export class SimulationModel implements ModelCore {
     this.isFigure = place !== 'panel';
     this.isStill = place === 'still';
     this.look = lookOf(panel);
-    this.view = partsOf(
-      computed(() => (this.look.tools.value ? panel.state.value : withOwnCards(panel.state.value))),
-      Object.keys(SimulationView.entries),
-    );
+    const shown = computed(() => (this.look.tools.value ? panel.state.value : withOwnCards(panel.state.value)));
+    const parts = Object.keys(SimulationView.entries);
+    this.view = partsOf(shown, parts);
     this.events = new EventPages((from, count) => this.panel.request('events', { from, count }));
     this.history = new HistorySource((request) => this.panel.request('spaceTime', request));
     const draft = (form: string): Draft => new Draft(this.look.drafts, form);
@@ -176,6 +180,7 @@ export class SimulationModel implements ModelCore {
         void this.queue.add(async () => deliver((await this.panel.attempt('waypoints', { until })) ?? [])),
       seek: (target) => this.playOn(target),
     });
+    this.deferredView = partsOf(throttled(shown, this.playback.playing, DEFERRAL_MS), parts);
     effect(() => {
       if (this.playback.playing.value) untracked(() => this.lead());
     });

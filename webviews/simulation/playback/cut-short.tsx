@@ -17,8 +17,8 @@ export function CutShort({ model }: { readonly model: SimulationModel }) {
 }
 
 /** The notice that a run stopped to save memory; empty if it didn't. */
-export function describeCutShort({ isCutShort, cursor }: SimulationView): string {
-  return isCutShort
-    ? `The run stopped after ${cursor.step.toLocaleString('en')} steps to save memory. Continue to see more.`
+export function describeCutShort(view: SimulationView): string {
+  return view.isCutShort
+    ? `The run stopped after ${view.cursor.step.toLocaleString('en')} steps to save memory. Continue to see more.`
     : '';
 }

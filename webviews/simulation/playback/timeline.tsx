@@ -1,5 +1,6 @@
 /** The slider through the run, with its milestones by name. A click on a name goes there. */
 import { useMemo, useRef } from 'preact/hooks';
+import type { SimulationView } from '../../../src/shared/contract/simulation.ts';
 import type { Milestone } from '../../../src/shared/contract/steps.ts';
 import { derived } from '../../kit/parts.ts';
 import { bookmarksOf } from '../branches/bookmarks.ts';
@@ -21,10 +22,10 @@ export function Timeline({ model }: { readonly model: SimulationModel }) {
   const readout = useRef<HTMLSpanElement>(null);
   const { width } = useSize(frame);
   const measure = useMemo(measurer, []);
-  const view = model.view.value;
+  const view = model.deferredView.value;
   const { head, cursor, violations } = view;
   const count = Math.max(1, Math.floor(width / ROOM_PER_NAME));
-  const milestones = useMemo(() => derived(() => milestonesOf(model, count)), [model, count]).value;
+  const milestones = useMemo(() => derived(() => milestonesOf(view, count)), [view, count]).value;
   const scale = timeScale(
     milestones.map(({ time }) => time),
     head.time,
@@ -98,8 +99,7 @@ export function Timeline({ model }: { readonly model: SimulationModel }) {
 }
 
 /** A scene or a puzzle has run ahead of the learner, and the names of its later moments would give away its answer. */
-function milestonesOf({ view }: SimulationModel, count: number): Milestone[] {
-  const { telling, scene, cursor, head } = view.value;
+function milestonesOf({ telling, scene, cursor, head }: SimulationView, count: number): Milestone[] {
   const last = scene === null ? head.time : cursor.time;
   const all = (telling?.milestones ?? []).filter(({ time }) => time <= last);
   // The latest ones, and the next one if the cursor has gone back.

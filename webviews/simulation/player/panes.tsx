@@ -28,7 +28,7 @@ export function Panes({ model }: { readonly model: SimulationModel }) {
   const replay = replayIn(model, main);
   const scaled = shareScale([...runs.map((run) => run.main), ...(replay?.earlier ? [replay.earlier.main] : [])]);
   const finding = play?.simulator?.experiments.find(({ id }) => id === model.look.experiment.value)?.finding;
-  const subject = subjectOf(model);
+  const subject = main.kind === 'architecture' ? subjectOf(model) : [];
   const { playback } = model;
   const isLive = model.isLive.value;
   const isTold = view.scene !== null && !play?.puzzle && !model.narrator.place.value.hasLeft;
@@ -68,7 +68,7 @@ export function Panes({ model }: { readonly model: SimulationModel }) {
                 awaited: scope.isTwin ? undefined : awaitedTarget(model),
                 pointedAt: scope.isTwin ? null : model.demonstration.click.value,
                 cast: castOf(model, run),
-                isPlaying: playback.playing.value,
+                isPlaying: playback.playing,
                 onOpen: (target) => {
                   if (target.kind === 'node') model.select(target.id);
                   if (play?.puzzle) playback.arrive();

@@ -9,7 +9,7 @@ import type { SimulationModel } from '../model/model.ts';
 const READING_MS = 2000;
 
 export function StepSentence({ model }: { readonly model: SimulationModel }) {
-  const view = model.view.value;
+  const view = model.deferredView.value;
   const isPlaying = model.playback.playing.value;
   // Only the network view and Details show a routine step, such as a heartbeat.
   const showsRoutine = model.look.tools.value || (view.main?.kind ?? 'network') === 'network';

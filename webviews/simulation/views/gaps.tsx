@@ -1,4 +1,5 @@
 import { Scissors } from 'lucide-preact';
+import { Icon } from './icons.ts';
 import { gapBefore } from './targets.ts';
 
 /**
@@ -15,7 +16,7 @@ export function Gaps({ columns }: { readonly columns: readonly (readonly number[
           data-gap={gapBefore(gap + 1, columns)}
           style={{ left: `${(100 * (gap + 1)) / columns.length}%` }}
         >
-          <Scissors size={13} />
+          <Icon of={Scissors} size={13} />
         </i>
       ))}
     </>

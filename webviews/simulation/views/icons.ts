@@ -12,8 +12,11 @@ import {
   Users,
   Zap,
   type LucideIcon,
+  type LucideProps,
 } from 'lucide-preact';
+import { h } from 'preact';
 import type { NodeIcon } from '../../../src/shared/contract/node-icon.ts';
+import { memo } from '../../kit/memo.tsx';
 
 export const ICONS: Readonly<Record<NodeIcon, LucideIcon>> = {
   client: Users,
@@ -28,3 +31,6 @@ export const ICONS: Readonly<Record<NodeIcon, LucideIcon>> = {
   'object-store': Archive,
   lock: Lock,
 };
+
+/** Lucide builds an icon's elements each time that the card around it changes. */
+export const Icon = memo(({ of, ...props }: LucideProps & { readonly of: LucideIcon }) => h(of, props));

@@ -17,3 +17,19 @@ export function useSize(element: { readonly current: HTMLElement | null }): {
   }, [element]);
   return size;
 }
+
+/** Calls `measure` once between the browser's next layout and its paint, when reading a size forces no layout. */
+export function useAfterLayout(
+  element: { readonly current: HTMLElement | null },
+  measure: (element: HTMLElement) => void,
+  inputs: readonly unknown[],
+): void {
+  useLayoutEffect(() => {
+    const observer = new ResizeObserver(() => {
+      observer.disconnect();
+      measure(element.current!);
+    });
+    observer.observe(element.current!);
+    return () => observer.disconnect();
+  }, inputs);
+}

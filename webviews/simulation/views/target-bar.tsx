@@ -57,8 +57,9 @@ export function TargetBar({ frame, touch, onOpen }: TargetBarProps) {
     cancel();
     latest.current.relist();
   };
+  const isPlaying = touch.isPlaying?.value;
   useLayoutEffect(() => {
-    if (touch.isPlaying && listed.length > 0) timer.current ??= setTimeout(relistNow, RELIST_MS);
+    if (isPlaying && listed.length > 0) timer.current ??= setTimeout(relistNow, RELIST_MS);
     else relistNow();
   });
   useLayoutEffect(() => cancel, []);

@@ -2,6 +2,7 @@
  * What can be clicked in a main view. A view only marks its elements, with `data-node`, `data-message`, `data-zone` or
  * `data-gap`, and knows nothing of what a click does.
  */
+import type { ReadonlySignal } from '@preact/signals';
 import type { Action } from '../../../src/shared/contract/simulation.ts';
 import type { MenuItem } from '../../kit/menu.tsx';
 import type { Gap, Network } from '../faults/partitions.ts';
@@ -104,6 +105,6 @@ export interface Touch {
   readonly awaited?: AwaitedTarget | undefined;
   /** The click that “Show me” is about to make. */
   readonly pointedAt?: Action | null;
-  readonly isPlaying?: boolean;
+  readonly isPlaying?: ReadonlySignal<boolean>;
   onOpen(target: Target): void;
 }

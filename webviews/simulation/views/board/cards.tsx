@@ -2,7 +2,7 @@
 import type { ReadonlySignal } from '@preact/signals';
 import type { Card, Grid, KeyRange, Shelf } from '../../../../src/shared/contract/views/board.ts';
 import { memo } from '../../../kit/memo.tsx';
-import { ICONS } from '../icons.ts';
+import { Icon, ICONS } from '../icons.ts';
 import { TimeLeft, TimerArc } from '../network/timer.tsx';
 import { ThresholdChart } from './chart.tsx';
 import { MetricGraph } from './graph.tsx';
@@ -16,7 +16,9 @@ interface Shared {
 /** More members than this only fit in their card if they are small. */
 const MAX_LARGE_MEMBERS = 15;
 
-export function CardGrid({
+export const CardGrid = memo(DrawnGrid);
+
+function DrawnGrid({
   grid: { rows, columns, heights, isDense, isStacked, isFilled, isSideways },
   cards,
   time,
@@ -64,7 +66,6 @@ function DrawnCard({
 }: Shared & { readonly card: Card; readonly place?: Record<string, string> }) {
   const { id, title, node, zone, shape, covers, tone = 'plain', isIdle, isTitleBelow } = card;
   const { value, lines, timer, shelves, range, chart, graph, tree, grid, members } = card;
-  const Icon = card.icon && ICONS[card.icon];
   return (
     <div
       class="board-card"
@@ -81,7 +82,7 @@ function DrawnCard({
     >
       <div class="board-head" style={covers && { gridArea: id }} data-card={covers && `${id} title`}>
         <strong>
-          {Icon && <Icon size={14} />}
+          {card.icon && <Icon of={ICONS[card.icon]} size={14} />}
           {title}
         </strong>
         {card.purpose && <span class="board-purpose">{card.purpose}</span>}
@@ -112,7 +113,9 @@ function DrawnCard({
   );
 }
 
-function ShelfRow({ shelf, time }: Pick<Shared, 'time'> & { readonly shelf: Shelf }) {
+const ShelfRow = memo(DrawnShelf);
+
+function DrawnShelf({ shelf, time }: Pick<Shared, 'time'> & { readonly shelf: Shelf }) {
   const { name, headings, records, markers, note, isTall } = shelf;
   const places = headings.length;
   return (

@@ -4,6 +4,7 @@ import { useRef } from 'preact/hooks';
 import type { ClusterServer, ClusterView, Remark } from '../../../../src/shared/contract/views/cluster.ts';
 import { memo } from '../../../kit/memo.tsx';
 import { Gaps } from '../gaps.tsx';
+import { Icon } from '../icons.ts';
 import type { ViewProps } from '../props.ts';
 import { useSize } from '../size.ts';
 import { History } from './history.tsx';
@@ -49,7 +50,7 @@ export function Cluster({ view, time }: ViewProps<ClusterView>) {
         <Gaps columns={servers.map(({ node, clients }) => [node, ...clients.map((client) => client.node)])} />
       </div>
       {view.quorums && <Quorums quorums={view.quorums} servers={servers.length} />}
-      <History view={view} />
+      <History history={view.history} dividers={dividers} />
     </div>
   );
 }
@@ -60,8 +61,8 @@ function densityOf(columnWidth: number, height: number): 'narrow' | 'normal' | '
 }
 
 // Most steps only move a message.
-const Clients = memo(DrawnClients, ({ clients }) => [clients]);
-const Server = memo(DrawnServer, ({ server }) => [server]);
+const Clients = memo(DrawnClients);
+const Server = memo(DrawnServer);
 
 function DrawnClients({ clients }: Pick<ClusterServer, 'clients'>) {
   return (
@@ -78,14 +79,13 @@ function DrawnClients({ clients }: Pick<ClusterServer, 'clients'>) {
 function DrawnServer({ server }: { readonly server: ClusterServer }) {
   const { node, name, role, isLeader, holds, remarks } = server;
   const outage = OUTAGES[server.status];
-  const Icon = isLeader ? Crown : Database;
   const isStale = holds.some(({ remark }) => remark?.tone === 'warning');
   const look = outage?.tone ?? (isLeader ? 'leader' : isStale ? 'stale' : 'plain');
   return (
     <div class={`cluster-server cluster-${look}`} data-node={node}>
       <div class="cluster-line">
         <strong class="cluster-name">
-          <Icon size={14} /> {name}
+          <Icon of={isLeader ? Crown : Database} size={14} /> {name}
         </strong>
         <Toned remark={outage ?? { text: role, tone: isLeader ? 'active' : 'plain' }} />
       </div>

@@ -1,7 +1,8 @@
 /** What has happened so far, from top to bottom: each request with its result, and the servers that answered it. */
-import { useLayoutEffect, useRef } from 'preact/hooks';
+import { useRef } from 'preact/hooks';
 import type { ClusterView, HistoryRow, RequestRow } from '../../../../src/shared/contract/views/cluster.ts';
-import { useSize } from '../size.ts';
+import { memo } from '../../../kit/memo.tsx';
+import { useAfterLayout, useSize } from '../size.ts';
 import { isSettled, rowsToHide } from './layout.ts';
 import { Dividers, Toned } from './parts.tsx';
 
@@ -9,11 +10,12 @@ import { Dividers, Toned } from './parts.tsx';
 const MAX_AIR = 10;
 
 /** Shows as many whole rows as fit. */
-export function History({ view: { history, dividers } }: { readonly view: ClusterView }) {
+export const History = memo(DrawnHistory);
+
+function DrawnHistory({ history, dividers }: Pick<ClusterView, 'history' | 'dividers'>) {
   const box = useRef<HTMLDivElement>(null);
   const { width, height } = useSize(box);
-  // Measuring forces a layout, and most steps leave the history as it is.
-  useLayoutEffect(() => fitRows(box.current!, history), [JSON.stringify(history), width, height]);
+  useAfterLayout(box, (element) => fitRows(element, history), [history, width, height]);
   return (
     <div class="cluster-history" ref={box}>
       <div class="cluster-gap">Some steps are hidden</div>
@@ -33,24 +35,38 @@ export function History({ view: { history, dividers } }: { readonly view: Cluste
   );
 }
 
+interface Fit {
+  readonly isLarge: boolean;
+  readonly heights: readonly number[];
+  /** Negative if the rows overflow. */
+  readonly spare: number;
+}
+
 /** Only the browser knows how texts wrap. Requests are large if all rows then fit. What is left out keeps its height. */
 function fitRows(box: HTMLElement, history: readonly HistoryRow[]): void {
-  box.style.removeProperty('--air');
+  const air = parseFloat(box.style.getPropertyValue('--air')) || 0;
   const gap = box.querySelector<HTMLElement>('.cluster-gap')!;
   const rows = [...box.querySelectorAll('.cluster-row')];
   // The gallery scales the picture down.
   const scale = box.getBoundingClientRect().width / box.offsetWidth || 1;
-  const measure = (isLarge: boolean): { readonly heights: number[]; readonly spare: number } => {
+  const [room, gapHeight] = [box.clientHeight, gap.offsetHeight];
+  const measure = (isLarge: boolean): Fit => {
     box.toggleAttribute('data-large', isLarge);
-    const heights = rows.map((row) => row.getBoundingClientRect().height / scale);
-    return { heights, spare: heights.reduce((left, height) => left - height, box.clientHeight) };
+    const heights = rows.map((row) => Math.max(0, row.getBoundingClientRect().height / scale - 2 * air));
+    return { isLarge, heights, spare: heights.reduce((left, height) => left - height, room) };
   };
-  const large = measure(true);
-  const { heights, spare } = large.spare >= 0 ? large : measure(false);
-  const hidden = rowsToHide(history, heights, box.clientHeight - (spare < 0 ? gap.offsetHeight : 0));
+  // The other size costs a layout, so it's measured only if it may be the right one.
+  let fit = measure(box.hasAttribute('data-large'));
+  if (fit.isLarge ? fit.spare < 0 : fit.spare >= 0) {
+    const other = measure(!fit.isLarge);
+    if (fit.isLarge || other.spare >= 0) fit = other;
+  }
+  const { isLarge, heights, spare } = fit;
+  const hidden = rowsToHide(history, heights, room - (spare < 0 ? gapHeight : 0));
+  box.toggleAttribute('data-large', isLarge);
   gap.toggleAttribute('data-left-out', hidden.size === 0);
   rows.forEach((row, position) => row.toggleAttribute('data-left-out', hidden.has(position)));
-  if (spare > 0) box.style.setProperty('--air', `${Math.min(MAX_AIR, Math.floor(spare / 2 / rows.length))}px`);
+  box.style.setProperty('--air', `${spare > 0 ? Math.min(MAX_AIR, Math.floor(spare / 2 / rows.length)) : 0}px`);
 }
 
 function Event({ row }: { readonly row: Extract<HistoryRow, { kind: 'event' }> }) {

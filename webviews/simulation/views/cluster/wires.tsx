@@ -1,6 +1,8 @@
 /** The messages above the servers. Each bundle has a lane of its own, so that labels can't collide. */
 import type { ReadonlySignal } from '@preact/signals';
+import { useRef } from 'preact/hooks';
 import { MAX_WIRES, type ClusterView, type Hop } from '../../../../src/shared/contract/views/cluster.ts';
+import { useClock } from '../clock.ts';
 import { HeldSign } from '../held-sign.tsx';
 import { endOf, labelSideOf, progressOf } from './layout.ts';
 
@@ -97,8 +99,18 @@ function Arrow({ hop, start, end, y, time }: ArrowProps) {
         (hop.isDelayed ? (
           <HeldSign x={end - 3 * bend} y={y} />
         ) : (
-          <circle cx={start + (end - bend - start) * progressOf(hop, time.value)} cy={y} r={4.5} />
+          <Dot hop={hop} start={start} end={end - bend} y={y} time={time} />
         ))}
     </g>
   );
+}
+
+function Dot({ hop, start, end, y, time }: ArrowProps) {
+  const dot = useRef<SVGCircleElement>(null);
+  useClock(time, (now) => dot.current?.setAttribute('cx', String(start + (end - start) * progressOf(hop, now))), [
+    hop,
+    start,
+    end,
+  ]);
+  return <circle ref={dot} cy={y} r={4.5} />;
 }

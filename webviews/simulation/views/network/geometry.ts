@@ -30,8 +30,9 @@ export function overlap(one: Box, other: Box, gap = 0): boolean {
 
 /** @param aside how far to the right of the line, looking from its start */
 export function along(start: Point, end: Point, share: number, aside = 0): Point {
-  const [dx, dy] = [end.x - start.x, end.y - start.y];
-  const length = Math.hypot(dx, dy) || 1;
+  const dx = end.x - start.x;
+  const dy = end.y - start.y;
+  const length = Math.sqrt(dx * dx + dy * dy) || 1;
   return { x: start.x + dx * share - (dy / length) * aside, y: start.y + dy * share + (dx / length) * aside };
 }
 
@@ -46,21 +47,16 @@ export function roundedPath(corners: readonly Point[], radius: number): string {
   return `M${curves.join('L')}z`;
 }
 
-const AXES = [
-  ['x', 'width'],
-  ['y', 'height'],
-] as const;
-
 /** The shares of the way from `start` to `end` at which it enters and leaves a box. Undefined if it misses the box. */
 export function stretchIn(box: Box, start: Point, end: Point, margin = 0): [first: number, last: number] | undefined {
-  let [first, last] = [0, 1];
-  for (const [axis, extent] of AXES) {
-    const length = end[axis] - start[axis] || Number.EPSILON;
-    const near = (box[axis] - margin - start[axis]) / length;
-    const far = (box[axis] + box[extent] + margin - start[axis]) / length;
-    first = Math.max(first, Math.min(near, far));
-    last = Math.min(last, Math.max(near, far));
-  }
+  const dx = end.x - start.x || Number.EPSILON;
+  const dy = end.y - start.y || Number.EPSILON;
+  const left = (box.x - margin - start.x) / dx;
+  const right = (box.x + box.width + margin - start.x) / dx;
+  const top = (box.y - margin - start.y) / dy;
+  const bottom = (box.y + box.height + margin - start.y) / dy;
+  const first = Math.max(0, Math.min(left, right), Math.min(top, bottom));
+  const last = Math.min(1, Math.max(left, right), Math.max(top, bottom));
   return first <= last ? [first, last] : undefined;
 }
 

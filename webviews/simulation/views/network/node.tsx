@@ -16,7 +16,7 @@ interface NodeProps {
 const SMALLEST_WITH_DETAIL = 50;
 
 /** Most steps change one node. */
-export const NodeFigure = memo(DrawnNode, ({ figure, time, isNearCut }) => [figure, time, isNearCut]);
+export const NodeFigure = memo(DrawnNode);
 
 function DrawnNode({ figure: { node, isDisc, body, label, caption, tally }, time, isNearCut }: NodeProps) {
   const { name, detail, status, rank, hue, timer, isRacing, fields = [] } = node;

@@ -1,6 +1,7 @@
 /** The shapes that nodes and tables share: a value's cell, and a tally's slots. */
 import { Lock } from 'lucide-preact';
 import type { Cell, Tally } from '../../../../src/shared/contract/views/network.ts';
+import { memo } from '../../../kit/memo.tsx';
 import type { Box } from './geometry.ts';
 
 /** The number of tints in network.css. */
@@ -18,7 +19,9 @@ export function styleOf({ x, y, width, height }: Box): Record<string, string> {
   };
 }
 
-export function CellBox({ cell }: { readonly cell: Cell }) {
+export const CellBox = memo(DrawnCell);
+
+function DrawnCell({ cell }: { readonly cell: Cell }) {
   const { text, tone, tag, replaces, hue, isOpen, isCurrent, isLock, isVoid } = cell;
   return (
     <span

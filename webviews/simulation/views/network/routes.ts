@@ -134,8 +134,6 @@ export function routesAlong(
   const stopped = new Set<string>();
   const named = new Set<string>();
   const isCrowded = areCrowded(flights);
-  // A capsule had better not hide its own arrowhead, or a partition.
-  const spared = ({ end }: Line): Box[] => [boxAround(end, HEAD_ROOM, HEAD_ROOM), ...dividers.map(boxOf)];
   let isLabeled = false;
   return flights
     .toSorted((one, other) => ORDER[one.weight] - ORDER[other.weight] || one.id - other.id)
@@ -153,9 +151,9 @@ export function routesAlong(
       ];
       if (asides.length === 0 && flight.shortLabel === undefined) return { ...line, flight, text, capsule: null };
       const width = measure(text) + CAPSULE_PADDING;
-      const others = [...lines].flatMap(([each, way]) =>
-        each.weight === 'routine' || isSameLink(each, flight) ? [] : way,
-      );
+      const others = flights
+        .filter((each) => each.weight !== 'routine' && !isSameLink(each, flight))
+        .map((each) => lines.get(each)!);
       // On a short line, a capsule would hide the line, so it stands beside it if it can.
       const isShort =
         Math.abs(line.end.x - line.start.x) < width + SHORT &&
@@ -170,11 +168,13 @@ export function routesAlong(
       );
       const near = isShort && flight.weight === 'current' ? [26, -26, 39, -39] : asides.slice(0, 5);
       const first = isAnswered && flight.weight !== 'routine' ? [besideOf(line, width)] : near;
+      // A capsule had better not hide its own arrowhead, or a partition.
+      const avoided = [...taken, boxAround(line.end, HEAD_ROOM, HEAD_ROOM), ...dividers.map(boxOf)];
       const capsule = isRepeated
         ? null
-        : (freePlace(line, width, first, [...taken, ...spared(line)], room, others) ??
-          freePlace(line, width, asides.slice(0, 7), [...taken, ...spared(line)], room, others) ??
-          freePlace(line, width, asides, [...taken, ...spared(line)], room) ??
+        : (freePlace(line, width, first, avoided, room, others) ??
+          freePlace(line, width, asides.slice(0, 7), avoided, room, others) ??
+          freePlace(line, width, asides, avoided, room) ??
           freePlace(line, width, asides, taken, room));
       const { shortLabel, ...rest } = flight;
       if (!capsule && shortLabel) return routeOf({ ...rest, label: shortLabel });
@@ -219,17 +219,16 @@ export function freePlace(
   room: Size,
   lines: readonly Line[] = [],
 ): Box | null {
+  // Neighboring places are mostly blocked by the same box, so that one is checked first.
+  let blocker: Box | undefined;
   for (const aside of asides)
     for (const share of SHARES) {
-      const wanted = boxAround(pointOn(own, share, aside), width, CAPSULE_HEIGHT);
-      const box = { ...wanted, x: Math.max(0, Math.min(wanted.x, room.width - width)) };
-      if (
-        box.y >= 0 &&
-        box.y + box.height <= room.height &&
-        taken.every((other) => !overlap(box, other, 2)) &&
-        !lines.some((line) => !line.bend && stretchIn(box, line.start, line.end))
-      )
-        return box;
+      const center = pointOn(own, share, aside);
+      const x = Math.max(0, Math.min(center.x - width / 2, room.width - width));
+      const box = { x, y: center.y - CAPSULE_HEIGHT / 2, width, height: CAPSULE_HEIGHT };
+      if (box.y < 0 || box.y + box.height > room.height || (blocker && overlap(box, blocker, 2))) continue;
+      blocker = taken.find((other) => overlap(box, other, 2));
+      if (!blocker && !lines.some((line) => !line.bend && stretchIn(box, line.start, line.end))) return box;
     }
   return null;
 }

@@ -32,7 +32,9 @@ export function hasFootnotes(cells: TableRow['cells']): boolean {
   return cells.some((cell) => cell?.footnote);
 }
 
-export function Row({ row: { name, hue, cells, bar, verdict, isTimeline } }: { readonly row: TableRow & Strip }) {
+export const Row = memo(DrawnRow);
+
+function DrawnRow({ row: { name, hue, cells, bar, verdict, isTimeline } }: { readonly row: TableRow & Strip }) {
   return (
     <>
       {cells.length > 0 && (
@@ -69,7 +71,7 @@ export function Row({ row: { name, hue, cells, bar, verdict, isTimeline } }: { r
   );
 }
 
-export const Legend = memo(DrawnLegend, ({ entries }) => [entries]);
+export const Legend = memo(DrawnLegend);
 
 function DrawnLegend({ entries }: { readonly entries: readonly LegendEntry[] }) {
   return (

@@ -4,6 +4,7 @@
  */
 import type { ReadonlySignal } from '@preact/signals';
 import { useRef } from 'preact/hooks';
+import { memo } from '../../../kit/memo.tsx';
 import { progress } from '../../time.ts';
 import { useClock } from '../clock.ts';
 import { along, type Point } from './geometry.ts';
@@ -69,31 +70,35 @@ export function Wires({ routes, time }: { readonly routes: readonly Route[]; rea
   return (
     <g ref={layer}>
       {drawn.map((route) => (
-        <g key={route.flight.id} class="network-wire" {...attributesOf(route)}>
-          {route.flight.weight !== 'routine' && <path class="catch" d={pathOf(route)} />}
-          <path class="network-line" d={pathOf(route)} />
-          {route.flight.fate === 'lost' ? (
-            <path class="network-cross" d={crossAt(route.end)} />
-          ) : (
-            <path class="network-head" d={headOf(route)} />
-          )}
-          {route.flight.fate === 'in flight' && <Traveler route={route} />}
-        </g>
+        <Wire key={route.flight.id} route={route} path={pathOf(route)} />
       ))}
     </g>
   );
 }
 
-function Traveler({ route }: { readonly route: Route }) {
-  const isRoutine = route.flight.weight === 'routine';
+/** A step leaves most messages on their way. */
+const Wire = memo(DrawnWire, ({ route, path }) => [route.flight, path]);
+
+function DrawnWire({ route, path }: { readonly route: Route; readonly path: string }) {
+  const { weight, fate } = route.flight;
+  const isRoutine = weight === 'routine';
   return (
-    <>
-      {!isRoutine && <path class="network-trail" d={pathOf(route)} pathLength={1} />}
-      <g class="network-dot">
-        {isRoutine && <path d={TAIL} />}
-        <circle r={isRoutine ? 3 : 4.5} />
-      </g>
-    </>
+    <g class="network-wire" {...attributesOf(route)}>
+      {!isRoutine && <path class="catch" d={path} />}
+      <path class="network-line" d={path} />
+      {fate === 'lost' ? (
+        <path class="network-cross" d={crossAt(route.end)} />
+      ) : (
+        <path class="network-head" d={headOf(route)} />
+      )}
+      {fate === 'in flight' && !isRoutine && <path class="network-trail" d={path} pathLength={1} />}
+      {fate === 'in flight' && (
+        <g class="network-dot">
+          {isRoutine && <path d={TAIL} />}
+          <circle r={isRoutine ? 3 : 4.5} />
+        </g>
+      )}
+    </g>
   );
 }
 

@@ -30,7 +30,7 @@ export function Shape({ mark, isSlot }: MarkProps) {
 }
 
 /** A mark among text. A pool has dozens, of which a step changes few. */
-export const Cell = memo(DrawnCell, ({ mark, isSlot }) => [mark, isSlot]);
+export const Cell = memo(DrawnCell);
 
 function DrawnCell(props: MarkProps) {
   return (
@@ -41,7 +41,9 @@ function DrawnCell(props: MarkProps) {
 }
 
 /** The amounts of groups, which double as the legend. */
-export function Amounts({ groups, isSlot = false }: { readonly groups: readonly Group[]; readonly isSlot?: boolean }) {
+export const Amounts = memo(DrawnAmounts);
+
+function DrawnAmounts({ groups, isSlot = false }: { readonly groups: readonly Group[]; readonly isSlot?: boolean }) {
   return (
     <>
       {groups.map(({ mark, label }, place) => (

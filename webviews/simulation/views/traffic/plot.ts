@@ -22,7 +22,8 @@ export function reachOf(chart: Chart): number {
 }
 
 /** Gives views that stand side by side one scale, so that the heights in their charts can be compared. */
-export function shareScale(views: readonly MainView[]): MainView[] {
+export function shareScale(views: readonly MainView[]): readonly MainView[] {
+  if (views.length === 1) return views;
   const peak = Math.max(...views.map((view) => (view.kind === 'traffic' ? reachOf(view.chart) : 0)));
   const cards = views.flatMap((view) => (view.kind === 'board' ? view.cards : []));
   const scaled = (card: Card): Card => {

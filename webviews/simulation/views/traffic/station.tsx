@@ -1,6 +1,7 @@
 /** A station with what it holds: queues, slots, supplies, and branches against their limit. */
 import type { Branches, Meter, Part, Pool, Station } from '../../../../src/shared/contract/views/traffic.ts';
-import { ICONS } from '../icons.ts';
+import { memo } from '../../../kit/memo.tsx';
+import { Icon, ICONS } from '../icons.ts';
 import { Feed, type Clock } from './feed.tsx';
 import { Amounts, Cell, StatusText } from './marks.tsx';
 
@@ -19,11 +20,10 @@ export function StationBox({
   station: { name, node, icon, status, note, parts },
   ...clock
 }: { readonly station: Station } & Clock) {
-  const Icon = ICONS[icon];
   return (
     <div class={`traffic-station traffic-${status.tone}`} data-node={node}>
       <div class="traffic-heading">
-        <Icon size={16} strokeWidth={1.75} />
+        <Icon of={ICONS[icon]} size={16} strokeWidth={1.75} />
         <strong>{name}</strong>
         <StatusText status={status} />
         {note && <span class="traffic-note muted">{note}</span>}
@@ -35,7 +35,9 @@ export function StationBox({
   );
 }
 
-function StationPart({ part, ...clock }: { readonly part: Part } & Clock) {
+const StationPart = memo(DrawnPart);
+
+function DrawnPart({ part, ...clock }: { readonly part: Part } & Clock) {
   if (part.kind === 'branches') return <BranchRows part={part} {...clock} />;
   return part.kind === 'meter' ? <MeterBar meter={part} /> : <PoolCells pool={part} />;
 }

@@ -1,7 +1,10 @@
 /** A wire: requests travel to a station, and come back answered, or bounce. A breaker is a switch in it. */
 import type { ReadonlySignal } from '@preact/signals';
-import type { Breaker, TrafficView, Wire } from '../../../../src/shared/contract/views/traffic.ts';
+import { useRef } from 'preact/hooks';
+import type { Breaker, Mark, TrafficView, Wire } from '../../../../src/shared/contract/views/traffic.ts';
+import { memo } from '../../../kit/memo.tsx';
 import { reducedMotion } from '../../../kit/motion.ts';
+import { useClock } from '../clock.ts';
 import { ACROSS, contactsOn, lanesOf, LONG_WIRE, positionOn, TURN, type Lane, type Layout } from './layout.ts';
 import { Amounts, Cell, Shape, StatusText } from './marks.tsx';
 
@@ -19,7 +22,15 @@ const TRANSPOSE = 'matrix(0 1 1 0 0 0)';
 const mirror = (length: number): string => `matrix(-1 0 0 1 ${length} 0)`;
 const LEVER_ANGLES = { closed: 0, 'half-open': -18, open: -38 } as const;
 
-export function WireLanes(props: Props) {
+export const WireLanes = memo(DrawnWire, ({ wire, view, layout, time }) => [
+  wire,
+  view.fullRate,
+  view.crossing,
+  time,
+  ...Object.values(layout),
+]);
+
+function DrawnWire(props: Props) {
   const { wire, view, layout } = props;
   const { isStacked } = layout;
   const wireLength = wire.breaker ? layout.breakerLength : layout.wireLength;
@@ -59,7 +70,6 @@ function pathOf({ kind, from, to }: Lane, length: number): string {
   return `M0 ${ACROSS.sent}${to < length ? `H${to}` : `H${length - 1}m-5-4l5 4-5 4`}`;
 }
 
-/** Only this reads the time, so nothing else is drawn again between two steps. */
 function Dots({
   wire,
   lanes,
@@ -68,25 +78,38 @@ function Dots({
   layout,
   time,
 }: Props & { readonly lanes: readonly Lane[]; readonly length: number }) {
-  const crossings = isStill.value ? 0 : time.value / view.crossing;
+  const layer = useRef<SVGGElement>(null);
+  const dots = lanes.flatMap((lane) => lane.dots.map((dot) => ({ lane, ...dot })));
+  useClock(
+    time,
+    (now) => {
+      const crossings = isStill.value ? 0 : now / view.crossing;
+      dots.forEach(({ lane, offset, aside = 0 }, place) => {
+        const position = positionOn(lane, (offset + crossings) % 1);
+        const along = (wire.isReversed ? length - position : position).toFixed(1);
+        const across = ACROSS[lane.kind] + aside;
+        layer.current?.children[place]?.setAttribute(
+          'transform',
+          layout.isStacked ? `translate(${across} ${along})` : `translate(${along} ${across})`,
+        );
+      });
+    },
+    [dots],
+  );
   return (
-    <g>
-      {lanes.flatMap((lane) =>
-        lane.dots.map(({ mark, offset, aside = 0 }) => {
-          const { kind } = lane;
-          const position = positionOn(lane, (offset + crossings) % 1);
-          const along = wire.isReversed ? length - position : position;
-          const [x, y] = layout.isStacked ? [ACROSS[kind] + aside, along] : [along, ACROSS[kind] + aside];
-          return (
-            <g key={`${kind} ${offset} ${aside}`} class="traffic-dot" transform={`translate(${x} ${y})`}>
-              <Shape mark={mark} />
-            </g>
-          );
-        }),
-      )}
+    <g ref={layer}>
+      {dots.map(({ mark }, place) => (
+        <Dot key={place} mark={mark} />
+      ))}
     </g>
   );
 }
+
+const Dot = memo(({ mark }: { readonly mark: Mark }) => (
+  <g class="traffic-dot">
+    <Shape mark={mark} />
+  </g>
+));
 
 function Switch({ breaker, length }: { readonly breaker: Breaker; readonly length: number }) {
   const [hinge, latch] = contactsOn(length);
