@@ -147,7 +147,7 @@ describe('the board of a lease', () => {
   it('shows its late write as rejected with fencing, and as a lost update without', async () => {
     assert.match(
       await late('none', 'resume c1'),
-      /lease expires; c2 to store: writes 1; c1 to store: ✗ old token 1 rejected$/m,
+      /In order: lease expires; c2 to store: writes 1; c1 to store: ✗ old token 1 rejected$/m,
     );
     assert.match(
       await late('the-store-does-not-look-at-tokens', 'resume c1'),

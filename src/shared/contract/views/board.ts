@@ -146,7 +146,7 @@ const Timeline = v.object({
   bars: v.array(
     v.object({ node: v.number(), ...span, until: v.nullable(v.number()), tone, texts: v.array(v.string()) }),
   ),
-  /** From one node's lane at `from` to another's at `until`. */
+  /** From one node's lane at `from` to another's at `until`. One that takes no time marks a moment, and is no message. */
   arrows: v.array(v.object({ sender: v.number(), receiver: v.number(), ...span, ...Remark.entries })),
 });
 export type Timeline = v.InferOutput<typeof Timeline>;

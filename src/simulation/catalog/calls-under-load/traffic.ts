@@ -66,7 +66,11 @@ function wireToService(moment: Moment, rates: Rates): Wire {
   const { life } = moment.simulator.nodes[SERVICE]!;
   const queued = life instanceof QueueingService ? life.state.waiting.length : 0;
   const calls: Counted = ['active', rates.begun, 'new calls'];
-  const answers: Counted = ['success', rates.answered - rates.fallbacks, rates.fallbacks > 0 ? 'as usual' : 'answered'];
+  const answers: Counted = [
+    'success',
+    rates.answered - rates.fallbacks,
+    rates.fallbacks > 0 ? 'unaffected' : 'answered',
+  ];
   const trouble: Counted[] = [
     ['retry', rates.retries, 'retries'],
     ['failure', rates.late, 'too late'],

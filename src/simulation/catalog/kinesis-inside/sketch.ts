@@ -124,7 +124,7 @@ function supportingParts(
   if (shards.length > 1) return [storage];
   const [reader, standby] = CONSUMERS as readonly [NodeId, NodeId];
   const cards: Card[] = [
-    { id: rowOf(PARENT)[0], title: '', shape: 'label', value: remark('Stream'), lines: [remark('one shard’s log')] },
+    { id: rowOf(PARENT)[0], title: '', shape: 'label', value: remark('Stream'), lines: [remark('1 shard')] },
     nodeCard(moment, reader, { icon: 'worker', shelves: [readShelf(reader, reads, 2 * SHOWN_RECORDS)] }),
   ];
   const without = { cards, gauges: gauges.filter(({ tone }) => tone === 'bad') };

@@ -154,7 +154,7 @@ function witnessCards(moment: Moment, shown: Shown): Card[] {
       id: 'finding',
       title: '',
       shape: 'label',
-      value: remark('✓ Stale read avoided', 'good'),
+      value: remark('✓ Stale cache detected', 'good'),
       lines: [remark(`The cache alone would have served ${old}.`)],
     },
   ];

@@ -49,7 +49,11 @@ export function supportingParts(moment: Moment, { requests }: ArchitectureView, 
 
 /** The writer's front end and the journal behind it, as one box. */
 function writePathCard(moment: Moment): Card {
-  return nodeCard(moment, WRITER, { icon: 'service', standsFor: [...JOURNAL], lines: [remark('and the journal')] });
+  return nodeCard(moment, WRITER, {
+    icon: 'service',
+    standsFor: [...JOURNAL],
+    lines: [remark('writes through the journal')],
+  });
 }
 
 /** One box with the uploads, in place of a card for each disk. */

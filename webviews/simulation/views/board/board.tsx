@@ -53,7 +53,7 @@ export function Board({
           <CardGrid grid={grid} cards={view.cards} time={time} />
           {timeline && <TimelineLanes layout={timeline} time={time} />}
           <svg class="network-lines">
-            {arrows.map(({ arrow: { tone, isDashed, isBold }, isCovered, ...line }, place) => (
+            {arrows.map(({ arrow: { tone, isDashed, isBold, isHeadless }, isCovered, ...line }, place) => (
               <g
                 key={place}
                 class="board-arrow"
@@ -63,7 +63,7 @@ export function Board({
                 data-covered={isCovered || undefined}
               >
                 <path class="network-line" d={pathOf(line)} />
-                <path class="network-head" d={headOf(line)} />
+                {!isHeadless && <path class="network-head" d={headOf(line)} />}
               </g>
             ))}
             <Wires routes={routes} time={time} />

@@ -9,7 +9,7 @@ export interface Outline extends Box {
 }
 
 export interface DrawnArrow extends Line {
-  readonly arrow: Omit<Arrow, 'from' | 'to'>;
+  readonly arrow: Omit<Arrow, 'from' | 'to'> & { readonly isHeadless?: boolean };
   readonly label: Box | null;
   /** Whether a message has just arrived on its way, and hides it until the clock moves on. */
   readonly isCovered: boolean;

@@ -45,9 +45,10 @@ export function describeCells({ cards, grid }: BoardView): readonly string[] {
 
 function describeTimeline({ bars, arrows }: Timeline, titleOf: (node: number) => string): string[] {
   const lanes = [...new Set(bars.map(({ node }) => node))].toSorted((one, other) => one - other);
-  const told = arrows.flatMap(({ sender, receiver, text, tone }) =>
-    tone === 'plain' ? [] : `${titleOf(sender)} to ${titleOf(receiver)}: ${text}`,
-  );
+  const told = arrows.flatMap(({ sender, receiver, from, until, text, tone }) => {
+    if (tone === 'plain') return [];
+    return from === until ? text : `${titleOf(sender)} to ${titleOf(receiver)}: ${text}`;
+  });
   return [
     ...lanes.map(
       (lane) =>

@@ -109,6 +109,7 @@ export function layOutTimeline(
           text,
           tone,
           isDashed: from === until,
+          isHeadless: from === until,
           ...(tone !== 'plain' && { isBold: true }),
         }),
       ),

@@ -94,14 +94,14 @@ function Backdrop({
   return <rect class="seq-band" data-tone={remark.tone} {...across} y={y - above - 1} height={above + below + 1} />;
 }
 
-/** Rings two concurrent events, and joins them with a line that is crossed out. */
+/** Rings two concurrent events, and joins them with a dotted line, unlike any message's. */
 function Concurrency({ row: { row, marks, y }, layout }: { readonly row: PlacedRow; readonly layout: Layout }) {
   const later = row.marks.find((mark) => mark.concurrentWith);
   const { lane, stamp } = later?.concurrentWith ?? {};
   const earlier = layout.rows.find((each) => each.row.marks.some((mark) => mark.lane === lane && mark.stamp === stamp));
   if (!earlier) return null;
   const [from, to] = [earlier.marks.get(lane!)!, marks.get(later!.lane)!];
-  const label = boxOf({ text: '✕ no causal path', tone: 'warning' }, (from.x + to.x) / 2, Infinity, layout.sheet);
+  const label = boxOf({ text: 'concurrent', tone: 'warning' }, (from.x + to.x) / 2, Infinity, layout.sheet);
   const bend = (3 * from.x + to.x) / 4;
   return (
     <g class="seq-concurrent" data-tone="warning">

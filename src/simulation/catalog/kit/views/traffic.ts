@@ -76,8 +76,9 @@ export function requestWire(queued: number, requests: Counted, successes: Counte
   const rates = wire(requests, successes, ...(failures ? [failures] : []));
   const [sent, succeeded, failed] = [requests[1], successes[1], failures?.[1] ?? 0];
   const ended = succeeded + failed;
-  // Failures are how a full queue stops growing.
-  const isDrifting = failed === 0 && queued > BACKLOG * sent && Math.abs(ended - sent) > DRIFT * sent;
+  // Failures come in bursts, so with them, a surplus of results needn't mean that the backlog drains.
+  const drift = failed === 0 ? Math.abs(sent - ended) : sent - ended;
+  const isDrifting = queued > BACKLOG * sent && drift > DRIFT * sent;
   if (sent === 0 || isDrifting || ended < KEEPING_UP * sent) return rates;
   const [first, second] = rates.returned;
   const worded = (group: Group, share: string): Group => ({

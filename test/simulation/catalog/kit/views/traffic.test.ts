@@ -61,6 +61,9 @@ describe('the parts of a traffic view', () => {
         ['5/s fail, the rest succeed', '60/s succeed, the rest fail'],
       ));
 
+    it('don’t call the rest successes while it piles up in a queue', () =>
+      assert.equal(back(84, 6, 20), '84/s succeed, 6/s fail'));
+
     it('are rates while they fall behind, or a backlog grows or drains', () =>
       assert.deepEqual(
         [back(50, 20), back(90, 0, 50), back(130, 0, 50), back(110, 70)],
