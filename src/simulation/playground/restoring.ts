@@ -27,7 +27,11 @@ export async function restoredVariant(
   saved: SavedPlay,
   run: SavedSession,
 ): Promise<Variant> {
-  const initial = initialInput(script, setup, presetOf(script, saved, run));
+  const { shownUntil } = saved.input;
+  const initial = {
+    ...initialInput(script, setup, presetOf(script, saved, run)),
+    ...(shownUntil !== undefined && { shownUntil }),
+  };
   const scene = script.presets[initial.preset]!;
   const choices = controlsOf(scene, run.values).map(({ chosen, options }, control) => {
     const position = (scene.controls?.[control] ? chosen : saved.input.choices[control]) ?? -1;

@@ -1,7 +1,12 @@
 import assert from 'node:assert/strict';
 import { Playground } from '../../../src/simulation/playground/playground.ts';
-import { createSession } from '../../harness/sessions.ts';
+import { createSession, restoreSession } from '../../harness/sessions.ts';
 import { liveScriptOf } from '../../harness/simulators.ts';
+
+function standingIn({ play }) {
+  const { finding, isDone } = play.simulator.experiments.find(({ id }) => id === 'failover');
+  return { isShown: finding !== null, isDone };
+}
 
 describe('an experiment that “Show me” has played', () => {
   it('is watched, and only done once the learner has made the same clicks', async () => {
@@ -14,11 +19,16 @@ describe('an experiment that “Show me” has played', () => {
         await session.seek({ time: at });
         await methods.act(action);
       }
-      const { experiments } = (await playground.complete(await session.seek({ time: to }))).play.simulator;
-      const { finding, isDone } = experiments.find(({ id }) => id === 'failover');
-      return { isShown: finding !== null, isDone };
+      return standingIn(await playground.complete(await session.seek({ time: to })));
     };
     assert.deepEqual(await play(), { isShown: true, isDone: false });
+    const restored = restoreSession(session.save());
+    const reopened = await Playground.open(restored, liveScriptOf('raft'), async () => {}, playground.save());
+    assert.deepEqual(
+      standingIn(await reopened.complete(await restored.snapshot())),
+      { isShown: true, isDone: false },
+      'Reopening the simulator must not tick it.',
+    );
     await methods.restart();
     assert.deepEqual(await play(), { isShown: true, isDone: true });
   });
