@@ -109,6 +109,13 @@ const STORIES = {
     await session.act({ kind: 'restart', node: 0 });
     yield ['The coordinator’s log settles it', await networkWhen(session, /no record of T1/)];
   },
+  async *'two-phase-commit-abort'() {
+    const session = createSession('two-phase-commit', { coordinators: 1 });
+    await session.seek({ time: 1000 });
+    await session.act({ kind: 'crash', node: 2 });
+    await session.act(command(0, 'T1'));
+    yield ['An abort ends the vote, although it isn’t logged', await networkWhen(session, /aborts T1/)];
+  },
   async *'three-phase-commit'() {
     const session = createSession('three-phase-commit');
     await session.seek({ time: 1000 });

@@ -63,14 +63,7 @@ export function coordinatedCluster<Message extends CommitMessage>(
     const own = recordCells(standingOf(node, subject?.transaction));
     const lacksDecision = node.id === subject?.coordinator && !own[1];
     const isAwaited = lacksDecision && tiers[1].some(doubtOf);
-    const missing =
-      lacksDecision &&
-      (heardBy(moment, subject)
-        ? decisionOf(node.id, subject.transaction, moment)
-          ? 'finished'
-          : 'none'
-        : 'no record');
-    const cells = missing ? own.with(1, { ...remark(missing), isOpen: true }) : own;
+    const cells = lacksDecision ? own.with(1, { ...remark(whyUnlogged(subject, moment)), isOpen: true }) : own;
     return {
       name: moment.nameOf(node.id),
       node: node.id,
@@ -161,6 +154,14 @@ export function coordinatedCluster<Message extends CommitMessage>(
   });
 }
 
+/** A coordinator doesn't log a presumed abort, and forgets a commit once it has been acknowledged. */
+function whyUnlogged(subject: Subject, moment: PicturedMoment<unknown>): string {
+  if (!heardBy(moment, subject)) return 'no record';
+  const decision = decisionOf(subject.coordinator, subject.transaction, moment);
+  if (decision === undefined) return 'none';
+  return decision === 'commit' ? 'forgotten' : 'no record';
+}
+
 /** The transaction that has begun or been decided last, so that the table stays with one that has just been resolved. */
 function latestNews(moment: PicturedMoment<unknown>): TransactionId | undefined {
   return notesUntil<CommitNote>(moment).findLast(({ note }) => note.note === 'began' || note.note === 'decided')?.note
@@ -185,12 +186,13 @@ function progressOf(subject: Subject, hasPrecommit: boolean, moment: PicturedMom
   const { nodes } = moment.simulator;
   const { transaction, coordinator } = subject;
   const decided = nodes.filter((node) => decisionCell(standingOf(node, transaction)) !== null);
+  const isDecided =
+    decided.some(({ id }) => id === coordinator) || decisionOf(coordinator, transaction, moment) === 'abort';
   const texts = hasPrecommit ? [VOTING, PRECOMMIT, DECISION] : [VOTING, DECISION];
   const isOver = decided.length > 0 && nodes.every((node) => doubtOf(node) !== transaction);
   const isPrecommitting = hasPrecommit && nodes.some((node) => precommitCell(node, subject));
   // A transaction that aborts while it votes never has a precommit phase.
-  const passed = decided.length > 0 && !isPrecommitting ? [VOTING, DECISION] : texts;
-  const isDecided = decided.some(({ id }) => id === coordinator);
+  const passed = (isDecided || decided.length > 0) && !isPrecommitting ? [VOTING, DECISION] : texts;
   const finished = isOver ? passed.length : isDecided ? passed.length - 1 : Number(isPrecommitting);
   return { title: `The phases of ${transaction}`, lines: phases(passed, finished), isLasting: true };
 }
