@@ -89,11 +89,14 @@ function chartOfQueries(database: Database, since: Micros | undefined): Chart {
   const seconds = samplesSince(database.state.past, since);
   // A stampede is over within a second, so the second in progress counts too.
   const present = seconds.slice(-1).map(({ at }) => ({ at: at + SECOND, queries: database.state.queries }));
+  const capacity = servedWithin(database, SECOND);
   return chartOf([...seconds, ...present], {
     title: 'Database load',
     since,
     layers: [['active', 'queries per second', ({ queries }) => queries]],
-    limit: { value: servedWithin(database, SECOND), label: 'capacity' },
+    limit: { value: capacity, label: 'capacity' },
+    // On a scale of its own, a single query would look like a stampede.
+    peak: capacity,
   });
 }
 

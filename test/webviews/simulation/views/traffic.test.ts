@@ -35,6 +35,12 @@ describe('the traffic view', () => {
     );
   });
 
+  it('keeps the scale that a chart asks for, until its values exceed it', () =>
+    assert.deepEqual(
+      [1, 70].map((value) => reachOf({ peak: 50, layers: [{ values: [value] }] })),
+      [50, 70],
+    ));
+
   it('gives charts side by side the scale of the higher one', () => {
     const views = [10, 70].map((value) => ({ kind: 'traffic', chart: { layers: [{ values: [value] }] } }));
     assert.deepEqual(

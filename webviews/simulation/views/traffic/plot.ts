@@ -18,7 +18,7 @@ function peakOf({ layers }: Chart): number {
 export function reachOf(chart: Chart): number {
   const peak = peakOf(chart);
   const limit = chart.limit?.value ?? 0;
-  return chart.peak ?? (limit <= 2 * peak ? Math.max(peak, limit) : peak);
+  return Math.max(chart.peak ?? 0, peak, limit <= 2 * peak ? limit : 0);
 }
 
 /** Gives views that stand side by side one scale, so that the heights in their charts can be compared. */

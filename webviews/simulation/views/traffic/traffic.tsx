@@ -1,6 +1,6 @@
 /** The traffic view: stations from left to right, or from top to bottom where it's narrow, above a chart. */
 import { Fragment } from 'preact';
-import { useRef } from 'preact/hooks';
+import { useMemo, useRef } from 'preact/hooks';
 import type { TrafficView } from '../../../../src/shared/contract/views/traffic.ts';
 import type { ViewProps } from '../props.ts';
 import { useSize } from '../size.ts';
@@ -21,7 +21,7 @@ export function Traffic({ label, touch, ...props }: ViewProps<TrafficView> & Tou
 function Drawing({ view, time }: ViewProps<TrafficView>) {
   const ref = useRef<HTMLDivElement>(null);
   const { width, height } = useSize(ref);
-  const layout = layOut(width, height, view.stations.length);
+  const layout = useMemo(() => layOut(width, height, view.stations.length), [width, height, view.stations.length]);
   return (
     <div ref={ref} class={`traffic ${layout.isStacked ? 'traffic-stacked' : 'traffic-wide'}`}>
       <div class="traffic-path">

@@ -27,7 +27,7 @@ export const WireLanes = memo(DrawnWire, ({ wire, view, layout, time }) => [
   view.fullRate,
   view.crossing,
   time,
-  ...Object.values(layout),
+  layout,
 ]);
 
 function DrawnWire(props: Props) {

@@ -12,7 +12,7 @@ const MAX_EVENTS = 12;
 
 type LayerSketch<Sample> = readonly [mark: Mark, name: string, valueOf: (sample: Sample) => number];
 
-interface ChartSketch<Sample> extends Partial<Pick<Chart, 'unit' | 'limit' | 'events'>> {
+interface ChartSketch<Sample> extends Partial<Pick<Chart, 'unit' | 'limit' | 'peak' | 'events'>> {
   readonly title: string;
   /** The time that a sample covers; a second by default. */
   readonly span?: Micros;
