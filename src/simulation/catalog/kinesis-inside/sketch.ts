@@ -83,7 +83,7 @@ export function sketchOfKinesis(moment: Moment, view: ArchitectureView): Sketch 
     {
       cards: [
         ...zoneCards(view, (zone) => [ZONE_IDS[zone]!, idOf(FRONT_ENDS[zone]!)]),
-        { id: STREAM, title: '', covers: [rowOf(PARENT)[0], rowOf(stream.shards.at(-1)!)[1]], lines: [] },
+        streamFrame(stream),
         ...shardCards(moment, stream),
         nodeCard(
           moment,
@@ -113,15 +113,22 @@ export function sketchOfKinesis(moment: Moment, view: ArchitectureView): Sketch 
   );
 }
 
+function streamFrame({ shards }: Stream): Card {
+  return { id: STREAM, title: '', covers: [rowOf(PARENT)[0], rowOf(shards.at(-1)!)[1]], lines: [] };
+}
+
 /** With one shard and one reader, key ranges, leases and checkpoints are beside the point. */
 function supportingParts(
   moment: Moment,
   { gauges }: ArchitectureView,
-  { shards }: Stream,
+  stream: Stream,
   reads: readonly Read[],
 ): SupportingPart[] {
-  const storage = supportingPart([...STORAGE_NODES, SHARD_MAP], COPIES.id, ...ZONE_IDS);
-  if (shards.length > 1) return [storage];
+  const storage = {
+    ...supportingPart([...STORAGE_NODES, SHARD_MAP], COPIES.id, ...ZONE_IDS),
+    without: { cards: [{ ...streamFrame(stream), standsFor: [...STORAGE_NODES] }] },
+  };
+  if (stream.shards.length > 1) return [storage];
   const [reader, standby] = CONSUMERS as readonly [NodeId, NodeId];
   const cards: Card[] = [
     { id: rowOf(PARENT)[0], title: '', shape: 'label', value: remark('Stream'), lines: [remark('1 shard')] },
