@@ -222,7 +222,7 @@ export const SAGA_WORDS = wordsFrom<SagaMessage, SagaNote>({
       fields: [ORDER, ACTION],
       happens: ({ order, action }, node, nameOf) => [
         `${node} ${DONE[action]} for ${orderName(order, nameOf)}`,
-        'The service records the order and the command in its ledger, so that it can recognize a retry.',
+        'This local transaction commits at once. Only an idempotency key keeps a retry from repeating it.',
       ],
     },
     refused: {
@@ -237,7 +237,7 @@ export const SAGA_WORDS = wordsFrom<SagaMessage, SagaNote>({
       meaning: 'A service recognizes a command that it has seen before.',
       fields: [ORDER, ACTION],
       happens: ({ order, action }, node, nameOf) => [
-        `${node} has seen ${action} ${orderName(order, nameOf)} before`,
+        `${node} skips a duplicate ${action} command for ${orderName(order, nameOf)}`,
         'Order and command together are the idempotency key. The service repeats its answer and does nothing else.',
         RETRIES,
       ],
