@@ -81,7 +81,7 @@ function DrawnCard({
       data-holds={Boolean(shelves ?? chart ?? graph ?? tree ?? grid ?? members) || undefined}
     >
       <div class="board-head" style={covers && { gridArea: id }} data-card={covers && `${id} title`}>
-        <strong>
+        <strong style={shape === 'cell' ? { '--letters': title.length } : undefined}>
           {card.icon && <Icon of={ICONS[card.icon]} size={14} />}
           {title}
         </strong>
