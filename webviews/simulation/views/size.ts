@@ -18,17 +18,17 @@ export function useSize(element: { readonly current: HTMLElement | null }): {
   return size;
 }
 
-/** Calls `measure` once between the browser's next layout and its paint, when reading a size forces no layout. */
+/**
+ * Calls `measure` when the inputs or the element's size have changed. It runs between the browser's own layout and its
+ * paint, when reading a size forces no layout.
+ */
 export function useAfterLayout(
   element: { readonly current: HTMLElement | null },
   measure: (element: HTMLElement) => void,
   inputs: readonly unknown[],
 ): void {
   useLayoutEffect(() => {
-    const observer = new ResizeObserver(() => {
-      observer.disconnect();
-      measure(element.current!);
-    });
+    const observer = new ResizeObserver(() => measure(element.current!));
     observer.observe(element.current!);
     return () => observer.disconnect();
   }, inputs);

@@ -2,7 +2,7 @@
 import { useRef } from 'preact/hooks';
 import type { ClusterView, HistoryRow, RequestRow } from '../../../../src/shared/contract/views/cluster.ts';
 import { memo } from '../../../kit/memo.tsx';
-import { useAfterLayout, useSize } from '../size.ts';
+import { useAfterLayout } from '../size.ts';
 import { isSettled, rowsToHide } from './layout.ts';
 import { Dividers, Toned } from './parts.tsx';
 
@@ -14,8 +14,7 @@ export const History = memo(DrawnHistory);
 
 function DrawnHistory({ history, dividers }: Pick<ClusterView, 'history' | 'dividers'>) {
   const box = useRef<HTMLDivElement>(null);
-  const { width, height } = useSize(box);
-  useAfterLayout(box, (element) => fitRows(element, history), [history, width, height]);
+  useAfterLayout(box, (element) => fitRows(element, history), [history]);
   return (
     <div class="cluster-history" ref={box}>
       <div class="cluster-gap">Some steps are hidden</div>
