@@ -44,7 +44,7 @@ export function Board({
   const isCramped = isNarrow || (view.grid.isSideways && size.width < NARROWEST_SIDEWAYS);
   const grid = (isCramped && view.narrowGrid) || view.grid;
   const places = new Map(outlines);
-  const timeline = view.timeline && layOutTimeline(view, view.timeline, places, size, measure);
+  const timeline = view.timeline && layOutTimeline(view, view.timeline, places, size, measure, time.peek());
   const { routes, arrows } = timeline ?? linesOf({ ...view, grid }, places, size, measure);
   return (
     <Touchable label={label} touch={touch && { ...touch, menuOf: (target) => boardMenu(target, view, touch) }}>

@@ -56,13 +56,17 @@ export function scaleOf({ from, unit, bars, arrows }: Timeline, now: number): Sc
 
 const clamp = (share: number): number => Math.max(0, Math.min(1, share));
 
-/** Undefined until the cards have been measured. */
+/**
+ * Undefined until the cards have been measured.
+ * @param now the clock's time, up to which the open bars have grown since the step
+ */
 export function layOutTimeline(
   { time, cards, arrows: cuts, flights }: BoardView,
   timeline: Timeline,
   outlines: ReadonlyMap<string, Box>,
   room: Size,
   measure: Measure,
+  now: number,
 ): TimelineLayout | undefined {
   if (!cards.every(({ id }) => outlines.has(id))) return undefined;
   const heads = cards.map(({ id }) => outlines.get(id)!);
@@ -79,7 +83,7 @@ export function layOutTimeline(
   };
 
   const bars = timeline.bars.map(({ node, from, until, tone, texts }): DrawnBar => {
-    const [x, end] = [xOf(from), xOf(until ?? time)];
+    const [x, end] = [xOf(from), xOf(until ?? now)];
     const fitting = (length: number): string | undefined => texts.find((text) => WIDER * measure(text) + 6 <= length);
     const inside = fitting(end - x);
     const after = until === null && inside === undefined ? fitting(room.width - end) : undefined;
