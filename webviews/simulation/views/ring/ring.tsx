@@ -8,7 +8,7 @@ type Token = RingView['tokens'][number];
 /** In a drawing that is 200 wide. */
 const RADII = { crowded: 56, arcs: 74, arrows: 93, token: 10 } as const;
 /** A shorter arc has no room for its owner's number, or for both owners' numbers. */
-const MIN_LABELED = { kept: 0.018, moved: 0.07 } as const;
+const MIN_LABELED = { kept: 0.025, moved: 0.07 } as const;
 /** More tokens than this are ticks, and the arcs get the numbers. */
 const MAX_DISCS = 11;
 /** The share of the circle that a disc covers. */

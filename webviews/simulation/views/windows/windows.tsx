@@ -45,7 +45,9 @@ export function Windows({ view, label, touch }: WindowsProps) {
         <Name lane={source} area="source" />
         <div class="windows-source">
           {windows.map(({ heading, size }) => (
-            <b key={heading}>{size}</b>
+            <b key={heading}>
+              <span>{size}</span>
+            </b>
           ))}
         </div>
         <div class="windows-inflow">
@@ -123,7 +125,7 @@ export function Windows({ view, label, touch }: WindowsProps) {
             <div key={heading}>
               {labels.map(({ text, detail, tone }, place) => (
                 <span key={place} class={`log-${tone}`}>
-                  <b>{text}</b> {detail}
+                  <b>{text}</b> <small>{detail}</small>
                 </span>
               ))}
             </div>
