@@ -23,19 +23,19 @@ export function Network({ view, time }: ViewProps<NetworkView>) {
   const { table, reasoning, legend } = view;
   const linesShown = useContext(LinesShown).value;
   const side = Math.min(WIDEST_TABLE, width * SHARE);
-  // Most steps leave the table as it is, and Preact skips an element that it has seen before.
-  const [fitsBeside, drawnTable] = useMemo(() => {
+  // Most steps leave the table as it is.
+  const [fitsBeside, shown] = useMemo(() => {
     if (!table) return [false, null];
     const beside = fitted(table, side - PADDING, measure);
     const fits = width >= NARROWEST_SIDE_BY_SIDE && widthOf(beside, measure) <= side;
-    return [fits, <Table key="table" table={fits ? beside : fitted(table, width, measure)} />];
+    return [fits, fits ? beside : fitted(table, width, measure)];
   }, [table, width]);
   return (
     <div ref={frame} class="network" data-beside={fitsBeside || undefined} style={{ '--side': `${side}px` }}>
       <Graph view={withReply(view, linesShown)} time={time} measure={measure} />
       {(table || legend.length > 0) && (
         <div class="network-side">
-          {drawnTable}
+          {shown && <Table table={shown} />}
           {reasoning && fitsBeside && <Checks reasoning={reasoning} />}
           <Legend entries={legend} />
           {reasoning && fitsBeside && hasRoomForCloseUp(reasoning, side, measure) && <CloseUp reasoning={reasoning} />}

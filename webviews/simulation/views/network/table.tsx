@@ -3,7 +3,9 @@ import type { LegendEntry, NetworkTable, Strip, TableRow } from '../../../../src
 import { memo } from '../../../kit/memo.tsx';
 import { CellBox, hueOf } from './parts.tsx';
 
-export function Table({ table: { title, columns, rows, isLog } }: { readonly table: NetworkTable }) {
+export const Table = memo(DrawnTable);
+
+function DrawnTable({ table: { title, columns, rows, isLog } }: { readonly table: NetworkTable }) {
   return (
     <>
       <strong class="network-title" data-log={isLog || undefined}>
