@@ -63,7 +63,7 @@ export function coordinatedCluster<Message extends CommitMessage>(
     const own = recordCells(standingOf(node, subject?.transaction));
     const lacksDecision = node.id === subject?.coordinator && !own[1];
     const isAwaited = lacksDecision && tiers[1].some(doubtOf);
-    const cells = lacksDecision ? own.with(1, { ...remark(whyUnlogged(subject, moment)), isOpen: true }) : own;
+    const cells = lacksDecision ? own.with(1, { ...remark(whyNotLogged(subject, moment)), isOpen: true }) : own;
     return {
       name: moment.nameOf(node.id),
       node: node.id,
@@ -155,7 +155,7 @@ export function coordinatedCluster<Message extends CommitMessage>(
 }
 
 /** A coordinator doesn't log a presumed abort, and forgets a commit once it has been acknowledged. */
-function whyUnlogged(subject: Subject, moment: PicturedMoment<unknown>): string {
+function whyNotLogged(subject: Subject, moment: PicturedMoment<unknown>): string {
   if (!heardBy(moment, subject)) return 'no record';
   const decision = decisionOf(subject.coordinator, subject.transaction, moment);
   if (decision === undefined) return 'none';

@@ -237,7 +237,7 @@ export const SAGA_WORDS = wordsFrom<SagaMessage, SagaNote>({
       meaning: 'A service recognizes a command that it has seen before.',
       fields: [ORDER, ACTION],
       happens: ({ order, action }, node, nameOf) => [
-        `${node} skips a duplicate ${action} command for ${orderName(order, nameOf)}`,
+        `${node} has seen ${action} ${orderName(order, nameOf)} before`,
         'Order and command together are the idempotency key. The service repeats its answer and does nothing else.',
         RETRIES,
       ],
