@@ -45,7 +45,7 @@ export const restrictions: readonly Restriction[] = [
   // Webviews and the engine import these two, so they can't need Node.
   { path: util, imports: [], packages: [] },
   { path: contract, imports: [util], packages: ['valibot'] },
-  { path: `${contract}/charts`, imports: [], packages: ['d3-array', 'd3-scale'] },
+  { path: `${contract}/charts`, imports: [util], packages: ['d3-array', 'd3-scale', 'd3-shape'] },
 
   // The engine gives the same trace in every runtime, so each library is a decision of its own.
   { path: 'src/engine', imports: [util], packages: [] },

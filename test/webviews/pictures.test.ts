@@ -11,7 +11,7 @@ import { Marks } from '../../webviews/simulation/space-time/vocabulary.ts';
 import { expectText } from '../harness/expected.ts';
 import { historyOf } from './space-time/histories.ts';
 
-const COLORS = ['white', 'snow', 'black', 'gray', 'silver', 'teal', 'blue', 'green', 'orange', 'purple', 'red'];
+const COLORS = ['white', 'black', 'gray', 'silver', 'teal', 'blue', 'green', 'orange', 'purple', 'red'];
 const PALETTE = { ...Object.fromEntries(INKS.map((ink, place) => [ink, COLORS[place]])), font: 'serif' } as Palette;
 
 /** One of everything. */
@@ -43,6 +43,7 @@ function sceneOf(size: Pick<Viewport, 'orientation' | 'width' | 'height'>, from:
   return {
     history,
     view: spanning({ ...size, lines: 4, start: 0, scale: 1 }, { from, to }),
+    ruler: (text, font) => (font === 'strong' ? 7 : 6) * text.length,
     limits: OF_SCREEN,
     names: ['a', 'b', 'a long name of a node'],
     now: 300_000,
@@ -99,12 +100,12 @@ describe('the files in pictures/', () => {
     );
     Object.assign(globalThis, { Path2D: String });
     const pen = new CanvasPen(context, PALETTE);
-    pen.clip(1, 2, 3, 4, () => pen.rect(5, 6, 7, 8, { ink: 'red' }, { ink: 'blue', width: 2, dash: [3], alpha: 0.5 }));
-    for (const segments of [[], [1, 2, 3, 4, 5, 6, 7, 8]]) pen.lines(segments, { ink: 'line' });
-    for (const hollow of [true, false]) pen.triangles([1, 2, 3, 4, 5, 6], { ink: 'green' }, hollow);
-    for (const shape of ['dot', 'cross'] as const) pen.shape(shape, 1, 2, 'amber', 0.3);
-    pen.text('plain', 1, 2, { ink: 'text' });
-    pen.text('loud', 1, 2, { ink: 'red', size: 9, bold: true, anchor: 'middle', halo: true, alpha: 0.5 });
+    const [fill, stroke] = [{ ink: 'red' }, { ink: 'blue', width: 2, dash: [3], alpha: 0.5 }];
+    pen.clip({ x: 1, y: 2, width: 3, height: 4 }, () => pen.figures([1, 2, 3, 4, 5, 6], 3, { fill, stroke }));
+    pen.figures([1, 2, 3, 4, 5, 6, 7, 8], 2, { stroke: { ink: 'line' } });
+    pen.symbol('M0 0h1v1z', { x: 1, y: 2 }, { fill: { ink: 'amber', alpha: 0.3 } });
+    pen.text('plain', { x: 1, y: 2 }, { ink: 'text', font: 'small' });
+    pen.text('loud', { x: 1, y: 2 }, { ink: 'red', font: 'strong', alpha: 0.5 });
     Reflect.deleteProperty(globalThis, 'Path2D');
     await expectPicture('canvas.txt', calls);
   });

@@ -40,7 +40,7 @@ describe('the part Timing of the simulation panel', () => {
       (await plot.getAttribute('aria-label')) ?? '',
       /1\. WAN, none of five failed: Elections 2,000, Shortest 36\d ms, Mean 4[23]\d ms, .*; 99th percentile, published: 832 ms\.$/,
     );
-    assert.equal(await plot.locator('[data-hollow]').count(), 5);
+    assert.equal(await plot.locator('[fill^="var(--surface"]').count(), 5);
     const topOf = async (box: Locator) => (await box.boundingBox())!.y;
     assert.ok(Math.abs((await topOf(page.getByRole('tabpanel'))) - (await topOf(page.locator('.timing-results')))) < 1);
     await useByKeyboard(field('Logarithmic axis of time'), 'Space');

@@ -1,7 +1,11 @@
 /** The axes of a run's charts, with labels in the units of its series and of virtual time. */
-import { createExactAxis, createLogarithmicAxis, createRoundAxis } from '../../src/shared/contract/charts/axis.ts';
+import {
+  createExactAxis,
+  createLogarithmicAxis,
+  createRoundAxis,
+  type LabeledAxis,
+} from '../../src/shared/contract/charts/axis.ts';
 import type { SeriesUnit } from '../../src/shared/contract/elements.ts';
-import type { LabeledAxis } from '../kit/pictures/chart.tsx';
 import { formatSpan, type Micros } from './time.ts';
 import { formatValue } from './values.ts';
 

@@ -2,7 +2,7 @@
 import { signal } from '@preact/signals';
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import type { DrawingView } from '../../src/shared/contract/design.ts';
-import { rulerFor } from '../kit/pictures/text.ts';
+import { measureInFont } from '../kit/pictures/text.ts';
 import type { Hop } from '../whiteboard/api.ts';
 import { ArrowLabel, ArrowLine, FigureShape, type FigureArt } from '../whiteboard/art.tsx';
 import type { Figure } from '../whiteboard/figures.ts';
@@ -33,7 +33,7 @@ const MARGIN = 18;
 export function Still({ drawing, label, showsLoads = false, room, boxLook, arrowLook }: StillProps) {
   const holder = useRef<HTMLDivElement>(null);
   const scene = useMemo(
-    () => createScene(signal(drawing), signal(showsLoads), rulerFor(getComputedStyle(document.body).fontFamily), room),
+    () => createScene(signal(drawing), signal(showsLoads), measureInFont, room),
     [drawing, showsLoads],
   );
   useLayoutEffect(() => {

@@ -2,6 +2,7 @@
 import { Building2, Earth, Group } from 'lucide-preact';
 import type { Signalish } from 'preact';
 import { useMemo } from 'preact/hooks';
+import { traceCross } from '../kit/pictures/arrows.ts';
 import { FONTS, measureTinyBold, type Font, type Paragraph } from '../kit/pictures/text.ts';
 import type { BoxLoad } from './api.ts';
 import { BADGE_HEIGHT, badgesOf, badgeWidth } from './badges.ts';
@@ -138,14 +139,14 @@ export interface ArrowArt {
 
 export function ArrowLine({ connector, route, isCut }: ArrowArt) {
   // Off the middle, where the label is.
-  const { x, y } = route.points[Math.floor(route.points.length / (connector.text === '' ? 2 : 5))]!;
+  const cut = route.points[Math.floor(route.points.length / (connector.text === '' ? 2 : 5))]!;
   return (
     <g
       class={`art-arrow${connector.waits ? '' : ' art-async'}${connector.isLeftOut ? ' art-unused' : ''}${isCut ? ' art-cut' : ''}`}
     >
       <path class="art-line" d={route.line} />
       <path class="art-head" d={route.head} />
-      {isCut && <path class="art-cross" d={`M${x - 6} ${y - 6}l12 12m0 -12l-12 12`} />}
+      {isCut && <path class="art-cross" d={traceCross(cut, 12)} />}
     </g>
   );
 }

@@ -3,7 +3,7 @@
  * nothing is legible. Simulated annealing finds cells for which the arrows are short and cross little.
  */
 import type { Connector, Figure, Figures } from './figures.ts';
-import { around, type Point, type Rects, type Size } from '../kit/pictures/geometry.ts';
+import { around, distance, turnOf, type Point, type Rects, type Size } from '../kit/pictures/geometry.ts';
 
 /** Has room for an arrow, and below a box for two lines of a badge. */
 const GAP: Size = { width: 30, height: 36 };
@@ -77,17 +77,13 @@ function costOf(cells: readonly Point[], links: readonly Link[]): number {
   return cost;
 }
 
-/** Positive on one side of the line, and negative on the other. It grows with the distance and the line's length. */
-const sideOf = (point: Point, start: Point, end: Point): number =>
-  (end.x - start.x) * (point.y - start.y) - (end.y - start.y) * (point.x - start.x);
-
 function isInTheWay(cell: Point, start: Point, end: Point): boolean {
   const isBetween = (cell.x - start.x) * (cell.x - end.x) + (cell.y - start.y) * (cell.y - end.y) < 0;
-  return isBetween && Math.abs(sideOf(cell, start, end)) < Math.hypot(end.x - start.x, end.y - start.y) / 2;
+  return isBetween && Math.abs(turnOf(start, end, cell)) < distance(start, end) / 2;
 }
 
 function cross(a: Point, b: Point, c: Point, d: Point): boolean {
-  return sideOf(c, a, b) * sideOf(d, a, b) < 0 && sideOf(a, c, d) * sideOf(b, c, d) < 0;
+  return turnOf(a, b, c) * turnOf(a, b, d) < 0 && turnOf(c, d, a) * turnOf(c, d, b) < 0;
 }
 
 /** Of each figure. A column is as wide as its widest box, and a gap has room for the labels that go straight across. */

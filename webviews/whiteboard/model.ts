@@ -8,7 +8,7 @@ import { arrowId, ratesOf } from './figures.ts';
 import type { Point } from '../kit/pictures/geometry.ts';
 import { createHistory } from './history.ts';
 import { createScene } from './scene.ts';
-import { rulerFor } from '../kit/pictures/text.ts';
+import { measureInFont } from '../kit/pictures/text.ts';
 import { createView } from './view.ts';
 
 /** Words that are being typed on the canvas: those of a figure or an arrow, or those of a new note. */
@@ -61,7 +61,7 @@ export function createModel(first: WhiteboardProps) {
   const scene = createScene(
     drawing,
     computed(() => props.value.loads !== undefined),
-    rulerFor(getComputedStyle(document.body).fontFamily),
+    measureInFont,
     first.layoutRoom,
   );
   const view = createView(scene, first.fillsCanvas);

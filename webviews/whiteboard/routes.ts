@@ -4,16 +4,21 @@
  * no lane is free, it takes the shortest way around them.
  */
 import { groupBy } from '../../src/shared/util/group-by.ts';
-import { crosses, wayAround } from './detours.ts';
+import { traceHead } from '../kit/pictures/arrows.ts';
+import { wayAround } from './detours.ts';
 import type { Connector } from './figures.ts';
 import {
   around,
   boundsOf,
   centerOf,
   cheapest,
+  distance,
+  formatPoint,
   grown,
   has,
+  roundOff,
   sharedArea,
+  stretchIn,
   turned,
   type Axis,
   type Point,
@@ -89,14 +94,17 @@ export function routesOf(
       const others = connector.text === '' ? [] : lines.flatMap((line) => (line.points === points ? [] : line.points));
       const label = placeLabelOn(points, connector, taken, solid, others);
       if (connector.text !== '') taken.push(label);
-      const line = `M${written(curves[0]![0])}${curves.map((curve) => `C${written(...curve.slice(1))}`).join('')}`;
-      const [{ x, y }] = curves[0]!;
-      const tail = connector.isTwoWay
-        ? headAt({ x: x + HEAD * along.x, y: y + HEAD * along.y }, { x: -along.x, y: -along.y })
-        : '';
-      return [connector.id, { line, head: headAt(curves.at(-1)![3], along) + tail, label, points }];
+      const [start, end] = [curves[0]![0], curves.at(-1)![3]];
+      const stretches = curves.map((curve) => `C${curve.slice(1).map(formatPoint).join(' ')}`);
+      const head = traceHead({ start: end, end: advance(end, along, HEAD) }, HEAD);
+      const tail = connector.isTwoWay ? traceHead({ start: advance(start, along, HEAD), end: start }, HEAD) : '';
+      return [connector.id, { line: `M${formatPoint(start)}${stretches.join('')}`, head: head + tail, label, points }];
     }),
   );
+}
+
+function advance({ x, y }: Point, direction: Point, length: number): Point {
+  return { x: x + length * direction.x, y: y + length * direction.y };
 }
 
 function asDrawn(connector: Connector): Connector {
@@ -183,40 +191,34 @@ function curvesOf({ direction, from, to, lane }: Plan, offsets: readonly [number
 
 function passesThrough(points: readonly Point[], boxes: Rects, { from, to }: Connector): boolean {
   const span = boundsOf(points.map((point) => around(point, { width: 1, height: 1 })));
-  const isCrossed = (box: Rect): boolean => points.some((point, at) => at > 0 && crosses(points[at - 1]!, point, box));
+  const isCrossed = (box: Rect): boolean =>
+    points.some((point, at) => at > 0 && stretchIn(box, points[at - 1]!, point));
   return [...boxes].some(([id, box]) => id !== from && id !== to && sharedArea(box, span) > 0 && isCrossed(box));
 }
 
 /** Between the same ports, as straight stretches with round corners. */
 function detourOf(planned: readonly Curve[], along: Point, boxes: Rects, spread: number): readonly Curve[] | undefined {
   const [start, end] = [planned[0]![0], planned.at(-1)![3]];
-  const ahead = ({ x, y }: Point, length: number): Point => ({ x: x + length * along.x, y: y + length * along.y });
   const area = grown(boundsOf([start, end].map((point) => around(point, { width: 1, height: 1 }))), SURROUNDINGS);
   const near = [...boxes.values()].filter((box) => sharedArea(box, area) > 0);
-  const way = wayAround(ahead(start, HEAD), ahead(end, -HEAD / 2), near, spread);
+  const way = wayAround(advance(start, along, HEAD), advance(end, along, -HEAD / 2), near, spread);
   if (!way) return undefined;
   const stops = [start, ...way, end];
   const curves: Curve[] = [];
   let last = start;
   for (const [index, corner] of way.entries()) {
-    const [before, after] = [toward(corner, stops[index]!), toward(corner, stops[index + 2]!)];
+    const [before, after] = [roundOff(corner, stops[index]!, CORNER), roundOff(corner, stops[index + 2]!, CORNER)];
     curves.push([last, last, before, before], [before, corner, corner, after]);
     last = after;
   }
   return [...curves, [last, last, end, end]];
 }
 
-/** Where a round corner begins or ends. */
-function toward(corner: Point, next: Point): Point {
-  const share = Math.min(0.5, CORNER / Math.hypot(next.x - corner.x, next.y - corner.y));
-  return { x: corner.x + share * (next.x - corner.x), y: corner.y + share * (next.y - corner.y) };
-}
-
 /** Close enough to each other that no box fits between two. */
 function pointsOn(curves: readonly Curve[]): readonly Point[] {
   const points: Point[] = [];
   for (const [a, b, c, d] of curves) {
-    const steps = 2 * Math.min(24, Math.max(3, Math.ceil(Math.hypot(d.x - a.x, d.y - a.y) / 30)));
+    const steps = 2 * Math.min(24, Math.max(3, Math.ceil(distance(a, d) / 30)));
     for (let step = 0; step <= steps; step++) {
       const t = step / steps;
       points.push({ x: bezier(a.x, b.x, c.x, d.x, t), y: bezier(a.y, b.y, c.y, d.y, t) });
@@ -231,7 +233,7 @@ function bezier(a: number, b: number, c: number, d: number, t: number): number {
 }
 
 function lengthOf(points: readonly Point[]): number {
-  return points.slice(1).reduce((sum, { x, y }, at) => sum + Math.hypot(x - points[at]!.x, y - points[at]!.y), 0);
+  return points.slice(1).reduce((sum, point, index) => sum + distance(points[index]!, point), 0);
 }
 
 /**
@@ -267,13 +269,4 @@ function placeLabelOn(
   const covered = boundsOf([best, ...near.filter((rect) => sharedArea(rect, best) > 0)]);
   const beside = [covered.y - best.height, covered.y + covered.height].map((y) => ({ ...best, y }));
   return beside.find((spot) => taken.every((rect) => sharedArea(rect, spot) < 1)) ?? best;
-}
-
-function headAt({ x, y }: Point, along: Point): string {
-  const wing = (sign: number): Point => ({ x: x + sign * 4 * along.y, y: y + sign * 4 * along.x });
-  return `M${written(wing(1), { x: x + HEAD * along.x, y: y + HEAD * along.y }, wing(-1))}Z`;
-}
-
-function written(...points: readonly Point[]): string {
-  return points.map(({ x, y }) => `${Number(x.toFixed(1))} ${Number(y.toFixed(1))}`).join(' ');
 }

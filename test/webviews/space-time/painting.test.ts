@@ -1,11 +1,10 @@
 import assert from 'node:assert/strict';
 import { signal } from '@preact/signals';
-import { distanceTo } from '../../../webviews/simulation/space-time/arrows.ts';
 import { eventAt } from '../../../webviews/simulation/space-time/hits.ts';
 import type { History } from '../../../webviews/simulation/space-time/history.ts';
 import { markCodeOf, MARKS } from '../../../webviews/simulation/space-time/marks.ts';
 import { paint } from '../../../webviews/simulation/space-time/painter.ts';
-import { fitText, INKS, type Palette } from '../../../webviews/simulation/space-time/pen.ts';
+import { INKS, type Palette } from '../../../webviews/simulation/space-time/pen.ts';
 import { svgOf } from '../../../webviews/simulation/space-time/picture.ts';
 import { placeMarks } from '../../../webviews/simulation/space-time/placing.ts';
 import { OF_SCREEN, type Scene } from '../../../webviews/simulation/space-time/scene.ts';
@@ -30,6 +29,7 @@ function sceneOf(history: History, change: Partial<Scene> = {}): Scene {
   return {
     history,
     view: VIEW,
+    ruler: (text, font) => (font === 'strong' ? 7 : 6) * text.length,
     limits: OF_SCREEN,
     names: ['a', 'b'],
     now: 400_000,
@@ -83,11 +83,6 @@ describe('the painting of a space-time diagram', () => {
     it('has nothing in an empty corner', () => {
       assert.equal(at(20, 290), null);
     });
-
-    it('measures the distance to an arrow from its side, or from its end', () => {
-      assert.equal(distanceTo([0, 0], [10, 0], 5, 3), 3);
-      assert.equal(distanceTo([0, 0], [10, 0], 13, 4), 5);
-    });
   });
 
   it('draws a long run in bars, no more than there are pixels', () => {
@@ -110,11 +105,5 @@ describe('the painting of a space-time diagram', () => {
     assert.equal(MARKS[markCodeOf('duplicate')]?.way, 'sends');
     assert.equal(MARKS[markCodeOf('lose-disk')]?.word, 'fault or repair');
     assert.equal(MARKS[markCodeOf('something new')]?.word, 'fault or repair');
-  });
-
-  it('cuts texts to fit their room', () => {
-    assert.equal(fitText('short', 100), 'short');
-    assert.match(fitText('becomes leader of term 12', 80), /^becomes.*…$/);
-    assert.equal(fitText('becomes leader', 10), '');
   });
 });

@@ -1,6 +1,7 @@
 /** What holds for every drawing, tried on random ones. The files in `pictures/` have a few whole drawings. */
 import assert from 'node:assert/strict';
 import { signal } from '@preact/signals';
+import { overlaps } from '../../../webviews/kit/pictures/geometry.ts';
 import { Random } from '../../../src/engine/sim/random.ts';
 import { eventAt } from '../../../webviews/simulation/space-time/hits.ts';
 import { paint } from '../../../webviews/simulation/space-time/painter.ts';
@@ -62,6 +63,14 @@ function randomDiagram(random) {
   );
   const marks = new Marks(() => ({ answer: 'ask' }), signal([]));
   const pen = new SvgPen({ ...Object.fromEntries(INKS.map((ink) => [ink, ink])), font: 'serif' });
+  const labels = [];
+  const letterWidth = 5.5 + random.integer(25) / 10;
+  const ruler = (text) => letterWidth * text.length;
+  const write = pen.text.bind(pen);
+  pen.text = (text, at, style) => {
+    labels.push({ text, x: at.x, y: at.y - 9, width: ruler(text), height: 11 });
+    write(text, at, style);
+  };
   const selected = random.integer(EVENTS);
   const story = { message: '', events: many(3, (step) => ({ step, time: moment(), node: 1, text: '', value: 'x' })) };
   const drawn = paint(pen, {
@@ -79,15 +88,27 @@ function randomDiagram(random) {
       { time: moment(), title: 'Validity', story },
     ],
     reach: oneOf(random, [history.causality.reachOf(selected), null]),
+    ruler,
     markOf: (type) => marks.of(type),
     describeCut: ({ links }) => ({ label: 'Partitioned: a | b', groups: links.length > 1 ? null : [[0], [1]] }),
   });
-  return { columns: history.columns, view, drawn, svg: pen.finish(view.width, view.height, '') };
+  return { columns: history.columns, view, drawn, labels, svg: pen.finish(view.width, view.height, '') };
 }
 
 describe('a random space-time diagram', () => {
   it('has a number for every coordinate', () => {
     forEach(randomDiagram, ({ svg }) => assert.doesNotMatch(svg, BROKEN_NUMBER));
+  });
+
+  it('keeps its labels apart and inside, whatever the width of the font', () => {
+    forEach(randomDiagram, ({ labels, view }) => {
+      assert.ok(labels.length > 0);
+      for (const [index, label] of labels.entries()) {
+        assert.ok(label.x >= 0 && label.x + label.width <= view.width, `“${label.text}” leaves the picture.`);
+        const covered = labels.slice(0, index).find((other) => overlaps(label, other));
+        assert.equal(covered, undefined, `“${label.text}” covers “${covered?.text}”.`);
+      }
+    });
   });
 
   it('finds an event that is drawn right under the pointer', () => {

@@ -123,7 +123,7 @@ export async function outline({ showsBoard, showsNetwork }: Shown): Promise<read
           (name, place) =>
             STATE.test(name) ||
             (place > 0 &&
-              !/^(small|muted|flowing|cluster-(line|columns)|card|prose|option-label|chip-\w+|option-text|order-text|question-\w+)$/.test(
+              !/^(small|muted|flowing|cluster-(line|columns)|card|node-box|record|prose|option-label|chip-\w+|option-text|order-text|question-\w+)$/.test(
                 name,
               )),
         )

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { crosses, wayAround } from '../../../webviews/whiteboard/detours.ts';
+import { wayAround } from '../../../webviews/whiteboard/detours.ts';
 
 const rect = (x, y, width, height) => ({ x, y, width, height });
 
@@ -37,15 +37,5 @@ describe('a detour', () => {
   it('does not exist if boxes enclose an end', () => {
     const cage = [rect(200, -50, 200, 20), rect(200, 130, 200, 20), rect(200, -50, 20, 200), rect(380, -50, 20, 200)];
     assert.equal(cornersOf(cage), undefined);
-  });
-
-  it('takes a vertical or slanted stretch for crossing only if it passes through the box', () => {
-    const isCrossing = (x, y, toX, toY) => crosses({ x, y }, { x: toX, y: toY }, rect(0, 20, 100, 60));
-    assert.deepEqual(
-      [isCrossing(99, 0, 99, 21), isCrossing(99, 0, 99, 19), isCrossing(101, 0, 101, 50)],
-      [true, false, false],
-    );
-    assert.deepEqual([isCrossing(50, 99, 50, 79), isCrossing(50, 99, 50, 81)], [true, false]);
-    assert.deepEqual([isCrossing(-10, 32, 10, 12), isCrossing(-10, 28, 10, 8)], [true, false]);
   });
 });

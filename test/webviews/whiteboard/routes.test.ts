@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { crosses, wayAround } from '../../../webviews/whiteboard/detours.ts';
+import { wayAround } from '../../../webviews/whiteboard/detours.ts';
 import { encloses, sharedArea } from '../../../webviews/kit/pictures/geometry.ts';
 import { axisOf, bestFit } from '../../../webviews/whiteboard/layout.ts';
 import { routesOf } from '../../../webviews/whiteboard/routes.ts';
@@ -20,7 +20,7 @@ describe('the route of an arrow', () => {
   ] as const)
     it(`joins the sides that face each other if it points ${where}`, () => {
       const { points, head } = routed({ a: box(0, 0), b }, 'ab').ab;
-      assert.deepEqual([points[0], head.split(' ').slice(2, 4).join(' ')], [start, tip]);
+      assert.deepEqual([points[0], head.split('L')[1]], [start, tip]);
     });
 
   it('runs from its end to its start if it points back', () => {
@@ -54,19 +54,6 @@ describe('the route of an arrow', () => {
       [150, -11, -11, 150],
       [250, 411, 411, 250],
     ]);
-  });
-
-  it('crosses a box only between its own ends', () => {
-    const isCrossing = ([from, to]) => crosses({ x: from, y: 30 }, { x: to, y: 30 }, box(0, 0));
-    assert.deepEqual(
-      [
-        [-50, -1],
-        [-50, 1],
-        [150, -50],
-        [101, 150],
-      ].map(isCrossing),
-      [false, true, true, false],
-    );
   });
 });
 
@@ -112,8 +99,8 @@ describe('the details of a route', () => {
 
   it('are a curve that ends where a head of 8 × 8 px begins, 1 px from the box', () => {
     const right = routed({ a: A, b: box(309, 20) }, 'ab').ab;
-    assert.deepEqual([right.line, right.head], ['M100 30C200 30 200 50 300 50', 'M300 54 308 50 300 46Z']);
-    assert.equal(routed({ a: A, b: box(0, 309) }, 'ab').ab.head, 'M54 300 50 308 46 300Z');
+    assert.deepEqual([right.line, right.head], ['M100 30C200 30 200 50 300 50', 'M300 54L308 50L300 46z']);
+    assert.equal(routed({ a: A, b: box(0, 309) }, 'ab').ab.head, 'M46 300L50 308L54 300z');
   });
 
   it('follow the flow of the drawing on a diagonal, unless the boxes leave no room for a head', () => {
@@ -175,7 +162,7 @@ describe('the details of a route', () => {
 
     it('lead from the port to the head without turning back', () => {
       const { points, head } = routed(SLALOM, 'ab').ab;
-      assert.deepEqual([points[0], head], [{ x: 100, y: 30 }, 'M791 34 799 30 791 26Z']);
+      assert.deepEqual([points[0], head], [{ x: 100, y: 30 }, 'M791 34L799 30L791 26z']);
       assert.equal(Math.round(Math.max(...points.map(({ x }) => x))), 791);
     });
 

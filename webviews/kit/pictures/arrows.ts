@@ -1,5 +1,5 @@
 /** The lines of arrows, their heads, and the places of their labels. */
-import { along, around, type Point, type Rect, type Size } from './geometry.ts';
+import { along, around, distance, formatPoint, traceTurn, type Point, type Rect, type Size } from './geometry.ts';
 import { keepInside, placeLabel, type Candidate, type Surroundings } from './labels.ts';
 
 /** A line is straight unless it has a bend or corners. */
@@ -19,26 +19,23 @@ const LABEL_GAP = 2;
 /** Where a label may stand along its line, from the best place to the worst. Each costs one more than the last. */
 const SHARES = [0.5, 0.62, 0.38, 0.72, 0.28, 0.82, 0.18];
 const HEAD = 9;
-
-export const formatPoint = ({ x, y }: Point): string => `${x.toFixed(1)} ${y.toFixed(1)}`;
-
-export const distance = (one: Point, other: Point): number => Math.hypot(other.x - one.x, other.y - one.y);
+const CORNER_RADIUS = 8;
 
 /** The straight stretches of a line that has no bend. */
-export function legsOf({ start, corners = [], end }: Line): Line[] {
+export function listLegs({ start, corners = [], end }: Line): Line[] {
   return [...corners, end].map((point, index) => ({ start: corners[index - 1] ?? start, end: point }));
 }
 
-export const lengthOf = (line: Line): number =>
-  legsOf(line).reduce((sum, leg) => sum + distance(leg.start, leg.end), 0);
+export const measureLine = (line: Line): number =>
+  listLegs(line).reduce((sum, leg) => sum + distance(leg.start, leg.end), 0);
 
 /** @param aside how far to the right of the line, looking from its start */
 export function pointOn(line: Line, share: number, aside = 0): Point {
   const { start, end, bend, corners } = line;
   if (bend) return along(along(start, bend, share), along(bend, end, share), share, aside);
   if (!corners) return along(start, end, share, aside);
-  let left = share * lengthOf(line);
-  for (const leg of legsOf(line)) {
+  let left = share * measureLine(line);
+  for (const leg of listLegs(line)) {
     const length = distance(leg.start, leg.end);
     if (left < length) return along(leg.start, leg.end, left / length, aside);
     left -= length;
@@ -46,19 +43,26 @@ export function pointOn(line: Line, share: number, aside = 0): Point {
   return end;
 }
 
-export function pathOf({ start, end, bend, corners = [] }: Line): string {
+export function traceLine({ start, end, bend, corners = [] }: Line): string {
   if (bend) return `M${formatPoint(start)}Q${formatPoint(bend)} ${formatPoint(end)}`;
-  return `M${[start, ...corners, end].map(formatPoint).join('L')}`;
+  const turns = corners.map((corner, index) =>
+    traceTurn(corners[index - 1] ?? start, corner, corners[index + 1] ?? end, CORNER_RADIUS),
+  );
+  return `M${[formatPoint(start), ...turns, formatPoint(end)].join('L')}`;
 }
 
-export function headOf({ end, bend, corners, ...line }: Line): string {
-  const start = bend ?? corners?.at(-1) ?? line.start;
-  const base = 1 - HEAD / Math.max(1, distance(start, end));
-  return `M${[end, along(start, end, base, HEAD / 2), along(start, end, base, -HEAD / 2)].map(formatPoint).join('L')}z`;
+/** The corners of the arrowhead whose tip is the line's end. */
+export function outlineHead({ start, end, bend, corners }: Line, size = HEAD): Point[] {
+  const from = bend ?? corners?.at(-1) ?? start;
+  const base = 1 - size / Math.max(1, distance(from, end));
+  return [along(from, end, base, size / 2), end, along(from, end, base, -size / 2)];
 }
+
+export const traceHead = (line: Line, size?: number): string =>
+  `M${outlineHead(line, size).map(formatPoint).join('L')}z`;
 
 /** Takes the place of the arrowhead of a message that was lost. */
-export function crossAt({ x, y }: Point, size = 10): string {
+export function traceCross({ x, y }: Point, size = 10): string {
   return `M${formatPoint({ x: x - size / 2, y: y - size / 2 })}l${size} ${size}m0 ${-size}l${-size} ${size}`;
 }
 

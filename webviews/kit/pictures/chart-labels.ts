@@ -1,6 +1,6 @@
-/** Places a chart's labels: those of its ticks, the flags of its events, and the notes beside its points. */
+/** Places a chart's labels: the flags of its events, and the notes beside its points. */
 import { around, overlaps, stretchIn, type Point, type Rect, type Size } from './geometry.ts';
-import { placeLabel, strideFor } from './labels.ts';
+import { placeLabel } from './labels.ts';
 import type { Measure } from './text.ts';
 
 export interface Pole {
@@ -14,8 +14,6 @@ export interface Flag extends Pole {
   readonly side: 'left' | 'right';
 }
 
-/** The height of a line of text in chart.css. */
-export const FLAG_HEIGHT = 13;
 const PADDING = 6;
 const NOTE_HEIGHT = 16;
 /** The distance in pixels from the center of a point to the edge of its note. */
@@ -38,17 +36,6 @@ const NOTE_DIRECTIONS = [
   [1, 1],
   [-1, 1],
 ] as const;
-
-/** The ticks that have room for their labels, beginning with the first. */
-export function thinTicks(
-  ticks: readonly number[],
-  positionOf: (tick: number) => number,
-  sizeOf: (tick: number) => number,
-): readonly number[] {
-  const pitches = ticks.slice(1).map((tick, index) => Math.abs(positionOf(tick) - positionOf(ticks[index]!)));
-  const stride = strideFor(Math.max(0, ...ticks.map(sizeOf)) + 2, Math.min(...pitches));
-  return ticks.filter((_, index) => index % stride === 0);
-}
 
 /** Places the latest events first, and leaves out those for which there is no room. */
 export function placeFlags(events: readonly Pole[], width: number, measure: Measure): Flag[] {

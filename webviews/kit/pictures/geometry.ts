@@ -17,6 +17,15 @@ export type Axis = 'x' | 'y';
 
 export const centerOf = ({ x, y, width, height }: Rect): Point => ({ x: x + width / 2, y: y + height / 2 });
 
+export const distance = (one: Point, other: Point): number => Math.hypot(other.x - one.x, other.y - one.y);
+
+/** A point in an SVG path. A tenth of a pixel is precise enough. */
+export const formatPoint = ({ x, y }: Point): string => `${Math.round(10 * x) / 10} ${Math.round(10 * y) / 10}`;
+
+export function listCorners({ x, y, width, height }: Rect): Point[] {
+  return [x, x + width].flatMap((left) => [y, y + height].map((top) => ({ x: left, y: top })));
+}
+
 export function around({ x, y }: Point, { width, height }: Size): Rect {
   return { x: x - width / 2, y: y - height / 2, width, height };
 }
@@ -82,6 +91,17 @@ export function along(start: Point, end: Point, share: number, aside = 0): Point
   return { x: start.x + dx * share - (dy / length) * aside, y: start.y + dy * share + (dx / length) * aside };
 }
 
+/** Where a rounded corner meets the side that leads to `next`. */
+export function roundOff(corner: Point, next: Point, radius: number): Point {
+  return along(corner, next, Math.min(0.5, radius / distance(corner, next)));
+}
+
+export function distanceToSegment(point: Point, start: Point, end: Point): number {
+  const ahead = (point.x - start.x) * (end.x - start.x) + (point.y - start.y) * (end.y - start.y);
+  const share = ahead / (distance(start, end) ** 2 || 1);
+  return distance(point, along(start, end, Math.min(1, Math.max(0, share))));
+}
+
 /** Positive if the point is to the right of the line. */
 export function turnOf(start: Point, end: Point, { x, y }: Point): number {
   return (end.x - start.x) * (y - start.y) - (end.y - start.y) * (x - start.x);
@@ -102,13 +122,16 @@ export function convexHull(points: readonly Point[]): Point[] {
 
 /** An SVG path around a polygon, with rounded corners. */
 export function roundedPath(corners: readonly Point[], radius: number): string {
-  const curves = corners.map((corner, index) => {
-    const [start, end] = [corners.at(index - 1)!, corners[(index + 1) % corners.length]!].map((other) =>
-      along(corner, other, Math.min(0.5, radius / Math.hypot(other.x - corner.x, other.y - corner.y))),
-    );
-    return `${start!.x} ${start!.y}Q${corner.x} ${corner.y} ${end!.x} ${end!.y}`;
-  });
-  return `M${curves.join('L')}z`;
+  const turns = corners.map((corner, index) =>
+    traceTurn(corners.at(index - 1)!, corner, corners[(index + 1) % corners.length]!, radius),
+  );
+  return `M${turns.join('L')}z`;
+}
+
+/** The part of an SVG path that goes around a rounded corner. It follows an M or an L. */
+export function traceTurn(before: Point, corner: Point, after: Point, radius: number): string {
+  const [start, end] = [roundOff(corner, before, radius), roundOff(corner, after, radius)];
+  return `${formatPoint(start)}Q${formatPoint(corner)} ${formatPoint(end)}`;
 }
 
 /** The shares of the way from `start` to `end` at which it enters and leaves a box. Undefined if it misses the box. */

@@ -45,8 +45,3 @@ export function keepInside(box: Rect, width: number): Rect {
   // Rounding down keeps the sum of the position and the width from exceeding the picture's by a rounding error.
   return { ...box, x: Math.max(0, Math.min(box.x, Math.floor(width - box.width))) };
 }
-
-/** Of labels at equal distances, every nth one is shown. This is the least n at which they don't touch. */
-export function strideFor(labelSize: number, pitch: number): number {
-  return Math.max(1, Math.ceil(labelSize / Math.max(1, pitch)));
-}

@@ -1,11 +1,11 @@
 /** Leads each message along its line, and finds a place for its capsule. */
 import type { Flight } from '../../../src/shared/contract/views/network.ts';
-import { LABEL_HEIGHT, LABEL_STEP, legsOf, placeOnLine, pointOn, type Line } from './arrows.ts';
+import { LABEL_HEIGHT, LABEL_STEP, listLegs, placeOnLine, pointOn, type Line } from './arrows.ts';
 import { along, around, overlaps, stretchIn, turnOf, type Rect, type Size } from './geometry.ts';
 import type { Measure } from './text.ts';
 
 export interface Route extends Line {
-  readonly flight: Flight;
+  readonly flight: Omit<Flight, 'from' | 'to' | 'label'>;
   /** With its sign, if it's lost or held up. */
   readonly text: string;
   /** Null for a routine message, and where there is no room. */
@@ -60,7 +60,7 @@ export function routeMessages<Each extends Flight>(
     const reach = isCurrent ? (named.size === 0 ? REACH.first : REACH.current) : REACH.earlier;
     const others = prominent
       .flatMap((other) => (isSameLink(other, flight) ? [] : lines.get(other)!))
-      .flatMap((other) => (other.bend ? [] : legsOf(other)));
+      .flatMap((other) => (other.bend ? [] : listLegs(other)));
     const penalty = (box: Rect): number =>
       (crosses(box, others) ? PENALTY.line : 0) +
       (overlaps(box, around(line.end, HEAD_ROOM)) || crosses(box, dividers) ? PENALTY.sign : 0);

@@ -6,13 +6,16 @@ import type { ReadonlySignal } from '@preact/signals';
 import { useRef } from 'preact/hooks';
 import { memo } from '../memo.tsx';
 import { progress, useClock } from './clock.ts';
-import { crossAt, formatPoint, headOf, pathOf, pointOn } from './arrows.ts';
-import { styleOf } from './geometry.ts';
+import { Arrow, HeldSign } from './arrow.tsx';
+import { traceLine, pointOn } from './arrows.ts';
+import { formatPoint, styleOf } from './geometry.ts';
 import { hueOf } from './tones.tsx';
 import type { Route } from './message-routes.ts';
 
 /** A dot keeps this share of its way from both ends, where it would crowd the nodes and the arrowheads. */
 const INSET = 0.12;
+/** A message that is held up waits at this share of its way. */
+const HELD_AT = 0.8;
 
 /** A routine message has no line, so a tail shows where it comes from. A pointed one would look like an arrowhead. */
 const TAIL = 'M0 -1H-20v2H0z';
@@ -36,7 +39,7 @@ export function Wires({ routes, time }: { readonly routes: readonly Route[]; rea
     (now) => {
       for (const [index, route] of drawn.entries()) {
         const { start, end, flight } = route;
-        if (flight.fate !== 'in flight') continue;
+        if (flight.fate !== 'in flight' || flight.isDelayed) continue;
         const share = INSET + (1 - 2 * INSET) * progress(flight, now);
         const angle = (Math.atan2(end.y - start.y, end.x - start.x) * 180) / Math.PI;
         const wire = layer.current?.children[index];
@@ -51,7 +54,7 @@ export function Wires({ routes, time }: { readonly routes: readonly Route[]; rea
   return (
     <g ref={layer}>
       {drawn.map((route) => (
-        <Wire key={route.flight.id} route={route} path={pathOf(route)} />
+        <Wire key={route.flight.id} route={route} path={traceLine(route)} />
       ))}
     </g>
   );
@@ -61,25 +64,21 @@ export function Wires({ routes, time }: { readonly routes: readonly Route[]; rea
 const Wire = memo(DrawnWire, ({ route, path }) => [route.flight, path]);
 
 function DrawnWire({ route, path }: { readonly route: Route; readonly path: string }) {
-  const { weight, fate } = route.flight;
+  const { weight, fate, isDelayed } = route.flight;
   const isRoutine = weight === 'routine';
+  const isMoving = fate === 'in flight' && !isDelayed;
+  const tip = fate === 'lost' ? 'cross' : 'head';
   return (
-    <g class="message-wire" {...attributesOf(route)}>
-      {!isRoutine && <path class="catch" d={path} />}
-      <path class="arrow-line" d={path} />
-      {fate === 'lost' ? (
-        <path class="arrow-cross" d={crossAt(route.end)} />
-      ) : (
-        <path class="arrow-head" d={headOf(route)} />
-      )}
-      {fate === 'in flight' && !isRoutine && <path class="message-trail" d={path} pathLength={1} />}
-      {fate === 'in flight' && (
+    <Arrow class="message-wire" line={route} path={path} tip={tip} isTarget={!isRoutine} {...attributesOf(route)}>
+      {fate === 'in flight' && isDelayed && <HeldSign {...pointOn(route, HELD_AT)} />}
+      {isMoving && !isRoutine && <path class="message-trail" d={path} pathLength={1} />}
+      {isMoving && (
         <g class="message-dot">
           {isRoutine && <path d={TAIL} />}
           <circle r={isRoutine ? 3 : 4.5} />
         </g>
       )}
-    </g>
+    </Arrow>
   );
 }
 

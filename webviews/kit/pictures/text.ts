@@ -4,6 +4,7 @@
 export const FONTS = {
   name: { size: 13, weight: 600, line: 15 },
   small: { size: 11, weight: 400, line: 13 },
+  strong: { size: 11, weight: 600, line: 13 },
   note: { size: 13, weight: 400, line: 17 },
 } as const;
 export type Font = keyof typeof FONTS;
@@ -15,41 +16,53 @@ export type Measure = (text: string) => number;
 export type Ruler = (line: string, font: Font) => number;
 
 const MAX_REMEMBERED = 2000;
+const MIN_LETTERS = 3;
 
 /** The widths are remembered, because a picture that plays asks for the same texts in every frame. */
-function createMeasure(font: string): Measure {
-  const pen = document.createElement('canvas').getContext('2d')!;
+function createMeasure(weight: number, sizeFor: (bodySize: number) => number): Measure {
+  let pen: CanvasRenderingContext2D | undefined;
   const widths = new Map<string, number>();
   return (text) => {
+    if (!pen) {
+      const { fontFamily, fontSize } = getComputedStyle(document.body);
+      pen = document.createElement('canvas').getContext('2d')!;
+      pen.font = `${weight} ${sizeFor(parseFloat(fontSize))}px ${fontFamily}`;
+    }
     if (widths.size >= MAX_REMEMBERED) widths.clear();
-    if (!widths.has(text)) widths.set(text, Object.assign(pen, { font }).measureText(text).width);
+    if (!widths.has(text)) widths.set(text, pen.measureText(text).width);
     return widths.get(text)!;
   };
 }
 
-export function rulerFor(family: string): Ruler {
-  const measures: Partial<Record<Font, Measure>> = {};
-  return (line, font) =>
-    (measures[font] ??= createMeasure(`${FONTS[font].weight} ${FONTS[font].size}px ${family}`))(line);
-}
+const measures: Partial<Record<Font, Measure>> = {};
 
-/** Fonts differ by a fifth in width, so a panel's texts are measured in the user's own, and rounded up. */
-function measureInPanel(sizeFor: (bodySize: number) => number, weight = 400): Measure {
-  let measure: Measure | undefined;
-  return (text) => {
-    if (!measure) {
-      const { fontFamily, fontSize } = getComputedStyle(document.body);
-      measure = createMeasure(`${weight} ${sizeFor(parseFloat(fontSize))}px ${fontFamily}`);
-    }
-    return Math.ceil(measure(text)) + 1;
-  };
-}
+/** Fonts differ by a fifth in width, so texts are measured in the user's own. */
+export const measureInFont: Ruler = (line, font) =>
+  (measures[font] ??= createMeasure(FONTS[font].weight, () => FONTS[font].size))(line);
+
+/** HTML snaps a box to whole pixels, so a box of the exact width could wrap its text. */
+const roundUp =
+  (measure: Measure): Measure =>
+  (text) =>
+    Math.ceil(measure(text)) + 1;
 
 /** These follow `--text-body`, `--text-small` and `--text-tiny` in theme.css. */
-export const measureBold = measureInPanel((body) => body, 600);
-export const measureSmall = measureInPanel((body) => body - 1);
-export const measureTiny = measureInPanel(() => FONTS.small.size);
-export const measureTinyBold = measureInPanel(() => FONTS.small.size, 600);
+export const measureBold = roundUp(createMeasure(600, (body) => body));
+export const measureSmall = roundUp(createMeasure(400, (body) => body - 1));
+export const measureTiny = roundUp((text) => measureInFont(text, 'small'));
+export const measureTinyBold = roundUp((text) => measureInFont(text, 'strong'));
+
+/** Shortens a text to a width, with an ellipsis. It is empty if only a letter or two would remain. */
+export function truncate(text: string, room: number, measure: Measure): string {
+  const width = measure(text);
+  if (width <= room) return text;
+  const letters = [...text];
+  for (let count = Math.floor((letters.length * room) / width); count >= MIN_LETTERS; count--) {
+    const cut = `${letters.slice(0, count).join('').trimEnd()}…`;
+    if (measure(cut) <= room) return cut;
+  }
+  return '';
+}
 
 export interface Paragraph {
   readonly lines: readonly string[];

@@ -15,12 +15,14 @@ import { CheckedAgainst } from '../parameters/checked-against.tsx';
 import { LeftOut } from '../parameters/left-out.tsx';
 import { Parameters } from '../parameters/parameters.tsx';
 import { Cards } from '../player/picture.tsx';
-import { LazyTiming } from '../views/lazy.ts';
+import { lazyView } from '../views/lazy.ts';
 import { Lights } from '../violations/lights.tsx';
 import { Properties } from '../violations/properties.tsx';
 import { Search } from '../violations/search.tsx';
 import { MomentTools } from './moment-tools.tsx';
 import { OtherPictures } from './picture-choice.tsx';
+
+const Timing = lazyView('Timing');
 
 interface DetailsProps {
   readonly model: SimulationModel;
@@ -87,7 +89,7 @@ function partsOf(model: SimulationModel): readonly (Tab & { readonly id: Look['p
           {
             id: 'timing' as const,
             label: model.view.value.exploration.tab,
-            content: () => <LazyTiming timing={model.timing} />,
+            content: () => <Timing timing={model.timing} />,
           },
         ]),
     ...(model.view.value.ownCode

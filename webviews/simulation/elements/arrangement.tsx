@@ -6,6 +6,7 @@ import { useRef, useState } from 'preact/hooks';
 import type { ArrangedOperation, ArrangementView, VerdictView } from '../../../src/shared/contract/elements.ts';
 import type { SimulationModel } from '../model/model.ts';
 import { Button } from '../../kit/button.tsx';
+import { hueOf } from '../../kit/pictures/tones.tsx';
 import { added, changed, inOrder, isSame } from './arranging.ts';
 import { OperationForm } from './operation-form.tsx';
 import { marksOf } from './operations.tsx';
@@ -118,7 +119,7 @@ export function Arrangement({ model, arrangement, verdict }: ArrangementProps) {
                   '--row': String(clients.indexOf(each.client)),
                 }}
                 data-op={each.op}
-                data-hue={each.value === null ? undefined : values.indexOf(each.value) % 3}
+                data-hue={each.value === null ? undefined : hueOf(values.indexOf(each.value) + 1)}
                 data-conflict={marks.get(id) === '' || undefined}
                 aria-pressed={place === selected}
                 title="Drag to move, drag the right end to stretch. By keyboard: arrows, with Shift to stretch, Delete to remove"

@@ -2,7 +2,11 @@
  * Concurrent operations of clients: a column for each client, a row for each operation in the order in which they took
  * effect, and arrows between those that no order explains.
  */
+import { useRef } from 'preact/hooks';
 import type { ArrowView, OperationView } from '../../../src/shared/contract/elements.ts';
+import { Arrow } from '../../kit/pictures/arrow.tsx';
+import type { Point } from '../../kit/pictures/geometry.ts';
+import { useSize } from '../../kit/pictures/size.ts';
 import { describeOperation } from './describe-operation.ts';
 
 const SHOWN = 12;
@@ -21,6 +25,8 @@ interface InterleavingProps {
 }
 
 export function Interleaving({ operations, marked, arrows, isAsked, nameOf }: InterleavingProps) {
+  const rows = useRef<HTMLDivElement>(null);
+  const size = useSize(rows);
   const clients = [...new Set(operations.map(({ client }) => client))].toSorted((one, other) => one - other);
   const shown = operations.filter(
     ({ id, isOver }, place) => (place >= operations.length - SHOWN && isOver !== true) || (isAsked && marked.has(id)),
@@ -30,11 +36,11 @@ export function Interleaving({ operations, marked, arrows, isAsked, nameOf }: In
   const gutter = clients.length < 3 ? GUTTER.two : GUTTER.more;
   const width = (100 - gutter * (clients.length - 1)) / Math.max(1, clients.length);
   /** The edge of an operation that faces another one. */
-  const edgeOf = (operation: number, other: number) => {
+  const findEdge = (operation: number, other: number): Point => {
     const [column, facing] = [columnOf.get(operation)!, columnOf.get(other)!];
-    return `${column * (width + gutter) + (facing < column ? 0 : width)}%`;
+    const percent = column * (width + gutter) + (facing < column ? 0 : width);
+    return { x: (size.width * percent) / 100, y: (rowOf.get(operation)! + 0.5) * ROW };
   };
-  const heightOf = (operation: number) => (rowOf.get(operation)! + 0.5) * ROW;
   const hidden = operations.length - shown.length;
   // A part of a circle would explain nothing.
   const isWhole = [...marked].every((id) => rowOf.has(id));
@@ -47,32 +53,12 @@ export function Interleaving({ operations, marked, arrows, isAsked, nameOf }: In
         ))}
       </div>
       {hidden === 0 ? null : <p class="muted small">{hidden} earlier</p>}
-      <div class="interleaving-rows">
-        <svg class="interleaving-arrows" aria-hidden="true">
-          <defs>
-            <marker
-              id="interleaving-head"
-              viewBox="0 0 8 8"
-              refX="7"
-              refY="4"
-              markerWidth="7"
-              markerHeight="7"
-              orient="auto"
-            >
-              <path d="M0 0 L8 4 L0 8 z" />
-            </marker>
-          </defs>
+      <div ref={rows} class="interleaving-rows">
+        <svg class="arrow-layer interleaving-arrows" aria-hidden="true">
           {drawn.map(({ from, to, meaning }) => (
-            <line
-              key={`${from} ${to}`}
-              x1={edgeOf(from, to)}
-              y1={heightOf(from)}
-              x2={edgeOf(to, from)}
-              y2={heightOf(to)}
-              marker-end="url(#interleaving-head)"
-            >
+            <Arrow key={`${from} ${to}`} line={{ start: findEdge(from, to), end: findEdge(to, from) }}>
               <title>{meaning}</title>
-            </line>
+            </Arrow>
           ))}
         </svg>
         <ol>

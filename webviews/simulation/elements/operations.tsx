@@ -7,8 +7,10 @@ import type { OperationView, VerdictView } from '../../../src/shared/contract/el
 import type { SimulationModel } from '../model/model.ts';
 import { formatMoment } from '../time.ts';
 import { describeOperation, NAMES } from './describe-operation.ts';
-import { LazyInterleaving } from '../views/lazy.ts';
+import { lazyView } from '../views/lazy.ts';
 import { decisiveIn, Verdict } from './verdict.tsx';
+
+const Interleaving = lazyView('Interleaving');
 
 /** With more, older operations would leave no room for the text of newer ones. */
 const SHOWN = 8;
@@ -42,7 +44,7 @@ export function Operations({ model, operations, isStepwise, verdict }: Operation
     <section class="operations" aria-label="Client requests and responses">
       {verdict === null ? null : <Verdict verdict={verdict} chosen={chosen} onChoose={setRung} />}
       {isStepwise ? (
-        <LazyInterleaving
+        <Interleaving
           operations={operations}
           marked={new Set(marks.keys())}
           arrows={(verdict && (chosen ?? decisiveIn(verdict.rungs)).arrows) ?? []}

@@ -1,7 +1,7 @@
 /** Lies over the picture while the learner draws a line between the nodes to separate. */
 import { useState } from 'preact/hooks';
 import type { SimulationModel } from '../model/model.ts';
-import { centerOf, type Point } from '../../kit/pictures/geometry.ts';
+import { centerOf, distance, turnOf, type Point } from '../../kit/pictures/geometry.ts';
 
 /** Shorter lines are clicks during which the pointer moved slightly. */
 const SHORTEST_CUT = 24;
@@ -10,12 +10,11 @@ export function DrawnCut({ model }: { readonly model: SimulationModel }) {
   const [line, setLine] = useState<{ readonly start: Point; readonly end: Point } | null>(null);
   const finish = (surface: Element): void => {
     setLine(null);
-    if (!line || Math.hypot(line.end.x - line.start.x, line.end.y - line.start.y) < SHORTEST_CUT) return;
+    if (!line || distance(line.start, line.end) < SHORTEST_CUT) return;
     const { start, end } = line;
     const groups: [number[], number[]] = [[], []];
     for (const node of surface.parentElement!.querySelectorAll<HTMLElement>('.network-node')) {
-      const { x, y } = within(surface, centerOf(node.getBoundingClientRect()));
-      const isRight = (end.x - start.x) * (y - start.y) > (end.y - start.y) * (x - start.x);
+      const isRight = turnOf(start, end, within(surface, centerOf(node.getBoundingClientRect()))) > 0;
       groups[isRight ? 1 : 0].push(Number(node.dataset['node']));
     }
     model.isDrawingCut.value = false;

@@ -1,4 +1,5 @@
 /** The path of a message in the diagram. */
+import type { Point } from '../../kit/pictures/geometry.ts';
 import { NONE, type Columns } from './columns.ts';
 import { acrossOf, alongOf, type Viewport } from './viewport.ts';
 
@@ -40,15 +41,5 @@ export function arrowOf(columns: Columns, view: Viewport, send: number, present:
   };
 }
 
-/** Distance of a point from a line segment. */
-export function distanceTo(
-  [x1, y1]: readonly [number, number],
-  [x2, y2]: readonly [number, number],
-  x: number,
-  y: number,
-): number {
-  const [dx, dy] = [x2 - x1, y2 - y1];
-  const length = dx * dx + dy * dy;
-  const share = length === 0 ? 0 : Math.min(1, Math.max(0, ((x - x1) * dx + (y - y1) * dy) / length));
-  return Math.hypot(x - x1 - share * dx, y - y1 - share * dy);
-}
+/** Lets the shared geometry work on coordinates along and across. */
+export const toPoint = ([x, y]: MessageArrow['to']): Point => ({ x, y });

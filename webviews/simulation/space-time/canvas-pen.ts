@@ -1,10 +1,11 @@
 /** Draws on a canvas. */
-import { TEXT_SIZE, type Fill, type Palette, type Pen, type Shape, type Stroke, type TextStyle } from './pen.ts';
-import { OUTLINE_WIDTH, OUTLINES } from './shapes.ts';
+import type { Point, Rect } from '../../kit/pictures/geometry.ts';
+import { FONTS } from '../../kit/pictures/text.ts';
+import { HALO_WIDTH, type Paint, type Palette, type Pen, type TextStyle } from './pen.ts';
 
 type Context = CanvasRenderingContext2D | OffscreenCanvasRenderingContext2D;
 
-const paths = new Map<Shape, Path2D>();
+const symbols = new Map<string, Path2D>();
 
 export class CanvasPen implements Pen {
   private readonly context: Context;
@@ -14,88 +15,39 @@ export class CanvasPen implements Pen {
   constructor(context: Context, palette: Palette) {
     this.context = context;
     this.palette = palette;
+    context.lineJoin = 'round';
   }
 
-  rect(x: number, y: number, width: number, height: number, fill: Fill | null, stroke?: Stroke): void {
-    const { context } = this;
-    if (fill) {
-      this.fillWith(fill);
-      context.fillRect(x, y, width, height);
-    }
-    if (stroke) {
-      this.strokeWith(stroke);
-      context.strokeRect(x, y, width, height);
-    }
-  }
-
-  lines(segments: readonly number[], stroke: Stroke): void {
-    if (segments.length === 0) return;
-    const { context } = this;
-    this.strokeWith(stroke);
-    context.beginPath();
-    for (let index = 0; index < segments.length; index += 4) {
-      context.moveTo(segments[index]!, segments[index + 1]!);
-      context.lineTo(segments[index + 2]!, segments[index + 3]!);
-    }
-    context.stroke();
-  }
-
-  triangles(corners: readonly number[], fill: Fill, hollow: boolean): void {
+  figures(coordinates: readonly number[], corners: number, paint: Paint): void {
     const { context } = this;
     context.beginPath();
-    for (let index = 0; index < corners.length; index += 6) {
-      context.moveTo(corners[index]!, corners[index + 1]!);
-      context.lineTo(corners[index + 2]!, corners[index + 3]!);
-      context.lineTo(corners[index + 4]!, corners[index + 5]!);
-      context.closePath();
+    for (let index = 0; index < coordinates.length; index += 2) {
+      const corner = (index / 2) % corners;
+      context[corner === 0 ? 'moveTo' : 'lineTo'](coordinates[index]!, coordinates[index + 1]!);
+      if (corner === corners - 1 && corners > 2) context.closePath();
     }
-    if (hollow) {
-      this.fillWith({ ink: 'surface' });
-      context.fill();
-      this.strokeWith({ ...fill, width: 1.2 });
-      context.stroke();
-    } else {
-      this.fillWith(fill);
-      context.fill();
-    }
+    this.apply(paint, (method) => context[method]());
   }
 
-  shape(shape: Shape, x: number, y: number, ink: Fill['ink'], alpha: number): void {
+  symbol(path: string, { x, y }: Point, paint: Paint): void {
     const { context } = this;
-    const { filled } = OUTLINES[shape];
+    if (!symbols.has(path)) symbols.set(path, new Path2D(path));
     context.translate(x, y);
-    if (filled) {
-      this.fillWith({ ink, alpha });
-      context.fill(pathOf(shape));
-    } else {
-      this.strokeWith({ ink, alpha, width: OUTLINE_WIDTH });
-      context.stroke(pathOf(shape));
-    }
+    this.apply(paint, (method) => context[method](symbols.get(path)!));
     context.translate(-x, -y);
   }
 
-  text(
-    text: string,
-    x: number,
-    y: number,
-    { ink, size = TEXT_SIZE, bold = false, anchor = 'start', halo = false, alpha = 1 }: TextStyle,
-  ): void {
-    const { context, palette } = this;
-    const font = `${bold ? '600 ' : ''}${size}px ${palette.font}`;
-    // Setting a font takes longer than drawing with it.
+  text(text: string, { x, y }: Point, style: TextStyle): void {
+    const { context } = this;
+    const { size, weight } = FONTS[style.font];
+    const font = `${weight === 400 ? '' : `${weight} `}${size}px ${this.palette.font}`;
+    // Setting a font takes longer than drawing with it. A canvas reports its font without the normal weight.
     if (context.font !== font) context.font = font;
-    context.textAlign = anchor === 'middle' ? 'center' : anchor;
-    context.textBaseline = 'middle';
-    if (halo) {
-      this.strokeWith({ ink: 'surface', width: 3 });
-      context.lineJoin = 'round';
-      context.strokeText(text, x, y);
-    }
-    this.fillWith({ ink, alpha });
-    context.fillText(text, x, y);
+    this.apply({ stroke: { ink: 'surface', width: HALO_WIDTH } }, () => context.strokeText(text, x, y));
+    this.apply({ fill: style }, () => context.fillText(text, x, y));
   }
 
-  clip(x: number, y: number, width: number, height: number, draw: () => void): void {
+  clip({ x, y, width, height }: Rect, draw: () => void): void {
     const { context } = this;
     context.save();
     context.beginPath();
@@ -105,22 +57,19 @@ export class CanvasPen implements Pen {
     context.restore();
   }
 
-  private fillWith({ ink, alpha = 1 }: Fill): void {
-    this.context.globalAlpha = alpha;
-    this.context.fillStyle = this.palette[ink];
+  private apply({ fill, stroke }: Paint, draw: (method: 'fill' | 'stroke') => void): void {
+    const { context, palette } = this;
+    if (fill) {
+      context.globalAlpha = fill.alpha ?? 1;
+      context.fillStyle = palette[fill.ink];
+      draw('fill');
+    }
+    if (stroke) {
+      context.globalAlpha = stroke.alpha ?? 1;
+      context.strokeStyle = palette[stroke.ink];
+      context.lineWidth = stroke.width ?? 1;
+      context.setLineDash(stroke.dash ?? []);
+      draw('stroke');
+    }
   }
-
-  private strokeWith({ ink, alpha = 1, width = 1, dash = [] }: Stroke): void {
-    const { context } = this;
-    context.globalAlpha = alpha;
-    context.strokeStyle = this.palette[ink];
-    context.lineWidth = width;
-    context.setLineDash(dash as number[]);
-  }
-}
-
-function pathOf(shape: Shape): Path2D {
-  const known = paths.get(shape) ?? new Path2D(OUTLINES[shape].path);
-  paths.set(shape, known);
-  return known;
 }

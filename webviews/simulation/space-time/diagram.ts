@@ -3,6 +3,7 @@
  * the pointer.
  */
 import { effect, signal, untracked, type Signal } from '@preact/signals';
+import { measureInFont } from '../../kit/pictures/text.ts';
 import { describeCuts } from '../faults/descriptions.ts';
 import { sidesOf } from '../faults/partitions.ts';
 import { bookmarksOf } from '../branches/bookmarks.ts';
@@ -179,6 +180,7 @@ export class Diagram {
     return {
       history,
       view,
+      ruler: measureInFont,
       limits: OF_SCREEN,
       names: nodes.map(({ name }) => name),
       now: model.clock.value,

@@ -2,7 +2,8 @@
  * Finds the item under the pointer: a mark, the end of an arrow, or, if there is no room for marks, the nearest event
  * on a line.
  */
-import { distanceTo } from './arrows.ts';
+import { cheapest, distance, distanceToSegment } from '../../kit/pictures/geometry.ts';
+import { toPoint } from './arrows.ts';
 import { NONE, type Columns } from './columns.ts';
 import type { Drawn } from './scene.ts';
 import { acrossOf, axesOf, lineAt, timeAt, type Viewport } from './viewport.ts';
@@ -20,17 +21,19 @@ export function eventAt(
   x: number,
   y: number,
 ): number | null {
-  const mark = nearest(marks, (each) => Math.hypot(each.x - x, each.y - y), MARK_REACH);
-  if (mark !== null) return mark.id;
+  const mark = findNearest(marks, (each) => distance(each, { x, y }), MARK_REACH);
+  if (mark) return mark.id;
   const { along, across } = axesOf(view, x, y);
-  const arrow = nearest(arrows, ({ from, to }) => distanceTo(from, to, along, across), ARROW_REACH);
-  if (arrow !== null) {
-    const [toStart, toEnd] = [arrow.from, arrow.to].map(([a, b]) => Math.hypot(a - along, b - across)) as [
-      number,
-      number,
-    ];
+  const point = toPoint([along, across]);
+  const arrow = findNearest(
+    arrows,
+    ({ from, to }) => distanceToSegment(point, toPoint(from), toPoint(to)),
+    ARROW_REACH,
+  );
+  if (arrow) {
+    const isNearStart = distance(point, toPoint(arrow.from)) <= distance(point, toPoint(arrow.to));
     const end = columns.endOf(arrow.send);
-    return toStart <= toEnd || end === NONE ? arrow.send : end;
+    return isNearStart || end === NONE ? arrow.send : end;
   }
   if (detailed) return null;
   const line = lineAt(view, across);
@@ -39,12 +42,8 @@ export function eventAt(
   return event === NONE ? null : event;
 }
 
-function nearest<Item>(items: readonly Item[], distance: (item: Item) => number, reach: number): Item | null {
-  let found: Item | null = null;
-  let least = reach;
-  for (const item of items) {
-    const far = distance(item);
-    if (far <= least) [found, least] = [item, far];
-  }
-  return found;
+function findNearest<Item>(items: readonly Item[], measure: (item: Item) => number, reach: number): Item | undefined {
+  // Later items are drawn on top of earlier ones.
+  const nearest = cheapest(items.toReversed(), measure);
+  return nearest && measure(nearest) <= reach ? nearest : undefined;
 }

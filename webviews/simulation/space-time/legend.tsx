@@ -29,8 +29,8 @@ export function SpaceTimeLegend({ used, showsCauses }: LegendProps) {
 function Item({ mark: { word, shape, ink } }: { readonly mark: EventMark }) {
   const { path, filled } = OUTLINES[shape];
   return (
-    <span class="legend-item">
-      <svg width="16" height="16" viewBox="-8 -8 16 16" aria-hidden="true" class={`ink-${ink}`}>
+    <span>
+      <svg width="16" height="16" viewBox="-8 -8 16 16" aria-hidden="true" style={{ color: `var(--ink-${ink})` }}>
         <path d={path} fill={filled ? 'currentColor' : 'none'} stroke="currentColor" stroke-width={filled ? 0 : 1.6} />
       </svg>
       {word}
@@ -40,7 +40,7 @@ function Item({ mark: { word, shape, ink } }: { readonly mark: EventMark }) {
 
 function Line({ label, draw }: { readonly label: string; readonly draw: ComponentChildren }) {
   return (
-    <span class="legend-item">
+    <span>
       <svg
         width="26"
         height="16"

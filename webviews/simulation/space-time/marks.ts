@@ -1,5 +1,6 @@
 /** The marks for kinds of events. The shape identifies the kind; color only helps. */
-import type { Ink, Shape } from './pen.ts';
+import type { Ink } from './pen.ts';
+import type { Shape } from './shapes.ts';
 
 export interface EventMark {
   /** Its name in the legend. */

@@ -1,10 +1,10 @@
 /**
  * Draws cuts of the network: a band across all lines for the duration of the cut, with dashes between separated lines.
  */
-import { TEXT_SIZE, fitText, widthOf } from './pen.ts';
-import type { Scene, Sheet } from './scene.ts';
+import type { Scene } from './scene.ts';
+import { TEXT_HEIGHT, type Sheet, type Spot } from './sheet.ts';
 import { spansBetween } from './spans.ts';
-import { acrossOf, alongOf, spanOf } from './viewport.ts';
+import { acrossOf, spanOf } from './viewport.ts';
 
 /** The distance between the strokes of the hatching. */
 const HATCH = 14;
@@ -12,23 +12,13 @@ const EDGE = 7;
 
 export function paintCuts(sheet: Sheet, { history, view, present, describeCut }: Scene): void {
   const { from, to } = spanOf(view);
-  const { pen, plot } = sheet;
-  let drawnTo = -Infinity;
-  for (const span of spansBetween(history.spans.cuts, from, to)) {
-    const begin = sheet.near(alongOf(view, span.from));
-    const end = sheet.near(alongOf(view, Math.min(span.to, present)));
-    // Of several bands narrower than a pixel, only the first is drawn.
-    if (end < drawnTo + 1) continue;
-    drawnTo = end;
+  const { plot } = sheet;
+  for (const [span, begin, end] of sheet.stretches(spansBetween(history.spans.cuts, from, to), present)) {
     const length = Math.max(1, end - begin);
-    pen.rect(...sheet.box(begin, plot.across, length, plot.breadth), { ink: 'red', alpha: 0.09 });
+    sheet.box(begin, plot.across, length, plot.breadth, { fill: { ink: 'red', alpha: 0.09 } });
     sheet.lines(edges(begin, plot.across, length), { ink: 'red', width: 1, alpha: 0.55 });
     sheet.lines(edges(begin, plot.across + plot.breadth - EDGE, length), { ink: 'red', width: 1, alpha: 0.55 });
-    const ends = [begin, end].filter((along) => along >= sheet.first && along <= sheet.last);
-    sheet.lines(
-      ends.flatMap((along) => [along, plot.across, along, plot.across + plot.breadth]),
-      { ink: 'red', width: 1, dash: [6, 3], alpha: 0.8 },
-    );
+    sheet.moments([begin, end], { ink: 'red', dash: [6, 3], alpha: 0.8 });
     if (length < 18) continue;
     const { label, groups } = describeCut(span);
     sheet.lines(separators(sheet, groups, begin, end), { ink: 'red', width: 1.5, dash: [2, 4], alpha: 0.8 });
@@ -60,12 +50,13 @@ function separators(sheet: Sheet, groups: readonly (readonly number[])[] | null,
   return between;
 }
 
-function paintLabel({ pen, plot, down, view }: Sheet, label: string, begin: number, end: number): void {
-  const room = down ? plot.breadth - 24 : end - begin - 12;
-  const text = fitText(label, room);
-  if (text === '') return;
-  const style = { ink: 'text', halo: true } as const;
-  // On the far side of the last line, where there are no marks.
-  if (down) pen.text(text, view.width - 14 - widthOf(text), begin + TEXT_SIZE / 2 + 4, style);
-  else pen.text(text, begin + 8, plot.across + plot.breadth - 10, style);
+/** The label stands on the far side of the last line, where there are no marks, or else a row further in. */
+function paintLabel(sheet: Sheet, label: string, begin: number, end: number): void {
+  const { plot, down } = sheet;
+  const far = plot.across + plot.breadth;
+  const spots = [0, TEXT_HEIGHT + 3].map((shift): Spot =>
+    down ? { x: far - 14, y: begin + 10 + shift, anchor: 'end' } : { x: begin + 8, y: far - 9 - shift },
+  );
+  const room = down ? plot.breadth - 24 : Math.min(end, sheet.last) - begin - 12;
+  sheet.label(sheet.fit(label, room), spots, { ink: 'text' });
 }

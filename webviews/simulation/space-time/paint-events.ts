@@ -2,9 +2,9 @@
 import type { Columns } from './columns.ts';
 import { isNote, MARKS } from './marks.ts';
 import { strengthAt } from './paint-lines.ts';
-import { fitText, TEXT_SIZE, widthOf } from './pen.ts';
 import { placeMarks, type Placed } from './placing.ts';
-import type { DrawnMark, Limits, Scene, Sheet } from './scene.ts';
+import type { DrawnMark, Limits, Scene } from './scene.ts';
+import { TEXT_HEIGHT, type Sheet } from './sheet.ts';
 import { acrossOf, alongOf, spanOf, timeAt } from './viewport.ts';
 
 /** The width of a bar in pixels. */
@@ -36,14 +36,14 @@ export function areFew(stretches: readonly Stretch[], { marks }: Limits): boolea
 
 export function paintMarks(sheet: Sheet, scene: Scene, stretches: readonly Stretch[]): readonly DrawnMark[] {
   const { columns } = scene.history;
-  const { view, plot, pen } = sheet;
+  const { view, plot } = sheet;
   return stretches.flatMap(({ line, from, to }) => {
     const across = acrossOf(view, line);
     const placed = placeMarks(columns, line, from, to, (time) => alongOf(view, time), plot.gap * 0.3);
     const drawn = placed.map(({ id, along, aside }) => {
       const { shape, ink } = MARKS[columns.markOf(id)]!;
       const { x, y } = sheet.point(along, across + aside);
-      pen.shape(shape, x, y, ink, strengthAt(scene.reach, line, columns.placeOf(id)));
+      sheet.shape(shape, { x, y }, ink, strengthAt(scene.reach, line, columns.placeOf(id)));
       return { id, x, y };
     });
     paintLabels(sheet, scene, placed, line);
@@ -58,7 +58,7 @@ function paintLabels(
   placed: readonly Placed[],
   line: number,
 ): void {
-  const { pen, plot, down, view } = sheet;
+  const { plot, down, view } = sheet;
   const across = acrossOf(view, line);
   // Marks at the same time are side by side, and only the last one has room for a label.
   const lastAside = new Map<number, number>();
@@ -74,12 +74,10 @@ function paintLabels(
     const room = down
       ? plot.gap * 0.92 - aside - 4
       : (nextNote === undefined ? sheet.last : nextNote.along) - along - 4;
-    const text = fitText(label, room);
-    if (text === '') continue;
-    const { x, y } = down ? sheet.point(along, across + aside) : sheet.point(along - 3, across + aside + 5);
-    if (!sheet.takeRoom({ x, y: y - TEXT_SIZE / 2, width: widthOf(text), height: TEXT_SIZE })) continue;
-    pen.text(text, x, y, { ink: 'text', halo: true, alpha: strengthAt(reach, line, columns.placeOf(id)) });
-    freeFrom = down ? along + TEXT_SIZE + 2 : along + 1;
+    const spot = down ? sheet.point(along, across + aside) : sheet.point(along - 3, across + aside + 5);
+    const alpha = strengthAt(reach, line, columns.placeOf(id));
+    if (sheet.label(sheet.fit(label, room), [spot], { ink: 'text', alpha }))
+      freeFrom = along + (down ? TEXT_HEIGHT : 1);
   }
 }
 
@@ -148,7 +146,7 @@ function paintOutstanding(
     if (found === undefined) continue;
     const { shape, ink } = MARKS[columns.markOf(found)]!;
     const { x, y } = sheet.point(along, across);
-    sheet.pen.shape(shape, x, y, ink, strengthAt(reach, line, columns.placeOf(found)));
+    sheet.shape(shape, { x, y }, ink, strengthAt(reach, line, columns.placeOf(found)));
     drawn.push({ id: found, x, y });
     freeFrom = along + APART;
   }

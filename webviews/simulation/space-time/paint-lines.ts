@@ -4,13 +4,13 @@
  */
 import { styleOfRole, type RoleStyle } from './vocabulary.ts';
 import type { Reach } from './causality.ts';
-import { fitText, TEXT_SIZE, widthOf, type Stroke } from './pen.ts';
-import { FAINT, type Scene, type Sheet } from './scene.ts';
+import type { Stroke } from './pen.ts';
+import { FAINT, type Scene } from './scene.ts';
+import { TEXT_HEIGHT, type Sheet, type Spot } from './sheet.ts';
 import { spansBetween, type RoleSpan, type StatusSpan } from './spans.ts';
 import { acrossOf, alongOf, spanOf } from './viewport.ts';
 
 const STYLES: Readonly<Record<RoleStyle, { readonly stroke: Stroke; readonly offsets: readonly number[] }>> = {
-  // A leader has a double line, like its double outline on the stage.
   lead: { stroke: { ink: 'blue', width: 2 }, offsets: [-2.5, 2.5] },
   contender: { stroke: { ink: 'amber', width: 3, dash: [7, 3] }, offsets: [0] },
   member: { stroke: { ink: 'muted', width: 1.5 }, offsets: [0] },
@@ -45,10 +45,7 @@ function paintHalo(sheet: Sheet, { history, view }: Scene, { past, future }: Rea
   if (past[line]! > 0) {
     const begin = sheet.near(alongOf(view, columns.timeOf(events.at(0))));
     const end = sheet.near(alongOf(view, columns.timeOf(events.at(past[line]! - 1))));
-    sheet.pen.rect(...sheet.box(begin, across - HALO, Math.max(2, end - begin), HALO * 2), {
-      ink: 'accent',
-      alpha: 0.22,
-    });
+    sheet.box(begin, across - HALO, Math.max(2, end - begin), HALO * 2, { fill: { ink: 'accent', alpha: 0.22 } });
     sheet.lines([end, across - HALO - 3, end, across + HALO + 3], { ink: 'accent', width: 2 });
   }
   if (future[line]! < events.length) {
@@ -63,12 +60,7 @@ function paintHalo(sheet: Sheet, { history, view }: Scene, { past, future }: Rea
 }
 
 function paintRoles(sheet: Sheet, spans: readonly RoleSpan[], across: number, present: number): void {
-  let drawnTo = -Infinity;
-  for (const { from, to, role, badge } of spans) {
-    const begin = sheet.near(alongOf(sheet.view, from));
-    const end = sheet.near(alongOf(sheet.view, Math.min(to, present)));
-    if (end < drawnTo + 1) continue;
-    drawnTo = end;
+  for (const [{ role, badge }, begin, end] of sheet.stretches(spans, present)) {
     const style = styleOfRole(role);
     const { stroke, offsets } = STYLES[style];
     sheet.lines(
@@ -80,19 +72,11 @@ function paintRoles(sheet: Sheet, spans: readonly RoleSpan[], across: number, pr
 }
 
 function paintStatuses(sheet: Sheet, spans: readonly StatusSpan[], across: number, present: number): void {
-  let drawnTo = -Infinity;
-  for (const { from, to, status } of spans) {
-    const begin = sheet.near(alongOf(sheet.view, from));
-    const end = sheet.near(alongOf(sheet.view, Math.min(to, present)));
-    if (end < drawnTo + 1) continue;
-    drawnTo = end;
+  for (const [{ status }, begin, end] of sheet.stretches(spans, present)) {
     const length = Math.max(1, end - begin);
     const ink = status === 'crashed' ? 'red' : 'amber';
-    sheet.pen.rect(
-      ...sheet.box(begin, across - BOX, length, BOX * 2),
-      { ink: 'surface' },
-      { ink, width: 1.2, dash: [4, 3] },
-    );
+    const stroke = { ink, width: 1.2, dash: [4, 3] } as const;
+    sheet.box(begin, across - BOX, length, BOX * 2, { fill: { ink: 'surface' }, stroke });
     // Slanted strokes for a crashed node, straight ones for a paused one.
     sheet.lines(strokes(begin, end, across, status === 'crashed' ? BOX : 0), { ink, width: 1.2, alpha: 0.8 });
     paintWord(sheet, status, '', begin, end, across, true);
@@ -118,18 +102,18 @@ function paintWord(
   across: number,
   bold: boolean,
 ): void {
-  const { pen, down, plot } = sheet;
+  const { down, plot } = sheet;
   const from = Math.max(begin, sheet.first) + 3;
   const room = down ? Math.min(plot.gap / 2 - 6, across - ASIDE - plot.across) : Math.min(end, sheet.last) - from - 4;
   const length = down ? Math.min(end, sheet.last) - from : plot.gap;
-  if (length < TEXT_SIZE) return;
-  const text = widthOf(word) <= room ? word : badge === '' ? fitText(word, room) : widthOf(badge) <= room ? badge : '';
-  if (text === '') return;
-  const style = { ink: bold ? 'text' : 'muted', bold, halo: true } as const;
-  const width = widthOf(text);
-  const { x, y } = down ? { x: across - ASIDE - width, y: from + TEXT_SIZE / 2 + 1 } : { x: from, y: across - ASIDE };
-  if (!sheet.takeRoom({ x, y: y - TEXT_SIZE / 2, width, height: TEXT_SIZE })) return;
-  pen.text(text, down ? x + width : x, y, { ...style, anchor: down ? 'end' : 'start' });
+  if (length < TEXT_HEIGHT) return;
+  const font = bold ? 'strong' : 'small';
+  const fitted = sheet.fit(word, room, font);
+  const text = fitted === word || badge === '' ? fitted : sheet.fit(badge, room, font);
+  const spot: Spot = down
+    ? { x: across - ASIDE, y: from + TEXT_HEIGHT / 2 + 1, anchor: 'end' }
+    : { x: from, y: across - ASIDE };
+  sheet.label(text, [spot], { ink: bold ? 'text' : 'muted', font });
 }
 
 /** The opacity of something at a position of a line. */

@@ -1,5 +1,4 @@
 /** The outlines of marks around the origin, as SVG paths, which canvases accept as well. */
-import type { Shape } from './pen.ts';
 
 export interface Outline {
   readonly path: string;
@@ -9,7 +8,7 @@ export interface Outline {
 const filled = (path: string): Outline => ({ path, filled: true });
 const drawn = (path: string): Outline => ({ path, filled: false });
 
-export const OUTLINES: Readonly<Record<Shape, Outline>> = {
+export const OUTLINES = {
   dot: filled('M-2.6 0A2.6 2.6 0 1 0 2.6 0A2.6 2.6 0 1 0 -2.6 0Z'),
   ring: drawn('M-9 0A9 9 0 1 0 9 0A9 9 0 1 0 -9 0Z'),
   triangle: filled('M0 -5.5L5.5 4.5L-5.5 4.5Z'),
@@ -23,6 +22,8 @@ export const OUTLINES: Readonly<Record<Shape, Outline>> = {
   bolt: filled('M1.5 -6.5L-4 1L-0.5 1L-1.5 6.5L4 -1L0.5 -1Z'),
   disk: drawn('M-4 -4L4 -4L4 4L-4 4ZM-2 4L-2 1L2 1L2 4'),
 };
+
+export type Shape = keyof typeof OUTLINES;
 
 /** Line width of outlined marks. */
 export const OUTLINE_WIDTH = 1.6;

@@ -33,7 +33,7 @@ export function SpaceTime({ model, asText }: SpaceTimeProps) {
   const [saving, setSaving] = useState(false);
   const diagram = useMemo(() => new Diagram(model), [model]);
   return (
-    <section class="space-time stage-area" aria-label="Space-time diagram">
+    <section class="space-time" aria-label="Space-time diagram">
       <Tools
         model={model}
         diagram={diagram}

@@ -16,27 +16,19 @@ export function styleOfRole(role: string): RoleStyle {
   return CONTENDERS.has(word) ? 'contender' : 'member';
 }
 
-export const MARK_SHAPES = ['circle', 'square', 'diamond', 'triangle'] as const;
-export type MarkShape = (typeof MARK_SHAPES)[number];
+const MESSAGE_INKS = ['blue', 'amber', 'purple', 'green'] as const;
 
 export interface Mark {
-  readonly shape: MarkShape;
-  /** Tells exchanges of the same shape apart; empty for the first of each shape. */
-  readonly letter: string;
+  readonly ink: (typeof MESSAGE_INKS)[number];
   /** For answers, so they differ from requests in more than color. */
   readonly hollow: boolean;
 }
 
-/** The marks of a request and its answer. */
-interface Exchange {
-  readonly request: Mark;
-  readonly answer: Mark;
-}
-
-/** Gives each message type a mark when it first appears. A request and its answer have the same shape and letter. */
+/** Gives each message type a mark when it first appears. A request and its answer have the same color. */
 export class Marks {
   private readonly marks = new Map<string, Mark>();
-  private readonly exchanges = new Map<string, Exchange>();
+  /** The requests, in the order in which they or their answers appeared. */
+  private readonly exchanges: string[] = [];
   private readonly answers: () => SimulationView['answers'];
   private readonly seen: Signal<readonly string[]>;
 
@@ -53,21 +45,11 @@ export class Marks {
     const seen = this.seen.peek();
     if (!seen.includes(type)) this.seen.value = [...seen, type];
     const answered = this.answers()[type];
-    const name = answered ?? type;
-    const exchange = this.exchanges.get(name) ?? this.newExchange(name);
-    this.exchanges.set(name, exchange);
-    const mark = answered === undefined ? exchange.request : exchange.answer;
+    const request = answered ?? type;
+    if (!this.exchanges.includes(request)) this.exchanges.push(request);
+    const ink = MESSAGE_INKS[this.exchanges.indexOf(request) % MESSAGE_INKS.length]!;
+    const mark = { ink, hollow: answered !== undefined };
     this.marks.set(type, mark);
     return mark;
-  }
-
-  private newExchange(name: string): Exchange {
-    const shape = MARK_SHAPES[this.exchanges.size % MARK_SHAPES.length]!;
-    const alike = [...this.exchanges.values()].filter(({ request }) => request.shape === shape);
-    const letters = name.toUpperCase().match(/[A-Z]/g) ?? [];
-    const letter =
-      alike.length === 0 ? undefined : letters.find((each) => alike.every(({ request }) => request.letter !== each));
-    const request: Mark = { shape, letter: letter ?? '', hollow: false };
-    return { request, answer: { ...request, hollow: true } };
   }
 }

@@ -1,10 +1,11 @@
 /**
  * The share of trials that have finished by each time: a curve for each measurement, and published figures as points.
  */
-import { createExactAxis } from '../../../src/shared/contract/charts/axis.ts';
+import { createExactAxis, type LabeledAxis } from '../../../src/shared/contract/charts/axis.ts';
+import type { Sample } from '../../../src/shared/contract/charts/chart.ts';
+import { drawMarker } from '../../../src/shared/contract/charts/looks.ts';
 import type { ExplorationView, MeasurementView } from '../../../src/shared/contract/exploration.ts';
-import { Chart, type ChartPoint, type LabeledAxis, type Sample } from '../../kit/pictures/chart.tsx';
-import { LineKey } from '../../kit/pictures/line-key.tsx';
+import { Chart, LineKey, type NotedPoint } from '../../kit/pictures/chart.tsx';
 import { createDurationAxis } from '../axes.ts';
 import { lineOf, marksOf, type CurvePoint } from './curve.ts';
 import { looksOf } from './look.ts';
@@ -43,19 +44,17 @@ export function Distribution({ timing, view }: DistributionProps) {
       <div role="img" aria-label={describe(view)}>
         <Chart x={axis} y={SHARES} lines={lines} points={listPoints(drawn, axis)} />
       </div>
-      <figcaption class="timing-legend">
+      <figcaption class="legend timing-legend">
         {measurements.map(({ id, label }) => {
           const look = looks.get(id);
           return (
-            <span key={id} class="timing-entry">
+            <span key={id}>
               {look === undefined ? null : <LineKey look={look} hasMarker />}
               {label}
             </span>
           );
         })}
-        {measurements.some(({ points }) => points.length > 0) ? (
-          <span class="timing-entry">Hollow: published</span>
-        ) : null}
+        {measurements.some(({ points }) => points.length > 0) ? <span>Hollow: published</span> : null}
         {isCut ? <span class="muted">The slowest ones are beyond the edge. The table lists them.</span> : null}
         {isUnended ? <span class="muted">If a line does not reach 100%, the rest did not finish.</span> : null}
       </figcaption>
@@ -88,7 +87,7 @@ function axisOf(measurements: readonly MeasurementView[], isLogarithmic: boolean
 const toSample = ({ time, share }: CurvePoint): Sample => [time, share];
 
 /** The latest measurement with published values has notes beside them. For the others, hovering shows the value. */
-function listPoints(drawn: readonly (MeasurementView & { readonly look: number })[], axis: LabeledAxis): ChartPoint[] {
+function listPoints(drawn: readonly (MeasurementView & { readonly look: number })[], axis: LabeledAxis): NotedPoint[] {
   const noted = drawn.findLast(({ points }) => points.length > 0);
   const marks = drawn.flatMap((each) =>
     marksOf(each, MARKED).flatMap((mark) => (mark.time <= axis.to ? { at: toSample(mark), look: each.look } : [])),
@@ -97,7 +96,7 @@ function listPoints(drawn: readonly (MeasurementView & { readonly look: number }
     each.points.map((point) => ({
       at: toSample(point),
       look: each.look,
-      isHollow: true,
+      marks: [drawMarker(each.look, true)],
       title: point.meaning,
       note: each === noted ? point.label : undefined,
     })),

@@ -2,7 +2,7 @@
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { ExplorationView, MeasurementView } from '../../../src/shared/contract/exploration.ts';
 import { Button } from '../../kit/button.tsx';
-import { LineKey } from '../../kit/pictures/line-key.tsx';
+import { LineKey } from '../../kit/pictures/chart.tsx';
 import { followScrolling } from '../../kit/scrollers.ts';
 import { Figures, Tally } from '../parameters/checked-against.tsx';
 import { Source } from '../events/source.tsx';

@@ -1,24 +1,28 @@
+/** The places at which the network can be cut. */
 import { Scissors } from 'lucide-preact';
+import type { HTMLAttributes } from 'preact';
 import { Icon } from './icons.ts';
-import { encodeGapBefore } from './targets.ts';
+import { encodeGap } from './targets.ts';
 
-/**
- * The places between equally wide columns at which the network can be cut.
- * @param columns the nodes that are drawn in each, the server first
- */
-export function Gaps({ columns }: { readonly columns: readonly (readonly number[])[] }) {
+interface GapProps extends HTMLAttributes<HTMLElement> {
+  /** The nodes on each side, the nearest first. */
+  readonly near: readonly number[];
+  readonly far: readonly number[];
+}
+
+export function Gap({ near, far, ...attributes }: GapProps) {
   return (
-    <>
-      {columns.slice(1).map((_, gap) => (
-        <i
-          key={gap}
-          class="gap"
-          data-gap={encodeGapBefore(gap + 1, columns)}
-          style={{ left: `${(100 * (gap + 1)) / columns.length}%` }}
-        >
-          <Icon of={Scissors} size={13} />
-        </i>
-      ))}
-    </>
+    <i class="gap" data-gap={encodeGap(near, far)} {...attributes}>
+      <Icon of={Scissors} size={13} />
+    </i>
   );
+}
+
+/** @param columns the nodes that are drawn in each of some equally wide columns, the server first */
+export function ColumnGaps({ columns }: { readonly columns: readonly (readonly number[])[] }) {
+  return columns.slice(1).map((_, index) => {
+    const [near, far] = [columns.slice(0, index + 1).toReversed(), columns.slice(index + 1)];
+    const left = `${(100 * near.length) / columns.length}%`;
+    return <Gap key={index} near={near.flat()} far={far.flat()} style={{ left }} />;
+  });
 }

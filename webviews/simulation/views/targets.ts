@@ -69,13 +69,8 @@ export function buildSelector(element: Element): string {
   return `[${attribute}="${element.getAttribute(attribute)}"]`;
 }
 
-/**
- * Encodes the gap on the left of a column as a `data-gap` value. It lists the nodes on each side, nearest first.
- * @param columns the nodes that are drawn in each column, the server first
- */
-export function encodeGapBefore(column: number, columns: readonly (readonly number[])[]): string {
-  return [columns.slice(0, column).toReversed(), columns.slice(column)].map((side) => side.flat().join()).join('|');
-}
+/** The `data-gap` value of the gap between two sides. Each side lists its nearest node first. */
+export const encodeGap = (near: readonly number[], far: readonly number[]): string => `${near.join()}|${far.join()}`;
 
 export function readTarget(element: Element): Target {
   const { node, zone, message, gap } = (element as HTMLElement | SVGElement).dataset;

@@ -2,27 +2,31 @@
  * Makes a simulation's picture interactive. A click on a node, a message or a gap opens its menu, and a toolbar offers
  * the same menus to keyboard users.
  */
-import type { ComponentChildren } from 'preact';
+import type { ComponentChildren, FunctionComponent } from 'preact';
 import { useRef, useState } from 'preact/hooks';
 import { Menu, type MenuEnd } from '../../kit/menu.tsx';
+import type { PictureProps, ViewProps } from './props.ts';
 import { TargetBar } from './target-bar.tsx';
-import { findClickedElement, buildSelector, readTarget, type Target, type TargetMenu, type Touch } from './targets.ts';
+import { findClickedElement, buildSelector, readTarget, type Target, type TargetMenu } from './targets.ts';
 
 interface OpenMenu extends TargetMenu {
   readonly selector: string;
   readonly at: { readonly x: number; readonly y: number };
 }
 
-/**
- * A lazily loaded view renders `Touchable` itself, because the toolbar can only list targets that are already drawn.
- */
-export interface TouchProps {
-  readonly label: string;
-  readonly touch: Touch | undefined;
+interface TouchableProps extends Pick<PictureProps<unknown>, 'label' | 'touch'> {
+  readonly children: ComponentChildren;
 }
 
-interface TouchableProps extends TouchProps {
-  readonly children: ComponentChildren;
+/** A lazily loaded view is wrapped in its own bundle, because the toolbar can only list targets that are drawn. */
+export function makeTouchable<View>(
+  Drawing: FunctionComponent<ViewProps<View>>,
+): FunctionComponent<PictureProps<View>> {
+  return ({ view, time, label, touch }) => (
+    <Touchable label={label} touch={touch}>
+      <Drawing view={view} time={time} />
+    </Touchable>
+  );
 }
 
 export function Touchable({ label, touch, children }: TouchableProps) {

@@ -13,6 +13,10 @@ export interface Axis {
   place(value: number): number;
 }
 
+export interface LabeledAxis extends Axis {
+  format(tick: number): string;
+}
+
 /** A logarithmic axis with more round values than this only has ticks at the powers of ten. */
 const MAX_LOGARITHMIC_TICKS = 7;
 /** Keeps a value that is a tick, but for a rounding error, from adding another step to its axis. */

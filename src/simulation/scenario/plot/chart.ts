@@ -59,3 +59,14 @@ function failuresOf({ runs, failed }: PointResult): Spread {
 export function formatOf({ unit }: Measure): Chart['format'] {
   return unit === 'duration' ? (time) => formatDuration(Math.round(time)) : (value) => formatNumber(value, 3);
 }
+
+/** Such as `Servers 5, Election timeout (max) 300ms: 201 ms, from 150 ms to 300 ms in 20 runs, and 1 of 20 failed`. */
+export function describePoint({ along, across, format }: Chart, { name }: Line, point: ChartPoint): string {
+  const { at, spread, runs, failed } = point;
+  const where = [along && `${along.label} ${along.names[at]}`, across && `${across.label} ${name}`].filter(Boolean);
+  const hasRange = spread && spread.minimum < spread.maximum;
+  const range = hasRange ? `, from ${format(spread.minimum)} to ${format(spread.maximum)}` : '';
+  const count = spread?.runs ?? runs;
+  const what = `${spread ? format(spread.median) : 'no value'}${range} in ${count} ${count === 1 ? 'run' : 'runs'}`;
+  return `${where.length > 0 ? `${where.join(', ')}: ` : ''}${what}${failed > 0 ? `, and ${failed} of ${runs} failed` : ''}`;
+}

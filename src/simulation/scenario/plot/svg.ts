@@ -1,318 +1,138 @@
 /**
- * Draws plots as SVG. Text has the color of its surroundings, and lines have the editor's colors if there are any.
- * Lines also differ in the shapes of their points and in dashes. Everything drawn is described in words as well.
+ * Draws plots as SVG, each with its title and its legend. Text has the color of its surroundings. Everything drawn is
+ * described in words as well.
  */
-import { createExactAxis, createRoundAxis, type Axis } from '../../../shared/contract/charts/axis.ts';
-import { DASHES, MARKERS } from '../../../shared/contract/charts/looks.ts';
-import type { Axis as Sweep, SweepResult } from '../sweep.ts';
-import { escapeXml } from '../../../shared/util/xml.ts';
-import { chartsOf, type Chart, type ChartPoint, type Line } from './chart.ts';
+import { createExactAxis, createRoundAxis, type LabeledAxis } from '../../../shared/contract/charts/axis.ts';
+import { drawChart, type ChartPoint as DrawnPoint, type Plot } from '../../../shared/contract/charts/chart.ts';
+import { chooseColor, drawKey, drawMarker, KEY_WIDTH } from '../../../shared/contract/charts/looks.ts';
+import { serialize, svg, translate, type SvgNode } from '../../../shared/util/svg.ts';
+import type { SweepResult } from '../sweep.ts';
+import { chartsOf, describePoint, type Chart } from './chart.ts';
 
-const WIDTH = 720;
-/** The width of a picture beside others on a page. Its text stays readable in half a window. */
-const NARROW = 560;
-const LEFT = 84;
-const RIGHT = 28;
-const TOP = 44;
+/** A narrow picture stands beside others on a page. Its text stays readable in half a window. */
+const WIDTH = { wide: 720, narrow: 560 };
+/** Around the plot. The bottom has the names of the values and of the axis. */
+const MARGIN = { left: 84, right: 28, top: 44, bottom: 52 };
 const PLOT_HEIGHT = 240;
-/** Space for the names of the values and of the axis. */
-const BOTTOM = 52;
-const LEGEND_LINE = 20;
+const LEGEND = { line: 20, padding: 8, gap: 14 };
 /** The horizontal distance between the points of two lines at the same value, so neither hides the other. */
 const ASIDE = 7;
-/** The margin beside the first and the last value, as a share of the plot's width. */
-const INSET = 0.06;
+/** The room beside the first and the last value, as a share of the distance between them. */
+const INSET = 0.07;
 /** The most steps between the ticks of the values. */
 const STEPS = 5;
-/** The approximate width of a letter. A plot is also drawn by the command line, where no browser can measure it. */
-const LETTER = 7;
-/** The smallest gap between the names of two values. */
-const ROOM = 14;
 
-/** An axis with a single position. */
-const NOTHING_VARIED = { isNumeric: false, values: [0] };
+/** The command line draws plots too, and has no browser that could measure a text. */
+const estimateWidth = (text: string): number => 7 * text.length;
 
-/**
- * The colors of the lines, in order: those of the editor, or else ones that are visible on both white and black. VS
- * Code's own orange is missing, because its default themes make it half transparent.
- */
-const COLORS = [
-  'var(--vscode-charts-blue, #2f7fd0)',
-  '#c76a10',
-  ...['green, #3f8f3f', 'purple, #9b5fc0', 'red, #d0504a', 'yellow, #96800c'].map(
-    (color) => `var(--vscode-charts-${color})`,
-  ),
-];
+const RING = svg('circle', { r: 9, fill: 'none', stroke: 'currentColor' });
+const drawCross = (stroke: string): SvgNode => svg('path', { d: 'M-4 -4l8 8m0 -8l-8 8', stroke });
 
 /** The colors of a standalone picture, for light and dark surroundings. */
 const STANDALONE_STYLE =
-  '<style>:root{color:#222;background:#fff}@media (prefers-color-scheme:dark){:root{color:#ddd;background:#1e1e1e}}</style>';
+  ':root{color:#222;background:#fff}@media (prefers-color-scheme:dark){:root{color:#ddd;background:#1e1e1e}}';
 
-export interface SvgOptions {
-  /** Whether it is a file of its own, and not part of a page with its own colors. */
-  readonly standalone?: boolean;
-}
-
-/** All plots, one below the other. @param results of one or more scenarios */
-export function svgOf(results: readonly SweepResult[], options: SvgOptions = {}): string {
-  const title = results.map((result) => result.title).join(', ');
-  return pictureOf(
-    title,
-    WIDTH,
-    results.flatMap((result) =>
-      chartsOf(result).map((chart) =>
-        draw(results.length === 1 ? chart : { ...chart, title: `${result.title}: ${chart.title}` }, WIDTH),
-      ),
+/**
+ * All plots of one or more scenarios, one below the other.
+ * @param standalone whether it is a file of its own, and not part of a page with its own colors
+ */
+export function svgOf(results: readonly SweepResult[], { standalone = false } = {}): string {
+  const charts = results.flatMap((result) =>
+    chartsOf(result).map((chart) =>
+      results.length === 1 ? chart : { ...chart, title: `${result.title}: ${chart.title}` },
     ),
-    options,
   );
+  const style = standalone ? [svg('style', {}, STANDALONE_STYLE)] : [];
+  return drawPicture(results.map(({ title }) => title).join(', '), charts, WIDTH.wide, style);
 }
 
 /** A picture for each plot, in the order of `tablesOf`. */
 export function svgsOf(result: SweepResult): readonly string[] {
-  return chartsOf(result).map((chart) => pictureOf(chart.title, NARROW, [draw(chart, NARROW)], {}));
+  return chartsOf(result).map((chart) => drawPicture(chart.title, [chart], WIDTH.narrow));
 }
 
-function pictureOf(
-  title: string,
-  width: number,
-  drawings: readonly Drawing[],
-  { standalone = false }: SvgOptions,
-): string {
+function drawPicture(title: string, charts: readonly Chart[], width: number, style: readonly SvgNode[] = []): string {
+  const plot = { width: width - MARGIN.left - MARGIN.right, height: PLOT_HEIGHT };
   let height = 0;
-  const parts = drawings.flatMap((drawing) => {
-    const part = [
-      `<g transform="translate(0 ${height})" role="img" aria-label="${escapeXml(drawing.label)}">`,
-      ...drawing.marks,
-      '</g>',
-    ];
-    height += drawing.height;
-    return part;
+  const parts = charts.map((chart) => {
+    const legend = drawLegend(chart, plot);
+    const sentences = chart.lines.flatMap((line) => line.points.map((point) => describePoint(chart, line, point)));
+    const part = translate(
+      { x: MARGIN.left, y: height + MARGIN.top },
+      svg('text', { y: -MARGIN.top / 2, 'font-size': 15, 'font-weight': 600 }, chart.title),
+      drawPlot(chart, plot),
+      chart.along &&
+        svg('text', { x: plot.width / 2, y: plot.height + 36, 'text-anchor': 'middle' }, chart.along.label),
+      legend.entries,
+    );
+    height += MARGIN.top + plot.height + MARGIN.bottom + legend.height;
+    return svg('g', { role: 'img', 'aria-label': [chart.title, ...sentences].join('. ') }, part);
   });
-  return [
-    `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${width} ${height}" width="${width}" height="${height}" role="group" aria-label="${escapeXml(title)}" font-family="system-ui, sans-serif" font-size="12" fill="currentColor">`,
-    `<title>${escapeXml(title)}</title>`,
-    ...(standalone ? [STANDALONE_STYLE] : []),
-    ...parts,
-    '</svg>',
-    '',
-  ].join('\n');
-}
-
-interface Drawing {
-  /** A text alternative, with a sentence for each point. */
-  readonly label: string;
-  readonly height: number;
-  readonly marks: readonly string[];
-}
-
-/** The layout of a chart, in pixels. */
-interface Frame {
-  readonly chart: Chart;
-  readonly y: Axis;
-  /** The right edge of the plot. */
-  readonly right: number;
-  /** The center of a value of the first sweep. */
-  across(at: number): number;
-  down(value: number): number;
-}
-
-function draw(chart: Chart, width: number): Drawing {
-  const spreads = chart.lines.flatMap(({ points }) => points.flatMap(({ spread }) => spread ?? []));
-  const lowest = Math.min(0, ...spreads.map(({ minimum }) => minimum));
-  const highest = Math.max(0, ...spreads.map(({ maximum }) => maximum));
-  const y = createRoundAxis(lowest, highest, (highest - lowest) / STEPS);
-  const right = width - RIGHT;
-  const frame: Frame = {
-    chart,
-    y,
-    right,
-    across: acrossOf(chart.along, right),
-    down: (value) => TOP + PLOT_HEIGHT * (1 - y.place(value)),
-  };
-  const legend = legendOf(chart, TOP + PLOT_HEIGHT + BOTTOM, right);
-  return {
-    label: [
-      chart.title,
-      ...chart.lines.flatMap((line) => line.points.map((point) => describe(chart, line, point))),
-    ].join('. '),
-    height: TOP + PLOT_HEIGHT + BOTTOM + legend.height + 12,
-    marks: [
-      `<text x="${LEFT}" y="22" font-size="15" font-weight="600">${escapeXml(chart.title)}</text>`,
-      ...axesOf(frame),
-      ...chart.lines.flatMap((line, position) => lineOf(frame, line, position)),
-      ...legend.marks,
-    ],
-  };
-}
-
-/** Numbers are spaced by their values; choices are spaced evenly. */
-function acrossOf(axis: Sweep | undefined, right: number): Frame['across'] {
-  const { isNumeric, values } = axis ?? NOTHING_VARIED;
-  const order = isNumeric ? values.toSorted((one, other) => one - other) : values.map((_, position) => position);
-  const { place } = createExactAxis(order[0] ?? 0, order.at(-1) ?? 0);
-  const width = right - LEFT;
-  return (at) => LEFT + width * (INSET + (1 - 2 * INSET) * place(isNumeric ? (values[at] ?? 0) : at));
-}
-
-function axesOf({ chart: { along, format }, y, right, across, down }: Frame): readonly string[] {
-  const foot = TOP + PLOT_HEIGHT;
-  const levels = y.ticks.flatMap((tick) => [
-    `<path d="M${LEFT} ${pixels(down(tick))}H${right}" stroke="currentColor" stroke-opacity="${tick === 0 ? 0.7 : 0.15}"/>`,
-    `<text x="${LEFT - 8}" y="${pixels(down(tick) + 4)}" text-anchor="end">${tick === 0 ? '0' : escapeXml(format(tick))}</text>`,
-  ]);
-  if (!along) return levels;
-  const shown = namesWithRoom(along, across);
-  const names = along.names.flatMap((name, at) =>
-    shown.has(at)
-      ? [`<text x="${pixels(across(at))}" y="${foot + 18}" text-anchor="middle">${escapeXml(name)}</text>`]
-      : [],
-  );
-  return [
-    ...levels,
-    ...names,
-    `<text x="${(LEFT + right) / 2}" y="${foot + 38}" text-anchor="middle">${escapeXml(along.label)}</text>`,
-  ];
-}
-
-/** Leaves out names that would overlap others. */
-function namesWithRoom({ names }: Sweep, across: Frame['across']): ReadonlySet<number> {
-  const shown = new Set<number>();
-  let end = -Infinity;
-  for (const at of [...names.keys()].sort((one, other) => across(one) - across(other))) {
-    const half = (names[at]!.length * LETTER) / 2;
-    if (across(at) - half < end) continue;
-    shown.add(at);
-    end = across(at) + half + ROOM;
-  }
-  return shown;
+  const text = { 'font-family': 'system-ui, sans-serif', 'font-size': 12, fill: 'currentColor' };
+  const attributes = { role: 'group', 'aria-label': title, ...text };
+  return serialize({ width, height, title, attributes }, [...style, ...parts]);
 }
 
 /** A line through the medians, and a bar from the lowest to the highest value at each point. */
-function lineOf(frame: Frame, line: Line, position: number): readonly string[] {
-  const { chart, across, down } = frame;
-  const color = COLORS[position % COLORS.length]!;
-  const aside = (position - (chart.lines.length - 1) / 2) * ASIDE;
-  const found = line.points
-    .flatMap(({ spread, ...point }) => (spread ? [{ ...point, spread, x: across(point.at) + aside }] : []))
-    .sort((one, other) => one.x - other.x);
-  const way = found
-    .map(({ x, spread }, step) => `${step === 0 ? 'M' : 'L'}${pixels(x)} ${pixels(down(spread.median))}`)
-    .join('');
-  return [
-    ...(found.length > 1
-      ? [`<path d="${way}" fill="none" stroke="${color}" stroke-width="1.5"${dashOf(position)}/>`]
-      : []),
-    ...found.flatMap((point) => {
-      const { x, spread, failed } = point;
-      const bar =
-        spread.minimum < spread.maximum
-          ? [
-              `<path d="M${pixels(x - 4)} ${pixels(down(spread.maximum))}h8m-4 0V${pixels(down(spread.minimum))}m-4 0h8" fill="none" stroke="${color}"/>`,
-            ]
-          : [];
-      const ring = failed > 0 ? [ringAt(x, down(spread.median))] : [];
-      return [
-        '<g>',
-        `<title>${escapeXml(describe(chart, line, point))}</title>`,
-        ...bar,
-        shapeAt(position, x, down(spread.median), color),
-        ...ring,
-        '</g>',
+function drawPlot(chart: Chart, plot: Plot): SvgNode[] {
+  const { along, lines } = chart;
+  // Numbers are spaced by their values, and choices evenly.
+  const positions = along?.values.map((value, index) => (along.isNumeric ? value : index)) ?? [0];
+  const x = createSweepAxis(positions, along?.names ?? []);
+  const y = createSpreadAxis(chart);
+  const drawn = lines.map((line, look) => {
+    const aside = ((look - (lines.length - 1) / 2) * ASIDE * (x.to - x.from)) / plot.width;
+    const stroke = chooseColor(look);
+    const points = line.points.map((point): DrawnPoint => {
+      const { spread, failed } = point;
+      const common = { look, title: describePoint(chart, line, point) };
+      const position = positions[point.at]! + aside;
+      if (!spread) return { ...common, at: [position, y.from], marks: [drawCross(stroke)] };
+      const rise = (value: number): string => (plot.height * (y.place(spread.median) - y.place(value))).toFixed(1);
+      const bar = svg('path', { d: `M-4 ${rise(spread.maximum)}h8m-4 0V${rise(spread.minimum)}m-4 0h8`, stroke });
+      const marks = [
+        ...(spread.minimum < spread.maximum ? [bar] : []),
+        drawMarker(look),
+        ...(failed > 0 ? [RING] : []),
       ];
-    }),
-    ...line.points.flatMap((point) =>
-      point.spread
-        ? []
-        : [
-            '<g>',
-            `<title>${escapeXml(describe(chart, line, point))}</title>`,
-            crossAt(across(point.at) + aside, TOP + PLOT_HEIGHT, color),
-            '</g>',
-          ],
-    ),
-  ];
-}
-
-/** After the last marker, they repeat as hollow ones. */
-function shapeAt(line: number, x: number, y: number, color: string): string {
-  const isHollow = Math.floor(line / MARKERS.length) % 2 === 1;
-  return `<path transform="translate(${pixels(x)} ${pixels(y)})" d="${MARKERS[line % MARKERS.length]}" fill="${isHollow ? 'none' : color}" stroke="${color}"/>`;
-}
-
-function dashOf(position: number): string {
-  const dash = DASHES[position % DASHES.length]!;
-  return dash === '' ? '' : ` stroke-dasharray="${dash}"`;
-}
-
-interface Entry {
-  readonly name: string;
-  /** Draws the sample before the name, centered here. */
-  mark(x: number, y: number): string;
-}
-
-/** Explains the lines, and the ring that marks failures. Each row has as many entries as fit. */
-function legendOf(
-  { across, lines }: Chart,
-  top: number,
-  right: number,
-): { readonly marks: readonly string[]; readonly height: number } {
-  const points = lines.flatMap((line) => line.points);
-  const entries: readonly Entry[] = [
-    ...(across && lines.length > 1
-      ? lines.map(({ name }, position): Entry => ({
-          name: `${across.label} ${name}`,
-          mark: (x, y) => sampleOf(position, x, y),
-        }))
-      : []),
-    ...(points.some(({ spread, failed }) => spread && failed > 0) ? [{ name: 'some runs failed', mark: ringAt }] : []),
-    ...(points.some(({ spread }) => !spread) ? [{ name: 'no value', mark: crossAt }] : []),
-  ];
-  if (entries.length === 0) return { marks: [], height: 0 };
-  let x = LEFT;
-  let y = top + 14;
-  const marks = entries.flatMap(({ name, mark }) => {
-    const width = 36 + name.length * LETTER + ROOM;
-    if (x > LEFT && x + width > right) [x, y] = [LEFT, y + LEGEND_LINE];
-    const entry = [mark(x + 14, y - 4), `<text x="${pixels(x + 36)}" y="${y}">${escapeXml(name)}</text>`];
-    x += width;
-    return entry;
+      return { ...common, at: [position, spread.median], marks };
+    });
+    const samples = points.flatMap(({ at }, index) => (line.points[index]!.spread ? [at] : []));
+    return { look, points, samples: samples.sort(([one], [other]) => one - other) };
   });
-  return { marks, height: y - top + 10 };
+  return drawChart({ x, y, lines: drawn, points: drawn.flatMap(({ points }) => points) }, plot, estimateWidth);
 }
 
-function sampleOf(position: number, x: number, y: number): string {
-  const color = COLORS[position % COLORS.length]!;
-  return `<path d="M${pixels(x - 14)} ${pixels(y)}h28" stroke="${color}" stroke-width="1.5"${dashOf(position)}/>${shapeAt(position, x, y, color)}`;
+function createSweepAxis(positions: readonly number[], names: readonly string[]): LabeledAxis {
+  const sorted = positions.toSorted((one, other) => one - other);
+  const inset = INSET * (sorted.at(-1)! - sorted[0]!) || 1;
+  const axis = createExactAxis(sorted[0]! - inset, sorted.at(-1)! + inset, names.length > 0 ? sorted : []);
+  return { ...axis, format: (position) => names[positions.indexOf(position)]! };
 }
 
-function crossAt(x: number, y: number, color = 'currentColor'): string {
-  return `<path d="M${pixels(x - 4)} ${pixels(y - 4)}l8 8m0 -8l-8 8" fill="none" stroke="${color}"/>`;
+function createSpreadAxis({ lines, format }: Chart): LabeledAxis {
+  const spreads = lines.flatMap(({ points }) => points.flatMap(({ spread }) => spread ?? []));
+  const lowest = Math.min(0, ...spreads.map(({ minimum }) => minimum));
+  const highest = Math.max(0, ...spreads.map(({ maximum }) => maximum));
+  const axis = createRoundAxis(lowest, highest, (highest - lowest) / STEPS);
+  return { ...axis, format: (value) => (value === 0 ? '0' : format(value)) };
 }
 
-function ringAt(x: number, y: number): string {
-  return `<circle cx="${pixels(x)}" cy="${pixels(y)}" r="9" fill="none" stroke="currentColor"/>`;
-}
-
-/**
- * Describes a point: `Servers 5, Election timeout (max) 300ms: 201 ms, from 150 ms to 300 ms in 20 runs, of which 1
- * failed`
- */
-function describe({ along, across, format }: Chart, { name }: Line, { at, spread, runs, failed }: ChartPoint): string {
-  const where = [
-    ...(along ? [`${along.label} ${along.names[at]}`] : []),
-    ...(across ? [`${across.label} ${name}`] : []),
-  ].join(', ');
-  const what =
-    spread === null
-      ? 'no value'
-      : spread.minimum === spread.maximum
-        ? format(spread.median)
-        : `${format(spread.median)}, from ${format(spread.minimum)} to ${format(spread.maximum)}`;
-  return `${where === '' ? '' : `${where}: `}${what} in ${spread?.runs ?? runs} ${(spread?.runs ?? runs) === 1 ? 'run' : 'runs'}${failed > 0 ? `, and ${failed} of ${runs} failed` : ''}`;
-}
-
-/** Rounded to a tenth. */
-function pixels(place: number): string {
-  return String(Number(place.toFixed(1)));
+/** Explains the lines and the signs. Each row has as many entries as fit. */
+function drawLegend({ across, lines }: Chart, plot: Plot): { readonly entries: SvgNode[]; readonly height: number } {
+  const points = lines.flatMap((line) => line.points);
+  const keys = new Map<string, readonly SvgNode[]>(
+    lines.length > 1 ? lines.map(({ name }, look) => [`${across!.label} ${name}`, drawKey(look, true)]) : [],
+  );
+  if (points.some(({ spread, failed }) => spread && failed > 0)) keys.set('some runs failed', [RING]);
+  if (points.some(({ spread }) => !spread)) keys.set('no value', [drawCross('currentColor')]);
+  let [x, row] = [0, 0];
+  const entries = [...keys].map(([name, key]) => {
+    const width = KEY_WIDTH + LEGEND.padding + estimateWidth(name) + LEGEND.gap;
+    if (x > 0 && x + width > plot.width) [x, row] = [0, row + 1];
+    const at = { x: x + KEY_WIDTH / 2, y: plot.height + MARGIN.bottom + (row + 0.5) * LEGEND.line };
+    x += width;
+    return translate(at, key, svg('text', { x: KEY_WIDTH / 2 + LEGEND.padding, y: 4 }, name));
+  });
+  return { entries, height: (keys.size > 0 ? row + 1.5 : 0.5) * LEGEND.line };
 }

@@ -1,6 +1,6 @@
 /** What the monkey sees of a view, and what it can click there. */
 import { buildTargetMenu } from '../../../../webviews/simulation/faults/menus.ts';
-import { encodeGapBefore, readTarget } from '../../../../webviews/simulation/views/targets.ts';
+import { encodeGap, readTarget } from '../../../../webviews/simulation/views/targets.ts';
 import { describeView } from '../../../../webviews/simulation/views/text.ts';
 
 export const runsOf = (view) => (view.twin ? [view, view.twin] : [view]);
@@ -40,9 +40,18 @@ function targetsOf({ main, nodes, messages }, { puzzle, simulator }) {
     columns = main.servers.map((server) => [server, ...server.clients].map(({ node }) => node));
   if (main?.kind === 'sequence' && main.lanes.every(({ node }) => node !== null))
     columns = main.lanes.map(({ node }) => [node]);
+  const gaps = columns.slice(1).map((_, gap) =>
+    encodeGap(
+      columns
+        .slice(0, gap + 1)
+        .toReversed()
+        .flat(),
+      columns.slice(gap + 1).flat(),
+    ),
+  );
   return [
     ...Object.entries(ids).flatMap(([kind, all]) => Array.from(all, (id) => ({ kind, id }))),
-    ...columns.slice(1).map((_, gap) => readTarget({ dataset: { gap: encodeGapBefore(gap + 1, columns) } })),
+    ...gaps.map((gap) => readTarget({ dataset: { gap } })),
   ];
 }
 

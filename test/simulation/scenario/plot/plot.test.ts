@@ -44,9 +44,16 @@ const COUNTS = result(
   [[1, 2], [1500], [3.5, 4], [0, null]],
 );
 
-/** The numbers in a picture that are coordinates. */
+/** The coordinates of everything in a picture, from its top left corner. */
 function places(svg: string): readonly number[] {
-  return [...svg.matchAll(/\b(?:x|y|cx|cy)="(-?[\d.]+)"/g)].map(([, place]) => Number(place));
+  const origins = [[0, 0]];
+  return svg.split('\n').flatMap((line) => {
+    if (line === '</g>') origins.pop();
+    const [, x = 0, y = 0] = /translate\((\S+) (\S+)\)/.exec(line) ?? /(?: x="(\S+)")? y="(\S+)"/.exec(line) ?? [];
+    const place = [origins.at(-1)[0] + Number(x), origins.at(-1)[1] + Number(y)];
+    if (line.startsWith('<g')) origins.push(place);
+    return place;
+  });
 }
 
 function textsIn(svg: string): string[] {
@@ -104,7 +111,7 @@ describe('the results of a sweep', () => {
       Array.from({ length: 24 }, (_, point) => [point]),
     );
     const marks = new Set(
-      [...svgOf([many]).matchAll(/<path transform="[^"]*" d="([^"]*)" fill="(none)?/g)].map(
+      [...svgOf([many]).matchAll(/<path d="(M[^"]*Z)" fill="(var\(--surface)?/g)].map(
         ([, shape, fill]) => `${shape}${fill}`,
       ),
     );

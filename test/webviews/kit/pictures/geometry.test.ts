@@ -1,5 +1,13 @@
 import assert from 'node:assert/strict';
-import { boundsOf, cheapest, exitFrom, grown, stretchIn, turned } from '../../../../webviews/kit/pictures/geometry.ts';
+import {
+  boundsOf,
+  cheapest,
+  distanceToSegment,
+  exitFrom,
+  grown,
+  stretchIn,
+  turned,
+} from '../../../../webviews/kit/pictures/geometry.ts';
 
 const rect = (x, y, width, height) => ({ x, y, width, height });
 
@@ -41,6 +49,26 @@ describe('a line through a shape', () => {
       { x: 10, y: 3 },
     ];
     assert.deepEqual([exitFrom(BOX, false, ...line, 1), exitFrom(BOX, true, ...line, 1)], [0.5, 0.4]);
+  });
+
+  it('has a stretch in a box only between its own ends', () => {
+    const crosses = (x, y, endX, endY) => stretchIn(rect(0, 20, 100, 60), { x, y }, { x: endX, y: endY }) !== undefined;
+    assert.ok(crosses(99, 0, 99, 21), 'It ends inside.');
+    assert.ok(crosses(50, 99, 50, 79), 'It ends inside, coming from below.');
+    assert.ok(crosses(150, 30, -50, 30), 'It passes through.');
+    assert.ok(crosses(-10, 32, 10, 12), 'It cuts a corner.');
+    assert.ok(!crosses(99, 0, 99, 19), 'It ends above.');
+    assert.ok(!crosses(50, 99, 50, 81), 'It ends below.');
+    assert.ok(!crosses(-50, 30, -1, 30), 'It ends on the left.');
+    assert.ok(!crosses(101, 30, 150, 30), 'It begins on the right.');
+    assert.ok(!crosses(101, 0, 101, 50), 'It runs beside the box.');
+    assert.ok(!crosses(-10, 28, 10, 8), 'It misses a corner.');
+  });
+
+  it('is as far from a point as its side is, or else its end', () => {
+    const distanceTo = (x, y) => distanceToSegment({ x, y }, { x: 0, y: 0 }, { x: 10, y: 0 });
+    assert.equal(distanceTo(5, 3), 3);
+    assert.equal(distanceTo(13, 4), 5);
   });
 
   it('has no stretch in a box that it passes', () =>

@@ -1,11 +1,11 @@
 /** The label placer: its rules, and its results for generated counts, names and widths. */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import { placeFlags, placeNotes, thinTicks } from '../../../../webviews/kit/pictures/chart-labels.ts';
+import { placeFlags, placeNotes } from '../../../../webviews/kit/pictures/chart-labels.ts';
 import { encloses, overlaps } from '../../../../webviews/kit/pictures/geometry.ts';
 import { placeLabel } from '../../../../webviews/kit/pictures/labels.ts';
+import { placeMarkers } from '../../../../webviews/kit/pictures/marker-labels.ts';
 import { routeMessages } from '../../../../webviews/kit/pictures/message-routes.ts';
-import { placeMarkers } from '../../../../webviews/simulation/views/log/layout.ts';
 import { layOutFigure } from '../../../../webviews/simulation/views/network/figures.ts';
 import { extractCast, layOut, computeMinHeight } from '../../../../webviews/simulation/views/network/layout.ts';
 import { divideIntoRegions } from '../../../../webviews/simulation/views/network/regions.ts';
@@ -173,20 +173,9 @@ describe('a chart', () => {
     ];
     assert.deepEqual([noteWith([]).y, noteWith([level]).y], [42, 26]);
   });
-
-  it('labels every second tick once their labels would touch', () => {
-    const labeledAt = (size) =>
-      thinTicks(
-        [0, 1, 2],
-        (tick) => 30 * tick,
-        () => size,
-      );
-    assert.deepEqual(labeledAt(28), [0, 1, 2]);
-    assert.deepEqual(labeledAt(29), [0, 2]);
-  });
 });
 
-describe('a log', () => {
+describe('a row of records', () => {
   it('has all of any markers, with their labels apart and inside', () =>
     check(
       fc.array(fc.record({ from: fc.nat(6), length: fc.nat(4), text: texts(30) })),

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { rulerFor, wrapped } from '../../../../webviews/kit/pictures/text.ts';
+import { truncate, wrapped } from '../../../../webviews/kit/pictures/text.ts';
 import { standIn } from '../../globals.ts';
 
 describe('text on the whiteboard, in lines of five letters', () => {
@@ -28,12 +28,34 @@ describe('text on the whiteboard, in lines of five letters', () => {
   });
 });
 
-describe('the ruler of the whiteboard', () => {
-  const pen = { font: '', measureText: (line) => ({ width: `${line} in ${pen.font}` }) };
-  standIn({ document: { createElement: () => ({ getContext: () => pen }) } });
+describe('a truncated text', () => {
+  const measure = (text) => [...text].reduce((width, letter) => width + (letter === 'W' ? 3 : 1), 0);
 
-  it('measures each line in its own font', () => {
-    const ruler = rulerFor('Arial');
-    assert.deepEqual([ruler('a', 'name'), ruler('b', 'small')], ['a in 600 13px Arial', 'b in 400 11px Arial']);
+  it('is whole if it fits exactly', () => assert.equal(truncate('abcde', 5, measure), 'abcde'));
+
+  it('fits with its ellipsis, even if its first letters are the wide ones', () =>
+    assert.equal(truncate('WWWWabcdefgh', 11, measure), 'WWW…'));
+
+  it('has no space before its ellipsis', () => assert.equal(truncate('abc defg', 5, measure), 'abc…'));
+
+  it('is empty if only two letters would remain', () => assert.equal(truncate('abcde', 3, measure), ''));
+});
+
+describe('the ruler of drawings', () => {
+  const getContext = () => ({
+    measureText(line) {
+      return { width: `${line} in ${this.font}` };
+    },
+  });
+  standIn({
+    document: { createElement: () => ({ getContext }) },
+    getComputedStyle: () => ({ fontFamily: 'Arial', fontSize: '13px' }),
+  });
+
+  it('measures each line in its own font', async () => {
+    // The module keeps its canvases, so this test gets a copy that no other test shares.
+    const { measureInFont } = await import('../../../../webviews/kit/pictures/text.ts?copy');
+    assert.equal(measureInFont('a', 'name'), 'a in 600 13px Arial');
+    assert.equal(measureInFont('b', 'small'), 'b in 400 11px Arial');
   });
 });

@@ -18,7 +18,7 @@ const CROWDED = `scenario "Crowded" system replicated-store until 9s view cluste
 /** Runs in the page. */
 function findSpoiledLabels(view: Element): string[] {
   const frame = view.getBoundingClientRect();
-  const labels = [...view.querySelectorAll('.cluster-server, .cluster-message, .cluster-row > div')]
+  const labels = [...view.querySelectorAll('.cluster-server, .message-capsule, .cluster-row > div')]
     .filter((label) => label.checkVisibility({ visibilityProperty: true }))
     .map((label) => ({ text: label.textContent, box: label.getBoundingClientRect() }));
   return labels
@@ -61,9 +61,12 @@ describe('the cluster view', () => {
     // The copy for the nearer replica takes 41 ms, and the other one 55 ms.
     await session.seek({ time: 148_000 });
     const { page } = await panels.show(session, { width: 930, height: 800, kept: { look: { tools: false } } });
-    await page.locator('.cluster-message').first().waitFor();
-    const dashed = (tone: string) => page.locator(`.cluster-wires [data-tone=${tone}]:has([stroke-dasharray])`).count();
-    assert.equal(await page.locator('.cluster-wires [data-tone=plain]').count(), 1);
-    assert.deepEqual([await dashed('plain'), await dashed('active')], [0, 1]);
+    await page.locator('.message-capsule').first().waitFor();
+    const dashesOf = (fate) =>
+      page
+        .locator(`.cluster-wires [data-fate='${fate}'] > .arrow-line`)
+        .evaluate((line) => getComputedStyle(line).strokeDasharray);
+    assert.equal(await dashesOf('arrived'), 'none');
+    assert.notEqual(await dashesOf('in flight'), 'none');
   });
 });

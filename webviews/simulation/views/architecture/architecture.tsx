@@ -5,23 +5,16 @@ import type { About, ArchitectureView } from '../../../../src/shared/contract/vi
 import type { BoardView } from '../../../../src/shared/contract/views/board.ts';
 import { Board } from '../board/board.tsx';
 import { Toned } from '../../../kit/pictures/tones.tsx';
-import type { ViewProps } from '../props.ts';
-import type { Target, Touch } from '../targets.ts';
+import type { PictureProps } from '../props.ts';
+import type { Target } from '../targets.ts';
 import { AboutDialog } from './about.tsx';
 import { architectureMenu } from './menus.ts';
 import { Requests } from './requests.tsx';
 import { boardOf, numbered, SKETCH_HEIGHT } from './sketch.ts';
 import { unneeded, withoutParts } from './supporting.ts';
 
-interface ArchitectureProps extends ViewProps<ArchitectureView> {
-  readonly label: string;
-  /** The nodes that the current experiment is about. */
-  readonly subject: readonly number[];
-  /** Left out for a thumbnail and for the earlier side of a comparison, which list no steps. */
-  readonly touch: Touch | undefined;
-}
-
-export function Architecture({ view, time, label, subject, touch }: ArchitectureProps) {
+/** A picture that takes no clicks lists no steps. */
+export function Architecture({ view, time, label, subject = [], touch }: PictureProps<ArchitectureView>) {
   const [about, setAbout] = useState<About | null>(null);
   const [lit, setLit] = useState<number | null>(null);
   // A pick lasts until another request begins.

@@ -6,10 +6,9 @@ import { useClock } from '../../../kit/pictures/clock.ts';
 import { measureSmall } from '../../../kit/pictures/text.ts';
 import { styleOf } from '../../../kit/pictures/geometry.ts';
 import { Capsules, Wires } from '../../../kit/pictures/messages.tsx';
-import { headOf, pathOf } from '../../../kit/pictures/arrows.ts';
-import type { ViewProps } from '../props.ts';
+import { Arrow } from '../../../kit/pictures/arrow.tsx';
+import type { PictureProps } from '../props.ts';
 import { useSize } from '../../../kit/pictures/size.ts';
-import type { Touch } from '../targets.ts';
 import { Touchable } from '../touch.tsx';
 import { CardGrid } from './cards.tsx';
 import { linesOf, type Outline } from './lines.ts';
@@ -23,12 +22,7 @@ const NARROWEST_SIDEWAYS = 800;
 
 type Outlines = readonly (readonly [id: string, outline: Outline])[];
 
-export function Board({
-  view,
-  time,
-  label,
-  touch,
-}: ViewProps<BoardView> & { readonly label: string; readonly touch: Touch | undefined }) {
+export function Board({ view, time, label, touch }: PictureProps<BoardView>) {
   const frame = useRef<HTMLDivElement>(null);
   const size = useSize(frame);
   // The state is here, above `Touchable`, which has to list the messages again once they are drawn.
@@ -54,17 +48,16 @@ export function Board({
           {timeline && <TimelineLanes layout={timeline} time={time} />}
           <svg class="arrow-layer">
             {arrows.map(({ arrow: { tone, isDashed, isBold, isHeadless }, isCovered, ...line }, place) => (
-              <g
+              <Arrow
                 key={place}
                 class="board-arrow"
+                line={line}
+                tip={isHeadless ? 'none' : 'head'}
                 data-tone={tone}
                 data-bold={isBold}
                 data-dashed={isDashed || undefined}
                 data-covered={isCovered || undefined}
-              >
-                <path class="arrow-line" d={pathOf(line)} />
-                {!isHeadless && <path class="arrow-head" d={headOf(line)} />}
-              </g>
+              />
             ))}
             <Wires routes={routes} time={time} />
           </svg>

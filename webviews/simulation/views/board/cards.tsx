@@ -2,11 +2,12 @@
 import type { ReadonlySignal } from '@preact/signals';
 import type { Card, Content, Grid, Shelf } from '../../../../src/shared/contract/views/board.ts';
 import { memo } from '../../../kit/memo.tsx';
+import { TimeChart } from '../../time-chart.tsx';
 import { Icon, ICONS } from '../icons.ts';
+import { Markers, RecordBox } from '../../../kit/pictures/records.tsx';
 import { TimeLeft, TimerArc } from '../../../kit/pictures/timer.tsx';
 import { PhaseStrip } from './subjects/dynamodb.tsx';
 import { SuspicionChart } from './subjects/failure-detector.tsx';
-import { MetricGraph } from './graph.tsx';
 import { RoundTree } from './subjects/gossip.tsx';
 import { RangeBar } from './subjects/kinesis.tsx';
 
@@ -71,7 +72,7 @@ function DrawnCard({
   const { id, title, node, zone, shape, covers, tone = 'plain', isIdle, value, lines, timer, content } = card;
   return (
     <div
-      class="board-card"
+      class="board-card node-box"
       style={place}
       data-card={id}
       data-node={node}
@@ -115,7 +116,7 @@ function CardContent({ content, cards, time }: Shared & { readonly content: Cont
     case 'grid':
       return <CardGrid grid={content.grid} cards={cards} time={time} />;
     case 'graph':
-      return <MetricGraph graph={content} />;
+      return <TimeChart {...content} limits={content.limit ? [content.limit] : []} />;
     case 'key-range':
       return <RangeBar range={content} />;
     case 'members':
@@ -156,38 +157,12 @@ function DrawnShelf({ shelf, time }: Pick<Shared, 'time'> & { readonly shelf: Sh
         heading && <small style={{ gridArea: `2 / ${column + 1}` }}>{heading}</small>,
         <i key={column} style={{ gridArea: `3 / ${column + 1}` }} />,
       ])}
-      {records.map(({ id, column, span = 1, text, detail, tone, state, fill = 1, timer }) => (
-        <span
-          key={`record ${column}`}
-          class="board-record"
-          data-card={id}
-          data-tone={tone}
-          data-state={state}
-          style={{ gridArea: `3 / ${column + 1} / 4 / span ${span}`, '--fill': `${100 * fill}%` }}
-        >
-          {text && <b>{text}</b>}
-          {detail && <span>{detail}</span>}
-          {timer && <Countdown timer={timer} time={time} />}
-        </span>
+      {records.map((record) => (
+        <RecordBox key={`record ${record.column}`} record={record}>
+          {record.timer && <Countdown timer={record.timer} time={time} />}
+        </RecordBox>
       ))}
-      {markers.map(({ from, to, text, tone }, line) => {
-        // A marker's text runs toward the side that has more room.
-        const isLeftward = from + to > places;
-        const row = 4 + 2 * line;
-        return [
-          from < to && <u data-tone={tone} style={{ gridArea: `${row} / ${from + 1} / auto / ${to + 1}` }} />,
-          <span
-            key={`marker ${line}`}
-            class="board-marker"
-            data-tone={tone}
-            data-leftward={isLeftward || undefined}
-            data-cursor={from === to || undefined}
-            style={{ gridRow: row + 1, gridColumn: isLeftward ? `1 / ${to + 1}` : `${from + 1} / -1` }}
-          >
-            {text}
-          </span>,
-        ];
-      })}
+      {markers.length > 0 && <Markers markers={markers} columns={places} />}
     </div>
   );
 }

@@ -1,5 +1,5 @@
 /** Leads an arrow through the gutters of a grid where a straight one would cross a card, or be too short to be seen. */
-import { legsOf, lengthOf, type Line } from '../../../kit/pictures/arrows.ts';
+import { listLegs, measureLine, type Line } from '../../../kit/pictures/arrows.ts';
 import { centerOf, cheapest, overlaps, stretchIn, type Rect, type Size } from '../../../kit/pictures/geometry.ts';
 
 /** The gap in pixels between a card and the end of an arrow. */
@@ -26,9 +26,9 @@ export function leadAround(
   const others = cards.filter((card) => !overlaps(card, from, -1) && !overlaps(card, to, -1));
   const countCrossings = (line: Line): number =>
     others.filter((card) =>
-      legsOf(line).some(({ start, end }) => stretchIn(card, start, end, line.corners ? 0 : -GRAZE)),
+      listLegs(line).some(({ start, end }) => stretchIn(card, start, end, line.corners ? 0 : -GRAZE)),
     ).length;
-  const isVisible = from.y !== to.y || lengthOf(straight) >= SHORTEST_STRAIGHT;
+  const isVisible = from.y !== to.y || measureLine(straight) >= SHORTEST_STRAIGHT;
   if (isVisible && countCrossings(straight) === 0) return straight;
   const isInside = ({ corners = [] }: Line): boolean =>
     corners.every(({ x, y }) => x >= -GRAZE && x <= room.width + GRAZE && y >= 0 && y <= room.height);
@@ -43,7 +43,7 @@ export function leadAround(
       COST.crossing * countCrossings(line) +
       COST.corner * (line.corners?.length ?? 0) +
       COST.tightness * tightness +
-      lengthOf(line),
+      measureLine(line),
   );
   return best?.line ?? straight;
 }

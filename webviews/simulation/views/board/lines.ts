@@ -3,7 +3,7 @@ import type { BoardArrow, BoardView, Card } from '../../../../src/shared/contrac
 import {
   LABEL_HEIGHT,
   LABEL_STEP,
-  lengthOf,
+  measureLine,
   placeOnLine,
   type LabelWish,
   type Line,
@@ -108,7 +108,7 @@ export function linesOf(
       }
       const { lane, asides: preferred } = laneOf(arrow, arrows, ends, width, isSideways ? room : undefined);
       const way = line(arrow.from, arrow.to, lane);
-      const isShort = arrow.isBold && arrow.isDashed && lengthOf(way) < SHORTEST_LABELED;
+      const isShort = arrow.isBold && arrow.isDashed && measureLine(way) < SHORTEST_LABELED;
       const beside = width / 2 + MARGIN + 6;
       // Beside a detour runs its opposite, so a label there would seem to belong to that.
       const wish = { width, preferred: way.corners ? [] : isShort ? [beside, -beside] : preferred };

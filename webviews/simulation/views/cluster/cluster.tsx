@@ -4,7 +4,7 @@ import { useRef } from 'preact/hooks';
 import type { ClusterServer, ClusterView } from '../../../../src/shared/contract/views/cluster.ts';
 import type { Remark } from '../../../../src/shared/contract/views/tone.ts';
 import { memo } from '../../../kit/memo.tsx';
-import { Gaps } from '../gaps.tsx';
+import { ColumnGaps } from '../gaps.tsx';
 import { Icon } from '../icons.ts';
 import type { ViewProps } from '../props.ts';
 import { useSize } from '../../../kit/pictures/size.ts';
@@ -12,7 +12,7 @@ import { History } from './history.tsx';
 import { Dividers } from './dividers.tsx';
 import { Toned } from '../../../kit/pictures/tones.tsx';
 import { Quorums } from './quorums.tsx';
-import { Wires } from './wires.tsx';
+import { Lanes } from './wires.tsx';
 
 /** Longer values would wrap in large type. */
 const MAX_LARGE_TEXT = 18;
@@ -40,7 +40,7 @@ export function Cluster({ view, time }: ViewProps<ClusterView>) {
             </span>
           ))}
         </div>
-        <Wires view={view} width={width} time={time} />
+        <Lanes view={view} width={width} time={time} />
         <div class="cluster-columns">
           {servers.map((server) => (
             <Server key={server.node} server={server} />
@@ -49,7 +49,7 @@ export function Cluster({ view, time }: ViewProps<ClusterView>) {
             <Clients key={`clients ${node}`} clients={clients} />
           ))}
         </div>
-        <Gaps columns={servers.map(({ node, clients }) => [node, ...clients.map((client) => client.node)])} />
+        <ColumnGaps columns={servers.map(({ node, clients }) => [node, ...clients.map((client) => client.node)])} />
       </div>
       {view.quorums && <Quorums quorums={view.quorums} servers={servers.length} />}
       <History history={view.history} dividers={dividers} />
@@ -82,9 +82,9 @@ function DrawnServer({ server }: { readonly server: ClusterServer }) {
   const { node, name, role, isLeader, holds, remarks } = server;
   const outage = OUTAGES[server.status];
   const isStale = holds.some(({ remark }) => remark?.tone === 'warning');
-  const look = outage ? '' : isLeader ? 'cluster-leader' : isStale ? 'cluster-stale' : '';
+  const tone = outage?.tone ?? (isLeader ? 'active' : isStale ? 'warning' : 'plain');
   return (
-    <div class={`cluster-server ${look}`} data-tone={outage?.tone} data-node={node}>
+    <div class="cluster-server node-box" data-tone={tone} data-idle={outage && true} data-node={node}>
       <div class="cluster-line">
         <strong class="cluster-name">
           <Icon of={isLeader ? Crown : Database} size={14} /> {name}

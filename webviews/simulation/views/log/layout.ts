@@ -1,7 +1,5 @@
-/** Divides the log view's width, and places the labels of markers so that none covers another. */
-import type { LogMarker, LogView } from '../../../../src/shared/contract/views/log.ts';
-import type { Rect } from '../../../kit/pictures/geometry.ts';
-import { keepInside, placeLabel, strideFor } from '../../../kit/pictures/labels.ts';
+/** The grid of the log view. */
+import type { LogArrow, LogView } from '../../../../src/shared/contract/views/log.ts';
 import type { Measure } from '../../../kit/pictures/text.ts';
 
 const PADDING = 8;
@@ -13,8 +11,6 @@ const MAX_SIDE_SHARE = 0.24;
 const NAME_WIDTH = 124;
 const RESULT_WIDTH = 140;
 const MAX_COLUMN_WIDTH = 150;
-const LABEL_GAP = 8;
-const CURSOR_WIDTH = 12;
 
 export interface Widths {
   readonly isNarrow: boolean;
@@ -40,42 +36,15 @@ export function thinHeadings(
   { column }: Pick<Widths, 'column'>,
   measure: Measure,
 ): string[] {
-  const stride = strideFor(Math.max(0, ...headings.map(measure)), column);
+  const stride = Math.ceil(Math.max(1, ...headings.map(measure)) / Math.max(1, column));
   return headings.map((heading, index) => (index % stride === 0 ? heading : ''));
 }
 
-export interface PlacedMarker {
-  readonly marker: LogMarker;
-  /** Of its label. */
-  readonly left: number;
-  readonly width: number;
-}
+/** The grid line of a row's records. The headings come first, and then each row has a title, records and markers. */
+export const findGridLine = (row: number): number => 3 * row + 3;
 
-/** Lines of markers. A label is centered on its marker, inside the track, on the first line that has room for it. */
-export function placeMarkers(
-  markers: readonly LogMarker[],
-  { column, track }: Pick<Widths, 'column' | 'track'>,
-  measure: Measure,
-): PlacedMarker[][] {
-  const lines: PlacedMarker[][] = [];
-  const taken: Rect[] = [];
-  for (const marker of markers) {
-    const width = Math.min(track, measure(marker.text) + LABEL_GAP);
-    const [from, to] = [column * marker.from, column * marker.to];
-    const label = keepInside({ x: (from + to - width) / 2, y: 0, width, height: 1 }, track);
-    // Two brackets may meet, but a cursor would cover the end of one.
-    const sign = from < to ? { x: from, width: to - from } : { x: from - CURSOR_WIDTH / 2, width: CURSOR_WIDTH };
-    // Each line is two units high: one for its signs, and one for their labels.
-    const candidates = Array.from({ length: lines.length + 1 }, (_, line) => ({
-      boxes: [
-        { ...sign, y: 2 * line, height: 1 },
-        { ...label, y: 2 * line + 1 },
-      ],
-      cost: line,
-    }));
-    const { boxes, cost: line } = placeLabel(candidates, { taken })!;
-    taken.push(...boxes);
-    (lines[line] ??= []).push({ marker, left: label.x, width });
-  }
-  return lines;
+/** Where an arrow stands in its column. One that passes other rows runs beside their text. */
+export function shareInColumn({ kind, from, to }: Pick<LogArrow, 'kind' | 'from' | 'to'>): number {
+  if (kind === 'split') return 0;
+  return Math.abs(to - from) > 1 ? 0.12 : 0.5;
 }

@@ -3,7 +3,7 @@ import type { Remark } from '../../../../src/shared/contract/views/tone.ts';
 import type { NetworkNode, Tally } from '../../../../src/shared/contract/views/network.ts';
 import { around, centerOf, type Rect } from '../../../kit/pictures/geometry.ts';
 import { cardLines, LINE, type Layout } from './layout.ts';
-import type { Measure } from '../../../kit/pictures/text.ts';
+import { truncate, type Measure } from '../../../kit/pictures/text.ts';
 
 export interface Figure {
   readonly node: NetworkNode;
@@ -75,11 +75,6 @@ function captionOf({ status, caption }: NetworkNode): Remark | null {
 
 /** The whole text is in the node's tooltip, and in the picture's text. */
 function clipCaption(caption: Remark | null, room: number, measure: Measure): Remark | null {
-  if (!caption || caption.text === '' || room <= 0) return null;
-  const width = measure(caption.text);
-  if (width <= room) return caption;
-  return {
-    ...caption,
-    text: `${caption.text.slice(0, Math.floor((caption.text.length * room) / width) - 2).trimEnd()}…`,
-  };
+  const text = caption && truncate(caption.text, room, measure);
+  return text ? { ...caption, text } : null;
 }

@@ -1,10 +1,10 @@
 /** Draws the nodes of the network view, with their links, a partition's outlines, and the messages between them. */
-import { Scissors } from 'lucide-preact';
 import { useMemo, useRef, useState } from 'preact/hooks';
 import type { NetworkNode, NetworkView } from '../../../../src/shared/contract/views/network.ts';
 import { memo } from '../../../kit/memo.tsx';
 import { useClock } from '../../../kit/pictures/clock.ts';
 import type { Measure } from '../../../kit/pictures/text.ts';
+import { Gap } from '../gaps.tsx';
 import type { ViewProps } from '../props.ts';
 import { useSize } from '../../../kit/pictures/size.ts';
 import { addHealing, placeScissors, type ScissorsPosition } from './cuts.ts';
@@ -20,7 +20,7 @@ import { listSides, divideIntoRegions, type Region } from './regions.ts';
 import { areasOf, routeFlights } from './routes.ts';
 import { areCrowded } from '../../../kit/pictures/message-routes.ts';
 import { Capsules, Wires } from '../../../kit/pictures/messages.tsx';
-import { headOf, pathOf } from '../../../kit/pictures/arrows.ts';
+import { Arrow } from '../../../kit/pictures/arrow.tsx';
 
 export function Graph({ view, time, measure }: ViewProps<NetworkView> & { readonly measure: Measure }) {
   const frame = useRef<HTMLDivElement>(null);
@@ -115,10 +115,13 @@ export function Graph({ view, time, measure }: ViewProps<NetworkView> & { readon
           <path key={nodes[0]} class="network-divider" d={roundedPath(outline, 24)} />
         ))}
         {links.map((link) => (
-          <g key={link.key} class="network-link" data-kind={link.kind}>
-            <path class="arrow-line" d={pathOf(link)} />
-            {link.isOneWay && <path class="arrow-head" d={headOf(link)} />}
-          </g>
+          <Arrow
+            key={link.key}
+            class="network-link"
+            line={link}
+            tip={link.isOneWay ? 'head' : 'none'}
+            data-kind={link.kind}
+          />
         ))}
         <Wires routes={routes} time={time} />
       </svg>
@@ -176,17 +179,15 @@ const Gaps = memo(
   ({ scissors, setNearCut }: GapsProps) => (
     <>
       {scissors.map(({ at, near, far }) => (
-        <i
+        <Gap
           key={`${near[0]} ${far[0]}`}
-          class="gap"
-          data-gap={`${near.join()}|${far.join()}`}
+          near={near}
+          far={far}
           style={{ left: `${at.x}px`, top: `${at.y - 10}px` }}
           onPointerEnter={({ currentTarget }) => setNearCut(currentTarget.hasAttribute('data-on') ? [] : near)}
           onPointerLeave={() => setNearCut([])}
           onClick={() => setNearCut([])}
-        >
-          <Scissors size={13} />
-        </i>
+        />
       ))}
     </>
   ),

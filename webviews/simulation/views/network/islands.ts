@@ -7,7 +7,9 @@ import {
   boundsOf,
   centerOf,
   convexHull,
+  distance,
   grown,
+  listCorners,
   overlaps,
   stretchIn,
   turnOf,
@@ -108,7 +110,7 @@ export function placeHeadings(
     const candidates = [];
     for (let y = size.height / 2; y < room.height; y += HEADING_STEP)
       for (let x = size.width / 2; x < room.width; x += HEADING_STEP)
-        candidates.push({ boxes: [around({ x, y }, size)], cost: Math.hypot(x - ideal.x, y - ideal.y) });
+        candidates.push({ boxes: [around({ x, y }, size)], cost: distance({ x, y }, ideal) });
     const penalty = (box: Rect): number => {
       const [own, foreign] = [true, false].map((isOwn) =>
         islands.filter((island) => nodes.includes(island.nodes[0]!) === isOwn),
@@ -125,10 +127,6 @@ export function placeHeadings(
     obstacles.push(box);
     return { ...heading, box };
   });
-}
-
-function listCorners({ x, y, width, height }: Rect): Point[] {
-  return [x, x + width].flatMap((left) => [y, y + height].map((top) => ({ x: left, y: top })));
 }
 
 function touches(outline: readonly Point[], box: Rect): boolean {

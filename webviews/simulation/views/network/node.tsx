@@ -24,6 +24,10 @@ export const NodeFigure = memo(DrawnNode);
 
 function DrawnNode({ figure: { node, isDisc, body, label, caption, tally }, time, isNearCut }: NodeProps) {
   const { name, detail, status, rank, hue, timer, isRacing, fields = [] } = node;
+  // A card has the tone of a caption that warns, or that confirms what the card stores.
+  const isNotable =
+    caption?.tone === 'warning' || caption?.tone === 'bad' || (caption?.tone === 'good' && fields.length > 0);
+  const isToned = status !== 'up' || (!isDisc && !rank && isNotable);
   const attributes = {
     'data-status': status,
     'data-rank': status === 'crashed' ? undefined : rank,
@@ -42,11 +46,12 @@ function DrawnNode({ figure: { node, isDisc, body, label, caption, tally }, time
   return (
     <>
       <div
-        class={isDisc ? 'network-node network-disc' : 'network-node network-card'}
+        class={`network-node node-box ${isDisc ? 'network-disc' : 'network-card'}`}
         style={styleOf(body)}
         title={caption?.text === node.caption?.text ? undefined : node.caption?.text}
         data-node={node.node}
-        data-tone={isDisc ? undefined : caption?.tone}
+        data-tone={isToned ? caption?.tone : undefined}
+        data-idle={status !== 'up' || undefined}
         data-near-cut={isNearCut || undefined}
         {...attributes}
       >

@@ -10,10 +10,10 @@ function DrawnCell({ cell }: { readonly cell: Cell }) {
   const { text, tone, tag, replaces, hue, isOpen, isCurrent, isLock, isVoid } = cell;
   return (
     <span
-      class="network-cell"
+      class="network-cell record"
       data-tone={tone}
       data-hue={hueOf(hue)}
-      data-open={isOpen || undefined}
+      data-state={isOpen ? 'open' : undefined}
       data-current={isCurrent}
       data-void={isVoid}
     >

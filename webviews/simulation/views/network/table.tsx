@@ -78,7 +78,7 @@ export const Legend = memo(DrawnLegend);
 
 function DrawnLegend({ entries }: { readonly entries: readonly LegendEntry[] }) {
   return (
-    <div class="network-legend">
+    <div class="legend network-legend">
       {entries.map(({ sign, tag, text }) => (
         <span key={text}>
           {sign !== 'none' && <i data-sign={sign}>{tag}</i>}

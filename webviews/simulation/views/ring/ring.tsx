@@ -1,7 +1,7 @@
 /** Draws the ring view: the ring, on which the arcs that moved stand out, and beside it a bar for each server. */
 import type { Arc, RingServer, RingView } from '../../../../src/shared/contract/views/ring.ts';
 import { Toned } from '../../../kit/pictures/tones.tsx';
-import { Touchable, type TouchProps } from '../touch.tsx';
+import type { ViewProps } from '../props.ts';
 
 type Token = RingView['tokens'][number];
 
@@ -21,45 +21,39 @@ const pointAt = (at: number, radius: number): { x: number; y: number } => ({
   y: -radius * Math.cos(2 * Math.PI * at),
 });
 
-interface RingProps extends TouchProps {
-  readonly view: RingView;
-}
-
-export function Ring({ view: { servers, arcs, tokens, headline, detail, legend }, label, touch }: RingProps) {
+export function Ring({ view: { servers, arcs, tokens, headline, detail, legend } }: ViewProps<RingView>) {
   const hasDiscs = tokens.length > 0 && tokens.length <= MAX_DISCS;
   const peak = Math.max(MIN_PEAK, ...servers.map(({ kept, gained, lost }) => kept + gained + lost));
   return (
-    <Touchable label={label} touch={touch}>
-      <div class="ring-view">
-        <div class="ring-circle">
-          <svg viewBox="-100 -100 200 200" font-size={9}>
-            {arcs.map((arc) => (
-              <g key={arc.from} style={{ '--server': arc.owner }} data-node={servers[arc.owner]!.node}>
-                <circle
-                  class={arc.formerOwner === null ? 'ring-arc' : 'ring-moved'}
-                  style={{ rotate: `${arc.from - 0.25}turn` }}
-                  r={RADII.arcs}
-                  pathLength={1}
-                  stroke-dasharray={`${arc.length} 2`}
-                />
-              </g>
-            ))}
-            {arcs.map((arc) => (arc.formerOwner !== null || !hasDiscs) && drawOwner(arc))}
-            {hasDiscs && arcs.map((arc) => drawHandover(arc, tokens))}
-            {hasDiscs ? drawDiscs(tokens, servers) : <path class="ring-tick" d={tokens.map(tickOf).join('')} />}
-          </svg>
-          <div class="ring-middle">
-            <strong>{headline}</strong> {detail}
-          </div>
+    <div class="ring-view">
+      <div class="ring-circle">
+        <svg viewBox="-100 -100 200 200" font-size={9}>
+          {arcs.map((arc) => (
+            <g key={arc.from} style={{ '--server': arc.owner }} data-node={servers[arc.owner]!.node}>
+              <circle
+                class={arc.formerOwner === null ? 'ring-arc' : 'ring-moved'}
+                style={{ rotate: `${arc.from - 0.25}turn` }}
+                r={RADII.arcs}
+                pathLength={1}
+                stroke-dasharray={`${arc.length} 2`}
+              />
+            </g>
+          ))}
+          {arcs.map((arc) => (arc.formerOwner !== null || !hasDiscs) && drawOwner(arc))}
+          {hasDiscs && arcs.map((arc) => drawHandover(arc, tokens))}
+          {hasDiscs ? drawDiscs(tokens, servers) : <path class="ring-tick" d={tokens.map(tickOf).join('')} />}
+        </svg>
+        <div class="ring-middle">
+          <strong>{headline}</strong> {detail}
         </div>
-        <div class="ring-servers" style={{ '--equal': 1 / peak, '--servers': servers.length }}>
-          <small class="ring-equal muted">equal share</small>
-          {servers.map((server, place) => drawServer(server, place, peak))}
-          {drawTransfer(servers, peak)}
-        </div>
-        <small class="ring-legend">{legend}</small>
       </div>
-    </Touchable>
+      <div class="ring-servers" style={{ '--equal': 1 / peak, '--servers': servers.length }}>
+        <small class="ring-equal muted">equal share</small>
+        {servers.map((server, place) => drawServer(server, place, peak))}
+        {drawTransfer(servers, peak)}
+      </div>
+      <small class="ring-legend">{legend}</small>
+    </div>
   );
 }
 

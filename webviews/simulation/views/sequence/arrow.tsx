@@ -1,9 +1,8 @@
 /** A message in a sequence diagram. */
 import type { ReadonlySignal } from '@preact/signals';
 import type { SequenceArrow } from '../../../../src/shared/contract/views/sequence.ts';
-import { crossAt } from '../../../kit/pictures/arrows.ts';
+import { Arrow, HeldSign } from '../../../kit/pictures/arrow.tsx';
 import { progress } from '../../../kit/pictures/clock.ts';
-import { HeldSign } from '../../../kit/pictures/held-sign.tsx';
 import type { Layout, PlacedRow } from './layout.ts';
 
 interface MessageArrowProps {
@@ -43,18 +42,21 @@ export function MessageArrow({ arrow, row, layout, time }: MessageArrowProps) {
   // Only messages in flight read the time, so the others aren't drawn again in each frame.
   const share = fate === 'in-flight' ? progress(arrow, time.value) : 0;
   return (
-    <g class="seq-arrow" data-fate={fate} data-message={isOnItsWay ? arrow.message : undefined}>
-      {isOnItsWay && <path class="catch" d={way} />}
-      <path class="seq-shaft" d={way} />
+    <Arrow
+      class="seq-arrow"
+      line={{ start: { x: start, y: 0 }, end: { x: end, y: 0 } }}
+      path={way}
+      tip={fate === 'lost' ? 'cross' : 'head'}
+      headSize={HEAD}
+      isTarget={isOnItsWay}
+      data-fate={fate === 'in-flight' ? 'in flight' : fate}
+      data-dashed={isOnItsWay || undefined}
+      data-message={isOnItsWay ? arrow.message : undefined}
+    >
       <circle cx={start} cy={departure} r={2.5} />
-      {fate === 'lost' ? (
-        <path class="seq-cross" d={crossAt({ x: end, y: 0 }, 8)} />
-      ) : (
-        <path class="seq-head" d={`M${end} 0l${-HEAD * direction} -3v6z`} />
-      )}
       {fate === 'delayed' && <HeldSign x={start + direction * HELD_AT} y={0} />}
       {share > 0 && <circle class="seq-packet" cx={start + share * (end - start)} cy={dip} r={3.5} />}
-    </g>
+    </Arrow>
   );
 }
 

@@ -3,7 +3,7 @@ import { signal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import type { SequenceView } from '../../../../src/shared/contract/views/sequence.ts';
-import { rulerFor } from '../../../kit/pictures/text.ts';
+import { measureInFont } from '../../../kit/pictures/text.ts';
 import { useSize } from '../../../kit/pictures/size.ts';
 import { layOut } from './layout.ts';
 import { Sequence } from './sequence.tsx';
@@ -26,10 +26,9 @@ export function ScrollingSequence({ view, label, current, overlayOf = (_, words)
   const diagram = useRef<HTMLDivElement>(null);
   const { width } = useSize(diagram);
   const { height, rows } = useMemo(() => {
-    const ruler = rulerFor(getComputedStyle(document.body).fontFamily);
-    const spread = layOut(view, width, Number.MAX_SAFE_INTEGER, ruler).rows;
+    const spread = layOut(view, width, Number.MAX_SAFE_INTEGER, measureInFont).rows;
     const needed = spread.reduce((sum, { above, below }) => sum + above + below + ROW_GAP, spread[0]?.y ?? 0);
-    return { height: needed, rows: layOut(view, width, needed, ruler).rows };
+    return { height: needed, rows: layOut(view, width, needed, measureInFont).rows };
   }, [view, width]);
   useLayoutEffect(
     () => diagram.current!.querySelector('[aria-current]')?.scrollIntoView({ block: 'nearest' }),

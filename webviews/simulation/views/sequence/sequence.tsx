@@ -2,8 +2,8 @@
 import type { ReadonlySignal } from '@preact/signals';
 import { useMemo, useRef } from 'preact/hooks';
 import type { SequenceView } from '../../../../src/shared/contract/views/sequence.ts';
-import { FONTS, rulerFor } from '../../../kit/pictures/text.ts';
-import { Gaps } from '../gaps.tsx';
+import { FONTS, measureInFont } from '../../../kit/pictures/text.ts';
+import { ColumnGaps } from '../gaps.tsx';
 import type { ViewProps } from '../props.ts';
 import { useSize } from '../../../kit/pictures/size.ts';
 import { MessageArrow } from './arrow.tsx';
@@ -13,12 +13,11 @@ import { boxOf, type Box } from './row-layout.ts';
 export function Sequence({ view, time }: ViewProps<SequenceView>) {
   const ref = useRef<HTMLDivElement>(null);
   const { width, height } = useSize(ref);
-  const ruler = useMemo(() => rulerFor(getComputedStyle(document.body).fontFamily), []);
-  const layout = useMemo(() => width > 0 && layOut(view, width, height, ruler), [view, width, height, ruler]);
+  const layout = useMemo(() => width > 0 && layOut(view, width, height, measureInFont), [view, width, height]);
   return (
     <div class="seq" ref={ref}>
       {layout && <Diagram view={view} layout={layout} time={time} />}
-      {view.lanes.every(({ node }) => node !== null) && <Gaps columns={view.lanes.map(({ node }) => [node!])} />}
+      {view.lanes.every(({ node }) => node !== null) && <ColumnGaps columns={view.lanes.map(({ node }) => [node!])} />}
     </div>
   );
 }

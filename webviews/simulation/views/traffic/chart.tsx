@@ -31,25 +31,22 @@ function DrawnChart({ chart }: { readonly chart: ChartData }) {
     }),
   }));
   return (
-    <div class="traffic-chart">
-      <div class="traffic-legend">
-        <strong>{title}</strong>
-        {layers.map(({ name, mark }) => (
-          <span key={name} class="traffic-amount">
-            <span class={`traffic-swatch traffic-fill traffic-${mark}`} />
-            {name}
-          </span>
-        ))}
-        {layers.length === 0 && <span class="muted">none yet</span>}
-        {chart.limit && <span>╌ {limit ? limit.label : `${chart.limit.label}: above the chart`}</span>}
-      </div>
-      <Chart
-        x={createTimeAxis(since, endOfAxis(Math.max(1, end, events.at(-1)?.at ?? 0)))}
-        y={endAt(top, createValueAxis(top, unit))}
-        areas={areas}
-        limits={limit ? [{ value: limit.value, tone: 'plain' }] : []}
-        events={events}
-      />
-    </div>
+    <Chart
+      x={createTimeAxis(since, endOfAxis(Math.max(1, end, events.at(-1)?.at ?? 0)))}
+      y={endAt(top, createValueAxis(top, unit))}
+      areas={areas}
+      limits={limit ? [{ value: limit.value, tone: 'plain' }] : []}
+      events={events}
+    >
+      <strong>{title}</strong>
+      {layers.map(({ name, mark }) => (
+        <span key={name}>
+          <span class={`traffic-swatch traffic-fill traffic-${mark}`} />
+          {name}
+        </span>
+      ))}
+      {layers.length === 0 && <span class="muted">none yet</span>}
+      {chart.limit && <span>╌ {limit ? limit.label : `${chart.limit.label}: above the chart`}</span>}
+    </Chart>
   );
 }

@@ -21,7 +21,7 @@ export function StationBox({
   ...clock
 }: { readonly station: Station } & Clock) {
   return (
-    <div class="traffic-station" data-tone={status.tone} data-node={node}>
+    <div class="traffic-station node-box" data-tone={status.tone} data-node={node}>
       <div class="traffic-heading">
         <Icon of={ICONS[icon]} size={16} strokeWidth={1.75} />
         <strong>{name}</strong>
@@ -46,7 +46,7 @@ function PoolCells({ pool: { kind, title, cells, groups, scale, isShort } }: { r
   const isSlot = kind === 'slots';
   return (
     <div class={`traffic-pool traffic-${kind} ${isSlot && cells.length <= MAX_LARGE_SLOTS ? 'traffic-large' : ''}`}>
-      <div class="traffic-legend">
+      <div class="legend">
         <span class="muted">{title}</span>
         <Amounts groups={groups} isSlot={isSlot} />
         {groups.length === 0 && <span>empty</span>}
@@ -63,7 +63,7 @@ function PoolCells({ pool: { kind, title, cells, groups, scale, isShort } }: { r
 
 function MeterBar({ meter: { title, share, status } }: { readonly meter: Meter }) {
   return (
-    <div class="traffic-meter traffic-legend">
+    <div class="traffic-meter legend">
       <span class="muted">{title}</span>
       <StatusText status={status} />
       <div class="traffic-track">

@@ -4,21 +4,12 @@ import { useMemo, useRef } from 'preact/hooks';
 import type { TrafficView } from '../../../../src/shared/contract/views/traffic.ts';
 import type { ViewProps } from '../props.ts';
 import { useSize } from '../../../kit/pictures/size.ts';
-import { Touchable, type TouchProps } from '../touch.tsx';
 import { TrafficChart } from './chart.tsx';
 import { layOut } from './layout.ts';
 import { StationBox } from './station.tsx';
 import { WireLanes } from './wire.tsx';
 
-export function Traffic({ label, touch, ...props }: ViewProps<TrafficView> & TouchProps) {
-  return (
-    <Touchable label={label} touch={touch}>
-      <Drawing {...props} />
-    </Touchable>
-  );
-}
-
-function Drawing({ view, time }: ViewProps<TrafficView>) {
+export function Traffic({ view, time }: ViewProps<TrafficView>) {
   const ref = useRef<HTMLDivElement>(null);
   const { width, height } = useSize(ref);
   const layout = useMemo(() => layOut(width, height, view.stations.length), [width, height, view.stations.length]);

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { legsOf } from '../../../../../webviews/kit/pictures/arrows.ts';
+import { listLegs } from '../../../../../webviews/kit/pictures/arrows.ts';
 import { stretchIn } from '../../../../../webviews/kit/pictures/geometry.ts';
 import { leadAround } from '../../../../../webviews/simulation/views/board/detours.ts';
 import { lineBetween } from '../../../../../webviews/simulation/views/board/lines.ts';
@@ -22,7 +22,7 @@ describe('an arrow between two cards of a grid', () => {
       for (const [end, to] of CARDS.entries()) {
         if (from === to) continue;
         const crossed = CARDS.findIndex((card) =>
-          legsOf(lead(from, to)).some((leg) => stretchIn(card, leg.start, leg.end, -4)),
+          listLegs(lead(from, to)).some((leg) => stretchIn(card, leg.start, leg.end, -4)),
         );
         assert.equal(crossed, -1, `The arrow from ${start} to ${end} crosses ${crossed}.`);
       }

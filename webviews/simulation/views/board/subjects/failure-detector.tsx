@@ -1,10 +1,12 @@
 /** Suspicion that rises toward a threshold, below the heartbeats that reset it. */
 import { createExactAxis } from '../../../../../src/shared/contract/charts/axis.ts';
+import { drawMarker } from '../../../../../src/shared/contract/charts/looks.ts';
 import type { Suspicion } from '../../../../../src/shared/contract/views/subjects/failure-detector.ts';
 import { Chart } from '../../../../kit/pictures/chart.tsx';
 
 /** The axis of suspicion is in multiples of the threshold, so a value of 1 reaches the threshold. */
 const SUSPICION = { ...createExactAxis(0, 1.5), format: String };
+const ALARM = { look: 0, tone: 'bad', marks: [drawMarker(0, false, 'var(--color-failed)')] } as const;
 
 export function SuspicionChart({ from, until, name, threshold, points, ticks, bands, crossing }: Suspicion) {
   const time = { ...createExactAxis(from, until), format: String };
@@ -30,7 +32,7 @@ export function SuspicionChart({ from, until, name, threshold, points, ticks, ba
         y={SUSPICION}
         lines={[{ samples: points, look: 0 }]}
         limits={[{ value: 1, tone: 'bad', label: threshold }]}
-        points={crossing ? [{ at: [crossing.at, 1], look: 0, tone: 'bad', note: crossing.text }] : []}
+        points={crossing ? [{ ...ALARM, at: [crossing.at, 1], note: crossing.text }] : []}
       />
       <span>{name}</span>
     </div>

@@ -2,7 +2,7 @@
 import { useRef } from 'preact/hooks';
 import type { RumorTree } from '../../../../../src/shared/contract/views/subjects/gossip.ts';
 import type { Point } from '../../../../kit/pictures/geometry.ts';
-import { headOf } from '../../../../kit/pictures/arrows.ts';
+import { Arrow } from '../../../../kit/pictures/arrow.tsx';
 import { useSize } from '../../../../kit/pictures/size.ts';
 import { rowsOf } from './gossip-layout.ts';
 
@@ -42,13 +42,14 @@ export function RoundTree({ tree: { rounds, branches } }: { readonly tree: Rumor
             const level = { x: Math.max(start.x, from.x + column - size / 2 - 12), y: to.y };
             const middle = (start.x + level.x) / 2;
             return (
-              <g key={branch} class="board-arrow" data-tone={tone} data-dashed={tone === 'bad' || undefined}>
-                <path
-                  class="arrow-line"
-                  d={`M${start.x} ${start.y}C${middle} ${start.y} ${middle} ${end.y} ${level.x} ${end.y}H${end.x}`}
-                />
-                <path class="arrow-head" d={headOf({ start: level, end })} />
-              </g>
+              <Arrow
+                key={branch}
+                class="board-arrow"
+                line={{ start: level, end }}
+                path={`M${start.x} ${start.y}C${middle} ${start.y} ${middle} ${end.y} ${level.x} ${end.y}H${end.x}`}
+                data-tone={tone}
+                data-dashed={tone === 'bad' || undefined}
+              />
             );
           })}
         </svg>
