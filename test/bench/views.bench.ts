@@ -15,7 +15,8 @@ import { scriptPerFrame, steadyFrames } from './lib/frames.ts';
 import { build, costRow, type Row } from './lib/rows.ts';
 
 const ACTION_MS = 100;
-const FRAME_MS = 8;
+/** A frame of a 60 Hz display. */
+const FRAME_MS = 1000 / 60;
 /** Each round is an action and the frames that follow it. */
 const ROUNDS = Number(process.env['DSM_REPETITIONS'] ?? 3);
 const ROUND_MS = 1_500;

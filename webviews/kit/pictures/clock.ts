@@ -19,3 +19,10 @@ export function progress(
   if (arrivesAt <= sentAt) return 1;
   return Math.min(1, Math.max(0, (time - sentAt) / (arrivesAt - sentAt)));
 }
+
+/** Changes an element's text in place. A new text node would make the browser match the page's selectors again. */
+export function writeText(element: Element | null, text: string): void {
+  const node = element?.firstChild;
+  if (!node) element?.append(text);
+  else if (node.nodeValue !== text) node.nodeValue = text;
+}

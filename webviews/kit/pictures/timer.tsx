@@ -1,7 +1,7 @@
 /** A timer that follows the clock, as an arc and in words. */
 import type { ReadonlySignal } from '@preact/signals';
 import { useRef } from 'preact/hooks';
-import { useClock } from './clock.ts';
+import { useClock, writeText } from './clock.ts';
 
 interface TimerProps {
   readonly timer: { readonly from: number; readonly until: number };
@@ -36,8 +36,7 @@ export function TimeLeft({ timer: { until }, time, suffix = '' }: TimerProps & {
     time,
     (now) => {
       const left = Math.max(0, Math.round((until - now) / 1000));
-      if (text.current)
-        text.current.textContent = `${left < 1000 ? `${left} ms` : `${(left / 1000).toFixed(1)} s`}${suffix}`;
+      writeText(text.current, `${left < 1000 ? `${left} ms` : `${(left / 1000).toFixed(1)} s`}${suffix}`);
     },
     [until],
   );

@@ -37,6 +37,7 @@ import { EventPages } from '../events/event-pages.ts';
 import { Finder } from '../events/finder.ts';
 import { lookOf, type Look, type LookSignals } from './look.ts';
 import { listMoments, nextMoment } from '../scene/moments.ts';
+import { detectAttention } from '../playback/attention.ts';
 import { earlier, Playback, type Stop } from '../playback/playback.ts';
 import { Narrator } from '../player/narrator.ts';
 import { RequestQueue } from './requests.ts';
@@ -640,13 +641,4 @@ function describeFork(before: SimulationView, after: SimulationView): string {
   const label = (view: SimulationView): string =>
     view.branches.find((branch) => branch.id === view.branch)?.label ?? `branch ${view.branch}`;
   return `You acted in the past, so a new branch begins here: “${label(after)}”. “${label(before)}” is kept under Branches.`;
-}
-
-/**
- * Detects whether the learner is choosing from a menu or pointing at a message, so that playback can wait or slow down.
- */
-function detectAttention(): 'choosing' | 'pointing' | null {
-  const isOpen = document.querySelector('.player .menu') ?? document.querySelector('.pane dialog');
-  if (isOpen || document.activeElement?.matches('.targets [data-for^="[data-message"]:focus')) return 'choosing';
-  return document.querySelector('[data-message]:hover') ? 'pointing' : null;
 }

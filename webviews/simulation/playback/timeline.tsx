@@ -6,7 +6,7 @@ import { derived } from '../../kit/parts.ts';
 import { bookmarksOf } from '../branches/bookmarks.ts';
 import type { SimulationModel } from '../model/model.ts';
 import { formatMoment } from '../time.ts';
-import { useClock } from '../../kit/pictures/clock.ts';
+import { useClock, writeText } from '../../kit/pictures/clock.ts';
 import type { Rect } from '../../kit/pictures/geometry.ts';
 import { keepInside, placeLabel } from '../../kit/pictures/labels.ts';
 import { measureSmall } from '../../kit/pictures/text.ts';
@@ -41,11 +41,12 @@ export function Timeline({ model }: { readonly model: SimulationModel }) {
   useClock(
     model.clock,
     (time) => {
+      const moment = formatMoment(time);
       if (slider.current !== null) {
         slider.current.value = String(Math.round(scale.shareOf(time) * head.time));
-        slider.current.setAttribute('aria-valuetext', `${formatMoment(time)}, step ${cursor.step}`);
+        slider.current.setAttribute('aria-valuetext', `${moment}, step ${cursor.step}`);
       }
-      if (readout.current !== null) readout.current.textContent = formatMoment(time);
+      writeText(readout.current, moment);
     },
     [head.time, cursor.step, milestones],
   );

@@ -6,6 +6,7 @@ import type { ComponentChildren } from 'preact';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import type { SimulationModel } from '../model/model.ts';
 import { TextEquivalent } from '../accessibility/text-equivalent.tsx';
+import { notePointed } from '../playback/attention.ts';
 import { Transport } from '../playback/transport.tsx';
 import { LinesShown } from '../views/network/reasoning.tsx';
 import { Narration } from './narration.tsx';
@@ -46,7 +47,7 @@ export function Player({ model, ...around }: Surroundings & { readonly model: Si
         {play?.puzzle && scene ? <PuzzleGoal model={model} scene={scene} play={play} /> : around.task}
         {!model.isStill && <Settings model={model} />}
       </div>
-      <div class="picture" onPointerMove={() => model.playback.notePointer()}>
+      <div class="picture" onPointerOver={notePointed} onPointerMove={() => model.playback.notePointer()}>
         <LinesShown.Provider value={model.walkthrough.linesShown}>
           <Picture model={model} spaceTime={around.spaceTime} />
         </LinesShown.Provider>
