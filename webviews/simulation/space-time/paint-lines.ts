@@ -2,7 +2,7 @@
  * Draws the lines of the nodes: their roles, when they are down or paused, and which part is in the past or future of
  * the selected event.
  */
-import { styleOfRole, type RoleStyle } from './vocabulary.ts';
+import { styleOfRole, type RoleStyle } from '../roles.ts';
 import type { Reach } from './causality.ts';
 import type { Stroke } from './pen.ts';
 import { FAINT, type Scene } from './scene.ts';

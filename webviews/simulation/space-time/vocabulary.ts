@@ -1,20 +1,6 @@
-/**
- * The look of roles and message types. The view model can use any names. Common words for leaders, and for nodes that
- * want to lead, wait in doubt or spread news, have their own shapes, so they are easy to recognize.
- */
+/** The look of each type of message. */
 import type { Signal } from '@preact/signals';
 import type { SimulationView } from '../../../src/shared/contract/simulation.ts';
-
-export type RoleStyle = 'lead' | 'contender' | 'member';
-
-const LEADS = new Set(['leader', 'primary', 'coordinator', 'master', 'sequencer', 'holder']);
-const CONTENDERS = new Set(['candidate', 'proposer', 'pre-candidate', 'preparing', 'in doubt', 'spreading', 'alarmed']);
-
-export function styleOfRole(role: string): RoleStyle {
-  const word = role.toLowerCase();
-  if (LEADS.has(word)) return 'lead';
-  return CONTENDERS.has(word) ? 'contender' : 'member';
-}
 
 const MESSAGE_INKS = ['blue', 'amber', 'purple', 'green'] as const;
 

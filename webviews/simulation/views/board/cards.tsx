@@ -5,6 +5,7 @@ import { memo } from '../../../kit/memo.tsx';
 import { TimeChart } from '../../time-chart.tsx';
 import { Icon, ICONS } from '../icons.ts';
 import { Markers, RecordBox } from '../../../kit/pictures/records.tsx';
+import { FONTS, measureInFont } from '../../../kit/pictures/text.ts';
 import { TimeLeft, TimerArc } from '../../../kit/pictures/timer.tsx';
 import { PhaseStrip } from './subjects/dynamodb.tsx';
 import { SuspicionChart } from './subjects/failure-detector.tsx';
@@ -85,7 +86,7 @@ function DrawnCard({
       data-content={content?.kind}
     >
       <div class="board-head" style={covers && { gridArea: id }} data-card={covers && `${id} title`}>
-        <strong style={shape === 'cell' ? { '--letters': title.length } : undefined}>
+        <strong style={shape === 'cell' ? { '--ems': measureInFont(title, 'name') / FONTS.name.size || 1 } : undefined}>
           {card.icon && <Icon of={ICONS[card.icon]} size={14} />}
           {title}
         </strong>

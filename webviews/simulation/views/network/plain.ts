@@ -4,7 +4,7 @@ import type { Flight, NetworkNode, NetworkTable, NetworkView } from '../../../..
 import { maxFlights } from '../../../../src/shared/util/max-flights.ts';
 import { conditionsOf } from '../../faults/conditions.ts';
 import { describeChanges, describeMajorities, describeUnseen } from '../../faults/descriptions.ts';
-import { styleOfRole } from '../../space-time/vocabulary.ts';
+import { styleOfRole } from '../../roles.ts';
 import { formatSpan } from '../../time.ts';
 import { markedNodes } from '../../violations/marked-nodes.ts';
 
