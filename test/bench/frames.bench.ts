@@ -12,7 +12,7 @@ import { createSession } from '../harness/sessions.ts';
 import type { Look } from '../../webviews/simulation/model/look.ts';
 import { openPanel, type PanelPage } from '../webviews/panel-page.ts';
 import { modelOf } from '../webviews/simulation-model.ts';
-import { scriptPerFrame, steadyFrames } from './lib/frames.ts';
+import { timeFrames, steadyFrames } from './lib/frames.ts';
 import { build, costRow, type Row } from './lib/rows.ts';
 
 const BUDGET_MS = 8;
@@ -62,7 +62,7 @@ export default async function* bench(leaveOut: LeaveOut): AsyncIterable<Row> {
 async function diagramRows(browser: Browser): Promise<Row[]> {
   const opened = await openRun(browser, LONG_RUN, 'space-time');
   const { page } = opened;
-  const measure = (work: () => Promise<void>): Promise<number[]> => scriptPerFrame(browser, page, work);
+  const measure = (work: () => Promise<void>): Promise<number[]> => timeFrames(browser, page, work);
   const pan = () => alternating(page, ['+', 'ArrowRight', '-', 'ArrowLeft']);
   const zoom = (by: number) => () => turning(page, 0, by);
   await page.locator('.space-time-plot').focus();
@@ -128,7 +128,7 @@ async function turning(page: Page, sideways: number, down: number): Promise<void
 /** Leaves out the frames that the two clicks cause. */
 async function playing(browser: Browser, page: Page): Promise<number[]> {
   await page.getByRole('button', { name: 'Play', exact: true }).click();
-  const times = await scriptPerFrame(browser, page, () => page.waitForTimeout(6_000));
+  const times = await timeFrames(browser, page, () => page.waitForTimeout(6_000));
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
   return times;
 }

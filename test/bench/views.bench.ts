@@ -1,6 +1,6 @@
 /**
  * Every simulator's opening picture in Chromium: milliseconds from an action or a change of a setting to its picture,
- * and milliseconds of script for a frame. The floors are the goals, so a ratio above 1 meets them.
+ * and milliseconds of script and rendering for a frame. The floors are the goals, so a ratio above 1 meets them.
  */
 import type { Browser, Locator, Page } from 'playwright-core';
 import type { LeaveOut } from '../../scripts/bench.ts';
@@ -11,7 +11,7 @@ import { liveScriptOf, SIMULATORS } from '../harness/simulators.ts';
 import { createSession } from '../harness/sessions.ts';
 import { openPanel } from '../webviews/panel-page.ts';
 import { modelOf } from '../webviews/simulation-model.ts';
-import { scriptPerFrame, steadyFrames } from './lib/frames.ts';
+import { steadyFrames, timeFrames, WHOLE_FRAME } from './lib/frames.ts';
 import { build, costRow, type Row } from './lib/rows.ts';
 
 const ACTION_MS = 100;
@@ -56,7 +56,7 @@ async function* rowsOf(browser: Browser, id: string, leaveOut: LeaveOut): AsyncI
       actions.push(await timeOf(await controlFor(page, await model.state()), /^(act|arrange)/));
       // An experiment's breakpoint stops the time.
       await button('Play').evaluateAll(([play]) => play?.click());
-      frames.push(...(await scriptPerFrame(browser, page, () => page.waitForTimeout(ROUND_MS))));
+      frames.push(...(await timeFrames(browser, page, () => page.waitForTimeout(ROUND_MS), WHOLE_FRAME)));
     }
     yield costRow(`An action in ${id}`, actions, ACTION_MS);
     const picture = `${id} (${opening.main?.kind ?? 'cards'}${opening.twin ? ', twice' : ''})`;

@@ -5,7 +5,7 @@ import { designContract } from '../../src/shared/contract/design.ts';
 import { quantile } from '../../src/shared/util/numbers.ts';
 import { Desk } from '../hosts/vscode/designs/desk.ts';
 import { openPanel } from '../webviews/panel-page.ts';
-import { scriptPerFrame } from './lib/frames.ts';
+import { timeFrames } from './lib/frames.ts';
 import { build, costRow, type Row } from './lib/rows.ts';
 
 const BUDGET_MS = 8;
@@ -37,7 +37,7 @@ export default async function bench(leaveOut: LeaveOut): Promise<Row[]> {
     const { x, y, width, height } = (await box.boundingBox())!;
     await page.mouse.down();
     await page.mouse.move(x + width, y + height, { steps: 3 });
-    const dragging = await scriptPerFrame(browser, page, async () => {
+    const dragging = await timeFrames(browser, page, async () => {
       for (let frame = 0; frame < FRAMES; frame++) {
         await page.mouse.move(x + 80 * Math.sin(frame / 20), y + 80 * Math.cos(frame / 20));
         await page.evaluate('new Promise(requestAnimationFrame)');
@@ -48,7 +48,7 @@ export default async function bench(leaveOut: LeaveOut): Promise<Row[]> {
     await page.keyboard.press('Shift+F10');
     await page.getByRole('menuitem', { name: 'Crash it' }).click();
     await page.getByRole('button', { name: 'Pause' }).waitFor({ timeout: 120_000 });
-    const playing = await scriptPerFrame(browser, page, () => page.waitForTimeout(10_000));
+    const playing = await timeFrames(browser, page, () => page.waitForTimeout(10_000));
     await close();
     return Object.entries({ dragging, playing }).flatMap(([what, times]) =>
       Object.entries({ median: 0.5, '99th percentile': 0.99 }).map(([name, share]) =>

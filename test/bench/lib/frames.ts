@@ -1,4 +1,4 @@
-/** How long scripts keep the main thread of a page busy, frame by frame, according to the browser's own trace. */
+/** How long the main thread of a page is busy, frame by frame, according to the browser's own trace. */
 import type { Browser, Page } from 'playwright-core';
 
 /**
@@ -13,6 +13,17 @@ const SCRIPT = new Set([
   'V8.GCScavenger',
   'MinorGC',
   'MajorGC',
+]);
+
+/** Script, and the rendering that follows it. */
+export const WHOLE_FRAME = new Set([
+  ...SCRIPT,
+  'UpdateLayoutTree',
+  'Layout',
+  'HitTest',
+  'PrePaint',
+  'Paint',
+  'Layerize',
 ]);
 
 /** Ends a frame on the main thread: the picture is ready for the compositor. */
@@ -30,7 +41,7 @@ interface TraceEntry {
   readonly args?: { readonly name?: string };
 }
 
-/** Frames with less script have nothing new to draw, and would make the result look better. */
+/** Frames with less work have nothing new to draw, and would make the result look better. */
 const IDLE_MS = 0.6;
 
 /** Uses the thread that draws the most frames, because a page that is being closed may still draw one. */
@@ -55,8 +66,16 @@ export async function steadyFrames(page: Page): Promise<void> {
   }`);
 }
 
-/** @returns milliseconds of script in each frame that drew something during `work` */
-export async function scriptPerFrame(browser: Browser, page: Page, work: () => Promise<void>): Promise<number[]> {
+/**
+ * @param counted the names of the trace's entries that count
+ * @returns the milliseconds of each frame that drew something during `work`
+ */
+export async function timeFrames(
+  browser: Browser,
+  page: Page,
+  work: () => Promise<void>,
+  counted = SCRIPT,
+): Promise<number[]> {
   // More detail would cost the browser a good part of each frame.
   await browser.startTracing(page, { categories: ['devtools.timeline', 'v8'] });
   await work();
@@ -64,13 +83,13 @@ export async function scriptPerFrame(browser: Browser, page: Page, work: () => P
   const frames = framesOf(traceEvents);
   const [first] = frames;
   if (first === undefined) return [];
-  const script = traceEvents
-    .filter(({ name, ph, pid, tid }) => ph === 'X' && pid === first.pid && tid === first.tid && SCRIPT.has(name))
+  const entries = traceEvents
+    .filter(({ name, ph, pid, tid }) => ph === 'X' && pid === first.pid && tid === first.tid && counted.has(name))
     .sort((a, b) => a.ts - b.ts);
   const busy = new Array<number>(frames.length).fill(0);
   let end = -Infinity;
   let frame = 0;
-  for (const { ts, dur = 0, tdur = dur } of script) {
+  for (const { ts, dur = 0, tdur = dur } of entries) {
     // Handlers call each other, so entries lie within others.
     if (ts < Math.max(end, first.ts)) continue;
     end = ts + dur;

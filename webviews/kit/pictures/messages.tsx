@@ -38,13 +38,12 @@ export function Wires({ routes, time }: { readonly routes: readonly Route[]; rea
     time,
     (now) => {
       for (const [index, route] of drawn.entries()) {
-        const { start, end, flight } = route;
+        const { flight } = route;
         if (flight.fate !== 'in flight' || flight.isDelayed) continue;
         const share = INSET + (1 - 2 * INSET) * progress(flight, now);
-        const angle = (Math.atan2(end.y - start.y, end.x - start.x) * 180) / Math.PI;
         const wire = layer.current?.children[index];
         const dot = wire?.lastElementChild;
-        dot?.setAttribute('transform', `translate(${formatPoint(pointOn(route, share))}) rotate(${angle.toFixed(0)})`);
+        dot?.setAttribute('transform', `translate(${formatPoint(pointOn(route, share))})`);
         if (flight.weight === 'routine') wire?.toggleAttribute('data-just-sent', now === flight.sentAt);
         else dot?.previousElementSibling?.setAttribute('stroke-dasharray', `${share.toFixed(3)} 1`);
       }
@@ -61,12 +60,13 @@ export function Wires({ routes, time }: { readonly routes: readonly Route[]; rea
 }
 
 /** A step leaves most messages on their way. */
-const Wire = memo(DrawnWire, ({ route, path }) => [route.flight, path]);
+const Wire = memo(DrawnWire, ({ route, path }) => [path, ...Object.values(attributesOf(route)), route.flight.fate]);
 
 function DrawnWire({ route, path }: { readonly route: Route; readonly path: string }) {
   const { weight, fate, isDelayed } = route.flight;
   const isRoutine = weight === 'routine';
   const isMoving = fate === 'in flight' && !isDelayed;
+  const angle = (Math.atan2(route.end.y - route.start.y, route.end.x - route.start.x) * 180) / Math.PI;
   const tip = fate === 'lost' ? 'cross' : 'head';
   return (
     <Arrow class="message-wire" line={route} path={path} tip={tip} isTarget={!isRoutine} {...attributesOf(route)}>
@@ -74,7 +74,7 @@ function DrawnWire({ route, path }: { readonly route: Route; readonly path: stri
       {isMoving && !isRoutine && <path class="message-trail" d={path} pathLength={1} />}
       {isMoving && (
         <g class="message-dot">
-          {isRoutine && <path d={TAIL} />}
+          {isRoutine && <path d={TAIL} transform={`rotate(${angle.toFixed(0)})`} />}
           <circle r={isRoutine ? 3 : 4.5} />
         </g>
       )}

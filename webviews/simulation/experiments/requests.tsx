@@ -1,4 +1,5 @@
 /** A simulator's main actions. One that isn't possible keeps its place, so that the others stay under the pointer. */
+import { useComputed } from '@preact/signals';
 import { useMemo } from 'preact/hooks';
 import type { SimulationModel } from '../model/model.ts';
 import { Turn } from '../player/turn.tsx';
@@ -8,7 +9,7 @@ import { currentExperiment } from './selection.ts';
 export function RequestButtons({ model }: { readonly model: SimulationModel }) {
   const { nodes, play } = model.view.value;
   const labels = useMemo((): string[] => [], [play!.input.preset]);
-  const awaited = buttonFor(model, findDueCue(model));
+  const awaited = useComputed(() => buttonFor(model, findDueCue(model))).value;
   const experiment = currentExperiment(model);
   // Half a window only has room for the task's next request. The nodes' menus have them all.
   const only = model.isNarrow.value && experiment?.solution ? buttonFor(model, experiment.cue) : undefined;

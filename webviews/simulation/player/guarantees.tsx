@@ -1,5 +1,6 @@
 /** Sums up a store's requests so far in CAP's terms: whether it has stayed consistent, and available. */
 import type { OperationView } from '../../../src/shared/contract/elements.ts';
+import { memo } from '../../kit/memo.tsx';
 
 type Problem = NonNullable<OperationView['problem']>['kind'];
 
@@ -9,7 +10,9 @@ const GUARANTEES: readonly (readonly [string, string, Readonly<Record<string, re
   ['Available', 'no failed requests', { 'failed request': ['refused', 'unknown'] }],
 ];
 
-export function Guarantees({ operations }: { readonly operations: readonly OperationView[] }) {
+export const Guarantees = memo(DrawnGuarantees);
+
+function DrawnGuarantees({ operations }: { readonly operations: readonly OperationView[] }) {
   return (
     <div class="guarantees" role="group" aria-label="Requests so far" aria-live="polite">
       {GUARANTEES.map(([name, kept, breaches]) => {

@@ -2,6 +2,7 @@
  * The settings above the picture: the comparison, a scene's controls, and a simulator's dials. A simulator only shows
  * those that its experiment is about, until *Settings* is open.
  */
+import { useComputed } from '@preact/signals';
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import type { Dial } from '../../../src/shared/contract/offers.ts';
 import type { ExperimentView } from '../../../src/shared/contract/simulator.ts';
@@ -25,11 +26,12 @@ export function hasHiddenSettings(model: SimulationModel): boolean {
 }
 
 export function Settings({ model }: { readonly model: SimulationModel }) {
+  // Every step may make a cue due, but few do.
+  const cue = useComputed(() => findDueCue(model)).value;
   const { play } = model.view.value;
   if (!play || play.puzzle) return null;
   const { sides, controls, input, simulator } = play;
   const only = model.look.settings.value ? undefined : solutionOf(model);
-  const cue = findDueCue(model);
   // Their labels name remedies, and would give away the answer to a question.
   const isAsking = model.narrator.move.value === 'answer' && !model.narrator.place.value.hasLeft;
   return (

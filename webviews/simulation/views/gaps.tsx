@@ -1,6 +1,7 @@
 /** The places at which the network can be cut. */
 import { Scissors } from 'lucide-preact';
 import type { HTMLAttributes } from 'preact';
+import { memo } from '../../kit/memo.tsx';
 import { Icon } from './icons.ts';
 import { encodeGap } from './targets.ts';
 
@@ -18,8 +19,10 @@ export function Gap({ near, far, ...attributes }: GapProps) {
   );
 }
 
+export const ColumnGaps = memo(DrawnGaps, ({ columns }) => columns.map(String));
+
 /** @param columns the nodes that are drawn in each of some equally wide columns, the server first */
-export function ColumnGaps({ columns }: { readonly columns: readonly (readonly number[])[] }) {
+function DrawnGaps({ columns }: { readonly columns: readonly (readonly number[])[] }) {
   return columns.slice(1).map((_, index) => {
     const [near, far] = [columns.slice(0, index + 1).toReversed(), columns.slice(index + 1)];
     const left = `${(100 * near.length) / columns.length}%`;

@@ -26,6 +26,10 @@ interface Listed {
   readonly actsAtOnce: boolean | undefined;
 }
 
+/** An entry's selector determines its target. */
+const isSameEntry = (one: Listed, other: Listed): boolean =>
+  (['selector', 'label', 'description', 'isDrawn', 'actsAtOnce'] as const).every((key) => one[key] === other[key]);
+
 interface TargetBarProps {
   readonly frame: { readonly current: HTMLElement | null };
   readonly touch: Touch;
@@ -40,7 +44,7 @@ export function TargetBar({ frame, touch, onOpen }: TargetBarProps) {
     bar.current?.previousElementSibling?.querySelector(selector) ?? null;
   const relist = (): void => {
     const found = listTargets(bar.current!.previousElementSibling!, touch);
-    if (JSON.stringify(found) === JSON.stringify(listed)) return;
+    if (found.length === listed.length && found.every((each, index) => isSameEntry(each, listed[index]!))) return;
     // A message that has arrived would take the focus with it.
     const buttons = [...bar.current!.querySelectorAll<HTMLElement>('button')];
     const stays = ({ dataset }: HTMLElement): boolean => found.some(({ selector }) => selector === dataset['for']);

@@ -20,13 +20,7 @@ function DrawnHistory({ history, dividers }: Pick<ClusterView, 'history' | 'divi
     <div class="cluster-history" ref={box}>
       <div class="cluster-gap">Some steps are hidden</div>
       {history.map((row, position) => (
-        <div
-          key={position}
-          class={`cluster-row cluster-columns ${isSettled(history, position) ? 'cluster-settled' : ''}`}
-        >
-          <Dividers columns={row.dividers} />
-          {row.kind === 'request' ? <Request row={row} /> : <Event row={row} />}
-        </div>
+        <Row key={position} row={row} isFaded={isSettled(history, position)} />
       ))}
       <div class="cluster-rest">
         <Dividers columns={dividers} />
@@ -34,6 +28,14 @@ function DrawnHistory({ history, dividers }: Pick<ClusterView, 'history' | 'divi
     </div>
   );
 }
+
+/** Most rows stay as they are in a step. */
+const Row = memo(({ row, isFaded }: { readonly row: HistoryRow; readonly isFaded: boolean }) => (
+  <div class={`cluster-row cluster-columns ${isFaded ? 'cluster-settled' : ''}`}>
+    <Dividers columns={row.dividers} />
+    {row.kind === 'request' ? <Request row={row} /> : <Event row={row} />}
+  </div>
+));
 
 interface Fit {
   readonly isLarge: boolean;

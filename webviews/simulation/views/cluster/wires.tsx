@@ -1,6 +1,6 @@
 /** The messages above the servers. Each bundle has a lane of its own, so that labels can't collide. */
-import { useMemo } from 'preact/hooks';
 import { MAX_WIRES, type ClusterView, type Hop } from '../../../../src/shared/contract/views/cluster.ts';
+import { memo } from '../../../kit/memo.tsx';
 import type { Rect } from '../../../kit/pictures/geometry.ts';
 import { keepInside } from '../../../kit/pictures/labels.ts';
 import type { Route } from '../../../kit/pictures/message-routes.ts';
@@ -16,8 +16,16 @@ const LANE_SHIFT = 14;
 /** A label stands this far from the middle of its hub, which leaves the hub's arrows free. */
 const LABEL = { offset: 18, padding: 12, height: 16 };
 
-export function Lanes({ view, width, time }: ViewProps<ClusterView> & { readonly width: number }) {
-  const routes = useMemo(() => routeWires(view, width), [view.wires, view.dividers, view.servers.length, width]);
+export const Lanes = memo(DrawnLanes, ({ view, width, time }) => [
+  view.wires,
+  view.dividers,
+  view.servers.length,
+  width,
+  time,
+]);
+
+function DrawnLanes({ view, width, time }: ViewProps<ClusterView> & { readonly width: number }) {
+  const routes = routeWires(view, width);
   return (
     <div class="cluster-wires" style={{ height: `${HEIGHT}px` }}>
       <svg class="arrow-layer">
