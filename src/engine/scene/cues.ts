@@ -43,10 +43,9 @@ export function advanceCue<Message>(
   moment: Moment<Message>,
   now: Micros | undefined,
 ): Cue {
-  const findClick = (from: number): number => solution.findIndex(({ kind }, index) => index >= from && kind === 'act');
   let { index, dueAt, scope, made } = before;
   if (now !== undefined && isMade(before, moment)) {
-    [index, dueAt] = [findClick(index) + 1, now];
+    [index, dueAt] = [findClick(solution, index) + 1, now];
     made = { action: before.action, nodes: before.nodes };
   }
   for (let statement; (statement = solution[index]) && statement.kind !== 'act'; index++) {
@@ -59,20 +58,28 @@ export function advanceCue<Message>(
     if (!witnesses) break;
     if (statement.as !== null) scope = new Map([...scope, [statement.as, witnesses]]);
   }
-  const click = solution[findClick(index)];
+  const click = solution[findClick(solution, index)];
   const action = click?.kind === 'act' ? click.action : undefined;
   const target = action && targetOf(action);
   const nodes = target ? resolve(target, moment, scope) : [];
-  const isSame = index === before.index && action === before.action && String(nodes) === String(before.nodes);
-  return isSame && dueAt === before.dueAt ? before : { index, action, nodes, dueAt, scope, ...(made && { made }) };
+  const hasSameNodes = nodes.length === before.nodes.length && nodes.every((node, at) => node === before.nodes[at]);
+  const isSame = index === before.index && action === before.action && dueAt === before.dueAt && hasSameNodes;
+  return isSame ? before : { index, action, nodes, dueAt, scope, ...(made && { made }) };
+}
+
+/** The index of the next click from a statement on, or the solution's length if none follows. */
+function findClick(solution: readonly Statement[], from: number): number {
+  let index = from;
+  while (index < solution.length && solution[index]!.kind !== 'act') index++;
+  return index;
 }
 
 /** A fault counts on any node, because a hint may leave the choice to the learner. */
 function isMade<Message>({ action, nodes, made }: Cue, { events: [event] }: Moment<Message>): boolean {
   if (!action || !event) return false;
-  const isAt = (some: readonly NodeId[]): boolean => event.node !== null && some.includes(event.node);
   if (action.kind === 'fire') return event.kind === 'timer' && event.payload === action.timer;
   if (event.kind !== action.kind) return false;
+  const isAt = (some: readonly NodeId[]): boolean => event.node !== null && some.includes(event.node);
   // A client counts its values up, so the same request has another number the second time.
   const withoutNumbers = (command: unknown): string => String(command).replaceAll(/\d+/g, '');
   if (action.kind === 'command') return isAt(nodes) && withoutNumbers(event.payload) === withoutNumbers(action.command);

@@ -51,6 +51,9 @@ export function witnessesOf<Message>(
   scope: Scope,
 ): readonly NodeId[] | undefined {
   try {
+    // Every step asks, and in most of them the first part of an "and" already fails.
+    if (condition.kind === 'all' && condition.of.some((part) => judge(part, moment, scope).holds !== true))
+      return undefined;
     const { holds, nodes } = ask(condition, moment, scope);
     return holds === true ? nodes : undefined;
   } catch (error) {
