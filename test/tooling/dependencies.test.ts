@@ -41,6 +41,7 @@ describe('the browser tests of a change', () => {
       'test/webviews/panels.test.ts',
       'test/webviews/simulation/branches/branches.test.ts',
       'test/webviews/simulation/simulation.test.ts',
+      'test/webviews/simulation/views/independence.test.ts',
     ],
     'webviews/simulation/space-time/viewport.ts': [
       'test/webviews/crawl/crawl.test.ts',
@@ -48,6 +49,7 @@ describe('the browser tests of a change', () => {
       'test/webviews/panels.test.ts',
       'test/webviews/pictures.test.ts',
       'test/webviews/simulation/simulation.test.ts',
+      'test/webviews/simulation/views/independence.test.ts',
       ...['gestures', 'painting', 'sweep', 'viewport'].map((name) => `test/webviews/space-time/${name}.test.ts`),
     ],
     'src/simulation/catalog/lease/definition.ts': [],

@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import { Timeline } from '../../../../../src/simulation/catalog/kinesis/batches.ts';
 import { bracket, cursor, inOrder, logLabel, logView } from '../../../../../src/simulation/catalog/kit/views/log.ts';
-import { placeMarkers, thinHeadings, widthsOf } from '../../../../../webviews/simulation/views/log/layout.ts';
+import { placeMarkers } from '../../../../../webviews/kit/pictures/marker-labels.ts';
+import { thinHeadings, widthsOf } from '../../../../../webviews/simulation/views/log/layout.ts';
 import { describeLog } from '../../../../../webviews/simulation/views/log/text.ts';
 
 const row = (texts: string, markers = []) => ({
