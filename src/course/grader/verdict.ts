@@ -1,6 +1,7 @@
 /** The result of grading. Lines and columns start at 1, and paths are relative to the learner's exercise folder. */
 import type { RunRecord } from '../../engine/sim/recorded-process.ts';
 import type { Schedule } from '../../engine/sim/schedule.ts';
+import type { Account } from './account/account.ts';
 import type { Language } from './languages/language.ts';
 
 export interface Location {
@@ -51,6 +52,7 @@ export interface CaseResult {
   readonly actual?: string | undefined;
   readonly location?: Location | undefined;
   readonly stack?: readonly Frame[] | undefined;
+  readonly account?: Account | undefined;
   readonly story?: Story | undefined;
   /** The last calls, if the case has failed without a simulation. */
   readonly calls?: readonly CallEvent[] | undefined;

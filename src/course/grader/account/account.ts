@@ -1,0 +1,71 @@
+/**
+ * The account of a failure: who took part, what happened, and which events are the evidence. The exercise's page, the
+ * marks in the code, the Testing view and `dsim grade` all render it, so they can't disagree.
+ */
+import type { CodePlace } from '../../../engine/check/monitor.ts';
+
+export interface Participant {
+  /** The heading of its lane, such as `Your code`, `Payment` or `Server 2`. */
+  readonly name: string;
+  /** A `caller` and a `service` are played by the test. A `node` belongs to a simulation. */
+  readonly kind: 'caller' | 'code' | 'disk' | 'service' | 'node';
+  /** The variable that stands for the learner's object in sentences, such as `boxOffice2`. */
+  readonly variable?: string | undefined;
+}
+
+/** Why an event matters to the failure. */
+export interface Finding {
+  /** A few words, which fit beside the event and after its line of code, such as `lost in the crash`. */
+  readonly remark: string;
+  /** A `cause` set up the failure, `context` helps to understand it, and at the `failure` it shows. */
+  readonly role: 'cause' | 'context' | 'failure';
+}
+
+type EventKind =
+  /** A caller calls the learner's code, which returns. */
+  | 'call'
+  | 'return'
+  /** The learner's code sends a request to a service, which responds. */
+  | 'request'
+  | 'response'
+  /** The learner's code uses its disk. A `sync` begins, and later has `synced`. */
+  | 'read'
+  | 'write'
+  | 'sync'
+  | 'synced'
+  /** A node's message to another node. */
+  | 'message'
+  /** Something at one participant, such as a timer or a change of role, or else a note of the test. */
+  | 'note'
+  | 'crash'
+  /** Time passes. */
+  | 'pause'
+  /** Stands for events that the account leaves out. */
+  | 'gap';
+
+export interface AccountEvent {
+  readonly kind: EventKind;
+  /** The index of the participant that acts. An event without one concerns all. */
+  readonly from?: number | undefined;
+  /** The index of the participant that receives something, which makes the event an arrow. */
+  readonly to?: number | undefined;
+  /** The event in the picture, where the lanes say who acts, such as `refund('A')`. */
+  readonly label: string;
+  /** The event as a whole sentence. */
+  readonly sentence: string;
+  /** `lost` is a write that a crash erased, or a message that never arrived. */
+  readonly outcome?: 'error' | 'lost' | undefined;
+  /** The line of the learner's code that the run has recorded for the event, or else the method that ran. */
+  readonly place?: CodePlace | undefined;
+  /** Makes the event part of the evidence, which is numbered from 1 in the order of the events. */
+  readonly finding?: Finding | undefined;
+  /** Whether the event is shown with the evidence. The others are folded. */
+  readonly isShown: boolean;
+}
+
+export interface Account {
+  /** The participants, in the order of their lanes. */
+  readonly participants: readonly Participant[];
+  /** The events in the order in which they happened. Without any finding, the cause is unknown, and no line is blamed. */
+  readonly events: readonly AccountEvent[];
+}
