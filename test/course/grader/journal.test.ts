@@ -55,23 +55,4 @@ describe('the story of a failure', () => {
     journal.end(call, { kind: 'threw', error: new LearnerError(thrown, []) });
     assert.deepEqual(journal.tell()?.steps, ['execute() throws CircuitOpenError.']);
   });
-
-  it('tells a moment once, although a test that fails twice notes it twice', () => {
-    const journal = new Journal();
-    for (const at of [1, 2, 1, 2]) journal.note('Ann starts.', { node: 0, at });
-    assert.deepEqual(
-      journal.moments().map(({ at }) => at),
-      [1, 2],
-    );
-  });
-
-  it('is whole if it consists of moments, which keep their values', () => {
-    const journal = new Journal();
-    journal.watch({ now: 2, events: [{ kind: 'crash', node: 0 }], inspect: () => 0, sent: () => 0 }, ['ann']);
-    assert.equal(journal.hasMoments, false);
-    const noted = [1, 3].map((at) => ({ node: 0, at, value: 'vote 7', text: 'A.' }));
-    for (const { text, ...moment } of noted) journal.note(text, moment);
-    assert.deepEqual(journal.moments(), noted.toSpliced(1, 0, { node: 0, at: 2, text: 'Ann crashes.' }));
-    assert.deepEqual([journal.hasMoments, journal.tell()?.isWhole], [true, true]);
-  });
 });

@@ -101,6 +101,21 @@ export interface NotedMoment {
   readonly value?: string;
   /** Whether this is the first event that breaks the rule. The failing run opens here, even if a deadline ends it. */
   readonly isFailure?: boolean;
+  /** Why it matters, in a few words that fit after a line of code, such as "second vote". `value` by default. */
+  readonly remark?: string;
+  /** A `cause` set up the failure, and at the `failure` it shows. By default, the last moment is the failure. */
+  readonly role?: 'cause' | 'context' | 'failure';
+  /** The `step` of that moment. By default, the node's first step at that time. */
+  readonly step?: number;
+  /**
+   * Which part of the step is meant: its `input`, such as a message or a timer, a `write`, a `send`, or the `state` that
+   * the node is in afterward. Without it, the picture shows your sentence after the step.
+   */
+  readonly effect?: 'input' | 'write' | 'send' | 'state';
+  /** For a `send`: the `id` of the message. By default, the first one of the step. */
+  readonly message?: number;
+  /** The method whose line is meant, such as `LamportClock.receive`, if the step has called several. */
+  readonly method?: string;
 }
 
 /** Something that only learner code can use: pass it as an argument. */
@@ -402,6 +417,10 @@ export interface SimulationOptions<Message> {
 
 export interface SearchOptions {
   readonly nodes: number;
+  /** A name for each node in the failing run. */
+  readonly names?: readonly string[];
+  /** Called after each step of the failing run that was found, so that you can note its moments. */
+  readonly watch?: (run: SimulationView) => void;
   /** A class that the learner exports (see `Process` of "dsim"), for all nodes or for each of them. */
   readonly process: string | readonly string[];
   /** Inputs from outside. Each arrives at any time, at most once. */
@@ -493,6 +512,8 @@ export interface SearchReport {
 
 export interface SimulationView {
   readonly now: number;
+  /** The number of the latest step, which tells apart what happens at the same time. */
+  readonly step: number;
   /** The result of a node's `inspect()`, or else its fields; undefined while it is down. Only for learners' classes. */
   inspect(node: number): unknown;
   /** The latest events, in order: one that happened by itself or came from outside, and what nodes did in response. */

@@ -15,7 +15,7 @@ import type { NotedMoment } from './api.ts';
 import { Chronicle } from './chronicle.ts';
 import { CodePlaces, type Sources } from './code-places.ts';
 import { reasonOf, SeededFailure, TIMES } from './failures.ts';
-import type { ToldMoment } from './journal.ts';
+import type { ToldMoment } from './moments.ts';
 import { plainOf } from './plain.ts';
 import { simulate, Simulation, type Simulated } from './simulation.ts';
 import type { RunMode } from './tester.ts';

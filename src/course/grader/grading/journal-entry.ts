@@ -1,6 +1,5 @@
 /** What a journal records. */
 import type { UnsyncedWrite } from '../realm/life.ts';
-import type { NotedMoment } from './api.ts';
 
 /** What a function of the test comes to. */
 export interface Reply {
@@ -34,10 +33,8 @@ export type Entry =
       readonly kind: 'crashed';
       readonly what: string;
       readonly lost: readonly UnsyncedWrite[];
-      /** The moment, if this is about a node in a simulation. */
-      readonly of?: NotedMoment & { readonly name: string };
     }
-  | { readonly kind: 'noted'; readonly text: string; readonly moment?: NotedMoment | undefined };
+  | { readonly kind: 'noted'; readonly text: string };
 
 /** An instance of a learner's class, with its number among those of the same life, from 1. */
 export interface CreatedObject {

@@ -1,11 +1,10 @@
 /** Records what a test does with the learner's code, to tell the story of a failure. */
-import { capitalized, listed } from '../../../shared/util/text.ts';
+import { listed } from '../../../shared/util/text.ts';
 import type { UnsyncedWrite } from '../realm/life.ts';
 import type { LocalEffect } from '../realm/machine.ts';
 import type { Settled } from '../realm/task.ts';
 import { CallbackRef, decode, MachineRef } from '../realm/wire.ts';
 import type { CallEvent, Location, Story } from '../verdict.ts';
-import type { NotedMoment, SimulationView } from './api.ts';
 import { sequenceOfCalls, type Observed } from './call-sequence.ts';
 import {
   subjectOf,
@@ -32,11 +31,6 @@ const GAP: Told = { text: '(Some steps are left out.)' };
 
 const hasMachine = (values: readonly unknown[]): boolean => values.some((value) => value instanceof MachineRef);
 
-/** A sentence about a moment of a simulation. */
-export interface ToldMoment extends NotedMoment {
-  readonly text: string;
-}
-
 /** A sentence of a story, with the export or method that it is about. */
 interface Told {
   readonly text: string;
@@ -57,8 +51,6 @@ export class Journal {
   /** The object that has each function of the test, by the function's id; undefined if several have it. */
   private readonly holders = new Map<number, CreatedObject | undefined>();
   private readonly stressed = new Set<Entry | undefined>();
-  /** The crashes and restarts of the latest simulation. */
-  private readonly watched = new Set<Entry>();
   private stressesNext = false;
   /** Whether the learner's code has the machine's store. */
   private hasStore = false;
@@ -128,28 +120,8 @@ export class Journal {
     this.add({ kind: 'crashed', what, lost: lost ?? [] });
   }
 
-  /** The crashes of an earlier simulation are no part of this one's story. */
-  beginSimulation(): void {
-    this.entries = this.entries.filter((entry) => !this.watched.has(entry));
-    this.watched.clear();
-  }
-
-  /** Records the crashes and restarts in a simulation. */
-  watch({ now, events }: SimulationView, names: readonly string[]): void {
-    for (const { kind, node, lost = [] } of events) {
-      if (kind !== 'crash' && kind !== 'restart') continue;
-      const name = names[node]!;
-      const entry: Entry =
-        kind === 'crash'
-          ? { kind: 'crashed', what: `At ${span(now)}, ${name} crashes.`, lost, of: { node, at: now, name } }
-          : { kind: 'noted', text: `At ${span(now)}, ${name} restarts.` };
-      this.watched.add(entry);
-      this.add(entry);
-    }
-  }
-
-  note(text: string, moment?: NotedMoment): void {
-    this.add({ kind: 'noted', text, moment });
+  note(text: string): void {
+    this.add({ kind: 'noted', text });
   }
 
   /** Goes on with what another journal has recorded. */
@@ -163,46 +135,12 @@ export class Journal {
     }
   }
 
-  /** Whether a test has noted moments of a simulation. */
-  get hasMoments(): boolean {
-    return this.entries.some((entry) => entry.kind === 'noted' && entry.moment);
-  }
-
-  /**
-   * The moments of a simulation that the test has noted, with the last crash of each node between them, in order of time.
-   * A crash at a noted time is left to that note. Empty if the test has noted none.
-   */
-  moments(placeOf: PlaceOf = () => undefined): readonly ToldMoment[] {
-    const noted = this.entries.flatMap((entry) => (entry.kind === 'noted' && entry.moment ? [entry.moment] : []));
-    const times = noted.map(({ at }) => at);
-    const [first, last] = [Math.min(...times), Math.max(...times)];
-    const matters = ({ node, at }: NotedMoment): boolean =>
-      at > first && at < last && !times.includes(at) && noted.some((moment) => moment.node === node);
-    const crashes = new Map(
-      this.entries.flatMap((entry) =>
-        entry.kind === 'crashed' && entry.of && matters(entry.of) ? [[entry.of.node, entry]] : [],
-      ),
-    );
-    const all = this.entries
-      .flatMap((entry) => {
-        if (entry.kind === 'noted') return entry.moment ? [{ ...entry.moment, text: entry.text }] : [];
-        if (entry.kind !== 'crashed' || !entry.of || crashes.get(entry.of.node) !== entry) return [];
-        const { name, ...moment } = entry.of;
-        return [{ ...moment, text: `${capitalized(name)} crashes.${losing(entry.lost, placeOf)}` }];
-      })
-      .toSorted((one, other) => one.at - other.at);
-    // Learner code may catch a failure. The test then fails again, and notes the same moments again.
-    return [...new Map(all.map((moment) => [`${moment.at} ${moment.node} ${moment.text}`, moment])).values()];
-  }
-
   /**
    * Undefined if nothing has happened.
    * @param placeOf finds the line of the learner's code that writes a key of the store
    * @param declarationOf finds an export or a method there
    */
   tell(placeOf: PlaceOf = () => undefined, declarationOf?: (name: string) => Location): Story | undefined {
-    const moments = this.moments(placeOf);
-    if (moments.length > 0) return { steps: moments.map(({ text }) => text), isWhole: true };
     const all = folded(this.sentences(placeOf));
     if (all.length === 0) return undefined;
     const told = shortened(all);

@@ -152,10 +152,13 @@ export class Simulation<Message> {
 
   private createView(): SimulationView {
     const now = (): number => (this.hasEnded ? this.options.until : this.simulator.now / 1_000);
-    const { events } = this;
+    const { events, simulator } = this;
     return {
       get now() {
         return now();
+      },
+      get step() {
+        return simulator.step;
       },
       get events() {
         return events.ofStep;

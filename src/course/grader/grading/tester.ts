@@ -43,7 +43,6 @@ import { simulate, type Simulated } from './simulation.ts';
 import { everyPlan } from './steps/every.ts';
 import { randomPlan, runSteps, type Attempts, type Body } from './steps/steps.ts';
 import { StormError } from './storm.ts';
-import { nodeNames } from './words.ts';
 
 /** A call that takes longer than this, in milliseconds of virtual time, counts as never settling. */
 const PATIENCE = 600_000;
@@ -60,6 +59,8 @@ const MAX_THROWN = 100;
 /** How to run a case. By default, as it is written. */
 export interface RunMode extends Seeds {
   simulate<Message>(realm: Realm, seed: number, options: Simulated<Message>, called: (name: string) => void): void;
+  /** Receives the notes about moments of a simulation. */
+  note?(sentence: string, moment: NotedMoment): void;
 }
 
 /** A promise of the test, which tells the journal what comes of it. */
@@ -125,7 +126,8 @@ export class Tester implements Grading, Place, Disturbed {
   }
 
   note(sentence: string, moment?: NotedMoment): void {
-    this.journal.note(sentence, moment);
+    this.journal.note(sentence);
+    if (moment) this.way.note?.(sentence, moment);
   }
 
   untold<Result>(work: () => Result): Result {
@@ -272,16 +274,7 @@ export class Tester implements Grading, Place, Disturbed {
 
   simulate<Message>(options: SimulationOptions<Message>): void {
     this.simulated = true;
-    this.journal.beginSimulation();
-    const names = nodeNames(options);
-    const watched: typeof options = {
-      ...options,
-      check: (view) => {
-        this.journal.watch(view, names);
-        options.check?.(view);
-      },
-    };
-    this.judgingStorms(() => this.way.simulate(this.realm, this.seed, watched, (name) => this.called(name)));
+    this.judgingStorms(() => this.way.simulate(this.realm, this.seed, options, (name) => this.called(name)));
   }
 
   search(options: SearchOptions): SearchReport {

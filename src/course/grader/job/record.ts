@@ -1,6 +1,6 @@
 import type { Cases } from '../grading/api.ts';
 import { FailingRun } from '../grading/failing-run.ts';
-import type { ToldMoment } from '../grading/journal.ts';
+import type { ToldMoment } from '../grading/moments.ts';
 import { Tester } from '../grading/tester.ts';
 import type { Realm } from '../realm/realm.ts';
 import { truncate } from '../truncate.ts';
@@ -61,10 +61,11 @@ function failingRun(
   sources: Sources,
 ): FailingRun {
   let lastCalled: string | undefined;
-  let moments: readonly ToldMoment[] = [];
+  let moments: ToldMoment[] = [];
   return new FailingRun(
     (way) => {
-      const tester = new Tester(realm, 1, { ...way, more });
+      moments = [];
+      const tester = new Tester(realm, 1, { ...way, more, note: (text, moment) => moments.push({ ...moment, text }) });
       try {
         body?.(tester);
         return undefined;
@@ -72,7 +73,6 @@ function failingRun(
         return failure;
       } finally {
         lastCalled = tester.lastCalled;
-        moments = tester.journal.moments((key) => sources.writeOf(key));
         tester.end();
       }
     },

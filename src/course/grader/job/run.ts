@@ -2,7 +2,6 @@
  * Runs a job inside the child process. It loads the learner's code, checks its exports, and then runs each case in a
  * realm of its own, which is a fresh sandboxed context.
  */
-import { isDeepStrictEqual } from 'node:util';
 import type { Cases } from '../grading/api.ts';
 import { SeededFailure } from '../grading/failures.ts';
 import { explainImport, nameIn } from '../languages/language.ts';
@@ -17,7 +16,6 @@ import type { Realm } from '../realm/realm.ts';
 import { LearnerError } from '../realm/learner-error.ts';
 import type { CaseResult, GradeEvent, GradingOutcome } from '../verdict.ts';
 import { Bench } from '../grading/bench.ts';
-import { MAX_TOLD } from '../grading/chronicle.ts';
 import { describeFailure, describeSecondPromise, describeUnhandled } from './case-result.ts';
 import { Output, SILENT } from './output.ts';
 import { ProgramEnded } from '../realm/program-runtime.ts';
@@ -219,18 +217,12 @@ async function runCase(
   const failedSeed = failure instanceof SeededFailure ? failure.seed : seed;
   // The case is checked for determinism, because a learner can't debug a failure that doesn't repeat.
   if (failed && hasTime) await sandbox.checkRepeats?.(cases[id], failedSeed, context);
-  const { hasMoments } = tester.journal;
-  const hasShortStory = !hasMoments && tester.hasFound && (story?.steps.length ?? 0) <= MAX_TOLD;
-  if (failed && hasTime && tester.hasSimulated && !hasShortStory && !job.untilFailure) {
+  if (failed && hasTime && tester.hasSimulated && !job.untilFailure) {
     const replayRealm = await sandbox.newRealm(SILENT);
     replayRealm.passOver = isTopLevelError;
     try {
       sandbox.inTime(() => {
-        const recordedStory = tellCase(replayRealm, { id, body: cases[id], seed: failedSeed, more }, sources);
-        // If the test has noted its own story, the recording is only used when it has the same steps, to add their
-        // lines.
-        if (recordedStory && (!hasMoments || isDeepStrictEqual(recordedStory.steps, story?.steps)))
-          story = recordedStory;
+        story = tellCase(replayRealm, { id, body: cases[id], seed: failedSeed, more }, sources) ?? story;
       });
     } catch {
       // A failed recording is ignored, because the verdict doesn't depend on the story.

@@ -13,6 +13,7 @@ import { LearnerError } from '../../realm/learner-error.ts';
 import type { Realm } from '../../realm/realm.ts';
 import type { BreadthFirstOptions, SearchOptions, SearchReport, WalkOptions } from '../api.ts';
 import { networkOf, type Simulated } from '../simulation.ts';
+import { nodeNames } from '../words.ts';
 import { goalsOf, SearchedNodes, Unsteady } from './model.ts';
 import { stepsOf, type SearchStep } from './steps.ts';
 import { checkWorld, retell } from './story.ts';
@@ -78,13 +79,20 @@ export function search(realm: Realm, seed: number, options: SearchOptions, { tel
 
 /** Repeats a path as a simulation, so there is a run to look at. Its failure is already known, and ignored here. */
 function repeat(options: SearchOptions, schedule: Schedule | undefined, simulate: Telling['simulate']): void {
-  const { nodes, process } = options;
+  const { nodes, process, watch } = options;
   const [name, ...others] = new Set(typeof process === 'string' ? [process] : process);
   const last = schedule?.at(-1);
   if (!schedule || !last || name === undefined || others.length > 0) return;
   const check: NonNullable<Simulated<string>['found']>['check'] = (world, isOver) => checkWorld(options, world, isOver);
   try {
-    simulate({ nodes, process: name, until: last.at / MILLISECOND, found: { schedule, check } });
+    simulate({
+      nodes,
+      names: nodeNames(options),
+      ...(watch && { check: watch }),
+      process: name,
+      until: last.at / MILLISECOND,
+      found: { schedule, check },
+    });
   } catch (error) {
     if (!(error instanceof GradingError)) throw error;
   }
