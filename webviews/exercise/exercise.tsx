@@ -11,7 +11,7 @@ import { FollowUps, PaceBar, RoundReview } from './round.tsx';
 export function Exercise({ panel }: PageProps) {
   const { title, news, remark, actions, step, failure, hints, hintsLeft, comparison, instructions, turn } =
     panel.state.value;
-  const { languages, running, pace, review } = panel.state.value;
+  const { languages, running, pace, review, failureActions } = panel.state.value;
   useLayoutEffect(() => void window.scrollTo(0, 0), [turn, hints.length]);
   return (
     <main class="exercise">
@@ -55,8 +55,11 @@ export function Exercise({ panel }: PageProps) {
           </p>
         ))}
       </div>
-      {/* After a finished step, the next one's tests fail only because it hasn't been begun. */}
-      {failure && !running && <FailedTest key={turn} panel={panel} failure={failure} isOpen={news === null} />}
+      {failure && !running && (
+        <FailedTest key={turn} panel={panel} failure={failure}>
+          <Actions panel={panel} actions={failureActions} />
+        </FailedTest>
+      )}
       {review && <RoundReview panel={panel} {...review} />}
       {comparison && (
         <section>

@@ -1,19 +1,20 @@
 /** A failed test, above the calls that led to it. */
-import type { Calls, Failure } from '../../src/shared/contract/exercise.ts';
+import type { ComponentChildren } from 'preact';
+import type { Calls, Failure } from '../../src/shared/contract/failure.ts';
 import { WithCode } from '../kit/with-code.tsx';
 import { ScrollingSequence } from '../simulation/views/sequence/scrolling.tsx';
-import { Actions, type PageProps } from './actions.tsx';
+import type { PageProps } from './actions.tsx';
 
 interface FailedTestProps extends PageProps {
   readonly failure: Failure;
-  readonly isOpen: boolean;
+  /** The page's buttons, which stand below the picture. */
+  readonly children?: ComponentChildren;
 }
 
-export function FailedTest({ panel, failure, isOpen }: FailedTestProps) {
-  const { title, message, place, hint, expected, actual, calls, story, leadsWithStory, printed, actions } = failure;
+export function FailedTest({ panel, failure, children }: FailedTestProps) {
+  const { message, place, hint, expected, actual, calls, story, leadsWithStory, printed } = failure;
   return (
-    <details class="exercise-failure" open={isOpen}>
-      <summary>{isOpen ? `✗ ${title}` : `Next test: ${title}`}</summary>
+    <section class="exercise-failure">
       <p>
         {message}{' '}
         {place && (
@@ -31,7 +32,6 @@ export function FailedTest({ panel, failure, isOpen }: FailedTestProps) {
           <strong>Hint:</strong> <WithCode text={hint} />
         </p>
       )}
-      <Actions panel={panel} actions={actions} />
       {story.length > 0 && (
         <details open={leadsWithStory}>
           <summary>What happened, in words</summary>
@@ -43,13 +43,14 @@ export function FailedTest({ panel, failure, isOpen }: FailedTestProps) {
         </details>
       )}
       {calls && <Diagram panel={panel} {...calls} />}
+      {children}
       {printed.length > 0 && (
         <details open>
           <summary>Printed in this test</summary>
           <pre>{printed.join('\n')}</pre>
         </details>
       )}
-    </details>
+    </section>
   );
 }
 

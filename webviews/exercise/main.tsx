@@ -3,6 +3,7 @@ import '../kit/theme.css';
 import '../kit/prose.css';
 import '../simulation/views/sequence/sequence.css';
 import './exercise.css';
+import './failure.css';
 import './round.css';
 import { exerciseContract } from '../../src/shared/contract/exercise.ts';
 import { mountPanel } from '../kit/panel.tsx';

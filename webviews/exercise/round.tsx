@@ -67,8 +67,10 @@ export function RoundReview({ panel, parts, obstacle }: PageProps & Review) {
       {obstacle && (
         <section>
           <h2>The failure that cost the most time</h2>
-          <p>{obstacle.cost}</p>
-          <FailedTest panel={panel} failure={obstacle.failure} isOpen />
+          <p>
+            <strong>{obstacle.title}.</strong> {obstacle.cost}
+          </p>
+          <FailedTest panel={panel} failure={obstacle.failure} />
         </section>
       )}
     </>

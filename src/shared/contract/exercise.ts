@@ -1,9 +1,7 @@
 /** The page beside an exercise's code: the current step, its latest failure, hints, and the instructions. */
 import * as v from 'valibot';
+import { Failure } from './failure.ts';
 import type { PanelContract } from './protocol.ts';
-import { SequenceView } from './views/sequence.ts';
-
-const Place = v.object({ file: v.string(), line: v.pipe(v.number(), v.integer(), v.minValue(1)) });
 
 const ActionId = v.picklist([
   'start',
@@ -23,32 +21,6 @@ const ActionId = v.picklist([
 export type ActionId = v.InferOutput<typeof ActionId>;
 
 const Actions = v.array(v.object({ id: ActionId, title: v.string() }));
-
-const Calls = v.object({
-  sequence: SequenceView,
-  /** The line of the learner's code behind each row. */
-  places: v.array(v.nullable(Place)),
-});
-export type Calls = v.InferOutput<typeof Calls>;
-
-export const Failure = v.object({
-  title: v.string(),
-  message: v.string(),
-  place: v.nullable(Place),
-  hint: v.nullable(v.string()),
-  expected: v.nullable(v.string()),
-  actual: v.nullable(v.string()),
-  /** Null for a simulation, which has a player of its own. */
-  calls: v.nullable(Calls),
-  /** What happened, in sentences. It may reach further back than the diagram. */
-  story: v.array(v.string()),
-  /** Whether the story explains more than the last calls. */
-  leadsWithStory: v.boolean(),
-  /** The last lines that the code printed in this test. */
-  printed: v.array(v.string()),
-  actions: Actions,
-});
-export type Failure = v.InferOutput<typeof Failure>;
 
 /** The pace of a coding round. Times are in milliseconds. */
 const Pace = v.object({
@@ -70,7 +42,7 @@ export type Pace = v.InferOutput<typeof Pace>;
 const Review = v.object({
   parts: v.array(v.object({ title: v.string(), spent: v.number(), planned: v.number(), result: v.string() })),
   /** The failure that cost the most time. */
-  obstacle: v.nullable(v.object({ cost: v.string(), failure: Failure })),
+  obstacle: v.nullable(v.object({ title: v.string(), cost: v.string(), failure: Failure })),
   followUps: v.array(v.object({ question: v.string(), answer: v.string(), note: v.nullable(v.string()) })),
 });
 export type Review = v.InferOutput<typeof Review>;
@@ -96,6 +68,8 @@ const ExerciseState = v.object({
   /** The first step that doesn't pass. */
   step: v.nullable(v.object({ title: v.string(), task: v.string(), count: v.string() })),
   failure: v.nullable(Failure),
+  /** The buttons below the failure. */
+  failureActions: Actions,
   /** Those that the learner has asked for. */
   hints: v.array(v.string()),
   hintsLeft: v.number(),

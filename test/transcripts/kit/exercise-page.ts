@@ -3,10 +3,14 @@ import { describeSequence } from '../../../webviews/simulation/views/sequence/te
 import { factsOfData } from './data.ts';
 
 /** An exercise's page, with its buttons and its diagram in words. */
-export function factsOfExercise({ turn: _, failure, comparison, ...page }: ExerciseState) {
+export function factsOfExercise({ turn: _, failure, failureActions, comparison, ...page }: ExerciseState) {
   return factsOfData({
     ...withButtons(page),
-    failure: failure && { ...withButtons(failure), calls: failure.calls && describeSequence(failure.calls.sequence) },
+    failure: failure && {
+      ...failure,
+      ...withButtons({ actions: failureActions }),
+      calls: failure.calls && describeSequence(failure.calls.sequence),
+    },
     comparison: comparison && withButtons(comparison),
   });
 }

@@ -1,6 +1,6 @@
 /** Draws the calls of a failed test as a sequence diagram: the test, the learner's objects, and what they call. */
 import type { CallEvent, CaseResult } from '../../../course/grader/verdict.ts';
-import type { Calls } from '../../../shared/contract/exercise.ts';
+import type { Calls } from '../../../shared/contract/failure.ts';
 import type { SequenceRow } from '../../../shared/contract/views/sequence.ts';
 import type { Remark } from '../../../shared/contract/views/tone.ts';
 import type { VsCode } from '../host.ts';

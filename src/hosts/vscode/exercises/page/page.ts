@@ -63,7 +63,7 @@ export abstract class Page implements PanelContent<ExerciseContract> {
     const address = (path: string): string =>
       webview.asWebviewUri(inPack(services.vscode, found.pack, path)).toString();
     const instructions = await renderInstructions(found, address, this.partsSeen?.());
-    return { title, ...EMPTY, actions: [], hints: [], ...(await this.top()), instructions };
+    return { title, ...EMPTY, actions: [], failureActions: [], hints: [], ...(await this.top()), instructions };
   }
 
   restoreData(): unknown {

@@ -6,6 +6,7 @@ import { findCostliestObstacle, type CodingRound } from '../../../../course/prog
 import { minutesOf } from '../../../../course/progress/steps.ts';
 import type { Pace, Review } from '../../../../shared/contract/exercise.ts';
 import type { VsCode } from '../../host.ts';
+import { describeStoredFailure } from './failure-view.ts';
 
 const MINUTE = 60_000;
 
@@ -44,23 +45,11 @@ function obstacleOf({ l10n }: VsCode, { cases }: Exercise, round: CodingRound, w
   const obstacle = findCostliestObstacle(round);
   if (!obstacle) return null;
   const { id, runs, spent, failure } = obstacle;
-  const { message, hint, expected, actual, story } = failure;
   const minutes = Math.round(spent / MINUTE);
   const times = runs === 1 ? l10n.t('This test failed once.') : l10n.t('This test failed {0} times.', runs);
   return {
     cost: minutes === 0 ? times : `${times} ${l10n.t('It held you up for about {0} min.', minutes)}`,
-    failure: {
-      title: cases.find((each) => each.id === id)?.title ?? id,
-      message,
-      hint: hint && wording(hint),
-      expected,
-      actual,
-      story,
-      leadsWithStory: false,
-      place: null,
-      calls: null,
-      printed: [],
-      actions: [],
-    },
+    title: cases.find((each) => each.id === id)?.title ?? id,
+    failure: describeStoredFailure(failure, wording),
   };
 }

@@ -5,19 +5,20 @@ import type { Wording } from '../../../../course/grader/languages/wording.ts';
 import { casesThrough, currentStep, stepsOf, type ExerciseStep } from '../../../../course/pack/exercise-steps.ts';
 import type { ExerciseCase } from '../../../../course/pack/model.ts';
 import { caseStates } from '../../../../course/progress/progress.ts';
-import { Failure, type ExerciseState } from '../../../../shared/contract/exercise.ts';
+import type { ExerciseState } from '../../../../shared/contract/exercise.ts';
+import { Failure } from '../../../../shared/contract/failure.ts';
 import { nextLabel } from '../../../../shared/contract/next-step.ts';
 import { isOnDisk } from '../../../../shared/os/platform.ts';
 import { columnBeside } from '../../columns.ts';
 import { commandOf } from '../../commands.ts';
-import { describeCalls } from '../../testing/calls-view.ts';
 import type { FailedTest } from '../../testing/failing-runs.ts';
 import type { GradableCopy } from '../../testing/items.ts';
-import { findHint, MAX_PRINTED_LINES, findUnaskedHint } from '../../testing/messages.ts';
+import { findHint, findUnaskedHint } from '../../testing/messages.ts';
 import type { GradedRun } from '../../testing/run.ts';
 import type { ActionServices } from '../services.ts';
 import { isSolutionHidden } from '../hidden-solutions.ts';
 import { runsOnNodes } from '../node-lenses.ts';
+import { describeFailure, findPlace } from './failure-view.ts';
 import { countHiddenCases } from './hidden-cases.ts';
 import { readStarter, wordingFor } from '../pack-content.ts';
 import { changesIn } from '../updates.ts';
@@ -41,7 +42,7 @@ export class WorkPage extends Page {
     super(services, found, webview);
     this.folder = folder;
     this.runTests = services.runTests;
-    this.failure = v.is(Failure, saved) ? { ...saved, actions: [] } : null;
+    this.failure = v.is(Failure, saved) ? saved : null;
     this.disposables.add(services.progress.onDidChange(() => this.changed.fire()));
     this.disposables.add(services.testing.running.onDidChange(() => this.changed.fire()));
     // A setting may hide the solutions.
@@ -70,7 +71,7 @@ export class WorkPage extends Page {
 
   protected override async showCode(row: number | null): Promise<void> {
     const { vscode } = this.services;
-    const place = row === null ? this.failure?.place : this.failure?.calls?.places[row];
+    const place = this.failure && findPlace(this.failure, row);
     if (!place) return;
     const uri = vscode.Uri.joinPath(this.folder, place.file);
     const open = vscode.window.visibleTextEditors.find(({ document }) => document.uri.toString() === uri.toString());
@@ -85,7 +86,7 @@ export class WorkPage extends Page {
   protected async top(): Promise<Partial<ExerciseState>> {
     const wording = await wordingFor(this.found);
     const { failed, turn, remark, hintsLeft } = this;
-    if (failed && !this.latest.isUngraded) this.failure = this.describe(failed, wording);
+    if (failed && !this.latest.isUngraded) this.failure = describeFailure(this.services.vscode, failed, wording);
     return {
       turn,
       remark,
@@ -93,6 +94,7 @@ export class WorkPage extends Page {
       news: this.latest.news ?? null,
       hints: this.hints.filter((hint) => this.revealed.has(hint)).map((hint) => wording(hint)),
       failure: this.failure,
+      failureActions: failed ? this.offerFor(failed) : [],
       running: this.progress,
       ...(await this.standing(wording)),
     };
@@ -188,28 +190,14 @@ export class WorkPage extends Page {
     );
   }
 
-  private describe({ result, printed }: FailedTest, wording: Wording): Failure {
+  private offerFor({ result: { id, hasRun } }: FailedTest): ExerciseState['actions'] {
     const { vscode, testing } = this.services;
     const { l10n } = vscode;
-    const { id, message, expected = null, actual = null, story, hasRun } = result;
     const item = testing.items.itemOf(this.folder)?.children.get(id);
-    const calls = !hasRun && result.calls?.length ? describeCalls(vscode, result) : null;
-    return {
-      title: item?.label ?? id,
-      message,
-      place: result.location ?? result.stack?.[0] ?? null,
-      hint: wording(findUnaskedHint(this.copy, result)) ?? null,
-      expected,
-      actual,
-      calls,
-      story: [...(story?.steps ?? [])],
-      leadsWithStory: !calls || story?.places === undefined,
-      printed: printed.slice(-MAX_PRINTED_LINES),
-      actions: this.offer({
-        open: hasRun && commandOf('openFailingRun', l10n.t('Open the Failing Run'), item),
-        debug: isOnDisk(this.folder) && commandOf('debugFailingRun', l10n.t('Debug This Run'), item),
-      }),
-    };
+    return this.offer({
+      open: hasRun && commandOf('openFailingRun', l10n.t('Open the Failing Run'), item),
+      debug: isOnDisk(this.folder) && commandOf('debugFailingRun', l10n.t('Debug This Run'), item),
+    });
   }
 
   protected async success(wording: Wording): Promise<Partial<ExerciseState>> {
