@@ -2,9 +2,10 @@
 import { ExpectationError, SeededFailure } from '../grading/failures.ts';
 import { Misuse } from '../realm/grading-error.ts';
 import { LearnerError } from '../realm/learner-error.ts';
-import type { CaseResult, Location } from '../verdict.ts';
+import type { CaseResult, Location, SourceFile } from '../verdict.ts';
 import { explainMissingGlobal, findMissingGlobal } from './missing-globals.ts';
 import type { Sources } from './sources.ts';
+import { findTimerAsNumber } from './timer-as-number.ts';
 
 type Failure = Omit<CaseResult, 'id' | 'durationMs'>;
 
@@ -46,12 +47,15 @@ export function describeFailure(failure: unknown, sources: Sources, lastCall: st
  */
 function suggestCause(errors: readonly LearnerError[], sources: Sources): string {
   const warning = errors.find(({ thrown }) => thrown.name === 'Warning');
-  if (!warning) {
-    const missing = sources.language ? undefined : findMissingGlobal(sources.files);
-    return missing === undefined ? '' : `\n\nThis may be why: ${missing}.`;
-  }
+  if (!warning) return suggestFromSource(findMissingGlobal, sources) || suggestFromSource(findTimerAsNumber, sources);
   const [sourceLocation] = warning.frames;
   return `\n\nThis may be why: ${warning.thrown.message}${sourceLocation ? ` (${sourceLocation.file}:${sourceLocation.line})` : ''}.`;
+}
+
+/** Suggests the cause that a search finds in the learner's code. The searches read only TypeScript and JavaScript. */
+function suggestFromSource(find: (files: readonly SourceFile[]) => string | undefined, sources: Sources): string {
+  const cause = sources.language ? undefined : find(sources.files);
+  return cause === undefined ? '' : `\n\nThis may be why: ${cause}.`;
 }
 
 /**
@@ -111,7 +115,11 @@ function describeThrown(failure: LearnerError, sources: Sources, lastCall: strin
       : sources.declarationOf(lastCall);
   return {
     state: 'failed',
-    message: failure.message + explainMissingGlobal(failure.message) + explainGivingUp(failure, sources),
+    message:
+      failure.message +
+      explainMissingGlobal(failure.message) +
+      explainGivingUp(failure, sources) +
+      suggestFromSource(findTimerAsNumber, sources),
     ...(location ? { location } : {}),
     ...(stack.length > 0 ? { stack } : {}),
   };

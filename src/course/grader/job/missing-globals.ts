@@ -1,5 +1,6 @@
 /** Names the globals of Node that the tests don't provide. They stay undefined, so that code can test for them. */
 import type { SourceFile } from '../verdict.ts';
+import { formatPlace, readScripts } from './scripts.ts';
 
 const INSTEAD: readonly (readonly [names: string, advice: string])[] = [
   ['Buffer', 'Use TextEncoder, a Uint8Array or btoa()'],
@@ -14,7 +15,6 @@ const INSTEAD: readonly (readonly [names: string, advice: string])[] = [
 ];
 
 const ADVICE = new Map(INSTEAD.flatMap(([names, advice]) => names.split(' ').map((name) => [name, advice])));
-const COMMENT_OR_STRING = /\/\/.*|\/\*[^]*?\*\/|'(?:\\.|[^'\\\n])*'|"(?:\\.|[^"\\\n])*"/g;
 const USE = new RegExp(`(?<![\\w.$#])(?:${[...ADVICE.keys()].join('|')})(?=[.(])`, 'g');
 
 /** What to add to the message of a `ReferenceError`; empty if it's about another name. */
@@ -25,8 +25,8 @@ export function explainMissingGlobal(message: string): string {
 
 /** The first use of such a global, as the likely cause of a failure in code that has caught its error. */
 export function findMissingGlobal(sources: readonly SourceFile[]): string | undefined {
-  for (const { path, text } of sources.filter((source) => /(?<!\.d)\.[cm]?[jt]s$/.test(source.path))) {
-    const code = text.replace(COMMENT_OR_STRING, (skipped) => skipped.replace(/[^\n]/g, ' '));
+  for (const script of readScripts(sources)) {
+    const code = script.text;
     for (const { 0: name, index } of code.matchAll(USE)) {
       // Any other mention may declare the name, or test for it.
       if (
@@ -35,8 +35,7 @@ export function findMissingGlobal(sources: readonly SourceFile[]): string | unde
         )
       )
         continue;
-      const line = code.slice(0, index).split('\n').length;
-      return `the tests don't provide ${name} (${path}:${line}). ${ADVICE.get(name)}`;
+      return `the tests don't provide ${name} (${formatPlace(script, index)}). ${ADVICE.get(name)}`;
     }
   }
   return undefined;
