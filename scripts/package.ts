@@ -24,7 +24,7 @@ const { values: flags } = parseArgs({
 });
 
 const megabyte = 1024 * 1024;
-const MAX_MEGABYTES = 12;
+const MAX_MEGABYTES = 16;
 
 // vsce scans each file for secrets. The scanner's profiler searches all earlier marks for each new one, which takes minutes.
 Object.assign(performance, { mark: () => {} });

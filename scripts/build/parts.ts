@@ -34,6 +34,7 @@ const testEntry = 'test/host/index.ts';
 const spaceTimeEntry = 'webviews/simulation/space-time/main.ts';
 const viewsEntry = 'webviews/simulation/views/main.ts';
 const arrangementEntry = 'webviews/simulation/elements/main.ts';
+const detailsEntry = 'webviews/simulation/details/main.ts';
 const webviewEntries: Readonly<Record<string, string>> = {
   toolkit: 'webviews/kit/toolkit.ts',
   home: 'webviews/home/main.tsx',
@@ -174,6 +175,7 @@ export const parts: Readonly<Record<PartName, (production: boolean) => readonly 
         'space-time': spaceTimeEntry,
         views: viewsEntry,
         arrangement: arrangementEntry,
+        details: detailsEntry,
       },
       format: 'iife',
       plugins: [panelModules],

@@ -116,6 +116,7 @@ export async function openPanel<C extends PanelContract>(browser: Browser, optio
     () => page.evaluate<boolean>("customElements.get('vscode-button') !== undefined"),
     'the component library is there',
   );
+  await page.locator('script[src$="/details.js"]:not([data-loaded])').waitFor({ state: 'detached' });
   let shown = theme;
   const setTheme = async (name: ThemeName): Promise<void> => {
     shown = name;

@@ -60,7 +60,7 @@ describe('the site', function () {
     for (const { id, title, about } of SIMULATORS) {
       await page.goto(`${host.address}play/${id}.html`);
       await page.locator('.picture-area', { hasText: /\w/ }).waitFor();
-      await page.getByText('Loading the diagram…').waitFor({ state: 'detached' });
+      await page.getByText('Loading…').waitFor({ state: 'detached' });
       assert.deepEqual(
         {
           title: await page.title(),

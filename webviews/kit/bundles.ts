@@ -1,10 +1,10 @@
 /** Adds a bundle's script and style sheet to the page. The files lie beside the component library. */
-const DIAGRAMS = ['views', 'space-time', 'arrangement'] as const;
-export type DiagramBundle = (typeof DIAGRAMS)[number];
+const LAZY_BUNDLES = ['views', 'space-time', 'arrangement', 'details'] as const;
+export type LazyBundle = (typeof LAZY_BUNDLES)[number];
 
-export function fetchBundle(name: 'whiteboard' | 'figure' | 'solution' | DiagramBundle): Promise<unknown> {
-  // A diagram's styles are part of its panel's layout.
-  if (DIAGRAMS.some((diagram) => diagram === name)) return fetched('script', `${name}.js`);
+export function fetchBundle(name: 'whiteboard' | 'figure' | 'solution' | LazyBundle): Promise<unknown> {
+  // A lazy component's styles are part of its panel's layout.
+  if (LAZY_BUNDLES.some((bundle) => bundle === name)) return fetched('script', `${name}.js`);
   return Promise.all([fetched('script', `${name}.js`), fetched('link', `${name}.css`)]);
 }
 

@@ -8,7 +8,7 @@ import type { Scene } from '../../engine/scene/scene.ts';
 import type { SitePart } from '../../shared/contract/site.ts';
 import { yieldToEventLoop } from '../../shared/os/platform.ts';
 import { DESIGN } from '../../simulation/catalog/saved.ts';
-import { DIAGRAMS, HOST, modulesFor } from '../../simulation/html-export/modules.ts';
+import { LAZY_BUNDLES, HOST, modulesFor } from '../../simulation/html-export/modules.ts';
 import type { PageSimulator } from '../../simulation/html-export/page.ts';
 import { pictureOf } from '../../simulation/simulators/picture.ts';
 import { writeGalleryPage, writeSimulatorPage, type Frame } from './html.ts';
@@ -18,7 +18,7 @@ const BUNDLES = [
   ...['webviews/site-gallery.js', 'webviews/site-gallery.css', 'webviews/gallery.js', 'webviews/gallery.css'],
   ...['webviews/site-player.js', 'webviews/site-player.css', 'webviews/simulation.js', 'webviews/simulation.css'],
   'webviews/toolkit.js',
-  ...DIAGRAMS,
+  ...LAZY_BUNDLES,
 ];
 const DESIGN_BUNDLES = ['webviews/whiteboard.js', 'webviews/whiteboard.css'];
 

@@ -6,7 +6,7 @@ import { gzip, toBase64 } from '../../shared/os/bytes.ts';
 import { escapeXml as escaped } from '../../shared/util/xml.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import { DESIGN } from '../catalog/saved.ts';
-import { DIAGRAMS, HOST, modulesFor } from './modules.ts';
+import { LAZY_BUNDLES, HOST, modulesFor } from './modules.ts';
 import type { Heading, PageContent, PageFinding } from './page.ts';
 import { createNonce, writePolicy } from './policy.ts';
 
@@ -40,7 +40,7 @@ export async function htmlOf(
     runs,
     host: HOST,
     modules: await modulesFor(folder, types),
-    panel: (await Promise.all(['webviews/simulation.js', ...DIAGRAMS].map(built))).join(''),
+    panel: (await Promise.all(['webviews/simulation.js', ...LAZY_BUNDLES].map(built))).join(''),
     style: (await built('webviews/simulation.css')) + (await ofDesigns('webviews/whiteboard.css')),
     toolkit: await built('webviews/toolkit.js'),
     whiteboard: await ofDesigns('webviews/whiteboard.js'),

@@ -10,7 +10,12 @@ import { init, parse } from 'es-module-lexer';
 export const HOST = 'page-host.js';
 
 /** The bundles that the simulation panel loads on demand. */
-export const DIAGRAMS = ['webviews/space-time.js', 'webviews/views.js', 'webviews/arrangement.js'];
+export const LAZY_BUNDLES = [
+  'webviews/space-time.js',
+  'webviews/views.js',
+  'webviews/arrangement.js',
+  'webviews/details.js',
+];
 
 /** Written by the build, from its metafile. */
 export const CATALOG_CHUNKS = 'catalog-chunks.json';

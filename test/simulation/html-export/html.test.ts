@@ -29,6 +29,7 @@ const BUILT = {
   'webviews/space-time.js': '',
   'webviews/views.js': '',
   'webviews/arrangement.js': '',
+  'webviews/details.js': '',
   'webviews/toolkit.js': 'toolkit',
   'webviews/page.js': 'loader',
   'webviews/page.css': 'looks',

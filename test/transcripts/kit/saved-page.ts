@@ -11,6 +11,7 @@ export function builtFiles(folder: string): Files {
     'space-time.js',
     'views.js',
     'arrangement.js',
+    'details.js',
     'toolkit.js',
     'whiteboard.js',
     'whiteboard.css',

@@ -1,5 +1,5 @@
 /** Only one simulation has a timeline of operations to arrange, so its bundle is fetched when it is first shown. */
-import { lazyDiagram } from '../../kit/lazy-diagram.tsx';
+import { lazyComponent } from '../../kit/lazy-component.tsx';
 import type { Arrangement } from './arrangement.tsx';
 
 declare global {
@@ -7,4 +7,4 @@ declare global {
   var ArrangementPicture: typeof Arrangement | undefined;
 }
 
-export const LazyArrangement = lazyDiagram('arrangement', () => globalThis.ArrangementPicture);
+export const LazyArrangement = lazyComponent('arrangement', () => globalThis.ArrangementPicture);

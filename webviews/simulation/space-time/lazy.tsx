@@ -1,5 +1,5 @@
 /** The space-time diagram. It is one of the tools, so its bundle is fetched when it is first shown. */
-import { lazyDiagram } from '../../kit/lazy-diagram.tsx';
+import { lazyComponent } from '../../kit/lazy-component.tsx';
 import type { SpaceTime } from './space-time.tsx';
 
 declare global {
@@ -7,4 +7,4 @@ declare global {
   var SpaceTimeDiagram: typeof SpaceTime | undefined;
 }
 
-export const LazySpaceTime = lazyDiagram('space-time', () => globalThis.SpaceTimeDiagram);
+export const LazySpaceTime = lazyComponent('space-time', () => globalThis.SpaceTimeDiagram);

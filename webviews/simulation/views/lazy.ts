@@ -1,9 +1,9 @@
 import type { FunctionComponent } from 'preact';
-import { lazyDiagram } from '../../kit/lazy-diagram.tsx';
+import { lazyComponent } from '../../kit/lazy-component.tsx';
 
 type Views = NonNullable<typeof lazyViews>;
 
 /** A component of `main.ts`, whose bundle is fetched when the first of them is shown. */
 export function lazyView<Name extends keyof Views>(name: Name): Views[Name] {
-  return lazyDiagram('views', () => globalThis.lazyViews?.[name] as FunctionComponent | undefined) as Views[Name];
+  return lazyComponent('views', () => globalThis.lazyViews?.[name] as FunctionComponent | undefined) as Views[Name];
 }
