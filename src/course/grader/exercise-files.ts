@@ -1,4 +1,6 @@
 /** Reads an exercise's files from a pack, for the grader. */
+import type { ProgramWords } from '../../simulation/catalog/program/words.ts';
+import { wordsOf } from '../pack/exercise-words.ts';
 import { joinPath, readText, type PackFiles } from '../pack/files.ts';
 import { LANGUAGES, SHARED_TESTS } from '../pack/exercise-folders.ts';
 import type { Exercise } from '../pack/model.ts';
@@ -11,19 +13,22 @@ export const LARGEST_FILE = 512 * 1024;
 export type ExerciseToGrade = Omit<GradeRequest, 'sources'>;
 
 /** The parts of an exercise that grading needs. */
-export type GradableExercise = Pick<Exercise, 'exerciseId' | 'entry' | 'exports' | 'limits' | 'cases' | 'folder'>;
+export type GradableExercise = Pick<Exercise, 'exerciseId' | 'entry' | 'exports' | 'limits' | 'cases' | 'folder'> &
+  ProgramWords;
 
 /** Asks for all cases. @throws Error with a message for users if a file can't be read */
 export async function exerciseToGrade(
   files: PackFiles,
-  { exerciseId, entry, exports, limits, cases, folder }: GradableExercise,
+  exercise: GradableExercise,
   pack = files,
 ): Promise<ExerciseToGrade> {
+  const { exerciseId, entry, exports, limits, cases, folder } = exercise;
   return {
     exerciseId,
     entry,
     exports,
     limits,
+    words: wordsOf(exercise),
     cases: cases.map(({ id }) => id),
     tests: await readTests(files, folder, pack),
   };

@@ -1,4 +1,5 @@
 /** Messages between the grader and its child process. They use Node's IPC channel, which learner code can't reach. */
+import type { ProgramWords } from '../../simulation/catalog/program/words.ts';
 import type { Language } from './languages/language.ts';
 import type { CompiledModule } from './realm/program.ts';
 import type { GradeEvent, GradeRequest, GradingOutcome, RecordOrder, SourceFile } from './verdict.ts';
@@ -28,6 +29,7 @@ export interface Job {
   readonly tests: readonly CompiledModule[];
   readonly entry: string;
   readonly exports: readonly string[];
+  readonly words: ProgramWords;
   readonly cases: readonly string[];
   readonly untilFailure: boolean;
   /** The only seed with which `t.seeds` runs; null for all. */

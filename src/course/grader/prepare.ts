@@ -53,6 +53,7 @@ export async function prepareJob(
     tests: tests.modules,
     entry: language?.entry ?? request.entry,
     exports: request.exports,
+    words: request.words ?? {},
     cases: request.cases,
     untilFailure: request.untilFailure ?? false,
     seed: request.seed ?? null,

@@ -1,6 +1,7 @@
 /** The result of grading. Lines and columns start at 1, and paths are relative to the learner's exercise folder. */
 import type { RunRecord } from '../../engine/sim/recorded-process.ts';
 import type { Schedule } from '../../engine/sim/schedule.ts';
+import type { ProgramWords } from '../../simulation/catalog/program/words.ts';
 import type { Account } from './account/account.ts';
 import type { Language } from './languages/language.ts';
 
@@ -142,6 +143,8 @@ export interface GradeRequest {
   readonly sources: readonly SourceFile[];
   /** The exercise's `tests/`, whose entry is `tests/index.ts`. */
   readonly tests: readonly SourceFile[];
+  /** The exercise's words for its nodes, their states and their messages. */
+  readonly words?: ProgramWords | undefined;
   /** Ids of the cases to run, in order. */
   readonly cases: readonly string[];
   /**

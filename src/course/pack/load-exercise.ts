@@ -1,5 +1,6 @@
 /** Loads an exercise of a pack: exercise.json and the files that it refers to. */
 import { ALTERNATIVE, LANGUAGES } from './exercise-folders.ts';
+import { wordsOf } from './exercise-words.ts';
 import { parseJson } from './json-document.ts';
 import type { Loading, ValidFile } from './loading.ts';
 import type { Exercise } from './model.ts';
@@ -52,6 +53,7 @@ export async function loadExercise(
     ...(value.survives !== undefined && { survives: value.survives }),
     ...(value.playsAs !== undefined && { playsAs: value.playsAs }),
     ...(value.round !== undefined && { round: value.round }),
+    ...wordsOf(value),
     approach,
     hasAlternative: loading.inventory.filesBelow(`${folder}/${ALTERNATIVE}`).length > 0,
     languages: readLanguages(loading, file, folder),

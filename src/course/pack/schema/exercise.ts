@@ -2,6 +2,7 @@
 import * as v from 'valibot';
 import { PATTERN_NAMES } from '../patterns.ts';
 import { list, relativePath, slug, text, wholeNumber, difficulty, schemaReference } from './parts.ts';
+import { Fields, Messages, Prints, Roles } from './words.ts';
 
 const Case = v.strictObject({
   id: slug('Names the test case; tests/ registers a case under the same id.'),
@@ -64,6 +65,23 @@ const Round = v.pipe(
   v.strictObject({ followUps: v.optional(list(FollowUp, 'Questions to answer aloud in the review.', 0, 5), []) }),
   v.description('Makes the exercise a coding round: a clock runs, and its steps appear one at a time.'),
 );
+
+const Nodes = v.pipe(
+  v.strictObject({
+    noun: v.exactOptional(text('What a node is called before its number, such as "server".', 30)),
+    names: v.exactOptional(list(text('A name.', 30), 'A name for each node, from node 0 on.', 1, 50)),
+    minimum: v.exactOptional(wholeNumber(1, 50, 'The fewest nodes in Play with Your Code.')),
+    maximum: v.exactOptional(wholeNumber(1, 50, 'The most nodes in Play with Your Code.')),
+    initial: v.exactOptional(wholeNumber(1, 50, 'How many there are at first. By default, one for each name, or 5.')),
+  }),
+  v.description('What the nodes are called, and how many there are to play with.'),
+);
+
+const Command = v.strictObject({
+  node: wholeNumber(0, 49, 'The number of the node that gets it.'),
+  command: text('The text for onCommand().', 200),
+  at: v.exactOptional(wholeNumber(1, 60_000, 'When the node gets it, in milliseconds; 1 unless it says otherwise.')),
+});
 
 export const ExerciseFile = v.pipe(
   v.strictObject({
@@ -138,6 +156,12 @@ export const ExerciseFile = v.pipe(
         ),
       ),
     ),
+    nodes: v.exactOptional(Nodes),
+    roles: v.exactOptional(Roles),
+    fields: v.exactOptional(Fields),
+    messages: v.exactOptional(Messages),
+    prints: v.exactOptional(Prints),
+    commands: v.exactOptional(list(Command, 'The commands with which Play with Your Code begins.', 0, 20)),
     round: v.exactOptional(Round),
     mutants: v.optional(
       list(Mutant, 'Wrong variants of the solution, each of which the tests must refuse.', 0, 50),

@@ -2,11 +2,7 @@
 import * as v from 'valibot';
 import { NodeIcon } from '../../../shared/contract/node-icon.ts';
 import { list, relativePath, text, wholeNumber, schemaReference } from './parts.ts';
-
-/** Names with a sentence each. */
-function words(description: string) {
-  return v.optional(v.pipe(v.record(v.string(), text('A sentence.', 500)), v.description(description)), {});
-}
+import { Fields, Messages, Prints, Roles } from './words.ts';
 
 const bound = (description: string) => v.exactOptional(v.pipe(v.number(), v.description(description)));
 
@@ -108,14 +104,10 @@ export const SimulationFile = v.pipe(
       ),
       [],
     ),
-    roles: words('The values of the field "role" that nodes show, with what each one means.'),
-    fields: words('The other fields that nodes show, with what each one holds.'),
-    messages: words(
-      'The types of messages, with what each one says: "{sender} tells {receiver} {text}". A name in braces is a field of the message.',
-    ),
-    prints: words(
-      'First words of what the program logs, with what happens then: "{node} learns it". Scenarios wait for them as events.',
-    ),
+    roles: v.optional(Roles, {}),
+    fields: v.optional(Fields, {}),
+    messages: v.optional(Messages, {}),
+    prints: v.optional(Prints, {}),
     architecture: v.exactOptional(Architecture),
     claims: v.optional(
       list(

@@ -1,4 +1,5 @@
 import type { GradeRequest } from '../../../course/grader/verdict.ts';
+import { wordsOf } from '../../../course/pack/exercise-words.ts';
 import { requireComputer } from '../computer.ts';
 import { languageOf } from '../exercises/languages.ts';
 import { readTests } from '../exercises/pack-content.ts';
@@ -25,6 +26,7 @@ export async function buildGradeRequest(
     language,
     sources,
     tests,
+    words: wordsOf(found.exercise),
     cases,
     limits: { ...limits, seconds: limits.seconds * readSetting(vscode, 'timeLimitFactor') },
   };

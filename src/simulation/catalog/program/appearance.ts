@@ -6,6 +6,7 @@ import { labelOfMessage, typeOfMessage } from '../../../engine/sim/plain-message
 import { isSyncTimer } from '../../../engine/sim/timer.ts';
 import type { TraceEvent } from '../../../engine/sim/trace.ts';
 import type { Field, MessageDescription, NameOf, Narration, NodeDescription } from '../kit/definition.ts';
+import { hasFields } from './readable.ts';
 import { heldIn, type ShownWord } from './shown.ts';
 
 /** Names of fields that hold a node's role. */
@@ -17,16 +18,12 @@ export function shownBy({ life, status }: Node<unknown>): unknown {
 }
 
 /** The name of the field that holds the role, if there is one. */
-function fieldOfRole(shown: unknown): string | undefined {
+export function fieldOfRole(shown: unknown): string | undefined {
   if (!hasFields(shown)) return undefined;
   return Object.keys(shown).find((name) => {
     const value = ROLE.test(name) ? shown[name] : undefined;
     return typeof value === 'string' && /^[\w-]+$/.test(value);
   });
-}
-
-function hasFields(shown: unknown): shown is Readonly<Record<string, unknown>> {
-  return typeof shown === 'object' && shown !== null && !Array.isArray(shown);
 }
 
 export function roleOfNode(node: Node<unknown>): string | undefined {

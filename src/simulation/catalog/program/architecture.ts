@@ -4,8 +4,9 @@ import { typeOfMessage } from '../../../engine/sim/plain-message.ts';
 import { architectureView, remarking } from '../kit/views/architecture.ts';
 import { describeNode } from './appearance.ts';
 import type { EncodedMessage } from './definition.ts';
-import { DescriptionError, filled, type DescribedArchitecture, type Description } from './description.ts';
+import { DescriptionError, type DescribedArchitecture, type Description } from './description.ts';
 import { sketchTiers } from './tiers.ts';
+import { filled } from './words.ts';
 
 const MAX_FIELDS = 2;
 

@@ -9,8 +9,9 @@ import { faultsStop } from '../kit/fault-level.ts';
 import { describedArchitecture, labelsOf } from './architecture.ts';
 import { ClaimMonitor, type Watched, type WatchedClaim } from './claims.ts';
 import { Errors, NO_ERRORS, programSimulation, systemOf, type EncodedMessage } from './definition.ts';
-import { filled, parametersOf, propertyIds, settingsOf, type Description } from './description.ts';
+import { parametersOf, propertyIds, settingsOf, type Description } from './description.ts';
 import { describeMessage } from './appearance.ts';
+import { filled } from './words.ts';
 
 /** Everything that a process needs to know about such a simulation, as plain data. */
 export interface OwnSimulation {

@@ -6,20 +6,12 @@ import type { ParameterDefinition, Values } from '../kit/definition.ts';
 import { choiceName } from '../parameters.ts';
 import { MILLISECOND } from '../../../engine/sim/time.ts';
 import { NO_ERRORS, NODES, programSimulation, type Settings } from './definition.ts';
+import type { ProgramWords, Sentences } from './words.ts';
 
-/** Names with a sentence each. */
-type Words = Readonly<Record<string, string>>;
-
-export interface Description {
+export interface Description extends Required<Pick<ProgramWords, 'roles' | 'fields' | 'messages' | 'prints'>> {
   readonly title: string;
   readonly nodes: { readonly minimum: number; readonly maximum: number; readonly initial: number };
   readonly parameters: readonly DescribedParameter[];
-  readonly roles: Words;
-  readonly fields: Words;
-  /** Keyed by type. A sentence may refer to the sender, the receiver and fields of the message in braces. */
-  readonly messages: Words;
-  /** Keyed by the first word of the program's output. A sentence may refer to the node in braces. */
-  readonly prints: Words;
   /** Properties that must hold, in the scenario language. */
   readonly claims: readonly { readonly title: string; readonly claim: string }[];
   readonly architecture?: DescribedArchitecture;
@@ -44,7 +36,7 @@ interface DescribedParameter {
   readonly unit?: 'ms';
   readonly minimum?: number;
   readonly maximum?: number;
-  readonly choices?: Words;
+  readonly choices?: Sentences;
   readonly initial: number | string;
 }
 
@@ -156,12 +148,4 @@ export function propertyIds({ claims }: Description): readonly string[] {
       'Give each claim a title with words of its own.',
     );
   return ids;
-}
-
-/** Puts values into the braces of a sentence. Braces with an unknown name stay. */
-export function filled(sentence: string, values: Readonly<Record<string, unknown>>): string {
-  return sentence.replace(/\{(\w+)\}/g, (braces, name: string) => {
-    const value = values[name];
-    return value === undefined ? braces : typeof value === 'string' ? value : JSON.stringify(value);
-  });
 }

@@ -1,3 +1,4 @@
+import type { ProgramWords } from '../../catalog/program/words.ts';
 import type { ClientRequest } from './record.ts';
 
 /** The task that the learner's processes were written for. */
@@ -6,6 +7,7 @@ export interface Task {
   /** The title of the failing test case. */
   readonly title: string;
   readonly description: string;
+  readonly words?: ProgramWords | undefined;
   /** The clients' requests to a program that ran on its own; left out for an exercise, whose tests are the client. */
   readonly requests?: readonly ClientRequest[] | undefined;
 }
