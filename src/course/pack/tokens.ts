@@ -76,6 +76,16 @@ export function lexemesOf(path: string, code: string): readonly Lexeme[] {
   return extension === 'py' ? withoutDocstrings(lexemes) : lexemes;
 }
 
+/**
+ * Code as a text that stays the same when its comments are edited or its lines are wrapped. Each lexeme stands between
+ * line breaks, so a search for a piece of code matches only whole lexemes.
+ */
+export function withoutLayout(path: string, code: string): string {
+  const lexemes = lexemesOf(path, code).map(({ text }) => text);
+  // Wrapping splits a long string into parts, and puts a bar before the first member of a union.
+  return `\n${lexemes.join('\n')}\n`.replace(/"\n(?:\+\n)?"/g, '').replaceAll('\n=\n|\n', '\n=\n');
+}
+
 /** Python ignores a string that is a statement of its own. */
 function withoutDocstrings(lexemes: readonly Lexeme[]): readonly Lexeme[] {
   const lastLineOf = ({ text, line }: Lexeme): number => line + text.split('\n').length - 1;

@@ -1,6 +1,7 @@
 /** Makes typical mistakes in a solution. */
 import { compile } from '../../../course/grader/compile.ts';
 import type { SourceFile } from '../../../course/grader/verdict.ts';
+import { withoutLayout } from '../../../course/pack/tokens.ts';
 import { applied, appliedTo, type Change } from './change.ts';
 import { chooseOneBranch, dropCondition, dropNot, missTheBoundary, weakenCondition } from './kinds/conditions.ts';
 import type { Kind } from './kinds/kind.ts';
@@ -69,10 +70,10 @@ export async function changesOf(
   for (const { path, text } of solution) {
     const names = new Map<string, number>();
     const own: Change[] = [];
-    const known = given.find((file) => file.path === path)?.text ?? '';
+    const known = withoutLayout(path, given.find((file) => file.path === path)?.text ?? '');
     const source = await parsed(text);
     for (const spot of source.spots) {
-      if (known.includes(partOf(spot, source))) continue;
+      if (known.includes(withoutLayout(path, partOf(spot, source)))) continue;
       const place = placeNameOf(spot);
       for (const draft of KINDS.flatMap((kind) => kind(spot, source))) {
         const changed = applied(text, draft.edits);

@@ -6,6 +6,7 @@ import { java, languages, type Language } from '../../../course/grader/languages
 import { isCode, isCodeIn, languageAmong, LEARNER_FILE } from '../../../course/grader/learner-files.ts';
 import { LARGEST_FILE } from '../../../course/grader/exercise-files.ts';
 import type { SourceFile } from '../../../course/grader/verdict.ts';
+import { withoutLayout } from '../../../course/pack/tokens.ts';
 import { decodeLeniently } from '../read-text.ts';
 import { UsageError } from '../usage-error.ts';
 import { givenInLanguage, type Exercise } from './exercise.ts';
@@ -131,9 +132,10 @@ function inLanguage(exercise: Exercise, { id, entry }: Language): Exercise {
   return { ...exercise, ...givenInLanguage(exercise, id), files: [entry], request: { ...exercise.request, entry } };
 }
 
+/** Layout doesn't count, because a learner's copy may be from an earlier release, or formatted by their editor. */
 function isStarter(sources: readonly SourceFile[], { starter }: Exercise): boolean {
-  const given = new Set(starter.map(({ text }) => text.replace(/\s+/g, ' ').trim()));
-  return sources.every(({ text }) => given.has(text.replace(/\s+/g, ' ').trim()));
+  const given = new Set(starter.map(({ path, text }) => withoutLayout(path, text)));
+  return sources.every(({ path, text }) => given.has(withoutLayout(path, text)));
 }
 
 /** Platforms and browsers append a number if a name is taken: `index-1.ts`, `index (1).ts`. */

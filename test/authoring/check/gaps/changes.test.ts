@@ -49,6 +49,7 @@ describe('changes to a solution', () => {
   it('leave types and the code of the starter alone', async () => {
     const given = 'export function half(n: number): number {\n  return n / 2 - 1;\n}\n';
     assert.deepEqual(await namesOf(given, given), []);
+    assert.deepEqual(await namesOf(given, given.replace('n: number', '\n  n: number,\n')), []);
     assert.deepEqual(
       await namesOf('export type Size = 1 | 2;\nexport interface Box {\n  readonly size: Size;\n}\n'),
       [],

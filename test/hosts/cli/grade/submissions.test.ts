@@ -129,7 +129,7 @@ describe('the submissions of a class', () => {
         'empty_12_4_index.ts': ' \r\n',
         'modules_13_5_all.zip': packed({ 'node_modules/a/index.js': SOLUTION }),
         'notes_14_6_answer.md': SOLUTION,
-        'python_17_8_index.ts': exercise.starter[0]!.text,
+        'python_17_8_index.ts': `// From an earlier release.\n${exercise.starter[0]!.text}`,
         'python_17_9_solution.py': 'class LamportClock: pass',
         'starter_15_7_index.ts': exercise.starter[0]!.text.replaceAll('\n', '\r\n'),
         'website_16_link.html': '<a>',

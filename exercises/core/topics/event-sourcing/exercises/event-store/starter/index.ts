@@ -1,10 +1,16 @@
-/** An event store for any kind of thing: gift cards, bookings, bank accounts. */
+/** An event store for anything: gift cards, bookings, bank accounts. */
 import type { Store } from 'dsim';
 
-/** Something that has happened. What it holds beside these two is up to the model. */
+/**
+ * Something that has happened. What it holds beside these two is up to the
+ * model.
+ */
 export interface Event {
   readonly type: string;
-  /** Events have changed their shape over the years. This says which one it is: 1, 2, 3 … */
+  /**
+   * Events have changed their shape over the years. This says which one it is:
+   * 1, 2, 3 …
+   */
   readonly format: number;
 }
 
@@ -16,13 +22,16 @@ export type Command = unknown;
 export interface Model {
   /** Goes up with each deployment that changes `evolve`. */
   readonly release: number;
-  /** The format that `evolve` understands, which is also the one that `decide` writes. */
+  /** The format that `evolve` understands and `decide` writes. */
   readonly format: number;
   /** Before the first event. */
   readonly initial: State;
   /** The state after one more event. */
   evolve(state: State, event: Event): State;
-  /** What comes of a command: no events if it is refused. It takes a few milliseconds, since it asks other services. */
+  /**
+   * What comes of a command: no events if it is refused. It takes a few
+   * milliseconds, since it asks other services.
+   */
   decide(state: State, command: Command): Promise<readonly Event[]>;
   /** Turns an event into the next format: 1 into 2, or 2 into 3. */
   upcast(event: Event): Event;
@@ -46,7 +55,8 @@ export interface Loaded {
 export class EventStore {
   /**
    * Made when the process starts, and again when it restarts after a crash.
-   * @param store survives crashes: `get`, `set`, and `await sync()`, without which a crash may undo what was set
+   * @param store survives crashes: `get`, `set`, and `await sync()`, without
+   *   which a crash may undo what was set
    */
   constructor(store: Store, model: Model) {
     void store;
@@ -58,9 +68,15 @@ export class EventStore {
    * @param expected how many events the stream has, as far as the caller knows
    * @returns whether they are stored: false if the stream has changed
    */
-  async append(stream: string, expected: number, events: readonly Event[]): Promise<boolean> {
+  async append(
+    stream: string,
+    expected: number,
+    events: readonly Event[],
+  ): Promise<boolean> {
     void [stream, expected, events];
-    throw new Error('append() is yours to write: begin with one stream and one event.');
+    throw new Error(
+      'append() is yours to write: begin with one stream and one event.',
+    );
   }
 
   /** What the events of a stream add up to. */
@@ -69,13 +85,16 @@ export class EventStore {
     return { version: 0, state: undefined };
   }
 
-  /** Loads a stream, decides, and appends. @returns the events that are stored now */
+  /**
+   * Loads a stream, decides, and appends.
+   * @returns the events that are stored now
+   */
   async handle(stream: string, command: Command): Promise<readonly Event[]> {
     void [stream, command];
     return [];
   }
 
-  /** For read models: the events of all streams behind a position, in order. */
+  /** For read models: the events of all streams after a position, in order. */
   async readAll(after: number): Promise<readonly Recorded[]> {
     void after;
     return [];

@@ -1,6 +1,7 @@
 /**
- * Raft's leader election. Ongaro and Ousterhout: "In Search of an Understandable Consensus Algorithm (Extended
- * Version)" (2014), Figure 2 and sections 5.1, 5.2 and 5.4.1.
+ * Raft's leader election. Ongaro and Ousterhout: "In Search of an
+ * Understandable Consensus Algorithm (Extended Version)" (2014), Figure 2 and
+ * sections 5.1, 5.2 and 5.4.1.
  */
 import type { Context, NodeId, Process } from 'dsim';
 
@@ -10,7 +11,10 @@ export type Message =
   | { readonly kind: 'vote'; readonly term: number; readonly granted: boolean }
   | { readonly kind: 'heartbeat'; readonly term: number };
 
-/** One server. A new one is made at each start and restart: only what is in `context.store` survives a crash. */
+/**
+ * One server. A new one is made at each start and restart: only what is in
+ * `context.store` survives a crash.
+ */
 export class RaftServer implements Process<Message> {
   role: 'follower' | 'candidate' | 'leader' = 'follower';
   term = 0;
@@ -29,13 +33,17 @@ export class RaftServer implements Process<Message> {
 
   /** The server is back after a crash. */
   onRestart(): void {
-    throw new Error('onRestart() is yours to write: what does this server have to remember?');
+    throw new Error(
+      'onRestart() is yours to write: what does this server have to remember?',
+    );
   }
 
-  /** A timer that you set with `context.setTimer(milliseconds, tag)` has fired. */
+  /** A timer from `context.setTimer(milliseconds, tag)` has fired. */
   async onTimer(tag: string): Promise<void> {
     void tag;
-    throw new Error('onTimer() is yours to write: run for election, or send heartbeats.');
+    throw new Error(
+      'onTimer() is yours to write: run for election, or send heartbeats.',
+    );
   }
 
   async onMessage(from: NodeId, message: Message): Promise<void> {
@@ -44,7 +52,8 @@ export class RaftServer implements Process<Message> {
     throw new Error('onMessage() is yours to write.');
   }
 
-  // The rest is done. Replication is another exercise: here, entries reach the log from outside.
+  // The rest is done. Replication is another exercise: here, entries reach the
+  // log from outside.
 
   /** A leader has appended an entry to this server's log. */
   async onCommand(): Promise<void> {
@@ -55,6 +64,11 @@ export class RaftServer implements Process<Message> {
 
   /** What the tests and the simulation panel see of this server. */
   inspect(): unknown {
-    return { role: this.role, term: this.term, votedFor: this.votedFor, log: this.log };
+    return {
+      role: this.role,
+      term: this.term,
+      votedFor: this.votedFor,
+      log: this.log,
+    };
   }
 }

@@ -1,6 +1,7 @@
 /**
- * Raft's log replication, on top of the election. Ongaro and Ousterhout: "In Search of an Understandable Consensus
- * Algorithm (Extended Version)" (2014), Figure 2 and sections 5.3 and 5.4.2.
+ * Raft's log replication, on top of the election. Ongaro and Ousterhout: "In
+ * Search of an Understandable Consensus Algorithm (Extended Version)" (2014),
+ * Figure 2 and sections 5.3 and 5.4.2.
  */
 import type { Context, NodeId, Process } from 'dsim';
 
@@ -11,9 +12,17 @@ export interface Entry {
 
 /** What servers send each other. */
 export type Message =
-  | { readonly kind: 'request-vote'; readonly term: number; readonly lastLogTerm: number; readonly logLength: number }
+  | {
+      readonly kind: 'request-vote';
+      readonly term: number;
+      readonly lastLogTerm: number;
+      readonly logLength: number;
+    }
   | { readonly kind: 'vote'; readonly term: number; readonly granted: boolean }
-  /** A heartbeat so far. Add the fields that you need, and messages for the answers. */
+  /**
+   * A heartbeat so far. Add the fields that you need, and messages for the
+   * answers.
+   */
   | { readonly kind: 'append'; readonly term: number };
 
 type VoteRequest = Extract<Message, { kind: 'request-vote' }>;
@@ -40,7 +49,12 @@ export class RaftServer implements Process<Message> {
   }
 
   inspect(): unknown {
-    return { role: this.#role, term: this.#term, log: this.#log, commitIndex: this.#commitIndex };
+    return {
+      role: this.#role,
+      term: this.#term,
+      log: this.#log,
+      commitIndex: this.#commitIndex,
+    };
   }
 
   onStart(): void {
@@ -72,12 +86,14 @@ export class RaftServer implements Process<Message> {
 
   /** A client's command. Only a leader takes it. */
   async onCommand(command: string): Promise<void> {
-    // Yours to write: how does it get into the logs of the others, and when is it committed?
+    // Yours to write: how does it get into the logs of the others, and when is
+    // it committed?
     void command;
   }
 
   #replicate(): void {
-    for (const peer of this.#context.peers) this.#context.send(peer, { kind: 'append', term: this.#term });
+    for (const peer of this.#context.peers)
+      this.#context.send(peer, { kind: 'append', term: this.#term });
     this.#context.setTimer(HEARTBEAT, 'heartbeat');
   }
 
@@ -99,14 +115,23 @@ export class RaftServer implements Process<Message> {
     await this.#save();
     const { length } = this.#log;
     for (const peer of peers)
-      this.#context.send(peer, { kind: 'request-vote', term, lastLogTerm: this.#termAt(length), logLength: length });
+      this.#context.send(peer, {
+        kind: 'request-vote',
+        term,
+        lastLogTerm: this.#termAt(length),
+        logLength: length,
+      });
   }
 
   async #answer(candidate: NodeId, request: VoteRequest): Promise<void> {
     const { term } = request;
     const isFree = this.#votedFor === null || this.#votedFor === candidate;
     if (term < this.#term || !isFree || !this.#isUpToDate(request)) {
-      this.#context.send(candidate, { kind: 'vote', term: this.#term, granted: false });
+      this.#context.send(candidate, {
+        kind: 'vote',
+        term: this.#term,
+        granted: false,
+      });
       return;
     }
     this.#votedFor = candidate;
@@ -117,7 +142,9 @@ export class RaftServer implements Process<Message> {
 
   #isUpToDate({ lastLogTerm, logLength }: VoteRequest): boolean {
     const own = this.#termAt(this.#log.length);
-    return lastLogTerm === own ? logLength >= this.#log.length : lastLogTerm > own;
+    return lastLogTerm === own
+      ? logLength >= this.#log.length
+      : lastLogTerm > own;
   }
 
   #count(voter: NodeId): void {
@@ -141,7 +168,10 @@ export class RaftServer implements Process<Message> {
 
   #waitForLeader(): void {
     const { random } = this.#context;
-    this.#context.setTimer(SHORTEST_TIMEOUT + random() * (LONGEST_TIMEOUT - SHORTEST_TIMEOUT), 'election');
+    this.#context.setTimer(
+      SHORTEST_TIMEOUT + random() * (LONGEST_TIMEOUT - SHORTEST_TIMEOUT),
+      'election',
+    );
   }
 
   async #save(): Promise<void> {

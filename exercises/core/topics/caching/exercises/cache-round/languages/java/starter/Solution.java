@@ -5,7 +5,10 @@ import java.util.function.*;
 class Cache {
   Cache(int capacity, long ttlMs) {}
 
-  /** The value, or null for a miss. {@code System.currentTimeMillis()} is the time. */
+  /**
+   * The value, or null for a miss. {@code System.currentTimeMillis()} is the
+   * time.
+   */
   String get(String key) {
     throw new UnsupportedOperationException("get() is yours to write.");
   }

@@ -7,7 +7,10 @@ class Cache:
         pass
 
     def get(self, key: str) -> str | None:
-        """The value, or None for a miss. `time.time()` is the time, in seconds."""
+        """The value, or None for a miss.
+
+        `time.time()` is the time, in seconds.
+        """
         raise NotImplementedError("get() is yours to write.")
 
     def put(self, key: str, value: str) -> None:

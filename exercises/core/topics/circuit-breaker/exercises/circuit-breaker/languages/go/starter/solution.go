@@ -1,17 +1,21 @@
 package main
 
-// A circuit breaker: it stands in front of a dependency, notices when the dependency fails, and then spares both sides
-// the calls. Nygard: "Release It!" (2nd edition, 2018), section "Circuit Breaker".
+// A circuit breaker: it stands in front of a dependency, notices when the
+// dependency fails, and then spares both sides the calls. Nygard: "Release It!"
+// (2nd edition, 2018), section "Circuit Breaker".
 
 // CircuitBreakerOptions has all durations in milliseconds.
 type CircuitBreakerOptions struct {
-	// FailureRate is the share of failed calls, above 0 and at most 1, at which the breaker opens.
+	// FailureRate is the share of failed calls, above 0 and at most 1, at which
+	// the breaker opens.
 	FailureRate float64
 	// Window is how long a finished call counts.
 	Window int64
-	// MinimumCalls have to be in the window. With fewer, the breaker stays closed.
+	// MinimumCalls have to be in the window. With fewer, the breaker stays
+	// closed.
 	MinimumCalls int
-	// SlowCall is the longest that a call may take. After that it has failed, even if it succeeds in the end.
+	// SlowCall is the longest that a call may take. After that it has failed,
+	// even if it succeeds in the end.
 	SlowCall int64
 	// OpenTime is how long the breaker stays open.
 	OpenTime int64

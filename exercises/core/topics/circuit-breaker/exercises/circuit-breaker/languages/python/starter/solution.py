@@ -1,7 +1,8 @@
 """A circuit breaker.
 
-It stands in front of a dependency, notices when the dependency fails, and then spares both sides the calls. Nygard:
-"Release It!" (2nd edition, 2018), section "Circuit Breaker".
+It stands in front of a dependency, notices when the dependency fails, and then
+spares both sides the calls. Nygard: "Release It!" (2nd edition, 2018), section
+"Circuit Breaker".
 """
 
 from dataclasses import dataclass
@@ -15,7 +16,7 @@ class CircuitBreakerOptions:
     """All durations are in milliseconds."""
 
     failure_rate: float
-    """The share of failed calls, above 0 and at most 1, at which the breaker opens."""
+    """The share of failed calls that opens the breaker: above 0, at most 1."""
     window: float
     """How long a finished call stays in the window."""
     minimum_calls: int
@@ -39,7 +40,8 @@ class CircuitBreaker:
     async def execute(self, action: Callable[[], Awaitable[Result]]) -> Result:
         """Calls the action, unless the breaker refuses.
 
-        Returns the result of the action, or raises its error. Raises CircuitOpenError if the breaker refused the call.
+        Returns the result of the action, or raises its error. Raises
+        CircuitOpenError if the breaker refused the call.
         """
-        # A breaker that never opens. `now` and `sleep` from dsim are yours to use.
+        # A breaker that never opens. You can use `now` and `sleep` from dsim.
         return await action()

@@ -23,9 +23,10 @@ class Log(Protocol):
     """How many there are; they are called 0, 1, 2 …"""
 
     async def read(self, partition: int, after: int) -> list[Sale]:
-        """The next sales of a partition, a few at a time; none if there is nothing new. It takes some milliseconds.
+        """The next few sales of a partition; none if there is nothing new.
 
-        Pages are cut on the disk, so the first sales may have offsets that you have seen before.
+        It takes some milliseconds. Pages are cut on the disk, so the first
+        sales may have offsets that you have seen before.
         """
 
 
@@ -45,27 +46,39 @@ class Token:
 class Revenue:
     cents: int
     is_fresh: bool
-    """Whether the sale that the token names is in it; always true without a token."""
+    """Whether it includes the token's sale; always true without a token."""
 
 
 class Projection:
     def __init__(self, log: Log, value: Value, store: Store):
-        """Made when the process starts, and again when it restarts after a crash.
+        """Made when the process starts, and again after each crash.
 
-        The store survives crashes: `get`, `set`, and `await sync()`, without which a crash may undo what was set.
+        The store survives crashes: `get`, `set`, and `await sync()`, without
+        which a crash may undo what was set.
         """
 
     async def start(self) -> None:
-        """Follows the log from where the process stopped before its last restart.
+        """Follows the log from where the process stopped before its restart.
 
         It may run for as long as the process lives.
         """
-        raise NotImplementedError("start() is yours to write: begin with one partition, read its sales, and add them up.")
+        raise NotImplementedError(
+            "start() is yours to write: begin with one partition, "
+            "read its sales, and add them up."
+        )
 
-    async def revenue(self, product: str, token: Token | None = None) -> Revenue:
-        """The revenue of a product. With a token it waits for that sale, for a second at most."""
+    async def revenue(
+        self, product: str, token: Token | None = None
+    ) -> Revenue:
+        """The revenue of a product.
+
+        With a token it waits for that sale, for a second at most.
+        """
         return Revenue(cents=0, is_fresh=True)
 
     async def rebuild(self) -> None:
-        """Counts the whole log again. Returns once the new numbers have replaced the old ones."""
+        """Counts the whole log again.
+
+        Returns once the new numbers have replaced the old ones.
+        """
         # Yours to write, once start() and revenue() work.

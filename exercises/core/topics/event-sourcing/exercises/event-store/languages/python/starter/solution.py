@@ -6,9 +6,12 @@ from typing import Any, Protocol, Sequence
 from dsim import Store
 
 Event = dict[str, Any]
-"""Something that has happened. It has a `type`, and a `format`. What else it holds is up to the model.
+"""Something that has happened.
 
-Events have changed their shape over the years. The format says which one it is: 1, 2, 3 …
+It has a `type`, and a `format`. What else it holds is up to the model.
+
+Events have changed their shape over the years. The format says which one it is:
+1, 2, 3 …
 """
 
 # What the model makes of events. To the store it is plain data.
@@ -22,7 +25,7 @@ class Model(Protocol):
     release: int
     """Goes up with each deployment that changes `evolve`."""
     format: int
-    """The format that `evolve` understands, which is also the one that `decide` writes."""
+    """The format that `evolve` understands and `decide` writes."""
     initial: State
     """Before the first event."""
 
@@ -30,7 +33,10 @@ class Model(Protocol):
         """The state after one more event."""
 
     async def decide(self, state: State, command: Command) -> list[Event]:
-        """What comes of a command: no events if it is refused. It takes a few milliseconds, since it asks other services."""
+        """What comes of a command: no events if it is refused.
+
+        It takes a few milliseconds, since it asks other services.
+        """
 
     def upcast(self, event: Event) -> Event:
         """Turns an event into the next format: 1 into 2, or 2 into 3."""
@@ -55,27 +61,35 @@ class Loaded:
 
 class EventStore:
     def __init__(self, store: Store, model: Model):
-        """Made when the process starts, and again when it restarts after a crash.
+        """Made when the process starts, and again after each crash.
 
-        The store survives crashes: `get`, `set`, and `await sync()`, without which a crash may undo what was set.
+        The store survives crashes: `get`, `set`, and `await sync()`, without
+        which a crash may undo what was set.
         """
 
-    async def append(self, stream: str, expected: int, events: Sequence[Event]) -> bool:
+    async def append(
+        self, stream: str, expected: int, events: Sequence[Event]
+    ) -> bool:
         """Adds events to a stream, all or none.
 
-        `expected` is how many events the stream has, as far as the caller knows. Returns whether they are stored: False if
-        the stream has changed.
+        `expected` is how many events the stream has, as far as the caller
+        knows. Returns whether they are stored: False if the stream has changed.
         """
-        raise NotImplementedError("append() is yours to write: begin with one stream and one event.")
+        raise NotImplementedError(
+            "append() is yours to write: begin with one stream and one event."
+        )
 
     async def load(self, stream: str) -> Loaded:
         """What the events of a stream add up to."""
         return Loaded(version=0, state=None)
 
     async def handle(self, stream: str, command: Command) -> list[Event]:
-        """Loads a stream, decides, and appends. Returns the events that are stored now."""
+        """Loads a stream, decides, and appends.
+
+        Returns the events that are stored now.
+        """
         return []
 
     async def read_all(self, after: int) -> list[Recorded]:
-        """For read models: the events of all streams behind a position, in order."""
+        """For read models: all streams' events after a position, in order."""
         return []

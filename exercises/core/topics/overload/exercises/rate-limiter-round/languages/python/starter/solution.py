@@ -6,5 +6,8 @@ class RateLimiter:
         pass
 
     def allow(self, client: str) -> bool:
-        """Whether this request may pass. `time.time()` is the time, in seconds."""
+        """Whether this request may pass.
+
+        `time.time()` is the time, in seconds.
+        """
         raise NotImplementedError("allow() is yours to write.")

@@ -15,13 +15,16 @@ class Acceptor {
     this.store = store;
   }
 
-  /** Phase 1: a proposer asks for the promise to accept nothing below its ballot. */
+  /** Phase 1: asks for a promise to accept nothing below this ballot. */
   Answer prepare(long ballot) {
     // It promises everything to everybody, and has nothing to tell.
     return new Answer(true, null);
   }
 
-  /** Phase 2: a proposer asks the acceptor to accept its proposal. Returns whether it has. */
+  /**
+   * Phase 2: a proposer asks the acceptor to accept its proposal. Returns
+   * whether it has.
+   */
   boolean accept(Proposal proposal) {
     return true;
   }
@@ -29,10 +32,14 @@ class Acceptor {
 
 record Proposal(long ballot, String value) {}
 
-/** @param accepted with a promise, the proposal of the highest ballot that the acceptor has accepted; or null */
+/**
+ * @param accepted with a promise, the proposal of the highest ballot that the
+ *     acceptor has accepted; or null
+ */
 record Answer(boolean isPromised, Proposal accepted) {}
 
-// Your acceptor on a network, and the proposers that ask it. There is nothing to change here, but it is worth reading.
+// Your acceptor on a network, and the proposers that ask it. There is nothing
+// to change here, but it is worth reading.
 
 sealed interface Message {
   record Prepare(long ballot) implements Message {}
@@ -83,15 +90,21 @@ class PaxosNode {
   void onMessage(int from, Message message) {
     if (message instanceof Message.Prepare prepare) {
       Answer answer = acceptor.prepare(prepare.ballot());
-      if (answer.isPromised()) context.send(from, new Message.Promise(prepare.ballot(), answer.accepted()));
+      if (answer.isPromised())
+        context.send(
+            from, new Message.Promise(prepare.ballot(), answer.accepted()));
     } else if (message instanceof Message.Accept accept) {
-      if (acceptor.accept(accept.proposal())) context.send(from, new Message.Accepted(accept.proposal().ballot()));
-    } else if (message instanceof Message.Promise promise && promise.ballot() == ballot) {
+      if (acceptor.accept(accept.proposal()))
+        context.send(from, new Message.Accepted(accept.proposal().ballot()));
+    } else if (message instanceof Message.Promise promise
+        && promise.ballot() == ballot) {
       promises.put(from, promise.accepted());
       if (promises.size() >= MAJORITY && proposal == null) propose();
-    } else if (message instanceof Message.Accepted accepted && accepted.ballot() == ballot) {
+    } else if (message instanceof Message.Accepted accepted
+        && accepted.ballot() == ballot) {
       acceptedBy.add(from);
-      if (acceptedBy.size() >= MAJORITY && proposal != null) chosen = proposal.value();
+      if (acceptedBy.size() >= MAJORITY && proposal != null)
+        chosen = proposal.value();
     }
   }
 
@@ -105,9 +118,15 @@ class PaxosNode {
     context.setTimer(100 + 300 * context.random(), "next ballot");
   }
 
-  /** Of the proposals that the majority has accepted, the latest may already be chosen. So its value is proposed again. */
+  /**
+   * Of the proposals that the majority has accepted, the latest may already be
+   * chosen. So its value is proposed again.
+   */
   private void propose() {
-    var latest = promises.values().stream().filter(Objects::nonNull).max(Comparator.comparingLong(Proposal::ballot));
+    var latest =
+        promises.values().stream()
+            .filter(Objects::nonNull)
+            .max(Comparator.comparingLong(Proposal::ballot));
     proposal = new Proposal(ballot, latest.map(Proposal::value).orElse(value));
     for (int node : ACCEPTORS) context.send(node, new Message.Accept(proposal));
   }

@@ -20,7 +20,7 @@ class Answer:
 
     is_promised: bool
     accepted: Proposal | None = None
-    """With a promise: the proposal of the highest ballot that the acceptor has accepted."""
+    """With a promise: the accepted proposal with the highest ballot."""
 
 
 class Acceptor:
@@ -28,16 +28,20 @@ class Acceptor:
         """Made when the process starts, and again after each crash."""
 
     async def prepare(self, ballot: int) -> Answer:
-        """Phase 1: a proposer asks for the promise to accept nothing below its ballot."""
+        """Phase 1: asks for a promise to accept nothing below this ballot."""
         # It promises everything to everybody, and has nothing to tell.
         return Answer(is_promised=True)
 
     async def accept(self, proposal: Proposal) -> bool:
-        """Phase 2: a proposer asks the acceptor to accept its proposal. Returns whether it has."""
+        """Phase 2: a proposer asks the acceptor to accept its proposal.
+
+        Returns whether it has.
+        """
         return True
 
 
-# Your acceptor on a network, and the proposers that ask it. There is nothing to change here, but it is worth reading.
+# Your acceptor on a network, and the proposers that ask it. There is nothing to
+# change here, but it is worth reading.
 
 
 @dataclass(frozen=True)
@@ -81,7 +85,11 @@ class PaxosNode:
         self._chosen: str | None = None
 
     def inspect(self) -> dict[str, Any]:
-        return {"ballot": self._ballot, "proposal": self._proposal, "chosen": self._chosen}
+        return {
+            "ballot": self._ballot,
+            "proposal": self._proposal,
+            "chosen": self._chosen,
+        }
 
     def on_command(self, value: str) -> None:
         """A value that it would like to be chosen."""
@@ -119,16 +127,24 @@ class PaxosNode:
         self._proposal = None
         for acceptor in ACCEPTORS:
             self._context.send(acceptor, Prepare(self._ballot))
-        self._context.set_timer(100 + 300 * self._context.random(), "next ballot")
+        self._context.set_timer(
+            100 + 300 * self._context.random(), "next ballot"
+        )
 
     def _propose(self) -> None:
         """Proposes its own value, unless another one may already be chosen.
 
-        If acceptors of the majority have accepted proposals, that may be the one of the highest ballot. So its value is
-        proposed again.
+        If acceptors of the majority have accepted proposals, that may be the
+        one of the highest ballot. So its value is proposed again.
         """
-        reported = [proposal for proposal in self._promises.values() if proposal]
-        latest = max(reported, key=lambda proposal: proposal.ballot, default=None)
-        self._proposal = Proposal(self._ballot, latest.value if latest else self._value)
+        reported = [
+            proposal for proposal in self._promises.values() if proposal
+        ]
+        latest = max(
+            reported, key=lambda proposal: proposal.ballot, default=None
+        )
+        self._proposal = Proposal(
+            self._ballot, latest.value if latest else self._value
+        )
         for acceptor in ACCEPTORS:
             self._context.send(acceptor, Accept(self._proposal))

@@ -1,7 +1,8 @@
 package main
 
-// Raft's leader election. Ongaro and Ousterhout: "In Search of an Understandable Consensus Algorithm (Extended
-// Version)" (2014), Figure 2 and sections 5.1, 5.2 and 5.4.1.
+// Raft's leader election. Ongaro and Ousterhout: "In Search of an
+// Understandable Consensus Algorithm (Extended Version)" (2014), Figure 2 and
+// sections 5.1, 5.2 and 5.4.1.
 
 // What servers send each other. Add the fields that you need.
 
@@ -29,8 +30,8 @@ const (
 // nobody is what votedFor is until this server votes.
 const nobody = -1
 
-// RaftServer is one server. A new one is made at each start and restart: only what is in context.Store survives a
-// crash.
+// RaftServer is one server. A new one is made at each start and restart: only
+// what is in context.Store survives a crash.
 type RaftServer struct {
 	context  *Context
 	role     Role
@@ -52,10 +53,12 @@ func (s *RaftServer) OnStart() {
 
 // OnRestart is called when the server is back after a crash.
 func (s *RaftServer) OnRestart() {
-	panic("OnRestart is yours to write: what does this server have to remember?")
+	panic("OnRestart is yours to write: " +
+		"what does this server have to remember?")
 }
 
-// OnTimer is called when a timer has fired that you set with context.SetTimer(milliseconds, tag).
+// OnTimer is called when a timer has fired that you set with
+// context.SetTimer(milliseconds, tag).
 func (s *RaftServer) OnTimer(tag string) {
 	panic("OnTimer is yours to write: run for election, or send heartbeats.")
 }
@@ -65,7 +68,8 @@ func (s *RaftServer) OnMessage(from int, message any) {
 	panic("OnMessage is yours to write.")
 }
 
-// The rest is done. Replication is another exercise: here, entries reach the log from outside.
+// The rest is done. Replication is another exercise: here, entries reach the
+// log from outside.
 
 // OnCommand is called when a leader has appended an entry to this server's log.
 func (s *RaftServer) OnCommand() {

@@ -1,8 +1,9 @@
 import java.util.ArrayList;
 import java.util.List;
 
-// Raft's leader election. Ongaro and Ousterhout: "In Search of an Understandable Consensus Algorithm (Extended
-// Version)" (2014), Figure 2 and sections 5.1, 5.2 and 5.4.1.
+// Raft's leader election. Ongaro and Ousterhout: "In Search of an
+// Understandable Consensus Algorithm (Extended Version)" (2014), Figure 2 and
+// sections 5.1, 5.2 and 5.4.1.
 
 /** What servers send each other. Add the fields that you need. */
 sealed interface Message {
@@ -22,7 +23,8 @@ enum Role {
 }
 
 /**
- * One server. A new one is made at each start and restart: only what is in {@code context.store()} survives a crash.
+ * One server. A new one is made at each start and restart: only what is in
+ * {@code context.store()} survives a crash.
  */
 class RaftServer {
   private final Dsim.Context context;
@@ -41,25 +43,29 @@ class RaftServer {
 
   /** The server starts for the first time. */
   void onStart() {
-    throw new UnsupportedOperationException("onStart() is yours to write: wait for a leader.");
+    throw new UnsupportedOperationException(
+        "onStart() is yours to write: wait for a leader.");
   }
 
   /** The server is back after a crash. */
   void onRestart() {
     throw new UnsupportedOperationException(
-        "onRestart() is yours to write: what does this server have to remember?");
+        "onRestart() is yours to write: "
+            + "what does this server have to remember?");
   }
 
-  /** A timer that you set with {@code context.setTimer(milliseconds, tag)} has fired. */
+  /** A timer from {@code context.setTimer(milliseconds, tag)} has fired. */
   void onTimer(String tag) {
-    throw new UnsupportedOperationException("onTimer() is yours to write: run for election, or send heartbeats.");
+    throw new UnsupportedOperationException(
+        "onTimer() is yours to write: run for election, or send heartbeats.");
   }
 
   void onMessage(int from, Message message) {
     throw new UnsupportedOperationException("onMessage() is yours to write.");
   }
 
-  // The rest is done. Replication is another exercise: here, entries reach the log from outside.
+  // The rest is done. Replication is another exercise: here, entries reach the
+  // log from outside.
 
   /** A leader has appended an entry to this server's log. */
   void onCommand() {

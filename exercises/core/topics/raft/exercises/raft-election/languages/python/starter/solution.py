@@ -1,7 +1,7 @@
 """Raft's leader election.
 
-Ongaro and Ousterhout: "In Search of an Understandable Consensus Algorithm (Extended Version)" (2014), Figure 2 and
-sections 5.1, 5.2 and 5.4.1.
+Ongaro and Ousterhout: "In Search of an Understandable Consensus Algorithm
+(Extended Version)" (2014), Figure 2 and sections 5.1, 5.2 and 5.4.1.
 """
 
 from dataclasses import dataclass
@@ -33,31 +33,45 @@ Message = RequestVote | Vote | Heartbeat
 
 
 class RaftServer:
-    """One server. A new one is made at each start and restart: only what is in `context.store` survives a crash."""
+    """One server.
+
+    A new one is made at each start and restart: only what is in `context.store`
+    survives a crash.
+    """
 
     def __init__(self, context: Context[Message]):
         self.context = context
         self.role: Literal["follower", "candidate", "leader"] = "follower"
         self.term = 0
         self.voted_for: int | None = None
-        self.log: list[int] = context.store.get("log") or []  # the term of each log entry
+        # The term of each log entry.
+        self.log: list[int] = context.store.get("log") or []
 
     def on_start(self) -> None:
         """The server starts for the first time."""
-        raise NotImplementedError("on_start() is yours to write: wait for a leader.")
+        raise NotImplementedError(
+            "on_start() is yours to write: wait for a leader."
+        )
 
     def on_restart(self) -> None:
         """The server is back after a crash."""
-        raise NotImplementedError("on_restart() is yours to write: what does this server have to remember?")
+        raise NotImplementedError(
+            "on_restart() is yours to write: "
+            "what does this server have to remember?"
+        )
 
     async def on_timer(self, tag: str) -> None:
-        """A timer that you set with `context.set_timer(milliseconds, tag)` has fired."""
-        raise NotImplementedError("on_timer() is yours to write: run for election, or send heartbeats.")
+        """A timer from `context.set_timer(milliseconds, tag)` has fired."""
+        raise NotImplementedError(
+            "on_timer() is yours to write: "
+            "run for election, or send heartbeats."
+        )
 
     async def on_message(self, sender: int, message: Message) -> None:
         raise NotImplementedError("on_message() is yours to write.")
 
-    # The rest is done. Replication is another exercise: here, entries reach the log from outside.
+    # The rest is done. Replication is another exercise: here, entries reach the
+    # log from outside.
 
     async def on_command(self) -> None:
         """A leader has appended an entry to this server's log."""
@@ -67,4 +81,9 @@ class RaftServer:
 
     def inspect(self) -> dict[str, Any]:
         """What the tests and the simulation panel see of this server."""
-        return {"role": self.role, "term": self.term, "voted_for": self.voted_for, "log": self.log}
+        return {
+            "role": self.role,
+            "term": self.term,
+            "voted_for": self.voted_for,
+            "log": self.log,
+        }

@@ -1,7 +1,8 @@
 package main
 
-// Raft's log replication, on top of the election. Ongaro and Ousterhout: "In Search of an Understandable Consensus
-// Algorithm (Extended Version)" (2014), Figure 2 and sections 5.3 and 5.4.2.
+// Raft's log replication, on top of the election. Ongaro and Ousterhout: "In
+// Search of an Understandable Consensus Algorithm (Extended Version)" (2014),
+// Figure 2 and sections 5.3 and 5.4.2.
 
 type Entry struct {
 	Term    int
@@ -21,7 +22,8 @@ type Vote struct {
 	Granted bool
 }
 
-// Append is a heartbeat so far. Add the fields that you need, and messages for the answers.
+// Append is a heartbeat so far. Add the fields that you need, and messages for
+// the answers.
 type Append struct {
 	Term int
 }
@@ -97,14 +99,16 @@ func (s *RaftServer) OnMessage(from int, message any) {
 		s.catchUp(message.Term)
 		if message.Term == s.term {
 			s.follow()
-			// Yours to write: bring this log into line with the leader's, and answer.
+			// Yours to write: bring this log into line with the leader's, and
+			// answer.
 		}
 	}
 }
 
 // OnCommand gets a client's command. Only a leader takes it.
 func (s *RaftServer) OnCommand(command string) {
-	// Yours to write: how does it get into the logs of the others, and when is it committed?
+	// Yours to write: how does it get into the logs of the others, and when is
+	// it committed?
 }
 
 func (s *RaftServer) replicate() {
@@ -186,7 +190,10 @@ func (s *RaftServer) follow() {
 }
 
 func (s *RaftServer) waitForLeader() {
-	s.context.SetTimer(shortestTimeout+s.context.Random()*(longestTimeout-shortestTimeout), "election")
+	s.context.SetTimer(
+		shortestTimeout+s.context.Random()*(longestTimeout-shortestTimeout),
+		"election",
+	)
 }
 
 func (s *RaftServer) save() {

@@ -3,8 +3,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-// Raft's log replication, on top of the election. Ongaro and Ousterhout: "In Search of an Understandable Consensus
-// Algorithm (Extended Version)" (2014), Figure 2 and sections 5.3 and 5.4.2.
+// Raft's log replication, on top of the election. Ongaro and Ousterhout: "In
+// Search of an Understandable Consensus Algorithm (Extended Version)" (2014),
+// Figure 2 and sections 5.3 and 5.4.2.
 
 record Entry(int term, String command) {}
 
@@ -12,11 +13,15 @@ record Entry(int term, String command) {}
 sealed interface Message {
   int term();
 
-  record RequestVote(int term, int lastLogTerm, int logLength) implements Message {}
+  record RequestVote(int term, int lastLogTerm, int logLength)
+      implements Message {}
 
   record Vote(int term, boolean granted) implements Message {}
 
-  /** A heartbeat so far. Add the fields that you need, and messages for the answers. */
+  /**
+   * A heartbeat so far. Add the fields that you need, and messages for the
+   * answers.
+   */
   record Append(int term) implements Message {}
 }
 
@@ -73,18 +78,21 @@ class RaftServer {
     if (message.term() > term) stepDown(message.term());
     if (message instanceof Message.RequestVote request) answer(from, request);
     else if (message.term() < term) return;
-    else if (message instanceof Message.Vote vote && vote.granted()) count(from);
+    else if (message instanceof Message.Vote vote && vote.granted())
+      count(from);
     else if (message instanceof Message.Append) stepDown(message.term());
     // Yours to write: bring this log into line with the leader's, and answer.
   }
 
   /** A client's command. Only a leader takes it. */
   void onCommand(String command) {
-    // Yours to write: how does it get into the logs of the others, and when is it committed?
+    // Yours to write: how does it get into the logs of the others, and when is
+    // it committed?
   }
 
   private void replicate() {
-    for (int peer : context.peers()) context.send(peer, new Message.Append(term));
+    for (int peer : context.peers())
+      context.send(peer, new Message.Append(term));
     context.setTimer(HEARTBEAT, "heartbeat");
   }
 
@@ -103,7 +111,8 @@ class RaftServer {
     votes.add(context.id());
     waitForLeader();
     save();
-    var request = new Message.RequestVote(candidacy, termAt(log.size()), log.size());
+    var request =
+        new Message.RequestVote(candidacy, termAt(log.size()), log.size());
     for (int peer : context.peers()) context.send(peer, request);
   }
 
@@ -121,7 +130,9 @@ class RaftServer {
 
   private boolean isUpToDate(Message.RequestVote request) {
     int own = termAt(log.size());
-    return request.lastLogTerm() == own ? request.logLength() >= log.size() : request.lastLogTerm() > own;
+    return request.lastLogTerm() == own
+        ? request.logLength() >= log.size()
+        : request.lastLogTerm() > own;
   }
 
   private void count(int voter) {
@@ -145,7 +156,9 @@ class RaftServer {
   }
 
   private void waitForLeader() {
-    double timeout = SHORTEST_TIMEOUT + context.random() * (LONGEST_TIMEOUT - SHORTEST_TIMEOUT);
+    double timeout =
+        SHORTEST_TIMEOUT
+            + context.random() * (LONGEST_TIMEOUT - SHORTEST_TIMEOUT);
     context.setTimer(timeout, "election");
   }
 

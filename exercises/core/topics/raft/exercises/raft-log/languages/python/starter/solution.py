@@ -1,7 +1,7 @@
 """Raft's log replication, on top of the election.
 
-Ongaro and Ousterhout: "In Search of an Understandable Consensus Algorithm (Extended Version)" (2014), Figure 2 and
-sections 5.3 and 5.4.2.
+Ongaro and Ousterhout: "In Search of an Understandable Consensus Algorithm
+(Extended Version)" (2014), Figure 2 and sections 5.3 and 5.4.2.
 """
 
 from dataclasses import dataclass
@@ -35,7 +35,10 @@ class Vote:
 
 @dataclass(frozen=True)
 class Append:
-    """A heartbeat so far. Add the fields that you need, and messages for the answers."""
+    """A heartbeat so far.
+
+    Add the fields that you need, and messages for the answers.
+    """
 
     term: int
 
@@ -54,7 +57,12 @@ class RaftServer:
         self._votes: set[int] = set()
 
     def inspect(self) -> dict[str, Any]:
-        return {"role": self._role, "term": self._term, "log": self._log, "commitIndex": self._commit_index}
+        return {
+            "role": self._role,
+            "term": self._term,
+            "log": self._log,
+            "commitIndex": self._commit_index,
+        }
 
     def on_start(self) -> None:
         self._wait_for_leader()
@@ -78,11 +86,13 @@ class RaftServer:
                 self._count(sender)
             case Append(term) if term == self._term:
                 self._step_down(term)
-                # Yours to write: bring this log into line with the leader's, and answer.
+                # Yours to write: bring this log into line with the leader's,
+                # and answer.
 
     async def on_command(self, command: str) -> None:
         """A client's command. Only a leader takes it."""
-        # Yours to write: how does it get into the logs of the others, and when is it committed?
+        # Yours to write: how does it get into the logs of the others, and when
+        # is it committed?
 
     def _replicate(self) -> None:
         for peer in self._context.peers:
@@ -105,11 +115,17 @@ class RaftServer:
         await self._save()
         length = len(self._log)
         for peer in self._context.peers:
-            self._context.send(peer, RequestVote(term, self._term_at(length), length))
+            self._context.send(
+                peer, RequestVote(term, self._term_at(length), length)
+            )
 
     async def _answer(self, candidate: int, request: RequestVote) -> None:
         is_free = self._voted_for in (None, candidate)
-        if request.term < self._term or not is_free or not self._is_up_to_date(request):
+        if (
+            request.term < self._term
+            or not is_free
+            or not self._is_up_to_date(request)
+        ):
             self._context.send(candidate, Vote(self._term, granted=False))
             return
         self._voted_for = candidate
@@ -119,7 +135,8 @@ class RaftServer:
 
     def _is_up_to_date(self, request: RequestVote) -> bool:
         length = len(self._log)
-        return (request.last_log_term, request.log_length) >= (self._term_at(length), length)
+        own = (self._term_at(length), length)
+        return (request.last_log_term, request.log_length) >= own
 
     def _count(self, voter: int) -> None:
         if self._role != "candidate":
@@ -139,7 +156,8 @@ class RaftServer:
         self._wait_for_leader()
 
     def _wait_for_leader(self) -> None:
-        timeout = SHORTEST_TIMEOUT + self._context.random() * (LONGEST_TIMEOUT - SHORTEST_TIMEOUT)
+        spread = LONGEST_TIMEOUT - SHORTEST_TIMEOUT
+        timeout = SHORTEST_TIMEOUT + self._context.random() * spread
         self._context.set_timer(timeout, "election")
 
     async def _save(self) -> None:

@@ -34,8 +34,9 @@ const (
 	Refused Reply = "refused"
 )
 
-// Call tells a service to do something for an order. It returns an error when there is no answer in time: then you
-// don't know whether it was done. The key names the operation: when a service has carried out a command, it repeats its
+// Call tells a service to do something for an order. It returns an error when
+// there is no answer in time: then you don't know whether it was done. The key
+// names the operation: when a service has carried out a command, it repeats its
 // answer for the same key and does nothing else.
 type Call func(action Action, order, key string) (Reply, error)
 
@@ -48,19 +49,21 @@ const (
 
 type Orchestrator struct{}
 
-// NewOrchestrator is called when the process starts, and again when it restarts after a crash. The store survives
-// crashes: Get, Set, and Sync, without which a crash may undo what was set.
+// NewOrchestrator is called when the process starts, and again when it restarts
+// after a crash. The store survives crashes: Get, Set, and Sync, without which
+// a crash may undo what was set.
 func NewOrchestrator(call Call, store *Store) *Orchestrator {
 	return &Orchestrator{}
 }
 
-// Place takes an order through its steps, or undoes it. It returns how the order ended, once it has.
+// Place takes an order through its steps, or undoes it. It returns how the
+// order ended, once it has.
 func (o *Orchestrator) Place(order string) Outcome {
 	panic("Place is yours to write: begin with an order that goes through.")
 }
 
-// Recover is called once after a restart. It goes on with every order that has not ended, and returns once all of them
-// have.
+// Recover is called once after a restart. It goes on with every order that has
+// not ended, and returns once all of them have.
 func (o *Orchestrator) Recover() {
 	panic("Recover is yours to write: read what the store knows.")
 }

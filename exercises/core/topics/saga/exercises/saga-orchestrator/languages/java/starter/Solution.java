@@ -36,9 +36,10 @@ interface Call {
   /**
    * Tells a service to do something for an order.
    *
-   * @param key names the operation: when a service has carried out a command, it repeats its answer for the same key
-   *     and does nothing else
-   * @throws Dsim.RemoteError when there is no answer in time: then you don't know whether it was done
+   * @param key names the operation: when a service has carried out a command,
+   *     it repeats its answer for the same key and does nothing else
+   * @throws Dsim.RemoteError when there is no answer in time: then you don't
+   *     know whether it was done
    */
   Reply send(Action action, String order, String key);
 }
@@ -47,8 +48,8 @@ class Orchestrator {
   /**
    * Made when the process starts, and again when it restarts after a crash.
    *
-   * @param store survives crashes: {@code get}, {@code set} and {@code sync}, without which a crash may undo what was
-   *     set
+   * @param store survives crashes: {@code get}, {@code set} and {@code sync},
+   *     without which a crash may undo what was set
    */
   Orchestrator(Call call, Dsim.Store store) {}
 
@@ -58,11 +59,16 @@ class Orchestrator {
    * @return how it ended, once it has
    */
   Outcome place(String order) {
-    throw new UnsupportedOperationException("place() is yours to write: begin with an order that goes through.");
+    throw new UnsupportedOperationException(
+        "place() is yours to write: begin with an order that goes through.");
   }
 
-  /** Called once after a restart. Goes on with every order that has not ended, and returns once all of them have. */
+  /**
+   * Called once after a restart. Goes on with every order that has not ended,
+   * and returns once all of them have.
+   */
   void recover() {
-    throw new UnsupportedOperationException("recover() is yours to write: read what the store knows.");
+    throw new UnsupportedOperationException(
+        "recover() is yours to write: read what the store knows.");
   }
 }
