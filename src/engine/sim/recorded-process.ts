@@ -54,7 +54,7 @@ interface Describe {
   message(message: unknown): unknown;
   shown(shown: unknown): unknown;
   /** Called by what the process does, while its code is running. */
-  did?(kind: Effect[0]): void;
+  did?(effect: Effect): void;
 }
 
 /** Runs a process and records what it does. The process may use the store's cells but not its log. */
@@ -123,7 +123,7 @@ export class RecordedProcess<Message> implements Process<Message> {
   private watched(context: Context<Message, unknown>): Context<Message, unknown> {
     const did = (...effect: Effect): void => {
       this.deeds.push(effect);
-      this.describe.did?.(effect[0]);
+      this.describe.did?.(effect);
     };
     const { store } = context;
     return withOverrides(context, {

@@ -10,7 +10,7 @@ import { machineOf } from './node-machine.ts';
 type CreateBehavior<Message> = Exclude<SimulationOptions<Message>['process'], string>;
 
 /** Separates the test's timers from those of the learner's code on the same node. */
-const TEST_TIMER = '#test ';
+export const TEST_TIMER = '#test ';
 
 /** A node whose behavior the test defines, using the learner's code. */
 export function createBehaviorProcess<Message>(

@@ -1,6 +1,13 @@
 /** The events of each step of a simulation, for the checks of a test. */
 import { FAULT_NAMES } from '../../../engine/sim/faults.ts';
-import { EVENT_CODES, EVENT_KINDS, type Envelope, type EventKind, type Recorder } from '../../../engine/sim/trace.ts';
+import {
+  EVENT_CODES,
+  EVENT_KINDS,
+  type Envelope,
+  type EventKind,
+  type Recorder,
+  type TraceEvent,
+} from '../../../engine/sim/trace.ts';
 import { typeOfMessage } from '../../../engine/sim/plain-message.ts';
 import type { SimulatedMessage, SimulationEvent } from './api.ts';
 
@@ -17,6 +24,9 @@ const SEEN: Readonly<Partial<Record<EventKind, SimulationEvent['kind']>>> = {
   deliver: 'deliver',
 };
 
+/** Receives each event of the trace, with the number of its step. */
+export type Observer = (step: number, event: TraceEvent) => void;
+
 export class StepEvents implements Recorder {
   private events: SimulationEvent[] = [];
   /** The original of each duplicated message. */
@@ -28,8 +38,16 @@ export class StepEvents implements Recorder {
   private readonly byType = new Map<string, number>();
   private readonly read: (message: unknown) => unknown;
   private readonly lostAt: (node: number) => SimulationEvent['lost'] & {};
+  private readonly observe: Observer | undefined;
+  private stepCount = 0;
+  private eventCount = 0;
 
-  constructor(read: (message: unknown) => unknown, lostAt: (node: number) => SimulationEvent['lost'] & {}) {
+  constructor(
+    read: (message: unknown) => unknown,
+    lostAt: (node: number) => SimulationEvent['lost'] & {},
+    observe?: Observer,
+  ) {
+    this.observe = observe;
     this.read = read;
     this.lostAt = lostAt;
   }
@@ -51,9 +69,18 @@ export class StepEvents implements Recorder {
 
   beginStep(): void {
     this.events = [];
+    this.stepCount++;
   }
 
-  append(_time: number, code: number, node: number, cause: number, payload: unknown): void {
+  append(time: number, code: number, node: number, cause: number, payload: unknown): void {
+    this.observe?.(this.stepCount, {
+      id: this.eventCount++,
+      time,
+      kind: EVENT_KINDS[code]!,
+      node: node < 0 ? null : node,
+      cause: cause < 0 ? null : cause,
+      payload,
+    });
     if (code === EVENT_CODES.duplicate)
       this.originals.set((payload as Envelope).id, this.originals.get(cause) ?? cause);
     const kind = SEEN[EVENT_KINDS[code]!];

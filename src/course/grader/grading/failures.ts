@@ -43,18 +43,15 @@ export class SeededFailure extends GradingError {
   }
 }
 
-/** Times in a message, as in `at 34.2` and `After 12000 ms`. */
-export const TIMES = /\d+\.\d+|\d+(?= ms\b)/g;
-
 /**
  * The part of a failure that has to stay the same while a run is shrunk: the message without its numbers, and the line
  * that threw. Undefined if nothing fails.
  */
-export function reasonOf(failure: unknown, aside = /\d+/g): string | undefined {
-  if (failure instanceof SeededFailure) return reasonOf(failure.cause, aside);
+export function reasonOf(failure: unknown): string | undefined {
+  if (failure instanceof SeededFailure) return reasonOf(failure.cause);
   if (!(failure instanceof Error)) return undefined;
   const line = failure instanceof LearnerError ? `${failure.frames[0]?.line}: ` : '';
-  return line + failure.message.replace(aside, '#');
+  return line + failure.message.replace(/\d+/g, '#');
 }
 
 /** A value as a verdict shows it. */

@@ -11,7 +11,7 @@ import { createBehaviorProcess } from './behavior.ts';
 import { createClientProcess } from './client-process.ts';
 import type { CrashPointFinder } from './crash-points.ts';
 import type { EndingProcess } from './ending-process.ts';
-import { StepEvents } from './events.ts';
+import { StepEvents, type Observer } from './events.ts';
 import { scheduled } from './faults.ts';
 import { LearnerProcess } from './learner-process.ts';
 import { StormWatch } from './storm.ts';
@@ -43,13 +43,7 @@ export function simulate<Message>(
   called: (name: string) => void,
   variation?: Variation,
 ): void {
-  const simulation = new Simulation(realm, seed, options, called, variation);
-  try {
-    while (simulation.advance()) simulation.check();
-    simulation.checkEnd();
-  } finally {
-    simulation.end();
-  }
+  new Simulation(realm, seed, options, called, variation).run();
 }
 
 type Create = (context: Context<unknown, unknown>) => EndingProcess;
@@ -58,6 +52,7 @@ type Create = (context: Context<unknown, unknown>) => EndingProcess;
 export interface Variation {
   /** Replaces the faults. */
   readonly schedule?: Schedule | undefined;
+  readonly observe?: Observer;
   /** Wraps the process that `create` makes for a node's life. */
   readonly watch?: (context: Context<unknown, unknown>, life: number, create: Create) => Process<unknown>;
 }
@@ -79,7 +74,7 @@ export class Simulation<Message> {
     seed: number,
     options: Simulated<Message>,
     called: (name: string) => void,
-    { schedule, watch }: Variation = {},
+    { schedule, watch, observe }: Variation = {},
   ) {
     this.options = options;
     this.schedule = schedule ?? options.found?.schedule ?? scheduleOf(options.faults ?? []);
@@ -95,6 +90,7 @@ export class Simulation<Message> {
     this.events = new StepEvents(
       typeof options.process === 'string' ? (text) => decode(String(text)) : (message) => message,
       (node) => this.lives.get(node)?.unsynced?.() ?? [],
+      observe,
     );
     this.simulator = new Simulator<unknown>({
       system: {
@@ -106,6 +102,16 @@ export class Simulation<Message> {
       trace: this.events,
     });
     this.view = this.createView();
+  }
+
+  /** Takes all steps, checks each, and ends the nodes. */
+  run(): void {
+    try {
+      while (this.advance()) this.check();
+      this.checkEnd();
+    } finally {
+      this.end();
+    }
   }
 
   /** Takes a step. False if the run has ended. @throws what learner code throws */

@@ -1,6 +1,7 @@
+import type { ProgramWords } from '../../../simulation/catalog/program/words.ts';
+import type { Account } from '../account/account.ts';
 import type { Cases } from '../grading/api.ts';
 import { FailingRun } from '../grading/failing-run.ts';
-import type { ToldMoment } from '../grading/moments.ts';
 import { Tester } from '../grading/tester.ts';
 import type { Realm } from '../realm/realm.ts';
 import { truncate } from '../truncate.ts';
@@ -16,6 +17,7 @@ export interface Recorded {
   readonly seed: number | undefined;
   /** As in `RunMode`. */
   readonly more: number | undefined;
+  readonly words: ProgramWords;
   readonly order: RecordOrder;
 }
 
@@ -36,10 +38,20 @@ export function recordCase(
   const { simulations: simulation } = failing;
   emit({ kind: 'recorded', run, simulation });
   if (order.schedule === null) {
-    const schedule = failing.smallest(run);
+    const schedule = failing.smallest();
     if (schedule.length < run.schedule.length) emit({ kind: 'recorded', run: failing.record(schedule), simulation });
   }
   return { id, state: 'failed', message: run.failure?.message ?? '', durationMs: 0 };
+}
+
+/** The account of the smallest run that `recordCase` emits; undefined if the case fails without a simulation. */
+export function accountOfSimulation(
+  realm: Realm,
+  recorded: Omit<Recorded, 'order'>,
+  sources: Sources,
+): Account | undefined {
+  const failing = failingRun(realm, recorded, sources);
+  return failing.isThere ? failing.account() : undefined;
 }
 
 /** The events that show what went wrong in a case; undefined if there are none. */
@@ -55,17 +67,11 @@ export function tellCase(realm: Realm, recorded: Omit<Recorded, 'order'>, source
   );
 }
 
-function failingRun(
-  realm: Realm,
-  { body, seed, more }: Pick<Recorded, 'body' | 'seed' | 'more'>,
-  sources: Sources,
-): FailingRun {
+function failingRun(realm: Realm, { body, seed, more, words }: Omit<Recorded, 'order'>, sources: Sources): FailingRun {
   let lastCalled: string | undefined;
-  let moments: ToldMoment[] = [];
   return new FailingRun(
     (way) => {
-      moments = [];
-      const tester = new Tester(realm, 1, { ...way, more, note: (text, moment) => moments.push({ ...moment, text }) });
+      const tester = new Tester(realm, 1, { ...way, more });
       try {
         body?.(tester);
         return undefined;
@@ -77,11 +83,7 @@ function failingRun(
       }
     },
     seed,
-    (failure) => {
-      const described = describeFailure(failure, sources, lastCalled);
-      const { message, expected = '', actual = '' } = described;
-      return { message: truncate(summaryOf(described)), about: [message, `${expected}\n${actual}`], moments };
-    },
-    sources,
+    (failure) => truncate(summaryOf(describeFailure(failure, sources, lastCalled))),
+    { sources, words },
   );
 }

@@ -178,7 +178,7 @@ async function runCase(
     sandbox.inTime(() =>
       emit({
         kind: 'case-ended',
-        result: recordCase(realm, { id, body: cases[id], seed, more, order }, sources, emit),
+        result: recordCase(realm, { id, body: cases[id], seed, more, words: job.words, order }, sources, emit),
       }),
     );
     return;
@@ -222,7 +222,8 @@ async function runCase(
     replayRealm.passOver = isTopLevelError;
     try {
       sandbox.inTime(() => {
-        story = tellCase(replayRealm, { id, body: cases[id], seed: failedSeed, more }, sources) ?? story;
+        story =
+          tellCase(replayRealm, { id, body: cases[id], seed: failedSeed, more, words: job.words }, sources) ?? story;
       });
     } catch {
       // A failed recording is ignored, because the verdict doesn't depend on the story.

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { reasonOf, SeededFailure, TIMES } from '../../../../src/course/grader/grading/failures.ts';
+import { reasonOf, SeededFailure } from '../../../../src/course/grader/grading/failures.ts';
 import { StormError, StormWatch } from '../../../../src/course/grader/grading/storm.ts';
 import { LearnerError } from '../../../../src/course/grader/realm/learner-error.ts';
 
@@ -7,8 +7,8 @@ describe('a failure', () => {
   it('is the same with other numbers or times, but not from another line', () => {
     const frames = [7, 9].map((line) => ({ name: '', file: '', line, column: 1 }));
     const error = new LearnerError({ name: 'E', message: '12 at 34.25, 60 ms' } as LearnerError['thrown'], frames);
-    const reasons = [reasonOf(error), reasonOf(new SeededFailure(1, error), TIMES), reasonOf(new Error('1'))];
-    assert.deepEqual([...reasons, reasonOf('No.')], ['7: E: # at #.#, # ms', '7: E: 12 at #, # ms', '#', undefined]);
+    const reasons = [reasonOf(error), reasonOf(new SeededFailure(1, error)), reasonOf(new Error('1'))];
+    assert.deepEqual([...reasons, reasonOf('No.')], ['7: E: # at #.#, # ms', '7: E: # at #.#, # ms', '#', undefined]);
   });
 
   it('comes after 50,000 further events at the same time', () => {

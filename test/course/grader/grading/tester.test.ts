@@ -1,12 +1,6 @@
 import assert from 'node:assert/strict';
 import { mock } from 'node:test';
-import type {
-  Grading,
-  SearchedWorld,
-  SearchOptions,
-  SimulationView,
-} from '../../../../src/course/grader/grading/api.ts';
-import { FailingRun } from '../../../../src/course/grader/grading/failing-run.ts';
+import type { Grading, SearchedWorld, SearchOptions } from '../../../../src/course/grader/grading/api.ts';
 import { SeededFailure, show, type ExpectationError } from '../../../../src/course/grader/grading/failures.ts';
 import { Disturber } from '../../../../src/course/grader/grading/pairs/disturber.ts';
 import { simulate } from '../../../../src/course/grader/grading/simulation.ts';
@@ -420,69 +414,5 @@ describe('the tools of a test case', () => {
         return true;
       },
     );
-  });
-
-  describe('in the record of a failing simulation', () => {
-    /** Gives node 0 a command each millisecond, in the second of two simulations. */
-    const failing = (commands: string[], check: (run: SimulationView) => void, after?: (t: Tester) => void) => {
-      const faults = commands.map((command, at) => ({ at: at + 1, kind: 'command', node: 0, command }) as const);
-      let t: Tester;
-      const runCase = (way: RunMode): unknown => {
-        t = new Tester(realm, 1, way);
-        try {
-          t.simulate({ nodes: 1, process: 'Box', until: 1 });
-          t.simulate({ nodes: 2, process: 'Box', network: { latency: [5, 5] }, until: 20, faults, check });
-          return after?.(t);
-        } catch (failure) {
-          return failure;
-        }
-      };
-      const tell = () => ({ message: 'No.', about: ['node 0'], moments: t.journal.moments() });
-      const declarationOf = (file: string) => ({ file, line: 0, column: 1 });
-      const run = new FailingRun(runCase, undefined, tell, { declarationOf, placeOf: (frame) => frame });
-      const record = run.record();
-      const { failure, steps, until } = record;
-      const evidence = failure.evidence.map(({ step, value, place }) => ({ step, value, line: place.line }));
-      return { failsAt: failure.step, steps, until, faultsNeeded: run.smallest(record).length, evidence };
-    };
-    const passes = () => undefined;
-
-    it('date a failed check, and drop the commands that it does not need', () =>
-      assert.deepEqual(
-        failing(['idle', 'a', 'a'], ({ inspect }) => assert.ok(inspect(0) !== 1, 'No.')),
-        {
-          failsAt: 4,
-          steps: 7,
-          until: 20_000,
-          faultsNeeded: 1,
-          evidence: [{ step: 4, value: 'value 1', line: 4 }],
-        },
-      ));
-
-    it("end the run at the learner's error", () =>
-      assert.deepEqual(failing(['a', 'throw'], passes), {
-        failsAt: 4,
-        steps: 4,
-        until: 2_000,
-        faultsNeeded: 1,
-        evidence: [{ step: 3, value: 'value 1', line: 4 }],
-      }));
-
-    it("date a failure after the simulation by the case's notes", () => {
-      const failsLater = (t: Tester) => {
-        for (const at of [1, 2, 2.5]) t.note('A.', { node: 0, at, value: `at ${at} ms` });
-        t.expect.fail('No.');
-      };
-      assert.deepEqual(failing(['idle', 'a'], passes, failsLater), {
-        failsAt: 4,
-        steps: 5,
-        until: 20_000,
-        faultsNeeded: 0,
-        evidence: [
-          { step: 3, value: 'at 1 ms', line: 0 },
-          { step: 4, value: 'at 2 ms', line: 4 },
-        ],
-      });
-    });
   });
 });

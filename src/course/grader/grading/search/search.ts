@@ -13,7 +13,6 @@ import { LearnerError } from '../../realm/learner-error.ts';
 import type { Realm } from '../../realm/realm.ts';
 import type { BreadthFirstOptions, SearchOptions, SearchReport, WalkOptions } from '../api.ts';
 import { networkOf, type Simulated } from '../simulation.ts';
-import { nodeNames } from '../words.ts';
 import { goalsOf, SearchedNodes, Unsteady } from './model.ts';
 import { stepsOf, type SearchStep } from './steps.ts';
 import { checkWorld, retell } from './story.ts';
@@ -79,7 +78,7 @@ export function search(realm: Realm, seed: number, options: SearchOptions, { tel
 
 /** Repeats a path as a simulation, so there is a run to look at. Its failure is already known, and ignored here. */
 function repeat(options: SearchOptions, schedule: Schedule | undefined, simulate: Telling['simulate']): void {
-  const { nodes, process, watch } = options;
+  const { nodes, names, process, watch } = options;
   const [name, ...others] = new Set(typeof process === 'string' ? [process] : process);
   const last = schedule?.at(-1);
   if (!schedule || !last || name === undefined || others.length > 0) return;
@@ -87,7 +86,7 @@ function repeat(options: SearchOptions, schedule: Schedule | undefined, simulate
   try {
     simulate({
       nodes,
-      names: nodeNames(options),
+      ...(names && { names }),
       ...(watch && { check: watch }),
       process: name,
       until: last.at / MILLISECOND,

@@ -1,10 +1,10 @@
 /** Finds the line of the learner's code behind each step of a run. */
-import type { CodePlace } from '../../../engine/check/monitor.ts';
-import type { Effect } from '../../../engine/sim/recorded-process.ts';
-import type { Task } from '../realm/task.ts';
+import type { CodePlace } from '../../../../engine/check/monitor.ts';
+import type { Effect } from '../../../../engine/sim/recorded-process.ts';
+import type { Task } from '../../realm/task.ts';
 
 /** The lines that were running, the innermost first. */
-type Lines = readonly CodePlace[];
+export type Lines = readonly CodePlace[];
 
 /** The lines of the effect that explains most, in a step or in the beginning of a call. */
 interface Effects {
@@ -20,6 +20,8 @@ interface Call extends Effects {
 interface Step extends Effects {
   /** The calls that began or ended in it. */
   readonly calls: Call[];
+  /** The lines of its first effect of any kind. */
+  first?: Lines;
 }
 
 /** A write explains more than a message. Timers and syncs explain little. */
@@ -65,12 +67,11 @@ export class CodePlaces {
     }
   }
 
-  /** @param find slow, so it is only called if the lines are needed */
-  did(kind: Effect[0], find: () => Lines): void {
+  did(kind: Effect[0], lines: Lines): void {
+    if (lines.length === 0) return;
+    this.present.first ??= lines;
     const { [kind]: rank = 0 } = RANKS;
     const outranked = [this.present, ...(this.running ? [this.running] : [])].filter((effects) => effects.rank < rank);
-    const lines = outranked.length > 0 ? find() : [];
-    if (lines.length === 0) return;
     for (const effects of outranked) Object.assign(effects, { rank, lines });
     for (const [position, place] of lines.entries()) {
       const [line, caller] = [keyOf(place), lines[position + 1]];
@@ -85,22 +86,33 @@ export class CodePlaces {
 
   /**
    * The line that wrote or sent something, or else the method that ran. Undefined if no code ran, as in a crash.
-   * @param sentence about the step; if it names a method, as in "receive() returns 7", the place is in that call
+   * @param method such as `LamportClock.receive`; if the step has called it, the place is in that call
    */
-  at(step: number, sentence: string): CodePlace | undefined {
+  at(step: number, method?: string): CodePlace | undefined {
     const { lines, calls } = this.steps.get(step) ?? newStep();
-    const named = calls.find(({ name }) => sentence.includes(`${name.split('.').at(-1)}()`));
-    if (!named && lines.length > 0) return this.tellingOf(lines);
+    const named = calls.find(({ name }) => name === method);
+    if (!named && lines.length > 0) return this.lineAmong(lines);
     // A value that a method returns after a wait was written before.
     const call = named ?? calls.find((each) => each.lines.length > 0) ?? calls[0];
-    return call && (this.tellingOf(call.lines) ?? this.sources.declarationOf(call.name));
+    return call && (this.lineAmong(call.lines) ?? this.sources.declarationOf(call.name));
+  }
+
+  /** An assignment leaves no trace, so the first effect of its step is the closest that a run gets to its line. */
+  firstAt(step: number): CodePlace | undefined {
+    return this.lineAmong(this.steps.get(step)?.first ?? []) ?? this.at(step);
+  }
+
+  /** The declaration of the first method that ran. */
+  methodAt(step: number): CodePlace | undefined {
+    const call = this.steps.get(step)?.calls[0];
+    return call && this.sources.declarationOf(call.name);
   }
 
   /**
    * The innermost line that was reached in one way only. A line in a helper such as `save()`, which several methods
    * call, doesn't tell what happened, but the line that calls it does.
    */
-  private tellingOf(lines: Lines): CodePlace | undefined {
+  lineAmong(lines: Lines): CodePlace | undefined {
     const frame = lines.find((line) => (this.callers.get(keyOf(line))?.size ?? 0) < 2) ?? lines.at(-1);
     return frame && this.sources.placeOf(frame);
   }

@@ -1,0 +1,98 @@
+/** Explains a recorded failure once, for both the account and the run that the learner steps through. */
+import type { CodePlace, Evidence } from '../../../../engine/check/monitor.ts';
+import { capitalized } from '../../../../shared/util/text.ts';
+import type { Account, AccountEvent } from '../../account/account.ts';
+import type { RunEvent } from './chronicle.ts';
+import type { CodePlaces } from './code-places.ts';
+import type { MarkedRun } from './evidence.ts';
+import type { Narration, Narrator } from './narrator.ts';
+import { selectShown, withOneArrowEach } from './selection.ts';
+
+/** How many folded events the account keeps on each side of a shown one. */
+const MAX_FOLDED = 6;
+
+export class Explanation {
+  private readonly run: MarkedRun;
+  private readonly shown: ReadonlySet<RunEvent>;
+  private readonly narrator: Narrator;
+  private readonly places: CodePlaces;
+
+  constructor(run: MarkedRun, narrator: Narrator, places: CodePlaces) {
+    // A change has no label if the exercise's words leave out its fields.
+    const isWorded = (event: RunEvent): boolean =>
+      event.kind !== 'state' || run.marks.has(event) || narrator.narrate(event).label !== '';
+    this.run = { ...run, events: withOneArrowEach(run).filter(isWorded) };
+    this.shown = selectShown(this.run);
+    this.narrator = narrator;
+    this.places = places;
+  }
+
+  account(): Account {
+    const all = this.run.events;
+    const shownIndexes = all.flatMap((event, index) => (this.shown.has(event) ? [index] : []));
+    const events: AccountEvent[] = [];
+    let next = 0;
+    for (const [index, event] of all.entries()) {
+      if (shownIndexes.every((shown) => Math.abs(shown - index) > MAX_FOLDED)) continue;
+      if (index > next) events.push(gapOf(index - next));
+      events.push(this.describe(event));
+      next = index + 1;
+    }
+    if (all.length > next) events.push(gapOf(all.length - next));
+    return { participants: this.narrator.names.map((name) => ({ name: capitalized(name), kind: 'node' })), events };
+  }
+
+  /** The account's findings. If it has none, its shown events, which blame no line. */
+  evidence(): readonly Evidence[] {
+    const { events, marks } = this.run;
+    return events
+      .filter((event) => (marks.size > 0 ? marks : this.shown).has(event))
+      .map((event) => {
+        const { sentence, place, finding } = this.describe(event);
+        return {
+          step: event.step,
+          node: marks.get(event)?.moment?.node ?? event.node,
+          text: sentence,
+          ...(finding?.remark && { value: finding.remark }),
+          ...(finding && place && { place }),
+        };
+      });
+  }
+
+  private describe(event: RunEvent): AccountEvent {
+    const mark = this.run.marks.get(event);
+    const place = this.placeOf(event);
+    return {
+      ...this.narrate(event),
+      ...(place && { place }),
+      ...(mark && { finding: { remark: mark.remark, role: mark.role } }),
+      isShown: this.shown.has(event),
+    };
+  }
+
+  private narrate(event: RunEvent): Narration {
+    const { marks } = this.run;
+    const narration = this.narrator.narrate(event);
+    const moment = marks.get(event)?.moment;
+    if (!moment) return narration;
+    const { text: sentence, effect, value } = moment;
+    // The message already has its arrow, and a second one would look like a duplicate.
+    if (event.kind === 'deliver' && !event.isCopy && marks.has(event.send))
+      return { kind: 'note', from: event.node, label: `gets ${narration.label}`, sentence };
+    if (effect === undefined) return { ...narration, label: sentence, sentence };
+    return { ...narration, ...(effect === 'state' && value !== undefined && { label: value }), sentence };
+  }
+
+  private placeOf(event: RunEvent): CodePlace | undefined {
+    const { places } = this;
+    const { method, effect = event.kind } = this.run.marks.get(event)?.moment ?? {};
+    if (method !== undefined || effect === 'note') return places.at(event.step, method);
+    if (effect === 'state') return places.firstAt(event.step);
+    return places.lineAmong(event.lines ?? []) ?? places.methodAt(event.step);
+  }
+}
+
+function gapOf(count: number): AccountEvent {
+  const label = count === 1 ? '1 event is left out' : `${count} events are left out`;
+  return { kind: 'gap', label, sentence: `${label}.`, isShown: false };
+}

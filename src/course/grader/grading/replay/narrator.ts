@@ -1,0 +1,124 @@
+/** Gives each event of a run its label and its sentence. */
+import { namesOf } from '../../../../engine/sim/names.ts';
+import { MILLISECOND } from '../../../../engine/sim/time.ts';
+import { capitalized } from '../../../../shared/util/text.ts';
+import { describeMessage } from '../../../../simulation/catalog/program/appearance.ts';
+import { formatValue, MAX_VALUE_LENGTH } from '../../../../simulation/catalog/program/readable.ts';
+import {
+  compareStates,
+  describeChange,
+  explainMessage,
+  labelMessage,
+  type ProgramWords,
+} from '../../../../simulation/catalog/program/words.ts';
+import { narrateFault } from '../../../../simulation/sessions/faults.ts';
+import type { AccountEvent } from '../../account/account.ts';
+import { isGuestTimer } from '../../realm/life.ts';
+import { decode } from '../../realm/wire.ts';
+import { TEST_TIMER } from '../behavior.ts';
+import { losing, span } from '../words.ts';
+import { NETWORK, type Crash, type RunEvent, type Send, type Write } from './chronicle.ts';
+
+export type Narration = Omit<AccountEvent, 'place' | 'finding' | 'isShown'>;
+
+/** The most keys of a write to name. */
+const MAX_CELLS = 3;
+
+export class Narrator {
+  readonly names: readonly string[];
+  private readonly words: ProgramWords;
+  private readonly read: (message: unknown) => unknown;
+
+  /** @param read turns a message of the engine into plain data */
+  constructor(names: readonly string[], words: ProgramWords, read: (message: unknown) => unknown) {
+    this.names = names;
+    this.words = words;
+    this.read = read;
+  }
+
+  narrate(event: RunEvent): Narration {
+    const from = event.node === NETWORK ? undefined : event.node;
+    const name = this.names[event.node] ?? '';
+    const told = (kind: Narration['kind'], label: string, sentence = `${name} ${label}`): Narration => ({
+      kind,
+      from,
+      label,
+      sentence: `${capitalized(sentence)}.`,
+    });
+    switch (event.kind) {
+      case 'start':
+      case 'restart':
+        return told('note', `${event.kind}s`);
+      case 'crash':
+        return {
+          ...told('crash', crashLabel(name, event)),
+          sentence: `${capitalized(name)} crashes.${losing(event.lost)}`,
+        };
+      case 'command':
+        return told('note', event.command === '' ? 'gets a command' : `gets the command “${valueText(event.command)}”`);
+      case 'timer': {
+        const timer = isGuestTimer(event.name) ? 'timer' : `${event.name.replace(TEST_TIMER, '')} timer`;
+        const label = `${timer} fires after ${span(Math.round(event.waited / MILLISECOND))}`;
+        return told('note', label, `${name}’s ${label}`);
+      }
+      case 'write': {
+        const cells = cellsText([event]);
+        if (!event.isErased) return told('write', `write ${cells}`, `${name} writes ${cells}`);
+        const reason = event.sync ? `before sync ${event.sync.ordinal} ends` : 'because no sync follows';
+        const sentence = `${name} writes ${cells}. A crash erases that ${reason}`;
+        return { ...told('write', `write ${cells}`, sentence), outcome: 'lost' };
+      }
+      case 'sync':
+        return told('sync', `sync ${event.ordinal} begins`, `${name} begins sync ${event.ordinal}`);
+      case 'synced': {
+        const { ordinal, writes } = event.sync;
+        const label = `sync ${ordinal} ${writes.length > 0 ? `has saved ${cellsText(writes)}` : 'ends'}`;
+        return told('synced', label, `${name}’s ${label}`);
+      }
+      case 'send': {
+        const { to } = event.envelope;
+        const label = this.labelOf(event);
+        const sentence = `${name} sends “${label}” to ${this.names[to]}`;
+        if (event.deliveries > 0 || !event.isDropped) return { ...told('message', label, sentence), to };
+        return { ...told('message', label, `${sentence}, but it never arrives`), to, outcome: 'lost' };
+      }
+      case 'deliver': {
+        const { send, isCopy } = event;
+        const label = this.labelOf(send);
+        const sender = this.names[send.node]!;
+        const arrival = `${name} gets “${label}” from ${sender}${isCopy ? ' again' : ''}.`;
+        const meaning = isCopy ? undefined : explainMessage(this.words, this.read(send.envelope.message), sender, name);
+        const sentence = capitalized(meaning ?? arrival);
+        return { kind: 'message', from: send.node, to: from, label: isCopy ? `${label} (duplicate)` : label, sentence };
+      }
+      case 'fault': {
+        const nameOf = namesOf({ nodes: this.names.map((name) => ({ name })) });
+        const { title } = narrateFault(event.fault, nameOf, describeMessage);
+        return told('note', capitalized(title), title);
+      }
+      case 'state':
+        return told('note', describeChange(compareStates(this.words, event.before, event.after)));
+      case 'note':
+        return { kind: 'note', from, label: event.text, sentence: event.text };
+    }
+  }
+
+  private labelOf({ envelope }: Send): string {
+    return labelMessage(this.read(envelope.message));
+  }
+}
+
+function crashLabel(name: string, { erased: [write] }: Crash): string {
+  const loss = write?.sync ? ` before sync ${write.sync.ordinal} ends` : ' with an unsynced write';
+  return `${capitalized(name)} crashes${write ? loss : ''}`;
+}
+
+function cellsText(writes: readonly Write[]): string {
+  const cells = [...new Map(writes.flatMap((write) => write.cells))];
+  const named = cells.slice(0, MAX_CELLS).map(([key, text]) => `${key} = ${valueText(decode(String(text)))}`);
+  return named.join(', ') + (cells.length > MAX_CELLS ? ` and ${cells.length - MAX_CELLS} more` : '');
+}
+
+function valueText(value: unknown): string {
+  return formatValue(value, MAX_VALUE_LENGTH);
+}

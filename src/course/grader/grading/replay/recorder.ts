@@ -1,0 +1,172 @@
+/** Runs a simulation and records it: for the panel, which repeats it, and for the explanation of its failure. */
+import { RecordedProcess, type Effect, type RunRecord, type Turn } from '../../../../engine/sim/recorded-process.ts';
+import type { Schedule } from '../../../../engine/sim/schedule.ts';
+import { MILLISECOND, type Micros } from '../../../../engine/sim/time.ts';
+import type { ProgramWords } from '../../../../simulation/catalog/program/words.ts';
+import type { Account } from '../../account/account.ts';
+import type { Realm } from '../../realm/realm.ts';
+import { decode } from '../../realm/wire.ts';
+import { plainOf } from '../plain.ts';
+import { Simulation, type Simulated } from '../simulation.ts';
+import { nodeNames } from '../words.ts';
+import { Chronicle } from './chronicle.ts';
+import { CodePlaces, type Sources } from './code-places.ts';
+import { markEvidence, type ToldMoment } from './evidence.ts';
+import { Explanation } from './explanation.ts';
+import { Narrator } from './narrator.ts';
+
+/** The most steps to record. */
+const MAX_STEPS = 50_000;
+
+/** The learner's code, and what the exercise calls its nodes, states and messages. */
+export interface Subject {
+  readonly sources: Sources;
+  readonly words: ProgramWords;
+}
+
+interface RecorderOptions extends Subject {
+  /** Replaces the faults. */
+  readonly schedule: Schedule | undefined;
+  /** How many steps to go on after the failure, to show its consequences. */
+  readonly stepsAfter: number;
+}
+
+export interface Recording {
+  readonly run: RunRecord;
+  /** Undefined if the case passes. */
+  readonly account?: Account;
+}
+
+export class Recorder<Message> {
+  private readonly realm: Realm;
+  private readonly lives: Turn[][][];
+  private readonly simulation: Simulation<Message>;
+  private readonly seed: number;
+  private readonly clients: readonly number[];
+  private readonly stepsAfter: number;
+  private readonly chronicle = new Chronicle();
+  private readonly codePlaces: CodePlaces;
+  private readonly narrator: Narrator;
+  private until: Micros;
+  private failure: { readonly step: number; readonly error: unknown } | undefined;
+
+  constructor(
+    realm: Realm,
+    seed: number,
+    options: Simulated<Message>,
+    called: (name: string) => void,
+    { sources, words, schedule, stepsAfter }: RecorderOptions,
+  ) {
+    const names = nodeNames(options.names || options.noun ? options : { ...words.nodes, nodes: options.nodes });
+    const message = typeof options.process === 'string' ? readWire : plainOf;
+    this.realm = realm;
+    this.seed = seed;
+    this.stepsAfter = stepsAfter;
+    this.codePlaces = new CodePlaces(sources);
+    this.narrator = new Narrator(names, words, message);
+    this.clients = [...names.keys()].slice(options.nodes - (options.clients?.count ?? 0));
+    this.until = Math.round(options.until * MILLISECOND);
+    this.lives = names.map(() => []);
+    this.simulation = new Simulation(realm, seed, options, called, {
+      schedule,
+      observe: (step, event) => {
+        if (!this.failure) this.chronicle.observe(step, event);
+      },
+      watch: (context, life, create) =>
+        new RecordedProcess(context, create, (this.lives[context.node]![life - 1] = []), {
+          message,
+          shown: (text) => this.show(text),
+          did: (effect) => this.did(effect),
+        }),
+    });
+  }
+
+  /** @throws the failure */
+  run(): void {
+    const { realm, simulation, codePlaces } = this;
+    const { simulator } = simulation;
+    realm.watchCall = (name, begin) => codePlaces.call(name, begin);
+    try {
+      while (simulation.advance()) {
+        this.endStep();
+        this.judge(() => simulation.check());
+        codePlaces.beginStep();
+        if (simulator.step < Math.min(MAX_STEPS, (this.failure?.step ?? Infinity) + this.stepsAfter)) continue;
+        this.until = simulator.now;
+        break;
+      }
+      this.judge(() => simulation.checkEnd());
+    } catch (error) {
+      this.endStep();
+      this.until = simulator.now;
+      this.failure ??= { step: simulator.step, error };
+    } finally {
+      realm.watchCall = undefined;
+      simulation.end();
+    }
+    if (this.failure) throw this.failure.error;
+  }
+
+  /** @param message describes the failure; undefined if the case passes */
+  result(message: string | undefined, moments: readonly ToldMoment[]): Recording {
+    const { simulator, schedule, network } = this.simulation;
+    const run: RunRecord = {
+      names: this.narrator.names,
+      ...(this.clients.length > 0 && { clients: this.clients }),
+      seed: this.seed,
+      schedule,
+      network,
+      nodes: this.lives,
+      steps: simulator.step,
+      until: this.until,
+      failure: null,
+    };
+    if (message === undefined) return { run };
+    const marked = markEvidence(this.chronicle.steps, moments);
+    const noted = marked.events.filter((event) => marked.marks.get(event)?.moment);
+    const first = noted.find((event) => marked.marks.get(event)!.moment!.isFailure);
+    // A test may find a failure only after the run. The failure then dates from the last moment that shows it.
+    const { step } = first ?? this.failure ?? noted.at(-1) ?? simulator;
+    const explanation = new Explanation(marked, this.narrator, this.codePlaces);
+    const evidence = explanation.evidence();
+    return {
+      run: { ...run, failure: { step, message, ...(evidence.length > 0 && { evidence }) } },
+      account: explanation.account(),
+    };
+  }
+
+  private show(text: unknown): unknown {
+    const state = readWire(text);
+    if (!this.failure) this.chronicle.show(state);
+    return state;
+  }
+
+  private did(effect: Effect): void {
+    // The effect `sync` is the end of a sync, which the machine causes, and not the learner's code.
+    if (this.failure || effect[0] === 'sync') return;
+    const lines = this.realm.callSites();
+    this.codePlaces.did(effect[0], lines);
+    this.chronicle.did(effect, lines);
+  }
+
+  private endStep(): void {
+    if (this.failure) return;
+    const { simulator, events } = this.simulation;
+    this.codePlaces.endStep(simulator.step);
+    for (const { node, lost } of events.ofStep) if (lost) this.chronicle.erase(lost, simulator.nodes[node]!.disk);
+  }
+
+  private judge(check: () => void): void {
+    if (this.failure) return;
+    try {
+      check();
+    } catch (error) {
+      this.failure = { step: this.simulation.simulator.step, error };
+    }
+  }
+}
+
+/** Both the state of a node and a learner's messages are wire text. */
+function readWire(text: unknown): unknown {
+  return plainOf(decode(String(text)));
+}

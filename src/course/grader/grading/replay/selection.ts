@@ -1,0 +1,66 @@
+/** Chooses the events of a run that its picture shows. */
+import { NETWORK, type RunEvent } from './chronicle.ts';
+import type { MarkedRun } from './evidence.ts';
+
+/** Context is added to the evidence as long as the picture has fewer rows and lanes than this. */
+const MAX_ROWS = 7;
+const MAX_LANES = 5;
+
+/**
+ * Leaves one event for each message, because an arrow takes one row: its arrival, or else its sending. Evidence always
+ * stays, since it matters when that was sent.
+ */
+export function withOneArrowEach({ events, marks }: MarkedRun): readonly RunEvent[] {
+  return events.filter((event) => {
+    if (marks.has(event)) return true;
+    if (event.kind === 'send') return event.deliveries === 0;
+    return event.kind !== 'deliver' || event.isCopy || !marks.has(event.send);
+  });
+}
+
+/** The evidence with its context. Without a note of the test, the last changes take the remaining rows. */
+export function selectShown({ events, marks }: MarkedRun): ReadonlySet<RunEvent> {
+  const evidence = events.filter((event) => marks.has(event));
+  const crashes = events.filter((event) => event.kind === 'crash' && event.erased.some((write) => marks.has(write)));
+  const inputs = new Map(events.filter(isInput).map((event) => [event.step, event]));
+  const inputOf = ({ step }: RunEvent): readonly RunEvent[] => (inputs.has(step) ? [inputs.get(step)!] : []);
+  const causes = evidence.toReversed().flatMap(inputOf);
+  const isNoted = [...marks.values()].some(({ moment }) => moment);
+  const context = [
+    ...evidence.flatMap((event) => (event.kind === 'write' && event.sync ? [[event.sync]] : [])),
+    ...[...causes.filter(isExchange), ...causes].map((cause) => [cause]),
+    ...(isNoted ? [] : lastChanges(events).map((change) => [...inputOf(change), change])),
+  ];
+  let shown = new Set([...evidence, ...crashes]);
+  for (const group of context) {
+    const extended = new Set([...shown, ...group]);
+    if (extended.size <= MAX_ROWS && new Set([...extended].flatMap(nodesOf)).size <= MAX_LANES) shown = extended;
+  }
+  return shown;
+}
+
+/** The last input and the changes before it, the latest first. Where few nodes change, messages have to do. */
+function lastChanges(events: readonly RunEvent[]): readonly RunEvent[] {
+  const atNodes = events.filter(({ node }) => node !== NETWORK).reverse();
+  const changes = atNodes.filter(
+    (event) =>
+      event.kind === 'crash' || event.kind === 'command' || (event.kind === 'state' && event.before !== undefined),
+  );
+  const messages = atNodes.filter(({ kind }) => kind === 'deliver' || kind === 'send');
+  return [...atNodes.filter(isInput).slice(0, 1), ...changes, ...messages].slice(0, MAX_ROWS);
+}
+
+function isInput({ kind }: RunEvent): boolean {
+  return !['state', 'write', 'sync', 'send', 'note'].includes(kind);
+}
+
+/** Whether it comes from another node or from the disk. That explains a step better than a timer or a restart does. */
+function isExchange({ kind }: RunEvent): boolean {
+  return kind === 'deliver' || kind === 'synced';
+}
+
+function nodesOf(event: RunEvent): readonly number[] {
+  if (event.kind === 'send') return [event.node, event.envelope.to];
+  if (event.kind === 'deliver') return [event.send.node, event.node];
+  return event.node === NETWORK ? [] : [event.node];
+}
