@@ -4,12 +4,21 @@ import { globSync, readFileSync } from 'node:fs';
 import { inProject } from '../../../scripts/lib/project.ts';
 import { NARROW_EXERCISES, STARTER_WIDTH } from '../../../scripts/lint/narrow-starters.ts';
 
+const NARROW_IN_JAVA = [
+  'add-wins-set',
+  'commit-offsets',
+  'mergeable-sketches',
+  'schema-check',
+  'snapshot-store',
+  'vector-clocks',
+  'windowed-counts',
+];
 const TAB = ' '.repeat(4);
 
 describe(`starters of ${STARTER_WIDTH} columns`, () => {
-  for (const id of NARROW_EXERCISES)
-    it(`${id} has no longer line in any language`, () => {
-      const files = globSync(`exercises/core/topics/*/exercises/${id}/**/starter/*`, { cwd: inProject('.') });
+  for (const folder of [...NARROW_EXERCISES, ...NARROW_IN_JAVA.map((id) => `${id}/languages/java`)])
+    it(`${folder} has no longer line`, () => {
+      const files = globSync(`exercises/core/topics/*/exercises/${folder}/**/starter/*`, { cwd: inProject('.') });
       assert.notEqual(files.length, 0);
       const tooLong = files.flatMap((file) =>
         readFileSync(inProject(file), 'utf8')

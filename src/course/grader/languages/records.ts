@@ -23,9 +23,16 @@ export function recordsIn(sources: readonly SourceFile[], { type, field }: Recor
   );
 }
 
-/** Whether two names differ at most in case and separators, as `etag`, `ETag` and `e_tag` do. */
+/**
+ * Whether two names differ at most in case and separators, as `etag`, `ETag` and `e_tag` do. `defaultValue` stands for
+ * `default`, which is a keyword in Java.
+ */
 export function isSameName(one: string, other: string): boolean {
-  const plain = (name: string): string => name.replace(/[-_]/g, '').toLowerCase();
+  const plain = (name: string): string =>
+    name
+      .replace(/[-_]/g, '')
+      .toLowerCase()
+      .replace(/^defaultvalue$/, 'default');
   return plain(one) === plain(other);
 }
 

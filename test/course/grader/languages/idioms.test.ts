@@ -9,7 +9,7 @@ import { languages } from '../../../../src/course/grader/languages/language.ts';
 import { packExercises, type PackExercise } from '../pack-exercises.ts';
 
 const JAVASCRIPT =
-  /\bset(?:Timeout|Interval)\b|\bPromise\b|\b[Tt]he promise rejects|\brejects (?:with|when|immediately)|\bresolves to|\bconsole\.|\b(?:Date|performance)\.now|`Date`|\bMath\.random|this\.#|\bundefined\b|===|\w\.ts\b|```ts|"dsim"|\) =>|(?<!\w)\{ \w+[:,] |\[ ['\d{]/;
+  /\bset(?:Timeout|Interval)\b|\bPromise\b|\b[Tt]he promise rejects|\brejects (?:with|when|immediately)|\bresolves to|\bconsole\.|\b(?:Date|performance)\.now|`Date`|\bMath\.random|this\.#|\bundefined\b|===| \?\? |\w\.ts\b|```ts|"dsim"|\) =>|(?<!\w)\{ \w+[:,] |\[ ['\d{]/;
 /** Neither has await, single quotes around strings, or default values. */
 const BLOCKING = /(?<![.\w])await(?:s|ed)?\b|`async`|`'[^`]*'`|`\w+\([^`]*\w = [^`]*\)`/;
 const FOREIGN: Readonly<Record<string, RegExp>> = {

@@ -231,7 +231,10 @@ final class DsimValues {
   /** Some services write {@code ShardId} for what is {@code shardId} in Java. */
   private static Object fieldOf(Map<?, ?> fields, String name) {
     Object value = fields.get(name);
-    return value != null ? value : fields.get(name.substring(0, 1).toUpperCase() + name.substring(1));
+    if (value != null) return value;
+    // A keyword can't be the name of a component.
+    if (name.equals("defaultValue") && fields.containsKey("default")) return fields.get("default");
+    return fields.get(name.substring(0, 1).toUpperCase() + name.substring(1));
   }
 
   private static final ClassValue<String> kinds =

@@ -73,8 +73,8 @@ function hintFor(field: Field, message: readonly Entry[]): string {
   if (value === undefined)
     return field.default
       ? 'A field without an entry of its number gets its default.'
-      : `Is a default of ${show(field.default)} mistaken for no default? Test whether there is one, not whether it’s truthy.`;
+      : `Is a default of ${show(field.default)} mistaken for no default? Test whether there is one, not whether it’s truthy.<!-- java: Only null means that there is none. -->`;
   return value
     ? 'Find each entry by the number of its field, wherever it is in the message and whatever comes before it.'
-    : `Is a value of ${show(value)} mistaken for a missing entry? Test whether the entry exists, not whether its value is truthy.`;
+    : `Is a value of ${show(value)} mistaken for a missing entry? Test whether the entry exists, not whether its value is truthy.<!-- java: Test only whether the entry exists. -->`;
 }

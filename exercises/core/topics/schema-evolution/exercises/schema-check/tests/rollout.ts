@@ -28,7 +28,7 @@ export function expectRollout(t: Grading, history: readonly Schema[], next: Sche
   const actual = t.learner.call('rollout', history, next);
   if (actual === expected) return;
   const fail = (what: string, hint: string): never =>
-    t.expect.fail(`rollout() returned "${String(actual)}", but ${what}.`, { expected, actual, hint });
+    t.expect.fail(`rollout() returns '${String(actual)}', but ${what}.`, { expected, actual, hint });
   const claim = RESULTS.find(({ name }) => name === actual) ?? fail('that isn’t one of the four results', '');
   if (clash) fail(`${clash.what}. That is incompatible`, clash.hint);
   const missed = (claim.isBackward && backward) || (claim.isForward && forward);

@@ -70,7 +70,7 @@ function explainChange(field: Field, old: Value | undefined, change: Value, valu
   if (!change)
     return [
       message,
-      `Is a change to ${show(change)} mistaken for no change? Test whether the name is among the changes, not whether its value is truthy.`,
+      `Is a change to ${show(change)} mistaken for no change? Test whether the name is among the changes, not whether its value is truthy.<!-- java: Test the changes with containsKey(). -->`,
     ];
   if (old === undefined)
     return [
