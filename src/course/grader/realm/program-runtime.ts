@@ -36,7 +36,9 @@ type Effect =
   | readonly ['disarm', string]
   | readonly ['print', unknown, Places?]
   | readonly ['set', string, string, Places?]
-  | readonly ['sync', number]
+  | readonly ['get', string, Places?]
+  | readonly ['types', readonly string[]]
+  | readonly ['sync', number, Places?]
   | readonly ['send', number, unknown, Places?]
   | readonly ['returned', number, unknown]
   | readonly ['threw', number, ReportedError]
@@ -51,6 +53,7 @@ interface Reply {
   readonly ask?: 'callback';
   readonly id?: number;
   readonly values?: unknown;
+  readonly frames?: Places;
 }
 
 /** How much of an unreadable answer the learner sees. */
@@ -72,14 +75,15 @@ interface Lives {
  */
 export function processProgram(exchange: Exchange, entry: string, files: ReadonlyMap<string, string>): Program {
   const all: Lives = { last: 0, ended: [] };
-  return { entry, files, nullEqualsUndefined: true, start: (host) => startProgram(exchange, host, all) };
+  return { entry, files, nullEqualsUndefined: true, start: (host, isTracing) => startProgram(exchange, host, all, isTracing) };
 }
 
-function startProgram(exchange: Exchange, host: HostBridge, all: Lives): Runtime {
+function startProgram(exchange: Exchange, host: HostBridge, all: Lives, isTracing?: () => boolean): Runtime {
   /** Each life's number in the process; 0 until something happens in it. */
   const lives = new Map<number, number>();
   let lastId = 0;
   let places: Places = [];
+  let types: readonly string[] | undefined;
 
   const tell = (text: string): Reply => {
     const answer = exchange(text);
@@ -108,8 +112,17 @@ function startProgram(exchange: Exchange, host: HostBridge, all: Lives): Runtime
         return;
       case 'set':
         places = effect[3] ?? [];
-        return host.storeSet(effect[1], effect[2]);
+        host.storeSet(effect[1], effect[2]);
+        types = undefined;
+        return;
+      case 'types':
+        types = effect[1];
+        return;
+      case 'get':
+        places = effect[2] ?? [];
+        return void host.storeGet(effect[1]);
       case 'sync':
+        places = effect[2] ?? [];
         return host.storeSync(effect[1]);
       case 'send':
         places = effect[3] ?? [];
@@ -130,7 +143,8 @@ function startProgram(exchange: Exchange, host: HostBridge, all: Lives): Runtime
     if (complaint !== '') throw new Error(complaint);
   };
 
-  const answer = ({ id = 0, values }: Reply): string => {
+  const answer = ({ id = 0, values, frames = [] }: Reply): string => {
+    places = frames;
     const outcome = host.callback(id, JSON.stringify(values));
     const text = outcome.slice(1) || 'null';
     return outcome.startsWith('t') ? `{"error":${text}}` : `{"value":${text}}`;
@@ -141,7 +155,8 @@ function startProgram(exchange: Exchange, host: HostBridge, all: Lives): Runtime
     const begin = lives.get(life) === 0 ? beginning(life) : '';
     const end = all.ended.length > 0 ? `,"ended":[${all.ended.join()}]` : '';
     all.ended = [];
-    let reply = tell(`{"do":"${what}","life":${lives.get(life)},"now":${host.now()}${rest}${begin}${end}}`);
+    const trace = isTracing?.() ? ',"trace":true' : '';
+    let reply = tell(`{"do":"${what}","life":${lives.get(life)},"now":${host.now()}${rest}${begin}${end}${trace}}`);
     for (;;) {
       for (const effect of reply.did ?? []) carryOut(life, effect);
       if (reply.ask === undefined) return reply;
@@ -203,6 +218,7 @@ function startProgram(exchange: Exchange, host: HostBridge, all: Lives): Runtime
     drain: () => undefined,
     faultOf: (error) => (error instanceof Error ? error : new Error(String(error))),
     stackAt: () => stackOf(places),
+    writtenTypes: () => types,
   };
 }
 

@@ -40,6 +40,7 @@ export class Realm {
   /** Mistakes that stopped nothing, such as a coroutine that was never awaited. */
   readonly mistakes: LearnerError[] = [];
   private isQuiet = false;
+  private isReplaying = false;
   private nextCallback = 0;
   private lastLife = 0;
   private running: Life | undefined;
@@ -51,7 +52,7 @@ export class Realm {
   constructor(program: Program, output: RealmOutput) {
     this.program = program;
     this.output = output;
-    this.guest = program.start(hostBridge(this));
+    this.guest = program.start(hostBridge(this), () => this.isTracing);
   }
 
   /** Begins a life on a machine. Modules are evaluated on first use. */
@@ -75,6 +76,27 @@ export class Realm {
     } finally {
       this.isQuiet = false;
     }
+  }
+
+  /** Runs work that replays a failure, so that `callSites` knows the lines behind each effect in every language. */
+  trace<Result>(work: () => Result): Result {
+    const { isReplaying } = this;
+    this.isReplaying = true;
+    try {
+      return work();
+    } finally {
+      this.isReplaying = isReplaying;
+    }
+  }
+
+  /** Whether the lines behind effects are wanted. Finding them is slow, so the attempts at shrinking go without. */
+  get isTracing(): boolean {
+    return this.isReplaying && !this.isQuiet;
+  }
+
+  /** The learner's types in the value that is being written to the store, if they are known. */
+  get writtenTypes(): readonly string[] | undefined {
+    return this.guest.writtenTypes?.();
   }
 
   /** Whether learner code's output is wanted. */

@@ -11,8 +11,8 @@ export interface Program {
   readonly nullEqualsUndefined?: boolean;
   /** Corrects the frames of a stack, if the code that runs differs from the modules. */
   locate?(frames: readonly Frame[]): readonly Frame[];
-  /** Starts the program again, with fresh module state. */
-  start(host: HostBridge): Runtime;
+  /** Starts the program again, with fresh module state. @param isTracing as in `Realm` */
+  start(host: HostBridge, isTracing?: () => boolean): Runtime;
 }
 
 export interface Runtime extends GuestBridge {
@@ -22,4 +22,6 @@ export interface Runtime extends GuestBridge {
   faultOf(error: unknown): Error | undefined;
   /** The stack of the learner's code that is calling this function of the host. */
   stackAt(called: (...values: never[]) => unknown): string;
+  /** The learner's types in the value that is being written to the store, if the program has named them. */
+  writtenTypes?(): readonly string[] | undefined;
 }

@@ -24,6 +24,8 @@ var (
 	dsimLives     = map[int]*dsimLife{}
 	dsimFunctions = map[string]reflect.Value{}
 	dsimPrintedTo int64
+	// dsimIsTracing is set while the tests replay a failure, and want to know the lines behind each effect.
+	dsimIsTracing bool
 )
 
 type dsimEvent struct {
@@ -38,6 +40,7 @@ type dsimEvent struct {
 	Values   []any
 	Keep     *int
 	Optional bool
+	Trace    bool
 	Promise  int
 	Value    any
 	Error    any
@@ -72,6 +75,7 @@ func dsimServe(exports []any) {
 		if err := json.Unmarshal(line, &each); err != nil {
 			panic(err)
 		}
+		dsimIsTracing = each.Trace
 		dsimWrite(dsimAnswer(each))
 	}
 }
@@ -289,7 +293,11 @@ func dsimCallFunction(number dsimCallback, values []any) (any, error) {
 	if dsimPresent.isOver {
 		runtime.Goexit()
 	}
-	result, err := dsimAsk(map[string]any{"ask": "callback", "id": number, "values": dsimPlain(values)})
+	question := map[string]any{"ask": "callback", "id": number, "values": dsimPlain(values)}
+	if dsimIsTracing {
+		question["frames"] = dsimPlaces()
+	}
+	result, err := dsimAsk(question)
 	if awaited, ok := result.(*dsimPromise); ok {
 		return dsimPresent.valueOf(awaited)
 	}

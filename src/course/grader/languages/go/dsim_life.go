@@ -173,6 +173,9 @@ func (s *Store) read(key string, into any) bool {
 	if s.remote != nil {
 		value, _ = s.call("get", key)
 	} else {
+		if dsimIsTracing {
+			s.life.did("get", key, dsimPlaces())
+		}
 		if text, ok := s.life.cells[key]; ok {
 			if err := json.Unmarshal([]byte(text), &value); err != nil {
 				panic(err)
@@ -207,7 +210,11 @@ func (s *Store) sync() {
 		return
 	}
 	number := len(s.life.promises) + 1 // The tests number theirs downwards.
-	s.life.did("sync", number)
+	if dsimIsTracing {
+		s.life.did("sync", number, dsimPlaces())
+	} else {
+		s.life.did("sync", number)
+	}
 	_, _ = s.life.valueOf(s.life.promise(number))
 }
 

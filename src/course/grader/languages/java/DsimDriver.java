@@ -19,6 +19,8 @@ final class DsimDriver {
   private static final OutputStream out = new FileOutputStream(FileDescriptor.out);
   private static final Map<Integer, DsimLife> lives = new HashMap<>();
   private static DsimLife present;
+  /** Whether the tests are replaying a failure, and want to know the lines behind each effect. */
+  static boolean isTracing;
 
   /** The effects of the running event, and its answer, as JSON. */
   private static final StringBuilder effects = new StringBuilder();
@@ -47,6 +49,7 @@ final class DsimDriver {
   private static void receive() {
     Map<String, Object> next = read();
     event++;
+    isTracing = next.containsKey("trace");
     answer = "";
     if (next.get("ended") instanceof List<?> ended)
       for (Object each : ended) lives.remove(number(each)).end();
@@ -117,7 +120,8 @@ final class DsimDriver {
 
   /** Calls a function of the tests in the middle of an event. */
   static Object callBack(int number, Object[] values) {
-    write("{\"ask\":\"callback\",\"id\":" + number + ",\"values\":" + DsimWriter.kept(values));
+    String frames = isTracing ? ",\"frames\":" + DsimWriter.kept(DsimModules.callers()) : "";
+    write("{\"ask\":\"callback\",\"id\":" + number + ",\"values\":" + DsimWriter.kept(values) + frames);
     Map<String, Object> answer = read();
     if (revive(answer.get("error")) instanceof RuntimeException error) throw error;
     return revive(answer.get("value"));

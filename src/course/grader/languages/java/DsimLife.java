@@ -281,7 +281,8 @@ final class DsimLife implements Dsim.Driver {
 
   void sync() {
     int number = ++lastSync; // The tests number theirs downwards.
-    did("sync", number);
+    if (DsimDriver.isTracing) did("sync", number, DsimModules.callers());
+    else did("sync", number);
     DsimThread own = DsimTasks.thread();
     own.isSyncing = true;
     valueOf(promise(number));

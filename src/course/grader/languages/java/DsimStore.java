@@ -46,6 +46,7 @@ abstract class DsimStore implements Dsim.Store {
 
     @Override
     Object read(String key) {
+      if (DsimDriver.isTracing) life.did("get", key, DsimModules.callers());
       String text = cells.get(key);
       if (text == null) return null;
       Object value = DsimJson.parse(text);
@@ -54,6 +55,7 @@ abstract class DsimStore implements Dsim.Store {
 
     @Override
     public void set(String key, Object value) {
+      if (DsimDriver.isTracing) life.did("types", DsimWriter.findTypes(value));
       write(key, DsimWriter.kept(value));
     }
 

@@ -1,5 +1,7 @@
 import java.lang.reflect.Array;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -13,6 +15,8 @@ final class DsimWriter {
   private final StringBuilder out = new StringBuilder();
   /** TypeScript leaves out undefined fields, and so do records for the tests. */
   private final boolean leavesOutNull;
+  /** Collects the names of the records that are written, or is null. */
+  private List<String> types;
 
   private DsimWriter(boolean leavesOutNull) {
     this.leavesOutNull = leavesOutNull;
@@ -26,6 +30,14 @@ final class DsimWriter {
   /** As it is kept on the disk. */
   static String kept(Object value) {
     return new DsimWriter(false).write(value).toString();
+  }
+
+  /** The names of the records that occur in a value, which its JSON doesn't show. */
+  static List<String> findTypes(Object value) {
+    DsimWriter writer = new DsimWriter(false);
+    writer.types = new ArrayList<>();
+    writer.write(value);
+    return writer.types.stream().distinct().toList();
   }
 
   /** As it is sent to other nodes: its type tells what it is. */
@@ -98,6 +110,7 @@ final class DsimWriter {
   }
 
   private void writeRecord(Record item, String kind) {
+    if (types != null) types.add(item.getClass().getSimpleName());
     DsimValues.Shape shape = DsimValues.shapeOf(item.getClass());
     if (kind == null && shape.rest() < 0) writeComponents(item, shape);
     else writeMerged(item, shape, kind);

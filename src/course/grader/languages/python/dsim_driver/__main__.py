@@ -172,6 +172,7 @@ def answer(line: str) -> str:
         random.seed(event["begin"]["seed"])
     present = lives[event["life"]]
     present.now = event["now"]
+    wire.is_tracing = "trace" in event
     wire.forget()
     awaits.begin_event()
     asyncio._set_running_loop(present.loop)

@@ -13,7 +13,7 @@ from dsim import RemoteError
 from . import awaits, wire
 from .loop import Loop
 from .modules import Program
-from .values import dumps, fitter, has_fields, kind_of, loads
+from .values import dumps, find_types, fitter, has_fields, kind_of, loads
 
 
 class Life:
@@ -64,11 +64,16 @@ class Store:
         self._life = life
 
     def get(self, key: str, type: type | None = None) -> Any:
+        if wire.is_tracing:
+            wire.did_here("get", dumps(key))
         text = self._life.cells.get(key)
         return None if text is None else fitter(type)(loads(text))
 
     def set(self, key: str, value: object) -> None:
-        self._write(key, dumps(value))
+        text = dumps(value)
+        if wire.is_tracing:
+            wire.did("types", sorted(find_types(value)))
+        self._write(key, text)
 
     def delete(self, key: str) -> None:
         self._write(key, '{"$":"undefined","v":null}')
@@ -76,7 +81,7 @@ class Store:
     def sync(self) -> asyncio.Future[None]:
         life = self._life
         number = 1 + len(life.promises)  # The tests number theirs downwards.
-        wire.did("sync", number)
+        (wire.did_here if wire.is_tracing else wire.did)("sync", number)
         awaits.check_sync()
         return life.promise(number)
 

@@ -151,6 +151,18 @@ def has_fields(cls: Any) -> bool:
     return dataclasses.is_dataclass(cls) or is_named_tuple or _is_plain_class(cls)
 
 
+def find_types(value: Any) -> set[str]:
+    """The names of the classes with fields that occur in a value, which its JSON doesn't show."""
+    if isinstance(value, dict):
+        parts = value.values()
+    elif isinstance(value, (list, tuple, set, frozenset, collections.deque)):
+        parts = value
+    else:
+        parts = [getattr(value, field) for field, _ in _field_names(type(value)) or ()]
+    own = {type(value).__name__} if has_fields(type(value)) else set()
+    return own.union(*map(find_types, parts))
+
+
 _NOT_PLAIN = (BaseException, enum.Enum, int, float, collections.abc.Iterable, collections.abc.Callable)
 
 

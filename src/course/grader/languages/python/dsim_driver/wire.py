@@ -19,6 +19,8 @@ folder = ""
 """Where the solution's files are, with a separator at the end."""
 exports: ModuleType | None = None
 """The solution's main module, once it is loaded."""
+is_tracing = False
+"""Whether the tests are replaying a failure, and want to know the lines behind each effect."""
 
 
 def read() -> str:
@@ -50,7 +52,8 @@ def write(reply: str) -> None:
 
 def call_back(number: int, values: tuple[Any, ...]) -> Any:
     """Calls a function of the tests in the middle of an event."""
-    write(f'{{"ask":"callback","id":{number},"values":{dumps_result(values)}}}')
+    frames = f',"frames":[{",".join(_callers())}]' if is_tracing else ""
+    write(f'{{"ask":"callback","id":{number},"values":{dumps_result(values)}{frames}}}')
     answer = loads(read(), read_fields)
     if "error" in answer:
         raise answer["error"]
