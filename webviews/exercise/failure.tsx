@@ -1,9 +1,10 @@
-/** A failed test, above the calls that led to it. */
+/** A failed test: what went wrong, above the account of how it came to that. */
 import type { ComponentChildren } from 'preact';
-import type { Calls, Failure } from '../../src/shared/contract/failure.ts';
+import { useState } from 'preact/hooks';
+import type { Failure } from '../../src/shared/contract/failure.ts';
 import { WithCode } from '../kit/with-code.tsx';
-import { ScrollingSequence } from '../simulation/views/sequence/scrolling.tsx';
 import type { PageProps } from './actions.tsx';
+import { Picture } from './failure-picture.tsx';
 
 interface FailedTestProps extends PageProps {
   readonly failure: Failure;
@@ -11,46 +12,88 @@ interface FailedTestProps extends PageProps {
   readonly children?: ComponentChildren;
 }
 
+/** How many of the last lines stand in for a picture. */
+const LAST_LINES = 6;
+
 export function FailedTest({ panel, failure, children }: FailedTestProps) {
-  const { message, place, hint, expected, actual, calls, story, leadsWithStory, printed } = failure;
+  const { heading, explanation, place, hint, expected, actual, picture, lines, printed } = failure;
+  const [detail, setDetail] = useState<'text' | 'output' | null>(null);
+  const hasEvidence = picture?.stretches.some(({ events }) => events.some(({ evidence }) => evidence)) ?? false;
+  const toggle = (which: typeof detail, title: string) => (
+    <button
+      type="button"
+      class="exercise-place"
+      aria-expanded={detail === which}
+      onClick={() => setDetail(detail === which ? null : which)}
+    >
+      {title}
+    </button>
+  );
   return (
     <section class="exercise-failure">
-      <p>
-        {message}{' '}
-        {place && (
-          <button type="button" class="exercise-place" onClick={() => void panel.attempt('showCode', { row: null })}>
-            {place.file}:{place.line}
-          </button>
+      <div class="failure-message">
+        <p class="failure-heading">✗ {heading}</p>
+        {(explanation || place) && (
+          <p>
+            {explanation}{' '}
+            {place && (
+              <button
+                type="button"
+                class="exercise-place"
+                onClick={() => void panel.attempt('showCode', { row: null })}
+              >
+                {place.file}:{place.line}
+              </button>
+            )}
+          </p>
         )}
-      </p>
-      <dl>
-        <Value name="Expected" text={expected} />
-        <Value name="Actual" text={actual} />
-      </dl>
+        {(expected !== null || actual !== null) && (
+          <dl>
+            <Value name="Expected" text={expected} />
+            <Value name="Actual" text={actual} />
+          </dl>
+        )}
+      </div>
+      {!hasEvidence && lines.length > 0 && <p class="failure-caption">What happened</p>}
+      {picture ? (
+        // Another failure has other folds.
+        <Picture
+          key={JSON.stringify(lines)}
+          panel={panel}
+          picture={picture}
+          title={hasEvidence ? 'Why it failed' : 'What happened'}
+        />
+      ) : (
+        <Lines lines={detail === 'text' ? lines : lines.slice(-LAST_LINES)} />
+      )}
       {hint && (
-        <p>
+        <p class="failure-hint">
           <strong>Hint:</strong> <WithCode text={hint} />
         </p>
       )}
-      {story.length > 0 && (
-        <details open={leadsWithStory}>
-          <summary>What happened, in words</summary>
-          <ol>
-            {story.map((sentence, position) => (
-              <li key={position}>{sentence}</li>
-            ))}
-          </ol>
-        </details>
-      )}
-      {calls && <Diagram panel={panel} {...calls} />}
-      {children}
-      {printed.length > 0 && (
-        <details open>
-          <summary>Printed in this test</summary>
-          <pre>{printed.join('\n')}</pre>
-        </details>
-      )}
+      <div class="failure-footer">
+        {children}
+        <span class="failure-details">
+          {printed.length > 0 && toggle('output', 'Your output')}
+          {picture ? toggle('text', 'As text') : lines.length > LAST_LINES && toggle('text', 'All events')}
+        </span>
+      </div>
+      {detail === 'text' && picture && <Lines lines={lines} />}
+      {detail === 'output' && <pre>{printed.join('\n')}</pre>}
     </section>
+  );
+}
+
+function Lines({ lines }: Pick<Failure, 'lines'>) {
+  if (lines.length === 0) return null;
+  return (
+    <ol class="failure-lines">
+      {lines.map(({ number, text }, index) => (
+        <li key={index}>
+          <span>{number && `${number}.`}</span> <span>{text}</span>
+        </li>
+      ))}
+    </ol>
   );
 }
 
@@ -61,29 +104,5 @@ function Value({ name, text }: { readonly name: string; readonly text: string | 
       <dt>{name}</dt>
       <dd>{text}</dd>
     </div>
-  );
-}
-
-/** Each row with a line of code is a button. */
-function Diagram({ panel, sequence, places }: PageProps & Calls) {
-  return (
-    <ScrollingSequence
-      view={sequence}
-      label="Calls"
-      overlayOf={(row, words) => {
-        const place = places[row];
-        return place ? (
-          <button
-            type="button"
-            title={`Show ${place.file}:${place.line}`}
-            onClick={() => void panel.attempt('showCode', { row })}
-          >
-            {words}
-          </button>
-        ) : (
-          words
-        );
-      }}
-    />
   );
 }

@@ -1,20 +1,15 @@
 /** Describes a failure as plain text. */
+import { formatAccount, headingOf } from './account/text.ts';
 import type { Wording } from './languages/wording.ts';
-import type { CaseResult, Story } from './verdict.ts';
-
-/** The steps of a story, numbered and one on each line. */
-export function formatStory({ steps }: Story): string {
-  const digits = String(steps.length).length;
-  return steps.map((step, position) => `${String(position + 1).padStart(digits)}. ${step}`).join('\n');
-}
+import type { CaseResult } from './verdict.ts';
 
 /** Everything known about a failure except its message. */
-export function detailsOf({ location, expected, actual, story, seed }: CaseResult): string {
+export function detailsOf({ location, expected, actual, account, seed }: CaseResult): string {
   const parts = [
     ['Where', location && `${location.file}:${location.line}`],
     ['Expected', expected],
     ['Actual', actual],
-    [story?.isWhole === false ? 'What happened last' : 'What happened', story && formatStory(story)],
+    [headingOf(account), account && formatAccount(account)],
     ['Seed', seed === undefined ? undefined : String(seed)],
   ] as const;
   return parts
@@ -47,7 +42,7 @@ export function summaryOf({ message, expected, actual }: Pick<CaseResult, 'messa
 }
 
 /** Messages that come from the grader itself, and describe what happened. */
-const HAPPENED = /^\w*(Error|Exception): | never settles: | has not settled yet: | events keep firing /;
+const HAPPENED = /^\w*(Error|Exception)(: | \(|$)| never settles: | has not settled yet: | events keep firing /;
 
 /** Whether a check of the test has failed. Otherwise the code has passed, thrown, or not come to an end. */
 export function failsCheck({ state, message, stack }: CaseResult): boolean {

@@ -1,4 +1,5 @@
 /** Learners' code can put megabytes into an error or a value. No editor, page or spreadsheet can show that. */
+import { mapTexts } from './account/account.ts';
 import type { CaseResult } from './verdict.ts';
 
 const LONGEST_MESSAGE = 2_000;
@@ -17,13 +18,12 @@ export function truncate(text: string, longest = LONGEST_MESSAGE): string {
 }
 
 export function truncateTexts(result: CaseResult): CaseResult {
-  const { message, expected, actual, story, calls } = result;
+  const { message, expected, actual, account } = result;
   return {
     ...result,
     message: truncate(message),
     ...(expected !== undefined && { expected: truncate(expected, LONGEST_VALUE) }),
     ...(actual !== undefined && { actual: truncate(actual, LONGEST_VALUE) }),
-    ...(story && { story: { ...story, steps: story.steps.map((step) => truncate(step)) } }),
-    ...(calls && { calls: calls.map((call) => ({ ...call, text: truncate(call.text) })) }),
+    ...(account && { account: mapTexts(account, (text) => truncate(text)) }),
   };
 }

@@ -15,31 +15,6 @@ export interface Frame extends Location {
   readonly name: string;
 }
 
-/** The events that led to a failure. */
-export interface Story {
-  /** One sentence per event, in order. */
-  readonly steps: readonly string[];
-  /** For each event, the line of the learner's code where it happened; null if no code ran, as in a crash. */
-  readonly places?: readonly (Location | null)[];
-  /** False if there are only the last events. */
-  readonly isWhole: boolean;
-}
-
-/** A row in the sequence of calls that led to a failure. */
-export type CallEvent =
-  | {
-      /** The test calls the code, which returns. The code sends a request to a service of the test, which responds. */
-      readonly kind: 'call' | 'return' | 'request' | 'response';
-      /** The learner's object, such as `boxOffice2`; empty for a function. */
-      readonly object: string;
-      readonly text: string;
-      readonly isError?: boolean;
-      readonly place?: Location;
-    }
-  | { readonly kind: 'pause' | 'note' | 'crash'; readonly text: string }
-  /** The last `length` events happen again and again. */
-  | { readonly kind: 'repeat'; readonly text: string; readonly length: number };
-
 type CaseState = 'passed' | 'failed' | 'errored' | 'skipped';
 
 /**
@@ -54,10 +29,7 @@ export interface CaseResult {
   readonly location?: Location | undefined;
   readonly stack?: readonly Frame[] | undefined;
   readonly account?: Account | undefined;
-  readonly story?: Story | undefined;
-  /** The last calls, if the case has failed without a simulation. */
-  readonly calls?: readonly CallEvent[] | undefined;
-  /** With `calls`: how many calls the case has made in all. A debugger can stop in the last one. */
+  /** Without a simulation: how many calls the case has made in all. A debugger can stop in the last one. */
   readonly callCount?: number | undefined;
   /** The test's hint for this way of failing, as it is written: with its variants for other languages. */
   readonly hint?: string | undefined;
@@ -152,7 +124,7 @@ export interface GradeRequest {
    * need that. Otherwise, cases may share them, which is faster.
    */
   readonly isolated?: boolean;
-  /** Stops after the first case that doesn't pass, and doesn't run it again for its story. */
+  /** Stops after the first case that doesn't pass, and doesn't run it again for its account. */
   readonly untilFailure?: boolean;
   /** Runs `t.seeds` only with this seed, which is a failure's. */
   readonly seed?: number | undefined;

@@ -1,29 +1,48 @@
 /** The failure of a test, as an exercise's page shows it. */
 import * as v from 'valibot';
-import { SequenceView } from './views/sequence.ts';
+import { Tone } from './views/tone.ts';
+
+const index = v.pipe(v.number(), v.integer(), v.minValue(0));
 
 const Place = v.object({ file: v.string(), line: v.pipe(v.number(), v.integer(), v.minValue(1)) });
 export type Place = v.InferOutput<typeof Place>;
 
-const Calls = v.object({
-  sequence: SequenceView,
-  /** The line of the learner's code behind each row. */
-  places: v.array(v.nullable(Place)),
+const PicturedEvent = v.object({
+  /** The index of the event in its account, by which the page asks for its line of code. */
+  id: index,
+  /** Two participants for an arrow, one for a mark on a lane, and none for a band across all lanes. */
+  participants: v.array(index),
+  label: v.string(),
+  sentence: v.string(),
+  tone: Tone,
+  isLost: v.boolean(),
+  time: v.nullable(v.string()),
+  place: v.nullable(Place),
+  evidence: v.nullable(v.object({ number: index, remark: v.string() })),
 });
-export type Calls = v.InferOutput<typeof Calls>;
+export type PicturedEvent = v.InferOutput<typeof PicturedEvent>;
+
+const FailurePicture = v.object({
+  /** `role` names a participant that has no other of its role beside it, and the lane that many of them share. */
+  participants: v.array(v.object({ name: v.string(), role: v.nullable(v.string()) })),
+  /** The events in order. A stretch with a `fold` is hidden behind that text until the learner opens it. */
+  stretches: v.array(v.object({ fold: v.nullable(v.string()), events: v.array(PicturedEvent) })),
+});
+export type FailurePicture = v.InferOutput<typeof FailurePicture>;
 
 export const Failure = v.object({
-  message: v.string(),
+  /** What went wrong in this run, in one sentence. */
+  heading: v.string(),
+  explanation: v.string(),
+  /** The line that threw or didn't compile. A failed check blames only the lines of its evidence. */
   place: v.nullable(Place),
   hint: v.nullable(v.string()),
   expected: v.nullable(v.string()),
   actual: v.nullable(v.string()),
-  /** Null for a simulation, which has a player of its own. */
-  calls: v.nullable(Calls),
-  /** What happened, in sentences. It may reach further back than the diagram. */
-  story: v.array(v.string()),
-  /** Whether the story explains more than the last calls. */
-  leadsWithStory: v.boolean(),
+  /** Null for a plain wrong value. */
+  picture: v.nullable(FailurePicture),
+  /** The same account as text. */
+  lines: v.array(v.object({ number: v.nullable(index), text: v.string() })),
   /** The last lines that the code printed in this test. */
   printed: v.array(v.string()),
 });

@@ -16,3 +16,9 @@ export function singular(word: string): string {
 
 /** A for 0, B for 1, and so on. */
 export const letterAt = (position: number): string => String.fromCodePoint(65 + position);
+
+/** A text through the end of its first sentence or line. A period between quotes ends nothing. */
+export function firstSentence(text: string): string {
+  const ends = text.matchAll(/"[^"\n]*"|“[^”\n]*”|(?<end>(?<=[.?!])(?<!\b(?:e\.g|i\.e)\.) |\n)/g);
+  return text.slice(0, [...ends].find(({ groups }) => groups?.['end'])?.index);
+}

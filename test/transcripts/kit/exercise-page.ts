@@ -1,4 +1,5 @@
 import type { ExerciseState } from '../../../src/shared/contract/exercise.ts';
+import { sequenceOf } from '../../../webviews/exercise/failure-sequence.ts';
 import { describeSequence } from '../../../webviews/simulation/views/sequence/text.ts';
 import { factsOfData } from './data.ts';
 
@@ -9,7 +10,8 @@ export function factsOfExercise({ turn: _, failure, failureActions, comparison, 
     failure: failure && {
       ...failure,
       ...withButtons({ actions: failureActions }),
-      calls: failure.calls && describeSequence(failure.calls.sequence),
+      picture: failure.picture && describeSequence(sequenceOf(failure.picture).view),
+      lines: failure.lines.map(({ number, text }) => (number ? `${number}. ${text}` : text)),
     },
     comparison: comparison && withButtons(comparison),
   });

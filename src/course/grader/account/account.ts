@@ -9,8 +9,6 @@ export interface Participant {
   readonly name: string;
   /** A `caller` and a `service` are played by the test. A `node` belongs to a simulation. */
   readonly kind: 'caller' | 'code' | 'disk' | 'service' | 'node';
-  /** The variable that stands for the learner's object in sentences, such as `boxOffice2`. */
-  readonly variable?: string | undefined;
 }
 
 /** Why an event matters to the failure. */
@@ -51,6 +49,12 @@ export interface AccountEvent {
   readonly to?: number | undefined;
   /** The event in the picture, where the lanes say who acts, such as `refund('A')`. */
   readonly label: string;
+  /** What came back, if the event is or includes a reply. */
+  readonly result?: string | undefined;
+  /** The virtual time, in milliseconds. */
+  readonly at?: number | undefined;
+  /** The learner's types in the event's value, if they are known. Its other objects were plain maps. */
+  readonly types?: readonly string[] | undefined;
   /** The event as a whole sentence. */
   readonly sentence: string;
   /** `lost` is a write that a crash erased, or a message that never arrived. */
@@ -68,4 +72,28 @@ export interface Account {
   readonly participants: readonly Participant[];
   /** The events in the order in which they happened. Without any finding, the cause is unknown, and no line is blamed. */
   readonly events: readonly AccountEvent[];
+}
+
+export type EvidenceEvent = AccountEvent & { readonly finding: Finding };
+
+/** The events with findings. Each one's number is its index plus one. */
+export function evidenceOf({ events }: Account): readonly EvidenceEvent[] {
+  return events.filter((event): event is EvidenceEvent => event.finding !== undefined);
+}
+
+/** Changes every text of an account, for example to write it in the learner's language. */
+export function mapTexts(
+  { participants, events }: Account,
+  change: (text: string, event?: AccountEvent) => string,
+): Account {
+  return {
+    participants: participants.map((participant) => ({ ...participant, name: change(participant.name) })),
+    events: events.map((event) => ({
+      ...event,
+      label: change(event.label, event),
+      sentence: change(event.sentence, event),
+      ...(event.result !== undefined && { result: change(event.result, event) }),
+      ...(event.finding && { finding: { ...event.finding, remark: change(event.finding.remark) } }),
+    })),
+  };
 }

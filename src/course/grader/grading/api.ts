@@ -23,6 +23,11 @@ export interface Grading {
   readonly expect: Expect;
   /** Virtual time on that machine, from 0. */
   readonly now: number;
+  /**
+   * What has happened on that machine, in order, for the `evidence` of a failed check. A long run keeps only its last
+   * 3,000 events, so hold on to an earlier one that you may need. Needs `"engine": "^0.1.17"`.
+   */
+  readonly events: readonly RecordedEvent[];
   /** Lets time pass. @throws an exception that the learner's code threw in a timer */
   advance(milliseconds: number): void;
   /** Crashes and restarts the machine. Objects and unsynced writes are lost, and running calls never continue. */
@@ -32,7 +37,7 @@ export interface Grading {
    * `deferred().promise`) or throws. It can't call the learner's code. Except in Go, an error with the `name`
    * of an error class that the learner exports arrives as an instance of that class.
    */
-  callback(work: (...values: never[]) => unknown): Ref;
+  callback(work: (...values: never[]) => unknown, options?: CallbackOptions): Ref;
   /** A promise that is fulfilled after some time. */
   after(milliseconds: number, value?: unknown): Ref;
   /** A promise that is rejected after some time with an `Error` of this message. */
@@ -90,6 +95,65 @@ export interface Grading {
   crashes(options: CrashOptions): Fault[];
   /** A schedule of random faults, drawn from `random`. All of them end with the schedule. */
   faults(options: FaultOptions): Fault[];
+}
+
+/** How the picture of a failure draws the calls of a function. Both functions get the arguments of a call. */
+export interface CallbackOptions {
+  /** The name of its lane, such as "Payment". Functions with the same service share a lane. */
+  readonly service?: string | ((...values: never[]) => string);
+  /** The text on its arrow. By default, the function's name with all arguments. */
+  readonly label?: (...values: never[]) => string;
+}
+
+/** Something that happened on the test's machine. */
+export interface RecordedEvent {
+  readonly kind:
+    /** The test creates an object or calls the learner's code, which returns or throws. */
+    | 'create'
+    | 'call'
+    | 'return'
+    /** The learner's code calls a `callback`, which responds. As a callback begins, its request is the last event. */
+    | 'request'
+    | 'response'
+    /** The learner's code uses the store. Reads are recorded only when a failure is replayed, so base no check on them. */
+    | 'read'
+    | 'write'
+    | 'sync'
+    | 'synced'
+    | 'print'
+    | 'note'
+    | 'crash';
+  /** Grows with each event, so it says which of two came first. */
+  readonly index: number;
+  /** The virtual time, in milliseconds. */
+  readonly at: number;
+  /** The class, method or function, the key in the store, or the sentence of a note. */
+  readonly name: string;
+  /** The arguments of the call or the request. */
+  readonly values: readonly unknown[];
+  /** What was returned, read or written. */
+  readonly value: unknown;
+  /** What was thrown instead, as text. */
+  readonly error: string | undefined;
+  /** For a `return`, a `response` or `synced`: the event that it ends. */
+  readonly start: RecordedEvent | undefined;
+  /** The event that has ended this one. For a write, that is the `synced` that saved it or the `crash` that erased it. */
+  readonly end: RecordedEvent | undefined;
+  /** Whether a crash has erased this write. */
+  readonly isLost: boolean;
+}
+
+/** An event that shows why a check has failed. */
+export interface Evidence {
+  /** Undefined is ignored, so you can pass the result of a search. */
+  readonly event: RecordedEvent | undefined;
+  /**
+   * Why it matters, in a few words, such as "lost in the crash". With a remark, the event is numbered in the picture
+   * and marked in the learner's code. Without one, it is only shown.
+   */
+  readonly remark?: string | undefined;
+  /** A `cause` set up the failure, and at the `failure` it shows. `context` by default. */
+  readonly role?: 'cause' | 'context' | 'failure';
 }
 
 /** Something that happened on a node of a simulation. */
@@ -344,6 +408,8 @@ export interface Call<Value = unknown> {
   readonly value: Value;
   /** The exception that the call threw, if it did. */
   readonly error: Thrown | undefined;
+  /** The call as `evidence`. Its `end` is the return. Undefined in a simulation. */
+  readonly event: RecordedEvent | undefined;
   /** Lets time pass until it has ended. */
   wait(): void;
   /** Calls back with the value once it has returned. If it throws, the case fails. */
@@ -378,6 +444,8 @@ export interface Details {
   readonly at?: string;
   /** A hint for this way of failing. Learners read it in place of the case's first hint. With `''`, there is none. */
   readonly hint?: string;
+  /** The few events that show the mistake. The picture folds the others. A function runs only if the check fails. */
+  readonly evidence?: readonly Evidence[] | (() => readonly Evidence[]);
 }
 
 export interface SimulationOptions<Message> {

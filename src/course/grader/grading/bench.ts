@@ -30,11 +30,6 @@ export class Bench {
     return this.present;
   }
 
-  /** Whether anything was ever written to the disk. */
-  get hasWritten(): boolean {
-    return this.disk.capture().cells.size > 0;
-  }
-
   /** Crashes and restarts the machine. Unsynced writes are lost, and running calls never continue. */
   crash(): void {
     this.end();

@@ -1,17 +1,19 @@
 import type { LearnerError } from '../realm/learner-error.ts';
 import type { Settled, Task } from '../realm/task.ts';
 import { decode } from '../realm/wire.ts';
-import type { Call, Thrown } from './api.ts';
+import type { Call, RecordedEvent, Thrown } from './api.ts';
 import { ExpectationError } from './failures.ts';
 
 /** A task as a test sees it. */
 export class TaskCall<Value> implements Call<Value> {
   readonly wait: () => void;
+  readonly event: RecordedEvent | undefined;
   private readonly task: Task;
   private readonly name: string;
 
   /** @param name of the called function @param wait lets time pass until the task ends */
-  constructor(task: Task, name: string, wait: () => void) {
+  constructor(task: Task, name: string, wait: () => void, event?: RecordedEvent) {
+    this.event = event;
     this.task = task;
     this.name = name;
     this.wait = wait;

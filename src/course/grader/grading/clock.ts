@@ -42,11 +42,9 @@ export class VirtualClock {
     return true;
   }
 
-  /** Moves on to a time before which nothing is due, and runs nothing. @returns how long that took */
-  skipTo(time: Micros): Micros {
-    const skipped = Math.max(0, time - this.time);
-    this.time += skipped;
-    return skipped;
+  /** Moves on to a time before which nothing is due, and runs nothing. */
+  skipTo(time: Micros): void {
+    this.time = Math.max(this.time, time);
   }
 
   /** Runs all actions up to and including this time, and stops there. */

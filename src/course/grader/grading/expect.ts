@@ -1,5 +1,5 @@
 import type { LearnerError } from '../realm/learner-error.ts';
-import type { Details, Expect } from './api.ts';
+import type { Details, Evidence, Expect } from './api.ts';
 import { ExpectationError, show } from './failures.ts';
 import type { IsSame } from './same.ts';
 
@@ -19,6 +19,7 @@ export function createExpect(
       actual: 'actual' in details ? show(details.actual) : undefined,
       at: details.at ?? lastCall(),
       hint: details.hint,
+      evidence: findEvidence(details),
       thrown: thrown(),
     });
   };
@@ -39,4 +40,14 @@ export function createExpect(
       return value as Value;
     },
   };
+}
+
+/** The check has failed either way, so a function that trips over the learner's values only loses its evidence. */
+function findEvidence({ evidence = [] }: Details): readonly Evidence[] {
+  try {
+    return typeof evidence === 'function' ? evidence() : evidence;
+  } catch (error) {
+    if (error instanceof TypeError) return [];
+    throw error;
+  }
 }

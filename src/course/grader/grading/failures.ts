@@ -1,6 +1,7 @@
 import { inspect } from 'node:util';
 import { GradingError } from '../realm/grading-error.ts';
 import { LearnerError } from '../realm/learner-error.ts';
+import type { Evidence } from './api.ts';
 
 /** The error for learner code that doesn't do what the case asks. */
 export class ExpectationError extends GradingError {
@@ -9,6 +10,7 @@ export class ExpectationError extends GradingError {
   /** The export or method at fault. */
   readonly at: string | undefined;
   readonly hint: string | undefined;
+  readonly evidence: readonly Evidence[];
   /** Errors that earlier calls of the learner's code threw. */
   readonly thrown: readonly LearnerError[];
 
@@ -19,14 +21,16 @@ export class ExpectationError extends GradingError {
       actual,
       at,
       hint,
+      evidence = [],
       thrown = [],
-    }: Partial<Pick<ExpectationError, 'expected' | 'actual' | 'at' | 'hint' | 'thrown'>> = {},
+    }: Partial<Pick<ExpectationError, 'expected' | 'actual' | 'at' | 'hint' | 'evidence' | 'thrown'>> = {},
   ) {
     super(message);
     this.expected = expected;
     this.actual = actual;
     this.at = at;
     this.hint = hint;
+    this.evidence = evidence;
     this.thrown = thrown;
   }
 }

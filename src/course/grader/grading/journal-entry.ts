@@ -1,40 +1,7 @@
 /** What a journal records. */
-import type { UnsyncedWrite } from '../realm/life.ts';
-
-/** What a function of the test comes to. */
-export interface Reply {
-  readonly value?: unknown;
-  readonly error?: string;
-}
-
-/** A reply that is known in advance. */
-export interface Answer extends Reply {
-  readonly milliseconds: number;
-}
-
-export interface CalledBack {
-  readonly kind: 'called back';
-  readonly name: string;
-  readonly values: readonly unknown[];
-  /** The object that was given the function. */
-  readonly object: CreatedObject | undefined;
-  answer?: Answer;
-  /** The reply that the learner's code has got, and how many entries there were by then. */
-  reply?: Reply & { readonly position: number };
-}
-
-export type Entry =
-  | { readonly kind: 'created'; readonly object: CreatedObject; readonly values: readonly unknown[] }
-  | { readonly kind: 'called'; readonly call: JournalCall }
-  | { readonly kind: 'ended'; readonly call: JournalCall; readonly end: () => string; readonly isError?: boolean }
-  | CalledBack
-  | { readonly kind: 'passed'; readonly milliseconds: number }
-  | {
-      readonly kind: 'crashed';
-      readonly what: string;
-      readonly lost: readonly UnsyncedWrite[];
-    }
-  | { readonly kind: 'noted'; readonly text: string };
+import { decode } from '../realm/wire.ts';
+import type { Frame } from '../verdict.ts';
+import type { CallbackOptions, RecordedEvent } from './api.ts';
 
 /** An instance of a learner's class, with its number among those of the same life, from 1. */
 export interface CreatedObject {
@@ -42,17 +9,48 @@ export interface CreatedObject {
   readonly ordinal: number;
 }
 
-export interface JournalCall {
-  /** The object whose method it is; undefined for a function. */
-  readonly object: CreatedObject | undefined;
+/** An event on the test's machine. Tests see it as a `RecordedEvent`, which describes the public fields. */
+export class Entry implements RecordedEvent {
+  readonly kind: RecordedEvent['kind'];
+  readonly index: number;
+  readonly at: number;
   readonly name: string;
-  readonly values: readonly unknown[];
-}
+  values: readonly unknown[] = [];
+  start: Entry | undefined;
+  end: Entry | undefined;
+  error: string | undefined;
+  isLost = false;
+  /** The learner's object whose code runs; undefined for a function. */
+  object: CreatedObject | undefined;
+  /** The value as the test gave it, or as wire text. Most values are never looked at, so they are decoded late. */
+  content: { readonly value: unknown } | { readonly text: string } | undefined;
+  /** For a write or a read: the learner's types in its value, if the driver has named them. */
+  types: readonly string[] | undefined;
+  /** The lines that were running, the innermost first. Only errors have them outside of a replay. */
+  frames: readonly Frame[] = [];
+  /** For a request: how the test wants it drawn. */
+  options: CallbackOptions | undefined;
+  /** For a write: the first sync that began after it. */
+  sync: Entry | undefined;
+  /** For a crash: the writes that it erased; undefined if the code has a store, and has never written to it. */
+  erased: readonly Entry[] | undefined;
+  /** Whether the test has disturbed the run here, for example by losing a request. */
+  isDisturbance = false;
 
-/** The export or method whose code runs, as in `LamportClock.receive`. */
-export function subjectOf(entry: Entry): string | undefined {
-  if (entry.kind === 'created') return entry.object.className;
-  if (entry.kind !== 'called' && entry.kind !== 'ended') return undefined;
-  const { object, name } = entry.call;
-  return object ? `${object.className}.${name}` : name;
+  constructor(kind: Entry['kind'], index: number, at: number, name: string) {
+    this.kind = kind;
+    this.index = index;
+    this.at = at;
+    this.name = name;
+  }
+
+  get value(): unknown {
+    const { content } = this;
+    return content && 'text' in content ? decode(content.text) : content?.value;
+  }
+
+  /** Whether the cause of a failure is often found here, so that the entry is kept long after its neighbors. */
+  get isNotable(): boolean {
+    return this.kind === 'crash' || this.kind === 'note' || this.isDisturbance;
+  }
 }

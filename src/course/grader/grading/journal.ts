@@ -1,301 +1,204 @@
-/** Records what a test does with the learner's code, to tell the story of a failure. */
-import { listed } from '../../../shared/util/text.ts';
-import type { UnsyncedWrite } from '../realm/life.ts';
+/** Records what happens on a test's machine, in order. A failure's account is made from it. */
 import type { LocalEffect } from '../realm/machine.ts';
+import type { Realm } from '../realm/realm.ts';
 import type { Settled } from '../realm/task.ts';
-import { CallbackRef, decode, MachineRef } from '../realm/wire.ts';
-import type { CallEvent, Location, Story } from '../verdict.ts';
-import { sequenceOfCalls, type Observed } from './call-sequence.ts';
-import {
-  subjectOf,
-  type Answer,
-  type CalledBack,
-  type CreatedObject,
-  type Entry,
-  type JournalCall,
-  type Reply,
-} from './journal-entry.ts';
-import { refrainAt } from './refrain.ts';
-import { losing, shown, span, type PlaceOf } from './words.ts';
+import { CallbackRef, MachineRef } from '../realm/wire.ts';
+import type { CallbackOptions } from './api.ts';
+import { Entry, type CreatedObject } from './journal-entry.ts';
 
-/** The most sentences of a story. The last ones matter most. */
-const MAX_TOLD = 30;
-const MAX_KEPT = 2_000;
-/** The most crashes, notes and disturbances to tell from before those sentences. The cause is often among them. */
-const MAX_CAUSES = 8;
-/** The longest sequence of sentences whose repetition is noticed. */
-const MAX_REFRAIN = 6;
-/** The most callbacks to name in one sentence. Replaying a stream makes dozens. */
-const MAX_EFFECTS = 6;
-const GAP: Told = { text: '(Some steps are left out.)' };
+/** How many of the latest entries a long run keeps at least. */
+const MAX_KEPT = 3_000;
+/** How many notable entries are kept from before those. */
+export const MAX_NOTABLE = 8;
 
-const hasMachine = (values: readonly unknown[]): boolean => values.some((value) => value instanceof MachineRef);
-
-/** A sentence of a story, with the export or method that it is about. */
-interface Told {
-  readonly text: string;
-  readonly about?: string | undefined;
-  /** Whether it stays in a story that is too long. */
-  readonly isCause?: boolean;
+/** The result of a function of the test. */
+export interface Reply {
+  readonly value?: unknown;
+  readonly error?: string;
 }
 
+type Tracer = Pick<Realm, 'isTracing' | 'callSites' | 'writtenTypes'>;
+
 export class Journal {
-  private entries: Entry[] = [];
-  /** Only the diagram has these. They would crowd out the story. */
-  private observed: Observed[] = [];
-  private created = new Map<string, number>();
-  private readonly several = new Set<string>();
-  private isWhole = true;
-  /** How many entries were forgotten. */
-  private dropped = 0;
+  entries: Entry[] = [];
+  /** The index from which no entry has been forgotten. */
+  completeFrom = 0;
+  /** Whether the entries have their lines of code. */
+  readonly isTraced: boolean;
+  /** The classes of which one life had several instances. */
+  readonly severalOf = new Set<string>();
+  readonly now: () => number;
+  private readonly tracer: Tracer;
+  private count = 0;
+  private readonly instances = new Map<string, number>();
   /** The object that has each function of the test, by the function's id; undefined if several have it. */
   private readonly holders = new Map<number, CreatedObject | undefined>();
-  private readonly stressed = new Set<Entry | undefined>();
+  /** The object whose code was entered last. */
+  private active: CreatedObject | undefined;
+  private unsynced: Entry[] = [];
+  /** The syncs that are running, by their promises. */
+  private readonly syncs = new Map<number, Entry>();
+  private syncCount = 0;
+  /** The types in the last value of each key that was ever written. */
+  private readonly written = new Map<string, Entry['types']>();
+  private lastCrash = -1;
   private stressesNext = false;
-  /** Whether the learner's code has the machine's store. */
   private hasStore = false;
 
+  /** @param now the virtual time in milliseconds */
+  constructor(now: () => number, tracer: Tracer) {
+    this.now = now;
+    this.tracer = tracer;
+    this.isTraced = tracer.isTracing;
+  }
+
   create(className: string, values: readonly unknown[]): CreatedObject {
-    const ordinal = (this.created.get(className) ?? 0) + 1;
-    this.created.set(className, ordinal);
-    if (ordinal > 1) this.several.add(className);
+    const ordinal = (this.instances.get(className) ?? 0) + 1;
+    this.instances.set(className, ordinal);
+    if (ordinal > 1) this.severalOf.add(className);
     const object = { className, ordinal };
-    this.hasStore ||= hasMachine(values);
     const parts = values.flatMap((value) => [value, ...Object.values(Object(value) as Record<string, unknown>)]);
     for (const part of parts)
       if (part instanceof CallbackRef) this.holders.set(part.id, this.holders.has(part.id) ? undefined : object);
-    this.add({ kind: 'created', object, values });
+    this.enter('create', object, className, values);
     return object;
   }
 
-  call(call: JournalCall): void {
-    this.hasStore ||= hasMachine(call.values);
-    this.add({ kind: 'called', call });
+  call(object: CreatedObject | undefined, name: string, values: readonly unknown[]): Entry {
+    return this.enter('call', object, name, values);
   }
 
-  end(call: JournalCall, settled: Settled): void {
-    this.add({ kind: 'ended', call, end: () => endOf(settled), isError: settled.kind === 'threw' });
+  /** Records the end of a call. A `held` value has stayed in the learner's realm. */
+  end(call: Entry, settled: Settled | { readonly kind: 'held'; readonly value: unknown }): void {
+    const entry = this.finish('return', call);
+    if (settled.kind !== 'threw') {
+      entry.content = settled;
+      return;
+    }
+    const { name, message } = settled.error.thrown;
+    entry.error = message === '' ? name : `${name}: ${message}`;
+    entry.frames = settled.error.frames;
   }
 
-  /** A call returned something that stays in the learner's realm. */
-  hold(call: JournalCall, held: unknown): void {
-    const value = shown(held);
-    this.add({ kind: 'ended', call, end: () => `returns ${value}` });
-  }
-
-  /** The learner's code calls a function of the test. */
-  callBack(name: string, values: readonly unknown[], id = -1): CalledBack {
-    const entry: CalledBack = { kind: 'called back', name, values, object: this.holders.get(id) };
-    this.add(entry);
+  /** Records that the learner's code calls the test's function with this id. */
+  request(name: string, values: readonly unknown[], id = -1, options?: CallbackOptions): Entry {
+    this.active = this.holders.get(id) ?? this.active;
+    const entry = this.addEffect('request', name);
+    entry.values = values;
+    entry.options = options;
     return entry;
   }
 
-  reply(to: CalledBack, reply: Reply): void {
-    to.reply ??= { ...reply, position: this.dropped + this.entries.length };
+  respond(request: Entry, { value, error }: Reply): void {
+    // After a crash, no code is waiting for the response.
+    if (request.end || request.index < this.lastCrash) return;
+    const entry = this.finish('response', request);
+    entry.content = { value };
+    entry.error = error;
   }
 
   observe(effect: LocalEffect): void {
-    this.observed.push({ effect, position: this.dropped + this.entries.length });
-    if (this.observed.length >= 2 * MAX_KEPT) this.observed = this.observed.slice(-MAX_KEPT);
+    switch (effect.kind) {
+      case 'write':
+        this.written.set(effect.key, this.tracer.writtenTypes);
+        this.unsynced.push(this.addAccess(effect));
+        return;
+      case 'read':
+        // Other languages report their reads only in a replay, and tests have to see the same events in all.
+        if (this.isTraced) this.addAccess(effect);
+        return;
+      case 'sync': {
+        const sync = this.addEffect('sync', `sync ${++this.syncCount}`);
+        this.syncs.set(effect.promise, sync);
+        for (const write of this.unsynced.slice(this.unsynced.findLastIndex((each) => each.sync) + 1))
+          write.sync = sync;
+        return;
+      }
+      case 'synced': {
+        const synced = this.finish('synced', this.syncs.get(effect.promise)!);
+        this.syncs.delete(effect.promise);
+        for (const write of this.unsynced.splice(0, effect.writes)) write.end = synced;
+        return;
+      }
+      case 'print':
+        this.addEffect('print', '').values = effect.values;
+    }
   }
 
-  /** Marks the last or the next entry as a disturbance, which the story tells however long ago it was. */
+  /** Marks the last or the next entry as a disturbance. */
   stress(which: 'last' | 'next'): void {
-    if (which === 'last') this.stressed.add(this.entries.at(-1));
-    else this.stressesNext = true;
+    if (which === 'next') this.stressesNext = true;
+    else if (this.entries.length > 0) this.entries.at(-1)!.isDisturbance = true;
   }
 
-  pass(milliseconds: number): void {
-    if (milliseconds === 0) return;
-    const last = this.entries.at(-1);
-    if (last?.kind === 'passed') this.entries.pop();
-    const total = milliseconds + (last?.kind === 'passed' ? last.milliseconds : 0);
-    this.add({ kind: 'passed', milliseconds: Math.round(total * 1_000) / 1_000 });
-  }
-
-  /** @param lost undefined if nothing was ever written */
-  crash(lost: readonly UnsyncedWrite[] | undefined): void {
-    this.created = new Map();
-    const what = `The machine crashes and restarts.${lost || !this.hasStore ? '' : ' Nothing was ever written to the store.'}`;
-    this.add({ kind: 'crashed', what, lost: lost ?? [] });
+  crash(): void {
+    const crash = this.add('crash', '');
+    if (this.written.size > 0 || !this.hasStore) crash.erased = this.unsynced;
+    for (const write of this.unsynced) Object.assign(write, { isLost: true, end: crash });
+    this.unsynced = [];
+    this.syncs.clear();
+    this.instances.clear();
+    this.lastCrash = crash.index;
   }
 
   note(text: string): void {
-    this.add({ kind: 'noted', text });
+    this.add('note', text);
   }
 
-  /** Goes on with what another journal has recorded. */
-  append(other: Journal): void {
-    const shift = this.dropped + this.entries.length - other.dropped;
-    for (const { effect, position } of other.observed) this.observed.push({ effect, position: position + shift });
-    for (const entry of other.entries) {
-      if (entry.kind === 'called back' && entry.reply)
-        entry.reply = { ...entry.reply, position: entry.reply.position + shift };
-      this.add(entry);
+  /** Forgets what begins during the work, unless it fails. */
+  omit<Result>(work: () => Result): Result {
+    const { entries, completeFrom, count } = this;
+    this.entries = [];
+    try {
+      const result = work();
+      this.entries = this.entries.filter(({ start }) => start && start.index < count);
+      this.completeFrom = completeFrom;
+      return result;
+    } finally {
+      entries.push(...this.entries);
+      this.entries = entries;
     }
   }
 
-  /**
-   * Undefined if nothing has happened.
-   * @param placeOf finds the line of the learner's code that writes a key of the store
-   * @param declarationOf finds an export or a method there
-   */
-  tell(placeOf: PlaceOf = () => undefined, declarationOf?: (name: string) => Location): Story | undefined {
-    const all = folded(this.sentences(placeOf));
-    if (all.length === 0) return undefined;
-    const told = shortened(all);
-    return {
-      steps: told.map(({ text }) => text),
-      ...(declarationOf && { places: told.map(({ about }) => (about === undefined ? null : declarationOf(about))) }),
-      isWhole: this.isWhole && all.length <= MAX_TOLD,
-    };
+  private enter(kind: Entry['kind'], object: Entry['object'], name: string, values: readonly unknown[]): Entry {
+    this.hasStore ||= values.some((value) => value instanceof MachineRef);
+    this.active = object;
+    const entry = this.add(kind, name);
+    entry.values = values;
+    return entry;
   }
 
-  /** The last calls, for a sequence diagram. */
-  calls(placeOf: PlaceOf, declarationOf: (name: string) => Location): readonly CallEvent[] {
-    return sequenceOfCalls(
-      this.entries,
-      this.dropped,
-      {
-        nameOf: (object) => this.nameOf(object),
-        sentenceOf: (entry) => this.sentence(entry, placeOf),
-        declarationOf,
-      },
-      this.observed,
-    );
+  private finish(kind: Entry['kind'], start: Entry): Entry {
+    this.active = start.object;
+    const entry = (start.end = this.add(kind, start.name));
+    entry.start = start;
+    entry.values = start.values;
+    return entry;
   }
 
-  private sentences(placeOf: PlaceOf): readonly Told[] {
-    const { entries } = this;
-    const told: Told[] = [];
-    for (let position = 0; position < entries.length; position++) {
-      const entry = entries[position]!;
-      if (entry.kind !== 'called') {
-        // Passing time matters only if something happens after it.
-        if (entry.kind !== 'passed' || position < entries.length - 1)
-          told.push({ text: this.sentence(entry, placeOf), about: subjectOf(entry), isCause: this.isCause(entry) });
-        continue;
-      }
-      const effects: string[] = [];
-      let isCause = this.isCause(entry);
-      for (let next = entries[position + 1]; next?.kind === 'called back'; next = entries[position + 1]) {
-        effects.push(callOf(next));
-        isCause ||= this.isCause(next);
-        position++;
-      }
-      const calls = effects.length > 0 ? ` calls ${listed(abridged(effects))}` : '';
-      const next = entries[position + 1];
-      const end = next?.kind === 'ended' && next.call === entry.call ? next.end() : undefined;
-      if (end !== undefined) position++;
-      const text =
-        end === undefined
-          ? `${this.wordsOf(entry.call)} begins${calls && ` and${calls}`}.`
-          : `${this.wordsOf(entry.call)}${calls && `${calls} and`} ${end}.`;
-      told.push({ text, about: subjectOf(entry), isCause });
-    }
-    return told;
+  private addAccess({ kind, key, value }: LocalEffect & { readonly kind: 'read' | 'write' }): Entry {
+    const entry = this.addEffect(kind, key);
+    entry.content = { text: value };
+    entry.types = this.written.get(key);
+    return entry;
   }
 
-  private add(entry: Entry): void {
-    this.entries.push(entry);
-    if (this.stressesNext) this.stressed.add(entry);
+  private addEffect(kind: Entry['kind'], name: string): Entry {
+    const entry = this.add(kind, name);
+    if (this.isTraced) entry.frames = this.tracer.callSites();
+    return entry;
+  }
+
+  private add(kind: Entry['kind'], name: string): Entry {
+    const entry = new Entry(kind, this.count++, this.now(), name);
+    entry.object = this.active;
+    entry.isDisturbance = this.stressesNext;
     this.stressesNext = false;
-    if (this.entries.length < 2 * MAX_KEPT) return;
-    const causes = this.entries.slice(0, -MAX_KEPT).filter((each) => this.isCause(each));
-    this.entries = [...causes.slice(-MAX_CAUSES), ...this.entries.slice(-MAX_KEPT)];
-    this.dropped += 2 * MAX_KEPT - this.entries.length;
-    this.isWhole = false;
-  }
-
-  private isCause(entry: Entry): boolean {
-    return entry.kind === 'crashed' || entry.kind === 'noted' || this.stressed.has(entry);
-  }
-
-  private sentence(entry: Exclude<Entry, { kind: 'called' }>, placeOf: PlaceOf): string {
-    switch (entry.kind) {
-      case 'created':
-        return `${this.nameOf(entry.object)} = new ${entry.object.className}(${listOf(entry.values)})`;
-      case 'ended':
-        return `${this.wordsOf(entry.call)} ${entry.end()}.`;
-      case 'called back':
-        return `Your code calls ${callOf(entry)}.`;
-      case 'passed': {
-        const time = span(entry.milliseconds);
-        return `${time} ${time.startsWith('1 ') ? 'passes' : 'pass'}.`;
-      }
-      case 'crashed':
-        return entry.what + losing(entry.lost, placeOf);
-      case 'noted':
-        return entry.text;
+    if (this.entries.push(entry) >= 2 * MAX_KEPT) {
+      const latest = this.entries.splice(-MAX_KEPT);
+      this.entries = [...this.entries.filter(({ isNotable }) => isNotable).slice(-MAX_NOTABLE), ...latest];
+      this.completeFrom = latest[0]!.index;
     }
+    return entry;
   }
-
-  private wordsOf({ object, name, values }: JournalCall): string {
-    return `${object ? `${this.nameOf(object)}.` : ''}${name}(${listOf(values)})`;
-  }
-
-  /** The name that a variable for it would have. */
-  private nameOf({ className, ordinal }: CreatedObject): string {
-    return `${className.slice(0, 1).toLowerCase()}${className.slice(1)}${this.several.has(className) ? ordinal : ''}`;
-  }
-}
-
-/** The last sentences, after the latest causes from before them. */
-function shortened(sentences: readonly Told[]): readonly Told[] {
-  const earlier = sentences.slice(0, -MAX_TOLD);
-  const causes = [...earlier.keys()].filter((position) => earlier[position]!.isCause).slice(-MAX_CAUSES);
-  return [
-    ...causes.flatMap((position, index) =>
-      (causes[index + 1] ?? earlier.length) === position + 1 ? [earlier[position]!] : [earlier[position]!, GAP],
-    ),
-    ...sentences.slice(-MAX_TOLD),
-  ];
-}
-
-/** Tells repeated sequences once. */
-function folded(sentences: readonly Told[]): readonly Told[] {
-  const texts = sentences.map(({ text }) => text);
-  const told: Told[] = [];
-  for (let position = 0; position < sentences.length;) {
-    const { length, times } = refrainAt(texts, position, MAX_REFRAIN);
-    told.push(...sentences.slice(position, position + length));
-    if (times > 1)
-      told.push({
-        text: `${length === 1 ? 'This happens' : `These ${length} things happen`} ${times} times in a row.`,
-      });
-    position += length * times;
-  }
-  return told;
-}
-
-function abridged(effects: readonly string[]): readonly string[] {
-  if (effects.length <= MAX_EFFECTS) return effects;
-  return [effects[0]!, `${effects.length - 2} more`, effects.at(-1)!];
-}
-
-function endOf(settled: Settled): string {
-  if (settled.kind === 'threw') {
-    const { name, message } = settled.error.thrown;
-    // The sentence around it has its own period.
-    return message === '' ? `throws ${name}` : `throws ${name}: ${message.replace(/\.$/, '')}`;
-  }
-  const value = decode(settled.text);
-  return value === undefined ? 'returns' : `returns ${shown(value)}`;
-}
-
-/** The name is empty if the test's function has none. */
-function callOf({ name, values, answer }: CalledBack): string {
-  const end = answer ? ` (${answerOf(answer)})` : '';
-  if (name !== '') return `${name}(${listOf(values)})${end}`;
-  return `the function that it was given${values.length > 0 ? ` with ${listOf(values)}` : ''}${end}`;
-}
-
-function answerOf({ milliseconds, value, error }: Answer): string {
-  const time = span(milliseconds);
-  if (error !== undefined) return `fails after ${time}: ${error.replace(/\.$/, '')}`;
-  return value === undefined ? `takes ${time}` : `returns ${shown(value)} after ${time}`;
-}
-
-function listOf(values: readonly unknown[]): string {
-  return values.map(shown).join(', ');
 }

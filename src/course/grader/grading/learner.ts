@@ -40,7 +40,7 @@ export function createLearner(place: Place): Learner {
   };
 }
 
-/** Arguments for the journal. A held value may change before the story is told, so it is kept as the test last saw it. */
+/** Arguments for the journal. A held value may change before the account is written, so it is kept as the test last saw it. */
 function asSeen(values: readonly unknown[]): readonly unknown[] {
   return values.map((value) => (value instanceof HeldRef ? (value as HeldRef).seen : value));
 }
@@ -64,12 +64,11 @@ function createObject(
     hold<Value>(method: string, ...values: unknown[]): Held<Value> {
       const name = `${className}.${method}`;
       place.called(name);
-      const call = { object, name: method, values: asSeen(values) };
-      place.journal?.call(call);
+      const call = place.journal?.call(object, method, asSeen(values));
       const task = life.invokeAndHold(handle, method, values);
       place.wait(task, name);
       const held = createHeld<Value>(place, life, task, name);
-      place.journal?.hold(call, held);
+      if (call) place.journal?.end(call, { kind: 'held', value: asSeen([held])[0] });
       return held;
     },
     get<Value>(property: string): Value {
@@ -91,14 +90,13 @@ function createCallers(
   const start = <Value>(name: string, ...values: unknown[]): Call<Value> => {
     place.called(prefix + name);
     const { journal } = place;
-    const call = { object, name, values: asSeen(values) };
-    journal?.call(call);
+    const call = journal?.call(object, name, asSeen(values));
     const task = begin(name, values);
     task.whenSettled((settled) => {
-      journal?.end(call, settled);
+      if (call) journal?.end(call, settled);
       if (settled.kind === 'threw') place.threw?.(settled.error, prefix + name);
     });
-    return new TaskCall<Value>(task, prefix + name, () => place.wait(task, prefix + name));
+    return new TaskCall<Value>(task, prefix + name, () => place.wait(task, prefix + name), call);
   };
   const attempt = <Value>(name: string, ...values: unknown[]): Call<Value> => {
     const call = start<Value>(name, ...values);

@@ -6,6 +6,7 @@ import type { Realm } from '../realm/realm.ts';
 import type { Task } from '../realm/task.ts';
 import { CallbackRef, encode, ErrorValue, PromiseRef } from '../realm/wire.ts';
 import type {
+  CallbackOptions,
   CompareOptions,
   CrashOptions,
   CrashPointsOptions,
@@ -32,8 +33,8 @@ import { createExpect } from './expect.ts';
 import { ExpectationError, SeededFailure } from './failures.ts';
 import { drawCrashes, drawFaults } from './faults.ts';
 import { runHistory } from './histories/histories.ts';
-import type { Answer, Reply } from './journal-entry.ts';
-import { Journal } from './journal.ts';
+import type { Entry } from './journal-entry.ts';
+import { Journal, type Reply } from './journal.ts';
 import { createLearner, type Place } from './learner.ts';
 import { Disturber, type Disturbed } from './pairs/disturber.ts';
 import { tryPairs, type Seeds } from './pairs/pairs.ts';
@@ -65,9 +66,8 @@ export interface RunMode extends Seeds {
 
 /** A promise of the test, which tells the journal what comes of it. */
 class ReplyRef extends PromiseRef {
-  /** Its outcome if that is known in advance, so a story can tell it with the call that returned it. */
-  answer: Answer | undefined;
-  onSettled: ((reply: Reply) => void) | undefined;
+  /** The requests that have got this promise. */
+  readonly requests: Entry[] = [];
 }
 
 /** The `t` of a test case, for one seed. */
@@ -84,17 +84,19 @@ export class Tester implements Grading, Place, Disturbed {
   private readonly callbacks: number[] = [];
   private lastCall: string | undefined;
   private simulated = false;
-  private found = false;
   /** Whether the learner's code is reacting to a promise that the test has rejected. */
   private isRejecting = false;
-  /** The events of this test. After `t.seeds` and the like, it is the journal of the last run. */
-  journal = new Journal();
+  /** The events on this test's machine. */
+  readonly journal: Journal;
+  /** The journal of the last run of `t.seeds` and the like, and the last entry of `journal` at the end of that run. */
+  private inner: { readonly journal: Journal; readonly after: Entry | undefined } | undefined;
 
   constructor(realm: Realm, seed: number, way: RunMode = { simulate }) {
     this.realm = realm;
     this.seed = seed;
     this.way = way;
     this.random = Random.fromSeed(seed).split('test');
+    this.journal = new Journal(() => this.now, realm);
     this.bench = new Bench(realm, seed, (effect) => this.journal.observe(effect));
     this.learner = createLearner(this);
     this.isSame = comparison(realm.program);
@@ -109,19 +111,28 @@ export class Tester implements Grading, Place, Disturbed {
     return this.bench.clock.now / 1_000;
   }
 
+  get events(): readonly Entry[] {
+    return this.journal.entries;
+  }
+
+  /** The journal of the machine on which something happened last, which is where a failure has come from. */
+  get latestJournal(): Journal {
+    const { inner, journal } = this;
+    return inner && inner.after === journal.entries.at(-1) ? inner.journal : journal;
+  }
+
   get life() {
     return this.bench.life;
   }
 
   advance(milliseconds: number): void {
     const end = this.clock.now + micros(milliseconds);
-    // Step by step, so that the story tells how much time has passed before each thing that happens.
     while (this.clock.nextTime <= end) this.step();
     this.idleUntil(end);
   }
 
   crash(): void {
-    this.journal.crash(this.bench.hasWritten ? this.bench.life.unsyncedWrites() : undefined);
+    this.journal.crash();
     this.bench.crash();
   }
 
@@ -131,33 +142,22 @@ export class Tester implements Grading, Place, Disturbed {
   }
 
   untold<Result>(work: () => Result): Result {
-    const { journal } = this;
-    this.journal = new Journal();
-    try {
-      return work();
-    } catch (failure) {
-      journal.append(this.journal);
-      throw failure;
-    } finally {
-      this.journal = journal;
-    }
+    return this.journal.omit(work);
   }
 
-  callback(work: (...values: never[]) => unknown): Ref {
+  callback(work: (...values: never[]) => unknown, options?: CallbackOptions): Ref {
     const { name } = work;
     const id: number = this.realm.addCallback((...values) => {
       const { journal } = this;
-      const entry = journal.callBack(name, values, id);
+      const entry = journal.request(name, values, id, options);
       try {
         const result = work(...(values as never[]));
-        if (result instanceof ReplyRef) {
-          if (result.answer) entry.answer = result.answer;
-          result.onSettled = (reply) => journal.reply(entry, reply);
-        } else if (result !== undefined) journal.reply(entry, { value: result });
+        if (result instanceof ReplyRef) result.requests.push(entry);
+        else if (result !== undefined) journal.respond(entry, { value: result });
         return result;
       } catch (error) {
         if (error instanceof Error && !(error instanceof ExpectationError))
-          journal.reply(entry, { error: error.message });
+          journal.respond(entry, { error: error.message });
         throw error;
       }
     });
@@ -166,11 +166,11 @@ export class Tester implements Grading, Place, Disturbed {
   }
 
   after(milliseconds: number, value?: unknown): Ref {
-    return this.scheduled({ milliseconds, value });
+    return this.scheduled(milliseconds, { value });
   }
 
   failAfter(milliseconds: number, message: string): Ref {
-    return this.scheduled({ milliseconds, error: message });
+    return this.scheduled(milliseconds, { error: message });
   }
 
   failAtOnce(message: string): Ref {
@@ -178,17 +178,18 @@ export class Tester implements Grading, Place, Disturbed {
     throw new Error(message);
   }
 
-  deferred(): Deferred & { readonly promise: ReplyRef } {
+  deferred(): Deferred {
     const { life } = this.bench;
     const promise = new ReplyRef(life.newPromise());
+    const record = (reply: Reply): void => promise.requests.forEach((request) => this.journal.respond(request, reply));
     return {
       promise,
       resolve(value) {
-        promise.onSettled?.({ value });
+        record({ value });
         life.settlePromise(promise.id, `v${encode(value)}`);
       },
       reject: (error) => {
-        promise.onSettled?.({ error });
+        record({ error });
         this.isRejecting = true;
         try {
           life.settlePromise(
@@ -283,7 +284,7 @@ export class Tester implements Grading, Place, Disturbed {
     return search(this.realm, this.seed, options, {
       tell: (sentence) => this.note(sentence),
       simulate: (run) => {
-        this.simulated = this.found = true;
+        this.simulated = true;
         this.way.simulate(this.realm, this.seed, run, (name) => this.called(name));
       },
     });
@@ -307,11 +308,6 @@ export class Tester implements Grading, Place, Disturbed {
     return this.simulated;
   }
 
-  /** Whether a search has found a run, and told each of its steps. */
-  get hasFound(): boolean {
-    return this.found;
-  }
-
   /** The export or method that was called last. */
   get lastCalled(): string | undefined {
     return this.lastCall;
@@ -324,11 +320,10 @@ export class Tester implements Grading, Place, Disturbed {
   }
 
   idleUntil(time: number): void {
-    this.journal.pass(this.clock.skipTo(time) / 1_000);
+    this.clock.skipTo(time);
   }
 
   step(): void {
-    this.idleUntil(this.clock.nextTime);
     this.judgingStorms(() => this.clock.step());
   }
 
@@ -377,18 +372,16 @@ export class Tester implements Grading, Place, Disturbed {
     }
   }
 
-  private scheduled(answer: Answer): Ref {
-    const { milliseconds, value, error } = answer;
+  private scheduled(milliseconds: number, { value, error }: Reply): Ref {
     const deferred = this.deferred();
     this.clock.schedule(micros(milliseconds), () =>
       error === undefined ? deferred.resolve(value) : deferred.reject(error),
     );
-    deferred.promise.answer = answer;
     return deferred.promise;
   }
 
   private attempts(): Attempts {
-    const aloud = (body: Body): Error | undefined => {
+    const attempt = (body: Body): Error | undefined => {
       try {
         this.within(this.seed, body);
         return undefined;
@@ -396,7 +389,11 @@ export class Tester implements Grading, Place, Disturbed {
         return failure instanceof Error ? failure : new Error(String(failure));
       }
     };
-    return { aloud, quietly: (body) => this.realm.quietly(() => aloud(body)) };
+    // Only the smallest failing run is repeated aloud, so tracing it saves a replay with all of its shrinking.
+    return {
+      aloud: (body) => this.realm.trace(() => attempt(body)),
+      quietly: (body) => this.realm.quietly(() => attempt(body)),
+    };
   }
 
   /** Runs the body with a tester of its own, and takes over its journal. */
@@ -407,9 +404,8 @@ export class Tester implements Grading, Place, Disturbed {
     } finally {
       this.lastCall = world.lastCall;
       this.simulated ||= world.simulated;
-      this.found ||= world.found;
       this.thrown.splice(0, Infinity, ...world.thrown);
-      this.journal = world.journal;
+      this.inner = { journal: world.latestJournal, after: this.journal.entries.at(-1) };
       world.end();
     }
   }

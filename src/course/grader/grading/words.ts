@@ -39,21 +39,15 @@ export function nodeNames({
   return Array.from({ length: nodes }, (_, node) => names?.[node] ?? `${noun} ${node}`);
 }
 
-/** The line of the learner's code that writes a key of the store, if it is known. */
-export type PlaceOf = (key: string) => string | undefined;
-
 /**
  * Names the writes that a crash erased from the disk. Distinguishes a forgotten sync from one that the crash
  * interrupted.
  */
-export function losing(lost: readonly UnsyncedWrite[], placeOf: PlaceOf = () => undefined): string {
+export function losing(lost: readonly UnsyncedWrite[]): string {
   const keysOf = (isSyncing: boolean): readonly string[] => [
     ...new Set(lost.filter((write) => write.isSyncing === isSyncing).map(({ key }) => key)),
   ];
-  const forgotten = keysOf(false).map((key) => {
-    const place = placeOf(key);
-    return `"${key}"${place === undefined ? '' : ` (${place})`}`;
-  });
+  const forgotten = keysOf(false).map((key) => `"${key}"`);
   const cutShort = keysOf(true).map((key) => `"${key}"`);
   return [
     forgotten.length > 0 ? ` ${few(forgotten)} ${forgotten.length > 1 ? 'were' : 'was'} written, but not synced.` : '',

@@ -6,7 +6,7 @@ import { Tester } from '../grading/tester.ts';
 import type { Realm } from '../realm/realm.ts';
 import { truncate } from '../truncate.ts';
 import { summaryOf } from '../story.ts';
-import type { CaseResult, GradeEvent, RecordOrder, Story } from '../verdict.ts';
+import type { CaseResult, GradeEvent, RecordOrder } from '../verdict.ts';
 import { describeFailure } from './case-result.ts';
 import type { Sources } from './sources.ts';
 
@@ -52,19 +52,6 @@ export function accountOfSimulation(
 ): Account | undefined {
   const failing = failingRun(realm, recorded, sources);
   return failing.isThere ? failing.account() : undefined;
-}
-
-/** The events that show what went wrong in a case; undefined if there are none. */
-export function tellCase(realm: Realm, recorded: Omit<Recorded, 'order'>, sources: Sources): Story | undefined {
-  const failing = failingRun(realm, recorded, sources);
-  const evidence = failing.isThere ? failing.record().failure?.evidence : undefined;
-  return (
-    evidence && {
-      steps: evidence.map(({ text }) => text),
-      places: evidence.map(({ place }) => place ?? null),
-      isWhole: true,
-    }
-  );
 }
 
 function failingRun(realm: Realm, { body, seed, more, words }: Omit<Recorded, 'order'>, sources: Sources): FailingRun {

@@ -17,9 +17,10 @@ import { LearnerError } from '../realm/learner-error.ts';
 import type { CaseResult, GradeEvent, GradingOutcome } from '../verdict.ts';
 import { Bench } from '../grading/bench.ts';
 import { describeFailure, describeSecondPromise, describeUnhandled } from './case-result.ts';
+import { explainFailure } from './explain.ts';
 import { Output, SILENT } from './output.ts';
 import { ProgramEnded } from '../realm/program-runtime.ts';
-import { recordCase, tellCase } from './record.ts';
+import { recordCase } from './record.ts';
 import type { RunContext, Sandbox } from './sandbox.ts';
 import { Sources } from './sources.ts';
 import { loadTests } from './test-modules.ts';
@@ -158,8 +159,8 @@ function checkExports(bench: Bench, job: Job, sources: Sources): void {
   });
 }
 
-/** A failed case is rerun to record its story, but only if it took less than this share of the time limit. */
-const MAX_TIME_SHARE_FOR_STORY = 1 / 5;
+/** A failed case is replayed for its account, but only if it took less than this share of the time limit. */
+const MAX_TIME_SHARE_FOR_REPLAY = 1 / 5;
 
 async function runCase(
   id: string,
@@ -172,9 +173,10 @@ async function runCase(
   const seed = job.seed ?? undefined;
   const more = job.more ?? undefined;
   const isTopLevelError = (error: LearnerError): boolean => topLevelErrors.has(identifyError(error));
+  const newSilentRealm = async (): Promise<Realm> =>
+    Object.assign(await sandbox.newRealm(SILENT), { passOver: isTopLevelError });
   if (order) {
-    const realm = await sandbox.newRealm(SILENT);
-    realm.passOver = isTopLevelError;
+    const realm = await newSilentRealm();
     sandbox.inTime(() =>
       emit({
         kind: 'case-ended',
@@ -207,28 +209,16 @@ async function runCase(
     failure = error;
   }
   const durationMs = performance.now() - start;
-  const writeOf = sources.writeOf.bind(sources);
-  const declarationOf = sources.declarationOf.bind(sources);
-  let story = tester.journal.tell(writeOf, declarationOf);
-  const calls = failed && story && !tester.hasSimulated && tester.journal.calls(writeOf, declarationOf);
   // The determinism check and the recording both rerun the case, so they need enough of the time limit to be left.
   const hasTime =
-    job.seconds !== null && durationMs < job.seconds * sandbox.slowdown * 1_000 * MAX_TIME_SHARE_FOR_STORY;
+    job.seconds !== null && durationMs < job.seconds * sandbox.slowdown * 1_000 * MAX_TIME_SHARE_FOR_REPLAY;
   const failedSeed = failure instanceof SeededFailure ? failure.seed : seed;
   // The case is checked for determinism, because a learner can't debug a failure that doesn't repeat.
   if (failed && hasTime) await sandbox.checkRepeats?.(cases[id], failedSeed, context);
-  if (failed && hasTime && tester.hasSimulated && !job.untilFailure) {
-    const replayRealm = await sandbox.newRealm(SILENT);
-    replayRealm.passOver = isTopLevelError;
-    try {
-      sandbox.inTime(() => {
-        story =
-          tellCase(replayRealm, { id, body: cases[id], seed: failedSeed, more, words: job.words }, sources) ?? story;
-      });
-    } catch {
-      // A failed recording is ignored, because the verdict doesn't depend on the story.
-    }
-  }
+  const failedCase = { id, body: cases[id], seed: failedSeed, more, words: job.words, tester, failure };
+  const account = failed
+    ? await explainFailure(failedCase, hasTime && !job.untilFailure ? newSilentRealm : undefined, context)
+    : undefined;
   tester.end();
   const [unhandled] = await collectRejections();
   output.close();
@@ -236,9 +226,8 @@ async function runCase(
     ? {
         id,
         ...describeFailure(failure, sources, tester.lastCalled),
-        ...(story && { story }),
-        ...(calls && { calls, callCount }),
-        ...(tester.hasSimulated && { hasRun: true }),
+        ...(account && { account }),
+        ...(tester.hasSimulated ? { hasRun: true } : account && { callCount }),
         durationMs,
       }
     : unhandled

@@ -65,15 +65,6 @@ export class Sources {
     return undefined;
   }
 
-  /** The line that writes this key to a store, as `file:line`; undefined if there are several or none. */
-  writeOf(key: string): string | undefined {
-    const write = new RegExp(`\\.[sS]et\\(\\s*(['"\`])${escapeRegExp(key)}\\1`);
-    const places = [...this.original].flatMap(([file, lines]) =>
-      lines.flatMap((line, index) => (write.test(line) ? [`${file}:${index + 1}`] : [])),
-    );
-    return places.length === 1 ? places[0] : undefined;
-  }
-
   /** Whether this is the entry's default export, and not a named one. */
   isDefaultExport(name: string): boolean {
     const isDefault = new RegExp(

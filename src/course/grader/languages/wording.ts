@@ -1,13 +1,18 @@
 /** Texts of a verdict in the words of the learner's language. */
+import { mapTexts } from '../account/account.ts';
 import { escapeRegExp } from '../patterns.ts';
 import type { CaseResult, GradingOutcome, SourceFile } from '../verdict.ts';
 import { dialects, type Dialect } from './dialects.ts';
 import { nameIn, type Language } from './language.ts';
 import { literalAt } from './literals.ts';
-import { LiteralWriter } from './notation.ts';
+import { LiteralWriter, type Declared } from './notation.ts';
 import { recordsIn } from './records.ts';
 
-export type Wording = <Text extends string | undefined>(text: Text) => Text;
+export interface Wording {
+  <Text extends string | undefined>(text: Text): Text;
+  /** The same wording for a value in which only these of the learner's types occur. Otherwise, its fields decide. */
+  readonly withTypes?: (types: readonly string[] | undefined) => Wording;
+}
 
 /** Where a value may begin: a bracket that is no index, or a quote that is no apostrophe. */
 const VALUE = /(?<![\w\])])[[{]|\b(?:Map|Set)\(\d+\) \{|(?<=^|[(`]|, |returns )'|\(\) => …/g;
@@ -21,15 +26,20 @@ const BOOLEAN = /(?<=^|`|return(?:s|ed) |[:([,] ?)(?:true|false)(?=$|[`.,)\]]| [
 export function wordingOf(language: Language, sources: readonly SourceFile[]): Wording {
   const dialect = dialects[language.id];
   if (!dialect) return ((text) => text?.replace(/\bundefined\b/g, 'null')) as Wording;
-  const writer = writerFor(dialect, sources);
+  const { records, constants } = findDeclared(dialect, sources);
   const translate = identifiersOf(dialect);
   const rename = namesOf(language, dialect, sources);
-  const say = (text: string): string => {
+  const say = (text: string, writer: LiteralWriter): string => {
     const { prose, values } = withoutValues(text.replaceAll(MARK, ''), writer);
     const said = translate(prose);
     return rename(said).replace(new RegExp(`${MARK}(\\d+)${MARK}`, 'g'), (_, index: string) => values[Number(index)]!);
   };
-  return ((text) => text && say(text)) as Wording;
+  const withTypes = (types?: readonly string[]): Wording => {
+    const used = records.filter(({ name }) => types?.includes(name) ?? true);
+    const writer = new LiteralWriter(dialect.notation, { records: used, constants });
+    return ((text) => text && say(text, writer)) as Wording;
+  };
+  return Object.assign(withTypes(), { withTypes });
 }
 
 /** Replaces all identifiers in one pass, so no entry of a dialect depends on another one. */
@@ -45,10 +55,10 @@ function identifiersOf({ identifiers, construction, notation }: Dialect): (text:
       .replace(BOOLEAN, (word) => notation.words[word] ?? word);
 }
 
-function writerFor({ notation, records, enums }: Dialect, sources: readonly SourceFile[]): LiteralWriter {
+function findDeclared({ records, enums }: Dialect, sources: readonly SourceFile[]): Declared {
   const bodies = enums ? sources.flatMap(({ text }) => [...text.matchAll(enums)].map(([, body = '']) => body)) : [];
   const constants = bodies.flatMap((body) => body.match(/\b[A-Z][A-Z\d_]+\b/g) ?? []);
-  return new LiteralWriter(notation, { records: recordsIn(sources, records), constants });
+  return { records: recordsIn(sources, records), constants };
 }
 
 /** Takes the values out of a text, and translates them. */
@@ -101,14 +111,15 @@ function isCode(text: string, start: number, end: number): boolean {
 }
 
 export function reword(result: CaseResult, wording: Wording): CaseResult {
-  const { story, calls } = result;
+  const { account } = result;
   return {
     ...result,
     message: wording(result.message),
     ...(result.expected !== undefined && { expected: wording(result.expected) }),
     ...(result.actual !== undefined && { actual: wording(result.actual) }),
-    ...(calls && { calls: calls.map((event) => ({ ...event, text: wording(event.text) })) }),
-    ...(story && { story: { ...story, steps: story.steps.map(wording) } }),
+    ...(account && {
+      account: mapTexts(account, (text, event) => (wording.withTypes?.(event?.types) ?? wording)(text)),
+    }),
   };
 }
 

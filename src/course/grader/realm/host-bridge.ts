@@ -92,7 +92,11 @@ export function hostBridge(realm: BridgeHost): HostBridge {
     callback: safe((id, values) => callBack(realm, id, values), 'v'),
     resolve: safe((from, specifier) => resolveImport(from, specifier, modules) ?? '', ''),
     math: safe(deterministicMath, NaN),
-    storeGet: safe((key) => (machine().store.get(key) as string | undefined) ?? nothing, nothing),
+    storeGet: safe((key) => {
+      const value = (machine().store.get(key) as string | undefined) ?? nothing;
+      machine().observe?.({ kind: 'read', key, value });
+      return value;
+    }, nothing),
     storeAll: safe(() => {
       const { store } = machine();
       return JSON.stringify(Object.fromEntries(Array.from(store.keys, (key) => [key, store.get(key) ?? nothing])));

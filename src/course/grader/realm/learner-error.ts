@@ -13,7 +13,7 @@ export class LearnerError extends GradingError {
   gaveUpIn: string | undefined;
 
   constructor(thrown: ErrorValue, frames: readonly Frame[], where = '') {
-    super(`${thrown.name}: ${thrown.message}${where}`);
+    super(`${thrown.name}${thrown.message && `: ${thrown.message}`}${where}`);
     this.thrown = thrown;
     this.frames = frames;
     this.where = where;

@@ -162,6 +162,7 @@ export class Life {
     this.syncs.set(promise, this.synced + this.unsynced.length);
     this.waiting.set(promise, this.realm.entered);
     this.machine.setTimer(`${SYNC_TIMER}${promise}`, this.machine.syncTime?.() ?? SYNC_MICROS);
+    this.machine.observe?.({ kind: 'sync', promise });
   }
 
   /** The writes that a crash would undo now. */
@@ -179,7 +180,6 @@ export class Life {
     if (isSyncTimer(name)) {
       const promise = Number(name.slice(SYNC_TIMER.length));
       this.finishSync(promise);
-      this.machine.observe?.({ kind: 'synced' });
       this.settlePromise(promise, 'v');
       return true;
     }
@@ -205,6 +205,7 @@ export class Life {
     this.machine.store.sync(this.unsynced.length - covered);
     this.unsynced.splice(0, covered);
     this.synced += covered;
+    this.machine.observe?.({ kind: 'synced', promise, writes: covered });
   }
 
   private enter(name: string, call: (guest: GuestBridge) => WireOutcome): Task {

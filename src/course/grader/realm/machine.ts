@@ -21,8 +21,10 @@ export interface Machine {
 
 /** What code does on its own machine. A value is wire text. */
 export type LocalEffect =
-  | { readonly kind: 'write'; readonly key: string; readonly value: string }
-  | { readonly kind: 'synced' }
+  | { readonly kind: 'read' | 'write'; readonly key: string; readonly value: string }
+  | { readonly kind: 'sync'; readonly promise: number }
+  /** The oldest `writes` of the unsynced writes have reached the disk. */
+  | { readonly kind: 'synced'; readonly promise: number; readonly writes: number }
   | { readonly kind: 'print'; readonly values: readonly unknown[] };
 
 export type MachineStore = Pick<DurableStore, 'keys' | 'get' | 'set' | 'sync'>;

@@ -75,7 +75,12 @@ interface Lives {
  */
 export function processProgram(exchange: Exchange, entry: string, files: ReadonlyMap<string, string>): Program {
   const all: Lives = { last: 0, ended: [] };
-  return { entry, files, nullEqualsUndefined: true, start: (host, isTracing) => startProgram(exchange, host, all, isTracing) };
+  return {
+    entry,
+    files,
+    nullEqualsUndefined: true,
+    start: (host, isTracing) => startProgram(exchange, host, all, isTracing),
+  };
 }
 
 function startProgram(exchange: Exchange, host: HostBridge, all: Lives, isTracing?: () => boolean): Runtime {

@@ -2,7 +2,7 @@
  * Writes the feedback for learners: a page for each, as HTML and as Markdown. Everything that learners wrote is shown
  * as plain text.
  */
-import { formatStory } from '../../../course/grader/story.ts';
+import { formatAccount, headingOf } from '../../../course/grader/account/text.ts';
 import type { CaseResult } from '../../../course/grader/verdict.ts';
 import { capitalized } from '../../../shared/util/text.ts';
 import { PRODUCT_VERSION } from '../../../shared/util/version.ts';
@@ -132,7 +132,7 @@ function pageOf(exercise: Exercise, grade: Grade, release: Release, runOf: (fail
 }
 
 function failureOf(failed: Exercise['cases'][number], result: CaseResult, withPoints: boolean): readonly Part[] {
-  const { location, expected, actual, story, seed } = result;
+  const { location, expected, actual, account, seed } = result;
   const code = (label: string, text: string | undefined): readonly Part[] =>
     text === undefined ? [] : [{ kind: 'code', label, text }];
   const lost = withPoints ? ` (0 of ${worthOf(failed)} points)` : '';
@@ -143,7 +143,7 @@ function failureOf(failed: Exercise['cases'][number], result: CaseResult, withPo
     ...code('Where', location && `${location.file}, line ${location.line}`),
     ...code('Expected', expected),
     ...code('Actual', actual),
-    ...code(story?.isWhole === false ? 'What happened last' : 'What happened', story && formatStory(story)),
+    ...code(headingOf(account), account && formatAccount(account)),
     ...code('Seed', seed === undefined ? undefined : String(seed)),
   ];
 }

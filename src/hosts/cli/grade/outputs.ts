@@ -4,6 +4,7 @@
  */
 import { listed } from '../../../shared/util/text.ts';
 import { PRODUCT_VERSION } from '../../../shared/util/version.ts';
+import { listSentences } from '../../../course/grader/account/text.ts';
 import { detailsOf, failureText } from '../../../course/grader/story.ts';
 import type { CaseResult } from '../../../course/grader/verdict.ts';
 import { escapeXml } from '../../../shared/util/xml.ts';
@@ -131,7 +132,7 @@ export function jsonOf({ exercise, grades, similarities }: Grades): string {
     points: grade.isPending ? null : pointsOf(exercise.cases, grade),
     problem: grade.problem,
     isPublishedSolution: isPublished(similarities, grade),
-    cases: grade.cases.map(({ id, state, message, location, expected, actual, seed, story }) => ({
+    cases: grade.cases.map(({ id, state, message, location, expected, actual, seed, account }) => ({
       id,
       state,
       message,
@@ -140,7 +141,7 @@ export function jsonOf({ exercise, grades, similarities }: Grades): string {
       expected: expected ?? null,
       actual: actual ?? null,
       seed: seed ?? null,
-      story: story?.steps ?? [],
+      story: listSentences(account),
     })),
   }));
   return `${JSON.stringify({ format: GRADES_FORMAT, version: 1, dsim: PRODUCT_VERSION, exercise: exercise.id, points: pointsOf(exercise.cases), cases: exercise.cases.map(({ id, title }) => ({ id, title })), submissions, similar: similarities.pairs }, null, 2)}\n`;

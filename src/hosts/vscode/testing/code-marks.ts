@@ -1,28 +1,47 @@
-/**
- * Marks the events of a failing run in the learner's code. The marks stand above the lines that did them, because
- * beside the panel there is no room after a line.
- */
+/** Marks the evidence of a failure in the learner's code, with the numbers and colors that it has in the picture. */
 import type * as vscode from 'vscode';
-import type { Evidence } from '../../../engine/check/monitor.ts';
+import { evidenceOf, type Finding } from '../../../course/grader/account/account.ts';
+import type { CaseResult } from '../../../course/grader/verdict.ts';
+import type { CodePlace } from '../../../engine/check/monitor.ts';
 import type { RunRecord } from '../../../engine/sim/recorded-process.ts';
+import { groupBy } from '../../../shared/util/group-by.ts';
 import { Disposables, type Disposable } from '../disposables.ts';
 import type { VsCode } from '../host.ts';
 
+interface MarkedEvent extends Finding {
+  readonly sentence: string;
+  readonly place: CodePlace | undefined;
+}
+
+/** The events of one line. */
 interface Mark {
   readonly file: string;
-  readonly range: vscode.Range;
-  readonly command: vscode.Command;
+  readonly line: number;
+  readonly role: Finding['role'];
+  readonly title: string;
+  readonly tooltip: string;
 }
+
+/** The roles, from the one that a learner most needs to see. */
+const ROLES = ['cause', 'failure', 'context'] as const;
+const COLORS = {
+  cause: { text: 'editorWarning.foreground', line: '#e0a0301f' },
+  failure: { text: 'editorError.foreground', line: '#f050501f' },
+  context: { text: 'editorInfo.foreground', line: '#4090f01f' },
+};
+/** About what an editor shows beside the task. A title that wouldn't fit after its line stands above it. */
+const [COLUMNS, LINES] = [80, 30];
 
 export class CodeMarks implements Disposable {
   private readonly vscode: VsCode;
   private readonly disposables = new Disposables();
   private readonly changed: vscode.EventEmitter<void>;
+  private readonly styles = new Map<Finding['role'], vscode.TextEditorDecorationType>();
   private marks: readonly Mark[] = [];
 
   constructor(vscode: VsCode) {
     this.vscode = vscode;
-    const { CodeLens, EventEmitter, languages, workspace } = vscode;
+    const { CodeLens, EventEmitter, Range, languages, window, workspace } = vscode;
     this.changed = this.disposables.add(new EventEmitter());
     this.disposables.add(
       languages.registerCodeLensProvider(
@@ -30,54 +49,127 @@ export class CodeMarks implements Disposable {
         '*',
         {
           onDidChangeCodeLenses: this.changed.event,
-          provideCodeLenses: ({ uri }) => this.marksIn(uri).map(({ range, command }) => new CodeLens(range, command)),
+          provideCodeLenses: (document) =>
+            this.marksIn(document)
+              .filter((mark) => !fitsAfterLine(mark, document))
+              .map(
+                ({ line, title, tooltip }) =>
+                  new CodeLens(new Range(line, 0, line, 0), { command: '', title, tooltip }),
+              ),
         },
       ),
     );
+    this.disposables.add(window.onDidChangeVisibleTextEditors(() => this.decorate()));
     this.disposables.add(
       workspace.onDidChangeTextDocument(({ document, contentChanges }) => {
         // The lines belong to the code that failed.
-        if (contentChanges.length > 0 && this.marksIn(document.uri).length > 0) this.clear();
+        if (contentChanges.length > 0 && this.marks.some(({ file }) => file === document.uri.toString())) this.clear();
       }),
     );
   }
 
-  show(folder: vscode.Uri, { names, failure }: Pick<RunRecord, 'names' | 'failure'>): void {
-    const { Range, TextEditorRevealType, Uri, window } = this.vscode;
+  /** Marks the evidence of a failed test. Without evidence, it marks nothing. */
+  showFailure(folder: vscode.Uri, { account }: Pick<CaseResult, 'account'>): void {
+    const evidence = account ? evidenceOf(account) : [];
+    this.mark(
+      folder,
+      evidence.map(({ finding, sentence, place }) => ({ ...finding, sentence, place })),
+    );
+  }
+
+  /** Marks the evidence of the run in the player, whose faults the learner may have changed. */
+  show(folder: vscode.Uri, { failure }: Pick<RunRecord, 'failure'>): void {
     const { evidence = [] } = failure ?? {};
-    this.marks = evidence.flatMap((event, position) => {
-      const { place, text } = event;
-      if (!place) return [];
-      const line = place.line - 1;
-      return {
-        file: Uri.joinPath(folder, place.file).toString(),
-        range: new Range(line, 0, line, 0),
-        // Numbered as in the panel, which has the whole sentence.
-        command: { command: '', title: `${position + 1}. ${inShort(event, names)}`, tooltip: text },
-      };
-    });
-    this.changed.fire();
-    const last = this.marks.at(-1);
-    if (!last) return;
-    window.visibleTextEditors
-      .find(({ document }) => document.uri.toString() === last.file)
-      ?.revealRange(last.range, TextEditorRevealType.InCenterIfOutsideViewport);
+    this.mark(
+      folder,
+      evidence.map(({ text, value = text, place }, index) => ({
+        remark: value,
+        role: index === evidence.length - 1 ? 'failure' : 'context',
+        sentence: text,
+        place,
+      })),
+    );
   }
 
   clear(): void {
-    this.marks = [];
-    this.changed.fire();
+    this.update([]);
   }
 
   dispose(): void {
     this.disposables.dispose();
   }
 
-  private marksIn(uri: vscode.Uri): readonly Mark[] {
-    return this.marks.filter(({ file }) => file === uri.toString());
+  private mark(folder: vscode.Uri, evidence: readonly MarkedEvent[]): void {
+    const placed = evidence.flatMap(({ place, ...event }, index) =>
+      place ? { ...event, ...place, number: index + 1 } : [],
+    );
+    this.update(
+      [...groupBy(placed, ({ file, line }) => `${file}:${line}`).values()].map((events) => ({
+        file: this.vscode.Uri.joinPath(folder, events[0]!.file).toString(),
+        line: events[0]!.line - 1,
+        role: ROLES.find((role) => events.some((event) => event.role === role))!,
+        title: events.map(({ number, remark, sentence }) => `${number} · ${remark || sentence}`).join(' | '),
+        tooltip: events.map(({ sentence }) => sentence).join('\n'),
+      })),
+    );
+    this.reveal();
+  }
+
+  private update(marks: readonly Mark[]): void {
+    this.marks = marks;
+    this.changed.fire();
+    this.decorate();
+  }
+
+  /** Scrolls to the most important mark, and to as many others as fit on the screen with it. */
+  private reveal(): void {
+    const { Range, TextEditorRevealType, window } = this.vscode;
+    for (const editor of window.visibleTextEditors) {
+      const lines: number[] = [];
+      for (const { line } of ROLES.flatMap((role) =>
+        this.marksIn(editor.document).filter((mark) => mark.role === role),
+      ))
+        if (lines.every((other) => Math.abs(other - line) < LINES)) lines.push(line);
+      if (lines.length > 0)
+        editor.revealRange(new Range(Math.min(...lines), 0, Math.max(...lines), 0), TextEditorRevealType.InCenter);
+    }
+  }
+
+  private decorate(): void {
+    for (const { role } of this.marks) if (!this.styles.has(role)) this.styles.set(role, this.createStyle(role));
+    for (const editor of this.vscode.window.visibleTextEditors) {
+      const { document } = editor;
+      for (const [role, style] of this.styles) {
+        const marks = this.marksIn(document).filter((mark) => mark.role === role);
+        editor.setDecorations(
+          style,
+          marks.map((mark) => ({
+            range: document.lineAt(mark.line).range,
+            ...(fitsAfterLine(mark, document) && { renderOptions: { after: { contentText: mark.title } } }),
+          })),
+        );
+      }
+    }
+  }
+
+  private createStyle(role: Finding['role']): vscode.TextEditorDecorationType {
+    const { ThemeColor, window } = this.vscode;
+    const color = new ThemeColor(COLORS[role].text);
+    return this.disposables.add(
+      window.createTextEditorDecorationType({
+        isWholeLine: true,
+        backgroundColor: COLORS[role].line,
+        overviewRulerColor: color,
+        after: { color, margin: '0 0 0 2ch' },
+      }),
+    );
+  }
+
+  private marksIn({ uri, lineCount }: vscode.TextDocument): readonly Mark[] {
+    return this.marks.filter(({ file, line }) => file === uri.toString() && line < lineCount);
   }
 }
 
-function inShort({ node, value, text }: Evidence, names: readonly string[]): string {
-  return value === undefined ? text : `${names[node]}: ${value}`;
+function fitsAfterLine({ line, title }: Mark, document: vscode.TextDocument): boolean {
+  return `${document.lineAt(line).text}  ${title}`.length <= COLUMNS;
 }

@@ -166,7 +166,7 @@ export class FailingRuns {
    * those of its first failure, unless that is a simulation.
    */
   callsOf(copy = this.graded, caseId?: string): FailedTest | undefined {
-    const first = copy && this.failedIn(copy, caseId).find(({ result }) => result.hasRun || result.story);
+    const first = copy && this.failedIn(copy, caseId).find(({ result }) => result.hasRun || result.account);
     return first?.result.hasRun ? undefined : first;
   }
 

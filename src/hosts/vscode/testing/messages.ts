@@ -1,8 +1,10 @@
 /** Builds the messages that the Testing view shows for a failed case. */
 import type * as vscode from 'vscode';
+import { evidenceOf, type Account } from '../../../course/grader/account/account.ts';
+import { formatAccount, listLines } from '../../../course/grader/account/text.ts';
 import type { Wording } from '../../../course/grader/languages/wording.ts';
-import { hintOf, formatStory } from '../../../course/grader/story.ts';
-import type { CaseResult, Frame, Location, Story } from '../../../course/grader/verdict.ts';
+import { hintOf } from '../../../course/grader/story.ts';
+import type { CaseResult, Frame, Location } from '../../../course/grader/verdict.ts';
 import { commandLink } from '../command-link.ts';
 import { commandId } from '../commands.ts';
 import type { VsCode } from '../host.ts';
@@ -24,13 +26,13 @@ interface Section {
   readonly heading: string;
   readonly text: string;
   /** Set if this section lists the events that led to the failure, so that each event can link to its line of code. */
-  readonly story?: Story;
+  readonly account?: Account;
 }
 
-/** Lists a failure's sections: its message, hint and story, the expected and actual values, the seed and the output. */
+/** Lists a failure's sections: its message, hint and account, the expected and actual values, the seed and the output. */
 function listSections(
   { l10n }: VsCode,
-  { message, seed, expected, actual, story }: CaseResult,
+  { message, seed, expected, actual, account }: CaseResult,
   printed: readonly string[],
   hint?: string,
 ): readonly Section[] {
@@ -38,12 +40,12 @@ function listSections(
   return [
     { heading: '', text: message },
     ...(hint === undefined ? [] : [{ heading: l10n.t('Hint'), text: hint }]),
-    ...(story
+    ...(account
       ? [
           {
-            heading: story.isWhole ? l10n.t('What happened') : l10n.t('What happened last'),
-            text: formatStory(story),
-            story,
+            heading: evidenceOf(account).length > 0 ? l10n.t('Why it failed') : l10n.t('What happened'),
+            text: formatAccount(account),
+            account,
           },
         ]
       : []),
@@ -61,8 +63,8 @@ function listSections(
 }
 
 /** Whether there is something to open for a failure: a simulation, or the calls that led to it. */
-export function hasFailingRun({ hasRun, story }: CaseResult): boolean {
-  return hasRun === true || story !== undefined;
+export function hasFailingRun({ hasRun, account }: CaseResult): boolean {
+  return hasRun === true || account !== undefined;
 }
 
 /**
@@ -84,7 +86,7 @@ export function buildTestMessage(
 ): vscode.TestMessage {
   const message = shouldShowAsDiff(copy, result)
     ? buildComparisonMessage(vscode, copy, result)
-    : buildStoryMessage(vscode, copy, result, printed, wording(findUnaskedHint(copy, result)));
+    : buildAccountMessage(vscode, copy, result, printed, wording(findUnaskedHint(copy, result)));
   message.location = locateFailure(vscode, copy, result);
   return message;
 }
@@ -113,22 +115,20 @@ function shouldShowAsDiff({ found: { exercise } }: GradableCopy, result: CaseRes
 }
 
 /**
- * Builds a diff of the expected and actual values. The story's events become stack frames, so VS Code shows their code.
+ * Builds a diff of the expected and actual values. The account's events become stack frames, so VS Code shows their code.
  */
 function buildComparisonMessage(vscode: VsCode, copy: GradableCopy, result: CaseResult): vscode.TestMessage {
-  const { expected = '', actual = '', story } = result;
+  const { expected = '', actual = '', account } = result;
   const message = vscode.TestMessage.diff(result.message, expected, actual);
-  message.contextValue = story ? COMPARISON_CONTEXT : MESSAGE_CONTEXT;
-  message.stackTrace = (story?.steps ?? []).map((step, index) => {
-    const [name, sourceLocation] = [`${index + 1}. ${step}`, story?.places?.[index]];
-    return sourceLocation
-      ? toStackFrame(vscode, copy, { ...sourceLocation, name })
-      : new vscode.TestMessageStackFrame(name);
+  message.contextValue = account ? COMPARISON_CONTEXT : MESSAGE_CONTEXT;
+  message.stackTrace = (account ? listLines(account) : []).map(({ number, text, place }) => {
+    const name = number ? `${number}. ${text}` : text;
+    return place ? toStackFrame(vscode, copy, { ...place, name }) : new vscode.TestMessageStackFrame(name);
   });
   return message;
 }
 
-function buildStoryMessage(
+function buildAccountMessage(
   vscode: VsCode,
   copy: GradableCopy,
   result: CaseResult,
@@ -177,16 +177,17 @@ export function formatFailure(vscode: VsCode, result: CaseResult, hint?: string)
 function renderSections({ Uri }: VsCode, { folder }: GradableCopy, parts: readonly Section[]): readonly string[] {
   const renderLink = ({ file, line }: Location): string =>
     ` [${escapeMarkdown(`${file}:${line}`)}](<${Uri.joinPath(folder, file).toString()}#L${line}>)`;
-  const renderStory = ({ steps, places = [] }: Story): string =>
-    steps
-      .map((step, index) => {
-        const sourceLocation = places[index];
-        return `1. ${escapeMarkdown(step)}${sourceLocation ? renderLink(sourceLocation) : ''}`;
-      })
-      .join('\n');
-  return parts.map(({ heading, text, story }) => {
+  // A Markdown list would number the lines between the evidence, too.
+  const renderAccount = (account: Account): string =>
+    listLines(account)
+      .map(
+        ({ number, text, place }) =>
+          `${number ? `**${number}.** ` : ''}${escapeMarkdown(text)}${place ? renderLink(place) : ''}`,
+      )
+      .join('  \n');
+  return parts.map(({ heading, text, account }) => {
     if (heading === '') return escapeMarkdown(text);
-    if (story) return `**${heading}**\n\n${renderStory(story)}`;
+    if (account) return `**${heading}**\n\n${renderAccount(account)}`;
     return text.includes('\n')
       ? `**${heading}**  \n${preserveIndentation(escapeMarkdown(text))}`
       : `**${heading}:** ${escapeMarkdown(text)}`;

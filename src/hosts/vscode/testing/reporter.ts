@@ -82,7 +82,7 @@ export class RunReporter {
         l10n.t('Fix this first: {0}', this.items.get(failure.id)?.label ?? failure.id),
         formatFailure(
           this.vscode,
-          { ...failure, story: undefined, stack: undefined, seed: undefined },
+          { ...failure, account: undefined, stack: undefined, seed: undefined },
           this.wording(findHint(this.copy, failure)),
         ),
       );

@@ -1,4 +1,5 @@
 /** What a run of the tests does to a coding round. */
+import { listSentences } from '../../../course/grader/account/text.ts';
 import { failsCheck } from '../../../course/grader/story.ts';
 import type { CaseResult } from '../../../course/grader/verdict.ts';
 import { recordTestRun, type PastFailure } from '../../../course/progress/coding-round.ts';
@@ -24,7 +25,7 @@ export async function recordRound(
 }
 
 function failureOf(copy: GradableCopy, result: CaseResult): PastFailure {
-  const { message, expected = null, actual = null, story } = result;
+  const { message, expected = null, actual = null, account } = result;
   const hint = findHint(copy, result) ?? null;
-  return { message, hint, expected, actual, story: [...(story?.steps ?? [])], failsCheck: failsCheck(result) };
+  return { message, hint, expected, actual, story: listSentences(account), failsCheck: failsCheck(result) };
 }

@@ -14,22 +14,29 @@ interface ScrollingSequenceProps {
   readonly label: string;
   /** The position of the row to mark and scroll to. */
   readonly current?: number | null;
+  /** The space between two rows, in pixels. */
+  readonly rowGap?: number;
   /** Lies over a row. The words are for screen readers. */
   readonly overlayOf?: (position: number, words: ComponentChildren) => ComponentChildren;
 }
 
 /** Every message has arrived, so nothing moves. */
 const STILL = signal(0);
-const ROW_GAP = 7;
 
-export function ScrollingSequence({ view, label, current, overlayOf = (_, words) => words }: ScrollingSequenceProps) {
+export function ScrollingSequence({
+  view,
+  label,
+  current,
+  rowGap = 7,
+  overlayOf = (_, words) => words,
+}: ScrollingSequenceProps) {
   const diagram = useRef<HTMLDivElement>(null);
   const { width } = useSize(diagram);
   const { height, rows } = useMemo(() => {
     const spread = layOut(view, width, Number.MAX_SAFE_INTEGER, measureInFont).rows;
-    const needed = spread.reduce((sum, { above, below }) => sum + above + below + ROW_GAP, spread[0]?.y ?? 0);
+    const needed = spread.reduce((sum, { above, below }) => sum + above + below + rowGap, spread[0]?.y ?? 0);
     return { height: needed, rows: layOut(view, width, needed, measureInFont).rows };
-  }, [view, width]);
+  }, [view, width, rowGap]);
   useLayoutEffect(
     () => diagram.current!.querySelector('[aria-current]')?.scrollIntoView({ block: 'nearest' }),
     [current, height],

@@ -1,24 +1,24 @@
 /** Builds the failure that an exercise's page shows. */
+import { pictureOf } from '../../../../course/grader/account/picture.ts';
+import { listLines } from '../../../../course/grader/account/text.ts';
+import { failsCheck } from '../../../../course/grader/story.ts';
 import type { Wording } from '../../../../course/grader/languages/wording.ts';
 import type { PastFailure } from '../../../../course/progress/coding-round.ts';
 import type { Failure, Place } from '../../../../shared/contract/failure.ts';
-import type { VsCode } from '../../host.ts';
-import { describeCalls } from '../../testing/calls-view.ts';
+import { firstSentence } from '../../../../shared/util/text.ts';
 import type { FailedTest } from '../../testing/failing-runs.ts';
 import { findUnaskedHint, MAX_PRINTED_LINES } from '../../testing/messages.ts';
 
-export function describeFailure(vscode: VsCode, { copy, result, printed }: FailedTest, wording: Wording): Failure {
-  const { message, expected = null, actual = null, story, hasRun } = result;
-  const calls = !hasRun && result.calls?.length ? describeCalls(vscode, result) : null;
+export function describeFailure({ copy, result, printed }: FailedTest, wording: Wording): Failure {
+  const { message, expected = null, actual = null, account } = result;
   return {
-    message,
-    place: result.location ?? result.stack?.[0] ?? null,
+    ...splitMessage(message),
+    place: failsCheck(result) ? null : (result.location ?? result.stack?.[0] ?? null),
     hint: wording(findUnaskedHint(copy, result)) ?? null,
     expected,
     actual,
-    calls,
-    story: [...(story?.steps ?? [])],
-    leadsWithStory: !calls || story?.places === undefined,
+    picture: account ? pictureOf(account) : null,
+    lines: (account ? listLines(account) : []).map(({ number = null, text }) => ({ number, text })),
     printed: printed.slice(-MAX_PRINTED_LINES),
   };
 }
@@ -27,19 +27,24 @@ export function describeFailure(vscode: VsCode, { copy, result, printed }: Faile
 export function describeStoredFailure(failure: PastFailure, wording: Wording): Failure {
   const { message, hint, expected, actual, story } = failure;
   return {
-    message,
+    ...splitMessage(message),
     hint: hint && wording(hint),
     expected,
     actual,
-    story,
-    leadsWithStory: false,
+    lines: story.map((text, index) => ({ number: index + 1, text })),
     place: null,
-    calls: null,
+    picture: null,
     printed: [],
   };
 }
 
 /** Finds the line of code behind a row of the picture, or with null, the line of the failure itself. */
 export function findPlace(failure: Failure, row: number | null): Place | null {
-  return row === null ? failure.place : (failure.calls?.places[row] ?? null);
+  if (row === null) return failure.place;
+  return failure.picture?.stretches.flatMap(({ events }) => events).find(({ id }) => id === row)?.place ?? null;
+}
+
+function splitMessage(message: string): Pick<Failure, 'heading' | 'explanation'> {
+  const heading = firstSentence(message);
+  return { heading, explanation: message.slice(heading.length).trim() };
 }

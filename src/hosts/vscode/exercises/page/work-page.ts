@@ -86,7 +86,7 @@ export class WorkPage extends Page {
   protected async top(): Promise<Partial<ExerciseState>> {
     const wording = await wordingFor(this.found);
     const { failed, turn, remark, hintsLeft } = this;
-    if (failed && !this.latest.isUngraded) this.failure = describeFailure(this.services.vscode, failed, wording);
+    if (failed && !this.latest.isUngraded) this.failure = describeFailure(failed, wording);
     return {
       turn,
       remark,

@@ -1,0 +1,70 @@
+/** Builds the account of a failure on a test's machine, where the test calls the learner's code. */
+import type { Entry } from '../../grading/journal-entry.ts';
+import type { Journal } from '../../grading/journal.ts';
+import type { Sources } from '../../job/sources.ts';
+import type { Location } from '../../verdict.ts';
+import type { Account, AccountEvent, Participant } from '../account.ts';
+import { causeOf, findCitedByRun, findCitedByTest, findTellingFrame } from './evidence.ts';
+import { Lanes } from './lanes.ts';
+import { buildRows, LEFT_OUT, type Row } from './rows.ts';
+import { selectEntries, selectKept, selectShown } from './selection.ts';
+
+const LANE_ORDER: readonly Participant['kind'][] = ['caller', 'code', 'disk', 'service'];
+
+/** Undefined if nothing has happened. */
+export function accountOfCalls(
+  journal: Journal,
+  failure: unknown,
+  sources: Pick<Sources, 'placeOf' | 'declarationOf'>,
+): Account | undefined {
+  const byTest = findCitedByTest(causeOf(failure));
+  const cited = byTest.size > 0 ? byTest : findCitedByRun(causeOf(failure), journal.entries);
+  const stretches = selectEntries(journal, cited);
+  const lanes = new Lanes(stretches.flat(), journal.severalOf);
+  const all = buildRows(stretches, journal.now(), cited, lanes);
+  if (all.length === 0) return undefined;
+  const shown = selectShown(all, cited, byTest.size > 0);
+  const rows = selectKept(all, shown, cited);
+
+  const endsOf = ({ entries: [entry] }: Row): readonly Participant[] => (entry ? lanes.endsOf(entry) : []);
+  const participants = orderLanes(rows.flatMap(endsOf));
+  const evidence = [...cited.keys()].filter((entry) => cited.get(entry));
+  const findPlace = (entry: Entry): Location | undefined => {
+    const { kind, name, object } = entry;
+    // An error is at the line that threw it, even in a helper.
+    const frame = findTellingFrame(entry, kind !== 'return' && evidence.includes(entry) ? evidence : []);
+    if (frame) return sources.placeOf(frame);
+    if (kind === 'create') return sources.declarationOf(name);
+    return kind === 'call' || kind === 'return'
+      ? sources.declarationOf(object ? `${object.className}.${name}` : name)
+      : undefined;
+  };
+  const events = rows.map((row): AccountEvent => {
+    const [first, last = first] = row.entries;
+    const isShown = shown.has(row) && row !== LEFT_OUT;
+    if (!first || !last) return { ...row.words, isShown };
+    const [from, to] = endsOf(row).map((end) => participants.findIndex(({ name }) => name === end.name));
+    const finding = cited.get(first) ?? cited.get(last);
+    return {
+      ...row.words,
+      from,
+      to,
+      at: first.at,
+      outcome: first.isLost ? 'lost' : last.error === undefined ? undefined : 'error',
+      types: first.types,
+      place: findPlace(cited.get(first) ? first : last),
+      finding,
+      isShown,
+    };
+  });
+  return { participants, events };
+}
+
+/** Services stay in the order of their first request. Callers and objects are sorted by their numbers. */
+function orderLanes(all: readonly Participant[]): readonly Participant[] {
+  return [...new Map(all.map((each) => [each.name, each])).values()].sort(
+    (one, other) =>
+      LANE_ORDER.indexOf(one.kind) - LANE_ORDER.indexOf(other.kind) ||
+      (one.kind === 'service' ? 0 : one.name.length - other.name.length || (one.name < other.name ? -1 : 1)),
+  );
+}

@@ -1,0 +1,89 @@
+/** Says who takes part in each entry of a journal: callers, the learner's objects, the disk and services. */
+import type { CallbackOptions } from '../../grading/api.ts';
+import type { Entry } from '../../grading/journal-entry.ts';
+import type { Participant } from '../account.ts';
+
+/** More functions than this share a lane, unless the test names their services. */
+const MAX_FUNCTION_LANES = 2;
+const DISK: Participant = { name: 'Disk', kind: 'disk' };
+
+export class Lanes {
+  private readonly severalOf: ReadonlySet<string>;
+  /** The number of each call's caller, from 1. A call that overlaps no other has none. */
+  private readonly callers = new Map<Entry, number>();
+  private readonly hasFunctionLanes: boolean;
+
+  /** @param severalOf the classes whose instances are numbered */
+  constructor(entries: readonly Entry[], severalOf: ReadonlySet<string>) {
+    this.severalOf = severalOf;
+    const unnamed = entries.filter(({ kind, options }) => kind === 'request' && options?.service === undefined);
+    this.hasFunctionLanes = new Set(unnamed.map(({ name }) => name)).size <= MAX_FUNCTION_LANES;
+    this.numberCallers(entries);
+  }
+
+  callerOf(entry: Entry): number | undefined {
+    return this.callers.get(entry.start ?? entry);
+  }
+
+  /** The name that a variable for the entry's object would have. */
+  variableOf({ object }: Entry): string | undefined {
+    if (!object) return undefined;
+    const { className, ordinal } = object;
+    return `${className.slice(0, 1).toLowerCase()}${className.slice(1)}${this.severalOf.has(className) ? ordinal : ''}`;
+  }
+
+  /** Who acts in an entry, and who receives it. */
+  endsOf(entry: Entry): readonly Participant[] {
+    if (entry.start) return this.endsOf(entry.start).toReversed();
+    const code: Participant = { name: this.variableOf(entry) ?? 'Your code', kind: 'code' };
+    switch (entry.kind) {
+      case 'create':
+      case 'call':
+        return [
+          { name: this.callers.size > 0 ? `Caller ${this.callerOf(entry) ?? 1}` : 'Caller', kind: 'caller' },
+          code,
+        ];
+      case 'request':
+        return [code, this.serviceOf(entry)];
+      case 'write':
+      case 'sync':
+        return [code, DISK];
+      case 'read':
+        return [DISK, code];
+      case 'print':
+        return [code];
+      default:
+        return [];
+    }
+  }
+
+  private serviceOf({ name, values, options }: Entry): Participant {
+    const named = nameRequest(options?.service, values);
+    if (named === DISK.name) return DISK;
+    return { name: named ?? (this.hasFunctionLanes && name ? `${name}()` : 'Dependencies'), kind: 'service' };
+  }
+
+  /** Each call goes to the first caller that isn't waiting for another one. */
+  private numberCallers(entries: readonly Entry[]): void {
+    let latest: Entry[] = [];
+    for (const entry of entries) {
+      if (entry.kind === 'crash') latest = [];
+      if (entry.kind !== 'call') continue;
+      const isOver = ({ end }: Entry): boolean => end !== undefined && end.index < entry.index;
+      const [free, busy] = [latest.findIndex(isOver), latest.findIndex((call) => !isOver(call))];
+      const index = free < 0 ? latest.length : free;
+      latest[index] = entry;
+      if (busy >= 0) this.callers.set(entry, index + 1).set(latest[busy]!, busy + 1);
+    }
+  }
+}
+
+/** Applies one of a test's `CallbackOptions`. The learner's code chose the arguments, so they may have any shape. */
+export function nameRequest(option: CallbackOptions['service'], values: readonly unknown[]): string | undefined {
+  try {
+    const name: unknown = typeof option === 'function' ? option(...(values as never[])) : option;
+    return typeof name === 'string' ? name : undefined;
+  } catch {
+    return undefined;
+  }
+}

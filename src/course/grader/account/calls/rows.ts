@@ -1,0 +1,102 @@
+/** Turns the entries of a journal into the rows of an account, in which replies and repetitions take little room. */
+import type { Entry } from '../../grading/journal-entry.ts';
+import type { AccountEvent } from '../account.ts';
+import type { Cited } from './evidence.ts';
+import type { Lanes } from './lanes.ts';
+import { refrainAt } from './refrain.ts';
+import { describeEntry, describePause } from './sentences.ts';
+
+export interface Row {
+  readonly words: Pick<AccountEvent, 'kind' | 'label' | 'sentence' | 'result'>;
+  /** An entry, and its reply if that came next. A pause and a gap have none. */
+  readonly entries: readonly Entry[];
+}
+
+export const LEFT_OUT = gap('(Some events are left out.)');
+/** The longest sequence of rows whose repetition is noticed. */
+const MAX_REFRAIN = 12;
+/** The most requests in a row to one function that are all told. Replaying a stream makes dozens. */
+const MAX_SIMILAR = 5;
+
+/** @param stretches runs of entries, between which others are missing @param now the time of the failure */
+export function buildRows(
+  stretches: readonly (readonly Entry[])[],
+  now: number,
+  cited: Cited,
+  lanes: Lanes,
+): readonly Row[] {
+  const isCited = ({ entries }: Row): boolean => entries.some((entry) => cited.has(entry));
+  const rows = stretches.flatMap((entries, index) => [
+    ...(index > 0 ? [LEFT_OUT] : []),
+    ...pairUp(entries, cited, lanes),
+  ]);
+  const last = stretches.at(-1)?.at(-1)?.at ?? now;
+  if (last < now) rows.push({ words: describePause(last, now), entries: [] });
+  return foldSimilar(foldRepetitions(rows, isCited), isCited);
+}
+
+function pairUp(entries: readonly Entry[], cited: Cited, lanes: Lanes): readonly Row[] {
+  const rows: Row[] = [];
+  for (let index = 0; index < entries.length; index++) {
+    const [before, entry, next] = [entries[index - 1], entries[index]!, entries[index + 1]];
+    // A response says itself how long it took, and a sync always takes the same time.
+    if (before && before.at < entry.at && entry.kind !== 'response' && entry.kind !== 'synced')
+      rows.push({ words: describePause(before.at, entry.at), entries: [] });
+    const isPair =
+      next?.start === entry &&
+      (entry.kind !== 'call' || next.at === entry.at) &&
+      !(cited.get(entry) && cited.get(next));
+    rows.push({
+      words: describeEntry(entry, isPair ? next : undefined, lanes),
+      entries: isPair ? [entry, next] : [entry],
+    });
+    if (isPair) index++;
+  }
+  return rows;
+}
+
+function foldRepetitions(rows: readonly Row[], isCited: (row: Row) => boolean): readonly Row[] {
+  // Evidence repeats nothing, and syncs repeat each other in spite of their numbers.
+  const keys = rows.map((row, index) =>
+    isCited(row) || row === LEFT_OUT
+      ? String(index)
+      : row.words.kind === 'sync' && row.entries.length > 1
+        ? 'sync'
+        : row.words.sentence,
+  );
+  const folded: Row[] = [];
+  for (let index = 0; index < rows.length;) {
+    const { length, times } = refrainAt(keys, index, MAX_REFRAIN);
+    folded.push(...rows.slice(index, index + length));
+    if (times > 1)
+      folded.push(
+        gap(
+          `${length === 1 ? 'This happens' : `These ${length} things happen`} ${times} times in a row.`,
+          `↻ ${times} times in a row`,
+        ),
+      );
+    index += length * times;
+  }
+  return folded;
+}
+
+function foldSimilar(rows: readonly Row[], isCited: (row: Row) => boolean): readonly Row[] {
+  const keys = rows.map((row, index) => {
+    const [entry, reply = entry] = row.entries;
+    const isPlain = entry?.kind === 'request' && !entry.isNotable && reply?.at === entry.at && !isCited(row);
+    return isPlain ? `${entry.name}()` : String(index);
+  });
+  const folded: Row[] = [];
+  for (let index = 0; index < rows.length;) {
+    const similar = rows.slice(index, index + refrainAt(keys, index, 1).times);
+    index += similar.length;
+    if (similar.length > MAX_SIMILAR)
+      similar.splice(1, similar.length - 2, gap(`(${similar.length - 2} more calls like this.)`));
+    folded.push(...similar);
+  }
+  return folded;
+}
+
+function gap(sentence: string, label = sentence): Row {
+  return { words: { kind: 'gap', label, sentence }, entries: [] };
+}

@@ -1,0 +1,98 @@
+/** Chooses which events an account keeps, and which of those its picture shows. */
+import type { Entry } from '../../grading/journal-entry.ts';
+import { MAX_NOTABLE, type Journal } from '../../grading/journal.ts';
+import type { Cited } from './evidence.ts';
+import { LEFT_OUT, type Row } from './rows.ts';
+
+/** How many of the last entries are put into words. */
+const MAX_READ = 2_000;
+/** How many of the last rows are kept, and how many on each side of the evidence. */
+const MAX_LAST = 45;
+const MAX_AROUND = 8;
+/** How many rows fit on the exercise's page, counting each fold as one. */
+const ROOM = 10;
+const MAX_CRASHES = 2;
+
+/** The stretches of a journal that an account may need. An empty first one means that the beginning is missing. */
+export function selectEntries({ entries, completeFrom }: Journal, cited: Cited): readonly (readonly Entry[])[] {
+  const wanted = [...cited.keys()].flatMap((entry) => [entry, entry.start ?? entry.end ?? entry]);
+  const all = dropRoutineReads(
+    [...new Set([...entries, ...wanted])].sort((one, other) => one.index - other.index),
+    cited,
+  );
+  const anchors = wanted.map((entry) => all.indexOf(entry));
+  const stretches: Entry[][] = [[]];
+  let previous: Entry | undefined;
+  for (const [index, entry] of all.entries()) {
+    if (index < all.length - MAX_READ && !entry.isNotable && !isNear(index, anchors)) continue;
+    const followsForgotten = entry.index <= completeFrom && entry.index > (previous?.index ?? -1) + 1;
+    if (previous !== all[index - 1] || followsForgotten) stretches.push([]);
+    stretches.at(-1)!.push(entry);
+    previous = entry;
+  }
+  return stretches;
+}
+
+/** A read tells something new only if it is a key's first use after a crash. */
+function dropRoutineReads(entries: readonly Entry[], cited: Cited): readonly Entry[] {
+  let used: Set<string> | undefined;
+  return entries.filter((entry) => {
+    const { kind, name } = entry;
+    if (kind === 'crash') used = new Set();
+    const isKept = kind !== 'read' || cited.has(entry) || used?.has(name) === false;
+    if (kind === 'read' || kind === 'write') used?.add(name);
+    return isKept;
+  });
+}
+
+/**
+ * The rows of the picture: the evidence, the crashes since then, and what else fits.
+ * @param isComplete whether the test has chosen the evidence. Otherwise the last events are shown, too
+ */
+export function selectShown(rows: readonly Row[], cited: Cited, isComplete: boolean): ReadonlySet<Row> {
+  // The picture has the time beside each event, so only a pause at the end needs a row.
+  const drawn = rows.filter((row) => row.words.kind !== 'pause' || (row === rows.at(-1) && !isComplete));
+  const rowsWith = (test: (entry: Entry) => boolean): readonly Row[] =>
+    drawn.filter(({ entries }) => entries.some(test));
+  const evidence = rowsWith((entry) => cited.has(entry));
+  const since = isComplete ? evidence[0]!.entries[0]!.index : 0;
+  const shown = new Set([
+    ...evidence,
+    ...rowsWith(({ erased }) => erased?.some((write) => cited.has(write)) ?? false),
+    ...rowsWith(({ kind, index }) => kind === 'crash' && index >= since).slice(-MAX_CRASHES),
+  ]);
+  const partners = rowsWith((entry) => cited.has(entry.start ?? entry.end ?? entry) && entry.kind !== 'write');
+  const latest = drawn.toReversed();
+  const notable = rowsWith(({ isNotable }) => isNotable).slice(-MAX_CRASHES);
+  const optional = isComplete ? partners : [...latest.slice(0, 3), ...notable, ...latest.slice(0, ROOM)];
+  const countRows = (): number =>
+    drawn.filter((row, index) => shown.has(row) || index === 0 || shown.has(drawn[index - 1]!)).length;
+  for (const row of optional) {
+    if (!shown.has(row) && shown.add(row) && countRows() > ROOM) shown.delete(row);
+  }
+  // A fold around a single event would save no room.
+  const isOpen = (row: Row | undefined): boolean => row === undefined || shown.has(row);
+  return new Set(
+    drawn.filter((row, index) => shown.has(row) || (isOpen(drawn[index - 1]) && isOpen(drawn[index + 1]))),
+  );
+}
+
+/** The shown rows, those around the evidence, and the last ones, after the latest notable ones before them. */
+export function selectKept(rows: readonly Row[], shown: ReadonlySet<Row>, cited: Cited): readonly Row[] {
+  const anchors = [...rows.keys()].filter((index) => rows[index]!.entries.some((entry) => cited.has(entry)));
+  const notable = rows
+    .slice(0, -MAX_LAST)
+    .filter(({ entries }) => entries.some(({ isNotable }) => isNotable))
+    .slice(-MAX_NOTABLE);
+  return rows
+    .map((row, index) =>
+      index >= rows.length - MAX_LAST || shown.has(row) || notable.includes(row) || isNear(index, anchors)
+        ? row
+        : LEFT_OUT,
+    )
+    .filter((row, index, kept) => row.words.kind !== 'gap' || kept[index - 1] !== LEFT_OUT);
+}
+
+function isNear(index: number, anchors: readonly number[]): boolean {
+  return anchors.some((anchor) => Math.abs(anchor - index) <= MAX_AROUND);
+}

@@ -1,0 +1,104 @@
+/** Puts the entries of a journal into words: a label for the picture, and a sentence for the text. */
+import { capitalized } from '../../../../shared/util/text.ts';
+import type { Entry } from '../../grading/journal-entry.ts';
+import { losing, shown, span } from '../../grading/words.ts';
+import type { AccountEvent } from '../account.ts';
+import { nameRequest, type Lanes } from './lanes.ts';
+
+type Words = Pick<AccountEvent, 'kind' | 'label' | 'sentence' | 'result'>;
+
+/** @param end the entry's reply, if both are told as one event */
+export function describeEntry(entry: Entry, end: Entry | undefined, lanes: Lanes): Words {
+  const { kind, name, start = entry } = entry;
+  const reply = end ?? (entry.start && entry);
+  switch (kind) {
+    case 'create':
+      return {
+        kind: 'call',
+        label: `new ${callOf(entry)}`,
+        sentence: `${lanes.variableOf(entry)} = new ${callOf(entry)}`,
+      };
+    case 'call':
+    case 'return': {
+      const [variable, caller] = [lanes.variableOf(entry), lanes.callerOf(entry)];
+      const call = `${variable ? `${variable}.` : ''}${callOf(entry)}${caller && !end ? ` of caller ${caller}` : ''}`;
+      const sentence = `${call} ${reply ? tellReturn(reply) : 'begins'}.`;
+      if (kind === 'return') return { kind, label: `${name}() ${tellReturn(entry)}`, sentence };
+      return { kind, label: callOf(entry), result: end && resultOf(end), sentence };
+    }
+    case 'request':
+    case 'response': {
+      const label = nameRequest(start.options?.label, entry.values) ?? callOf(entry);
+      const call = name
+        ? callOf(entry)
+        : `the function that it was given${listValues(entry).replace(/^./, ' with $&')}`;
+      const sentence =
+        kind === 'request'
+          ? `Your code calls ${call}${end ? `, which ${tellResponse(end)}` : ''}.`
+          : `${name ? call : capitalized(call)} ${tellResponse(entry)}.`;
+      return { kind, label, result: reply && (resultOf(reply) ?? 'done'), sentence };
+    }
+    case 'write': {
+      const { value } = entry;
+      const label = value === undefined ? `delete(${shown(name)})` : `set(${shown(name)}, ${shown(value)})`;
+      return { kind, label, sentence: `Your code calls store.${label}.` };
+    }
+    case 'read': {
+      const [label, result] = [`get(${shown(name)})`, shown(entry.value)];
+      return { kind, label, result, sentence: `store.${label} returns ${result}.` };
+    }
+    case 'sync':
+    case 'synced': {
+      const verb = end ? 'begins and finishes' : reply ? 'finishes' : 'begins';
+      return {
+        kind,
+        label: end ? name : `${name} ${verb}`,
+        result: end && 'done',
+        sentence: `${capitalized(name)} ${verb}.`,
+      };
+    }
+    case 'print': {
+      const label = `prints ${entry.values.map(shown).join(' ')}`;
+      return { kind: 'note', label, sentence: `Your code ${label}.` };
+    }
+    case 'note':
+      return { kind, label: name, sentence: name };
+    case 'crash': {
+      const lost = entry.erased?.map((write) => ({ key: write.name, isSyncing: write.sync !== undefined }));
+      const damage = lost ? losing(lost) : ' Nothing was ever written to the store.';
+      return { kind, label: `The machine crashes.${damage}`, sentence: `The machine crashes and restarts.${damage}` };
+    }
+  }
+}
+
+export function describePause(from: number, to: number): Words {
+  const time = between(from, to);
+  const sentence = `${time} ${time.startsWith('1 ') ? 'passes' : 'pass'}.`;
+  return { kind: 'pause', label: sentence, sentence };
+}
+
+function between(from: number, to: number): string {
+  return span(Math.round((to - from) * 1_000) / 1_000);
+}
+
+function callOf(entry: Entry): string {
+  return `${entry.name || 'call'}(${listValues(entry)})`;
+}
+
+function listValues({ values }: Entry): string {
+  return values.map(shown).join(', ');
+}
+
+/** The error or the value of a reply. The sentence around an error has its own period. */
+function resultOf({ error, value }: Entry): string | undefined {
+  return error?.replace(/\.$/, '') ?? (value === undefined ? undefined : shown(value));
+}
+
+function tellReturn(reply: Entry): string {
+  return `${reply.error === undefined ? 'returns' : 'throws'} ${resultOf(reply) ?? ''}`.trimEnd();
+}
+
+function tellResponse(reply: Entry): string {
+  const delay = reply.at > reply.start!.at ? ` after ${between(reply.start!.at, reply.at)}` : '';
+  return reply.error === undefined ? tellReturn(reply) + delay : `fails${delay}: ${resultOf(reply)}`;
+}

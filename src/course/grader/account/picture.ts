@@ -1,0 +1,59 @@
+/** Renders an account as the data of its picture. */
+import type { FailurePicture, PicturedEvent } from '../../../shared/contract/failure.ts';
+import { evidenceOf, type Account, type AccountEvent, type Participant } from './account.ts';
+import { countEvents, splitAtFolds } from './text.ts';
+
+const ROLES: Readonly<Partial<Record<Participant['kind'], string>>> = { caller: 'Caller', code: 'Your code' };
+const TONES = { cause: 'warning', context: 'active', failure: 'bad' } as const;
+/** About how many letters fit on one line of the picture. Evidence may take two lines. */
+const LINE = 56;
+
+/** Null if a list says as much: one call after the other, of which none is known to be at fault. */
+export function pictureOf(account: Account): FailurePicture | null {
+  const { participants, events } = account;
+  const evidence: readonly AccountEvent[] = evidenceOf(account);
+  const isPlain =
+    events.every(({ kind }) => ['call', 'note', 'pause', 'gap'].includes(kind)) &&
+    participants.every(({ kind }) => kind !== 'node');
+  if (participants.length === 0 || (isPlain && evidence.length === 0)) return null;
+  const isTimed = events.some(({ at }) => at);
+  const draw = (event: AccountEvent): PicturedEvent => {
+    const { kind, from, to, sentence, outcome, at, place, finding } = event;
+    return {
+      id: events.indexOf(event),
+      participants: [...new Set([from, to])].filter((index) => index !== undefined),
+      label: labelOf(event),
+      sentence,
+      tone: finding ? TONES[finding.role] : kind === 'crash' ? 'warning' : 'plain',
+      isLost: outcome === 'lost',
+      time: isTimed && at !== undefined ? formatTime(at) : null,
+      place: place ? { file: place.file, line: place.line } : null,
+      evidence: finding ? { number: evidence.indexOf(event) + 1, remark: finding.remark } : null,
+    };
+  };
+  // The times beside the events replace the pauses between them.
+  const drawn = events.filter(({ kind, isShown }) => kind !== 'pause' || isShown);
+  return {
+    participants: participants.map(({ name, kind }) => ({ name, role: ROLES[kind] ?? null })),
+    stretches: splitAtFolds(drawn).map((stretch) => ({
+      fold: stretch[0]!.isShown ? null : countEvents(stretch),
+      events: stretch.map(draw),
+    })),
+  };
+}
+
+function labelOf({ label, result, outcome, finding, to }: AccountEvent): string {
+  if (to === undefined) return label;
+  const room = finding ? 2 * LINE : LINE;
+  if (result === undefined) return clipped(label, room);
+  const end = ` → ${outcome === 'error' ? '✗ ' : ''}${clipped(result, Math.max(room / 2, room - label.length))}`;
+  return clipped(label, Math.max(room / 2, room - end.length)) + end;
+}
+
+function clipped(text: string, room: number): string {
+  return text.length <= room ? text : `${text.slice(0, room - 1)}…`;
+}
+
+function formatTime(milliseconds: number): string {
+  return milliseconds < 1_000 ? `${Math.round(milliseconds * 10) / 10} ms` : `${Math.round(milliseconds) / 1_000} s`;
+}
