@@ -15,6 +15,7 @@ const PANELS = [
   'summary',
   'mock-list',
   'drill-list',
+  'exercise-list',
   'drill',
   'interview',
   'plots',

@@ -43,6 +43,7 @@ const webviewEntries: Readonly<Record<string, string>> = {
   summary: 'webviews/summary/main.tsx',
   'mock-list': 'webviews/mock-list/main.tsx',
   'drill-list': 'webviews/drill-list/main.tsx',
+  'exercise-list': 'webviews/exercise-list/main.tsx',
   drill: 'webviews/drill/main.tsx',
   gallery: 'webviews/gallery/main.tsx',
   lesson: 'webviews/lesson/main.tsx',

@@ -107,6 +107,7 @@ export const restrictions: readonly Restriction[] = [
   webview('question-list', diagramClient),
   webview('mock-list', ['webviews/question-list/matching.ts']),
   webview('drill-list'),
+  webview('exercise-list'),
   webview('drill', ['webviews/drawing', 'webviews/flows']),
   webview('interview', ['webviews/drawing', 'webviews/flows', 'webviews/questions']),
   webview('lesson', [...diagramClient, ...figureClient]),

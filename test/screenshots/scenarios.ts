@@ -20,7 +20,7 @@ import {
 import { playCap, playElection } from './animation.ts';
 import { showBrokenDesign, showVerdict } from './design.ts';
 import { showDoubleSale } from './flow.ts';
-import { closeSideBar, hideSideBar } from './side-bar.ts';
+import { closeSideBar } from './side-bar.ts';
 
 export interface ScreenshotScenario {
   /** The pictures are <name>-light.png, <name>-dark.png, <name>-hc-dark.png and <name>-hc-light.png. */
@@ -180,8 +180,6 @@ async function showFailingExercise(workbench: Workbench): Promise<void> {
   await page.locator('.view-line', { hasText: 'RaftServer' }).first().waitFor();
   await workbench.command(title("Run the Exercise's Tests"));
   await page.locator('.statusbar-item[aria-label*="tests pass. Failed:"]').waitFor({ state: 'attached' });
-  await workbench.command('View: Toggle Panel Visibility');
-  await hideSideBar(workbench);
 }
 
 /** The learner's own server, at the moment when the test fails. */

@@ -9,12 +9,14 @@ export interface PageProps {
 
 interface ActionsProps extends PageProps, Pick<ExerciseState, 'actions'> {
   readonly hasPrimary?: boolean;
+  readonly before?: ComponentChildren;
   readonly children?: ComponentChildren;
 }
 
-export function Actions({ panel, actions, hasPrimary = false, children }: ActionsProps) {
+export function Actions({ panel, actions, hasPrimary = false, before, children }: ActionsProps) {
   return (
     <div class="exercise-actions">
+      {before}
       {actions.map(({ id, title }, position) => (
         <Button
           key={id}

@@ -1,65 +1,70 @@
 /** What to do now, above the whole task. */
-import { useLayoutEffect } from 'preact/hooks';
-import { Button } from '../kit/button.tsx';
+import { useLayoutEffect, useState } from 'preact/hooks';
 import { Html } from '../kit/html.tsx';
+import { StepBars } from '../kit/step-bars.tsx';
 import { WithCode } from '../kit/with-code.tsx';
 import { Actions, type PageProps } from './actions.tsx';
 import { FailedTest } from './failure.tsx';
+import { HintButton, Hints } from './hints.tsx';
 import { Languages } from './languages.tsx';
 import { FollowUps, PaceBar, RoundReview } from './round.tsx';
+import { Tests } from './tests.tsx';
 
 export function Exercise({ panel }: PageProps) {
-  const { title, news, remark, actions, step, failure, hints, hintsLeft, comparison, instructions, turn } =
-    panel.state.value;
-  const { languages, running, pace, review, failureActions } = panel.state.value;
-  useLayoutEffect(() => void window.scrollTo(0, 0), [turn, hints.length]);
+  const { title, news, remark, actions, step, count, failure, failureActions, hints } = panel.state.value;
+  const { languages, running, pace, review, comparison, instructions, turn } = panel.state.value;
+  const [isReading, setIsReading] = useState(false);
+  useLayoutEffect(() => {
+    window.scrollTo(0, 0);
+    setIsReading(false);
+    // On a busy machine, a request can time out and still take effect.
+    panel.failure.value = null;
+  }, [panel, turn, step?.number]);
+  const showsFailure = failure !== null && !isReading;
   return (
     <main class="exercise">
-      <h1>{title}</h1>
+      <header class="exercise-head">
+        <h1 class={step ? 'exercise-name' : undefined}>{title}</h1>
+        {step && !pace && <StepBars done={step.number - 1} total={step.total} isBegun />}
+        {step && <span class="exercise-position">{`${pace ? 'Part' : 'Step'} ${step.number} of ${step.total}`}</span>}
+        {failure && (
+          <button type="button" class="chip" aria-pressed={isReading} onClick={() => setIsReading(!isReading)}>
+            Full task
+          </button>
+        )}
+      </header>
       {pace && <PaceBar panel={panel} {...pace} />}
-      {news && <p class="exercise-news">{news}</p>}
+      {news && !step && <p class="exercise-news">{news}</p>}
       {remark && <p>{remark}</p>}
       {step && (
         <section class="exercise-step">
-          <h2>
-            {step.title} <small>{step.count}</small>
-          </h2>
-          <p>
+          <h2>{step.title}</h2>
+          <span role="status">{news && `✓ ${news}`}</span>
+          {/* The learner hasn't read a new step's task yet, so it stays whole. */}
+          <p class={showsFailure && !news ? 'exercise-brief' : undefined}>
             <WithCode text={step.task} />
           </p>
         </section>
       )}
       <Actions panel={panel} actions={actions} hasPrimary={!running}>
         {languages && <Languages panel={panel} {...languages} />}
-        {hints.length + hintsLeft > 0 && (
-          <Button
-            appearance="secondary"
-            aria-disabled={hintsLeft === 0}
-            onClick={() => void panel.attempt('showHint', null)}
-          >
-            {hintsLeft === 0 ? 'No More Hints' : `Hint (${hintsLeft})`}
-          </Button>
-        )}
-        {running && (
-          <label class="exercise-running">
+        {!showsFailure && !running && <HintButton panel={panel} />}
+        {running ? (
+          <label class="exercise-running" title={running.text}>
             <progress max={running.total} value={running.ended} />
             {running.text}
           </label>
+        ) : (
+          count && <span class="exercise-count">{count}</span>
         )}
       </Actions>
-      {running?.outcome && <p role="status">{running.outcome}</p>}
-      <div class="exercise-hints" aria-live="polite">
-        {hints.map((hint, position) => (
-          <p key={hint}>
-            <strong>Hint {position + 1}:</strong> <WithCode text={hint} />
-          </p>
-        ))}
-      </div>
-      {failure && !running && (
+      {showsFailure && (
         <FailedTest key={turn} panel={panel} failure={failure}>
-          <Actions panel={panel} actions={failureActions} />
+          <Actions panel={panel} actions={failureActions} before={<HintButton panel={panel} />} />
         </FailedTest>
       )}
+      <Hints hints={hints} />
+      {!isReading && <Tests panel={panel} />}
       {review && <RoundReview panel={panel} {...review} />}
       {comparison && (
         <section>

@@ -1,6 +1,7 @@
 /** The page beside an exercise's code. */
 import '../kit/theme.css';
 import '../kit/prose.css';
+import '../kit/step-bars.css';
 import '../simulation/views/sequence/sequence.css';
 import './exercise.css';
 import './failure.css';

@@ -19,6 +19,7 @@ export function PaceBar({ panel, parts, since, actions }: PageProps & Pace) {
         {slots.map(({ title, spent, planned, state }, index) => (
           <li
             key={index}
+            title={title}
             class={`round-${state}${spent > planned ? ' round-late' : ''}`}
             aria-current={state === 'current' ? 'step' : undefined}
           >
@@ -30,8 +31,7 @@ export function PaceBar({ panel, parts, since, actions }: PageProps & Pace) {
         ))}
       </ol>
       <p role="timer">
-        <strong>{total('spent')}</strong> of {total('planned')}
-        {since === null && ', paused'}
+        <strong>{total('spent')}</strong> <small>{since === null ? 'paused' : `of ${total('planned')}`}</small>
       </p>
       <Actions panel={panel} actions={actions} />
     </div>

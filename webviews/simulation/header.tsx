@@ -9,10 +9,16 @@ import { hasHiddenSettings, listPresets, Presets } from './player/settings.tsx';
 
 export function Header({ model }: { readonly model: SimulationModel }) {
   const { tools, settings } = model.look;
+  const { hasTask, isPage } = model.view.value;
   const isFolded = model.isNarrow.value;
   const explain = explainItem(() => model.playback.pause());
   return (
     <header class="head">
+      {hasTask && !isPage && (
+        <button type="button" class="turn" aria-label="Back to the Task" onClick={() => model.sharing.showTask()}>
+          ← Task
+        </button>
+      )}
       <h1>{model.view.value.title}</h1>
       {!isFolded && <Presets model={model} />}
       <ExperimentProgress model={model} />

@@ -26,6 +26,12 @@ export function stepWith(cases: readonly ExerciseCase[], caseId: string | undefi
   return stepsOf(cases).find(({ caseIds }) => caseIds.some((id) => id === caseId));
 }
 
+/** A case's title with its position, as in `2.3 Title` for the third test of step 2. */
+export function labelOfCase(cases: readonly ExerciseCase[], { id, title }: ExerciseCase): string {
+  const step = stepWith(cases, id);
+  return step ? `${step.number}.${step.caseIds.indexOf(id) + 1} ${title}` : title;
+}
+
 /** Some of an exercise's cases, in the same steps, even if the case that began a step is gone. */
 export function keepSteps(all: readonly ExerciseCase[], kept: readonly ExerciseCase[]): readonly ExerciseCase[] {
   return kept.map((each, position) => {

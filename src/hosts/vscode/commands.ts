@@ -71,6 +71,7 @@ export interface CommandArguments {
   exportProgress: [];
   importProgress: [];
   resetProgress: [];
+  codingExercises: [];
   openExercise: [exercise?: ItemRef];
   startExercise: [exercise?: ItemRef];
   runExercise: [exercise?: ItemRef];
@@ -144,6 +145,7 @@ export const commandTable: Readonly<Record<CommandName, { readonly inPalette: bo
   exportProgress: { inPalette: true },
   importProgress: { inPalette: true },
   resetProgress: { inPalette: true },
+  codingExercises: { inPalette: true },
   openExercise: { inPalette: true },
   startExercise: { inPalette: true },
   runExercise: { inPalette: true },

@@ -114,12 +114,12 @@ export function commandHandlers({
     const document = vscode.window.activeTextEditor?.document;
     if (from === undefined && document && isScenario(document)) return scenarios.failingRun(document.uri.toString());
     const { failingRuns } = testing;
-    const latest = failingRuns.callsOf() ?? (failingRuns.latest && { learner: failingRuns.latest });
+    const latest = failingRuns.findPlainFailure() ?? (failingRuns.latest && { learner: failingRuns.latest });
     if (from === undefined && latest) return latest;
     const item = itemOf(from);
     const copy = item && testing.items.copyOf(item);
     if (!copy) return scenarios.failingRun(from);
-    return failingRuns.callsOf(copy, item.id) ?? { learner: failingRuns.nameOf(copy, item.id) };
+    return failingRuns.findPlainFailure(copy, item.id) ?? { learner: failingRuns.nameOf(copy, item.id) };
   };
   const mark = async (item: MarkableRef | undefined, done: boolean): Promise<void> => {
     const ref = item ?? panels.activeItem();
@@ -205,16 +205,15 @@ export function commandHandlers({
     openFailingRun: async (from) => {
       const found = await failingRun(typeof from === 'object' && 'caseId' in from ? caseOf(from) : from);
       if (!found) return;
-      const column = besideText();
-      if ('result' in found) await exercises.showFailure(found, column);
-      else await panels.simulation.open(found, column);
+      if ('result' in found) await exercises.showFailure(found);
+      else await panels.simulation.open(found, besideText());
     },
     playWithCode: async (file) => {
       const { program, pattern } = await exercises.programAt(file);
       const column = besideText();
       await panels.simulation.open({ program: program.fsPath, ...(pattern && { pattern }) }, column);
       const panel = panels.simulation.panels.find(({ visible, viewColumn }) => visible && viewColumn === column);
-      if (pattern) await (await import('./testing/code-column.ts')).widenColumn(vscode, column, panel);
+      if (pattern && panel) await exercises.lendRoomTo(panel);
     },
     serveCode: async (file, isCheck) => {
       const { program } = await exercises.programAt(file);
@@ -256,6 +255,7 @@ export function commandHandlers({
     exportProgress: async () => (await progressFiles()).export(),
     importProgress: async () => (await progressFiles()).import(),
     resetProgress: async () => (await progressFiles()).reset(),
+    codingExercises: () => panels.exerciseList.open({}, vscode.ViewColumn.Active),
     openExercise: (ref) => withExercise(ref, (chosen) => exercises.open(chosen)),
     startExercise: (ref) => withExercise(ref, (chosen) => exercises.start(chosen)),
     runExercise: async (ref) => withExercise(ref ?? (await exercises.active()), (chosen) => exercises.run(chosen)),

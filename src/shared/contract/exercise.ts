@@ -47,6 +47,16 @@ const Review = v.object({
 });
 export type Review = v.InferOutput<typeof Review>;
 
+const TestRow = v.object({
+  id: v.string(),
+  title: v.string(),
+  state: v.picklist(['passed', 'failed', 'open']),
+  /** Whether the page can show this test's failure. */
+  hasFailure: v.boolean(),
+  isShown: v.boolean(),
+});
+export type TestRow = v.InferOutput<typeof TestRow>;
+
 const ExerciseState = v.object({
   title: v.string(),
   /** The choice beside Start Exercise. Without a chosen one, starting asks. */
@@ -54,9 +64,7 @@ const ExerciseState = v.object({
     v.object({ chosen: v.nullable(v.string()), all: v.array(v.object({ id: v.string(), title: v.string() })) }),
   ),
   /** A run of the tests that hasn't ended. */
-  running: v.nullable(
-    v.object({ text: v.string(), ended: v.number(), total: v.number(), outcome: v.nullable(v.string()) }),
-  ),
+  running: v.nullable(v.object({ text: v.string(), ended: v.number(), total: v.number() })),
   pace: v.nullable(Pace),
   /** Of a coding round that is over. */
   review: v.nullable(Review),
@@ -66,7 +74,11 @@ const ExerciseState = v.object({
   /** The first one is the main one. */
   actions: Actions,
   /** The first step that doesn't pass. */
-  step: v.nullable(v.object({ title: v.string(), task: v.string(), count: v.string() })),
+  step: v.nullable(v.object({ number: v.number(), total: v.number(), title: v.string(), task: v.string() })),
+  /** How many tests pass, in words. */
+  count: v.nullable(v.string()),
+  /** The tests of the step, once one of them has a result. */
+  tests: v.array(TestRow),
   failure: v.nullable(Failure),
   /** The buttons below the failure. */
   failureActions: Actions,
@@ -86,6 +98,7 @@ export const exerciseContract = {
   methods: {
     act: { params: v.object({ id: ActionId }), result: v.null() },
     chooseLanguage: { params: v.object({ id: v.string() }), result: v.null() },
+    showTest: { params: v.object({ id: v.string() }), result: v.null() },
     showHint: { params: v.null(), result: v.null() },
     /** Selects the line behind a row of the calls in the editor, or with null, the line of the failure. */
     showCode: { params: v.object({ row: v.nullable(v.number()) }), result: v.null() },

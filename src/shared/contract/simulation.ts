@@ -87,6 +87,8 @@ export const SimulationView = v.object({
   hasCards: v.exactOptional(v.boolean()),
   /** For the failing run of an exercise: what may help, from the gentlest to the plainest. */
   hints: v.exactOptional(v.array(v.string())),
+  /** Whether the code belongs to an exercise, whose page this panel covers. */
+  hasTask: v.exactOptional(v.boolean()),
   /** The thing that the learner has clicked in a lesson's text, and when, in milliseconds since 1970. */
   pointedAt: v.exactOptional(v.object({ name: v.string(), askedAt: v.number() })),
   /** Only while the nodes run code that the learner is editing. */
@@ -343,6 +345,8 @@ export const simulationContract = {
     copyLink: { params: v.null(), result: v.object({ isCopied: v.boolean(), remark: v.nullable(v.string()) }) },
     /** Opens the page with the published figures of every model. */
     showAccuracy: { params: v.null(), result: v.null() },
+    /** Goes back to the page of the exercise whose code runs here. */
+    showTask: { params: v.null(), result: v.null() },
     /** Asks for a title and a file, and saves the current branch as a page. Answers without waiting for the user. */
     savePage: { params: v.null(), result: v.null() },
     /** Exports the run. The extension shows the text, or asks where to save it. */

@@ -85,30 +85,36 @@ describe("a newcomer's way through a window", () => {
         .getByRole('status', { name: 'Lamport clocks: 0 of 2 tests pass. Failed: 1.1 Local events advance' })
         .waitFor();
       assert.match((await page.locator(':focus').getAttribute('aria-label')) ?? '', /^index\.ts/);
+      assert.equal(await page.locator('.part.panel').isVisible(), false);
     });
 
     it('has a row for each failure, whose run is in sight and leads to the code', async () => {
       const { page } = workbench;
       const results = page.locator('.part.panel');
+      await workbench.command('Test Results: Focus on Test Results View');
       await results
         .getByRole('treeitem')
         .getByText('Each clock has a counter of its own')
         .click({ position: { x: 5, y: 5 } });
       await results.locator('a', { hasText: 'Open the Failing Run' }).click();
       const calls = await workbench.webview('Lamport clocks');
-      await calls.getByText('✗ 1.2 Each clock has a counter of its own').waitFor();
+      await calls.locator('[aria-current]', { hasText: '1.2 Each clock has a counter of its own' }).waitFor();
       await calls.getByRole('button', { name: 'tick()' }).first().click();
       await page.locator('.monaco-editor .selected-text').first().waitFor();
     });
 
-    it('shows the failures below the code, and makes room for the failing run', async () => {
+    it('shows the Testing view’s failures below the code, and makes room for the failing run', async () => {
       const results = workbench.page.locator('.part.panel').getByRole('tab', { name: 'Test Results', selected: true });
       await columns().nth(1).getByRole('tab', { name: 'index.ts' }).click();
-      await workbench.command(title("Run the Exercise's Tests"));
+      await workbench.command('Test: Run All Tests');
       await results.waitFor();
       await workbench.page.getByRole('status', { name: '0 of 2 tests pass' }).waitFor();
       await workbench.command(title('Open the Failing Run'));
-      await (await workbench.webview('Lamport clocks')).getByText('✗ 1.1 Local events advance').waitFor();
+      await (
+        await workbench.webview('Lamport clocks')
+      )
+        .locator('[aria-current]', { hasText: '1.1 Local events advance' })
+        .waitFor();
       await results.waitFor({ state: 'hidden' });
     });
 
@@ -116,6 +122,13 @@ describe("a newcomer's way through a window", () => {
       await start('Circuit breaker');
       await columns().nth(1).locator('.monaco-editor', { hasText: 'Nygard' }).waitFor();
       await columns().nth(2).waitFor({ state: 'detached' });
+    });
+
+    it('gives the room to another page, and takes it again when the list continues it', async () => {
+      await workbench.command(title('Coding Exercises'));
+      await columns().nth(1).waitFor({ state: 'detached' });
+      await (await drawn(workbench, 'Coding Exercises')).getByRole('button', { name: 'Continue' }).click();
+      await columns().nth(1).locator('.monaco-editor', { hasText: 'Nygard' }).waitFor();
     });
   });
 

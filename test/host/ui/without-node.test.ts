@@ -129,7 +129,11 @@ describe('the extension in a browser, without Node', () => {
     await window.command(title("Run the Exercise's Tests"));
     await page.getByRole('status', { name: 'Lamport clocks: 0 of 2 tests pass.' }).waitFor();
     await window.command(title('Open the Failing Run'));
-    await (await drawn(window, 'Lamport clocks')).getByText('✗ 1.1 Local events advance').waitFor();
+    await (
+      await drawn(window, 'Lamport clocks')
+    )
+      .locator('[aria-current]', { hasText: '1.1 Local events advance' })
+      .waitFor();
     const solution = inProject('exercises/core/topics/time-and-order/exercises/lamport-clocks/solution/index.ts');
     await closeEditors();
     await page.evaluate(writing({ 'exercises/lamport-clocks/index.ts': readFileSync(solution, 'utf8') }));

@@ -166,6 +166,13 @@ export class LanguageModelToolCallPart {
   }
 }
 
+class TabInputText {
+  readonly uri: vscode.Uri;
+  constructor(uri: vscode.Uri) {
+    this.uri = uri;
+  }
+}
+
 class TabInputWebview {
   readonly viewType: string;
   constructor(viewType: string) {
@@ -470,6 +477,7 @@ export function createFake(): Fake {
     TestTag: withFields('id'),
     ConfigurationTarget: { Global: 1 },
     TabInputWebview,
+    TabInputText,
     CancellationError: class extends Error {
       name = 'Canceled';
     },

@@ -4,7 +4,7 @@ import { describeSequence } from '../../../webviews/simulation/views/sequence/te
 import { factsOfData } from './data.ts';
 
 /** An exercise's page, with its buttons and its diagram in words. */
-export function factsOfExercise({ turn: _, failure, failureActions, comparison, ...page }: ExerciseState) {
+export function factsOfExercise({ turn: _, failure, failureActions, tests, comparison, ...page }: ExerciseState) {
   return factsOfData({
     ...withButtons(page),
     failure: failure && {
@@ -13,6 +13,7 @@ export function factsOfExercise({ turn: _, failure, failureActions, comparison, 
       picture: failure.picture && describeSequence(sequenceOf(failure.picture).view),
       lines: failure.lines.map(({ number, text }) => (number ? `${number}. ${text}` : text)),
     },
+    tests: tests.map(({ title, state, isShown }) => `${title}: ${state}${isShown ? ', shown' : ''}`),
     comparison: comparison && withButtons(comparison),
   });
 }

@@ -5,6 +5,7 @@ import * as v from 'valibot';
 import { exerciseContract } from '../../../src/shared/contract/exercise.ts';
 import { designContract } from '../../../src/shared/contract/design.ts';
 import { drillListContract } from '../../../src/shared/contract/drill-list.ts';
+import { exerciseListContract } from '../../../src/shared/contract/exercise-list.ts';
 import { drillContract } from '../../../src/shared/contract/drill.ts';
 import { projectContract, storiesContract } from '../../../src/shared/contract/experience.ts';
 import { homeContract } from '../../../src/shared/contract/home.ts';
@@ -29,6 +30,7 @@ const CONTRACTS = {
   questionList: questionListContract,
   mockList: mockListContract,
   drillList: drillListContract,
+  exerciseList: exerciseListContract,
   drill: drillContract,
   summary: summaryContract,
   interview: interviewContract,

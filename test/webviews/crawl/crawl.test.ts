@@ -37,6 +37,7 @@ describe('the course in its panels', () => {
     'openHome',
     'showSimulators',
     'showPuzzles',
+    'codingExercises',
     'designDrills',
     'interviewQuestions',
     'mockInterview',

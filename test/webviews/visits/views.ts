@@ -245,7 +245,11 @@ const pace = {
 };
 const review = {
   parts: [{ ...part, result: '1 of 2' }],
-  obstacle: { cost: 'It took 5 min.', failure: { ...failure, calls: null, place: null, actions: [] } },
+  obstacle: {
+    title: 'Pays once',
+    cost: 'It took 5 min.',
+    failure: { ...failure, calls: null, place: null, actions: [] },
+  },
   followUps: [{ question: 'And threads?', answer: 'Take a lock.', note: "The tests don't check this." }],
 };
 
@@ -261,7 +265,13 @@ export const exercise: Script<typeof exerciseContract> = {
     news: null,
     remark: null,
     actions: [{ id: 'test', title: 'Run Tests' }],
-    step: { title: 'Step 1 of 2: Pay', task: 'Write `pay()`.', count: '1 of 2 tests pass' },
+    step: { number: 1, total: 2, title: 'Pay', task: 'Write `pay()`.' },
+    count: '1 of 2 tests in this step pass',
+    tests: [
+      { id: 'pays', title: '1.1 Pays', state: 'passed', hasFailure: false, isShown: false },
+      { id: 'once', title: '1.2 Pays once', state: 'failed', hasFailure: true, isShown: true },
+    ],
+    failureActions: [{ id: 'debug', title: 'Debug This Run' }],
     failure,
     hints: [],
     hintsLeft: 1,
@@ -274,12 +284,16 @@ export const exercise: Script<typeof exerciseContract> = {
     'click .exercise-place',
     ['then a hint is shown', { hints: ['Store the key.'], hintsLeft: 0 }],
     'audit',
+    'click .exercise-tests button',
+    'click Full task',
     ['then a step is done', { news: 'Step 1 is done.', hints: [], turn: 2 }],
     [
       'then it is solved',
       {
         news: 'Solved.',
         step: null,
+        count: null,
+        tests: [],
         failure: null,
         comparison: { approach: 'A map would do.', actions: [{ id: 'solution', title: "The Course's Solution" }] },
       },
@@ -291,7 +305,7 @@ export const exercise: Script<typeof exerciseContract> = {
       {
         languages: null,
         pace,
-        running: { text: 'Running 1.1 Pay…', ended: 0, total: 2, outcome: 'The tests of step 2 pass.' },
+        running: { text: 'Running 1.1 Pay…', ended: 0, total: 2 },
       },
     ],
     'click Resume',

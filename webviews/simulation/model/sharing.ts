@@ -39,6 +39,10 @@ export class Sharing {
     void this.core.panel.attempt('showAccuracy', null);
   }
 
+  showTask(): void {
+    void this.core.panel.attempt('showTask', null);
+  }
+
   openScenario(): void {
     void this.core.queue.add(() => this.core.panel.attempt('openScenario', null));
   }

@@ -105,6 +105,15 @@ export class Agenda {
     return this.plan.days[0]?.find((task) => 'items' in task && task.items.some((key) => isSameItem(key, item)));
   }
 
+  /** Whether an item was planned for today, or the learner has worked ahead to it through its topic. */
+  hasLedTo(item: ItemKey): boolean {
+    const task = this.taskWith(item);
+    if (!task) return false;
+    const { path, doneAhead } = this.plan;
+    const isLessonRead = path.some((each) => each.kind === 'learn' && topicOf(each) === topicOf(task) && isDone(each));
+    return !doneAhead.includes(task) || isLessonRead;
+  }
+
   private linesOn(day: number): PlanLine[] {
     return (this.linesByDay[day] ??= this.toLines(this.plan.days[day] ?? []));
   }

@@ -101,6 +101,11 @@ export class NextStep {
     return (await this.plan.agenda()).taskWith(item);
   }
 
+  /** Whether the learner came to an item by following the plan, and not by their own choice. */
+  async hasLedTo(item: ItemKey): Promise<boolean> {
+    return (await this.plan.agenda()).hasLedTo(item);
+  }
+
   /**
    * Describes how the Quick Check, a placement quiz, has changed the plan. The list is empty unless it was finished
    * today.

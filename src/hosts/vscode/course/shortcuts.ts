@@ -7,7 +7,7 @@ import type { VsCode } from '../host.ts';
 export const SHORTCUTS = [
   'showSimulators',
   'showPuzzles',
-  'openExercise',
+  'codingExercises',
   'interviewQuestions',
   'designDrills',
   'mockInterview',
@@ -29,7 +29,7 @@ export function describeShortcut({ l10n }: VsCode, name: ShortcutName): Shortcut
       detail: l10n.t('Watch an algorithm, then break it'),
       icon: 'play-circle',
     },
-    openExercise: {
+    codingExercises: {
       label: l10n.t('Coding Exercises'),
       detail: l10n.t('Build it, and test it under faults'),
       icon: 'code',

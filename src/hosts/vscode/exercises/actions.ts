@@ -7,9 +7,10 @@ import { requirePrograms } from '../computer.ts';
 import type { FoundExercise } from '../course/catalog.ts';
 import type { ItemRef, SolutionRef } from '../course/refs.ts';
 import type { GradableCopy } from '../testing/items.ts';
-import { widenCodeBeside } from '../testing/code-column.ts';
 import type { FailedTest } from '../testing/failing-runs.ts';
 import type { GradedRun } from '../testing/run.ts';
+import { leaveDesk, lendRoomTo, revealPage } from './arrangement.ts';
+import { Desk } from './desk.ts';
 import { isSolutionHidden } from './hidden-solutions.ts';
 import type { Page } from './page/page.ts';
 import { RoundPage } from './page/round-page.ts';
@@ -30,8 +31,8 @@ export class ExerciseActions {
   private readonly services: ActionServices;
   private updating: Promise<unknown> = Promise.resolve();
 
-  constructor(services: ActionServices) {
-    this.services = services;
+  constructor(services: Omit<ActionServices, 'desk'>) {
+    this.services = { ...services, desk: new Desk(services.vscode) };
   }
 
   /** @returns the folder with the exercise; undefined if the user cancelled, or has to open a folder first */
@@ -66,6 +67,15 @@ export class ExerciseActions {
       return;
     }
     await pages.open({ ...ref, isPreview: false }, READING_COLUMN);
+    await this.leaveDesk();
+  }
+
+  leaveDesk(): Promise<void> {
+    return leaveDesk(this.services, this.workPages[0]?.copy);
+  }
+
+  lendRoomTo(panel: vscode.WebviewPanel): Promise<void> {
+    return lendRoomTo(this.services, panel);
   }
 
   /** Shows the instructions as a new learner sees them. */
@@ -86,7 +96,7 @@ export class ExerciseActions {
    * @throws UserError with a message for users if there is none
    */
   async programAt(file: vscode.Uri | undefined): Promise<{ program: vscode.Uri; pattern: PatternName | undefined }> {
-    const { vscode, copies } = this.services;
+    const { vscode } = this.services;
     requirePrograms(vscode);
     const { activeTextEditor, visibleTextEditors } = vscode.window;
     // While a panel has the focus, no editor is active.
@@ -97,7 +107,7 @@ export class ExerciseActions {
     const found = file ?? editor?.document.uri;
     if (found?.scheme !== 'file')
       throw new UserError(vscode.l10n.t('Open the code that runs on each node first, from a folder on this computer.'));
-    return { program: (await copies.folderAt(found)) ?? found, pattern: await this.patternAt(found) };
+    return { program: await this.findProgram(found), pattern: await this.patternAt(found) };
   }
 
   /** Grades the learner's copy. */
@@ -129,17 +139,15 @@ export class ExerciseActions {
     if (hints.length === 0 && cases.every((each) => !each.hints?.length))
       return void window.showInformationMessage(l10n.t('"{0}" has no hints.', title));
     await this.openInstructions(copy);
-    this.pageOf(copy)?.follow({ copy, failedId: caseId });
+    this.pageOf(copy)?.showTest(caseId);
     this.pageOf(copy)?.showHint();
   }
 
-  /** Shows a failure that has no simulation, and makes room for its diagram. */
-  async showFailure({ copy, result }: FailedTest, column: vscode.ViewColumn): Promise<void> {
-    const { vscode, pages, testing } = this.services;
-    await testing.results.close();
-    await pages.open({ folder: copy.folder.toString() }, column);
-    this.pageOf(copy)?.follow({ copy, failedId: result.id });
-    await widenCodeBeside(vscode, pages.column ?? column);
+  /** Shows a failure on its exercise's page, and makes room for its picture. */
+  async showFailure({ copy, result }: FailedTest): Promise<void> {
+    await this.services.testing.results.close();
+    await revealPage(this.services, copy);
+    this.pageOf(copy)?.showTest(result.id);
   }
 
   /**
@@ -168,17 +176,12 @@ export class ExerciseActions {
     if (approach !== undefined) void vscode.window.showInformationMessage((await wordingFor(found))(approach));
   }
 
-  /** Brings the page up to date, and to the front unless it would cover code. A closed one only opens for a solution. */
+  /** Brings the page up to date. It only opens for a solution, because the learner may be stepping through a run by now. */
   async follow(graded: GradedRun): Promise<void> {
-    const { vscode, pages, globalState } = this.services;
+    const { pages, globalState } = this.services;
     const { copy, isNewlySolved } = graded;
     await forgetChanges(globalState, copy);
-    const isCovered = pages.panels.some(
-      ({ visible, viewColumn }) =>
-        !visible && vscode.window.visibleTextEditors.every((each) => each.viewColumn !== viewColumn),
-    );
-    if (isNewlySolved || (isCovered && this.pageOf(copy)))
-      await pages.openInBackground({ folder: copy.folder.toString() }, READING_COLUMN);
+    if (isNewlySolved) await pages.openInBackground({ folder: copy.folder.toString() }, READING_COLUMN);
     this.pageOf(copy)?.follow(graded);
   }
 
@@ -205,7 +208,7 @@ export class ExerciseActions {
       // A class's update is told as soon as it is found. A release can change every exercise, so each page tells its own.
       if (found.pack.origin.kind === 'built-in') await applyUpdate(services, { folder, found }).catch(() => undefined);
       return new (found.exercise.round ? RoundPage : WorkPage)(
-        { ...services, runTests: () => this.grade(folder, false) },
+        { ...services, runTests: () => this.grade(folder) },
         { folder, found },
         webview,
         saved,
@@ -225,21 +228,32 @@ export class ExerciseActions {
       await vscode.window.showTextDocument(solution, { viewColumn: READING_COLUMN, preview: false });
   }
 
+  /** A folder only stands for a program if its entry has the usual name. */
+  private async findProgram(file: vscode.Uri): Promise<vscode.Uri> {
+    const { vscode, copies, course } = this.services;
+    const [folder, ref] = await Promise.all([copies.folderAt(file), copies.exerciseAt(file)]);
+    if (!folder || !ref || (await copies.languageIn(folder))) return folder ?? file;
+    const entry = (await course.catalog()).exercise(ref)?.exercise.entry;
+    return entry === undefined || entry === 'index.ts' ? folder : vscode.Uri.joinPath(folder, entry);
+  }
+
   private async patternAt(file: vscode.Uri): Promise<PatternName | undefined> {
     const { copies, course } = this.services;
     const ref = await copies.exerciseAt(file);
     return ref && (await course.catalog()).exercise(ref)?.exercise.playsAs;
   }
 
-  /** @param opensResults as for tests that are started in the editor. The focus stays where it is either way. */
-  private async grade(folder: vscode.Uri, opensResults = true): Promise<void> {
+  /** The page shows the result, so VS Code's own Test Results stay closed. */
+  private async grade(folder: vscode.Uri): Promise<void> {
     const { vscode, testing } = this.services;
     if (!vscode.workspace.isTrusted) return this.askForTrust();
     await testing.discover();
     const item = testing.items.itemOf(folder);
     const copy = item && testing.items.copyOf(item);
     if (!item || (copy && !(await isComplete(this.services, copy)))) return;
-    await testing.run(new vscode.TestRunRequest([item], undefined, undefined, false, !opensResults));
+    if (copy) await revealPage(this.services, copy);
+    const isShownOnPage = copy !== undefined;
+    await testing.run(new vscode.TestRunRequest([item], undefined, undefined, false, isShownOnPage), { isShownOnPage });
   }
 
   private async askForTrust(): Promise<void> {
@@ -250,11 +264,12 @@ export class ExerciseActions {
       await commands.executeCommand('workbench.trust.manage');
   }
 
+  private get workPages(): readonly WorkPage[] {
+    return this.services.pages.opened.map(({ content }) => content).filter((page) => page instanceof WorkPage);
+  }
+
   private pageOf({ folder }: GradableCopy): WorkPage | undefined {
-    return this.services.pages.opened
-      .map(({ content }) => content)
-      .filter((page) => page instanceof WorkPage)
-      .find((page) => page.folder.toString() === folder.toString());
+    return this.workPages.find((page) => page.folder.toString() === folder.toString());
   }
 
   private async folderAt(file: vscode.Uri): Promise<vscode.Uri> {

@@ -33,9 +33,9 @@ export function inUsualLanguage(vscode: VsCode, found: FoundExercise): FoundExer
   return found.exercise.languages.includes(usual) && !IN_BROWSER ? inLanguage(found, usual) : found;
 }
 
-/** The languages in which an exercise can be solved here; null if there is no choice. */
-export function languageChoice(vscode: VsCode, { exercise }: FoundExercise): ExerciseState['languages'] {
-  const others = languages.filter(({ id }) => exercise.languages.includes(id));
+/** The languages in which any of these exercises can be solved here; null if there is no choice. */
+export function languageChoice(vscode: VsCode, exercises: readonly Exercise[]): ExerciseState['languages'] {
+  const others = languages.filter(({ id }) => exercises.some((exercise) => exercise.languages.includes(id)));
   if (IN_BROWSER || others.length === 0) return null;
   const all = [{ id: TYPESCRIPT, title: 'TypeScript' }, ...others.map(({ id, title }) => ({ id, title }))];
   return { all, chosen: all.find(({ id }) => id === readSetting(vscode, 'exerciseLanguage'))?.id ?? null };

@@ -10,7 +10,9 @@ import { PENDING_START } from './state-keys.ts';
 
 export type Exercises = Omit<ExerciseActions, 'follow' | 'noticeUpdate' | 'createPage'> & Pick<ActionServices, 'pages'>;
 
-export function lazyExercises(services: Omit<ActionServices, 'pages'> & PanelEnvironment): Exercises & Disposable {
+export function lazyExercises(
+  services: Omit<ActionServices, 'pages' | 'desk'> & PanelEnvironment,
+): Exercises & Disposable {
   const { vscode, testing } = services;
   const disposables = new Disposables();
   let loading: Promise<ExerciseActions> | undefined;
@@ -53,7 +55,10 @@ export function lazyExercises(services: Omit<ActionServices, 'pages'> & PanelEnv
     openInstructionsAt: async (file) => (await load()).openInstructionsAt(file),
     showHint: async (copy, caseId) => (await load()).showHint(copy, caseId),
     showSolution: async (copy) => (await load()).showSolution(copy),
-    showFailure: async (failed, column) => (await load()).showFailure(failed, column),
+    showFailure: async (failed) => (await load()).showFailure(failed),
+    lendRoomTo: async (panel) => (await load()).lendRoomTo(panel),
+    // Every panel asks for this, and there is no desk before an exercise was opened.
+    leaveDesk: async () => (await loading)?.leaveDesk(),
     openSolution: async (ref) => (await load()).openSolution(ref),
   };
 }

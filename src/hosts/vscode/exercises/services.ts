@@ -5,5 +5,5 @@ import type { StartServices } from './start.ts';
 /** What the actions and the page of an exercise need from the rest of the extension. */
 export interface ActionServices extends StartServices {
   readonly testing: ExerciseTesting;
-  readonly next: Pick<NextStep, 'command'>;
+  readonly next: Pick<NextStep, 'command' | 'go' | 'hasLedTo'>;
 }

@@ -45,7 +45,8 @@ export async function solutionUris(vscode: VsCode, course: CourseService, ref: S
   // A second solution only has the files that differ.
   const others = ref.isAlternative ? [] : (await solutionFiles(found)).filter((file) => file !== main);
   return [...others, main].map((file) =>
-    fileOf(vscode, found, ref, file).with({
+    // The name tells the solution's tab from that of the learner's own file.
+    fileOf(vscode, found, ref, file.replace(/\.\w+$/, ref.isAlternative ? ' (alternative)$&' : ' (solution)$&')).with({
       scheme: SCHEME,
       query: JSON.stringify(file === main ? ref : { ...ref, file }),
     }),

@@ -10,15 +10,16 @@ import { started } from '../../../course/progress/progress.ts';
 import { carriedOver } from '../../../course/grader/carried-over.ts';
 import type { Language } from '../../../course/grader/languages/language.ts';
 import type { SourceFile } from '../../../course/grader/verdict.ts';
+import { columnBeside } from '../columns.ts';
 import type { FoundExercise } from '../course/catalog.ts';
 import type { ItemRef } from '../course/refs.ts';
 import type { VsCode } from '../host.ts';
-import { widenCodeBeside } from '../testing/code-column.ts';
 import { chooseWorkspaceFolder, exists, writeNew } from '../new-files.ts';
 import type { ExerciseContract } from '../../../shared/contract/exercise.ts';
 import type { PanelManager } from '../panels/manager.ts';
 import type { ExerciseTesting } from '../testing/controller.ts';
 import type { GradableCopy } from '../testing/items.ts';
+import type { Desk } from './desk.ts';
 import { chooseOrigin, type EarlierWorkServices } from './earlier-work.ts';
 import { READING_COLUMN, type ExerciseSubject } from './page/subject.ts';
 import { MANIFEST_NAME, writeManifest } from './manifest.ts';
@@ -39,7 +40,8 @@ export const MARKER_NAME = '.dsim-exercises';
 export interface StartServices extends EarlierWorkServices {
   readonly extensionUri: vscode.Uri;
   readonly globalState: GlobalState;
-  readonly testing: Pick<ExerciseTesting, 'rounds'>;
+  readonly testing: Pick<ExerciseTesting, 'rounds' | 'copyResults'>;
+  readonly desk: Desk;
   readonly pages: PanelManager<ExerciseContract, ExerciseSubject>;
 }
 
@@ -79,9 +81,13 @@ export async function startExercise(services: StartServices, original: FoundExer
     );
   await writeMarker(vscode, parent);
   await progress.update((before, now) => started(before, { kind: 'exercise', ...ref }, now));
-  if (target.isNew) await services.testing.rounds.update({ folder: target.folder, found }, (_, now) => startRound(now));
+  const copy = { folder: target.folder, found };
+  if (target.isNew) {
+    await services.testing.copyResults.clear(copy);
+    await services.testing.rounds.update(copy, (_, now) => startRound(now));
+  }
   await copies.refresh();
-  await openExercise(services, { folder: target.folder, found });
+  await openExercise(services, copy);
   if (earlier)
     void vscode.window.showInformationMessage(
       vscode.l10n.t(
@@ -94,16 +100,29 @@ export async function startExercise(services: StartServices, original: FoundExer
 
 /** Shows the instructions, with the file to edit next to them. */
 export async function openExercise(services: StartServices, copy: GradableCopy): Promise<void> {
-  const { vscode, pages } = services;
+  const { vscode, pages, desk } = services;
   const { folder, found } = copy;
   await pages.openInBackground({ folder: folder.toString() }, READING_COLUMN);
   if (!(await isComplete(services, copy))) return;
   const [first = found.exercise.entry] = found.exercise.files;
-  await vscode.window.showTextDocument(vscode.Uri.joinPath(folder, first), {
-    viewColumn: READING_COLUMN + 1,
-    preview: false,
-  });
-  if (found.exercise.round) await widenCodeBeside(vscode, READING_COLUMN);
+  const file = vscode.Uri.joinPath(folder, first);
+  const pageColumn = pages.panelFor({ folder: folder.toString() })?.viewColumn ?? READING_COLUMN;
+  const codeColumn = columnBeside(vscode, pageColumn);
+  await vscode.window.showTextDocument(file, { viewColumn: codeColumn, preview: false });
+  await closeTabOf(vscode, file, pageColumn);
+  await desk.widen(codeColumn);
+}
+
+/** Showing a file in another column leaves its old tab behind. */
+async function closeTabOf(
+  { window, TabInputText }: VsCode,
+  file: vscode.Uri,
+  column: vscode.ViewColumn,
+): Promise<void> {
+  const tab = window.tabGroups.all
+    .find(({ viewColumn }) => viewColumn === column)
+    ?.tabs.find(({ input }) => input instanceof TabInputText && input.uri.toString() === file.toString());
+  if (tab && !tab.isPinned && !tab.isDirty) await window.tabGroups.close(tab, true);
 }
 
 /** Whether the copy has its main file. If not, offers to restore that. */

@@ -144,7 +144,7 @@ function coding(vscode: VsCode, { plan }: Candidate): RoundReadiness | [] {
     standing: rounds.length === 1 ? l10n.t('{0} of 1 round', done) : l10n.t('{0} of {1} rounds', done, rounds.length),
     help: firstPlanned(vscode, plan, ({ kind }) => kind === 'coding') ?? {
       label: l10n.t('Coding Exercises'),
-      command: commandOf('openExercise', ''),
+      command: commandOf('codingExercises', ''),
     },
   };
 }

@@ -68,6 +68,7 @@ export interface PanelKind<C extends PanelContract, Subject> {
     | 'summary'
     | 'mock-list'
     | 'drill-list'
+    | 'exercise-list'
     | 'drill'
     | 'interview'
     | 'plots'

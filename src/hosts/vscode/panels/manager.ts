@@ -50,6 +50,8 @@ export interface PanelEnvironment {
   readonly work?: SavedWork;
   /** Restores the panels of earlier versions whose subjects now belong to another kind. */
   readonly successor?: { restore(panel: vscode.WebviewPanel, restored: unknown): Promise<void> };
+  /** Called when a panel has opened to be read by itself, and not beside something else. */
+  onDidOpen?(subject: unknown): Promise<void>;
 }
 
 interface OpenPanel<C extends PanelContract, Subject> {
@@ -122,6 +124,10 @@ export class PanelManager<C extends PanelContract, Subject> implements Disposabl
     return [...this.openPanels.keys()];
   }
 
+  panelFor(subject: Subject): vscode.WebviewPanel | undefined {
+    return this.panelOf(keyOf(subject))?.[0];
+  }
+
   /**
    * Shows the subject's panel, and opens it if necessary.
    * @param part the part to show
@@ -134,6 +140,8 @@ export class PanelManager<C extends PanelContract, Subject> implements Disposabl
     if (typeof part === 'string') this.wantedParts.set(key, part);
     await this.show(subject, where).finally(() => this.showWantedPart(key));
     if (typeof part === 'object') await this.panelOf(key)?.[1].content.continueAt?.(part);
+    const { vscode, onDidOpen } = this.environment;
+    if (where !== 'aside' && where !== vscode.ViewColumn.Beside) await onDidOpen?.(subject);
   }
 
   /** Like `open`, but the focus stays where it is. */

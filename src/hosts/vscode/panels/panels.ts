@@ -4,6 +4,7 @@ import type { DrillRef } from '../../../course/pack/design-drills/drill.ts';
 import type { Question } from '../../../course/pack/model.ts';
 import type { DesignContract } from '../../../shared/contract/design.ts';
 import type { DrillListContract } from '../../../shared/contract/drill-list.ts';
+import type { ExerciseListContract } from '../../../shared/contract/exercise-list.ts';
 import type { DrillContract } from '../../../shared/contract/drill.ts';
 import type { ProjectContract, StoriesContract } from '../../../shared/contract/experience.ts';
 import type { GalleryContract } from '../../../shared/contract/gallery.ts';
@@ -45,6 +46,7 @@ import { runLinkBase } from '../sharing/link-base.ts';
 import type { FailingRuns } from '../testing/failing-runs.ts';
 import type { ClosedPanels } from './closed-panels.ts';
 import { drillListPanel } from './drill-list/kind.ts';
+import { exerciseListPanel } from './exercise-list/kind.ts';
 import { drillPanel } from './drill/kind.ts';
 import type { ScenePlace } from './figures/handover.ts';
 import { galleryPanel, type GallerySubject } from './gallery/kind.ts';
@@ -99,6 +101,7 @@ export interface Panels extends Disposable {
   readonly interview: PanelManager<InterviewContract, InterviewSubject>;
   readonly plots: PanelManager<PlotsContract, PlotsSubject>;
   readonly exercise: Exercises['pages'];
+  readonly exerciseList: PanelManager<ExerciseListContract, object>;
   readonly design: PanelManager<DesignContract, DesignSubject>;
   readonly mockList: PanelManager<MockListContract, object>;
   readonly drillList: PanelManager<DrillListContract, object>;
@@ -151,7 +154,11 @@ export function createPanels({
   runService,
 }: PanelsServices): Panels {
   const { Active, Beside } = vscode.ViewColumn;
-  const environment = { vscode, extensionUri, log, closed, screen };
+  const onDidOpen = async (subject: object): Promise<void> => {
+    const showsOwnCode = 'learner' in subject || 'program' in subject;
+    if (!showsOwnCode) await exercises.leaveDesk();
+  };
+  const environment = { vscode, extensionUri, log, closed, screen, onDidOpen };
   const services = { vscode, course, progress, next };
   const searchScript = scriptOf(vscode, extensionUri, 'search-worker');
   const measuringScript = scriptOf(vscode, extensionUri, 'measuring-worker');
@@ -378,6 +385,12 @@ export function createPanels({
   const drillList: Panels['drillList'] = disposables.add(
     new PanelManager(environment, drillListPanel({ ...drillServices, openRace: (ref) => openQuestions(ref) })),
   );
+  const exerciseList: Panels['exerciseList'] = disposables.add(
+    new PanelManager(
+      environment,
+      exerciseListPanel({ ...services, openExercise: exercises.open, choose: () => exerciseList.open({}, Active) }),
+    ),
+  );
   const plots: Panels['plots'] = disposables.add(
     new PanelManager(
       environment,
@@ -474,6 +487,7 @@ export function createPanels({
     interview,
     plots,
     exercise: exercises.pages,
+    exerciseList,
     design,
     stories,
     project,

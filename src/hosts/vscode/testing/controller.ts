@@ -14,6 +14,7 @@ import { isInside } from '../exercises/sources.ts';
 import type { GlobalState } from '../exercises/whereabouts.ts';
 import type { VsCode } from '../host.ts';
 import { CodeMarks } from './code-marks.ts';
+import { CopyResults } from './copy-results.ts';
 import { debugging } from './debug.ts';
 import { ExerciseItems, type GradableCopy } from './items.ts';
 import { FailingRuns } from './failing-runs.ts';
@@ -49,6 +50,8 @@ interface Registration {
 
 export class ExerciseTesting implements Disposable {
   readonly rounds: Rounds;
+  readonly copyResults: CopyResults;
+  readonly marks: CodeMarks;
   readonly running: RunningTests;
   readonly failingRuns: FailingRuns;
   readonly status: ResultStatus;
@@ -71,12 +74,14 @@ export class ExerciseTesting implements Disposable {
     this.findEmitter = this.disposables.add(new vscode.EventEmitter<GradableCopy>());
     this.onDidFind = this.findEmitter.event;
     this.rounds = this.disposables.add(new Rounds(vscode, globalState, () => progress.clock()));
+    this.copyResults = new CopyResults(globalState, progress);
+    this.marks = this.disposables.add(new CodeMarks(vscode));
     this.running = this.disposables.add(new RunningTests(vscode));
     this.disposables.add(this.rounds.onDidChange((copy) => this.items.reveal(copy)));
     this.results = this.disposables.add(new ResultsArea(vscode));
     this.failingRuns = new FailingRuns({
       ...services,
-      marks: this.disposables.add(new CodeMarks(vscode)),
+      marks: this.marks,
       results: this.results,
     });
     this.status = this.disposables.add(new ResultStatus(vscode));
@@ -142,9 +147,10 @@ export class ExerciseTesting implements Disposable {
     const { runTests } = await import('./run.ts');
     const run = this.controller.createTestRun(request);
     if (!request.preserveFocus) void this.results.open();
-    const { items, rounds, running, failingRuns, status } = this;
+    const { items, rounds, copyResults, running, failingRuns, status } = this;
     const announce = (graded: GradedRun): void => this.gradeEmitter.fire(graded);
-    return runTests({ ...this.services, items, rounds, running, failingRuns, status, announce }, run, request, options);
+    const services = { ...this.services, items, rounds, copyResults, running, failingRuns, status, announce };
+    return runTests(services, run, request, options);
   }
 
   /** Debugs a failed case with only the seed and the faults that made it fail. */

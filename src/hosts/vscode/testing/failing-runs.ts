@@ -98,12 +98,13 @@ export class FailingRuns {
   ended(copy: GradableCopy, request: GradeRequest, result: CaseResult, printed: readonly string[] = []): void {
     const { id, seed, hasRun } = result;
     const key = keyOf(copy, id);
-    this.services.marks.clear();
-    this.services.results.testsRan();
-    this.failures.get(key)?.stop.abort();
-    this.failures.delete(key);
+    // An urgent case is reported again in its turn, with its output. By then, its run may be open.
+    const isRepeat = hasRun && this.failures.get(key)?.request.sources === request.sources;
     this.graded = copy;
     this.noteTest(copy, request, result, printed);
+    if (isRepeat) return;
+    this.failures.get(key)?.stop.abort();
+    this.failures.delete(key);
     if (!hasRun) return;
     const { packId, topicId, exerciseId, language } = copy.found.exercise;
     const code = digestOf(request.sources);
@@ -162,11 +163,11 @@ export class FailingRuns {
   }
 
   /**
-   * The failed calls of a case. For the exercise's own item, or without arguments for the exercise that was graded last,
-   * those of its first failure, unless that is a simulation.
+   * Finds a case's failure, unless it has a simulation to step through. For the exercise's own item, or without arguments
+   * for the exercise that was graded last, that is its first failure.
    */
-  callsOf(copy = this.graded, caseId?: string): FailedTest | undefined {
-    const first = copy && this.failedIn(copy, caseId).find(({ result }) => result.hasRun || result.account);
+  findPlainFailure(copy = this.graded, caseId?: string): FailedTest | undefined {
+    const first = copy && this.failedIn(copy, caseId)[0];
     return first?.result.hasRun ? undefined : first;
   }
 
@@ -229,14 +230,17 @@ export class FailingRuns {
   }
 
   private noteTest(copy: GradableCopy, request: GradeRequest, result: CaseResult, printed: readonly string[]): void {
-    if (request !== this.request) this.failedTest = undefined;
+    if (request !== this.request) {
+      this.failedTest = undefined;
+      this.services.marks.clear();
+    }
     this.request = request;
     const key = keyOf(copy, result.id);
     this.failedTests.delete(key);
     if (result.state !== 'failed' && result.state !== 'errored') return;
     const failed = { copy, result, printed, sources: request.sources, more: request.more };
     this.failedTests.set(key, failed);
-    this.failedTest ??= failed;
+    this.failedTest = this.failedIn(copy).find(({ sources }) => sources === request.sources);
   }
 
   private failureOf(copy: GradableCopy, caseId: string): Failure {

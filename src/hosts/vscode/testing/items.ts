@@ -1,6 +1,6 @@
 /** Maintains the Testing view's items: one for each copy of an exercise, with its test cases as children. */
 import type * as vscode from 'vscode';
-import { stepWith } from '../../../course/pack/exercise-steps.ts';
+import { labelOfCase } from '../../../course/pack/exercise-steps.ts';
 import type { ExerciseCase } from '../../../course/pack/model.ts';
 import type { Catalog, FoundExercise } from '../course/catalog.ts';
 import { inLanguage } from '../exercises/languages.ts';
@@ -112,10 +112,8 @@ export class ExerciseItems {
    * their own, because that would change the test IDs that VS Code has stored.
    */
   private createCaseItem(cases: readonly ExerciseCase[], index: number, uri: vscode.Uri): vscode.TestItem {
-    const { id, title } = cases[index]!;
-    const step = stepWith(cases, id);
-    const label = step ? `${step.number}.${step.caseIds.indexOf(id) + 1} ${title}` : title;
-    const item = this.controller.createTestItem(id, label, uri);
+    const testCase = cases[index]!;
+    const item = this.controller.createTestItem(testCase.id, labelOfCase(cases, testCase), uri);
     item.sortText = String(index).padStart(4, '0');
     // Every case has its range on the first line, so the editor shows one button there that runs them all.
     item.range = new this.vscode.Range(0, 0, 0, 0);

@@ -6,6 +6,12 @@ import type { VsCode } from '../host.ts';
 import type { GradableCopy } from './items.ts';
 import { hasFailingRun, findHint, formatFailure, toTerminalLines, buildTestMessage, toLocation } from './messages.ts';
 
+interface ReportMode {
+  /** Whether each case runs with only one of its seeds or schedules. */
+  readonly isPartialRun: boolean;
+  readonly isShownOnPage: boolean;
+}
+
 /**
  * Forwards the grader's events to the Testing view. Once a case has failed, the cases of later steps are shown as
  * skipped and their output is hidden, so that the learner sees one step's failures at a time.
@@ -17,7 +23,7 @@ export class RunReporter {
   private readonly wording: Wording;
   private readonly items: ReadonlyMap<string, vscode.TestItem>;
   private readonly endedIds: Set<string>;
-  private readonly isPartialRun: boolean;
+  private readonly mode: ReportMode;
   private runningItem: vscode.TestItem | undefined;
   private firstFailure: CaseResult | undefined;
   /** The lines that the learner's code has printed in the current case. */
@@ -30,7 +36,7 @@ export class RunReporter {
     wording: Wording,
     items: ReadonlyMap<string, vscode.TestItem>,
     endedIds: Set<string>,
-    isPartialRun: boolean,
+    mode: ReportMode,
   ) {
     this.vscode = vscode;
     this.run = run;
@@ -38,7 +44,7 @@ export class RunReporter {
     this.wording = wording;
     this.items = items;
     this.endedIds = endedIds;
-    this.isPartialRun = isPartialRun;
+    this.mode = mode;
   }
 
   handleEvent(event: GradeEvent): void {
@@ -119,7 +125,7 @@ export class RunReporter {
     }
     switch (result.state) {
       case 'passed':
-        if (this.isPartialRun) {
+        if (this.mode.isPartialRun) {
           this.run.appendOutput(
             toTerminalLines(this.vscode.l10n.t('This run passes. To see whether the others do, run the test.')),
             undefined,
@@ -143,6 +149,8 @@ export class RunReporter {
           item,
         );
         const message = buildTestMessage(this.vscode, this.copy, result, this.printed, this.wording);
+        // VS Code writes a message after its line, where it would cover the page's marks. An exception keeps its line.
+        if (this.mode.isShownOnPage && result.account && !result.stack?.length) delete message.location;
         this.run[result.state](item, [message], result.durationMs);
         return;
       }

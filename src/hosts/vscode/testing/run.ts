@@ -3,7 +3,6 @@ import type * as vscode from 'vscode';
 import { userMessageOf } from '../../../shared/contract/errors.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import { currentStep } from '../../../course/pack/exercise-steps.ts';
-import { caseStates, recordGrade, itemState } from '../../../course/progress/progress.ts';
 import type { Language } from '../../../course/grader/languages/language.ts';
 import type {
   CaseResult,
@@ -13,29 +12,25 @@ import type {
   Grader,
   GradeRequest,
 } from '../../../course/grader/verdict.ts';
-import type { ProgressService } from '../course/progress-service.ts';
 import { Disposables } from '../disposables.ts';
 import { wordingFor } from '../exercises/pack-content.ts';
-import type { Rounds } from '../exercises/rounds.ts';
 import { saveSources } from '../exercises/sources.ts';
 import type { VsCode } from '../host.ts';
+import { describeAdvance, saveResults, saveStates, type Achievement, type AchievementServices } from './achievement.ts';
+import { isFailure } from './copy-results.ts';
 import { debuggerFor } from './debuggers.ts';
 import type { FailingRuns } from './failing-runs.ts';
 import type { ExerciseItems, GradableCopy } from './items.ts';
-import { hasFailingRun, MESSAGE_CONTEXT } from './messages.ts';
+import { MESSAGE_CONTEXT } from './messages.ts';
 import { RunReporter } from './reporter.ts';
 import { buildGradeRequest } from './request.ts';
 import type { ResultStatus } from './result-status.ts';
-import { recordRound } from './round-results.ts';
 import type { RunningTests } from './running.ts';
 import { StepResult } from './step-result.ts';
 
-export interface RunServices {
-  readonly vscode: VsCode;
+export interface RunServices extends AchievementServices {
   readonly log: vscode.LogOutputChannel;
-  readonly progress: ProgressService;
   readonly items: ExerciseItems;
-  readonly rounds: Rounds;
   readonly running: RunningTests;
   readonly failingRuns: FailingRuns;
   readonly status: ResultStatus;
@@ -44,18 +39,16 @@ export interface RunServices {
 }
 
 /** The outcome of running an exercise's tests, as the exercise's page and other listeners receive it. */
-export interface GradedRun {
+export interface GradedRun extends Achievement {
   readonly copy: GradableCopy;
   /** The ID of the case that the learner should fix first. */
   readonly failedId?: string | undefined;
-  /** A message that names the step that this run has completed. The last step has none. */
-  readonly news?: string | undefined;
-  /** Whether all tests pass for the first time. In a coding round, only the current part's tests count. */
-  readonly isNewlySolved?: boolean;
   /** The reason why the tests couldn't run, as a message for the learner. */
   readonly problem?: string;
   /** Whether the tests' results are about that problem, and say nothing about the code. */
   readonly isUngraded?: boolean;
+  /** Whether the code couldn't be compiled or loaded, so that its failure belongs to no test. */
+  readonly isLoadError?: boolean;
 }
 
 /** Options for a run that differs from a plain Run Tests. */
@@ -66,6 +59,8 @@ export interface RunOptions {
   readonly only?: Pick<GradeRequest, 'seed' | 'more' | 'replay'>;
   /** The number of additional seeds to try, instead of those that the cases request. */
   readonly more?: number;
+  /** Whether the exercise's page shows the result, and not VS Code's Test Results. */
+  readonly isShownOnPage?: boolean;
 }
 
 /** Additional seeds multiply the time limit by this factor. The learner can cancel the run at any time. */
@@ -130,9 +125,9 @@ async function gradeBatch(
   { exercise: exerciseItem, cases }: Batch,
   copy: GradableCopy,
   endedIds: Set<string>,
-  { debugging, only, more }: RunOptions,
+  { debugging, only, more, isShownOnPage = false }: RunOptions,
 ): Promise<void> {
-  const { vscode, log, rounds, running, failingRuns, status } = services;
+  const { vscode, log, copyResults, running, failingRuns, status } = services;
   const { exercise } = copy.found;
   await saveSources(vscode, copy.folder);
   const ids = cases.map(({ id }) => id);
@@ -150,20 +145,40 @@ async function gradeBatch(
           limits: { ...baseRequest.limits, seconds: baseRequest.limits.seconds * EXTRA_SEEDS_TIME_FACTOR },
         };
   const itemsById = new Map(cases.map((item) => [item.id, item]));
-  const report = new RunReporter(vscode, run, copy, wording, itemsById, endedIds, only !== undefined);
+  const mode = { isPartialRun: only !== undefined, isShownOnPage };
+  const report = new RunReporter(vscode, run, copy, wording, itemsById, endedIds, mode);
   const stop = new AbortController();
-  let test: string | undefined;
-  const showProgress = (): void =>
-    running.report(copy.folder, { test, ended: endedIds.size, total: cases.length, outcome: step?.outcome, stop });
-  const step = only ? undefined : trackCurrentStep(services, copy, itemsById, showProgress);
+  const before = copyResults.of(copy);
+  const stepIds = currentStep(exercise.cases, before)?.caseIds.filter((id) => itemsById.has(id)) ?? [];
+  // A coding round runs no tests beyond its current part, so it has nothing to show early.
+  const isTracked = !only && more === undefined && !exercise.round;
+  const step = isTracked ? new StepResult(ids, stepIds.length > 0 ? stepIds : ids) : undefined;
+  let startedId: string | undefined;
+  const showProgress = (): void => {
+    const states = step?.states;
+    running.report(copy.folder, {
+      test: startedId && itemsById.get(startedId)?.label,
+      ended: endedIds.size,
+      total: cases.length,
+      states,
+      news: describeAdvance(vscode, copy, before, states),
+      isReplay: only !== undefined,
+      stop,
+    });
+  };
+  const handleResult = (result: CaseResult, hasStarted = true, printed: readonly string[] = []): void => {
+    // Cancelling reports an urgent case as skipped, even if it has ended ahead of its turn.
+    if (only || (result.state === 'skipped' && step?.has(result.id))) return;
+    failingRuns.ended(copy, request, result, printed);
+    if (hasStarted) step?.add(result);
+    showProgress();
+  };
   const handleEvent = (event: GradeEvent): void => {
-    if (event.kind === 'case-started') {
-      test = itemsById.get(event.id)?.label;
-      showProgress();
-    }
-    if (event.kind === 'case-ended') step?.onResult(event.result);
-    if (event.kind === 'case-ended' && !only) failingRuns.ended(copy, request, event.result, report.printed);
     report.handleEvent(event);
+    if (event.kind === 'case-ended') handleResult(event.result, event.result.id === startedId, report.printed);
+    if (event.kind !== 'case-started') return;
+    startedId = event.id;
+    showProgress();
   };
   if (!only) status.begin(exercise.title);
   showProgress();
@@ -171,7 +186,8 @@ async function gradeBatch(
   disposables.add({ dispose: () => running.end(copy.folder, stop) });
   disposables.add(run.token.onCancellationRequested(() => stop.abort()));
   try {
-    const options: GradeOptions = { signal: stop.signal, onEvent: handleEvent, urgent: step };
+    const urgent = step && { cases: stepIds, onResult: handleResult };
+    const options: GradeOptions = { signal: stop.signal, onEvent: handleEvent, urgent };
     const finalRequest = { ...request, ...only };
     const debug = await debugging?.(run, copy, request.language, stop);
     // A dry run without the debugger finds the call in which the test fails, so that the debugger can stop in that
@@ -184,7 +200,9 @@ async function gradeBatch(
     if (only) return;
     const { outcome } = verdict;
     if (outcome.kind === 'cancelled') {
-      services.announce({ copy });
+      const states = step?.states;
+      const failedId = ids.find((id) => isFailure(states?.[id]));
+      services.announce({ copy, failedId, ...(states && (await saveStates(services, copy, states))) });
       return status.cancel(exercise.title);
     }
     // A fault of the machine or of the exercise is shown, but changes neither the progress nor a round's record.
@@ -192,66 +210,50 @@ async function gradeBatch(
       services.announce({ copy, problem: outcome.message, isUngraded: true });
       return status.fail(exercise.title, outcome.message);
     }
-    const judged = verdict.cases.filter(({ isTestBug }) => !isTestBug);
-    const achievement = more === undefined && judged.length > 0 ? await saveResults(services, copy, judged) : {};
-    const counted = verdict.cases.filter(({ id }) => report.counts(id));
-    status.end(
-      exercise.title,
-      // The page beside the code already shows the calls of a failure, so only a simulation gets a button.
-      counted.map((result) => {
-        const item = itemsById.get(result.id);
-        return { ...result, title: item?.label ?? result.id, run: result.hasRun ? item : undefined };
-      }),
-      achievement.news,
-    );
-    report.conclude(verdict.cases, achievement.news);
-    const failure = verdict.cases.find(hasFailingRun);
-    if (failure) failingRuns.prepare(copy, failure.id);
-    const firstFailedId = verdict.cases.find(({ state }) => state === 'failed' || state === 'errored')?.id;
-    const failedId = (more === undefined && rounds.of(copy)?.failing) || firstFailedId;
-    services.announce({ copy, failedId, ...achievement });
+    // Nor does code that can't be loaded, so a stray bracket takes no step away.
+    if (outcome.kind !== 'completed' && (startedId === undefined || outcome.kind === 'compile-error')) {
+      const failedId = verdict.cases.findLast(({ state }) => isFailure(state))?.id;
+      services.announce({ copy, failedId, isLoadError: true });
+      return status.fail(exercise.title, outcome.message);
+    }
+    await concludeRun(services, copy, verdict.cases, { report, itemsById, isRecorded: more === undefined });
   } finally {
     disposables.dispose();
   }
 }
 
-/**
- * Tracks the cases of the learner's current step, so that their result can be shown before the whole run ends. Returns
- * undefined if the run lacks some of them, and in a coding round, where the candidate decides when to move on.
- */
-function trackCurrentStep(
-  { vscode, progress }: RunServices,
-  copy: GradableCopy,
-  items: ReadonlyMap<string, vscode.TestItem>,
-  onKnown: () => void,
-): StepResult | undefined {
-  const { packId, topicId, exerciseId: itemId, cases, round } = copy.found.exercise;
-  const step = currentStep(cases, caseStates(progress.current, { kind: 'exercise', packId, topicId, itemId }));
-  if (round || !step?.caseIds.every((id) => items.has(id))) return undefined;
-  return new StepResult(vscode, step, (id) => items.get(id)?.label ?? id, onKnown);
+interface Conclusion {
+  readonly report: RunReporter;
+  readonly itemsById: ReadonlyMap<string, vscode.TestItem>;
+  /** Whether the results count for the learner's progress, which those of additional seeds don't. */
+  readonly isRecorded: boolean;
 }
 
-/** Stores the results in the learner's progress, and returns whether they have completed a step or the exercise. */
-async function saveResults(
-  { vscode, progress, rounds }: RunServices,
+/** Stores the results of a whole run, and tells the status bar, the Testing view and the page. */
+async function concludeRun(
+  services: RunServices,
   copy: GradableCopy,
   results: readonly CaseResult[],
-): Promise<Pick<GradedRun, 'news' | 'isNewlySolved'>> {
-  const { packId, topicId, exerciseId: itemId, cases, round } = copy.found.exercise;
-  const key = { kind: 'exercise', packId, topicId, itemId } as const;
-  const readStanding = () => ({
-    isDone: itemState(progress.current, key) === 'done',
-    step: currentStep(cases, caseStates(progress.current, key))?.number,
-  });
-  const before = readStanding();
-  const caseIds = cases.map(({ id }) => id);
-  await progress.update((current, now) => recordGrade(current, key, caseIds, results, now));
-  if (round) return recordRound(vscode, rounds, copy, results);
-  const { isDone, step = 0 } = readStanding();
-  return {
-    news: step > (before.step ?? Infinity) ? vscode.l10n.t('Step {0} is done.', step - 1) : undefined,
-    isNewlySolved: isDone && !before.isDone,
-  };
+  { report, itemsById, isRecorded }: Conclusion,
+): Promise<void> {
+  const { rounds, failingRuns, status } = services;
+  const judged = results.filter(({ isTestBug }) => !isTestBug);
+  const achievement = isRecorded && judged.length > 0 ? await saveResults(services, copy, judged) : {};
+  const counted = results.filter(({ id }) => report.counts(id));
+  status.end(
+    copy.found.exercise.title,
+    // The page beside the code already shows the failure, so only a simulation gets a button.
+    counted.map((result) => {
+      const item = itemsById.get(result.id);
+      return { ...result, title: item?.label ?? result.id, run: result.hasRun ? item : undefined };
+    }),
+    achievement.news,
+  );
+  report.conclude(results, achievement.news);
+  const round = isRecorded && judged.length === results.length ? rounds.of(copy) : undefined;
+  const failedId = round ? (round.failing ?? undefined) : results.find(({ state }) => isFailure(state))?.id;
+  if (failedId !== undefined) failingRuns.prepare(copy, failedId);
+  services.announce({ copy, failedId, ...achievement });
 }
 
 /** Groups the requested cases by exercise, in the order of the Testing view. */

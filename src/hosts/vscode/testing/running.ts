@@ -2,14 +2,19 @@
 import type * as vscode from 'vscode';
 import type { Disposable } from '../disposables.ts';
 import type { VsCode } from '../host.ts';
+import type { CaseStates } from './copy-results.ts';
 
 export interface Running {
   /** The label of the current test; undefined while the code is built. */
   readonly test: string | undefined;
   readonly ended: number;
   readonly total: number;
-  /** The result of the learner's current step, which is known long before the end of the run. */
-  readonly outcome: string | undefined;
+  /** The results so far, once the learner's current step has its verdict. */
+  readonly states: CaseStates | undefined;
+  /** The message that names a step that those results complete. */
+  readonly news: string | undefined;
+  /** Whether the run only repeats a failure under the debugger, which changes no result. */
+  readonly isReplay: boolean;
   readonly stop: AbortController;
 }
 

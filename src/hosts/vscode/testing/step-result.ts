@@ -1,45 +1,41 @@
-import type { CaseResult, Urgent } from '../../../course/grader/verdict.ts';
-import type { ExerciseStep } from '../../../course/pack/exercise-steps.ts';
-import type { VsCode } from '../host.ts';
+/** Collects a run's results, so that the learner's current step has its verdict long before the run ends. */
+import type { CaseResult } from '../../../course/grader/verdict.ts';
+import { isFailure, type CaseStates } from './copy-results.ts';
 
-/** The result of the learner's current step, for which the grader runs that step's cases first. */
-export class StepResult implements Urgent {
-  readonly cases: readonly string[];
-  /** In words, once the step has failed or all of its cases have passed. */
-  outcome: string | undefined;
-  private readonly l10n: VsCode['l10n'];
-  private readonly number: number;
-  private readonly labelOf: (id: string) => string;
-  private readonly onKnown: () => void;
-  private readonly results = new Map<string, CaseResult>();
+export class StepResult {
+  private readonly stepIds: readonly string[];
+  private readonly earlierIds: readonly string[];
+  private readonly remainingIds: readonly string[];
+  private readonly ended: Record<string, CaseResult['state']> = {};
 
-  constructor({ l10n }: VsCode, step: ExerciseStep, labelOf: (id: string) => string, onKnown: () => void) {
-    this.l10n = l10n;
-    this.cases = step.caseIds;
-    this.number = step.number;
-    this.labelOf = labelOf;
-    this.onKnown = onKnown;
+  /** @param stepIds the cases of the current step. Without one, the whole run takes its place */
+  constructor(runIds: readonly string[], stepIds = runIds) {
+    const start = runIds.findIndex((id) => stepIds.includes(id));
+    this.stepIds = stepIds;
+    this.earlierIds = runIds.slice(0, start);
+    this.remainingIds = runIds.slice(start);
   }
 
-  onResult(result: CaseResult): void {
-    if (this.outcome !== undefined) return;
-    this.results.set(result.id, result);
-    this.outcome = this.describe();
-    if (this.outcome !== undefined) this.onKnown();
+  add({ id, state, isTestBug }: CaseResult): void {
+    if (state !== 'skipped' && !isTestBug) this.ended[id] = state;
   }
 
-  /** Names the step's first failure, as the verdict will, even if a later case has ended sooner. */
-  private describe(): string | undefined {
-    const { l10n } = this;
-    const open = this.cases.find((id) => this.results.get(id)?.state !== 'passed');
-    if (open === undefined) return l10n.t('The tests of step {0} pass.', this.number);
-    const result = this.results.get(open);
-    if (!result || result.state === 'skipped') return undefined;
-    return l10n.t(
-      'Step {0} fails in “{1}”: {2}',
-      this.number,
-      this.labelOf(open),
-      result.message.split('\n', 1)[0] ?? '',
-    );
+  has(id: string): boolean {
+    return Object.hasOwn(this.ended, id);
+  }
+
+  /**
+   * The results so far, once the step has its verdict. From the step on, a case that hasn't ended counts as skipped,
+   * because its last result was about other code.
+   */
+  get states(): CaseStates | undefined {
+    if (!this.isDecided) return undefined;
+    return { ...Object.fromEntries(this.remainingIds.map((id) => [id, 'skipped' as const])), ...this.ended };
+  }
+
+  /** A failure waits for the step's earlier cases, so the page shows the same one as at the end of the run. */
+  private get isDecided(): boolean {
+    const open = this.stepIds.find((id) => this.ended[id] !== 'passed');
+    return open === undefined || [...this.earlierIds, open].some((id) => isFailure(this.ended[id]));
   }
 }

@@ -24,4 +24,21 @@ describe('the program to play with', () => {
       message: 'Open the code that runs on each node first, from a folder on this computer.',
     });
   });
+
+  it("is an exercise's folder, or its entry if that has a name of its own", async () => {
+    const { vscode } = createFake();
+    const programOf = async (entry: string, language?: string): Promise<string> => {
+      const copies = {
+        exerciseAt: async () => ({}),
+        folderAt: async () => vscode.Uri.file('/copy'),
+        languageIn: async () => language,
+      };
+      const course = { catalog: async () => ({ exercise: () => ({ exercise: { entry } }) }) };
+      const actions = new ExerciseActions({ vscode, copies, course });
+      return (await actions.programAt(vscode.Uri.file('/copy/acceptor.ts'))).program.path;
+    };
+    assert.equal(await programOf('index.ts'), '/copy');
+    assert.equal(await programOf('network.ts'), '/copy/network.ts');
+    assert.equal(await programOf('network.ts', 'java'), '/copy');
+  });
 });

@@ -39,7 +39,7 @@ export async function exerciseInTestingView(changes = {}) {
       grader.requests.push(request);
       await setImmediate();
       for (const { prints, ...result } of grader.results) {
-        if (prints) onEvent({ kind: 'case-started', id: result.id });
+        if (grader.outcome.kind !== 'compile-error') onEvent({ kind: 'case-started', id: result.id });
         if (prints) onEvent({ kind: 'output', text: prints });
         onEvent({ kind: 'case-ended', result });
       }
@@ -49,11 +49,13 @@ export async function exerciseInTestingView(changes = {}) {
   };
   const onDidChange = () => ({ dispose() {} });
   const copies = [{ folder, manifest: {} }];
+  const exercises = [found];
+  const course = { onDidChange, catalog: async () => ({ exercise: () => found, exercises }) };
   const progress = new ProgressService(vscode, createMemento());
   const testing = new ExerciseTesting({
     vscode,
     log: vscode.window.createOutputChannel('Log', { log: true }),
-    course: { onDidChange, catalog: async () => ({ exercise: () => found }) },
+    course,
     copies: { onDidChange, all: async () => copies },
     progress,
     globalState: createMemento(),
@@ -66,5 +68,17 @@ export async function exerciseInTestingView(changes = {}) {
     await testing.run(new vscode.TestRunRequest(), options);
     return run;
   }
-  return { ...fake, folder, found, copies, progress, testing, grader, failingRuns: testing.failingRuns, runTests };
+  return {
+    ...fake,
+    folder,
+    found,
+    course,
+    exercises,
+    copies,
+    progress,
+    testing,
+    grader,
+    failingRuns: testing.failingRuns,
+    runTests,
+  };
 }

@@ -44,7 +44,7 @@ describe('the failing run of an exercise', () => {
     grader.results = [failed('negative', { story })];
     await runTests();
     assert.equal(failingRuns.latest, undefined);
-    assert.deepEqual(failingRuns.callsOf().result.story, story);
+    assert.deepEqual(failingRuns.findPlainFailure().result.story, story);
   });
 
   describe("says why it can't be opened", () => {

@@ -20,18 +20,18 @@ describe('the area below the editors', () => {
     const area = new ResultsArea(vscode);
     const isClosed = async (): Promise<boolean> => {
       await area.close();
-      return executed.pop() !== undefined;
+      return executed.splice(0).some(([command]) => command === 'workbench.action.closePanel');
     };
     assert.equal(await isClosed(), false, 'no tests have run');
     for (const event of ['onDidChangeActiveTerminal', 'onDidStartTerminalShellExecution'] as const) {
-      area.testsRan();
+      await area.open();
       assert.equal(await isClosed(), true, 'tests have run');
       assert.equal(await isClosed(), true, 'a second run is opened');
       fire(event);
       assert.equal(await isClosed(), false, 'a terminal is in use');
     }
     settings.set('testing.automaticallyOpenTestResults', 'neverOpen');
-    area.testsRan();
+    await area.open();
     assert.equal(await isClosed(), false, 'the results never open');
   });
 });

@@ -38,7 +38,7 @@ describe('an exercise in steps', () => {
 
   it('opens the first failure, even if a later one has a simulation', async () => {
     const { failingRuns } = await afterRun(failed('a', { story: { steps: [] } }), failed('c', { hasRun: true }));
-    assert.equal(failingRuns.callsOf().result.id, 'a');
+    assert.equal(failingRuns.findPlainFailure().result.id, 'a');
   });
 
   it('says that a step is done, and gives the task of the next', async () => {

@@ -103,7 +103,7 @@ describe('the topic tree', () => {
       'openHome',
       'showSimulators',
       'showPuzzles',
-      'openExercise',
+      'codingExercises',
       'interviewQuestions',
       'designDrills',
       'mockInterview',

@@ -21,6 +21,7 @@ const EMPTY = {
   news: null,
   remark: null,
   step: null,
+  count: null,
   failure: null,
   hintsLeft: 0,
   comparison: null,
@@ -34,6 +35,7 @@ export abstract class Page implements PanelContent<ExerciseContract> {
   readonly methods: PanelContent<ExerciseContract>['methods'] = {
     act: async ({ id }) => (this.act(id), null),
     chooseLanguage: async ({ id }) => (await this.chooseLanguage?.(id), null),
+    showTest: async ({ id }) => (this.showTest?.(id), null),
     showHint: async () => (this.showHint?.(), null),
     showCode: async ({ row }) => (await this.showCode?.(row), null),
   };
@@ -63,7 +65,16 @@ export abstract class Page implements PanelContent<ExerciseContract> {
     const address = (path: string): string =>
       webview.asWebviewUri(inPack(services.vscode, found.pack, path)).toString();
     const instructions = await renderInstructions(found, address, this.partsSeen?.());
-    return { title, ...EMPTY, actions: [], failureActions: [], hints: [], ...(await this.top()), instructions };
+    return {
+      title,
+      ...EMPTY,
+      actions: [],
+      failureActions: [],
+      tests: [],
+      hints: [],
+      ...(await this.top()),
+      instructions,
+    };
   }
 
   restoreData(): unknown {
@@ -73,6 +84,8 @@ export abstract class Page implements PanelContent<ExerciseContract> {
   dispose(): void {
     this.disposables.dispose();
   }
+
+  showTest?(id: string): void;
 
   showHint?(): void;
 

@@ -3,12 +3,11 @@ import type * as vscode from 'vscode';
 import type { Wording } from '../../../../course/grader/languages/wording.ts';
 import { stepsOf, type ExerciseStep } from '../../../../course/pack/exercise-steps.ts';
 import { withRoundEnded } from '../../../../course/progress/preparation.ts';
-import { nextLabel } from '../../../../shared/contract/next-step.ts';
 import { advance, pauseRound, resumeRound, type CodingRound } from '../../../../course/progress/coding-round.ts';
 import type { ExerciseState } from '../../../../shared/contract/exercise.ts';
 import { commandOf } from '../../commands.ts';
-import type { FailedTest } from '../../testing/failing-runs.ts';
 import type { GradableCopy } from '../../testing/items.ts';
+import { offerNext } from './onward.ts';
 import { partsOf, reviewOf } from './round-view.ts';
 import { WorkPage, type WorkServices } from './work-page.ts';
 
@@ -27,11 +26,9 @@ export class RoundPage extends WorkPage {
   }
 
   /** A part that was just skipped has failures, but they are no longer the task. Nor do they hide a new review. */
-  protected override get failed(): FailedTest | undefined {
+  protected override get dueId(): string | undefined {
     const { failing, isOver } = this.round;
-    const { failedId } = this.latest;
-    if (failing === null || (isOver && failedId === undefined)) return undefined;
-    return this.services.testing.failingRuns.failedIn(this.copy, failedId ?? failing)[0];
+    return isOver ? undefined : (failing ?? undefined);
   }
 
   /** The hints for the whole exercise might give away a later part. */
@@ -60,11 +57,8 @@ export class RoundPage extends WorkPage {
           pause: { title: clock.title, run: () => testing.rounds.update(this.copy, clock.change) },
         }),
       },
-      step: {
-        title: l10n.t('Part {0} of {1}: {2}', step.number, count, step.title),
-        task: wording(step.task),
-        count: this.countOf(cases, (id) => round.passing.includes(id)),
-      },
+      step: this.describeStep(step, wording),
+      count: l10n.t('{0} of {1} tests pass', cases.filter(({ id }) => round.passing.includes(id)).length, cases.length),
       actions: this.offer({
         ...this.testing,
         moveOn: {
@@ -90,12 +84,11 @@ export class RoundPage extends WorkPage {
   }
 
   private async review(wording: Wording): Promise<Partial<ExerciseState>> {
-    const { vscode, next } = this.services;
+    const { vscode } = this.services;
     const { l10n } = vscode;
     const { exercise } = this.found;
     const { round } = this;
-    const isSolved = exercise.cases.every(({ id }) => round.passing.includes(id));
-    const following = await next.command(exercise);
+    const isSolved = this.latest.failedId === undefined && exercise.cases.every(({ id }) => round.passing.includes(id));
     return {
       ...(isSolved
         ? await this.success(wording)
@@ -104,9 +97,8 @@ export class RoundPage extends WorkPage {
             comparison: this.comparison(wording),
           }),
       review: reviewOf(vscode, exercise, round, wording),
-      hintsLeft: isSolved ? 0 : this.hintsLeft,
       actions: this.offer({
-        next: { ...following, title: nextLabel(following.title) },
+        next: await offerNext(this.services, exercise),
         ...this.testing,
         again: commandOf('startExercise', l10n.t('Try Again…'), this.ref),
       }),

@@ -41,7 +41,7 @@ export class StartPage extends Page {
 
   protected override async chooseLanguage(id: string): Promise<void> {
     const { vscode } = this.services;
-    if (!languageChoice(vscode, this.original)?.all.some((each) => each.id === id)) return;
+    if (!languageChoice(vscode, [this.original.exercise])?.all.some((each) => each.id === id)) return;
     await rememberLanguage(vscode, id);
     const found = inLanguage(this.original, id);
     this.found = found;
@@ -58,7 +58,7 @@ export class StartPage extends Page {
     const { vscode } = this.services;
     const { l10n } = vscode;
     const { elsewhere, isPreview } = this.options;
-    const languages = isPreview ? null : languageChoice(vscode, this.original);
+    const languages = isPreview ? null : languageChoice(vscode, [this.original.exercise]);
     if (elsewhere !== undefined)
       return {
         languages,

@@ -2,70 +2,106 @@
 import type * as vscode from 'vscode';
 import * as v from 'valibot';
 import type { Wording } from '../../../../course/grader/languages/wording.ts';
-import { casesThrough, currentStep, stepsOf, type ExerciseStep } from '../../../../course/pack/exercise-steps.ts';
-import type { ExerciseCase } from '../../../../course/pack/model.ts';
-import { caseStates } from '../../../../course/progress/progress.ts';
-import type { ExerciseState } from '../../../../shared/contract/exercise.ts';
+import { currentStep, labelOfCase, stepsOf, type ExerciseStep } from '../../../../course/pack/exercise-steps.ts';
+import type { ExerciseState, TestRow } from '../../../../shared/contract/exercise.ts';
 import { Failure } from '../../../../shared/contract/failure.ts';
-import { nextLabel } from '../../../../shared/contract/next-step.ts';
 import { isOnDisk } from '../../../../shared/os/platform.ts';
 import { columnBeside } from '../../columns.ts';
 import { commandOf } from '../../commands.ts';
+import type { VsCode } from '../../host.ts';
+import { isFailure, type CaseStates } from '../../testing/copy-results.ts';
 import type { FailedTest } from '../../testing/failing-runs.ts';
 import type { GradableCopy } from '../../testing/items.ts';
-import { findHint, findUnaskedHint } from '../../testing/messages.ts';
 import type { GradedRun } from '../../testing/run.ts';
+import type { Running } from '../../testing/running.ts';
 import type { ActionServices } from '../services.ts';
 import { isSolutionHidden } from '../hidden-solutions.ts';
-import { runsOnNodes } from '../node-lenses.ts';
 import { describeFailure, findPlace } from './failure-view.ts';
 import { countHiddenCases } from './hidden-cases.ts';
-import { readStarter, wordingFor } from '../pack-content.ts';
+import { wordingFor } from '../pack-content.ts';
 import { changesIn } from '../updates.ts';
+import { listHints } from './hints.ts';
+import { offerNext, offerPlay } from './onward.ts';
 import { Page, type Offer } from './page.ts';
 
 export interface WorkServices extends ActionServices {
   runTests(): Promise<void>;
 }
 
+/** The failure that the page has shown, which outlasts a window reload. */
+const Saved = v.object({ ...Failure.entries, caseId: v.optional(v.string()) });
+
 export class WorkPage extends Page {
   readonly folder: vscode.Uri;
   private readonly runTests: () => Promise<void>;
   protected latest: Omit<GradedRun, 'copy'> = {};
+  /** Identifies the last run that the page has seen begin. */
+  private lastRun: Running['stop'] | undefined;
   private turn = 0;
-  /** As it was last shown, which outlasts a window reload. */
-  private failure: Failure | null;
-  /** The hints that the learner has asked for. They stay until another step begins. */
-  private readonly revealed = new Set<string>();
+  /** The test that the learner has picked since that run began. */
+  private pickedId: string | undefined;
+  private failure: Failure | null = null;
+  /** The failure from before a window reload, until the tests run again. */
+  private restored: v.InferOutput<typeof Saved> | undefined;
+  /** The failure whose evidence is marked in the code. */
+  private marked: FailedTest | undefined;
+  /** The hints that the learner has asked for, by the number of their step. */
+  private readonly revealedByStep = new Map<number | undefined, readonly string[]>();
 
   constructor(services: WorkServices, { folder, found }: GradableCopy, webview: vscode.Webview, saved?: unknown) {
     super(services, found, webview);
+    const { vscode, progress, testing } = services;
     this.folder = folder;
     this.runTests = services.runTests;
-    this.failure = v.is(Failure, saved) ? saved : null;
-    this.disposables.add(services.progress.onDidChange(() => this.changed.fire()));
-    this.disposables.add(services.testing.running.onDidChange(() => this.changed.fire()));
+    this.restored = v.is(Saved, saved) ? saved : undefined;
+    this.disposables.add(progress.onDidChange(() => this.changed.fire()));
+    this.disposables.add(testing.running.onDidChange(() => this.followRunning()));
+    this.disposables.add(
+      testing.onDidGrade((graded) => graded.copy.folder.toString() === folder.toString() && this.follow(graded)),
+    );
     // A setting may hide the solutions.
-    this.disposables.add(services.vscode.workspace.onDidChangeConfiguration(() => this.changed.fire()));
+    this.disposables.add(vscode.workspace.onDidChangeConfiguration(() => this.changed.fire()));
+    this.disposables.add(this.onDidChange(() => this.mark(this.failed)));
+    this.disposables.add({ dispose: () => this.mark(undefined) });
   }
 
-  /** Turns to a run, to one of its failures, or to a new version of the exercise. */
+  get copy(): GradableCopy {
+    return { folder: this.folder, found: this.found };
+  }
+
+  async onLoaded(): Promise<void> {
+    this.mark(this.failed);
+  }
+
+  /** Stepping through a run puts its own marks into the code. */
+  async askedAgain(): Promise<void> {
+    this.marked = undefined;
+    this.mark(this.failed);
+  }
+
+  /** Turns to the end of a run, or to a new version of the exercise. */
   follow({ copy, ...latest }: GradedRun): void {
     this.found = copy.found;
     this.latest = latest;
-    this.failure = null;
-    this.turn++;
-    if (latest.news) this.revealed.clear();
+    this.restored = undefined;
+    if (latest.failedId === undefined) this.pickedId = undefined;
     this.changed.fire();
   }
 
   override restoreData(): unknown {
-    return this.failure;
+    return this.failure && { ...this.failure, caseId: this.shownId };
+  }
+
+  override showTest(id: string): void {
+    this.pickedId = this.found.exercise.cases.find((each) => each.id === id)?.id;
+    this.turn++;
+    this.changed.fire();
   }
 
   override showHint(): void {
-    const next = this.hints.find((hint) => !this.revealed.has(hint));
-    if (next !== undefined) this.revealed.add(next);
+    const { hints, revealed, step } = this;
+    const next = hints.find((hint) => !revealed.includes(hint));
+    if (next !== undefined) this.revealedByStep.set(step?.number, [...revealed, next]);
     this.changed.fire();
   }
 
@@ -84,52 +120,55 @@ export class WorkPage extends Page {
   }
 
   protected async top(): Promise<Partial<ExerciseState>> {
+    const { vscode } = this.services;
     const wording = await wordingFor(this.found);
-    const { failed, turn, remark, hintsLeft } = this;
-    if (failed && !this.latest.isUngraded) this.failure = describeFailure(failed, wording);
+    const { failed, turn, remark, hints, revealed, latest } = this;
+    this.failure = failed ? describeFailure(failed, wording) : v.parse(v.nullable(Failure), this.restored ?? null);
     return {
       turn,
       remark,
-      hintsLeft,
-      news: this.latest.news ?? null,
-      hints: this.hints.filter((hint) => this.revealed.has(hint)).map((hint) => wording(hint)),
+      news: this.running?.news ?? latest.news ?? null,
+      hints: hints.filter((hint) => revealed.includes(hint)).map((hint) => wording(hint)),
+      hintsLeft: hints.filter((hint) => !revealed.includes(hint)).length,
       failure: this.failure,
       failureActions: failed ? this.offerFor(failed) : [],
+      tests: this.listTests(),
       running: this.progress,
       ...(await this.standing(wording)),
+      ...(latest.isLoadError && {
+        count: vscode.l10n.t('No tests ran'),
+        failureActions: [],
+        tests: [],
+        hints: [],
+        hintsLeft: 0,
+      }),
     };
   }
 
   /** How far the learner has come, and what they can do next. */
   protected async standing(wording: Wording): Promise<Partial<ExerciseState>> {
-    const play = await this.playCommand();
-    const { l10n } = this.services.vscode;
-    const { states, step } = this;
-    const { cases } = this.found.exercise;
+    const { services, states, step, stepIds } = this;
+    const { l10n } = services.vscode;
+    const { exercise } = this.found;
     const passes = (id: string): boolean => states[id] === 'passed';
-    // Results belong to the exercise, so they say nothing about a copy that hasn't been run here.
-    if (this.turn > 0 && !this.failure && !this.remark && cases.every(({ id }) => passes(id))) {
-      const next = await this.services.next.command(this.found.exercise);
-      const following = { ...next, title: nextLabel(next.title) };
-      const actions = this.offer({ play, next: following, ...this.testing });
-      return { actions, hintsLeft: 0, ...(await this.success(wording)) };
+    const isSolved = !this.running && !this.failure && exercise.cases.every(({ id }) => passes(id));
+    const play = await offerPlay(services.vscode, this.copy);
+    if (isSolved && this.latest.problem === undefined) {
+      const actions = this.offer({ play, next: await offerNext(services, exercise), ...this.testing });
+      return { actions, ...(await this.success(wording)), ...(this.remark && { remark: this.remark }) };
     }
+    const passed = stepIds.filter(passes).length;
     return {
       actions: this.offer({ ...this.testing, play }),
-      ...(step && {
-        step: {
-          title: l10n.t('Step {0} of {1}: {2}', step.number, stepsOf(cases).length, step.title),
-          task: wording(step.task),
-          count: this.countOf(casesThrough(cases, step.number), passes),
-        },
-      }),
+      step: step ? this.describeStep(step, wording) : null,
+      count: step
+        ? l10n.t('{0} of {1} tests in this step pass', passed, stepIds.length)
+        : l10n.t('{0} of {1} tests pass', passed, stepIds.length),
     };
   }
 
-  /** The same count as in the Testing view and the status bar. */
-  protected countOf(cases: readonly ExerciseCase[], passes: (id: string) => boolean): string {
-    const passed = cases.filter(({ id }) => passes(id)).length;
-    return this.services.vscode.l10n.t('{0} of {1} tests pass', passed, cases.length);
+  protected describeStep({ number, title, task }: ExerciseStep, wording: Wording): ExerciseState['step'] {
+    return { number, total: stepsOf(this.found.exercise.cases).length, title, task: wording(task) };
   }
 
   /** The button that starts a run also cancels it, so it keeps the focus. */
@@ -140,54 +179,110 @@ export class WorkPage extends Page {
     return { test: { title: vscode.l10n.t('Run Tests'), run: this.runTests } };
   }
 
-  protected get copy(): GradableCopy {
-    return { folder: this.folder, found: this.found };
-  }
-
+  /** The last step stays until its run has ended, because an earlier test may still fail. */
   protected get step(): ExerciseStep | undefined {
-    return currentStep(this.found.exercise.cases, this.states);
+    const { cases } = this.found.exercise;
+    return currentStep(cases, this.states) ?? currentStep(cases, this.services.testing.copyResults.of(this.copy));
   }
 
   protected get generalHints(): readonly string[] {
     return this.found.exercise.hints;
   }
 
-  protected get hintsLeft(): number {
-    return this.hints.filter((hint) => !this.revealed.has(hint)).length;
+  /** The test to fix first, if the latest run doesn't name one. */
+  protected get dueId(): string | undefined {
+    return this.stepIds.find((id) => this.findFailure(id));
+  }
+
+  /** The cases of the current step. Without one, all cases take its place. */
+  private get stepIds(): readonly string[] {
+    return this.step?.caseIds ?? this.found.exercise.cases.map(({ id }) => id);
   }
 
   private get remark(): string | null {
     return this.latest.problem ?? changesIn(this.services.globalState, this.copy) ?? null;
   }
 
+  /** The run that is replacing the results. */
+  private get running(): Running | undefined {
+    const running = this.services.testing.running.in(this.folder);
+    return running?.isReplay ? undefined : running;
+  }
+
   private get progress(): ExerciseState['running'] {
     const { vscode, testing } = this.services;
     const running = testing.running.in(this.folder);
     if (!running) return null;
-    const { test, ended, total, outcome = null } = running;
+    const { test, ended, total } = running;
     const text = test === undefined ? vscode.l10n.t('Building your code…') : vscode.l10n.t('Running {0}…', test);
-    return { text, ended, total, outcome };
+    return { text, ended, total };
   }
 
-  private get states(): ReturnType<typeof caseStates> {
-    return caseStates(this.services.progress.current, { kind: 'exercise', ...this.ref });
+  private get states(): CaseStates {
+    return { ...this.services.testing.copyResults.of(this.copy), ...this.running?.states };
   }
 
-  protected get failed(): FailedTest | undefined {
-    return this.services.testing.failingRuns.failedIn(this.copy, this.latest.failedId)[0];
+  private get failed(): FailedTest | undefined {
+    const id = this.pickedId ?? this.latest.failedId ?? this.dueId;
+    return id === undefined ? undefined : this.findFailure(id);
   }
 
-  /** From the gentlest to the plainest, without the one that the failure shows anyway. */
+  private get shownId(): string | undefined {
+    return this.latest.isLoadError ? undefined : (this.failed?.result.id ?? this.restored?.caseId);
+  }
+
   private get hints(): readonly string[] {
-    const { failed, copy, generalHints: hints } = this;
-    const { cases } = this.found.exercise;
-    const chosen = failed?.result ?? cases.find(({ id }) => id === this.latest.failedId);
-    const ids = chosen ? [chosen.id] : this.step?.caseIds;
-    const ofCases = cases.filter(({ id }) => ids?.includes(id) ?? true).flatMap((each) => each.hints ?? []);
-    const [own, shown] = failed ? [findHint(copy, failed.result), findUnaskedHint(copy, failed.result)] : [];
-    return [...new Set(ids ? [...(own ? [own] : []), ...ofCases, ...hints] : [...hints, ...ofCases])].filter(
-      (hint) => hint !== shown,
+    const id = this.pickedId ?? this.shownId;
+    return listHints(
+      this.found.exercise.cases,
+      id === undefined ? this.step?.caseIds : [id],
+      this.generalHints,
+      this.failed,
     );
+  }
+
+  private get revealed(): readonly string[] {
+    return this.revealedByStep.get(this.step?.number) ?? [];
+  }
+
+  private followRunning(): void {
+    const { running } = this;
+    if (running && running.stop !== this.lastRun) {
+      this.lastRun = running.stop;
+      this.turn++;
+      this.follow({ copy: this.copy });
+    } else this.changed.fire();
+  }
+
+  /** While the tests run, only that run's failures count. */
+  private findFailure(id: string): FailedTest | undefined {
+    const { running } = this;
+    if (this.latest.isUngraded || (running && !isFailure(running.states?.[id]))) return undefined;
+    return this.services.testing.failingRuns.failedIn(this.copy, id)[0];
+  }
+
+  /** Lists the step's tests, and the one whose failure is shown, which may belong to another step. */
+  private listTests(): TestRow[] {
+    const { running, stepIds, shownId } = this;
+    const { cases } = this.found.exercise;
+    const states = running ? running.states : this.states;
+    const rows = cases
+      .filter(({ id }) => stepIds.includes(id) || id === shownId)
+      .map((testCase): TestRow => {
+        const { id } = testCase;
+        const hasFailure = this.findFailure(id) !== undefined;
+        const state = hasFailure || isFailure(states?.[id]) ? 'failed' : states?.[id] === 'passed' ? 'passed' : 'open';
+        return { id, title: labelOfCase(cases, testCase), state, hasFailure, isShown: id === shownId };
+      });
+    return rows.some(({ state }) => state !== 'open') ? rows : [];
+  }
+
+  private mark(failed: FailedTest | undefined): void {
+    if (failed === this.marked) return;
+    this.marked = failed;
+    const { vscode, testing } = this.services;
+    if (failed && !isEditedSince(vscode, failed)) testing.marks.showFailure(this.folder, failed.result);
+    else testing.marks.clear();
   }
 
   private offerFor({ result: { id, hasRun } }: FailedTest): ExerciseState['actions'] {
@@ -195,7 +290,7 @@ export class WorkPage extends Page {
     const { l10n } = vscode;
     const item = testing.items.itemOf(this.folder)?.children.get(id);
     return this.offer({
-      open: hasRun && commandOf('openFailingRun', l10n.t('Open the Failing Run'), item),
+      open: hasRun && commandOf('openFailingRun', l10n.t('Step Through This Run'), item),
       debug: isOnDisk(this.folder) && commandOf('debugFailingRun', l10n.t('Debug This Run'), item),
     });
   }
@@ -206,15 +301,22 @@ export class WorkPage extends Page {
     const { exercise } = this.found;
     const { survives = null, files } = exercise;
     const hidden = await countHiddenCases(this.found);
+    const cleared = { tests: [], hints: [], hintsLeft: 0 };
     if (hidden > 0)
       return {
+        ...cleared,
         news: l10n.t('The visible tests pass.'),
         remark:
           hidden === 1
             ? l10n.t('One more runs when you hand in {0}.', files.join(', '))
             : l10n.t('{0} more run when you hand in {1}.', hidden, files.join(', ')),
       };
-    return { news: l10n.t('Solved. All tests pass.'), remark: survives, comparison: this.comparison(wording) };
+    return {
+      ...cleared,
+      news: l10n.t('Solved. All tests pass.'),
+      remark: survives,
+      comparison: this.comparison(wording),
+    };
   }
 
   protected comparison(wording: Wording): ExerciseState['comparison'] {
@@ -231,14 +333,13 @@ export class WorkPage extends Page {
     });
     return { approach: wording(approach), actions };
   }
+}
 
-  private async playCommand(): Promise<vscode.Command | undefined> {
-    const { l10n, Uri } = this.services.vscode;
-    const { playsAs, entry } = this.found.exercise;
-    if (!isOnDisk(this.folder)) return undefined;
-    const canPlay = playsAs ?? (await readStarter(this.found)).some(({ text }) => runsOnNodes(text));
-    return canPlay
-      ? commandOf('playWithCode', l10n.t('Play with Your Code'), Uri.joinPath(this.folder, entry))
-      : undefined;
-  }
+/** Whether an editor has other code than was tested, so that the failure's lines may have moved. */
+function isEditedSince({ workspace, Uri }: VsCode, { copy, sources }: FailedTest): boolean {
+  return sources.some(({ path, text }) => {
+    const file = Uri.joinPath(copy.folder, path).toString();
+    const document = workspace.textDocuments.find(({ uri }) => uri.toString() === file);
+    return document !== undefined && document.getText().replaceAll('\r', '') !== text.replaceAll('\r', '');
+  });
 }

@@ -22,6 +22,9 @@ import type { CarriedRun } from './beside.ts';
 import { nameOf, replay, replayFile } from '../run-files/run-files.ts';
 import type { Foreseen } from './notebook.ts';
 import { onwardFrom, withPlan, type Onward } from './onward.ts';
+import { MANIFEST_NAME } from '../../exercises/manifest.ts';
+import { exists } from '../../new-files.ts';
+import { folderOf } from './live-code.ts';
 import { simulationRecord, type SimulationRecord } from './record.ts';
 import type { SimulationPanelServices as Services } from './services.ts';
 import type { SimulatorRecord } from './simulator.ts';
@@ -32,7 +35,7 @@ const NODES_OF_PROGRAM = 5;
 
 /** The content of a panel: a session with its title and companions. */
 export interface Opened {
-  readonly setting: Pick<SimulationView, 'simulationId' | 'title' | 'intro' | 'scene' | 'cards' | 'hints'>;
+  readonly setting: Pick<SimulationView, 'simulationId' | 'title' | 'intro' | 'scene' | 'cards' | 'hints' | 'hasTask'>;
   readonly session: Session;
   /** Only for a simulator, and for a scene with controls or a puzzle. */
   readonly playground?: PanelPlayground | undefined;
@@ -302,6 +305,7 @@ async function openLearner({ vscode, failingRuns }: Services, name: LearnerRun, 
       title: vscode.l10n.t('Your code: {0}', title),
       scene: null,
       hints: [...hints],
+      hasTask: true,
     },
     session,
     code: folder,
@@ -315,10 +319,15 @@ async function openProgram(
   saved: Saved,
   pattern?: PatternName,
 ): Promise<Opened> {
-  const title = vscode.l10n.t('Your code: {0}', nameOfProgram(place));
+  const program = vscode.Uri.file(place);
+  const folder = folderOf(vscode, program);
+  const hasTask = await exists(vscode, vscode.Uri.joinPath(folder, MANIFEST_NAME));
+  // The learner may edit any file of an exercise, even if the program is named by its entry.
+  const code = hasTask ? folder : program;
+  const title = vscode.l10n.t('Your code: {0}', nameOfProgram(code.fsPath));
   const shown = {
-    setting: { simulationId: 'program', title, scene: null },
-    code: vscode.Uri.file(place),
+    setting: { simulationId: 'program', title, scene: null, ...(hasTask && { hasTask }) },
+    code,
     isCodeLive: true,
   };
   if (pattern) return { ...shown, ...(await runService.openSimulator(place, pattern)) };

@@ -54,6 +54,11 @@ export function outwardMethods(
       });
       return null;
     },
+    showTask: async () => {
+      if (code)
+        await vscode.commands.executeCommand(commandId('openInstructions'), vscode.Uri.joinPath(code, 'README.md'));
+      return null;
+    },
     showAccuracy: async () => {
       await vscode.commands.executeCommand(commandId('showPublishedNumbers'));
       return null;

@@ -19,10 +19,9 @@ async function opened() {
     minutes: 40,
     round: { followUps },
   });
-  const next = { command: async () => ({ command: 'next', title: 'Stacks' }) };
+  const next = { command: async () => ({ command: 'next', title: 'Stacks' }), hasLedTo: async () => false };
   const services = { ...view, next, globalState: createMemento() };
   const page = new RoundPage(services, view, {});
-  view.testing.onDidGrade((graded) => page.follow(graded));
   const after = async (...results) => {
     view.grader.results = results;
     await view.runTests();
@@ -36,6 +35,8 @@ async function opened() {
   };
   return { ...view, page, after, press };
 }
+
+const shownTest = ({ tests }) => tests.find(({ isShown }) => isShown)?.title;
 
 describe('the page of a coding round', () => {
   it('gives nothing of a later part away, and runs none of its tests', async () => {
@@ -68,7 +69,7 @@ describe('the page of a coding round', () => {
   it('shows the next part and its tests once the current one passes', async () => {
     const { after, grader } = await opened();
     const { news, step, pace, instructions } = await after(passed('a'));
-    assert.equal(`${news} ${step.title}`, 'Part 1 passes. The interviewer has more. Part 2 of 2: Signs');
+    assert.equal(`${news} ${step.title}`, 'Part 1 passes. The interviewer has more. Signs');
     assert.match(instructions, /Mind the sign.*Part 1/s);
     assert.deepEqual(
       pace.parts.map(({ state, planned }) => [state, planned / 60_000]),
@@ -85,7 +86,7 @@ describe('the page of a coding round', () => {
     const { after, press } = await opened();
     await after(failed('a'));
     assert.partialDeepStrictEqual(await press('moveOn'), { step: { task: 'Mind the sign.' }, failure: null });
-    assert.equal((await after(failed('a'), failed('b'))).failure.title, '2.1 B');
+    assert.equal(shownTest(await after(failed('a'), failed('b'))), '2.1 B');
   });
 
   it('reviews a round that ends unsolved', async () => {
@@ -116,7 +117,16 @@ describe('the page of a coding round', () => {
     await after(passed('a'), failed('b'));
     const { failure, remark } = await press('moveOn');
     assert.deepEqual([failure, remark], [null, 'The round is over. You can keep working on your code.']);
-    assert.equal((await after(passed('a'), failed('b'))).failure.title, '2.1 B');
+    assert.equal(shownTest(await after(passed('a'), failed('b'))), '2.1 B');
+  });
+
+  it('shows a syntax error, and keeps it out of its record', async () => {
+    const view = await opened();
+    await view.after(passed('a'));
+    const before = view.testing.rounds.of(view);
+    view.grader.outcome = { kind: 'compile-error', message: 'No.' };
+    assert.notEqual((await view.after(failed('a'), failed('b'))).failure, null);
+    assert.deepEqual(view.testing.rounds.of(view), before);
   });
 
   it('pauses and resumes its clock', async () => {

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { appendFileSync, cpSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { itemState } from '../../../../../src/course/progress/progress.ts';
+import { itemState, NO_PROGRESS } from '../../../../../src/course/progress/progress.ts';
 import { readInstructions } from '../../../../../src/hosts/vscode/exercises/pack-content.ts';
 import { WorkPage } from '../../../../../src/hosts/vscode/exercises/page/work-page.ts';
 import { applyUpdate } from '../../../../../src/hosts/vscode/exercises/updates.ts';
@@ -13,27 +13,46 @@ const cases = [
   { id: 'a', title: 'A', step: { title: 'Begin', task: 'Double it.' }, hints: ['Think.', 'Add.'] },
   { id: 'b', title: 'B', step: { title: 'Finish', task: 'Mind the sign.' } },
 ];
+const WITHOUT_STEPS = cases.map(({ id, title }) => ({ id, title }));
 
 async function opened(changes = {}) {
   const view = await exerciseInTestingView({ cases, hints: ['Read.'], files: ['index.ts'], ...changes });
-  const next = { command: async () => ({ command: 'next', title: 'Stacks' }) };
+  const next = { command: async () => ({ command: 'next', title: 'Stacks' }), hasLedTo: async () => false };
   const services = { ...view, next, globalState: createMemento() };
   const page = new WorkPage(services, view, {});
-  view.testing.onDidGrade((graded) => page.follow(graded));
   const after = async (...results) => {
     view.grader.results = results;
     await view.runTests();
     return page.state();
   };
-  return { ...services, page, after };
+  /** Presses Cancel once the grader has made these reports, and returns the page before and after that. */
+  const cancelAfter = async (report) => {
+    let during;
+    view.grader.grade = async (request, { onEvent, urgent, signal }) => {
+      const open = new Set(request.cases);
+      const start = (id) => onEvent({ kind: 'case-started', id });
+      const end = (result) => (open.delete(result.id), onEvent({ kind: 'case-ended', result }));
+      report({ start, end, urgent });
+      during = await page.state();
+      await page.methods.act({ id: 'test' });
+      for (const id of open) end({ id, state: 'skipped', message: '' });
+      return { cases: [], outcome: { kind: signal.aborted ? 'cancelled' : 'completed' } };
+    };
+    await view.runTests();
+    assert.equal(view.statusBarItem.text, 'Double: cancelled');
+    return [during, await page.state()];
+  };
+  return { ...services, page, after, cancelAfter };
 }
 
 const idsOf = ({ actions }) => actions.map(({ id }) => id);
 
+const shownTest = ({ tests }) => tests.find(({ isShown }) => isShown)?.title;
+
 describe('the page beside the code', () => {
   it('follows the runs through the steps', async () => {
     const { after } = await opened();
-    const top = ({ news, step, failure }) => [news, step?.task, failure?.title];
+    const top = (state) => [state.news, state.step?.task, shownTest(state)];
     assert.deepEqual(top(await after(failed('a'), failed('b'))), [null, 'Double it.', '1.1 A']);
     assert.deepEqual(top(await after(passed('a'), failed('b'))), ['Step 1 is done.', 'Mind the sign.', '2.1 B']);
     assert.deepEqual(top(await after(passed('a'), failed('b'))), [null, 'Mind the sign.', '2.1 B']);
@@ -41,47 +60,80 @@ describe('the page beside the code', () => {
     assert.deepEqual(top(await after(failed('a'))), [null, 'Double it.', '1.1 A']);
   });
 
-  it('has the count of the Testing view: all tests through the current step', async () => {
+  it("counts the step's tests, or all of them without steps", async () => {
     const { after } = await opened();
-    assert.equal((await after(failed('a'), passed('b'))).step.count, '0 of 1 tests pass');
-    assert.equal((await after(passed('a'), failed('b'))).step.count, '1 of 2 tests pass');
+    assert.equal((await after(passed('a'), failed('b'))).count, '0 of 1 tests in this step pass');
+    const plain = await opened({ cases: WITHOUT_STEPS });
+    assert.equal((await plain.after(passed('a'), failed('b'))).count, '1 of 2 tests pass');
   });
 
-  it('shows the test that is running, and cancels it', async () => {
-    const { page, grader, runTests } = await opened();
-    let during, wasCancelled;
-    grader.grade = async (_, { onEvent, signal }) => {
-      onEvent({ kind: 'case-ended', result: passed('a') });
-      onEvent({ kind: 'case-started', id: 'b' });
-      during = await page.state();
-      await page.methods.act({ id: 'test' });
-      wasCancelled = signal.aborted;
-      return { cases: [], outcome: { kind: 'cancelled' } };
-    };
-    await runTests();
-    assert.ok(wasCancelled);
-    assert.deepEqual(
-      [during.running, during.actions[0].title],
-      [{ text: 'Running 2.1 B…', ended: 1, total: 2, outcome: 'The tests of step 1 pass.' }, 'Cancel'],
-    );
-    assert.partialDeepStrictEqual(await page.state(), { running: null, actions: [{ title: 'Run Tests' }] });
+  it('shows the failure of a picked test until the next run', async () => {
+    const { page, after } = await opened({ cases: WITHOUT_STEPS });
+    await after(failed('a'), failed('b', { prints: 'two' }));
+    await page.methods.showTest({ id: 'b' });
+    assert.deepEqual((await page.state()).failure.printed, ['two']);
+    assert.equal(shownTest(await after(failed('a'), failed('b'))), 'A');
   });
 
-  it("shows the current step's failure while earlier steps are still running", async () => {
-    const { page, grader, runTests, after } = await opened();
+  it('goes on to the next step while its tests still run, and stays there after Cancel', async () => {
+    const { after, cancelAfter } = await opened();
+    await after(failed('a'), passed('b'));
+    const [during, cancelled] = await cancelAfter(({ start, end }) => (start('a'), end(passed('a')), start('b')));
+    for (const state of [during, cancelled])
+      assert.partialDeepStrictEqual(state, { news: 'Step 1 is done.', step: { number: 2 }, failure: null });
+    assert.deepEqual([during.running, cancelled.running], [{ text: 'Running 2.1 B…', ended: 1, total: 2 }, null]);
+  });
+
+  it("shows the current step's whole failure while earlier steps still run, and keeps it after Cancel", async () => {
+    const { after, cancelAfter } = await opened();
     await after(passed('a'), failed('b'));
-    let during;
-    grader.grade = async (_, { onEvent, urgent }) => {
-      onEvent({ kind: 'case-started', id: 'a' });
-      for (const id of urgent.cases) urgent.onResult({ ...failed(id), message: 'It is 2.\n\nMore.' });
-      during = await page.state();
-      return { cases: [], outcome: { kind: 'cancelled' } };
-    };
-    await runTests();
-    assert.partialDeepStrictEqual(during.running, {
-      text: 'Running 1.1 A…',
-      outcome: 'Step 2 fails in “2.1 B”: It is 2.',
-    });
+    const states = await cancelAfter(
+      ({ start, urgent }) => (start('a'), urgent.onResult(failed('b', { actual: '2' }))),
+    );
+    for (const state of states) assert.partialDeepStrictEqual(state, { step: { number: 2 }, failure: { actual: '2' } });
+  });
+
+  it("shows no old failure during a run, and records nothing if that is cancelled before the step's verdict", async () => {
+    const { after, cancelAfter, progress } = await opened();
+    await after(passed('a'), failed('b'));
+    const before = progress.current;
+    const [during] = await cancelAfter(({ start, end }) => (start('a'), end(passed('a'))));
+    assert.equal(during.failure, null);
+    assert.equal(progress.current, before);
+  });
+
+  it('stays at its step after a syntax error, and blames no test', async () => {
+    const { after, grader } = await opened();
+    await after(passed('a'), failed('b'));
+    grader.outcome = { kind: 'compile-error', message: 'Expected "}".' };
+    const { step, count, tests, failure } = await after(...['a', 'b'].map((id) => failed(id, { state: 'errored' })));
+    assert.deepEqual([step.number, count, tests, failure !== null], [2, 'No tests ran', [], true]);
+  });
+
+  it('stays solved when it is opened again, but not for a fresh copy or after a reset', async () => {
+    const view = await opened();
+    const newsOf = async (copy) => (await new WorkPage(view, copy, {}).state()).news;
+    await view.after(passed('a'), passed('b'));
+    const fresh = { found: view.found, folder: view.vscode.Uri.file('/fresh') };
+    assert.equal(await newsOf(fresh), 'Solved. All tests pass.', 'a copy from an earlier version');
+    await view.testing.copyResults.clear(fresh);
+    assert.deepEqual([await newsOf(view), await newsOf(fresh)], ['Solved. All tests pass.', null]);
+    await view.progress.update(() => NO_PROGRESS);
+    assert.equal(await newsOf(view), null);
+  });
+
+  it('puts the hints away once it is solved', async () => {
+    const { page, after } = await opened({ cases: WITHOUT_STEPS });
+    page.showHint();
+    assert.deepEqual((await after(passed('a'), passed('b'))).hints, []);
+  });
+
+  it('leads on to another exercise, unless the plan has led here', async () => {
+    const { after, exercises, found, next } = await opened();
+    exercises.push({ exercise: { ...found.exercise, exerciseId: 'triple', title: 'Triple' } });
+    assert.equal((await after(passed('a'), passed('b'))).actions[0].title, 'Next: Triple');
+    next.hasLedTo = async () => true;
+    assert.equal((await after(passed('a'), passed('b'))).actions[0].title, 'Next: Stacks');
   });
 
   it("gives hints on request, without repeating the failure's", async () => {
@@ -102,7 +154,7 @@ describe('the page beside the code', () => {
     const view = await opened();
     const { vscode, page, after, failingRuns } = view;
     const calls = [{ kind: 'call', object: '', text: 'f()', place: { file: 'index.ts', line: 7 } }];
-    assert.deepEqual(idsOf((await after(failed('a', { calls, seed: 9 }))).failure), ['debug']);
+    assert.deepEqual(idsOf({ actions: (await after(failed('a', { calls, seed: 9 }))).failureActions }), ['debug']);
     assert.equal((await failingRuns.buildReplayOptions(view, 'a')).seed, 9);
     const shown = [];
     vscode.window.showTextDocument = async (uri, { selection }) => shown.push([uri.path, selection]);

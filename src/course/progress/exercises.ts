@@ -1,0 +1,39 @@
+/** Where a learner stands among the coding exercises, and which one comes next. */
+import type { Exercise } from '../pack/model.ts';
+import { itemProgress, itemState, type ItemKey, type Progress } from './progress.ts';
+
+type ExerciseRef = Pick<Exercise, 'packId' | 'topicId' | 'exerciseId'>;
+
+export function exerciseKey({ packId, topicId, exerciseId }: ExerciseRef): ItemKey & { kind: 'exercise' } {
+  return { kind: 'exercise', packId, topicId, itemId: exerciseId };
+}
+
+export function nameOfExercise({ packId, topicId, exerciseId }: ExerciseRef): string {
+  return `${packId}/${topicId}/${exerciseId}`;
+}
+
+/**
+ * Finds the first unsolved exercise after another, and starts over at the end of the course. An exercise that builds on
+ * an unsolved one has to wait, because its starter would give that one away.
+ */
+export function findNextExercise(
+  exercises: readonly Exercise[],
+  progress: Progress,
+  after?: ExerciseRef,
+): Exercise | undefined {
+  const isSolved = (ref: ExerciseRef): boolean => itemState(progress, exerciseKey(ref)) === 'done';
+  const index = after ? exercises.map(nameOfExercise).indexOf(nameOfExercise(after)) : -1;
+  const others = index < 0 ? exercises : [...exercises.slice(index + 1), ...exercises.slice(0, index)];
+  return others.find(
+    (each) => !isSolved(each) && (!each.continues || isSolved({ packId: each.packId, ...each.continues })),
+  );
+}
+
+/** Suggests the unfinished exercise that the learner worked on last, or else the one after their latest solution. */
+export function suggestExercise(exercises: readonly Exercise[], progress: Progress): Exercise | undefined {
+  const changedAt = (exercise: Exercise): number => itemProgress(progress, exerciseKey(exercise))?.changedAt ?? 0;
+  const latestFirst = exercises.toSorted((one, other) => changedAt(other) - changedAt(one));
+  const findLatest = (state: 'in-progress' | 'done'): Exercise | undefined =>
+    latestFirst.find((each) => itemState(progress, exerciseKey(each)) === state);
+  return findLatest('in-progress') ?? findNextExercise(exercises, progress, findLatest('done'));
+}

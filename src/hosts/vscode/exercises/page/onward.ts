@@ -1,0 +1,32 @@
+/** The buttons that lead away from an exercise's page. */
+import type * as vscode from 'vscode';
+import type { Exercise } from '../../../../course/pack/model.ts';
+import { exerciseKey, findNextExercise } from '../../../../course/progress/exercises.ts';
+import { nextLabel } from '../../../../shared/contract/next-step.ts';
+import { isOnDisk } from '../../../../shared/os/platform.ts';
+import { commandOf } from '../../commands.ts';
+import type { VsCode } from '../../host.ts';
+import type { GradableCopy } from '../../testing/items.ts';
+import { runsOnNodes } from '../node-lenses.ts';
+import { readStarter } from '../pack-content.ts';
+import type { ActionServices } from '../services.ts';
+import type { Offer } from './page.ts';
+
+/** Follows the plan if that has led here. A learner who has chosen the exercise gets another one. */
+export async function offerNext({ course, progress, next }: ActionServices, exercise: Exercise): Promise<Offer> {
+  const exercises = (await course.catalog()).exercises.map((found) => found.exercise);
+  const isPlanned = await next.hasLedTo(exerciseKey(exercise));
+  const other = isPlanned ? undefined : findNextExercise(exercises, progress.current, exercise);
+  const command = other ? commandOf('openExercise', other.title, exerciseKey(other)) : await next.command(exercise);
+  return { title: nextLabel(command.title), run: () => next.go(command) };
+}
+
+export async function offerPlay(
+  { l10n, Uri }: VsCode,
+  { folder, found }: GradableCopy,
+): Promise<vscode.Command | undefined> {
+  const { playsAs, entry } = found.exercise;
+  if (!isOnDisk(folder)) return undefined;
+  const canPlay = playsAs ?? (await readStarter(found)).some(({ text }) => runsOnNodes(text));
+  return canPlay ? commandOf('playWithCode', l10n.t('Play with Your Code'), Uri.joinPath(folder, entry)) : undefined;
+}

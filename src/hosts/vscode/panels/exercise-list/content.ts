@@ -1,0 +1,36 @@
+/** Serves the Coding Exercises page. */
+import type { ExerciseListContract, ExerciseListState } from '../../../../shared/contract/exercise-list.ts';
+import { Disposables } from '../../disposables.ts';
+import { inBackground } from '../../errors.ts';
+import { rememberLanguage } from '../../exercises/languages.ts';
+import type { PanelContent } from '../content.ts';
+import { listExercises } from './list.ts';
+import type { ExerciseListServices } from './services.ts';
+
+export function exerciseListContent(services: ExerciseListServices): PanelContent<ExerciseListContract> {
+  const { vscode, course, progress, openExercise } = services;
+  const disposables = new Disposables();
+  const changed = disposables.add(new vscode.EventEmitter<void>());
+  for (const source of [course, progress]) disposables.add(source.onDidChange(() => changed.fire()));
+  disposables.add(vscode.workspace.onDidChangeConfiguration(() => changed.fire()));
+  const state = async (): Promise<ExerciseListState> =>
+    listExercises(vscode, (await course.catalog()).packs, progress.current);
+  return {
+    title: vscode.l10n.t('Coding Exercises'),
+    onDidChange: changed.event,
+    state,
+    methods: {
+      async open({ id }) {
+        const [packId = '', topicId = '', itemId = ''] = id.split('/');
+        inBackground(vscode, openExercise({ packId, topicId, itemId }));
+        return null;
+      },
+      async chooseLanguage({ id }) {
+        if ((await state()).languages?.all.some((each) => each.id === id)) await rememberLanguage(vscode, id);
+        return null;
+      },
+    },
+    restoreData: () => undefined,
+    dispose: () => disposables.dispose(),
+  };
+}

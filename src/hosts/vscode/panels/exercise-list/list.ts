@@ -1,0 +1,69 @@
+/** Lists all exercises by module, with the learner's standing in each. */
+import { currentStep, stepsOf } from '../../../../course/pack/exercise-steps.ts';
+import type { Exercise, Pack } from '../../../../course/pack/model.ts';
+import { exerciseKey, nameOfExercise, suggestExercise } from '../../../../course/progress/exercises.ts';
+import { caseStates, itemState, type Progress } from '../../../../course/progress/progress.ts';
+import { minutesOf } from '../../../../course/progress/steps.ts';
+import type { ExerciseListState, ExerciseRow } from '../../../../shared/contract/exercise-list.ts';
+import { languageChoice, languageOf } from '../../exercises/languages.ts';
+import type { VsCode } from '../../host.ts';
+
+export function listExercises(vscode: VsCode, packs: readonly Pack[], progress: Progress): ExerciseListState {
+  const modules = packs.flatMap((pack) =>
+    pack.modules.map(({ title, topics }) => ({
+      title: pack.origin.kind === 'built-in' ? title : `${pack.title}: ${title}`,
+      exercises: topics.flatMap(({ exercises }) => exercises),
+    })),
+  );
+  const all = modules.flatMap(({ exercises }) => exercises);
+  const languages = languageChoice(vscode, all);
+  const next = suggestExercise(all, progress);
+  return {
+    languages,
+    next: next ? describeNext(vscode, next, progress) : null,
+    groups: modules
+      .filter(({ exercises }) => exercises.length > 0)
+      .map(({ title, exercises }) => ({
+        title,
+        rows: exercises.map((exercise) => describeRow(vscode, exercise, progress, languages?.chosen)),
+      })),
+  };
+}
+
+function describeRow(
+  { l10n }: VsCode,
+  exercise: Exercise,
+  progress: Progress,
+  languageId: string | null | undefined,
+): ExerciseRow {
+  const { title, summary, cases, difficulty, round, languages, isForStudents } = exercise;
+  const key = exerciseKey(exercise);
+  const levels = {
+    beginner: l10n.t('Beginner'),
+    intermediate: l10n.t('Intermediate'),
+    advanced: l10n.t('Advanced'),
+    expert: l10n.t('Expert'),
+  };
+  const standings = { new: 'new', 'in-progress': 'begun', done: isForStudents ? 'passing' : 'solved' } as const;
+  const language = languageId ? languageOf({ language: languageId }) : undefined;
+  const step = currentStep(cases, caseStates(progress, key));
+  return {
+    id: nameOfExercise(exercise),
+    title,
+    summary,
+    effort: l10n.t('{0} · {1} min', round ? l10n.t('Coding round') : levels[difficulty], minutesOf(exercise)),
+    caveat: language && !languages.includes(language.id) ? l10n.t('Not in {0}', language.title) : null,
+    standing: standings[itemState(progress, key)],
+    steps: { done: step ? step.number - 1 : stepsOf(cases).length, total: Math.max(1, stepsOf(cases).length) },
+  };
+}
+
+function describeNext({ l10n }: VsCode, exercise: Exercise, progress: Progress): ExerciseListState['next'] {
+  const { title, summary, cases, round } = exercise;
+  const key = exerciseKey(exercise);
+  const isBegun = itemState(progress, key) !== 'new';
+  // Only a coding round's own page knows which of its parts the learner may see.
+  const step = isBegun && !round ? currentStep(cases, caseStates(progress, key)) : undefined;
+  const detail = step ? l10n.t('Step {0} of {1}: {2}', step.number, stepsOf(cases).length, step.title) : summary;
+  return { id: nameOfExercise(exercise), title, detail, isBegun };
+}

@@ -1,0 +1,37 @@
+/** The state and the methods of the Coding Exercises page. */
+import * as v from 'valibot';
+import type { PanelContract } from './protocol.ts';
+
+const ExerciseRow = v.object({
+  id: v.string(),
+  title: v.string(),
+  summary: v.string(),
+  /** The difficulty and the time that it takes. */
+  effort: v.string(),
+  /** Says so if the exercise lacks the learner's language. */
+  caveat: v.nullable(v.string()),
+  /** A class's exercise is only `passing`, because its instructor may run more tests. */
+  standing: v.picklist(['new', 'begun', 'passing', 'solved']),
+  steps: v.object({ done: v.number(), total: v.number() }),
+});
+export type ExerciseRow = v.InferOutput<typeof ExerciseRow>;
+
+const ExerciseListState = v.object({
+  /** Null if there is no choice. */
+  languages: v.nullable(
+    v.object({ chosen: v.nullable(v.string()), all: v.array(v.object({ id: v.string(), title: v.string() })) }),
+  ),
+  /** The exercise to go on with. */
+  next: v.nullable(v.object({ id: v.string(), title: v.string(), detail: v.string(), isBegun: v.boolean() })),
+  groups: v.array(v.object({ title: v.string(), rows: v.array(ExerciseRow) })),
+});
+export type ExerciseListState = v.InferOutput<typeof ExerciseListState>;
+
+export const exerciseListContract = {
+  state: ExerciseListState,
+  methods: {
+    open: { params: v.object({ id: v.string() }), result: v.null() },
+    chooseLanguage: { params: v.object({ id: v.string() }), result: v.null() },
+  },
+} as const satisfies PanelContract;
+export type ExerciseListContract = typeof exerciseListContract;

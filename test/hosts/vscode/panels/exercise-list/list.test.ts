@@ -1,0 +1,60 @@
+import assert from 'node:assert/strict';
+import { exerciseKey } from '../../../../../src/course/progress/exercises.ts';
+import { NO_PROGRESS, recordGrade } from '../../../../../src/course/progress/progress.ts';
+import { listExercises } from '../../../../../src/hosts/vscode/panels/exercise-list/list.ts';
+import { createFake } from '../../fake.ts';
+
+const double = {
+  packId: 'pack',
+  topicId: 'topic',
+  exerciseId: 'double',
+  summary: 'Double it.',
+  difficulty: 'beginner',
+  languages: ['java'],
+  cases: [
+    { id: 'a', step: { title: 'Begin' } },
+    { id: 'b', step: { title: 'Finish' } },
+  ],
+};
+
+function listAfter(passing: readonly string[], changes = {}) {
+  const { vscode, settings } = createFake();
+  settings.set('distributedSystemsMastery.exerciseLanguage', 'java');
+  const exercises = [
+    { ...double, ...changes },
+    { ...double, exerciseId: 'triple', languages: [] },
+  ];
+  const pack = { origin: { kind: 'built-in' }, modules: [{ topics: [] }, { topics: [{ exercises }] }] };
+  const results = passing.map((id) => ({ id, state: 'passed' }));
+  const { next, groups } = listExercises(
+    vscode,
+    [pack],
+    recordGrade(NO_PROGRESS, exerciseKey(double), ['a', 'b'], results, 1),
+  );
+  return { next, rows: groups[0].rows };
+}
+
+describe('the list of exercises', () => {
+  it('continues a begun exercise at its step', () => {
+    assert.partialDeepStrictEqual(listAfter(['a']), {
+      next: { detail: 'Step 2 of 2: Finish', isBegun: true },
+      rows: [{ standing: 'begun', steps: { done: 1, total: 2 } }, { standing: 'new' }],
+    });
+  });
+
+  it("doesn't name the parts of a coding round", () => {
+    assert.equal(listAfter(['a'], { round: {} }).next.detail, 'Double it.');
+  });
+
+  it('calls an exercise solved, unless an instructor may run more tests', () => {
+    assert.equal(listAfter(['a', 'b']).rows[0].standing, 'solved');
+    assert.equal(listAfter(['a', 'b'], { isForStudents: true }).rows[0].standing, 'passing');
+  });
+
+  it("says which exercises lack the learner's language", () => {
+    assert.deepEqual(
+      listAfter([]).rows.map(({ caveat }) => caveat),
+      [null, 'Not in Java'],
+    );
+  });
+});

@@ -1,0 +1,80 @@
+/** All exercises by module, below the one to go on with. */
+import type { ExerciseListContract, ExerciseRow } from '../../src/shared/contract/exercise-list.ts';
+import { Button } from '../kit/button.tsx';
+import type { Panel } from '../kit/panel.tsx';
+import { StepBars } from '../kit/step-bars.tsx';
+
+const TICKS: Partial<Record<ExerciseRow['standing'], string>> = { solved: '✓ Solved', passing: '✓ Tests pass' };
+
+export function ExerciseList({ panel }: { readonly panel: Panel<ExerciseListContract> }) {
+  const { languages, next, groups } = panel.state.value;
+  const open = (id: string): void => void panel.attempt('open', { id });
+  const solved = groups.flatMap(({ rows }) => rows).filter(({ standing }) => standing === 'solved').length;
+  return (
+    <main class="exercise-list">
+      <header>
+        <h1>Coding Exercises</h1>
+        {solved > 0 && <span class="muted">{solved} solved</span>}
+        {languages && (
+          <select
+            aria-label="Language for new exercises"
+            value={languages.chosen ?? ''}
+            onChange={({ currentTarget }) => void panel.attempt('chooseLanguage', { id: currentTarget.value })}
+          >
+            {languages.chosen === null && (
+              <option value="" disabled>
+                Language
+              </option>
+            )}
+            {languages.all.map(({ id, title }) => (
+              <option key={id} value={id}>
+                {title}
+              </option>
+            ))}
+          </select>
+        )}
+      </header>
+      {next && (
+        <section class="exercise-list-next">
+          <div>
+            <h2>{next.title}</h2>
+            <p>{next.detail}</p>
+          </div>
+          <Button onClick={() => open(next.id)}>{next.isBegun ? 'Continue' : 'Start'}</Button>
+        </section>
+      )}
+      {groups.length === 0 && <p>No loaded pack has exercises.</p>}
+      {groups.map(({ title, rows }, index) => (
+        <section key={index}>
+          <h2>{title}</h2>
+          <ul>
+            {rows.map((row) => (
+              <Row key={row.id} row={row} open={open} />
+            ))}
+          </ul>
+        </section>
+      ))}
+    </main>
+  );
+}
+
+function Row({ row, open }: { readonly row: ExerciseRow; readonly open: (id: string) => void }) {
+  const { id, title, summary, effort, caveat, standing, steps } = row;
+  return (
+    <li>
+      <div>
+        <button type="button" onClick={() => open(id)}>
+          {title}
+        </button>
+        <p>{summary}</p>
+      </div>
+      <div>
+        <p>{effort}</p>
+        {caveat && <p class="small">{caveat}</p>}
+      </div>
+      <span class="exercise-list-standing">
+        {TICKS[standing] ?? <StepBars {...steps} isBegun={standing === 'begun'} />}
+      </span>
+    </li>
+  );
+}

@@ -1,0 +1,9 @@
+/** The Coding Exercises page. */
+import '../kit/theme.css';
+import '../kit/step-bars.css';
+import './exercise-list.css';
+import { exerciseListContract } from '../../src/shared/contract/exercise-list.ts';
+import { mountPanel } from '../kit/panel.tsx';
+import { ExerciseList } from './exercise-list.tsx';
+
+mountPanel(exerciseListContract, (panel) => <ExerciseList panel={panel} />);

@@ -1,0 +1,28 @@
+/** The tests of the current step. A click on a failed one shows its failure. */
+import type { PageProps } from './actions.tsx';
+
+const SIGNS = { passed: '✓', failed: '✗', open: '○' };
+const LABELS = { passed: 'Passed', failed: 'Failed', open: 'Not run' };
+
+export function Tests({ panel }: PageProps) {
+  const { tests } = panel.state.value;
+  if (tests.length === 0) return null;
+  return (
+    <ul class="exercise-tests" aria-label="Tests">
+      {tests.map(({ id, title, state, hasFailure, isShown }) => (
+        <li key={id} aria-current={isShown || undefined}>
+          <span role="img" aria-label={LABELS[state]} data-state={state}>
+            {SIGNS[state]}
+          </span>
+          {hasFailure ? (
+            <button type="button" onClick={() => void panel.attempt('showTest', { id })}>
+              {title}
+            </button>
+          ) : (
+            title
+          )}
+        </li>
+      ))}
+    </ul>
+  );
+}
