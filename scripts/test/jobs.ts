@@ -18,11 +18,12 @@ export interface TestOptions {
   readonly grep?: string | undefined;
 }
 
-/** For a tool that either succeeds or fails. */
+/** For a tool that either succeeds or fails: a static check or the build. */
 export function toolJob(name: string, command: readonly [script: string, ...args: string[]], env = process.env): Job {
   const [script, ...args] = command;
   return {
     name,
+    isEarly: true,
     async run() {
       const code = await run(process.execPath, [inProject(script), ...args], { env });
       return code === 0 ? { passed: 1, failed: 0 } : { passed: 0, failed: 1 };

@@ -23,16 +23,17 @@ export interface Suite {
 export interface JobResult extends Counts {
   readonly name: string;
   readonly seconds: number;
+  /** Whether some of a suite's jobs didn't run, because the first phase failed. */
+  readonly isCutShort?: boolean;
 }
 
 export interface Results {
-  readonly jobs: readonly JobResult[];
   readonly suites: readonly JobResult[];
   readonly total: Counts;
 }
 
-/** Runs every job, even after a failure. Prints a line for each suite, and finally `N passed, N failed`. */
-export async function runSuites(chosen: readonly Suite[]): Promise<Results> {
+/** Runs the jobs in two phases. Prints a line for each suite, and finally `N passed, N failed`. */
+export async function runSuites(chosen: readonly Suite[], onResult?: (result: JobResult) => void): Promise<Results> {
   const started = performance.now();
   const suites = withoutRepeats(chosen);
   const jobs = [...new Set(suites.flatMap((suite) => suite.jobs))];
@@ -41,16 +42,22 @@ export async function runSuites(chosen: readonly Suite[]): Promise<Results> {
   await schedule(jobs, { lanes: availableParallelism(), secondsOf: ({ name }) => times[name] ?? 0 }, async (job) => {
     const outcome = await runJob(job);
     ended.set(job, outcome);
+    onResult?.(outcome);
     if (outcome.failed > 0 || outcome.seconds >= LONG_JOB_SECONDS)
       console.log(`${lineOf(outcome)} (${ended.size} of ${jobs.length})`);
+    return outcome.failed === 0;
   });
   const outcomes = suites.map((suite) => outcomeOf(suite, ended));
   const total = sum(outcomes);
   printSummary(outcomes);
+  if (ended.size < jobs.length)
+    console.log(
+      `\nA static check or a unit test failed, so ${jobs.length - ended.size} of ${jobs.length} jobs didn't run.`,
+    );
   console.log(
     `\nDone in ${secondsSince(started).toFixed(0)} s.\n${total.passed} passed, ${total.failed} failed${skippedIn(total)}`,
   );
-  return { jobs: [...ended.values()], suites: outcomes, total };
+  return { suites: outcomes, total };
 }
 
 export function withoutRepeats(suites: readonly Suite[]): readonly Suite[] {
@@ -67,9 +74,10 @@ async function runJob({ name, run }: Job): Promise<JobResult> {
 }
 
 function outcomeOf({ name, jobs, mayBeEmpty }: Suite, ended: ReadonlyMap<Job, JobResult>): JobResult {
-  const own = jobs.map((job) => ended.get(job)!);
+  const own = jobs.flatMap((job) => ended.get(job) ?? []);
+  const isCutShort = own.length < jobs.length;
   const seconds = own.reduce((total, job) => total + job.seconds, 0);
-  return { ...(mayBeEmpty ? sum(own) : orFailed(sum(own))), name, seconds };
+  return { ...(mayBeEmpty || isCutShort ? sum(own) : orFailed(sum(own))), name, seconds, isCutShort };
 }
 
 /** Repeats the failures, because the output before it is long. */
@@ -86,9 +94,10 @@ function skippedIn({ skipped }: Counts): string {
 }
 
 function lineOf(result: JobResult): string {
-  const { name, passed, failed, seconds } = result;
+  const { name, passed, failed, seconds, isCutShort } = result;
+  const sign = failed > 0 ? '✖' : isCutShort ? '-' : '✔';
   const column = (value: number): string => value.toFixed(0).padStart(5);
-  return `${failed === 0 ? '✔' : '✖'} ${column(passed)} passed ${column(failed)} failed ${column(seconds)} s  ${name}${skippedIn(result)}`;
+  return `${sign} ${column(passed)} passed ${column(failed)} failed ${column(seconds)} s  ${name}${skippedIn(result)}${isCutShort ? ', unfinished' : ''}`;
 }
 
 function secondsSince(started: number): number {

@@ -8,33 +8,44 @@ export interface Scheduled {
   readonly lock?: 'editor' | 'apt';
   /** Whether it takes no lane, because it mostly waits for a download. */
   readonly isBackground?: boolean;
+  /** Whether it belongs to the first phase, as static checks and unit tests do. */
+  readonly isEarly?: boolean;
 }
 
-/** @param secondsOf how long a job is expected to take */
+/**
+ * Runs the whole first phase, and the other jobs only if it has passed. Downloads start at once.
+ * @param secondsOf how long a job is expected to take
+ * @param run resolves to whether the job has passed
+ */
 export async function schedule<Job extends Scheduled>(
   jobs: readonly Job[],
   { lanes, secondsOf }: { readonly lanes: number; readonly secondsOf: (job: Job) => number },
-  run: (job: Job) => Promise<void>,
+  run: (job: Job) => Promise<boolean>,
 ): Promise<void> {
   const awaited = new Set(jobs.flatMap(({ after = [] }) => after));
   // Jobs that share a lock add up to one long job.
   const urgency = ({ name, lock }: Job): number => (awaited.has(name) ? 2 : Number(lock !== undefined));
-  const waiting = jobs.toSorted((one, other) => urgency(other) - urgency(one) || secondsOf(other) - secondsOf(one));
+  let waiting = jobs.toSorted((one, other) => urgency(other) - urgency(one) || secondsOf(other) - secondsOf(one));
   const unfinished = new Set(jobs.map(({ name }) => name));
   const running = new Map<Job, Promise<void>>();
   const lanesOf = ({ isBackground }: Job): number => (isBackground ? 0 : 1);
+  const firstPhase = new Set(jobs.filter(({ isEarly }) => isEarly));
+  const isLate = ({ isEarly, isBackground }: Job): boolean => !isEarly && !isBackground;
+  const isDue = (job: Job): boolean => firstPhase.size === 0 || !isLate(job);
   const isReady = ({ after = [], lock }: Job): boolean =>
     !after.some((name) => unfinished.has(name)) && !(lock && [...running.keys()].some((job) => job.lock === lock));
 
   while (waiting.length + running.size > 0) {
     const freeLanes = [...running.keys()].reduce((free, each) => free - lanesOf(each), lanes);
-    const job = waiting.find((each) => lanesOf(each) <= freeLanes && isReady(each));
+    const job = waiting.find((each) => lanesOf(each) <= freeLanes && isDue(each) && isReady(each));
     if (!job) {
       await Promise.race(running.values());
       continue;
     }
     waiting.splice(waiting.indexOf(job), 1);
-    const ended = run(job).then(() => {
+    const ended = run(job).then((hasPassed) => {
+      if (job.isEarly && !hasPassed) waiting = waiting.filter((each) => !isLate(each));
+      firstPhase.delete(job);
       running.delete(job);
       unfinished.delete(job.name);
     });

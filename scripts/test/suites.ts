@@ -150,7 +150,11 @@ function unit(options: SuiteOptions): readonly Job[] {
     changed ? dependsOn(file, changed) && (file !== WHOLE_COURSE || isOfCourse) : !isSweep(file),
   );
   const env = changed && changed.length <= MAX_CHANGED ? { DSM_CHANGED: changed.join('\n') } : {};
-  return fileJobs(files, { ...options, env }).map((job) => ({ ...job, partOf: withAllSeeds(job.name) }));
+  return fileJobs(files, { ...options, env }).map((job) => ({
+    ...job,
+    isEarly: !isSweep(job.name),
+    partOf: withAllSeeds(job.name),
+  }));
 }
 
 /** What the unit suite leaves out: whole files, and nine in ten seeds of the others. */
@@ -160,7 +164,9 @@ function sweeps(options: SuiteOptions): readonly Job[] {
   return [
     // It uses every core, so an editor beside it would miss its deadlines.
     ...fileJobs([WHOLE_COURSE], inFull).map((job): Job => ({ ...job, lock: 'editor' })),
-    ...fileJobs(files, inFull).map((job) => (isSweep(job.name) ? job : { ...job, name: withAllSeeds(job.name) })),
+    ...fileJobs(files, inFull).map((job) =>
+      isSweep(job.name) ? job : { ...job, name: withAllSeeds(job.name), isEarly: true },
+    ),
   ];
 }
 

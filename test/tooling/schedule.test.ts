@@ -7,9 +7,9 @@ async function startsOf(byName) {
   const jobs = Object.entries(byName).map(([name, job]) => ({ name, ...job }));
   const [starts, running] = [{}, []];
   let now = 0;
-  const done = schedule(jobs, { lanes: 2, secondsOf: ({ seconds }) => seconds }, ({ name, seconds }) => {
+  const done = schedule(jobs, { lanes: 2, secondsOf: ({ seconds }) => seconds }, ({ name, seconds, fails }) => {
     starts[name] = now;
-    return new Promise((end) => running.push({ at: now + seconds, end }));
+    return new Promise((end) => running.push({ at: now + seconds, end: () => end(!fails) }));
   });
   while (running.length > 0) {
     const next = running.sort((one, other) => one.at - other.at).shift();
@@ -45,6 +45,29 @@ describe('the schedule of test jobs', () => {
     const editor = { seconds: 2, lock: 'editor' };
     const jobs = { a: { seconds: 5 }, b: { seconds: 5 }, first: editor, second: editor };
     assert.deepEqual(await startsOf(jobs), { first: 0, a: 0, second: 2, b: 4 });
+  });
+
+  it('starts nothing but downloads beside the first phase', async () => {
+    const jobs = {
+      long: { seconds: 9 },
+      unit: { seconds: 1, isEarly: true },
+      download: { seconds: 5, isBackground: true },
+    };
+    assert.deepEqual(await startsOf(jobs), { unit: 0, download: 0, long: 1 });
+  });
+
+  it('finishes the first phase after a failure in it, and starts no other job', async () => {
+    const failing = { seconds: 1, isEarly: true, fails: true };
+    assert.deepEqual(await startsOf({ long: { seconds: 9 }, a: failing, b: failing, c: failing }), {
+      a: 0,
+      b: 0,
+      c: 1,
+    });
+  });
+
+  it('goes on after a failure in the second phase', async () => {
+    const failing = { seconds: 1, fails: true };
+    assert.deepEqual(await startsOf({ a: failing, b: failing, c: failing }), { a: 0, b: 0, c: 1 });
   });
 
   it('gives a background job no lane', async () => {

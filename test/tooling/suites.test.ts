@@ -46,6 +46,15 @@ describe('the suites of CI', () => {
     );
   });
 
+  it('begin with the static checks and every unit test, also those that run with all seeds', () => {
+    const together = withoutRepeats([...quickSuites, ...integrationSuites].map((suite) => suiteOf(suite)));
+    const early = together.flatMap(({ jobs }) => jobs).filter(({ isEarly }) => isEarly);
+    assert.deepEqual(
+      early.map(({ name }) => name.replace(', all seeds', '')).toSorted(),
+      jobsOf(['layout', 'lint', 'spelling', 'typecheck', 'build', 'package', 'unit']).toSorted(),
+    );
+  });
+
   it('download the oldest Node in the background, before the tests that need it', () => {
     const { jobs } = suiteOf('runtimes');
     const download = jobs.find(({ name }) => name === 'install the oldest Node');
