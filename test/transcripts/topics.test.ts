@@ -1,15 +1,18 @@
-/** Every scene of the course: what its text says, and below that what the panel shows at that moment. */
+/** Every scene of the course: what its text says, and below that what the player shows at that moment. */
+import assert from 'node:assert/strict';
 import { globSync, readdirSync, readFileSync } from 'node:fs';
 import type { Told } from '../../src/shared/contract/simulation.ts';
 import type { Scene } from '../../src/engine/scene/scene.ts';
 import { describeView } from '../../webviews/simulation/views/text.ts';
+import { sceneOf } from '../../src/simulation/scenario/compile/compile.ts';
+import { print } from '../../src/simulation/scenario/print/print.ts';
 import { sceneView } from '../../src/simulation/scenario/moments.ts';
 import { sessionOf } from '../../src/simulation/scenario/session.ts';
 import { carryOut } from '../../src/simulation/scenario/trial.ts';
 import { simulationOf, simulations } from '../../src/simulation/catalog/registry.ts';
 import { played } from '../simulation/playground/played.ts';
 import { restoreSession } from '../harness/sessions.ts';
-import { momentOf, Panel } from './kit/panel.ts';
+import { momentOf, Player } from './kit/panel.ts';
 import { sightsOfAdvice, sightsOfEvents, sightsOfNodes } from './kit/sights.ts';
 import { assertNoBrokenText } from './kit/survey.ts';
 import { transcripts } from './kit/transcript.ts';
@@ -19,6 +22,7 @@ interface Listed {
   readonly id: string;
   readonly title: string;
   readonly description: string;
+  readonly puzzle?: boolean;
   readonly cards?: string[];
 }
 
@@ -39,9 +43,12 @@ async function* playTopic(topic: string): AsyncIterable<string> {
   for (const scene of scenes) yield* playScene(topic, scene);
 }
 
-async function* playScene(topic: string, { id, title, description, cards }: Listed): AsyncIterable<string> {
+async function* playScene(topic: string, { id, title, description, puzzle, cards }: Listed): AsyncIterable<string> {
   const scene = sceneOfFile(new URL(`${topic}/scenarios/${id}.dsim`, topics));
   const run = carryOut(scene, scene.seeds.first);
+  assert.equal(scene.title, title);
+  assert.deepEqual(sceneOf(print(scene)), scene, `${id} changes when it is printed.`);
+  assertTeaches(scene, run.remarks, puzzle);
   const saved = sessionOf(scene, scene.seeds.first, run);
   const session = restoreSession(saved);
   const subject = { definition: simulationOf(saved), values: saved.values, run: run.run };
@@ -50,19 +57,38 @@ async function* playScene(topic: string, { id, title, description, cards }: List
   const { goal, moments, claims } = story;
   yield `\n\n## Scene ${id}: ${title}\n${description}`;
   if (goal !== null) yield `Goal: ${goal}`;
-  const panel = new Panel(cards);
+  const player = new Player(cards);
   for (const { target, told } of moments) {
     const view = await session.seek(target);
     yield `\n### ${momentOf(view)}`;
     yield* told.flatMap(tell);
     assertNoBrokenText([['panel', [view.nodes, view.elements]]]);
-    yield* panel.show(view);
+    yield* player.show(view);
   }
   const end = await session.seek({ step: run.run.steps });
   yield `\n### The end: ${momentOf(end)}`;
-  yield* panel.show(end);
+  yield* player.show(end);
   for (const { text, held } of claims) yield `Claim ${held === null ? 'undecided' : held ? 'held' : 'BROKEN'}: ${text}`;
   yield* solvePuzzle(scene);
+}
+
+/** A scene has a goal and explains what happens. Unless it's a puzzle, it also makes claims and asks a question. */
+function assertTeaches({ title, goal, puzzle, claims }: Scene, remarks, isPuzzle = false): void {
+  const needs = (what: string, has: unknown): void => assert.ok(has, `“${title}” needs ${what}.`);
+  needs('a goal that is a sentence', /\w.*\.$/.test(goal ?? ''));
+  needs('another "say"', remarks.filter(({ kind }) => kind === 'say').length >= (isPuzzle ? 1 : 2));
+  if (isPuzzle) return needs('a puzzle', puzzle);
+  needs('a claim', claims.length > 0);
+  const question = remarks.findLast(({ kind }) => kind === 'ask');
+  needs('a question with a "because"', question?.explanation);
+  needs(
+    'a right answer',
+    question.answers.some(({ isRight }) => isRight),
+  );
+  needs(
+    'a wrong answer',
+    question.answers.some(({ isRight }) => !isRight),
+  );
 }
 
 /** The pictures after a puzzle's solution, without and with its fix. */

@@ -1,6 +1,7 @@
 /** Writes down a simulation panel moment by moment. */
 import { withOwnCards } from '../../../src/shared/contract/cards.ts';
 import type { SimulationView } from '../../../src/shared/contract/simulation.ts';
+import { chooseSentence, NOTHING_YET } from '../../../webviews/simulation/player/choose-sentence.ts';
 import { formatMoment } from '../../../webviews/simulation/time.ts';
 import { factsOf, joined, namesIn, type Fact } from './facts.ts';
 
@@ -24,19 +25,36 @@ export class Changes {
   }
 }
 
-export class Panel {
+/** The panel with Details closed: the step's sentence and the picture. */
+export class Player {
   private readonly changes = new Changes();
-  private story = '';
-
   private readonly cards: string[] | undefined;
 
-  /** @param cards those that a scene or guide shows; all by default */
+  /** @param cards those that a scene shows; all by default */
   constructor(cards?: string[]) {
     this.cards = cards;
   }
 
+  show(whole: SimulationView): Iterable<string> {
+    // What a node waits for is the inspector's text.
+    const nodes = whole.nodes.map((node) => ({ ...node, standing: [] }));
+    const view = withOwnCards({ ...whole, nodes, cards: this.cards });
+    return this.changes.in([describeSentence(view), ...factsOf(view), ['in flight', inFlight(view)]]);
+  }
+}
+
+function describeSentence(view: SimulationView): Fact {
+  const sentence = chooseSentence(view);
+  return ['sentence', sentence ? joined([sentence.title, sentence.rule], ' — ') : NOTHING_YET];
+}
+
+/** The panel with Details open: every event of the step, the picture, and what each node waits for. */
+export class Panel {
+  private readonly changes = new Changes();
+  private story = '';
+
   *show(whole: SimulationView): Iterable<string> {
-    const view = withOwnCards({ ...whole, cards: this.cards });
+    const view = withOwnCards({ ...whole, cards: undefined });
     const story = JSON.stringify(view.now);
     if (story !== this.story)
       for (const { title, explanation, isRoutine } of view.now)

@@ -1,7 +1,7 @@
 /** What screen readers say as the run goes on. */
-import type { SimulationView } from '../../../src/shared/contract/simulation.ts';
 import { Alert, LiveRegion } from '../../kit/live-region.tsx';
 import { describeCutShort } from '../playback/cut-short.tsx';
+import { chooseSentence, NOTHING_YET } from '../player/choose-sentence.ts';
 import { announceJob } from '../violations/job.tsx';
 import type { SimulationModel } from '../model/model.ts';
 import { summarizeSearch } from '../violations/search.tsx';
@@ -16,7 +16,7 @@ export function Announcements({ model }: { readonly model: SimulationModel }) {
       <Alert text={announceViolation(view)} />
       <LiveRegion
         text={
-          model.playback.playing.value ? 'Playing.' : (model.walkthrough.sentence.value?.title ?? announceStep(view))
+          model.playback.playing.value ? 'Playing.' : (model.walkthrough.sentence.value?.title ?? announceStep(model))
         }
       />
       <LiveRegion text={model.notice.value ?? ''} />
@@ -28,9 +28,9 @@ export function Announcements({ model }: { readonly model: SimulationModel }) {
   );
 }
 
-/** A node's notes say what came of the step, such as a new leader. */
-function announceStep({ now: [event, ...caused], cursor }: SimulationView): string {
-  if (event === undefined) return 'At the start: nothing has happened yet.';
-  const titles = [event, ...caused.filter(({ kind }) => kind === 'note')].map(({ title }) => title);
-  return `Step ${cursor.step}: ${titles.join('. ')}`;
+/** The step's number makes a screen reader speak again when two steps have the same sentence. */
+function announceStep(model: SimulationModel): string {
+  const view = model.deferredView.value;
+  const sentence = chooseSentence(view, { showsDetails: model.look.tools.value });
+  return sentence ? `Step ${view.cursor.step}: ${sentence.title}` : NOTHING_YET;
 }

@@ -1,9 +1,9 @@
 /** Shows the sentence under the picture, which says what happened in this step and which rule caused it. */
 import { useEffect, useRef, useState } from 'preact/hooks';
-import type { SimulationView } from '../../../src/shared/contract/simulation.ts';
 import type { Sentence } from '../../../src/shared/contract/steps.ts';
 import { describeReference } from '../events/source.tsx';
 import type { SimulationModel } from '../model/model.ts';
+import { chooseSentence, NOTHING_YET } from './choose-sentence.ts';
 
 /** While the run plays, a sentence stays this long, unless the learner acts or a milestone is reached. */
 const READING_MS = 1000;
@@ -12,31 +12,20 @@ export function StepSentence({ model }: { readonly model: SimulationModel }) {
   const view = model.deferredView.value;
   const { telling, branch } = view;
   const isPlaying = model.playback.playing.value;
-  // Only the network view and Details show a routine step, such as a heartbeat.
-  const showsRoutine = model.look.tools.value || (view.main?.kind ?? 'network') === 'network';
-  const showsLatest = isPlaying || (telling?.isRoutine && !showsRoutine);
   const milestone = telling?.milestones.findLast(({ step }) => step <= view.cursor.step)?.step;
-  const wanted = (showsLatest ? telling?.latest : undefined) ?? readSentence(view);
+  const wanted = chooseSentence(view, { isPlaying, showsDetails: model.look.tools.value });
   const stepSentence = useHeldSentence(wanted, isPlaying, `${branch} ${milestone}`);
   const sentence = model.walkthrough.sentence.value ?? stepSentence;
   const source = model.look.tools.value && stepSentence?.reference;
   return (
     <section class="sentence" aria-label="This step" tabIndex={0} data-first-focus={model.isFigure ? undefined : true}>
-      <p class="sentence-title">{sentence?.title ?? 'Nothing has happened yet.'}</p>
+      <p class="sentence-title">{sentence?.title ?? NOTHING_YET}</p>
       <p class="muted">
         {sentence?.rule ?? (isPlaying ? '' : 'Press Play to start the run, or Step to see one event at a time.')}
         {source && ` (${describeReference(source)})`}
       </p>
     </section>
   );
-}
-
-/** Reads the current step's sentence. A page that an earlier version saved has none, so its first event stands in. */
-function readSentence({ telling, now: [event] }: SimulationView): Sentence | null {
-  if (telling) return telling.now;
-  return event
-    ? { step: event.step, title: `${event.title}.`, rule: event.explanation, reference: event.reference }
-    : null;
 }
 
 /**

@@ -1,0 +1,25 @@
+/** Chooses the sentence about the current step. The player shows it, and screen readers announce it. */
+import type { SimulationView } from '../../../src/shared/contract/simulation.ts';
+import type { Sentence } from '../../../src/shared/contract/steps.ts';
+
+/** What the player says while there is no sentence. */
+export const NOTHING_YET = 'Nothing has happened yet.';
+
+export function chooseSentence(
+  view: SimulationView,
+  { isPlaying = false, showsDetails = false }: { readonly isPlaying?: boolean; readonly showsDetails?: boolean } = {},
+): Sentence | null {
+  const { telling, main } = view;
+  // Only the network view and Details show a routine step, such as a heartbeat.
+  const showsRoutine = showsDetails || (main?.kind ?? 'network') === 'network';
+  const showsLatest = isPlaying || (telling?.isRoutine && !showsRoutine);
+  return (showsLatest ? telling?.latest : undefined) ?? readSentence(view);
+}
+
+/** Reads the current step's sentence. A page that an earlier version saved has none, so its first event stands in. */
+function readSentence({ telling, now: [event] }: SimulationView): Sentence | null {
+  if (telling) return telling.now;
+  return event
+    ? { step: event.step, title: `${event.title}.`, rule: event.explanation, reference: event.reference }
+    : null;
+}
