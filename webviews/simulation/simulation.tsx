@@ -23,6 +23,7 @@ import { Prediction } from './scene/prediction.tsx';
 import { Prevention } from './violations/prevention.tsx';
 import { listenForShortcuts } from './accessibility/shortcuts.ts';
 import { LazySpaceTime } from './space-time/lazy.tsx';
+import { findHeadlineFailure } from './violations/story.tsx';
 import { Stuck } from './violations/stuck.tsx';
 import { Violation } from './violations/violation.tsx';
 import { Details } from './details/details.tsx';
@@ -66,11 +67,11 @@ export function Simulation({ model }: { readonly model: SimulationModel }) {
 
 /** The task: an experiment, a scene's goal, what a search has found, or what a learner's code got wrong. */
 function Headline({ model }: { readonly model: SimulationModel }) {
-  const { scene, play, intro, violations } = model.view.value;
+  const { scene, play, intro } = model.view.value;
   if (play?.simulator) return <Experiments model={model} />;
   if (scene?.goal) return <Task title={scene.goal} />;
   if (intro) return <Intro model={model} intro={intro} />;
-  const failure = violations.find(({ story }) => story);
+  const failure = findHeadlineFailure(model.view.value);
   return failure ? <Task title={failure.title} state="failed" /> : null;
 }
 

@@ -1,4 +1,5 @@
 /** Loads an exercise of a pack: exercise.json and the files that it refers to. */
+import { rangeOfNodes } from '../../simulation/catalog/program/words.ts';
 import { ALTERNATIVE, LANGUAGES } from './exercise-folders.ts';
 import { wordsOf } from './exercise-words.ts';
 import { parseJson } from './json-document.ts';
@@ -30,6 +31,7 @@ export async function loadExercise(
   }
   const isComplete = checkFiles(loading, file, folder);
   checkCases(loading, file, folder);
+  checkNodes(loading, file);
   if (!isComplete) return null;
   const { title, summary, difficulty, files, entry, exports, cases, limits, hints, approach, mutants } = value;
   const continues = readContinues(loading, file, topicId);
@@ -144,6 +146,25 @@ function checkFiles(loading: Loading, file: ValidFile<ExerciseFile>, folder: str
   }
   const needed = ['README.md', 'tests/index.ts', ...files.flatMap((path) => parts.map((part) => `${part}/${path}`))];
   return files.includes(entry) && needed.every((path) => inventory.has(`${folder}/${path}`));
+}
+
+function checkNodes(loading: Loading, file: ValidFile<ExerciseFile>): void {
+  const { minimum, maximum, initial } = rangeOfNodes(file.value);
+  if (initial < minimum || initial > maximum)
+    loading.reportAt(
+      file,
+      ['nodes'],
+      `There are ${initial} nodes at first, which must be between ${minimum} and ${maximum}.`,
+      'Change "minimum", "maximum" or "initial".',
+    );
+  for (const [index, { node }] of (file.value.commands ?? []).entries())
+    if (node >= initial)
+      loading.reportAt(
+        file,
+        ['commands', index, 'node'],
+        `There is no node ${node}.`,
+        `Nodes count from 0 to ${initial - 1}. For more, raise "initial" under "nodes".`,
+      );
 }
 
 function checkCases(loading: Loading, file: ValidFile<ExerciseFile>, folder: string): void {

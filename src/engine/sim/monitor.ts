@@ -9,6 +9,8 @@ export interface Violation {
   readonly step: number;
   /** Describes the violation, with names and values. */
   readonly message: string;
+  /** Takes the place of the property's headline, if the property can be violated in unrelated ways. */
+  readonly headline?: string;
   /** The events that show it, in order. */
   readonly evidence?: readonly Evidence[] | undefined;
   /** The place in a node's code that threw an error. */

@@ -25,6 +25,11 @@ export interface Turn {
   readonly shown?: unknown;
 }
 
+/** A process that knows what it has done in its life so far. */
+export interface TurnKeeper extends Process<unknown> {
+  listTurns(): readonly Turn[];
+}
+
 /** The turns of a node, life by life. */
 type RecordedNode = readonly (readonly Turn[])[];
 
@@ -161,7 +166,7 @@ export class RecordedProcess<Message> implements Process<Message> {
 }
 
 /** Replays one turn for each input, and does nothing once the record ends. */
-export class ReplayedProcess implements Process<unknown> {
+export class ReplayedProcess implements TurnKeeper {
   private readonly context: Context<unknown, unknown>;
   private readonly turns: readonly Turn[];
   private taken = 0;
@@ -202,6 +207,10 @@ export class ReplayedProcess implements Process<unknown> {
   /** Undefined if the process has shown nothing yet. */
   show(): unknown {
     return this.turns.findLast(({ shown }, position) => position < this.taken && shown !== undefined)?.shown;
+  }
+
+  listTurns(): readonly Turn[] {
+    return this.turns.slice(0, this.taken);
   }
 
   private take(): void {

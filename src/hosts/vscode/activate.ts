@@ -152,6 +152,7 @@ export function activateExtension(host: VsCode, context: Context): ExtensionPart
       screen,
       choices,
       exercises,
+      copies,
       failingRuns: testing.failingRuns,
       runService,
     }),

@@ -16,6 +16,7 @@ import type { Reply, Task } from '../../simulation/workers/tasks.ts';
 import { registerSimulations } from '../../simulation/catalog/own-simulations.ts';
 import type { SimulationDefinition } from '../../simulation/catalog/kit/definition.ts';
 import { PROGRAM, provideProgram } from '../../simulation/catalog/program/definition.ts';
+import { playedSimulation } from '../../simulation/catalog/program/played.ts';
 import { simulationOfType } from '../../simulation/catalog/registry.ts';
 import type { Exported } from '../../simulation/sessions/export/exports.ts';
 import type { SavedSession } from '../../simulation/catalog/saved.ts';
@@ -165,7 +166,8 @@ async function answerTo(request: ProgramRequest): Promise<ProgramAnswer> {
     case 'task':
       return { kind: 'done', reply: await replyTo(request.task) };
     case 'open': {
-      const { saved, values } = request;
+      const { saved, values, words } = request;
+      if (words) definition = playedSimulation(words, hasCommands);
       // The run may have been saved when the code still took commands.
       const pictured = withPicture(definition);
       const shown = hasCommands || hasCommandsIn(saved) ? pictured : { ...pictured, commandForm: () => undefined };

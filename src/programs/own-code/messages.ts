@@ -7,6 +7,7 @@ import type { SavedPlay } from '../../simulation/playground/saved-play.ts';
 import type { Script } from '../../simulation/playground/variants.ts';
 import type { Reply, Task } from '../../simulation/workers/tasks.ts';
 import type { OwnSimulation } from '../../simulation/catalog/program/described.ts';
+import type { ProgramWords } from '../../simulation/catalog/program/words.ts';
 import type { SavedSession } from '../../simulation/catalog/saved.ts';
 
 /** The code, compiled or built, with everything needed to run it. */
@@ -30,7 +31,13 @@ export type ProgramRequest =
   | { readonly kind: 'begin'; readonly order: ProgramOrder }
   | { readonly kind: 'task'; readonly task: Task }
   /** Opens the only session of the process: a saved one, or a new one with these values. */
-  | { readonly kind: 'open'; readonly saved: SavedSession | null; readonly values: Readonly<Record<string, number>> }
+  | {
+      readonly kind: 'open';
+      readonly saved: SavedSession | null;
+      readonly values: Readonly<Record<string, number>>;
+      /** Only if the learner plays with the code. A scenario has its own names and commands. */
+      readonly words?: ProgramWords | undefined;
+    }
   /** Opens the simulator of the order's pattern instead. The answer's value is a `SimulatorOutline`. */
   | { readonly kind: 'open-simulator' }
   /** Calls a method of the session, or of the simulator's playground. */

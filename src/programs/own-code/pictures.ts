@@ -2,7 +2,7 @@
 import { Run } from '../../engine/sim/run.ts';
 import type { SimulationDefinition } from '../../simulation/catalog/kit/definition.ts';
 import { valuesOf } from '../../simulation/catalog/parameters.ts';
-import { PROGRAM, type EncodedMessage } from '../../simulation/catalog/program/definition.ts';
+import { contentOf, PROGRAM } from '../../simulation/catalog/program/definition.ts';
 import { drawLearnersNetwork } from '../../simulation/catalog/program/raft/network.ts';
 import { raftStateOf } from '../../simulation/catalog/program/raft/state.ts';
 
@@ -14,14 +14,15 @@ export function withPicture(definition: SimulationDefinition<unknown>): Simulati
   const state = run.at(1).nodes.map(raftStateOf).find(Boolean);
   if (!state) return definition;
   const expectsEntries = state.commitIndex !== undefined;
-  const contentOf = (message: unknown): unknown => (message as EncodedMessage).content;
+  // Raft's servers begin without a command.
+  const { opening: _, ...rest } = definition;
   return {
-    ...definition,
+    ...rest,
     offers(_node, _moment, told) {
       const command = `x=${told.length + 1}`;
       return { requests: [{ label: `Send it the command ${command}`, command }] };
     },
     defaultView: 'cluster',
-    views: { cluster: (moment) => drawLearnersNetwork(moment, { contentOf, expectsEntries }) },
+    views: { cluster: (moment) => drawLearnersNetwork(moment, { contentOf, expectsEntries }), ...definition.views },
   };
 }

@@ -62,7 +62,7 @@ function recordOf(
   judged.advanceUntil(until);
   const [violation] = judged.violations;
   return {
-    names: system.nodes.map(({ name }) => name),
+    names: system.nodes.map(({ name }) => system.labels?.[name] ?? name),
     seed,
     schedule: scheduleOfReplay(run, system, seed, nodes),
     network: system.network,

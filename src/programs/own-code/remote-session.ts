@@ -1,5 +1,6 @@
 /** A session that runs in the process of its program. Callers use it like any other session. */
 import type { Session } from '../../simulation/sessions/session.ts';
+import type { ProgramWords } from '../../simulation/catalog/program/words.ts';
 import type { SavedSession } from '../../simulation/catalog/saved.ts';
 import type { SimulationView } from '../../shared/contract/simulation.ts';
 import { UserError } from '../../shared/util/user-error.ts';
@@ -31,6 +32,7 @@ export async function openSession(
   start: () => Promise<RunningProgram>,
   place: string,
   from: SavedSession | Readonly<Record<string, number>>,
+  words?: ProgramWords,
 ): Promise<ProgramSession> {
   let program = await start();
   let onProgress = (): void => undefined;
@@ -43,7 +45,11 @@ export async function openSession(
     return answer.value;
   };
   try {
-    await ask(isSaved(from) ? { kind: 'open', saved: from, values: {} } : { kind: 'open', saved: null, values: from });
+    await ask(
+      isSaved(from)
+        ? { kind: 'open', saved: from, values: {}, words }
+        : { kind: 'open', saved: null, values: from, words },
+    );
   } catch (error) {
     program.end();
     throw error;
@@ -69,7 +75,7 @@ export async function openSession(
       const next = await changed();
       if (next) {
         try {
-          await ask({ kind: 'open', saved: null, values: known.searched.values }, next);
+          await ask({ kind: 'open', saved: null, values: known.searched.values, words }, next);
         } catch (error) {
           next.end();
           throw error;

@@ -4,7 +4,7 @@
  */
 import { typeOfMessage } from '../../engine/sim/plain-message.ts';
 import type { Context, NodeId } from '../../engine/sim/process.ts';
-import { repeat } from '../../engine/sim/recorded-process.ts';
+import { repeat, type Turn, type TurnKeeper } from '../../engine/sim/recorded-process.ts';
 import { isSyncTimer } from '../../engine/sim/timer.ts';
 import { isGuestTimer } from '../../course/grader/realm/life.ts';
 import type { Realm } from '../../course/grader/realm/realm.ts';
@@ -106,7 +106,7 @@ export class Instances {
       return kept;
     }
     const instance = new LiveProgram(this.realm, this.code, moment.initial);
-    for (const input of inputsBefore(moment)) instance.react(input, this.printed);
+    for (const { input } of momentsUntil(moment)) instance.react(input!, this.printed);
     return instance;
   }
 
@@ -119,14 +119,15 @@ export class Instances {
   }
 }
 
-function inputsBefore(moment: Moment): readonly Input[] {
-  const inputs: Input[] = [];
-  for (let at: Moment | null = moment; at; at = at.before) if (at.input) inputs.push(at.input);
-  return inputs.reverse();
+/** The moment after each input of a life, through this one. */
+function momentsUntil(moment: Moment): readonly Moment[] {
+  const moments: Moment[] = [];
+  for (let at = moment; at.before; at = at.before) moments.push(at);
+  return moments.reverse();
 }
 
 /** A node's program, as the engine runs it. */
-export class RewindableProgram implements ProgramProcess {
+export class RewindableProgram implements ProgramProcess, TurnKeeper {
   private readonly instances: Instances;
   private readonly context: Context<EncodedMessage, unknown>;
   private moment: Moment;
@@ -174,6 +175,10 @@ export class RewindableProgram implements ProgramProcess {
 
   show(): unknown {
     return this.moment.shown;
+  }
+
+  listTurns(): readonly Turn[] {
+    return momentsUntil(this.moment);
   }
 
   private take(what: string, give: (process: CodeProcess) => void): void {

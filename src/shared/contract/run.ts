@@ -95,6 +95,8 @@ export type Action = v.InferOutput<typeof Action>;
 
 export const FieldView = v.object({
   label: v.string(),
+  /** What it holds, in the words of an exercise. */
+  meaning: v.exactOptional(v.string()),
   value: v.string(),
   /** Whether the step at the cursor changed it. */
   changed: v.boolean(),

@@ -5,7 +5,7 @@ import { namesOf } from '../../engine/sim/names.ts';
 import type { NodeId } from '../../engine/sim/process.ts';
 import type { System } from '../../engine/sim/system.ts';
 import type { TraceEvent } from '../../engine/sim/trace.ts';
-import type { Narration, RunMoment } from '../catalog/kit/definition.ts';
+import type { NarratedStep, Narration, RunMoment } from '../catalog/kit/definition.ts';
 import { isNotableStep } from '../catalog/kit/routine.ts';
 import type { Position } from './cursor.ts';
 import { findDrawnNodes, isHiddenStep } from './hidden-nodes.ts';
@@ -13,7 +13,7 @@ import { findMilestones, isNamedFault, pickForTimeline } from './milestones.ts';
 import { findStepUnderWay, type NarratedRun } from './under-way.ts';
 import { narrateEvent } from './view.ts';
 
-interface SentenceInput extends NarratedRun {
+interface SentenceInput extends NarratedRun, Pick<NarratedStep<unknown>, 'simulatorAt'> {
   readonly system: System<unknown>;
   readonly main: MainView | undefined;
 }
@@ -43,7 +43,9 @@ export function narrateMoment(run: SentenceInput, { step, time }: Position, mome
   );
   const latest = stepUnderWay > 0 ? narrateStep(run, stepUnderWay) : narrateOpening(run, step);
   if (isHiddenStep(trace, step, hidden)) return { now: latest, isRoutine: true, latest, milestones };
-  const isRoutine = latest !== null && !isNotableStep(definition, trace, step);
+  // In a learner's code, a step that looks like the one before it may hold the bug.
+  const isAlwaysTold = definition.narrateStep !== undefined && stepUnderWay > 0;
+  const isRoutine = latest !== null && !isAlwaysTold && !isNotableStep(definition, trace, step);
   // Pausing usually lands on a routine step, such as a heartbeat. The sentence then stays with the operation under way,
   // unless the cursor is exactly on a routine step at a later instant.
   const isQuiet =
@@ -55,10 +57,12 @@ export function narrateMoment(run: SentenceInput, { step, time }: Position, mome
  * Builds a step's sentence. The notes that the protocol has recorded say what the step achieved, so they take priority
  * over the message or the timer that triggered it.
  */
-function narrateStep({ definition, system, trace, main }: SentenceInput, step: number): Sentence {
+function narrateStep({ definition, system, trace, main, simulatorAt }: SentenceInput, step: number): Sentence {
+  const nameOf = namesOf(system);
+  const whole = definition.narrateStep?.({ trace, step, nameOf, simulatorAt });
+  if (whole) return toSentence(step, { ...whole, title: `${whole.title}.` });
   const events = trace.eventsOf(step).map((event) => keepDrawnNodes(event, main));
   const notes = events.filter((event) => event.kind === 'note' && !definition.isRoutine?.(event));
-  const nameOf = namesOf(system);
   const findNarratedSend = () => events.find((event) => event.kind === 'send' && definition.narrate(event, nameOf));
   const mainEvent =
     notes.findLast((note) => definition.milestone?.(note, nameOf)) ?? notes.at(-1) ?? findNarratedSend() ?? events[0]!;

@@ -4,7 +4,7 @@
  */
 import * as v from 'valibot';
 import { Bookmark } from '../../shared/contract/run.ts';
-import { ClientRequest, Record } from './learner/record.ts';
+import { ClientRequest, Record, StoredWords } from './learner/record.ts';
 import { SavedSession } from '../catalog/saved.ts';
 
 export const STORED_RUN_FORMAT = 'distributed-systems-mastery/run';
@@ -55,6 +55,7 @@ export const StoredRun = v.pipe(
         title: v.string(),
         description: v.string(),
         requests: v.exactOptional(v.array(ClientRequest)),
+        words: v.exactOptional(StoredWords),
         run: Record,
       }),
     ),

@@ -306,7 +306,9 @@ function describeProperties(
       meaning,
       reference: { source, section },
       violation:
-        violation && shown ? { step: violation.step, headline: headlineOf(property), message: shown.message } : null,
+        violation && shown
+          ? { step: violation.step, headline: violation.headline ?? headlineOf(property), message: shown.message }
+          : null,
       openUntil: !violation && now < due ? due : null,
     };
   });
@@ -319,9 +321,9 @@ function describeViolations(
   const firstPerProperty = violations.filter(
     ({ property }, place) => violations.findIndex((other) => other.property === property) === place,
   );
-  return firstPerProperty.map(({ property, step, message, evidence, place: thrownAt }) => ({
+  return firstPerProperty.map(({ property, step, headline, message, evidence, place: thrownAt }) => ({
     property,
-    title: headlineOf(properties.find(({ id }) => id === property) ?? { title: property }),
+    title: headline ?? headlineOf(properties.find(({ id }) => id === property) ?? { title: property }),
     step,
     time: trace.timeOf(step),
     ...(thrownAt && { place: thrownAt }),

@@ -51,7 +51,7 @@ describe('the session of a program', () => {
     assert.deepEqual(
       nodes.map(({ command, summary }) => [command?.verb, summary]),
       [
-        ['Tell', 'told '],
+        ['Tell', 'told ""'],
         ['Tell', 'told set x 1'],
       ],
     );

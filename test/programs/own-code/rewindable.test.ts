@@ -140,7 +140,7 @@ describe('a program as a system', () => {
       storedFailure(programSimulation, { session: saved, failure: { what, why: 'No luck.' } } as Counterexample),
     );
     const stored = [well, await sharedRun(programSimulation, session), ...(await Promise.all(failing))];
-    const totals = 'total 2; total 11; total 7';
+    const totals = 'total 2, heard 0; total 11, heard 2; total 7, heard 2';
     const title = 'The code throws no error';
     const property = `${title} | Whatever happens, the code on a node throws no error that nothing catches. | `;
     assert.deepEqual(await Promise.all(stored.map(opened)), [

@@ -98,6 +98,7 @@ export function Fields({ caption, fields, asks, answers }: FieldsProps) {
               <span class="mono">{field.value}</span>
               {field.changed ? <span class="tag tag-changed">changed</span> : null}
               {asks?.(field)}
+              {field.meaning && <p class="small muted">{field.meaning}</p>}
               {answers?.(field)}
             </td>
           </tr>

@@ -4,6 +4,7 @@ import type { SimulationView, TwinView } from '../../../src/shared/contract/simu
 import { DrawnCut } from '../faults/drawn-cut.tsx';
 import { createFaultControls, buildTargetMenu } from '../faults/menus.ts';
 import type { SimulationModel } from '../model/model.ts';
+import { findHeadlineFailure } from '../violations/story.tsx';
 import { isViolationWithheld } from '../scene/moments.ts';
 import { MainPicture } from '../views/main-picture.tsx';
 import { plainNetwork } from '../views/network/plain.ts';
@@ -115,8 +116,9 @@ function castOf({ isLive, view, playback }: SimulationModel, { nodes }: TwinView
 }
 
 /** The guarantees that have broken so far. A lost order or a second charge shows nowhere else in the picture. */
-export function brokenIn({ view: { value: view } }: SimulationModel): string[] {
-  return isViolationWithheld(view) ? [] : violatedIn(view);
+export function brokenIn({ view: { value: view }, isFigure }: SimulationModel): string[] {
+  const headline = isFigure ? undefined : findHeadlineFailure(view)?.title;
+  return isViolationWithheld(view) ? [] : violatedIn(view).filter((title) => title !== headline);
 }
 
 function violatedIn(view: SimulationView): string[] {

@@ -1,12 +1,13 @@
 /** A violation at the current moment: the property, the time, the cause, its meaning, and what to do about it. */
 import { useState } from 'preact/hooks';
 import type { PropertyView, SimulationView } from '../../../src/shared/contract/simulation.ts';
+import { firstSentence } from '../../../src/shared/util/text.ts';
 import { Button } from '../../kit/button.tsx';
 import { WithCode } from '../../kit/with-code.tsx';
 import type { SimulationModel } from '../model/model.ts';
 import { CodeLink } from '../scene/code-notice.tsx';
 import { isViolationWithheld } from '../scene/moments.ts';
-import { ToldEvents, type Story } from './story.tsx';
+import { findHeadlineFailure, ToldEvents, type Story } from './story.tsx';
 import { formatMoment } from '../time.ts';
 import { PreventButton, ShrinkButton } from './violation-ways.tsx';
 
@@ -117,13 +118,18 @@ interface ToldProps {
 
 /** It stays while the learner goes from one event of the story to the next. */
 function ToldViolation({ model, violated: { title, step, time }, story }: ToldProps) {
-  const { cursor, scene, play, intro } = model.view.value;
+  const { cursor } = model.view.value;
   const isHere = cursor.step === step;
-  const isHeadline = !scene?.goal && !play && !intro;
+  const isHeadline = findHeadlineFailure(model.view.value) !== undefined;
+  // Without known evidence, a story only lists the last changes, and blames no line.
+  const hasEvidence = story.events.some(({ place, value }) => place !== undefined || value !== undefined);
+  const heading = hasEvidence ? 'Why it failed' : 'What happened';
+  // The title may be the message's first sentence.
+  const rest = firstSentence(story.message) === title ? story.message.slice(title.length).trim() : story.message;
   return (
     <section class="violation card" aria-label="Violation" tabIndex={-1} data-first-focus>
       <p class="violation-title">
-        {isHeadline ? 'Why it failed' : `✗ ${title}`}{' '}
+        {isHeadline ? heading : `✗ ${title}`}{' '}
         <span class="small muted violation-moment">
           step {step} · {formatMoment(time)} ·{' '}
           <button
@@ -136,8 +142,8 @@ function ToldViolation({ model, violated: { title, step, time }, story }: ToldPr
           </button>
         </span>
       </p>
-      <ToldEvents model={model} story={story} />
-      <p>{story.message}</p>
+      {story.events.length > 0 && <ToldEvents model={model} story={story} />}
+      {rest && <p>{rest}</p>}
       <Hints hints={model.view.value.hints ?? []} />
     </section>
   );

@@ -43,6 +43,6 @@ export async function recordRun(
     },
   );
   if (!smallest || signal.aborted) return undefined;
-  const task = { exercise, title: failed.title, description: failed.description };
+  const task = { exercise, title: failed.title, description: failed.description, words: request.words };
   return `${JSON.stringify(await storedLearnerRun(task, smallest))}\n`;
 }

@@ -34,6 +34,7 @@ import type { ItemRef, MarkableRef, ModuleRef, TopicRef } from '../course/refs.t
 import { designPanel } from '../designs/panel.ts';
 import type { DesignSubject } from '../designs/subject.ts';
 import { Disposables, type Disposable } from '../disposables.ts';
+import type { ExerciseCopies } from '../exercises/copies.ts';
 import type { Exercises } from '../exercises/lazy-actions.ts';
 import { projectPanel, storiesPanel, type StoriesPart } from '../experience/panels.ts';
 import type { ExperienceServices } from '../experience/services.ts';
@@ -86,6 +87,7 @@ export interface PanelsServices {
   readonly screen: Screen;
   readonly choices: Choices;
   readonly exercises: Exercises;
+  readonly copies: ExerciseCopies;
   readonly failingRuns: FailingRuns;
   readonly runService: RunService;
 }
@@ -150,6 +152,7 @@ export function createPanels({
   screen,
   choices,
   exercises,
+  copies,
   failingRuns,
   runService,
 }: PanelsServices): Panels {
@@ -274,6 +277,7 @@ export function createPanels({
     measuringScript,
     linkBase,
     savePage,
+    copies,
     failingRuns,
     runService,
     choose: () => openSimulation(),

@@ -13,6 +13,7 @@ import type { RemoteSimulator } from '../../../programs/own-code/remote-simulato
 import type { RunningProgram } from '../../../programs/own-code/running-program.ts';
 import type { WorkerPool } from '../../../simulation/workers/worker-pool.ts';
 import type { WrittenValues } from '../../../simulation/catalog/parameters.ts';
+import type { ProgramWords as ExerciseWords } from '../../../simulation/catalog/program/words.ts';
 import type { SavedSession } from '../../../simulation/catalog/saved.ts';
 import type { Session } from '../../../simulation/sessions/session.ts';
 import type { StoredRun } from '../../../simulation/sessions/stored-run.ts';
@@ -110,7 +111,7 @@ export class RunService implements Disposable {
    * Opens a session that this editor has saved, and starts its program. Sessions from files and links are replayed.
    * @throws UserError that says why it can't be opened
    */
-  async restore(data: unknown): Promise<Session> {
+  async restore(data: unknown, words?: ExerciseWords): Promise<Session> {
     const { readSavedSession, restoreRecorded, restoreSession } =
       await import('../../../simulation/sessions/opening.ts');
     const saved = readSavedSession(data);
@@ -123,7 +124,7 @@ export class RunService implements Disposable {
     }
     return saved.program === undefined
       ? restoreSession(saved, yieldToEventLoop)
-      : this.openProgram(saved.program, saved);
+      : this.openProgram(saved.program, saved, words);
   }
 
   /** Keeps a run that can't be repeated. @returns its session, which can be restored */
@@ -156,12 +157,16 @@ export class RunService implements Disposable {
    * @param from a saved session, or parameters that differ from their initial values
    * @throws UserError with a message for users if the program can't run
    */
-  async openProgram(place: string, from: SavedSession | Readonly<Record<string, number>>): Promise<Session> {
+  async openProgram(
+    place: string,
+    from: SavedSession | Readonly<Record<string, number>>,
+    words?: ExerciseWords,
+  ): Promise<Session> {
     requirePrograms(this.services.vscode);
     const { openSession } = await import('../../../programs/own-code/remote-session.ts');
     // Saves unsaved changes before each start.
     const start = async (): Promise<RunningProgram> => (await this.start([place])).start(place);
-    return openSession(start, place, from);
+    return openSession(start, place, from, words);
   }
 
   /** @throws UserError with a message for users if the code can't run */

@@ -217,7 +217,11 @@ export class FailingRuns {
     const recordAgain = async (schedule: Schedule): Promise<RunRecord> =>
       (await this.record(failure, { schedule })).run;
     const session = openSession(
-      learnerSimulation({ exercise, title, description: wording(description) }, run, recordAgain),
+      learnerSimulation(
+        { exercise, title, description: wording(description), words: failure.request.words },
+        run,
+        recordAgain,
+      ),
       {},
       yieldToEventLoop,
     );

@@ -87,6 +87,12 @@ export interface TracedMoment<Message> extends RunMoment<Message> {
   readonly since?: Micros | undefined;
 }
 
+/** A step to put into words. */
+export interface NarratedStep<Message> extends Pick<TracedMoment<Message>, 'trace' | 'step' | 'nameOf'> {
+  /** The state after any step. It is valid until the next call. */
+  simulatorAt(step: number): Simulator<Message>;
+}
+
 /** A moment with what has already been described of it. */
 export interface PicturedMoment<Message> extends TracedMoment<Message> {
   readonly elements: ElementsView;
@@ -260,6 +266,8 @@ export interface SimulationDefinition<Message> {
   readonly answers: Readonly<Record<string, string | null>>;
   /** Explains an event. If undefined, the general descriptions of faults and messages are used. */
   narrate(event: TraceEvent, nameOf: NameOf): Narration | undefined;
+  /** Tells a whole step by what it changed, for code that records no notes. If undefined, its events are told. */
+  narrateStep?(step: NarratedStep<Message>): Narration | undefined;
   /** What the trace shows of an event that `narrate` can only explain in general. It replaces those words. */
   observe?(event: TraceEvent, nameOf: NameOf, trace: TraceView): Partial<Narration> | undefined;
   /** Whether an event only keeps the books. The panel tells it on request. */

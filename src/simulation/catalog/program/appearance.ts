@@ -6,7 +6,7 @@ import { labelOfMessage, typeOfMessage } from '../../../engine/sim/plain-message
 import { isSyncTimer } from '../../../engine/sim/timer.ts';
 import type { TraceEvent } from '../../../engine/sim/trace.ts';
 import type { Field, MessageDescription, NameOf, Narration, NodeDescription } from '../kit/definition.ts';
-import { hasFields } from './readable.ts';
+import { entriesOf, formatValue, hasFields } from './readable.ts';
 import { heldIn, type ShownWord } from './shown.ts';
 
 /** Names of fields that hold a node's role. */
@@ -105,14 +105,12 @@ export const OPEN_VOCABULARY: Vocabulary<unknown> = {
 };
 
 function fieldsOf(value: unknown): readonly Field[] {
-  if (value === undefined) return [];
-  if (typeof value !== 'object' || value === null || Array.isArray(value))
-    return [{ label: 'value', value: textOf(value) }];
-  return Object.entries(value).map(([label, item]) => ({ label, value: textOf(item) }));
+  return entriesOf(value).map(([label, item]) => ({ label, value: formatValue(item) }));
 }
 
-function textOf(value: unknown): string {
-  return typeof value === 'string' ? value : JSON.stringify(value);
+/** Whether a timer ends a `sleep()` or a `setTimeout()`. */
+export function isWaitTimer(name: string): boolean {
+  return name.startsWith('#timer ');
 }
 
 /**
@@ -127,7 +125,7 @@ export function narrateTimer({ kind, node, payload }: TraceEvent, nameOf: NameOf
       explanation: `What ${name} wrote before it called store.sync() survives a crash from now on, and the code that awaited it continues.`,
       reference: null,
     };
-  if (String(payload).startsWith('#timer '))
+  if (isWaitTimer(String(payload)))
     return {
       title: `${name}: a wait is over`,
       explanation: `A sleep() or setTimeout() of ${name} is over, and its code continues.`,

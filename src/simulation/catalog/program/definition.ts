@@ -25,6 +25,10 @@ export interface EncodedMessage {
   readonly text: string;
 }
 
+export function contentOf(message: unknown): unknown {
+  return (message as EncodedMessage).content;
+}
+
 /** A node's program between a start and a crash. */
 export interface ProgramProcess extends Process<EncodedMessage> {
   /** The error that it threw, if any. After that, the process does nothing. */

@@ -29,8 +29,20 @@ export interface ProgramWords {
   readonly commands?: readonly { readonly node: number; readonly command: string; readonly at?: number }[];
 }
 
+/** Turns a message of a run into plain data. */
+export type ContentOf = (message: unknown) => unknown;
+
+/** Enough to lose two of them. */
+const USUAL_NODES = 5;
+const MAX_NODES = 50;
 /** About as much as fits above an arrow. */
 const MAX_LABEL_LENGTH = 60;
+
+/** How many nodes there are to play with. */
+export function rangeOfNodes({ nodes = {} }: ProgramWords): Record<'minimum' | 'maximum' | 'initial', number> {
+  const { minimum = 1, maximum = MAX_NODES, initial, names } = nodes;
+  return { minimum, maximum, initial: initial ?? Math.min(maximum, Math.max(minimum, names?.length ?? USUAL_NODES)) };
+}
 
 export function nameNode({ nodes }: ProgramWords, node: number): string {
   return nodes?.names?.[node] ?? `${nodes?.noun ?? 'node'} ${node}`;
@@ -43,7 +55,7 @@ export function labelMessage(message: unknown, maxLength = MAX_LABEL_LENGTH): st
   const entries = entriesOf(message);
   const typeEntry = entries.find(([, value]) => value === type);
   const fields = entries.filter((entry) => entry !== typeEntry).map((entry) => formatField(entry));
-  return joinWithin([type, ...fields], maxLength);
+  return fields.length === 0 ? type : `${typeEntry ? `${type}, ` : ''}${joinWithin(fields, maxLength - type.length)}`;
 }
 
 /** The author's sentence for a message. Undefined if there is none, or if it names a field that this message lacks. */
@@ -63,10 +75,14 @@ export function explainMessage(
 /** The role and the fields that hold something: `leader, term 2, votedFor 0`. */
 export function labelState(words: ProgramWords, shown: unknown, maxLength = MAX_LABEL_LENGTH): string {
   const role = roleIn(shown);
-  const fields = selectFields(words, shown)
+  const fields = labelFields(words, shown);
+  return joinWithin(role === undefined ? fields : [role, ...fields], maxLength);
+}
+
+export function labelFields(words: ProgramWords, shown: unknown): readonly string[] {
+  return selectFields(words, shown)
     .filter(holdsSomething)
     .map((entry) => formatField(entry));
-  return joinWithin(role === undefined ? fields : [role, ...fields], maxLength);
 }
 
 export interface StateChange {

@@ -2,6 +2,7 @@
  * Shows a learner's own processes in the panel. Their code doesn't run here. The nodes replay what was recorded when an
  * exercise ran the code (src/course/grader/grading/failing-run.ts). For any other schedule, the code has to be recorded again.
  */
+import { firstSentence } from '../../../shared/util/text.ts';
 import type { Monitor, Property } from '../../../engine/check/monitor.ts';
 import { typeOfMessage } from '../../../engine/sim/plain-message.ts';
 import { ReplayedProcess, type RunRecord } from '../../../engine/sim/recorded-process.ts';
@@ -9,6 +10,8 @@ import type { Schedule } from '../../../engine/sim/schedule.ts';
 import { SEED_PARAMETER } from '../../catalog/kit/common-parameters.ts';
 import { defineSimulation, type RunMoment, type SimulationDefinition } from '../../catalog/kit/definition.ts';
 import { describeMessage, describeNode, narrateTimer } from '../../catalog/program/appearance.ts';
+import { narrateProgramStep } from '../../catalog/program/narration.ts';
+import { describeWordedMessage, describeWordedNode } from '../../catalog/program/worded.ts';
 import type { RecordedSystem } from './in-file.ts';
 import { drawFailingRaft, showsRaft } from './raft.ts';
 import { LEARNER } from './record.ts';
@@ -34,6 +37,7 @@ export function learnerSimulation(
     source: task.exercise,
     section: 'what the tests check',
   };
+  const { words = {} } = task;
   const isRaft = !task.requests && showsRaft(record);
   return defineSimulation<unknown>({
     type: LEARNER,
@@ -60,10 +64,15 @@ export function learnerSimulation(
     ...(task.requests && { elements: ({ simulator }) => ({ operations: requestsAt(task.requests!, simulator.now) }) }),
     views: {
       ...(isRaft && { cluster: (moment) => drawFailingRaft(moment, recordAt(moment)) }),
-      sequence: (moment) => drawFailingRun(moment, recordAt(moment)),
+      sequence: (moment) => drawFailingRun(moment, recordAt(moment), task),
     },
-    // With clients, a failure is about their requests, which a sequence shows best.
-    ...(!task.requests && { defaultView: isRaft && !record.clients?.length ? 'cluster' : 'sequence' }),
+    ...(!task.requests && {
+      describeNode: (node) => describeWordedNode(words, node),
+      describeMessage: describeWordedMessage,
+      narrateStep: (step) => narrateProgramStep(step, words, (message) => message),
+      // With clients, a failure is about their requests, which a sequence shows best.
+      defaultView: isRaft && !record.clients?.length ? 'cluster' : 'sequence',
+    }),
     narrate: task.requests ? narratePrinted : narrateTimer,
   });
 }
@@ -89,9 +98,10 @@ function systemOf(task: Task, record: RunRecord): RecordedSystem {
 }
 
 /** Reports the failure that was found when the run was recorded. */
-function monitorOf({ record: { failure } }: RecordedSystem): Monitor<unknown> {
+function monitorOf({ task, record: { failure } }: RecordedSystem): Monitor<unknown> {
+  const told = failure && task.words && { headline: firstSentence(failure.message), evidence: failure.evidence ?? [] };
   return {
-    afterStep: ({ step }) => (failure?.step === step ? [{ property: CASE, ...failure }] : []),
+    afterStep: ({ step }) => (failure?.step === step ? [{ property: CASE, ...failure, ...told }] : []),
     capture: () => null,
     restore: () => undefined,
   };

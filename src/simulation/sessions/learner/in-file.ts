@@ -1,7 +1,9 @@
 /** What a run file keeps of a recorded run. */
+import * as v from 'valibot';
 import type { RunRecord } from '../../../engine/sim/recorded-process.ts';
 import type { System } from '../../../engine/sim/system.ts';
 import type { StoredRun } from '../stored-run.ts';
+import { StoredWords } from './record.ts';
 import type { Task } from './task.ts';
 
 export interface RecordedSystem extends System<unknown> {
@@ -15,10 +17,11 @@ export function isRecorded(system: System<unknown>): system is RecordedSystem {
 
 export type InFile = NonNullable<StoredRun['learner']>;
 
-export function inFile({ requests, ...told }: Task, record: RunRecord): InFile {
+export function inFile({ requests, words, ...told }: Task, record: RunRecord): InFile {
   return {
     ...told,
     ...(requests && { requests: [...requests] }),
+    ...(words && { words: v.parse(StoredWords, words) }),
     run: withPlacesInText(record) as unknown as InFile['run'],
   };
 }

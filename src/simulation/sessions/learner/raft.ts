@@ -11,17 +11,12 @@ export function showsRaft({ nodes }: RunRecord): boolean {
 
 export function drawFailingRaft(moment: PicturedMoment<unknown>, { failure, nodes }: RunRecord): NetworkView {
   const evidence = failure && moment.step <= failure.step ? (failure.evidence ?? []) : [];
-  // A disc has no room for "server 0".
-  const shortName = (node: number): string => moment.nameOf(node).replace(/^server /, 'S');
-  return drawLearnersNetwork(
-    { ...moment, nameOf: Object.assign(shortName, moment.nameOf) },
-    {
-      contentOf: (message) => message,
-      expectsEntries: nodes.some((lives) => lives.some((turns) => turns.some(showsEntries))),
-      evidenceOf: (node) =>
-        evidence.flatMap((each, position) => (each.node === node && each.step <= moment.step ? position + 1 : [])),
-    },
-  );
+  return drawLearnersNetwork(moment, {
+    contentOf: (message) => message,
+    expectsEntries: nodes.some((lives) => lives.some((turns) => turns.some(showsEntries))),
+    evidenceOf: (node) =>
+      evidence.flatMap((each, position) => (each.node === node && each.step <= moment.step ? position + 1 : [])),
+  });
 }
 
 function showsEntries({ shown }: Turn): boolean {

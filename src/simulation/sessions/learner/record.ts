@@ -19,6 +19,11 @@ export const ClientRequest = v.object({
 });
 export type ClientRequest = v.InferOutput<typeof ClientRequest>;
 
+const sentences = v.exactOptional(v.record(v.string(), v.string()));
+
+/** Those words of an exercise that a recorded run needs. It has its own names and commands. */
+export const StoredWords = v.object({ roles: sentences, fields: sentences, messages: sentences });
+
 /** The engine checks the contents of these actions when it executes them. */
 const Effect = v.looseTuple([v.picklist(['send', 'set-timer', 'cancel-timer', 'write', 'sync'])]);
 

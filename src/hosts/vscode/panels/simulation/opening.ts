@@ -5,6 +5,7 @@ import * as v from 'valibot';
 import type { SceneView, SimulationView } from '../../../../shared/contract/simulation.ts';
 import { UserError } from '../../../../shared/util/user-error.ts';
 import { isPuzzle } from '../../../../course/pack/core.ts';
+import { wordsOf } from '../../../../course/pack/exercise-words.ts';
 import { decode } from '../../../../course/pack/files.ts';
 import type { GuidedSimulation, Pack, SimulationScene } from '../../../../course/pack/model.ts';
 import type { PatternName } from '../../../../course/pack/patterns.ts';
@@ -17,6 +18,7 @@ import { SavedSession } from '../../../../simulation/catalog/saved.ts';
 import { inPack } from '../../computer.ts';
 import type { ItemRef, TopicRef } from '../../course/refs.ts';
 import { inBackground } from '../../errors.ts';
+import { MANIFEST_NAME } from '../../exercises/manifest.ts';
 import type { LearnerRun } from '../../testing/failing-runs.ts';
 import type { CarriedRun } from './beside.ts';
 import { nameOf, replay, replayFile } from '../run-files/run-files.ts';
@@ -29,9 +31,6 @@ import { simulationRecord, type SimulationRecord } from './record.ts';
 import type { SimulationPanelServices as Services } from './services.ts';
 import type { SimulatorRecord } from './simulator.ts';
 import type { Found, FreePlay, PlayedScenario, SavedPanel, SharedRun, SimulationSubject } from './subject.ts';
-
-/** Enough to lose two of them. */
-const NODES_OF_PROGRAM = 5;
 
 /** The content of a panel: a session with its title and companions. */
 export interface Opened {
@@ -314,7 +313,7 @@ async function openLearner({ vscode, failingRuns }: Services, name: LearnerRun, 
 }
 
 async function openProgram(
-  { vscode, runService }: Services,
+  { vscode, runService, course, copies }: Services,
   place: string,
   saved: Saved,
   pattern?: PatternName,
@@ -331,11 +330,12 @@ async function openProgram(
     isCodeLive: true,
   };
   if (pattern) return { ...shown, ...(await runService.openSimulator(place, pattern)) };
+  // The place may be the exercise's folder itself, and a copy is only found by a path inside it.
+  const ref = await copies.exerciseAt(vscode.Uri.joinPath(shown.code, MANIFEST_NAME));
+  const words = wordsOf((ref && (await course.catalog()).exercise(ref)?.exercise) ?? {});
   return {
     ...shown,
-    session: await (saved
-      ? runService.restore(saved.session)
-      : runService.openProgram(place, { nodes: NODES_OF_PROGRAM })),
+    session: await (saved ? runService.restore(saved.session, words) : runService.openProgram(place, {}, words)),
   };
 }
 

@@ -3,6 +3,7 @@ import type { PageContent } from '../../../../simulation/html-export/page.ts';
 import type { CourseService } from '../../course/course-service.ts';
 import type { NextStep } from '../../course/next-step.ts';
 import type { ProgressService } from '../../course/progress-service.ts';
+import type { ExerciseCopies } from '../../exercises/copies.ts';
 import type { VsCode } from '../../host.ts';
 import type { RunService } from '../../scenario/run-service.ts';
 import type { FailingRuns } from '../../testing/failing-runs.ts';
@@ -19,6 +20,7 @@ export interface SimulationPanelServices {
   readonly measuringScript: string;
   /** The beginning of links that open the extension, such as `vscode://publisher.name`. */
   readonly linkBase: string;
+  readonly copies: Pick<ExerciseCopies, 'exerciseAt'>;
   readonly failingRuns: Pick<FailingRuns, 'open'>;
   readonly runService: RunService;
   /** Asks for the rest, and for a file. */

@@ -4,13 +4,11 @@ import { emptyRow, EVENT_CODES, type Envelope } from '../../../../engine/sim/tra
 import type { TracedMoment } from '../../kit/definition.ts';
 import { counted } from '../../kit/format.ts';
 import { fieldIn } from '../appearance.ts';
+import type { ContentOf } from '../words.ts';
 import { countIn, type RaftState } from './state.ts';
 
 /** Covers several election timeouts of seven servers. */
 const MAX_EVENTS_BACK = 2_000;
-
-/** Turns a message of the run into plain data. */
-export type ContentOf = (message: unknown) => unknown;
 
 /** A message that carries a term was sent or delivered. */
 export interface Exchange {

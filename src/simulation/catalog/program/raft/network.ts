@@ -7,17 +7,9 @@ import type { PicturedMoment } from '../../kit/definition.ts';
 import { counted } from '../../kit/format.ts';
 import { buildNetworkView, remark, buildTally, type NodeLook } from '../../kit/views/network.ts';
 import { withholdTick } from '../../raft/counts.ts';
+import type { ContentOf } from '../words.ts';
 import { logTable } from './log-table.ts';
-import {
-  grantIn,
-  groupOf,
-  isRoutine,
-  labelOf,
-  recentHistory,
-  votesFor,
-  type ContentOf,
-  type History,
-} from './messages.ts';
+import { grantIn, groupOf, isRoutine, labelOf, recentHistory, votesFor, type History } from './messages.ts';
 import { entryAt, lengthOf, logOf, raftStateOf, type RaftState } from './state.ts';
 
 type Moment = PicturedMoment<unknown>;
@@ -29,7 +21,7 @@ const COMMITMENT: readonly LegendEntry[] = [
   { sign: 'open', text: 'not known to be committed' },
 ];
 const RING: readonly LegendEntry[] = [
-  { sign: 'timer', text: 'its longest timer' },
+  { sign: 'timer', text: 'time until its timeout' },
   { sign: 'routine', text: 'heartbeat or ack' },
 ];
 
@@ -41,7 +33,10 @@ export interface Reading {
   evidenceOf?(node: number): readonly number[];
 }
 
-export function drawLearnersNetwork(moment: Moment, { contentOf, expectsEntries, evidenceOf }: Reading): NetworkView {
+export function drawLearnersNetwork(named: Moment, { contentOf, expectsEntries, evidenceOf }: Reading): NetworkView {
+  // A disc has no room for "server 0".
+  const shortName = (node: number): string => named.nameOf(node).replace(/^server /, 'S');
+  const moment = { ...named, nameOf: Object.assign(shortName, named.nameOf) };
   const servers = moment.simulator.nodes.filter(({ kind }) => kind === 'server');
   const history = recentHistory(moment, contentOf);
   const groups = servers.flatMap((server) => {
@@ -85,7 +80,8 @@ export function drawLearnersNetwork(moment: Moment, { contentOf, expectsEntries,
           )
         : { caption: null };
       const evidence = evidenceOf?.(node.id) ?? [];
-      const marked = `${look.caption?.text ?? ''} (${evidence.join(', ')})`.trim();
+      const marked =
+        `${look.caption?.text ?? ''} (${evidence.length > 1 ? 'events' : 'event'} ${evidence.join(', ')})`.trim();
       return { ...look, ...(tally && { tally }), ...(evidence.length > 0 && { caption: remark(marked, 'bad') }) };
     },
     labelOf: (message) => labelOf(contentOf(message)),

@@ -1,0 +1,55 @@
+/** A learner's own program as they play with it: named, described and set going by its exercise, if it has one. */
+import type { Schedule } from '../../../engine/sim/schedule.ts';
+import { MILLISECOND } from '../../../engine/sim/time.ts';
+import type { Narration, SimulationDefinition } from '../kit/definition.ts';
+import { sequenceOf } from '../kit/views/sequence.ts';
+import { contentOf, NODES, programSimulation, systemOf, type EncodedMessage } from './definition.ts';
+import { narrateProgramStep } from './narration.ts';
+import { describeWordedMessage, describeWordedNode, labelNode } from './worded.ts';
+import { labelMessage, nameNode, rangeOfNodes, type ProgramWords } from './words.ts';
+
+const AWAITING_COMMAND: Narration = {
+  title: 'The nodes start',
+  explanation: 'If your code waits for a command, open Details, select a node, and type one.',
+  reference: null,
+};
+
+export function playedSimulation(words: ProgramWords, takesCommands: boolean): SimulationDefinition<EncodedMessage> {
+  const { nodes, commands = [] } = words;
+  const isNamed = nodes?.noun !== undefined || nodes?.names !== undefined;
+  return {
+    ...programSimulation,
+    parameters: programSimulation.parameters.map((each) =>
+      each === NODES ? { ...NODES, ...rangeOfNodes(words) } : each,
+    ),
+    build(values) {
+      const system = systemOf(values);
+      const labels = Object.fromEntries(system.nodes.map(({ name }, node) => [name, nameNode(words, node)]));
+      return isNamed ? { ...system, labels } : system;
+    },
+    schedule(values) {
+      const given: Schedule = commands
+        .filter(({ node }) => node < values['nodes']!)
+        .map(({ node, command, at = 1 }) => ({ at: at * MILLISECOND, action: { kind: 'command', node, command } }));
+      return [...given, ...programSimulation.schedule!(values)].sort((one, other) => one.at - other.at);
+    },
+    offers({ id }) {
+      const own = new Set(commands.filter(({ node }) => node === id).map(({ command }) => command));
+      return { requests: [...own].map((command) => ({ label: `Send it the command ${command}`, command })) };
+    },
+    describeNode: (node) => describeWordedNode(words, node),
+    describeMessage: ({ content }) => describeWordedMessage(content),
+    narrateStep: (step) => narrateProgramStep(step, words, contentOf),
+    ...(takesCommands && commands.length === 0 && { opening: AWAITING_COMMAND }),
+    views: {
+      sequence: (moment) =>
+        sequenceOf(moment, {
+          messages: ({ content }: EncodedMessage) => labelMessage(content),
+          commands: (command) => `“${command}”`,
+          status: (node) => labelNode(words, node),
+        }),
+    },
+    // What a command sets off is a conversation, which a sequence shows best.
+    ...(commands.length > 0 && { defaultView: 'sequence' }),
+  };
+}
