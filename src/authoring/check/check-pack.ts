@@ -185,7 +185,7 @@ async function run(
   for (const exercise of exercises) await checkRound(exercise, files, inventory, report);
   const reportWeakTest = isForExport ? since('0.1.15', report) : report;
   const gradings = exercises.flatMap((exercise) =>
-    checksOfExercise(exercise, { files, grader, timeLimitFactor, reportWeakTest, signal }, report, {
+    checksOfExercise(exercise, { files, grader, timeLimitFactor, reportWeakTest, warn, signal }, report, {
       mutants: chooseMutants(exercise.mutants),
       steps: chooseSteps(
         stepsOf(exercise.cases).flatMap(({ number }) => (inventory.has(patchOfStep(exercise, number)) ? number : [])),

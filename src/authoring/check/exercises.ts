@@ -6,8 +6,8 @@ import { ALTERNATIVE, SHARED_TESTS, STEPS } from '../../course/pack/exercise-fol
 import { stepsOf } from '../../course/pack/exercise-steps.ts';
 import type { Exercise, Mutant } from '../../course/pack/model.ts';
 import { exerciseToGrade, LARGEST_FILE, type ExerciseToGrade } from '../../course/grader/exercise-files.ts';
-import { failsCheck } from '../../course/grader/story.ts';
-import type { CaseResult, GradeRequest, SourceFile, Verdict } from '../../course/grader/verdict.ts';
+import { detailsOf, failsCheck } from '../../course/grader/story.ts';
+import type { CaseResult, GradeOptions, GradeRequest, SourceFile, Verdict } from '../../course/grader/verdict.ts';
 import { checkMarks } from './gaps/harmless.ts';
 import type { Grading } from './grading.ts';
 import type { Translation } from './language-files.ts';
@@ -15,6 +15,8 @@ import { CheckedLanguage } from './languages.ts';
 import { patchedSolution, readSources, replacesFile, sourcesOfMutant, sourcesOfVariant } from './mutants.ts';
 import { PatchFault } from './patch.ts';
 import { since, type Report } from './report.ts';
+import { findFailureInShrunkRun } from './shrunk-runs.ts';
+import { findUnknownOptions } from './simulate-options.ts';
 import { triedInVain } from './toothless.ts';
 import { checkVariants } from './variants.ts';
 
@@ -55,6 +57,7 @@ export function checksOfExercise(
     async () => {
       await checkVariants(exercise, grading.files, report);
       await checkMarks(exercise, grading.files, report);
+      await checked.options();
     },
     () => checked.solution('solution'),
     ...(alternative ? [() => checked.solution(ALTERNATIVE)] : []),
@@ -77,6 +80,18 @@ class CheckedExercise {
     this.report = report;
   }
 
+  async options(): Promise<void> {
+    const { warn = this.report } = this.grading;
+    for (const { path, text } of (await this.toGrade()).tests)
+      for (const { name, at, known } of await findUnknownOptions(text))
+        warn(
+          this.pathInPack(path),
+          at,
+          `t.simulate ignores the unknown option "${name}".`,
+          `Use one of ${known.join(', ')}.`,
+        );
+  }
+
   /** @param variant the folder of the solution */
   async solution(variant: string): Promise<void> {
     const sources = await sourcesOfVariant(this.grading.files, this.exercise, variant);
@@ -88,14 +103,15 @@ class CheckedExercise {
         variant,
         ['cases', this.positionOf(result.id), 'id'],
         `The ${variant === ALTERNATIVE ? 'second ' : ''}solution fails the case "${result.id}": ${result.message}`,
-        'Correct the solution, or the test.',
+        `Correct the solution, or the test.\n${detailsOf({ ...result, location: undefined })}`.trim(),
       );
     }
   }
 
   /** @param doubted cases to examine if the starter fails none of their checks */
   async starter(doubted: Exercise['cases']): Promise<void> {
-    const verdict = await this.grade({ sources: await this.read('starter') });
+    const sources = await this.read('starter');
+    const verdict = await this.grade({ sources });
     const broken = verdict.cases.find(({ state }) => state === 'errored' || state === 'skipped');
     if (broken) {
       await this.tell(
@@ -118,6 +134,7 @@ class CheckedExercise {
         const isReported = result.state === 'passed' && !starterPasses;
         const isProven = failsCheck(result) || this.exercise.mutants.some(({ failsCase }) => failsCase === id);
         if (!isReported && !isProven) await this.proveCase(id);
+        await this.checkShrunkRun(result, sources, 'the starter');
       }
     }
   }
@@ -172,7 +189,8 @@ class CheckedExercise {
     const {
       cases: [result],
     } = await this.grade({ sources, cases: [failsCase], untilFailure: true });
-    if (!result || result.state === 'failed') return;
+    if (!result) return;
+    if (result.state === 'failed') return this.checkShrunkRun(result, sources, `the mutant "${name}"`);
     const path = ['mutants', this.exercise.mutants.findIndex((mutant) => mutant.name === name), 'failsCase'];
     if (result.state === 'passed')
       await this.tellOfWeakTest(
@@ -186,6 +204,19 @@ class CheckedExercise {
         `The mutant "${name}" aborts in the case "${failsCase}": ${result.message}`,
         'Give the mutant one bug that the case can detect, and nothing that ends the run.',
       );
+  }
+
+  /** @param program names the wrong program that has failed */
+  private async checkShrunkRun(failure: CaseResult, sources: readonly SourceFile[], program: string): Promise<void> {
+    const { id } = failure;
+    const found = await findFailureInShrunkRun(failure, sources, await this.read('solution'), this.grade.bind(this));
+    if (!found) return;
+    await this.tellAt(
+      ['cases', this.positionOf(id), 'id'],
+      `The solution also fails the shrunk run of ${program} in the case "${id}": ${found.message}`,
+      'Learners open that run, which has fewer faults and commands. Let the check go by the "events" that happened, and not by those that the test has planned.',
+      this.grading.warn,
+    );
   }
 
   /** A program that stops after a step passes all cases up to there, and not yet all of the next step. */
@@ -220,7 +251,10 @@ class CheckedExercise {
     return (this.request ??= exerciseToGrade(this.grading.files, this.exercise));
   }
 
-  async grade(own: Pick<GradeRequest, 'sources'> & Partial<GradeRequest>): Promise<Verdict> {
+  async grade(
+    own: Pick<GradeRequest, 'sources'> & Partial<GradeRequest>,
+    onEvent: GradeOptions['onEvent'] = () => undefined,
+  ): Promise<Verdict> {
     const { grading } = this;
     const { limits, ...request } = await this.toGrade();
     const whole: GradeRequest = {
@@ -228,7 +262,13 @@ class CheckedExercise {
       ...own,
       limits: { ...limits, seconds: limits.seconds * grading.timeLimitFactor },
     };
-    return grading.grader.grade(whole, { signal: grading.signal });
+    return grading.grader.grade(whole, { signal: grading.signal, onEvent });
+  }
+
+  /** @param file as the grader names it, which puts shared tests below the exercise's own */
+  private pathInPack(file: string): string {
+    const isShared = file.startsWith(`tests/${SHARED_TESTS}/`);
+    return isShared ? file.slice('tests/'.length) : joinPath(this.exercise.folder, file);
   }
 
   private textOf(path: string): Promise<string> {
@@ -244,8 +284,6 @@ class CheckedExercise {
     remedy: string,
   ): Promise<void> {
     if (!location) return this.tellAt(path, message, remedy);
-    if (location.file.startsWith(`tests/${SHARED_TESTS}/`))
-      return this.report(location.file.slice('tests/'.length), location, message, remedy);
     const isCode = this.exercise.files.includes(location.file);
     this.tellIn(isCode ? joinPath(variant, location.file) : location.file, location, message, remedy);
   }
@@ -266,7 +304,7 @@ class CheckedExercise {
   }
 
   private tellIn(file: string, at: Position, message: string, remedy: string, report = this.report): void {
-    if (!this.grading.signal.aborted) report(joinPath(this.exercise.folder, file), at, message, remedy);
+    if (!this.grading.signal.aborted) report(this.pathInPack(file), at, message, remedy);
   }
 
   private positionOf(caseId: string): number {

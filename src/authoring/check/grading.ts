@@ -10,5 +10,7 @@ export interface Grading {
   readonly timeLimitFactor: number;
   /** Reports a test that is weaker than its author says, which students don't notice. By default, like any problem. */
   readonly reportWeakTest?: Report | undefined;
+  /** Reports what never counts against a pack. */
+  readonly warn?: Report;
   readonly signal: AbortSignal;
 }

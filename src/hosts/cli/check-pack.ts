@@ -79,7 +79,7 @@ export async function passesCheck(
   });
   for (const { file, line, column, message, remedy, isWarning } of problems)
     context.print(
-      `${path.join(path.relative('', root), file)}:${line}:${column}: ${isWarning ? 'warning: ' : ''}${message}\n    ${remedy}`,
+      `${path.join(path.relative('', root), file)}:${line}:${column}: ${isWarning ? 'warning: ' : ''}${message}\n    ${remedy.replaceAll('\n', '\n    ')}`,
     );
   if (options.signal.aborted) return false;
   const errors = problems.filter(({ isWarning }) => !isWarning).length;

@@ -74,6 +74,7 @@ export async function pack(args: readonly string[], context: CommandContext): Pr
   if (values.vsix === undefined) writeWholeFolder(out, edition.files);
   else context.writeFile(values.vsix, vsixOf(edition));
   context.print(`The students' edition of "${edition.pack.title}" is in ${values.vsix ?? out}.`);
+  if (!values.strict) context.print('Its solutions and tests were not run. To check them first, add --strict.');
   if (edition.answers.length > 0) {
     const lines = edition.answers.map(({ file, message }) => `  ${path.join(folder, file)}: ${message}`);
     context.print(['Students can read these answers in it:', ...lines].join('\n'));

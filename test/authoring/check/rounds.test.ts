@@ -1,6 +1,4 @@
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
-import { inProject } from '../../../scripts/lib/project.ts';
 import { reportFor } from '../../../src/authoring/check/report.ts';
 import { checkRound } from '../../../src/authoring/check/rounds.ts';
 import { studentsEdition } from '../../../src/authoring/publish/students-edition.ts';
@@ -9,15 +7,10 @@ import { gradeInProcess } from '../../course/grader/in-process.ts';
 import { file, request } from '../../course/grader/support.ts';
 import { packOf } from '../../course/pack/loaded.ts';
 import { load, memoryFiles, SAMPLE } from '../../course/pack/packs.ts';
+import { readGuideExercise } from './guide.ts';
 
 const FOLDER = 'topics/clocks/exercises/tickets-round';
-const guide = readFileSync(inProject('docs/teaching/authors.md'), 'utf8')
-  .split('## Write a coding round')[1]
-  .split('\n## ')[0];
-/** The files of the round in the authors' guide, by their paths in its folder. */
-const ROUND = Object.fromEntries(
-  [...guide.matchAll(/^`([\w/.]+)` .*\n\n```\w+\n([^]*?)```/gm)].map(([, path, text]) => [path, text]),
-);
+const ROUND = readGuideExercise('Write a coding round');
 
 function packWith(change = (_exercise) => undefined, files = ROUND) {
   const exercise = JSON.parse(ROUND['exercise.json']);

@@ -118,7 +118,7 @@ describe('the documentation of exercises’ tests', () => {
     };
     try {
       assert.match((await grade(true)).join(), /^passed/);
-      assert.match((await grade(false)).join(), /^failed.*every node knows the news/s);
+      assert.match((await grade(false)).join(), /^failed.*never heard the news/s);
     } finally {
       grader.dispose();
     }
