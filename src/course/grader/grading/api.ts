@@ -12,6 +12,19 @@ export function cases(declared: Cases): Cases {
   return declared;
 }
 
+/**
+ * A type, a list of one shape, or an object with these fields. A field whose name ends in `?` may be null or missing,
+ * and `*` stands for every field. The type `any` excludes only null and undefined.
+ */
+export type Shape = 'string' | 'number' | 'boolean' | 'any' | readonly [Shape] | { readonly [field: string]: Shape };
+
+/**
+ * What the tests rely on in the learner's results, by `function` or `Class.method`. With a `?` after that name, the
+ * result may also be null or undefined. `tests/index.ts` exports this as `resultShapes`. If a case crashes after a
+ * result of another shape, the learner fails that case. Any other crash is a bug in the test.
+ */
+export type ResultShapes = Readonly<Record<string, Shape>>;
+
 export interface Grading {
   /** Decides everything random in this run. */
   readonly seed: number;

@@ -49,7 +49,7 @@ function asSeen(values: readonly unknown[]): readonly unknown[] {
 function createHeld<Value>(place: Place, life: Life, task: Task, name: string): Held<Value> {
   const valueOf = <Result>(read: Task): Result => new TaskCall<Result>(read, name, () => place.wait(read, name)).value;
   const handle = valueOf<number>(task);
-  return new HeldRef(handle, () => valueOf<Value>(life.held(handle)));
+  return new HeldRef(handle, () => valueOf<Value>(life.held(handle, name)));
 }
 
 function createObject(

@@ -77,7 +77,7 @@ export class Tester implements Grading, Place, Disturbed {
   readonly learner: Learner;
   readonly expect: Expect;
   readonly isSame: IsSame;
-  private readonly realm: Realm;
+  readonly realm: Realm;
   private readonly bench: Bench;
   private readonly thrown: LearnerError[] = [];
   private readonly way: RunMode;

@@ -23,10 +23,14 @@ export interface UnsyncedWrite {
   readonly isSyncing: boolean;
 }
 
+/** Receives each task whose value is the result of an export or a method, before the task begins. */
+export type ResultWatcher = (name: string, task: Task) => void;
+
 /** What a life needs from the realm that runs its code. */
 interface LifeHost {
   entered: string | undefined;
   readonly watchCall: ((name: string, begin: () => Task) => Task) | undefined;
+  readonly resultWatchers: ReadonlySet<ResultWatcher>;
   event<Result extends WireOutcome | void>(
     life: Life,
     call: (guest: GuestBridge) => Result,
@@ -115,14 +119,17 @@ export class Life {
   /** Calls a method and keeps the result. The task's value is its handle. */
   invokeAndHold(handle: number, method: string, values: readonly unknown[]): Task {
     const text = encode(values);
-    return this.enter(`${this.classes.get(handle)}.${method}`, (guest) =>
-      guest.invokeAndHold(this.id, handle, method, text),
+    return this.enter(
+      `${this.classes.get(handle)}.${method}`,
+      (guest) => guest.invokeAndHold(this.id, handle, method, text),
+      // The value of this task is a handle, so watchers get the result from `held`.
+      new Task(),
     );
   }
 
-  /** The current state of a kept value. */
-  held(handle: number): Task {
-    return this.task((guest) => guest.held(this.id, handle));
+  /** The current state of a kept value. @param name of the method that returned it */
+  held(handle: number, name = ''): Task {
+    return this.task((guest) => guest.held(this.id, handle), this.watchedTask(name));
   }
 
   /** The result of an object's `inspect()`, or else its enumerable fields. */
@@ -208,9 +215,9 @@ export class Life {
     this.machine.observe?.({ kind: 'synced', promise, writes: covered });
   }
 
-  private enter(name: string, call: (guest: GuestBridge) => WireOutcome): Task {
+  private enter(name: string, call: (guest: GuestBridge) => WireOutcome, task = this.watchedTask(name)): Task {
     this.realm.entered = name;
-    return this.realm.watchCall?.(name, () => this.task(call)) ?? this.task(call);
+    return this.realm.watchCall?.(name, () => this.task(call, task)) ?? this.task(call, task);
   }
 
   /** Continues the method that waits for a promise or a timer. */
@@ -224,13 +231,18 @@ export class Life {
   private look(handle: number, member: string, call: (guest: GuestBridge) => WireOutcome): Task {
     const { entered } = this.realm;
     this.realm.entered = `${this.classes.get(handle)}.${member}`;
-    const task = this.task(call);
+    const task = this.task(call, this.watchedTask(this.realm.entered));
     this.realm.entered = entered;
     return task;
   }
 
-  private task(call: (guest: GuestBridge) => WireOutcome): Task {
+  private watchedTask(name: string): Task {
     const task = new Task();
+    for (const watch of this.realm.resultWatchers) watch(name, task);
+    return task;
+  }
+
+  private task(call: (guest: GuestBridge) => WireOutcome, task = new Task()): Task {
     this.event(call, (outcome) => {
       task.isAwaited = outcome.startsWith('p');
       if (task.isAwaited) this.tasks.set(Number(outcome.slice(1)), task);

@@ -7,7 +7,7 @@ import type { GuestBridge, WireError, WireOutcome } from './bridge.ts';
 import { Misuse } from './grading-error.ts';
 import { hostBridge, type Callback, type RealmOutput } from './host-bridge.ts';
 import { LearnerError } from './learner-error.ts';
-import { Life } from './life.ts';
+import { Life, type ResultWatcher } from './life.ts';
 import type { Machine } from './machine.ts';
 import type { Program, Runtime } from './runtime.ts';
 import { framesOf } from './stack.ts';
@@ -25,6 +25,7 @@ export class Realm {
   passOver: (error: LearnerError) => boolean = () => false;
   /** Wraps each call of an export or a method. */
   watchCall: ((name: string, begin: () => Task) => Task) | undefined;
+  readonly resultWatchers = new Set<ResultWatcher>();
   /** The export or method whose code ran last: it was called, or its timer fired, or the promise that it made settled. */
   entered: string | undefined;
   /** How many lines learner code has printed. */

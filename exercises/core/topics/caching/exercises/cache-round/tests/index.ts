@@ -1,4 +1,4 @@
-import { cases, type Grading } from 'dsim/grading';
+import { cases, type Grading, type ResultShapes } from 'dsim/grading';
 import { hits, lru, ttl } from './local.ts';
 import { Shop, TTL } from './shop.ts';
 
@@ -217,3 +217,5 @@ function example(t: Grading, { wasted = '', stale = '' }, play: (shop: Shop, t: 
     play(shop, t);
   });
 }
+
+export const resultShapes: ResultShapes = { 'Cache.get?': 'string', 'Cache.getOrLoad': 'string' };

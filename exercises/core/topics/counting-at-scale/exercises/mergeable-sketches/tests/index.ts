@@ -1,4 +1,4 @@
-import { cases, type Grading, type LearnerObject } from 'dsim/grading';
+import { cases, type Grading, type LearnerObject, type ResultShapes } from 'dsim/grading';
 import { expectNoSharing } from './copies.ts';
 import { countersOf, countMinOf, expectEstimate, expectWithinBound, mergeCounters, type Counts } from './count-min.ts';
 import { expectFormula, registersOf } from './formula.ts';
@@ -214,3 +214,10 @@ export default cases({
       );
   },
 });
+
+export const resultShapes: ResultShapes = {
+  'HyperLogLog.registers': ['number'],
+  'HyperLogLog.estimate': 'number',
+  'CountMinSketch.counters': [['number']],
+  'CountMinSketch.estimate': 'number',
+};

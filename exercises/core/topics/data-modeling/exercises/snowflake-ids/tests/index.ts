@@ -1,4 +1,4 @@
-import { cases } from 'dsim/grading';
+import { cases, type ResultShapes } from 'dsim/grading';
 import { callAtRandom } from './histories.ts';
 import { sequenceOf, timestampOf } from './ids.ts';
 import { HOUR, Machine, START } from './machine.ts';
@@ -119,3 +119,5 @@ function hintForSyncs(waits: number): string {
     ? 'Reserve a range of timestamps with one sync, and remember its limit in memory. Does a call below that limit still sync?'
     : `That’s a wait every ${Math.round(2_000 / waits)} calls, so the range that one sync reserves is too short. It has to last well over 100 ms.`;
 }
+
+export const resultShapes: ResultShapes = { 'IdGenerator.next': 'number' };

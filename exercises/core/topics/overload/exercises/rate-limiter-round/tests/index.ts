@@ -1,4 +1,4 @@
-import { cases, type Grading } from 'dsim/grading';
+import { cases, type Grading, type ResultShapes } from 'dsim/grading';
 import { Fleet, HEALTHY, spread, sticky, WINDOW } from './fleet.ts';
 import { at, Server } from './server.ts';
 
@@ -356,3 +356,5 @@ function expectAllowed(
     hint: allowed > expected ? more : fewer,
   });
 }
+
+export const resultShapes: ResultShapes = { 'RateLimiter.allow': 'boolean', 'RateLimiter.size': 'number' };

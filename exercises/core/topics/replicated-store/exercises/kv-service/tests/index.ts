@@ -1,4 +1,4 @@
-import { cases } from 'dsim/grading';
+import { cases, type ResultShapes } from 'dsim/grading';
 import { put } from '../../../../../shared-tests/kv/client.ts';
 import { logSurvives } from '../../../../../shared-tests/kv/recovery.ts';
 import {
@@ -56,3 +56,5 @@ export default cases({
     });
   },
 });
+
+export const resultShapes: ResultShapes = { 'KvServer.onRequest': { status: 'string', 'value?': 'string' } };

@@ -1,4 +1,4 @@
-import { cases } from 'dsim/grading';
+import { cases, type ResultShapes } from 'dsim/grading';
 import { move } from '../../../../../shared-tests/kv/client.ts';
 import { crashEverywhere, logSurvives } from '../../../../../shared-tests/kv/recovery.ts';
 import { stillServes } from '../../../../../shared-tests/kv/service.ts';
@@ -92,3 +92,5 @@ export default cases({
       });
     }),
 });
+
+export const resultShapes: ResultShapes = { 'KvServer.onRequest': { status: 'string', 'value?': 'string' } };

@@ -1,4 +1,4 @@
-import { cases } from 'dsim/grading';
+import { cases, type ResultShapes } from 'dsim/grading';
 import { logSurvives } from '../../../../../shared-tests/kv/recovery.ts';
 import { stillServes } from '../../../../../shared-tests/kv/service.ts';
 import {
@@ -69,3 +69,5 @@ export default cases({
     });
   },
 });
+
+export const resultShapes: ResultShapes = { 'KvServer.onRequest': { status: 'string', 'value?': 'string' } };
