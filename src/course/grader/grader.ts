@@ -381,6 +381,10 @@ function canReuseChildAfter({ kind }: GradingOutcome): boolean {
   return kind === 'completed' || kind === 'compile-error' || kind === 'missing-export';
 }
 
+/** Go's runtime reports a deadlock, but the other goroutines only wait for their turn. */
+const BLOCKED_ON_CHANNEL =
+  "A goroutine blocked on a channel or in a select, where the simulation can't let the others run. Wait with Await(func() bool { … }), a sync.WaitGroup or a sync.Cond instead.";
+
 /** Adds the reason for a crash, from what the learner's program wrote to stderr. */
 async function addCrashReason(
   crash: Crash,
@@ -392,6 +396,8 @@ async function addCrashReason(
   const error = errorIn(stderr);
   if (error !== undefined && /out of memory|OutOfMemoryError|MemoryError/.test(error))
     return outOfMemory(limits.memory, crash);
+  if (error?.includes('all goroutines are asleep'))
+    return { ...crash, message: `${crash.message} ${BLOCKED_ON_CHANNEL}` };
   // Python, Java and Go print the reason on one line and then dump their stacks, so only that line is shown.
   if (error !== undefined && language?.toolchain) return { ...crash, message: `${crash.message} ${error}` };
   const written = lastWordsIn(stderr, folder);

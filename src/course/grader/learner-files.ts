@@ -2,10 +2,24 @@
 import { languages, type Language } from './languages/language.ts';
 
 /** Files of version control, editors, package managers and macOS archives. */
-export const SKIPPED = /^\.|^node_modules$|^__MACOSX$/;
+export const SKIPPED = /^\.|^node_modules$|^__MACOSX$|^__pycache__$|^(?:site|dist)-packages$/;
 /** TypeScript and JavaScript. */
 export const LEARNER_FILE = /(?<!\.d)\.[jt]s$/;
-export const MAX_FILES = 200;
+export const MAX_FILES = 1_000;
+/** Build tools create many folders without any code. */
+export const MAX_FOLDERS = 10_000;
+
+/** Whether a folder with these entries holds installed packages: a Python environment, or Go's `vendor`. */
+export function holdsDependencies(folder: string, names: readonly string[]): boolean {
+  if (/(?:^|\/)vendor$/.test(folder)) return names.includes('modules.txt');
+  // `python -m venv .` makes the project's own folder an environment.
+  return (names.includes('pyvenv.cfg') || names.includes('conda-meta')) && folder !== '' && !names.some(isCode);
+}
+
+/** Whether a build in this language may need a file. That includes the copies of our own, which may have been moved. */
+export function isProjectFile({ extension, manifest }: Language, path: string): boolean {
+  return path.endsWith(extension) || path.slice(path.lastIndexOf('/') + 1) === manifest;
+}
 
 /** Whether a file is code in a language that can be graded. */
 export function isCode(path: string): boolean {

@@ -1,6 +1,7 @@
 /** Compiles the learner's code and the tests into a job for a child process. */
 import { compile } from './compile.ts';
 import type { ProgramBuilder } from './languages/program-builder.ts';
+import { findMovedEntries } from './languages/projects/ranking.ts';
 import { starved } from './limits.ts';
 import { TESTS_ENTRY, type Job } from './messages.ts';
 import type { DebugOptions, GradeRequest, GradingOutcome } from './verdict.ts';
@@ -24,13 +25,15 @@ export async function prepareJob(
   const { language } = request;
   if (debug && language && !language.debug)
     return { outcome: { kind: 'ungraded', message: `Solutions in ${language.title} can't be debugged here.` } };
+  const entry = findEntry(request);
   const [code, tests] = await Promise.all([
     language && programBuilder
       ? programBuilder.build({ ...language, ...(debug && language.debug) }, request.sources, {
           memory: request.limits.memory,
           tool: debug?.tool ?? '',
+          exports: request.exports,
         })
-      : compile(request.sources, request.entry),
+      : compile(request.sources, entry),
     compile(request.tests, TESTS_ENTRY),
   ]);
   // A build normally takes seconds, so a timeout means that the machine is overloaded, not that the code is wrong.
@@ -46,12 +49,12 @@ export async function prepareJob(
     };
   }
   const job: Job = {
-    sources: request.sources,
+    sources: code.kind === 'built' ? code.sources : request.sources,
     language: language ?? null,
     program: code.kind === 'built' ? code.command : null,
     modules: code.kind === 'compiled' ? code.modules : [],
     tests: tests.modules,
-    entry: language?.entry ?? request.entry,
+    entry: code.kind === 'built' ? code.entry : entry,
     exports: request.exports,
     words: request.words ?? {},
     cases: request.cases,
@@ -67,4 +70,11 @@ export async function prepareJob(
     stopAt: debug?.stopAt ?? null,
   };
   return { job };
+}
+
+/** Finds the entry of a solution in TypeScript. */
+function findEntry({ sources, entry, exerciseId }: GradeRequest): string {
+  const paths = sources.map(({ path }) => path);
+  const [moved = entry, ...others] = findMovedEntries(paths, entry, exerciseId);
+  return paths.includes(entry) || others.length > 0 ? entry : moved;
 }

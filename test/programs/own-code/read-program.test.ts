@@ -25,7 +25,7 @@ describe('reading a program', () => {
     ['', { 'index.ts': "import './in/b.ts';", 'in/b.ts': '', 'a.ts': '' }, 'index.ts: in/b.ts index.ts'],
     ['', { 'a.ts': '', 'a.d.ts': '', '.git/b.ts': '', 'node_modules/c.ts': '' }, 'a.ts: a.ts'],
     ['', { 'a.ts': '', ...many(199) }, 'a.ts: a.ts'],
-    ['', { 'a.ts': '', ...many(200) }, 'HERE holds more than 200 files. Name the file with the program instead.'],
+    ['', { 'a.ts': '', ...many(1_000) }, 'HERE holds more than 1000 files. Name the file with the program instead.'],
     ['', { 'a.ts': '', 'b.ts': '' }, 'There is no index.ts in HERE. Name the file with the program instead.'],
     ['', { 'notes.txt': '' }, 'There is no code in HERE.'],
     ['a.py', { 'a.py': '', 'b.py': '' }, 'a.py as solution.py: solution.py'],

@@ -2,6 +2,7 @@
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Sandbox } from '../job/sandbox.ts';
+import { DRIVER_PACKAGE, restoreJdkNames } from '../languages/java-source.ts';
 import type { Job } from '../messages.ts';
 import { compileProgram } from '../realm/context-runtime.ts';
 import { processProgram, ProgramEnded } from '../realm/program-runtime.ts';
@@ -33,7 +34,12 @@ export function openProgram(
   script = process.argv[1] ?? '',
 ): OpenProgram {
   if (command) {
-    const { pid, read, exchange, close } = openLineExchange(command, script);
+    const { pid, read, exchange: exchangeLines, close } = openLineExchange(command, script);
+    // The JVM names the driver's classes in its errors, where the learner wrote those of the JDK.
+    const exchange = (line: string): string => {
+      const answer = exchangeLines(line);
+      return answer.includes(DRIVER_PACKAGE) ? restoreJdkNames(answer) : answer;
+    };
     const files = new Map(sources.map(({ path }) => [join(command.folder, path), path]));
     // Under a debugger, each case runs only once.
     if (root !== null) {

@@ -3,6 +3,10 @@
  * twins in virtual time (`java/Dsim*.java`). Every line keeps its number.
  */
 import type { SourceFile } from '../verdict.ts';
+import { applyEdits, blank, captured, closingOf, type Edit } from './source-text.ts';
+
+/** The driver is compiled into this package, because no class in a package could see it without one. */
+export const DRIVER_PACKAGE = 'dsimdriver';
 
 /** Classes of the JDK that a twin replaces wherever they are named. */
 const TYPES: Readonly<Record<string, string>> = {
@@ -61,68 +65,84 @@ const METHODS: Readonly<Record<string, string>> = {
 /** What precedes the name of a class of the JDK: its package, or nothing. */
 const JDK = String.raw`(?<![\w.$])(?:java(?:\.[a-z]+)+\.)?`;
 const COMMENT_OR_LITERAL = /\/\/.*|\/\*[^]*?\*\/|"""(?:\\[^]|[^\\])*?"""|"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])+'/g;
-const IMPORT = /\bimport\s+(?:static\s+)?([\w.*]+)\s*;/g;
-const PACKAGE = /\bpackage\s+([\w.]+)\s*;/g;
-
-interface Edit {
-  readonly start: number;
-  readonly end: number;
-  readonly text: string;
-}
+export const IMPORT = /\bimport\s+(?:static\s+)?([\p{L}\w$.*]+)\s*;/gu;
+export const TYPE_DECLARATION = /\b(?:class|interface|record(?=\s+[\p{L}\w$]+\s*[(<])|enum)\s+([\p{L}\w$]+)/gu;
 
 /** The files of a solution as the compiler gets them. */
 export function adaptJava(sources: readonly SourceFile[]): readonly SourceFile[] {
-  const all = sources.map(({ text }) => codeOf(text)).join('\n');
-  const captured = (pattern: RegExp): string[] => [...all.matchAll(pattern)].map(([, name = '']) => name);
-  const ownTypes = new Set(captured(/\b(?:class|interface|record|enum)\s+(\w+)/g));
-  const packages = captured(PACKAGE);
+  const declared = sources.flatMap(({ text }) => captured(codeOf(text), TYPE_DECLARATION));
   return sources.map(({ path, text }) => {
     if (!path.endsWith('.java')) return { path, text };
-    const unpackaged = removePackages(text, packages);
-    return { path, text: replaceMonitors(replaceClasses(qualifyStaticImports(unpackaged), ownTypes)) };
+    const code = codeOf(text);
+    // A file that imports the JDK's Timer doesn't mean the Timer of another file.
+    const fromJdk = captured(code, /\bimport\s+java\.[\w.]+\.(\w+)\s*;/g);
+    const ownTypes = new Set([
+      ...declared.filter((type) => !fromJdk.includes(type)),
+      ...captured(code, TYPE_DECLARATION),
+    ]);
+    return { path, text: replaceMonitors(replaceClasses(qualifyStaticImports(text), ownTypes)) };
+  });
+}
+
+/** The class of the JDK for each twin. Some twins stand for several, or replace only some methods. */
+const ORIGINALS: Readonly<Record<string, string>> = {
+  ...Object.fromEntries(Object.entries(TYPES).map(([type, twin]) => [twin, type])),
+  'DsimBlocking.Queue': 'BlockingQueue',
+  DsimRandom: 'Random',
+  DsimFuture: 'CompletableFuture',
+  DsimClock: 'Clock',
+  DsimMonitor: 'Object',
+  DsimStore: 'Dsim.Store',
+};
+const DRIVER_CLASS = new RegExp(String.raw`\b(${DRIVER_PACKAGE}\.)?(Dsim\w*)(?:[.$]([A-Z]\w*))?`, 'g');
+
+/** Writes the names that the learner knows in place of the driver's classes, in a message of javac or the JVM. */
+export function restoreJdkNames(message: string): string {
+  return message.replace(DRIVER_CLASS, (whole, qualifier: string | undefined, outer: string, inner?: string) => {
+    const known = ORIGINALS[outer] ?? (qualifier && 'Dsim');
+    if (known === undefined) return ORIGINALS[`${outer}.${inner}`] ?? whole;
+    return inner === undefined ? known : (ORIGINALS[`${outer}.${inner}`] ?? `${known}.${inner}`);
   });
 }
 
 /**
- * Explains javac's "cannot find symbol" if it's about a twin, since the JDK's own class may have that member.
+ * Explains an error of javac that is about a twin, since the code may be right for the JDK's own class.
+ * @param symbol what javac can't find, if that is the error
  * @param location the line in which javac says where it has looked
  */
-export function explainMissingMember(symbol: string, location: string): string | undefined {
-  const twin = /\bDsim\w+(?=(?:<.*>)?$)/.exec(location.trim())?.[0];
-  const type = Object.keys(TYPES).find((name) => TYPES[name] === twin);
-  return (
-    type &&
-    `The tests simulate ${type}, and theirs has no ${symbol}. Check the spelling, or keep what you need in a field of your own.`
-  );
+export function explainTwinError(message: string, symbol: string | undefined, location: string): string | undefined {
+  if (symbol !== undefined) {
+    const type = ORIGINALS[/\bDsim[\w.]+(?=(?:<.*>)?$)/.exec(location.trim())?.[0] ?? ''];
+    return (
+      type &&
+      `The tests simulate ${type}, and theirs has no ${symbol}. Check the spelling, or keep what you need in a field of your own.`
+    );
+  }
+  const [, from, to] = /(\w+)(?:<.*>)? cannot be converted to (?:[\w.]+\.)?(\w+)/.exec(restoreJdkNames(message)) ?? [];
+  if (from === undefined || from !== to || !Object.hasOwn(TYPES, from)) return undefined;
+  return `The tests simulate ${from}, so this part of the JDK can't take or return one. Leave this call out, or move it into main().`;
 }
 
-const blank = (text: string): string => text.replace(/[^\r\n]/g, ' ');
-
 /** The text with spaces in place of its comments and literals. */
-function codeOf(text: string): string {
+export function codeOf(text: string): string {
   return text.replace(COMMENT_OR_LITERAL, blank);
 }
 
 /** The same, also without its imports. */
-function bodyOf(text: string): string {
+export function bodyOf(text: string): string {
   return codeOf(text).replace(IMPORT, blank);
 }
 
-function applyEdits(text: string, edits: readonly Edit[]): string {
-  let result = text;
-  for (const { start, end, text: added } of edits.toSorted((one, other) => other.start - one.start))
-    result = result.slice(0, start) + added + result.slice(end);
-  return result;
-}
-
 /** Replaces matches in the code. @param change gets the match, and returns undefined to keep it */
-function replace(
+export function replace(
   text: string,
   pattern: string | RegExp,
   change: (match: RegExpExecArray) => string | undefined,
   code = bodyOf(text),
 ): string {
-  const edits = [...code.matchAll(new RegExp(pattern, 'g'))].flatMap((match) => {
+  const edits = [
+    ...code.matchAll(new RegExp(pattern, typeof pattern !== 'string' && pattern.unicode ? 'gu' : 'g')),
+  ].flatMap((match) => {
     const changed = change(match);
     if (changed === undefined) return [];
     const lineBreaks = match[0].replace(/[^\n]/g, '');
@@ -131,18 +151,9 @@ function replace(
   return applyEdits(text, edits);
 }
 
-/** `Dsim` has no package, so no class in one could see it. A public class would need a file of its own name. */
-function removePackages(text: string, packages: readonly string[]): string {
-  const isOwn = (name: string): boolean => packages.some((own) => name.startsWith(`${own}.`));
-  const imported = replace(text, IMPORT, ([, name = '']) => (isOwn(name) ? '' : undefined), codeOf(text));
-  const publicType = /\bpublic(?=\s+(?:(?:final|abstract|sealed|non-sealed)\s+)*(?:class|interface|record|enum)\b)/;
-  const unpackaged = replace(imported, PACKAGE, () => '');
-  return replace(unpackaged, publicType, ([word]) => blank(word));
-}
-
 /** After `import static java.lang.Thread.sleep`, writes `Thread.sleep(…)` for `sleep(…)`. */
 function qualifyStaticImports(text: string): string {
-  const imports = [...codeOf(text).matchAll(IMPORT)].map(([, name = '']) => name);
+  const imports = captured(codeOf(text), IMPORT).filter((name) => name.startsWith('java.'));
   return replace(text, /(?<![\w.$])\w+(?=\()(?!\([^()]*\)\s*(?:\{|throws))/, ([method]) =>
     imports
       .map((name) => name.replace(/\*$/, method))
@@ -164,6 +175,10 @@ function replaceClasses(source: string, ownTypes: ReadonlySet<string>): string {
   };
   swap(String.raw`${JDK}([A-Z]\w*)\s*(\.(?:<[\w<>, ?]*>)?|::)\s*(\w+)`, (type, separator = '.', method) =>
     METHODS[`${type}.${method}`]?.replace('.', separator),
+  );
+  swap(
+    String.raw`${JDK}(Runtime)\s*\.getRuntime\(\)\s*\.((?:add|remove)ShutdownHook)`,
+    (_, method) => `DsimThread.${method}`,
   );
   swap(String.raw`${JDK}([A-Z]\w*)`, (type) => TYPES[type]);
   swap(String.raw`\bnew\s+${JDK}(CompletableFuture)\b(?!(?:<\?>)?\[)`, () => 'new DsimFuture');
@@ -204,14 +219,4 @@ function replaceMonitors(source: string): string {
 
 function insertion(at: number, text: string): Edit {
   return { start: at, end: at, text };
-}
-
-/** The position of the bracket that closes the one at `open`. */
-function closingOf(code: string, open: number): number | undefined {
-  let depth = 0;
-  for (const { 0: bracket, index } of code.slice(open).matchAll(/[(){}]/g)) {
-    depth += '({'.includes(bracket) ? 1 : -1;
-    if (depth === 0) return open + index;
-  }
-  return undefined;
 }

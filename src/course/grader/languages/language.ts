@@ -18,21 +18,24 @@ export interface Language {
   readonly unseen?: { readonly type: string; readonly function: string };
   /** Our own files for this language. They lie beside the learner's code, so the editor can resolve its imports. */
   readonly support?: readonly string[];
-  /** Those of them that the compiler needs in the solution's own folder. */
+  /** The name of the files that say what a project's packages are called. */
+  readonly manifest?: string;
+  /** Our files that are compiled together with the solution. */
   readonly beside?: readonly string[];
   /** A solution that does nothing. If it can't be built or started, the fault is the machine's. */
   readonly empty?: string;
-  /** Code that a solution must not contain: regular expressions for the beginning of a line, each with the reason, in which `{name}` is the first group. */
+  /** Regular expressions for code that a solution must not use. In each reason, `{name}` is the first group. */
   readonly forbidden?: readonly { readonly pattern: string; readonly message: string }[];
   /** A regular expression for the complaint about an import that isn't there. */
   readonly missingPackage?: string;
-  /** Builds the parts that all solutions share, once, into the folder `{shared}`. */
+  /** Builds the parts that all solutions share, once, into `{shared}`. `{sources}` are the language's files. */
   readonly prepare?: readonly string[];
   /** An argument of `prepare` that only saves time. If the command fails, it runs again without it. */
   readonly speedUp?: string;
   /**
    * Builds the program, if that is needed. `{solution}` is the folder with the solution, `{language}` the one with the
-   * language's own files.
+   * language's own files. `{sources}` are the files in use, `{entry}` is the entry's path in the solution, and
+   * `{package}` its folder.
    */
   readonly build?: readonly string[];
   /** `{memory}` stands for the limit in megabytes, for runtimes that can keep to one. */
@@ -66,6 +69,8 @@ export interface Language {
   };
 }
 
+const PYTHON_DRIVER = ['{language}/dsim_driver/start.py', '{solution}', '{entry}'] as const;
+
 export const python: Language = {
   id: 'python',
   title: 'Python',
@@ -80,12 +85,11 @@ export const python: Language = {
   support: ['dsim.py'],
   missingPackage: '^No module named',
   // Without installed packages (-S), it starts sooner, and the same code runs everywhere.
-  run: ['python3', '-S', '-m', 'dsim_driver', '{solution}/solution.py'],
+  run: ['python3', '-S', ...PYTHON_DRIVER],
   debug: {
-    run: ['python3', '-S', '-X', 'frozen_modules=off', '-m', 'dsim_driver', '{solution}/solution.py', '{tool}'],
+    run: ['python3', '-S', '-X', 'frozen_modules=off', ...PYTHON_DRIVER, '{tool}'],
   },
   env: {
-    PYTHONPATH: '{language}',
     // The order of a set of texts is the same in every run.
     PYTHONHASHSEED: '0',
     PYTHONDONTWRITEBYTECODE: '1',
@@ -135,12 +139,9 @@ const JAVA = [
   '-XX:hashCode=2',
   '-cp',
   '{shared}',
-  'DsimDriver',
+  'dsimdriver.DsimDriver',
   '{solution}',
 ] as const;
-
-/** The beginning of a line, up to any text or comment. */
-const JAVA_CODE = String.raw`^(?![\t ]*\*)(?:(?!//|/\*)[^"\n])*`;
 
 export const java: Language = {
   id: 'java',
@@ -155,33 +156,18 @@ export const java: Language = {
   },
   support: ['Dsim.java'],
   missingPackage: '^package \\S+ does not exist',
-  prepare: [
-    ...JAVAC,
-    WRITE_ARCHIVE,
-    '-proc:none',
-    '-sourcepath',
-    '{language}',
-    '-d',
-    '{shared}',
-    // Only solutions refer to the last ones.
-    ...['Driver', 'Lint', 'Blocking', 'Executor', 'Future', 'Timer', 'Parking'].map(
-      (name) => `{language}/Dsim${name}.java`,
-    ),
-  ],
+  prepare: [...JAVAC, WRITE_ARCHIVE, '-proc:none', '-d', '{shared}', '{sources}'],
   speedUp: WRITE_ARCHIVE,
   build: [
     ...JAVAC,
     `-J-XX:SharedArchiveFile=${COMPILER}`,
     '-processor',
-    'DsimLint',
-    '-implicit:class',
+    'dsimdriver.DsimLint',
     '-classpath',
     '{shared}',
-    '-sourcepath',
-    '{solution}',
     '-d',
     '{solution}/classes',
-    '{solution}/Solution.java',
+    '{sources}',
   ],
   run: ['java', '-Xmx{memory}m', ...JAVA],
   debug: {
@@ -189,16 +175,18 @@ export const java: Language = {
   },
   forbidden: [
     {
-      pattern: String.raw`${JAVA_CODE}(?:\.|\b)(ForkJoinPool(?=\(|\.(?!commonPool\(\)))|Thread\.of[A-Z]\w*|(?<=\.)parallelStream(?=\()|(?<=\)\.)parallel(?=\(\)))`,
+      pattern: String.raw`(?:\.|\b)(ForkJoinPool(?=\(|\.(?!commonPool\(\)))|Thread\.of[A-Z]\w*|(?<=\.)parallelStream(?=\()|(?<=\)\s*\.)parallel(?=\(\)))`,
       message:
         '{name} would run outside of virtual time. Use a Thread, a pool from Executors or a CompletableFuture instead.',
     },
     {
-      pattern: String.raw`${JAVA_CODE}\bnew (?:java\.util\.concurrent\.)?(CyclicBarrier\b|Phaser\b|Exchanger\b|LinkedTransferQueue\b(?=[^]*\.(?:take|transfer)\())`,
+      pattern: String.raw`\bnew (?:java\.util\.concurrent\.)?(CyclicBarrier\b|Phaser\b|Exchanger\b|LinkedTransferQueue\b(?=[^]*\.(?:take|transfer)\())`,
       message:
         '{name} would block outside of virtual time. Use a CountDownLatch, a LinkedBlockingQueue or a Condition instead.',
     },
   ],
+  // Without a locale, Java on Linux can't open a path that isn't ASCII.
+  env: { LC_ALL: 'C.UTF-8' },
   surprises: 'the order of Set.of() and Map.of(), Collections.shuffle() without a Random, and files',
   toolchain: {
     commands: [['javac']],
@@ -208,11 +196,8 @@ export const java: Language = {
   },
 };
 
-/** In Go, errors and tables with contents are as good as constants. */
-const GO_CONSTANT = String.raw`.*=\s*(?:(?:errors\.New|fmt\.Errorf|regexp\.MustCompile)\(|(?:map)?\[\w*\][\w.*]+\{(?!\}))`;
-
-/** The beginning of a line, up to any text or comment. */
-const GO_CODE = String.raw`^(?:(?!//|/\*)[^"\x60\n])*`;
+/** In Go, errors and tables with contents are as good as constants, and `_` holds nothing. */
+const GO_CONSTANT = String.raw`_\s|.*=\s*(?:(?:errors\.New|fmt\.Errorf|regexp\.MustCompile)\(|&?[\w.]*Error[{(]|(?:\w+\.)?Err[A-Z]|(?:map)?\[[\w.]*\](?:[\w.*[\]]|(?<=struct)\{\})+\{(?!\}))`;
 
 /** Windows only starts a program with this ending. Other systems don't mind it. */
 const GO_PROGRAM = '{solution}/program.exe';
@@ -236,35 +221,37 @@ export const go: Language = {
   },
   // One package, so the editor needs all of its files.
   support: GO_FILES,
-  beside: GO_FILES,
+  manifest: 'go.mod',
+  beside: [...GO_FILES, 'dsim_sync.go'],
   empty: 'package main\n\nfunc main() { Run() }\n',
   missingPackage: '^cannot find package',
   forbidden: [
     {
       // On a line of its own, or in a group.
-      pattern: String.raw`^(?:var\s+|(?<=^var\s*\([^\n]*\n(?:(?!\))[^\n]*\n)*)\t)(?!${GO_CONSTANT})\w+`,
-      message: 'A package-level variable would survive a crash, and be shared by all nodes. Put it into a struct.',
+      pattern: String.raw`^(?:var\s+|(?<=^var\s*\([^\n]*\n(?:(?!\))[^\n]*\n)*)\t)(?!${GO_CONSTANT})(\w+)`,
+      message:
+        'The package-level variable {name} would survive a crash, and be shared by all nodes. Put it into a struct.',
     },
     {
       pattern: String.raw`^[\t ]*go\s+[\w(]`,
       message: "The simulation doesn't see goroutines that go starts. Start yours with Go(func() { … }).",
     },
     {
-      pattern: String.raw`${GO_CODE}(?<![.\w])time\.(?:Sleep|After|AfterFunc|Tick|NewTicker|NewTimer)\(`,
-      message: 'This would wait in real time. Call Sleep(), with a number of milliseconds.',
+      pattern: String.raw`(?<![.\w])(time\.(?:Sleep|After|AfterFunc|Tick|NewTicker|NewTimer))\(`,
+      message: '{name} would wait in real time. Call Sleep(), with a number of milliseconds.',
     },
     {
-      pattern: String.raw`${GO_CODE}(?<![.\w])time\.(?:Now|Since|Until)\(`,
-      message: 'This is real time, but the simulation uses virtual time. Call Now().',
+      pattern: String.raw`(?<![.\w])(time\.(?:Now|Since|Until))\(`,
+      message: '{name} reads real time, but the simulation uses virtual time. Call Now().',
     },
   ],
-  build: ['go', 'build', '-o', GO_PROGRAM, '.'],
+  build: ['go', 'build', '-o', GO_PROGRAM, './{package}'],
   run: [GO_PROGRAM],
   debug: {
-    build: ['go', 'build', '-gcflags=-N -l', '-o', GO_PROGRAM, '.'],
+    build: ['go', 'build', '-gcflags=-N -l', '-o', GO_PROGRAM, './{package}'],
     run: ['{tool}', 'exec', '--headless', '--listen=127.0.0.1:0', '--api-version=2', GO_PROGRAM],
   },
-  env: { GO111MODULE: 'off', GOFLAGS: '', GOMAXPROCS: '2', GOMEMLIMIT: '{memory}MiB' },
+  env: { GO111MODULE: 'off', GOPATH: '{language}/gopath', GOFLAGS: '', GOMAXPROCS: '2', GOMEMLIMIT: '{memory}MiB' },
   surprises: 'the order of a map, math/rand, and goroutines that were started without Go()',
   toolchain: {
     commands: [['go']],

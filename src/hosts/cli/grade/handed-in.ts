@@ -7,7 +7,15 @@ import { UserError } from '../../../shared/util/user-error.ts';
 import { decode, joinPath, type Entry, type PackFiles } from '../../../course/pack/files.ts';
 import { nodeFiles } from '../../../course/pack/node-files.ts';
 import { LARGEST_FILE } from '../../../course/grader/exercise-files.ts';
-import { isCode, MAX_FILES, SKIPPED } from '../../../course/grader/learner-files.ts';
+import { languages } from '../../../course/grader/languages/language.ts';
+import {
+  holdsDependencies,
+  isCode,
+  isProjectFile,
+  MAX_FILES,
+  MAX_FOLDERS,
+  SKIPPED,
+} from '../../../course/grader/learner-files.ts';
 import {
   archiveFiles,
   classFiles,
@@ -120,7 +128,8 @@ async function filesAt(place: string): Promise<PackFiles> {
 const LARGEST_SHARE = LARGEST_ARCHIVE / 5;
 
 function mayBeRead({ name, size }: { readonly name: string; readonly size: number }): boolean {
-  if (isCode(withPlainEnding(name))) return size <= LARGEST_FILE;
+  if (isCode(withPlainEnding(name)) || languages.some((language) => isProjectFile(language, name)))
+    return size <= LARGEST_FILE;
   return (isArchive(name) || name.endsWith(GRADESCOPE_NAMES)) && size <= LARGEST_SHARE;
 }
 
@@ -194,14 +203,19 @@ function withPlainEnding(name: string): string {
 async function filesBelow(files: PackFiles, top: string): Promise<readonly HandedFile[]> {
   const found: HandedFile[] = [];
   const open = [''];
+  let sources = 0;
   for (const folder of open) {
-    for (const { name, kind } of await listed(files, joinPath(top, folder))) {
+    const entries = await listed(files, joinPath(top, folder));
+    const names = entries.map(({ name }) => name);
+    if (holdsDependencies(folder, names)) continue;
+    sources += names.filter(isCode).length;
+    for (const { name, kind } of entries) {
       const inside = joinPath(folder, name);
       if (kind === 'folder') open.push(inside);
       else if (kind === 'file')
         found.push({ path: withPlainEnding(inside), read: (limit) => files.read(joinPath(top, inside), limit) });
     }
-    if (found.filter(({ path }) => isCode(path)).length > MAX_FILES || open.length > MAX_FILES)
+    if (sources > MAX_FILES || open.length > MAX_FOLDERS)
       throw new UserError(
         `The folder holds more than ${MAX_FILES} folders or source files: leave only the solution in it.`,
       );

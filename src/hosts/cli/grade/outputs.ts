@@ -6,6 +6,7 @@ import { listed } from '../../../shared/util/text.ts';
 import { PRODUCT_VERSION } from '../../../shared/util/version.ts';
 import { listSentences } from '../../../course/grader/account/text.ts';
 import { detailsOf, failureText } from '../../../course/grader/story.ts';
+import { truncate } from '../../../course/grader/truncate.ts';
 import type { CaseResult } from '../../../course/grader/verdict.ts';
 import { escapeXml } from '../../../shared/util/xml.ts';
 import { hasPoints, isPassed, isPublished, pointsOf, type Grade, type Grades } from './grades.ts';
@@ -36,12 +37,14 @@ export function tableOf({ exercise, grades, similarities }: Grades): string {
   const rows = grades.map((grade, index) => {
     const [first = '', ...others] = remarksOf(grade);
     const more = others.length > 0 ? ` (and ${others.length} more)` : '';
+    // A refusal ends with its remedy, and nothing else in the output repeats it.
+    const isCutOff = grade.problem === null;
     const parts = [
       names[index],
       `${grade.isPending ? '?' : passedOf(grade)}/${of}`.padStart(5),
       hasPoints(exercise) && points[index],
       grade.isLate && 'late',
-      first !== '' && `${shortened(inLine(first))}${more}`,
+      first !== '' && `${isCutOff ? shortened(inLine(first)) : inLine(truncate(first))}${more}`,
       isPublished(similarities, grade) && "the course's own solution",
     ];
     return `  ${parts.filter(Boolean).join('  ')}`.trimEnd();
@@ -120,7 +123,7 @@ function inLine(text: string): string {
 const MAX_CHARACTERS = 160;
 
 function shortened(text: string): string {
-  return text.length > MAX_CHARACTERS ? `${text.slice(0, MAX_CHARACTERS)}…` : text;
+  return text.length > MAX_CHARACTERS ? `${text.slice(0, MAX_CHARACTERS + 1).replace(/\s+\S{0,30}$|.$/u, '')}…` : text;
 }
 
 export function jsonOf({ exercise, grades, similarities }: Grades): string {

@@ -1,4 +1,5 @@
 /** Finds submissions that are nearly the same, even if their layout and names differ. */
+import { isCode } from '../../../course/grader/learner-files.ts';
 import { outlineOf, RUN, runsInBoth, type Outline } from '../../../course/pack/outline.ts';
 import { givenInLanguage, type Exercise, type Given } from './exercise.ts';
 import type { Submission } from './submissions.ts';
@@ -36,7 +37,10 @@ export function similaritiesOf(
   const outlines = submissions.flatMap(({ learner, code }) => {
     if (typeof code === 'string') return [];
     const { starter, solutions } = code.language ? givenInLanguage(exercise, code.language.id) : exercise;
-    const outline = outlineOf(code.sources, starter);
+    const outline = outlineOf(
+      code.sources.filter(({ path }) => isCode(path)),
+      starter,
+    );
     const isPublished = solutions.some((solution) => shareOf(outline, outlineOf(solution, starter)) === 1);
     return [{ learner, outline, isPublished }];
   });

@@ -2,9 +2,12 @@
 import path from 'node:path';
 import { listed } from '../../../shared/util/text.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
-import { java, languages, type Language } from '../../../course/grader/languages/language.ts';
-import { isCode, isCodeIn, languageAmong, LEARNER_FILE } from '../../../course/grader/learner-files.ts';
+import { languages, type Language } from '../../../course/grader/languages/language.ts';
+import { findEntries } from '../../../course/grader/languages/projects/project.ts';
+import { asideness, findMovedEntries } from '../../../course/grader/languages/projects/ranking.ts';
+import { isCode, isCodeIn, isProjectFile, languageAmong, LEARNER_FILE } from '../../../course/grader/learner-files.ts';
 import { LARGEST_FILE } from '../../../course/grader/exercise-files.ts';
+import { escapeRegExp } from '../../../course/grader/patterns.ts';
 import type { SourceFile } from '../../../course/grader/verdict.ts';
 import { withoutLayout } from '../../../course/pack/tokens.ts';
 import { decodeLeniently } from '../read-text.ts';
@@ -69,55 +72,101 @@ async function submissionOf({ files, ...learner }: HandedIn, exercise: Exercise)
   if (typeof code === 'string') return { ...learner, code };
   const given = code.language ? inLanguage(exercise, code.language) : exercise;
   const problem = `${given.request.entry} is the starter, as it was handed out. Hand in the file that you changed.`;
-  return { ...learner, code: isStarter(code.sources, given) ? problem : code };
+  const own = code.sources.filter((file) => isCode(file.path));
+  return { ...learner, code: isStarter(own, given) ? problem : code };
 }
 
 /** @throws UserError that says why there is nothing to grade */
-async function codeOf(handedIn: HandedIn['files'], original: Exercise): Promise<Code> {
-  const all = await withoutStarter(await handedIn(), original);
-  const language = languageOf(all, original);
-  const exercise = language ? inLanguage(original, language) : original;
-  const code = all
-    .filter((file) => (language ? isCodeIn(language, file.path) : LEARNER_FILE.test(file.path)))
-    .sort(byPath);
-  const files = (await withoutNumbers(code, exercise)).toSorted(byPath);
+async function codeOf(handedIn: HandedIn['files'], exercise: Exercise): Promise<Code> {
+  const all = (await withoutStarter(await handedIn(), exercise)).toSorted(byPath);
+  const language = await findLanguage(all, exercise);
+  return language ? readProject(all, language, inLanguage(exercise, language)) : readTypeScript(all, exercise);
+}
+
+/** A project may have files in other languages, such as scripts or a test report's JavaScript. The entry decides. */
+async function findLanguage(files: readonly HandedFile[], { id, request }: Exercise): Promise<Language | undefined> {
   const paths = files.map((file) => file.path);
-  const root = rootOf(paths, exercise);
-  if (root === null) {
-    const other = otherExerciseIn(await textsOf(files), exercise);
-    throw new UserError(other ?? whatIsMissing(all.map((file) => file.path).sort(), exercise));
+  if (findMovedEntries(paths, request.entry, id).length > 0) return undefined;
+  for (const language of languages) {
+    const sources = await readNeeded(files.filter((file) => isCodeIn(language, file.path)));
+    if (findEntries(language, sources, request.exports).length > 0) return language;
   }
-  const sources = await textsOf(
-    files.filter((file) => file.path.startsWith(root)),
-    (file) => {
-      const relative = file.slice(root.length);
-      return exercise.files.find((name) => name.toLowerCase() === relative.toLowerCase()) ?? relative;
-    },
-  );
-  const blank = sources.filter(({ text }) => text.trim() === '');
-  if (blank.length === sources.length) {
-    const names = `${blank.map(({ path }) => path).join(', ')} ${blank.length > 1 ? 'are' : 'is'}`;
-    throw new UserError(`${names} empty.`, 'Hand in the file that holds your solution.');
+  return languageAmong(paths);
+}
+
+async function readProject(all: readonly HandedFile[], language: Language, exercise: Exercise): Promise<Code> {
+  const files = all.filter((file) => isProjectFile(language, file.path));
+  const sources = await readNeeded(await withoutNumbers(files, exercise), language.entry);
+  const code = sources.filter((file) => isCodeIn(language, file.path));
+  requireContent(code);
+  // A learner who starts a project of their own may leave the starter where it was.
+  const changed = sources.filter((file) => !isStarter([file], exercise));
+  for (const candidates of [changed, sources]) {
+    const entries = findEntries(language, candidates, exercise.request.exports, exercise.id).map((file) => file.path);
+    const [entry, ...others] = entries;
+    if (others.length > 0) throw new UserError(severalSolutions(entries));
+    if (entry === undefined) continue;
+    return { entry, language: { ...language, entry }, sources };
   }
-  const [only] = sources;
+  const { entry } = language;
+  // A single file is the answer, whatever its name.
+  if (code.length === 1) return { entry, language, sources: code.map(({ text }) => ({ path: entry, text })) };
+  if (code.some((file) => file.path === entry)) return { entry, language, sources };
+  throw explainMissingEntry(all, code, exercise);
+}
+
+async function readTypeScript(all: readonly HandedFile[], exercise: Exercise): Promise<Code> {
   const { entry } = exercise.request;
-  // Some compilers require a certain file name.
-  if (language)
-    return { entry, language, sources: sources.length === 1 && only ? [{ ...only, path: entry }] : sources };
+  const scripts = all.filter((file) => LEARNER_FILE.test(file.path));
+  const files = await readNeeded((await withoutNumbers(scripts, exercise)).toSorted(byPath), entry);
+  const root = rootOf(files, exercise);
+  if (root === null) throw explainMissingEntry(all, files, exercise);
+  const sources = files
+    .filter((file) => file.path.startsWith(root))
+    .map(({ path: file, text }) => {
+      const relative = file.slice(root.length);
+      return { path: exercise.files.find((name) => name.toLowerCase() === relative.toLowerCase()) ?? relative, text };
+    });
+  requireContent(sources);
   const other = isStarter(sources, exercise) ? null : otherExerciseIn(sources, exercise);
   if (other !== null) throw new UserError(other);
+  if (root !== '' && sources.some(importsFromOutside)) return { entry: root + entry, sources: files };
+  const [only] = sources;
   // If the exercise has one file and the learner handed in one, that is the answer, whatever its name.
   return { entry: exercise.files.length === 1 && sources.length === 1 && only ? only.path : entry, sources };
 }
 
-/** In Java, a public class needs a file of its own name. So the file named after an export can be the entry. */
-function languageOf(files: readonly HandedFile[], { request }: Exercise): Language | undefined {
-  const language = languageAmong(files.map((file) => file.path));
-  if (language?.id !== java.id) return language;
-  const names = files.map((file) => path.posix.basename(file.path).replace(NUMBER, ''));
-  const entries = [java.entry, ...request.exports.map((name) => name + java.extension)];
-  const entry = entries.find((name) => names.includes(name)) ?? java.entry;
-  return { ...java, entry, build: java.build!.map((argument) => argument.replace(java.entry, entry)) };
+function importsFromOutside({ path: file, text }: SourceFile): boolean {
+  const imports = [...text.matchAll(/\b(?:from|import)\s*['"](\.\.\/[^'"]*)/g)];
+  return imports.some(([, target = '']) => path.posix.join(file, '..', target).startsWith('../'));
+}
+
+function requireContent(sources: readonly SourceFile[]): void {
+  if (sources.some(({ text }) => text.trim() !== '')) return;
+  const names = `${sources.map(({ path }) => path).join(', ')} ${sources.length > 1 ? 'are' : 'is'}`;
+  throw new UserError(`${names} empty.`, 'Hand in the file that holds your solution.');
+}
+
+function explainMissingEntry(all: readonly HandedFile[], code: readonly SourceFile[], exercise: Exercise): UserError {
+  const paths = all.map((file) => file.path);
+  return new UserError(otherExerciseIn(code, exercise) ?? whatIsMissing(paths, exercise));
+}
+
+/**
+ * Reads files, and leaves out those that can't be read, such as a huge bundle.
+ * @param entry if given, such a file is an error when it is this entry or the only file, or when an import names it
+ */
+async function readNeeded(files: readonly HandedFile[], entry?: string): Promise<readonly SourceFile[]> {
+  const results = await Promise.allSettled(files.map(readSource));
+  const sources = results.flatMap((result) => (result.status === 'fulfilled' ? [result.value] : []));
+  for (const [index, result] of results.entries()) {
+    if (result.status === 'fulfilled' || entry === undefined) continue;
+    const { base, name } = path.posix.parse(files[index]!.path);
+    const imported = new RegExp(`\\b(?:from|import)\\b.*\\b${escapeRegExp(name)}\\b`);
+    const isImported = asideness(files[index]!.path) === 0 && sources.some(({ text }) => imported.test(text));
+    if (base === entry || sources.length === 0 || isImported) throw result.reason;
+  }
+  return sources;
 }
 
 /** Learners who work in another language leave the TypeScript starter unchanged. */
@@ -125,7 +174,7 @@ async function withoutStarter(files: readonly HandedFile[], exercise: Exercise):
   const inTypeScript = files.filter((file) => LEARNER_FILE.test(file.path));
   const others = files.filter((file) => !inTypeScript.includes(file));
   if (inTypeScript.length === 0 || !others.some((file) => isCode(file.path))) return files;
-  return isStarter(await textsOf(inTypeScript), exercise) ? others : files;
+  return isStarter(await readNeeded(inTypeScript), exercise) ? others : files;
 }
 
 function inLanguage(exercise: Exercise, { id, entry }: Language): Exercise {
@@ -153,7 +202,7 @@ async function withoutNumbers(
     expected.some((each) => `/${name}`.toLowerCase().endsWith(`/${each.toLowerCase()}`));
   if (files.length < 2 || !files.some((file) => NUMBER.test(file.path) && isExpected(file.path.replace(NUMBER, ''))))
     return files;
-  const texts = new Map((await textsOf(files)).map(({ path, text }) => [path, text]));
+  const texts = new Map((await readNeeded(files)).map(({ path, text }) => [path, text]));
   const versions = new Map<string, HandedFile[]>();
   for (const file of files) {
     const name = file.path.replace(NUMBER, '');
@@ -176,37 +225,23 @@ function byPath(one: HandedFile, other: HandedFile): number {
   return one.path < other.path ? -1 : 1;
 }
 
-function textsOf(
-  files: readonly HandedFile[],
-  nameOf: (path: string) => string = (file) => file,
-): Promise<readonly SourceFile[]> {
-  return Promise.all(
-    files.map(async (file) => ({ path: nameOf(file.path), text: decodeLeniently(await file.read(LARGEST_FILE)) })),
-  );
+async function readSource({ path: file, read }: HandedFile): Promise<SourceFile> {
+  return { path: file, text: decodeLeniently(await read(LARGEST_FILE)) };
 }
 
 /**
  * The folder with the code, ending in a slash; empty for the top. Null if there is none.
  * @throws UserError if there are several
  */
-function rootOf(paths: readonly string[], { id, files, request: { entry } }: Exercise): string | null {
-  const roots = paths
-    .filter((file) => `/${file}`.toLowerCase().endsWith(`/${entry}`.toLowerCase()))
-    .map((file) => file.slice(0, file.length - entry.length));
-  const named = roots.filter((root) => root.endsWith(`${id}/`));
-  const candidates = named.length > 0 ? named : roots;
-  const depth = Math.min(...candidates.map(depthOf));
-  const highest = candidates.filter((root) => depthOf(root) === depth);
-  if (highest.length > 1) throw new UserError(severalSolutions(highest.map((root) => root + entry)));
-  if (highest[0] !== undefined) return highest[0];
+function rootOf(sources: readonly SourceFile[], { id, files, request: { entry } }: Exercise): string | null {
+  const paths = sources.map((file) => file.path);
+  const entries = findMovedEntries(paths, entry, id);
+  if (entries.length > 1) throw new UserError(severalSolutions(entries));
+  if (entries[0] !== undefined) return entries[0].slice(0, -entry.length);
   const [only, ...others] = paths;
   return files.length === 1 && only !== undefined && others.length === 0
     ? only.slice(0, only.lastIndexOf('/') + 1)
     : null;
-}
-
-function depthOf(root: string): number {
-  return root.split('/').length;
 }
 
 const OTHERS = listed(

@@ -2,7 +2,13 @@
 import type * as vscode from 'vscode';
 import { UserError } from '../../../shared/util/user-error.ts';
 import { decode } from '../../../course/pack/files.ts';
-import { LEARNER_FILE, MAX_FILES, SKIPPED } from '../../../course/grader/learner-files.ts';
+import {
+  holdsDependencies,
+  isProjectFile,
+  LEARNER_FILE,
+  MAX_FILES,
+  SKIPPED,
+} from '../../../course/grader/learner-files.ts';
 import type { Language } from '../../../course/grader/languages/language.ts';
 import type { SourceFile } from '../../../course/grader/verdict.ts';
 import type { VsCode } from '../host.ts';
@@ -26,12 +32,13 @@ export async function readSources(vscode: VsCode, folder: vscode.Uri, language?:
   const open = [''];
   for (const inside of open) {
     const entries = await workspace.fs.readDirectory(Uri.joinPath(folder, inside));
-    if (inside !== '' && entries.some(([name]) => name === MANIFEST_NAME)) continue;
+    const names = entries.map(([name]) => name);
+    if ((inside !== '' && names.includes(MANIFEST_NAME)) || holdsDependencies(inside, names)) continue;
     for (const [name, type] of entries) {
       const path = inside === '' ? name : `${inside}/${name}`;
       if (SKIPPED.test(name)) continue;
       if ((type & FileType.Directory) !== 0) open.push(path);
-      else if (language ? name.endsWith(language.extension) : LEARNER_FILE.test(name)) paths.push(path);
+      else if (language ? isProjectFile(language, name) : LEARNER_FILE.test(name)) paths.push(path);
     }
     if (paths.length > MAX_FILES)
       throw new UserError(

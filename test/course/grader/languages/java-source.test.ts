@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { adaptJava } from '../../../../src/course/grader/languages/java-source.ts';
+import { adaptJava, restoreJdkNames } from '../../../../src/course/grader/languages/java-source.ts';
 
 const adapt = (text: string): string => adaptJava([{ path: 'Solution.java', text }])[0].text;
 
@@ -21,7 +21,12 @@ describe('adapting Java to virtual time', () => {
   });
 
   it('keeps the number of each line', () => {
-    assert.equal(adapt('package a.b;\nimport a.b.C;\nMath\n.random();\nend'), '\n\nDsimRandom.random\n();\nend');
+    assert.equal(adapt('\n\nMath\n.random();\nend'), '\n\nDsimRandom.random\n();\nend');
+  });
+
+  it("is undone in messages, except for the learner's own names", () => {
+    const message = 'DsimBlocking.Latch dsimdriver.DsimTimer$Task DsimLock.lock() dsimdriver.Dsim$Store DsimAdapter';
+    assert.equal(restoreJdkNames(message), 'CountDownLatch TimerTask ReentrantLock.lock() Dsim.Store DsimAdapter');
   });
 
   it('guards the whole body of a synchronized method', () => {

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { mock } from 'node:test';
@@ -7,6 +7,7 @@ import { inProject } from '../../../../scripts/lib/project.ts';
 import { go, java, python, type Language } from '../../../../src/course/grader/languages/language.ts';
 import { ProgramBuilder } from '../../../../src/course/grader/languages/program-builder.ts';
 import type { ProgramCommand } from '../../../../src/course/grader/messages.ts';
+import { Disk } from '../../../transcripts/kit/disk.ts';
 import { fakeMachine, type Answer } from './machine.ts';
 
 const LANGUAGES = inProject('src/course/grader/languages');
@@ -29,7 +30,8 @@ describe('the builder of programs', () => {
     return built.kind === 'built' ? built.command : assert.fail(built.message);
   };
   const complaint = async (language: Language, code = ''): Promise<string> => {
-    const sources = ['in/a.x', 'b.x', 'in/b.x', language.entry].map((name) => ({ path: name, text: code }));
+    const others = language.toolchain ? [] : ['in/a.x', 'b.x', 'in/b.x'];
+    const sources = [...others, language.entry].map((name) => ({ path: name, text: code }));
     const built = await builder.build(language, sources);
     if (built.kind === 'built') return 'built';
     return `${built.kind === 'failed' ? Object.values(built.location).join(':') : 'unable:'} ${built.message}`;
@@ -66,25 +68,26 @@ describe('the builder of programs', () => {
         ran.push(...short.replace(JVM_TUNING, '').split('\n'));
       }
     const javac = 'javac -encoding UTF-8 -g -XDstringConcat=inline -J-XX:';
-    const compiles = `${javac}SharedArchiveFile=../java/javac.jsa -processor DsimLint -implicit:class -classpath ../java -sourcepath . -d ./classes ./Solution.java`;
+    const compiles = `${javac}SharedArchiveFile=../java/javac.jsa -processor dsimdriver.DsimLint -classpath ../java -d ./classes ./Solution.java ./.dsim/DsimPackageMember0.java`;
+    const driver = readdirSync(path.join(LANGUAGES, 'java')).map((name) => `../java-sources/${name}`);
     assert.deepEqual(ran, [
       'python3 --version',
       'python3 -S -c import sys; sys.stdout.buffer.write(sys.executable.encode())',
-      'then /real -S -m dsim_driver ./solution.py',
-      'then /real -S -m dsim_driver ./solution.py',
-      'then /real -S -X frozen_modules=off -m dsim_driver ./solution.py ',
+      'then /real -S ~/python/dsim_driver/start.py . solution.py',
+      'then /real -S ~/python/dsim_driver/start.py . solution.py',
+      'then /real -S -X frozen_modules=off ~/python/dsim_driver/start.py . solution.py ',
       'javac --version',
-      `${javac}ArchiveClassesAtExit=../java/javac.jsa -proc:none -sourcepath ~/java -d ../java ~/java/DsimDriver.java ~/java/DsimLint.java ~/java/DsimBlocking.java ~/java/DsimExecutor.java ~/java/DsimFuture.java ~/java/DsimTimer.java ~/java/DsimParking.java`,
+      `${javac}ArchiveClassesAtExit=../java/javac.jsa -proc:none -d ../java ${driver.join(' ')}`,
       compiles,
-      'then java -Xmx256m -cp ../java DsimDriver .',
-      'then java -Xmx256m -cp ../java DsimDriver .',
+      'then java -Xmx256m -cp ../java dsimdriver.DsimDriver .',
+      'then java -Xmx256m -cp ../java dsimdriver.DsimDriver .',
       compiles,
-      'then java -agentlib:jdwp=transport=dt_socket,server=y,suspend=y,address=127.0.0.1:0 -cp ../java DsimDriver .',
+      'then java -agentlib:jdwp=transport=dt_socket,server=y,suspend=y,address=127.0.0.1:0 -cp ../java dsimdriver.DsimDriver .',
       'go version',
-      'go build -o ./program.exe .',
+      'go build -o ./program.exe ./',
       'then ./program.exe',
       'then ./program.exe',
-      'go build -gcflags=-N -l -o ./program.exe .',
+      'go build -gcflags=-N -l -o ./program.exe ./',
       'then  exec --headless --listen=127.0.0.1:0 --api-version=2 ./program.exe',
     ]);
   });
@@ -99,14 +102,19 @@ describe('the builder of programs', () => {
     assert.ok(built.kind === 'built');
     const inGo = { GO111MODULE: 'off', GOFLAGS: '', GOMAXPROCS: '2', GOMEMLIMIT: '7MiB' };
     const inPython = { PYTHONHASHSEED: '0', PYTHONDONTWRITEBYTECODE: '1', PYTHONUTF8: '1', TZ: 'UTC' };
-    assert.deepEqual(built.command.env, { ...passed, ...inGo, ...inPython, PYTHONPATH: path.join(LANGUAGES, 'text') });
+    assert.deepEqual(built.command.env, {
+      ...passed,
+      ...inGo,
+      ...inPython,
+      GOPATH: `${path.join(LANGUAGES, 'text')}/gopath`,
+    });
     assert.deepEqual([built.command.file, built.command.args], ['x', ['-m7']]);
   });
 
   it("builds in a folder with the solution, and accepts copies of the language's own files", async () => {
     const read = (name: string) => ({ path: name, text: readFileSync(path.join(LANGUAGES, 'go', name), 'utf8') });
-    const own = readdirSync(path.join(LANGUAGES, 'go'));
-    const built = await builder.build(go, [{ path: 'solution.go', text: 'package main' }, ...own.map(read)]);
+    const own = readdirSync(path.join(LANGUAGES, 'go')).filter((name) => name.endsWith('.go'));
+    const built = await builder.build(go, [{ path: 'solution.go', text: 'package main' }, ...go.support.map(read)]);
     const { folder, env } = built.kind === 'built' ? built.command : assert.fail(built.message);
     assert.deepEqual([machine.options.cwd, machine.options.env], [folder, env]);
     assert.deepEqual(readdirSync(folder), [...own, 'solution.go']);
@@ -121,19 +129,29 @@ describe('the builder of programs', () => {
     // So has the empty solution, which shows that Go works.
     await builder.findRuntimeFault(go, await build('', go));
     for (const [language, stdout, stderr, expected] of [
-      [go, 'a.x:13:1: more', 'c.x:1:1: ours\n./a.x:12:5: undefined: x', 'in/a.x:12:5 undefined: x'],
-      [go, 'b.x:7: bad\nf();\nmore', '', 'b.x:7:1 bad'],
+      [compiled, 'a.x:13:1: more', 'c.x:1:1: ours\n./a.x:12:5: undefined: x', 'in/a.x:12:5 undefined: x'],
+      [compiled, 'b.x:7: bad\nf();\nmore', '', 'b.x:7:1 bad'],
       [go, '', '.x:1: no linker\nat all', 'solution.go:1:1 .x:1: no linker'],
-      [go, '', 'b.x:3:8: cannot find package "x" in any of:', `b.x:3:8 cannot find package "x". ${advice}`],
-      [java, '', 'b.x:1: error: package x does not exist', `b.x:1:1 package x does not exist. ${advice}`],
-      [java, '', '/in/a.x:7: error: not found\n  f();\n  ^\n  symbol: f', 'in/a.x:7:3 not found: f'],
+      [
+        go,
+        '',
+        'solution.go:3:8: cannot find package "x" in any of:',
+        `solution.go:3:8 cannot find package "x". ${advice}`,
+      ],
       [
         java,
         '',
-        'b.x:7: error: not found\n  f();\n  ^\n  symbol: method f()\n  location: class DsimThread',
-        'b.x:7:3 The tests simulate Thread, and theirs has no method f(). Check the spelling, or keep what you need in a field of your own.',
+        'Solution.java:1: error: package x does not exist',
+        `Solution.java:1:1 package x does not exist. ${advice}`,
       ],
-      [java, '', 'C:\\work\\in\\b.x:2: error: bad', 'in/b.x:2:1 bad'],
+      [compiled, '', '/in/a.x:7: error: not found\n  f();\n  ^\n  symbol: f', 'in/a.x:7:3 not found: f'],
+      [
+        java,
+        '',
+        'Solution.java:7: error: not found\n  f();\n  ^\n  symbol: method f()\n  location: class DsimThread',
+        'Solution.java:7:3 The tests simulate Thread, and theirs has no method f(). Check the spelling, or keep what you need in a field of your own.',
+      ],
+      [compiled, '', 'C:\\work\\in\\b.x:2: error: bad', 'in/b.x:2:1 bad'],
       [compiled, '', '', 'solution.txt:1:1 "cc" exited with code 1.'],
     ] as const) {
       machine.tools[''] = [stdout, stderr, 1];
@@ -172,12 +190,33 @@ describe('the builder of programs', () => {
     assert.equal(await builder.findRuntimeFault(java, command), undefined);
     machine.tools[''] = ['', 'write /tmp/a: no space left on device', 1];
     assert.match(await builder.findRuntimeFault(java, command), /^Java doesn't work on this machine/);
-    assert.match(await complaint(java, 'another'), /^unable: Java /);
-    assert.match(await complaint(go), /^unable: Go /);
+    assert.match(await complaint(java, 'another'), /^unable: The solution can't be built in /);
+    assert.match(await complaint(go), /^unable: The solution can't be built in /);
+  });
+
+  it("blames a full disk that javac reports at a line, but not those words in the learner's code", async () => {
+    await build('', java);
+    machine.tools[''] = ['', 'Solution.java:15: error: error while writing Till: No space left on device', 1];
+    assert.ok((await complaint(java, 'a')).startsWith(`unable: The solution can't be built in ${tmpdir()},`));
+    machine.tools[''] = ['', 'Solution.java:1: error: bad\nf() // Then: No space left on device\n^', 1];
+    assert.equal(await complaint(java, 'b'), 'Solution.java:1:1 bad');
+  });
+
+  it("names a folder that it can't write to, and tries again once that is fixed", async () => {
+    const disk = new Disk();
+    disk.write({ taken: '' });
+    builder = new ProgramBuilder(LANGUAGES, disk.at('taken'));
+    assert.ok((await complaint(python)).startsWith(`unable: The solution can't be built in ${disk.at('taken')},`));
+    rmSync(disk.at('taken'));
+    assert.equal(await complaint(python), 'built');
+    disk.remove();
   });
 
   it("blames the machine if Go can't build an empty solution either", async () => {
-    for (const stderr of ['b.x:3:8: cannot find package "fmt" in any of:', 'go: cannot find GOROOT directory: /go']) {
+    for (const stderr of [
+      'solution.go:3:8: cannot find package "fmt" in any of:',
+      'go: cannot find GOROOT directory: /go',
+    ]) {
       machine.tools[''] = ['', stderr, 1];
       assert.match(await complaint(go), /^unable: Go doesn't work on this machine/);
     }
@@ -212,8 +251,11 @@ describe('the builder of programs', () => {
     ] as const)
       for (const [index, line] of lines.entries()) {
         const code = `${'\n'.repeat(index)}${line}\n`;
-        const message = language.forbidden![index]!.message.replace('{name}', /(\w+)\(/.exec(line)?.[1]);
-        assert.equal(await complaint(language, code), `in/a.x:${index + 1}:1 ${message}`);
+        const message = language.forbidden![index]!.message.replace(
+          '{name}',
+          /(?:time\.)?\w+(?=\(| =)/.exec(line)?.[0],
+        );
+        assert.equal(await complaint(language, code), `${language.entry}:${index + 1}:1 ${message}`);
         assert.equal(await complaint(language, `// ${line}`), 'built');
       }
     assert.match(await complaint(java, 'new java.util.concurrent.Phaser()'), /:1:1 Phaser would block/);

@@ -9,7 +9,6 @@ import (
 	"path/filepath"
 	"reflect"
 	"regexp"
-	"runtime"
 )
 
 var (
@@ -31,18 +30,19 @@ func dsimMissing(name string) (message string, places []any) {
 	return fmt.Sprintf("%s needs a capital, or the tests can't call it: %s", dsimLower(name), dsimUpper(name)), places
 }
 
-func dsimFind(pattern *regexp.Regexp) []any {
-	// The compiler knows the folder by the same name as the grader does.
-	_, self, _, _ := runtime.Caller(0)
-	files, _ := filepath.Glob("*.go")
-	for _, file := range files {
+func dsimFind(pattern *regexp.Regexp) (places []any) {
+	// The program is at the top of the solution's folder.
+	_ = filepath.WalkDir(filepath.Dir(os.Args[0]), func(file string, _ os.DirEntry, _ error) error {
+		if places != nil || filepath.Ext(file) != ".go" || dsimIsDriver(file) {
+			return nil
+		}
 		text, _ := os.ReadFile(file)
 		if found := pattern.FindIndex(text); found != nil {
-			line := 1 + bytes.Count(text[:found[0]], []byte("\n"))
-			return []any{[]any{"func", filepath.Join(filepath.Dir(self), file), line}}
+			places = []any{[]any{"func", file, 1 + bytes.Count(text[:found[0]], []byte("\n"))}}
 		}
-	}
-	return nil
+		return nil
+	})
+	return places
 }
 
 // dsimHiddenField describes the first field without a capital in data of this type. It is empty if there is none.
@@ -59,7 +59,7 @@ func dsimHiddenField(kind reflect.Type) string {
 		for index := 0; found == "" && index < kind.NumField(); index++ {
 			if field := kind.Field(index); field.IsExported() || field.Anonymous {
 				found = dsimHiddenField(field.Type)
-			} else if kind.PkgPath() == "main" {
+			} else if dsimIsOwn(kind.PkgPath()) {
 				found = dsimLost(kind, field)
 			}
 		}

@@ -365,14 +365,10 @@ func dsimDescribe(failure any, isPanic bool) map[string]any {
 	if !ok {
 		err = fmt.Errorf("%v", failure)
 	}
-	kind := reflect.TypeOf(err)
-	if kind.Kind() == reflect.Pointer {
-		kind = kind.Elem()
-	}
-	described := map[string]any{"name": "error", "message": err.Error(), "frames": []any{}, "exports": []string{}}
-	if kind.PkgPath() == "main" {
-		described["name"] = kind.Name()
-		described["exports"] = []string{kind.Name()}
+	names := dsimErrorNames(err)
+	described := map[string]any{"name": "error", "message": err.Error(), "frames": []any{}, "exports": names}
+	if len(names) > 0 {
+		described["name"] = names[0]
 	}
 	if isPanic {
 		// Who calls a function gets its errors, and no panic.
@@ -383,6 +379,44 @@ func dsimDescribe(failure any, isPanic bool) map[string]any {
 	return described
 }
 
+// dsimErrorNames lists the solution's types among an error and those that it wraps, as errors.As would find them.
+func dsimErrorNames(err error) []string {
+	names := []string{}
+	if err == nil {
+		return names
+	}
+	kind := reflect.TypeOf(err)
+	if kind.Kind() == reflect.Pointer {
+		kind = kind.Elem()
+	}
+	if dsimIsOwn(kind.PkgPath()) {
+		names = append(names, kind.Name())
+	}
+	switch wrapper := err.(type) {
+	case interface{ Unwrap() error }:
+		names = append(names, dsimErrorNames(wrapper.Unwrap())...)
+	case interface{ Unwrap() []error }:
+		for _, each := range wrapper.Unwrap() {
+			names = append(names, dsimErrorNames(each)...)
+		}
+	}
+	return names
+}
+
+// dsimIsOwn says whether a package or function is the solution's. Its packages are imported by relative paths, and Go
+// begins the names of those with "_/".
+func dsimIsOwn(name string) bool {
+	return name == "main" || strings.HasPrefix(name, "main.") || strings.HasPrefix(name, "_/")
+}
+
+func dsimIsDriver(file string) bool {
+	switch filepath.Base(file) {
+	case "dsim.go", "dsim_capitals.go", "dsim_driver.go", "dsim_life.go", "dsim_tasks.go", "dsim_values.go":
+		return true
+	}
+	return false
+}
+
 // dsimPlaces are the lines of the solution that are running, the innermost first.
 func dsimPlaces() []any {
 	callers := make([]uintptr, 100)
@@ -391,7 +425,7 @@ func dsimPlaces() []any {
 	for more := true; more && len(found) < 20; {
 		var frame runtime.Frame
 		frame, more = frames.Next()
-		isOwn := strings.HasPrefix(frame.Function, "main.") && !strings.HasPrefix(filepath.Base(frame.File), "dsim")
+		isOwn := dsimIsOwn(frame.Function) && !dsimIsDriver(frame.File)
 		if isOwn {
 			name := frame.Function[strings.LastIndexByte(frame.Function, '.')+1:]
 			found = append(found, []any{name, frame.File, frame.Line})

@@ -138,7 +138,11 @@ func (l *dsimLife) await(condition func() bool, milliseconds float64) bool {
 
 // dsimHasEnded also holds for a condition that panics. It panics once more where the solution waits for it.
 func dsimHasEnded(condition func() bool) (ended bool) {
-	defer func() { ended = ended || recover() != nil }()
+	defer func() {
+		if thrown := recover(); thrown != nil {
+			ended = thrown != dsimBlocked{}
+		}
+	}()
 	return condition()
 }
 

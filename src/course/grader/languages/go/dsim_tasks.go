@@ -14,7 +14,12 @@ type dsimTasks struct {
 	isOver  bool
 	// Whether a constructor is running. The tests need its object at once.
 	isInstant bool
+	// Whether the scheduler is evaluating a condition, which can't wait itself.
+	isChecking bool
 }
+
+// dsimBlocked ends the evaluation of a condition that would have to wait, as for a mutex. It doesn't hold yet.
+type dsimBlocked struct{}
 
 type dsimWaiter struct {
 	condition func() bool
@@ -39,12 +44,14 @@ func (t *dsimTasks) run() {
 			continue
 		}
 		able := -1
+		t.isChecking = true
 		for index, each := range t.waiting {
 			if each.condition() {
 				able = index
 				break
 			}
 		}
+		t.isChecking = false
 		if able < 0 {
 			return
 		}
@@ -61,6 +68,9 @@ func (t *dsimTasks) await(condition func() bool) {
 	}
 	if condition() {
 		return
+	}
+	if t.isChecking {
+		panic(dsimBlocked{})
 	}
 	if t.isInstant {
 		panic(errors.New("a constructor can't wait: start what takes time with Go"))

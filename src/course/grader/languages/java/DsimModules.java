@@ -25,6 +25,12 @@ final class DsimModules extends ClassLoader {
   /** The solution's compiled classes by their names. */
   private static final Map<String, byte[]> codes = new TreeMap<>();
 
+  /** The path of the file with each top-level class, beginning with those that the entry leads to first. */
+  private static final Map<String, String> files = new LinkedHashMap<>();
+
+  /** The full name of the class that the tests mean by a simple name. */
+  private static final Map<String, String> fullNames = new TreeMap<>();
+
   private static DsimModules shared;
 
   /** What {@link DsimLint} has found; empty for nothing. */
@@ -36,14 +42,33 @@ final class DsimModules extends ClassLoader {
 
   static void open(String solution) {
     folder = solution;
-    File[] files = new File(solution, "classes").listFiles((place, name) -> name.endsWith(".class") && !name.startsWith("Dsim"));
     try {
-      for (File file : files) codes.put(file.getName().replace(".class", ""), Files.readAllBytes(file.toPath()));
+      readClasses(new File(solution, "classes"), "");
+      for (String line : Files.readAllLines(Path.of(solution, "dsim-classes.txt"))) {
+        String[] parts = line.split(" ", 2);
+        files.put(parts[0], folder + File.separator + parts[1].replace('/', File.separatorChar));
+      }
+      for (String name : files.keySet()) fullNames.putIfAbsent(simpleName(name), name);
+      for (String name : codes.keySet())
+        if (name.startsWith(fullNames.get(ENTRY) + "$")) fullNames.putIfAbsent(simpleName(name), name);
+      for (String name : codes.keySet()) fullNames.putIfAbsent(simpleName(name), name);
       Path found = Path.of(solution, DsimLint.FINDING);
       if (Files.exists(found)) finding = Files.readAllLines(found);
     } catch (IOException error) {
       throw new UncheckedIOException(error);
     }
+  }
+
+  private static void readClasses(File place, String prefix) throws IOException {
+    for (File file : place.listFiles()) {
+      String name = prefix + file.getName();
+      if (file.isDirectory()) readClasses(file, name + ".");
+      else if (name.endsWith(".class")) codes.put(name.substring(0, name.lastIndexOf('.')), Files.readAllBytes(file.toPath()));
+    }
+  }
+
+  private static String simpleName(String name) {
+    return name.substring(Math.max(name.lastIndexOf('.'), name.lastIndexOf('$')) + 1);
   }
 
   /** Tells a life what the compiler has found suspicious. */
@@ -68,10 +93,10 @@ final class DsimModules extends ClassLoader {
     }
   }
 
-  /** A class at the top of a file, or one inside of the main class. */
+  /** The class with a full or simple name. One at the top of a file goes before a nested one. */
   Class<?> type(String name) {
     try {
-      return loadClass(codes.containsKey(name) ? name : ENTRY + "$" + name);
+      return loadClass(codes.containsKey(name) ? name : fullNames.getOrDefault(name, name));
     } catch (ClassNotFoundException error) {
       throw new IllegalArgumentException("There is no class " + name + ".", error);
     }
@@ -79,11 +104,9 @@ final class DsimModules extends ClassLoader {
 
   /** The solution's classes, and the functions of its main one. */
   List<String> exports() {
-    List<String> names = new ArrayList<>();
-    String inside = ENTRY + "$";
-    for (String name : codes.keySet()) names.add(name.startsWith(inside) ? name.substring(inside.length()) : name);
+    List<String> names = new ArrayList<>(fullNames.keySet());
     for (String name : List.copyOf(names)) if (name.endsWith("Exception")) names.add(asError(name));
-    if (codes.containsKey(ENTRY))
+    if (fullNames.containsKey(ENTRY))
       for (Method method : type(ENTRY).getDeclaredMethods())
         if (Modifier.isStatic(method.getModifiers()) && !method.isSynthetic()) names.add(method.getName());
     return names;
@@ -97,7 +120,7 @@ final class DsimModules extends ClassLoader {
   /** An error of the tests: the solution's exception of that name, if it has one that takes a message. */
   RuntimeException errorOf(Map<String, Object> error) {
     String message = (String) error.get("message");
-    for (String name : codes.keySet()) {
+    for (String name : fullNames.keySet()) {
       if (!name.endsWith("Error") && !name.endsWith("Exception")) continue;
       if (name.equals("Error") || name.equals("Exception") || !asError(name).equals(error.get("name"))) continue;
       try {
@@ -184,10 +207,25 @@ final class DsimModules extends ClassLoader {
 
   /** The frames below only wait on the same thread. */
   private static boolean isBottom(String type, String method) {
-    return type.equals("DsimDriver") && method.equals("perform");
+    return type.equals(DsimDriver.class.getName()) && method.equals("perform");
   }
 
   private static List<Object> place(StackTraceElement frame) {
-    return List.of(frame.getMethodName(), folder + File.separator + frame.getFileName(), frame.getLineNumber());
+    return List.of(frame.getMethodName(), fileOf(frame.getClassName()), frame.getLineNumber());
+  }
+
+  private static String fileOf(String type) {
+    int nesting = type.lastIndexOf('$');
+    return files.containsKey(type) || nesting < 0 ? files.getOrDefault(type, "") : fileOf(type.substring(0, nesting));
+  }
+
+  /**
+   * The interfaces for a proxy. One that isn't public puts the proxy into the solution's package, where it can use the
+   * other classes that aren't.
+   */
+  static Class<?>[] interfacesFor(Class<?> target) {
+    if (!(target.getClassLoader() instanceof DsimModules modules)) return new Class<?>[] {target};
+    String prefix = target.getName().substring(0, target.getName().lastIndexOf('.') + 1);
+    return new Class<?>[] {target, modules.type(prefix + "DsimPackageMember")};
   }
 }

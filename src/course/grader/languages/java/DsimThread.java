@@ -57,6 +57,13 @@ public class DsimThread implements Runnable {
     return thread;
   }
 
+  /** A node ends only by crashing, so a hook never runs. */
+  public static void addShutdownHook(DsimThread hook) {}
+
+  public static boolean removeShutdownHook(DsimThread hook) {
+    return true;
+  }
+
   public static void sleep(long milliseconds) throws InterruptedException {
     block(() -> false, milliseconds, TimeUnit.MILLISECONDS);
   }

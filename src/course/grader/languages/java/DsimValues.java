@@ -295,7 +295,7 @@ final class DsimValues {
   private static Object proxy(Class<?> target, Handler handler) {
     return Proxy.newProxyInstance(
         target.getClassLoader(),
-        new Class<?>[] {target},
+        DsimModules.interfacesFor(target),
         (proxy, method, values) -> {
           if (method.getDeclaringClass() == Object.class)
             return switch (method.getName()) {

@@ -24,7 +24,7 @@ from .values import Fit, camel, dumps_result, fitter, read_fields, revived, revi
 _EVENTS_BETWEEN_COLLECTIONS = 10_000
 _WAITS = {"waits": True}
 
-program = Program(sys.argv[1])
+program = Program(sys.argv[1], sys.argv[2])
 lives: dict[int, Life] = {}
 present: Life
 
@@ -216,11 +216,11 @@ def revive_error(error: dict[str, str]) -> BaseException:
 
 def main() -> None:
     wire.folder = program.folder
-    is_debugged = len(sys.argv) > 2
+    is_debugged = len(sys.argv) > 3
     if is_debugged:
         from . import debugger
 
-        debugger.wait(sys.argv[2])
+        debugger.wait(sys.argv[3])
     sys.stdout = Output()
     virtual.install(lambda: present.now, lambda: present.seed)
     threads.install(is_debugged)

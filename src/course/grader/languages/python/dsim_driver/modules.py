@@ -4,10 +4,15 @@ from __future__ import annotations
 
 import ast
 import enum
+import importlib
 import os
 import sys
 import types
 from importlib.machinery import ModuleSpec
+
+import dsim
+
+from .imports import Imports
 
 _CONSTANTS = (int, float, str, bytes, type(None), enum.Enum)
 _FIXED = (type, types.FunctionType, types.BuiltinFunctionType, types.ModuleType)
@@ -15,10 +20,11 @@ _DEFINITIONS = (ast.ClassDef, ast.FunctionDef, ast.AsyncFunctionDef)
 
 
 class Program:
-    def __init__(self, entry: str):
-        self.folder = os.path.dirname(os.path.abspath(entry)) + os.sep
-        self.entry = os.path.splitext(os.path.basename(entry))[0]
+    def __init__(self, folder: str, entry: str):
+        self.folder = os.path.abspath(folder) + os.sep
+        self.imports = Imports(self.folder, entry)
         self.codes: dict[str, types.CodeType] = {}
+        self.specs: dict[str, ModuleSpec] = {}
         self.shared: types.ModuleType | None = None
         self.is_plain = True
         sys.meta_path.insert(0, self)
@@ -26,27 +32,36 @@ class Program:
     def load(self) -> types.ModuleType:
         if self.shared:
             return self.shared
-        for name in self.codes:
+        for name in self.specs:
             sys.modules.pop(name, None)
-        module = __import__(self.entry)
-        if self.is_plain and all(_is_stateless(sys.modules[name]) for name in self.codes):
+        module = importlib.import_module(self.imports.entry)
+        if self.is_plain and all(name in sys.modules and _is_stateless(sys.modules[name]) for name in self.codes):
             self.shared = module
         return module
 
     # Python's import system calls these.
 
     def find_spec(self, name, path=None, target=None):
-        file = self.folder + name.replace(".", os.sep) + ".py"
-        if name in sys.modules or name == "dsim" or not os.path.isfile(file):
-            return None
-        return ModuleSpec(name, self, origin=file)
+        if name not in self.specs:
+            found = ModuleSpec(name, None) if name.endswith(".dsim") else self.imports.find(name, path)
+            if found is None:
+                return None
+            self.specs[name] = ModuleSpec(name, self, origin=found.origin)
+            if found.submodule_search_locations is not None:
+                self.specs[name].submodule_search_locations = list(found.submodule_search_locations)
+        return self.specs[name]
 
     def create_module(self, spec):
         return None
 
     def exec_module(self, module):
         name, file = module.__name__, module.__spec__.origin
+        if name.endswith(".dsim"):  # The learner has moved their copy of dsim.py into a package.
+            sys.modules[name] = dsim
+        if file is None:
+            return
         module.__file__ = file
+        self.imports.prepare(module)
         if name not in self.codes:
             with open(file, "rb") as source:
                 tree = ast.parse(source.read(), file)

@@ -1,0 +1,143 @@
+/** Says why a solution can't be built, and whether the fault is in the code or in the machine. */
+import type { Ending } from '../../../shared/os/run-to-end.ts';
+import type { Location, SourceFile } from '../verdict.ts';
+import { explainTwinError, restoreJdkNames } from './java-source.ts';
+import { explainImport, java, type Language } from './language.ts';
+import type { Project } from './projects/layout.ts';
+
+export type BuildFailure =
+  | { readonly kind: 'failed'; readonly message: string; readonly location: Location; readonly isTimedOut?: true }
+  /** Nothing can be run: the toolchain is missing, or it or the disk can't work. */
+  | { readonly kind: 'unable'; readonly message: string };
+
+/** How long a build may take, in milliseconds. Go's first one compiles the standard library. */
+export const BUILD_MS = 180_000;
+/** What compilers of any language say when the machine fails them. */
+const MACHINE_FAULT = /too many open files|cannot allocate memory|signal: killed|" was ended by SIG/i;
+/** How a compiler's line ends if it can't write. Compilers have no exit code for that. */
+const DISK_FAULT =
+  /(?:: |\()(?:no space left on device|read-only file system|dis[ck] quota exceeded|there is not enough space on the disk)[.)]?$|: error: error while writing /i;
+
+function unableToUse(folder: string, reason: string): BuildFailure {
+  const variable = process.platform === 'win32' ? 'TEMP' : 'TMPDIR';
+  return {
+    kind: 'unable',
+    message: `The solution can't be built in ${folder}, which says nothing about the code. Free some disk space, or set ${variable} to a folder that you can write to. The system reports "${reason}".`,
+  };
+}
+
+/** Explains a failed operation on files. @throws any other error */
+export function unableToWrite(error: unknown, folder: string): BuildFailure {
+  if (!(error instanceof Error && 'syscall' in error)) throw error;
+  return unableToUse(folder, error.message);
+}
+
+/** Finds out whether a compiler has failed to write. javac reports that at a line of the solution. */
+export function findDiskFault({ stdout, stderr }: Ending, folder: string): BuildFailure | undefined {
+  const lines = `${stderr}\n${stdout}`.split(/\r?\n/);
+  // The line above a caret is the learner's own text.
+  const reason = lines.find((line, index) => DISK_FAULT.test(line) && lines[index + 1]?.trim() !== '^');
+  return reason === undefined ? undefined : unableToUse(folder, reason.trim());
+}
+
+export function unableAfter({ failure, stdout, stderr }: Ending, { title, toolchain, beside }: Language) {
+  const reason =
+    `${stderr}\n${stdout}`
+      .trim()
+      .split(/:?\s*\n\s*/, 2)
+      .join(': ') || failure;
+  const remedy = !toolchain
+    ? ''
+    : beside && /\bEACCES\b/.test(failure ?? '')
+      ? ' Set TMPDIR to a folder from which programs may run.'
+      : ` If that doesn't tell you what to fix, reinstall ${title}. ${toolchain.install}.`;
+  const message = `${title} doesn't work on this machine, which says nothing about the code. It reports "${reason}".${remedy}`;
+  return { kind: 'unable', message } as const;
+}
+
+export function failureOf(ending: Ending, language: Language, { entry, sources }: Project): BuildFailure {
+  const { failure = '', isTimedOut, stdout, stderr } = ending;
+  const { unable } = language.toolchain ?? {};
+  if (unable && new RegExp(unable.pattern, 'm').test(stderr)) return { kind: 'unable', message: unable.message };
+  const output = `${stderr}\n${stdout}`;
+  const located = firstError(output, sources);
+  // javac names a line for every mistake in the code. Go's linker doesn't.
+  const isMachine = language.id === java.id || (language.toolchain && MACHINE_FAULT.test(output + failure));
+  if (!located && !isTimedOut && isMachine) return unableAfter(ending, language);
+  const otherwise = isTimedOut ? `The compiler did not end within ${BUILD_MS / 60_000} minutes.` : failure;
+  const error = located ?? {
+    message: output.trim().split('\n', 1)[0] || otherwise,
+    location: { file: entry, line: 1, column: 1 },
+  };
+  return {
+    kind: 'failed',
+    ...error,
+    message: explainImport(language, error.message),
+    ...(isTimedOut && { isTimedOut }),
+  };
+}
+
+/** Only if a command names the entry. Go, for example, builds all files of the folder. */
+export function findMissingEntry({ build = [], run }: Language, { entry, sources }: Project): BuildFailure | undefined {
+  const isNeeded = [...build, ...run].some((part) => [`{solution}/${entry}`, '{entry}', '{sources}'].includes(part));
+  if (!isNeeded || sources.some(({ path: file }) => file === entry)) return undefined;
+  return {
+    kind: 'failed',
+    message: `There is no ${entry}, where the tests look for your code.`,
+    location: { file: sources[0]?.path ?? entry, line: 1, column: 1 },
+  };
+}
+
+export function findForbidden({ forbidden = [] }: Language, sources: readonly SourceFile[]): BuildFailure | undefined {
+  for (const { pattern, message } of forbidden) {
+    for (const { path: file, text } of sources) {
+      const match = new RegExp(pattern, 'm').exec(text);
+      if (!match) continue;
+      const line = text.slice(0, match.index).split('\n').length;
+      return {
+        kind: 'failed',
+        message: message.replace('{name}', match[1] ?? ''),
+        location: { file, line, column: 1 },
+      };
+    }
+  }
+  return undefined;
+}
+
+/**
+ * A compiler's first complaint: `solution.go:12:5: undefined: x`, or `Solution.java:12: error: cannot find symbol`,
+ * where a caret below the line shows the column, and another line names the symbol.
+ */
+export function firstError(
+  output: string,
+  sources: readonly SourceFile[],
+): { readonly message: string; readonly location: Location } | undefined {
+  const lines = output.split(/\r?\n/);
+  for (const [index, line] of lines.entries()) {
+    const [, folder = '', name = '', at = '1', column, message = ''] =
+      /^(\.[\\/]|.*[\\/])?([^\\/:]+):(\d+)(?::(\d+))?:\s*(?:error:\s*)?(.+)$/.exec(line) ?? [];
+    const source = sourceAt(folder, name, sources);
+    if (!source || message.startsWith('warning:')) continue;
+    const [caret = '', symbol = '', owner = ''] = lines.slice(index + 2);
+    const [, missing] = /^\s*symbol:\s*(.+)$/.exec(symbol) ?? [];
+    return {
+      message: restoreJdkNames(
+        explainTwinError(message, missing, owner) ?? (missing ? `${message}: ${missing}` : message),
+      ),
+      location: {
+        file: source.path,
+        line: Number(at),
+        column: Number(column ?? (/^\s*\^$/.test(caret) ? caret.length : 1)),
+      },
+    };
+  }
+  return undefined;
+}
+
+/** The file that a compiler names. Among files of the same name, it is the one with the longest matching path. */
+function sourceAt(folder: string, name: string, sources: readonly SourceFile[]): SourceFile | undefined {
+  const reported = `/${folder.replaceAll('\\', '/')}${name}`;
+  const named = sources.filter(({ path: file }) => `/${file}`.endsWith(`/${name}`));
+  const matching = named.filter(({ path: file }) => reported.endsWith(`/${file}`));
+  return matching.sort((one, other) => other.path.length - one.path.length)[0] ?? named[0];
+}

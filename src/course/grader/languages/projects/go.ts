@@ -1,0 +1,106 @@
+/**
+ * Go projects: the `main` that calls `Run`, and all that it refers to. They are built without modules, so that nothing
+ * is downloaded and go.mod may ask for any version. For that, imports of the project's own packages become relative.
+ */
+import { posix } from 'node:path';
+import { capitalized } from '../../../../shared/util/text.ts';
+import type { SourceFile } from '../../verdict.ts';
+import { applyEdits } from '../source-text.ts';
+import { isIgnored, readUnit, type Unit } from './go-unit.ts';
+import { fileNameOf, FIT, folderOf, type Layout } from './layout.ts';
+import { keepLowest, sharedDepth } from './ranking.ts';
+
+/** Takes the place of the package `sync`, whose locks would block outside of virtual time. It is in `go/gopath`. */
+const SYNC_TWIN = 'dsim/sync';
+
+/** Finds the folder that an import names; undefined if it isn't one of the project's. */
+type Locate = (imported: string, from: Unit) => string | undefined;
+
+export const goLayout: Layout = {
+  rateEntry(file) {
+    const { declared, code } = readUnit(file);
+    if (isIgnored(file) || !declared.includes('main')) return FIT.none;
+    if (/(?<![\w.])(?:dsim\.)?Run\(/.test(code)) return FIT.certain;
+    return /\bRun\(/.test(code) ? FIT.likely : FIT.possible;
+  },
+
+  arrange(entry, { code, others, exports }) {
+    const main = readUnit(entry);
+    const units = code.filter((file) => file !== entry && !isIgnored(file)).map(readUnit);
+    const drivers = others.filter(({ path }) => fileNameOf(path) === 'dsim.go').map(readUnit);
+    const locate = createLocator(others, new Set([...units, ...drivers].map(({ folder }) => folder)));
+    const used = selectUnits(main, units, locate, exports);
+    // A learner may have moved the driver into a package of its own, so that other packages can call it.
+    const imported = used.flatMap((unit) => importedFolders(unit, locate));
+    const home = drivers.find((driver) => driver.package !== 'main' && imported.includes(driver.folder));
+    return {
+      entry: entry.path,
+      sources: used.map(({ path, text }) => ({ path, text })),
+      running: used.map((unit) => ({ path: unit.path, text: unit.code })),
+      copies: used.map((unit) => ({ path: unit.path, text: rewriteImports(unit, locate) })),
+      placeDriver: ({ path, text }) => ({
+        path: (home ?? main).folder + path,
+        text: text.replace('package main', `package ${home?.package ?? 'main'}`),
+      }),
+    };
+  },
+};
+
+function createLocator(files: readonly SourceFile[], folders: ReadonlySet<string>): Locate {
+  const modules = files
+    .filter(({ path }) => fileNameOf(path) === 'go.mod')
+    .map(({ path, text }) => ({ root: folderOf(path), name: /^\s*module\s+"?([^\s"]+)/m.exec(text)?.[1] ?? '' }));
+  return (imported, from) => {
+    const candidates = imported.startsWith('.')
+      ? [posix.join('/', from.folder, imported, '/').slice(1)]
+      : modules
+          .filter(({ name }) => `${imported}/`.startsWith(`${name}/`))
+          .map(({ root, name }) => root + `${imported}/`.slice(name.length + 1));
+    const existing = candidates.filter((folder) => folders.has(folder) && folder !== from.folder);
+    return keepLowest(existing, (folder) => -sharedDepth(folder, from.path))[0];
+  };
+}
+
+function importedFolders(unit: Unit, locate: Locate): readonly string[] {
+  return unit.imports.flatMap(({ path }) => locate(path, unit) ?? []);
+}
+
+/** Go compiles whole folders, so files are left out unless they declare something that the solution still lacks. */
+function selectUnits(main: Unit, units: readonly Unit[], locate: Locate, exports: readonly string[]): readonly Unit[] {
+  const used = [main];
+  const exported = exports.flatMap((name) => [capitalized(name), `New${name}`]);
+  const imports = new Map([main, ...units].map((unit) => [unit, importedFolders(unit, locate)]));
+  const importersOf = (folder: string): readonly Unit[] => used.filter((unit) => imports.get(unit)?.includes(folder));
+  const isNeeded = (unit: Unit): boolean => {
+    const siblings = used.filter(({ folder }) => folder === unit.folder);
+    const users = [...siblings, ...importersOf(unit.folder)];
+    if (used.includes(unit) || users.length === 0 || unit.declared.includes('main')) return false;
+    const known = new Set(siblings.flatMap(({ declared }) => declared));
+    return unit.declared.some((name) => {
+      if (name === 'init') return true;
+      if (known.has(name) && !unit.isConstrained) return false;
+      // The tests and interfaces call methods that the code never mentions.
+      if (name.includes('.')) return known.has(name.slice(0, name.indexOf('.')));
+      return exported.includes(name) || users.some(({ words }) => words.has(name));
+    });
+  };
+  // A backup usually has the name of its original and something more.
+  const candidates = units.toSorted((one, other) => one.path.length - other.path.length);
+  // An imported package has to exist, even if none of its names are used.
+  const isMissing = ({ folder }: Unit): boolean =>
+    importersOf(folder).length > 0 && !used.some((unit) => unit.folder === folder);
+  const findNext = (): Unit | undefined => candidates.find(isNeeded) ?? candidates.find(isMissing);
+  for (let next = findNext(); next; next = findNext()) used.push(next);
+  return used;
+}
+
+function rewriteImports(unit: Unit, locate: Locate): string {
+  const rewrite = (imported: string): string => {
+    const folder = locate(imported, unit);
+    if (folder === undefined) return imported === 'sync' ? SYNC_TWIN : imported;
+    const relative = posix.relative(`/${unit.folder}`, `/${folder}`);
+    return relative.startsWith('..') ? relative : `./${relative}`;
+  };
+  const edits = unit.imports.map(({ start, path }) => ({ start, end: start + path.length, text: rewrite(path) }));
+  return applyEdits(unit.text, edits);
+}

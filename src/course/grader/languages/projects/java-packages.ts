@@ -1,0 +1,72 @@
+/** Lets a solution's packages see the driver, and accepts package lines and file names that javac alone would refuse. */
+import type { SourceFile } from '../../verdict.ts';
+import { codeOf, DRIVER_PACKAGE, IMPORT, replace } from '../java-source.ts';
+import { blank, outlineOf } from '../source-text.ts';
+import { PACKAGE, type Unit } from './java-unit.ts';
+import { fileNameOf, folderOf } from './layout.ts';
+
+/** Tells `DsimModules` the file of each top-level class, since a stack frame has no folder. */
+const INDEX = 'dsim-classes.txt';
+/**
+ * An interface that is added to each package. It keeps `import a.*` valid if nothing of `a` is used, and `DsimValues`
+ * needs it to create proxies inside the package.
+ */
+const MEMBER = 'DsimPackageMember';
+const PUBLIC_TYPE = /\bpublic(?=\s+(?:[a-z-]+\s+)*?@?(?:class|interface|record|enum)\s+([\p{L}\w$]+))/gu;
+
+/** @param all the project's files, including the unused ones */
+export function arrangePackages(used: readonly Unit[], all: readonly Unit[]): readonly SourceFile[] {
+  // Files in a single folder become one package, so that they work together whatever their package lines say.
+  const isFlat = new Set(used.map(({ path }) => folderOf(path))).size === 1;
+  const merged = isFlat ? used.find((unit) => unit.package !== '')?.package : undefined;
+  const packageOf = (unit: Unit): string => merged ?? unit.package;
+  const classes = used.flatMap((unit) => unit.topLevel.map((type) => ({ unit, type })));
+  const moved = new Map(classes.map(({ unit, type }) => [qualify(unit.package, type), qualify(packageOf(unit), type)]));
+  const imported = new Set(used.flatMap(({ imports }) => imports));
+  const packages = new Set([
+    ...used.map(packageOf),
+    ...all.map((unit) => unit.package).filter((name) => imported.has(`${name}.*`)),
+  ]);
+  return [
+    ...used.map((unit) => ({
+      path: unit.path,
+      text: withHeader(renameClasses(withoutMisplacedPublic(unit), moved), packageOf(unit)),
+    })),
+    ...[...packages].map((name, index) => ({
+      path: `.dsim/${MEMBER}${index}.java`,
+      text: withHeader(`interface ${MEMBER} {}`, name),
+    })),
+    { path: INDEX, text: classes.map(({ unit, type }) => `${qualify(packageOf(unit), type)} ${unit.path}`).join('\n') },
+  ];
+}
+
+function qualify(packageName: string, type: string): string {
+  return packageName === '' ? type : `${packageName}.${type}`;
+}
+
+/** A public class would need a file of its own name. */
+function withoutMisplacedPublic({ path, text }: Unit): string {
+  const isAtHome = (type: string): boolean => fileNameOf(path) === `${type}.java`;
+  const outline = outlineOf(codeOf(text));
+  return replace(text, PUBLIC_TYPE, ([word, type = '']) => (isAtHome(type) ? undefined : blank(word)), outline);
+}
+
+/** Updates qualified names. `Dsim` is always the driver's, wherever the learner has put their copy of it. */
+function renameClasses(text: string, moved: ReadonlyMap<string, string>): string {
+  const qualified = /(?<![\w.$])(?:[a-z]\w*\.)+([A-Z][\w$]*)/g;
+  const driver = `${DRIVER_PACKAGE}.Dsim`;
+  const renamed = replace(
+    text,
+    qualified,
+    ([name, type]) => (type === 'Dsim' ? driver : moved.get(name)),
+    codeOf(text),
+  );
+  const qualifyImport = ([line, name = '']: RegExpExecArray): string | undefined =>
+    /^Dsim\b/.test(name) ? line.replace('Dsim', driver).replace(/\s+/g, ' ') : undefined;
+  return replace(renamed, IMPORT, qualifyImport, codeOf(renamed));
+}
+
+function withHeader(text: string, packageName: string): string {
+  const header = `${packageName && `package ${packageName}; `}import ${DRIVER_PACKAGE}.*; `;
+  return header + replace(text, PACKAGE, ([line]) => blank(line).replaceAll(/[\r\n]/g, ''));
+}
