@@ -24,7 +24,7 @@ describe('reading a program', () => {
     ['a.ts', { 'a.ts': "import './b.ts';", 'b.ts': '', 'other.ts': '', 'c.py': '' }, 'a.ts: a.ts b.ts'],
     ['', { 'index.ts': "import './in/b.ts';", 'in/b.ts': '', 'a.ts': '' }, 'index.ts: in/b.ts index.ts'],
     ['', { 'a.ts': '', 'a.d.ts': '', '.git/b.ts': '', 'node_modules/c.ts': '' }, 'a.ts: a.ts'],
-    ['', { 'a.ts': '', ...many(199) }, 'a.ts: a.ts'],
+    ['', { 'a.ts': '', ...many(999) }, 'a.ts: a.ts'],
     ['', { 'a.ts': '', ...many(1_000) }, 'HERE holds more than 1000 files. Name the file with the program instead.'],
     ['', { 'a.ts': '', 'b.ts': '' }, 'There is no index.ts in HERE. Name the file with the program instead.'],
     ['', { 'notes.txt': '' }, 'There is no code in HERE.'],

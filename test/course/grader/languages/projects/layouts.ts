@@ -67,7 +67,7 @@ export function testLayouts(language: Language, samples: Readonly<Record<string,
     });
 
   /** Grades files with other cases. @returns the outcome, and the message of each case that fails */
-  return async (files: Sample['files'], cases = ''): Promise<string> => {
+  return async (files: Sample['files'], cases = 'loads: (t) => {},'): Promise<string> => {
     const sources = Object.entries(files).map(([path, text]) => ({ path, text }));
     const verdict = await grader.grade(request('', cases, { language, sources, exports: ASKED.exports }));
     const failures = verdict.cases.filter(({ state }) => state !== 'passed');
