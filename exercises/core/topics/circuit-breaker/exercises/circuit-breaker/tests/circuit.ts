@@ -221,6 +221,6 @@ export class Circuit {
 }
 
 function endOf({ state, error }: Call): string {
-  if (error) return `failed with ${error.name}: "${error.message}"`;
+  if (error) return `failed with ${error.name}${error.message && `: "${error.message}"`}`;
   return state === 'pending' ? 'is still waiting' : 'returned normally';
 }

@@ -13,7 +13,7 @@ export function handleAlone(t: Grading): void {
   t.expect.equal(
     refused.state === 'pending' ? 'it is still running' : refused.value,
     [],
-    'decide() returned no events, so handle() has to return none.',
+    'decide() returned no events, so handle() has to return an empty list.',
     {
       at,
       hint: 'A refused command isn’t a conflict, and needs no retry.',
