@@ -3,7 +3,7 @@
  * several such elections show what each number in it stands for.
  */
 import type { Election, Sending } from './history.ts';
-import { say } from './messages.ts';
+import { textOf } from './messages.ts';
 
 /** @returns the term in which this message votes for its receiver, or undefined if it isn't certain to be a vote */
 export type Ballot = (sent: Sending) => number | undefined;
@@ -39,7 +39,7 @@ export function ballotOf(elections: readonly Election[]): Ballot | undefined {
 }
 
 function read(sent: Sending): { form: string; numbers: readonly number[]; from: number; to: number } {
-  const text = say(sent);
+  const text = textOf(sent);
   const { from, to } = sent.message;
   return { form: text.replace(NUMBER, '#'), numbers: (text.match(NUMBER) ?? []).map(Number), from, to };
 }

@@ -40,7 +40,7 @@ export function run(t: Grading, options: Run): History {
     sync,
     faults,
     until,
-    check: ({ now, events, inspect }) => {
+    check: ({ now, step, events, inspect }) => {
       if (hasForgotten) return;
       // Nothing changes at a server while nothing happens there.
       for (const node of new Set(events.map((event) => event.node))) {
@@ -53,7 +53,7 @@ export function run(t: Grading, options: Run): History {
         if (server) seen.set(node, server);
         else seen.delete(node);
         const own = events.filter((event) => event.node === node);
-        const turn = history.add(now, node, own, server);
+        const turn = history.add({ now, node, runStep: step }, own, server);
         checkTurn(t, turn, history);
         checkVoter?.(turn);
         checkTerms?.(turn);

@@ -1,39 +1,90 @@
 /** Rules that a single server can break by itself. Every run checks them. */
 import type { Grading } from 'dsim/grading';
+import { becomes, change, failWith, gets, sends, timesOut } from './clues.ts';
 import type { History, Turn } from './history.ts';
 import { say, termOf } from './messages.ts';
 
 /** In milliseconds: several election timeouts. */
 export const LONG_SILENCE = 1_000;
+/** A little less than the shortest election timeout, because a server may show its new term only after a sync. */
+export const SHORTEST_WAIT = 145;
 
-export function checkTurn(t: Grading, { node, cause, before, after, got, sent }: Turn, history: History): void {
+export function checkTurn(t: Grading, turn: Turn, history: History): void {
+  const { node, cause, before, after, got, sent } = turn;
+  if (after && after.role !== before?.role && after.role !== 'follower') expectWaitAfterRestart(t, turn, history);
   if (!before || !after) return;
   if (after.term < before.term)
-    t.expect.fail(`Server ${node} goes back from term ${before.term} to term ${after.term} without a crash.`, {
+    failWith(t, `Server ${node} goes back from term ${before.term} to term ${after.term} without a crash.`, {
       hint: got
         ? 'Compare the term of a message with your own before you adopt it, and ignore a message of an earlier term.'
         : 'Does it assign a term that it read before a wait? A later term may have arrived in the meantime.',
       at: 'RaftServer.onMessage',
+      clues: [
+        becomes(history.beganOf(node, before.term), 'the later term'),
+        got && gets(got, 'of an earlier term', 'cause'),
+        change(turn, `goes back to term ${after.term}`, 'terms only grow', 'failure'),
+      ],
     });
   if (after.role !== 'follower' || after.term > before.term) return;
   const heartbeat = cause === 'timer' && before.role === 'follower' && sent.length > 1 ? sent[0] : undefined;
-  if (heartbeat && history.isHeartbeat(heartbeat) && termOf(heartbeat) === after.term)
-    t.expect.ok(
-      history.elections.some((each) => each.node === node && each.term === after.term),
-      `Server ${node} is a follower in term ${after.term}, but sends everyone ${say(heartbeat)}, as a leader does.`,
+  if (
+    heartbeat &&
+    history.isHeartbeat(heartbeat) &&
+    termOf(heartbeat) === after.term &&
+    !history.winOf(node, after.term)
+  )
+    failWith(
+      t,
+      `Server ${node} sends heartbeats as a follower. It never won term ${after.term}, but sends everyone ${say(heartbeat)}.`,
       {
         hint: 'Stop the heartbeat timer when a leader steps down, or check the role when it fires.',
         at: 'RaftServer.onTimer',
+        clues: [
+          becomes(history.roleChangeOf(turn), 'not the leader'),
+          timesOut(turn, 'still running', 'cause'),
+          sends(heartbeat, 'sent by a follower', 'failure'),
+        ],
       },
     );
   if (got && before.role !== 'follower' && got.sent.term < before.term && termOf(got.sent) < before.term)
-    t.expect.fail(
-      `Server ${node} is a ${before.role} in term ${before.term}, and steps down for a message of the earlier term ${termOf(got.sent)}.`,
+    failWith(
+      t,
+      `Server ${node} steps down for an outdated message. It is a ${before.role} in term ${before.term}, and the message is of term ${termOf(got.sent)}.`,
       {
         hint: 'Check the term first. A heartbeat or request of an earlier term changes nothing.',
         at: 'RaftServer.onMessage',
+        clues: [
+          becomes(history.beganOf(node, before.term), 'the later term'),
+          gets(got, 'of an earlier term', 'cause'),
+          becomes(turn, 'steps down', 'failure'),
+        ],
       },
     );
+}
+
+/** After a restart, a server is a follower for a whole election timeout, as after its first start. */
+function expectWaitAfterRestart(t: Grading, turn: Turn, history: History): void {
+  const { node, now, after } = turn;
+  const restart = history.turnsOf(node).findLast(({ cause }) => cause === 'restart');
+  if (!restart || now - restart.now >= SHORTEST_WAIT) return;
+  const at = 'RaftServer.onRestart';
+  if (restart === turn) {
+    const win = history.winOf(node, after!.term);
+    failWith(t, `Server ${node} restarts as a ${after!.role}. It has to wait for a leader first.`, {
+      hint: 'A server always restarts as a follower, whatever it was before the crash.',
+      at,
+      clues: [win && becomes(history.turnOf(win), 'before the crash'), becomes(turn, 'not a follower', 'failure')],
+    });
+  }
+  failWith(t, `Server ${node} runs for election only ${Math.round(now - restart.now)} ms after its restart.`, {
+    hint: 'Which timeout does onRestart() set? It is 150 to 300 ms, like any other, so that a healthy leader is heard first.',
+    at,
+    clues: [
+      becomes(restart, 'has restarted'),
+      timesOut(turn, 'less than 150 ms', 'cause'),
+      becomes(turn, 'too early', 'failure'),
+    ],
+  });
 }
 
 /** A server that has neither got nor sent anything for this long has no election timer. */
@@ -44,19 +95,22 @@ export function checkSilence(t: Grading, node: number, now: number, history: His
 
 /** Names the latest change after which the server needed a timer. */
 export function failToRun(t: Grading, node: number, history: History): never {
-  const { cause, before, after, now } = history
-    .turnsOf(node)
-    .findLast((turn) => turn.before?.role !== turn.after?.role)!;
-  const fail = (change: string, hint: string, method: string): never => {
-    t.note(`Server ${node} ${change}.`, { node, at: now });
-    return t.expect.fail(
-      `Server ${node} ${change}. Later it hears from no leader for a second, but starts no new election.`,
-      { hint, at: `RaftServer.${method}` },
-    );
-  };
+  const turn = history.roleChangeOf({ node, step: Infinity });
+  const { cause, before, after, got } = turn;
+  const earlier = before?.role === 'leader' ? history.roleChangeOf({ node, step: turn.step - 1 }) : undefined;
+  const fail = (event: string, hint: string, method: string): never =>
+    failWith(t, `Server ${node} starts no election after it ${event}. It hears from no leader for a whole second.`, {
+      hint,
+      at: `RaftServer.${method}`,
+      clues: [
+        earlier && becomes(earlier, 'needs no election timer'),
+        got && gets(got, 'makes it step down'),
+        becomes(turn, 'no election follows', 'failure'),
+      ],
+    });
   if (after?.role === 'candidate')
     fail(
-      'becomes a candidate',
+      'fails to win one',
       'An election can end without a winner. Does a candidate set its election timer again, and run again when it fires?',
       'onTimer',
     );
@@ -69,7 +123,7 @@ export function failToRun(t: Grading, node: number, history: History): never {
   if (cause === 'restart')
     fail('restarts', 'Timers are lost in a crash. Does onRestart() set the election timer?', 'onRestart');
   return fail(
-    'starts as a follower',
+    'comes up',
     'Does onStart() set an election timer of 150 to 300 ms, and does onTimer() then start the next term and ask for votes?',
     'onStart',
   );

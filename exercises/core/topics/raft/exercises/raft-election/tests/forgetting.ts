@@ -1,18 +1,20 @@
 /** Why a server's first vote in a term didn't keep it from giving a second one. */
+import { change, gets, sends } from './clues.ts';
 import type { Finding } from './counting.ts';
 import type { Crash, Happening, History, Sending } from './history.ts';
-import { say } from './messages.ts';
+import { say, termOf } from './messages.ts';
 
 /** In whose favor a server has voted, and when. */
 export interface Vote extends Happening {
   readonly candidate: number;
   /** The message that says so; a candidate needs none for its own vote. */
-  readonly sent?: Sending;
+  readonly sent?: Sending | undefined;
 }
 
 export function explainSecondVote(first: Vote, second: Vote, term: number, history: History): Finding {
   const { node, candidate, sent } = first;
-  const asked = history.lastBetween(second.candidate, node, second.step) ?? second;
+  const request = history.lastBetween(second.candidate, node, second.step);
+  const asked = request ?? second;
   const turns = history.turnsOf(node).filter(({ step }) => step > first.step && step < asked.step);
   const cleared = turns.find(
     ({ before, after }) => after && before?.votedFor === candidate && after.votedFor !== candidate,
@@ -23,21 +25,35 @@ export function explainSecondVote(first: Vote, second: Vote, term: number, histo
     return {
       seen: `It cleared its vote ${cleared.got ? `when it got ${say(cleared.got.sent)}` : `after a ${cleared.cause}`}.`,
       hint: keepIt,
+      clues: [change(cleared, 'clears its vote', `still term ${term}`, 'cause')],
     };
   const crashes = history.crashes.filter(
     (crash) => crash.node === node && crash.step > first.step && crash.step < second.step,
   );
-  if (crashes.length > 0) return explainLoss(first, term, crashes, history);
+  if (crashes.length > 0) {
+    const loss = explainLoss(first, term, crashes, history);
+    const restart = turns.findLast(({ cause }) => cause === 'restart');
+    // A write that the crash has erased is evidence enough.
+    if (!restart?.after || crashes.some(({ lost }) => lost.length > 0)) return loss;
+    const { term: restored, votedFor } = restart.after;
+    const vote = votedFor === undefined ? '' : `, votedFor ${String(votedFor ?? 'none')}`;
+    return {
+      ...loss,
+      clues: [change(restart, `is back with term ${restored}${vote}`, 'the vote is forgotten', 'cause')],
+    };
+  }
   const { votedFor } = history.turnOf(asked).before ?? {};
   if (votedFor === candidate)
     return {
       seen: 'It still showed its first vote when the second request arrived.',
       hint: `Grant a request only if the server hasn't voted for another candidate, and clear the vote only for a later term.${candidate === 0 ? ' Does server 0 count as "no vote" in your check?' : ''}`,
+      clues: [request && gets(request, `votedFor is still ${candidate}`, 'cause')],
     };
   if (sent && asked.step < first.step)
     return {
       seen: 'The second request arrived before the first vote had left.',
       hint: 'Other requests are handled during a sync. Does the server record its vote before it waits, and check it for each request?',
+      clues: [request && gets(request, 'during the wait', 'cause')],
     };
   if (
     votedFor === undefined &&
@@ -76,10 +92,29 @@ export function explainLoss(vote: Vote, term: number, crashes: readonly Crash[],
   const seen = lost.some(({ isSyncing }) => isSyncing)
     ? `It had crashed before its sync of ${keys} finished.`
     : `It had crashed with ${keys} written, but not synced.`;
-  if (!answer)
+  const hasWaited = (sent: Sending): boolean => history.turnOf(sent).cause === 'sync';
+  if (!answer) {
+    const request = history
+      .turnsOf(node)
+      .flatMap(({ sent }) => sent)
+      .find((sent) => sent.step >= vote.step && history.isRequest(sent) && termOf(sent) === term);
+    const clues = [request && sends(request, `term ${term} isn’t saved yet`, 'cause')];
+    if (request && hasWaited(request))
+      return {
+        seen: `It asked for votes when an earlier sync ended, which didn’t cover term ${term}.`,
+        hint: 'A sync saves only what was written before it began, and the next election can begin during the wait. Does the request carry the term that this sync has saved, or the one after the wait?',
+        clues,
+      };
     return {
       seen,
-      hint: 'A vote for itself counts only once it is on the disk. Write the term and the vote, wait for the sync, and then ask for votes.',
+      hint: 'It asked for votes without waiting for the disk. Its vote for itself counts only once the sync has ended.',
+      clues,
+    };
+  }
+  if (hasWaited(answer))
+    return {
+      seen: 'It answered when an earlier sync ended, which didn’t cover that vote.',
+      hint: 'A sync saves only what was written before it began. Does the sync that the answer waits for begin after the vote is written?',
     };
   const { got } = history.turnOf(vote);
   const isRepeat =
@@ -90,6 +125,6 @@ export function explainLoss(vote: Vote, term: number, crashes: readonly Crash[],
     seen,
     hint: isRepeat
       ? 'The request arrived twice, and the server answered the copy at once. A repeated vote has to wait for the sync, too.'
-      : 'The vote left before it was on the disk. Write the term and the vote, wait for the sync, and only then answer.',
+      : 'The vote left before it was on the disk. Does the answer wait until a sync has ended?',
   };
 }

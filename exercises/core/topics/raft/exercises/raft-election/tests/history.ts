@@ -3,13 +3,13 @@
  * and becomes the leader.
  */
 import type { SimulatedMessage, SimulationEvent } from 'dsim/grading';
+import type { Occasion } from '../../../../../shared-tests/raft/evidence.ts';
 import type { Server } from './servers.ts';
 import { isRefusal, shapeOf } from './messages.ts';
 
-export interface Happening {
+export interface Happening extends Occasion {
+  /** Counts the turns of all servers. */
   readonly step: number;
-  readonly now: number;
-  readonly node: number;
 }
 
 /** A message, when it was sent. */
@@ -65,8 +65,9 @@ export class History {
   private heartbeat: string | undefined;
 
   /** @param events those of one step at this server */
-  add(now: number, node: number, events: readonly SimulationEvent[], after: Server | undefined): Turn {
-    const happening = { step: ++this.step, now, node };
+  add(occasion: Occasion, events: readonly SimulationEvent[], after: Server | undefined): Turn {
+    const { node } = occasion;
+    const happening = { ...occasion, step: ++this.step };
     const term = after?.term ?? 0;
     const sent: Sending[] = [];
     let got: Delivery | undefined;
@@ -96,8 +97,17 @@ export class History {
   }
 
   /** When a server was first seen in a term. */
-  beganOf(node: number, term: number): Happening {
-    return this.began.get(`${node} in ${term}`)!;
+  beganOf(node: number, term: number): Turn {
+    return this.turnOf(this.began.get(`${node} in ${term}`)!);
+  }
+
+  /** The turn in which a server took the role that it has at a step. */
+  roleChangeOf({ node, step }: Pick<Happening, 'node' | 'step'>): Turn {
+    return this.turnsOf(node).findLast((turn) => turn.step <= step && turn.before?.role !== turn.after?.role)!;
+  }
+
+  winOf(node: number, term: number): Election | undefined {
+    return this.elections.find((election) => election.node === node && election.term === term);
   }
 
   isRequest(sent: Sending): boolean {

@@ -9,6 +9,11 @@ export function show(log: readonly number[]): string {
   return log.length === 0 ? 'an empty log' : `entries of the terms ${log.join(', ')}`;
 }
 
+/** What a voter compares. */
+export function summarize(log: readonly number[]): string {
+  return `last term ${log.at(-1) ?? 0}, length ${log.length}`;
+}
+
 /** For a candidate that got a vote although its log is behind the voter's. */
 export function comparisonHint(candidate: readonly number[], voter: readonly number[]): string {
   if (candidate.at(-1) === voter.at(-1))

@@ -1,13 +1,18 @@
 /** Learners make up their own messages. These functions read what most formats have in common. */
+import { quote } from '../../../../../shared-tests/raft/evidence.ts';
 import type { Sending } from './history.ts';
 
 export function say({ message }: Sending): string {
+  return quote(message);
+}
+
+export function textOf({ message }: Sending): string {
   return JSON.stringify(message.content ?? null);
 }
 
 /** The same for all messages of one kind. A number that names the kind is part of the shape. */
 export function shapeOf(sent: Sending): string {
-  return say(sent).replace(/(?<!"(kind|type)":\d*)-?\d+|true|false|null/gi, '');
+  return textOf(sent).replace(/(?<!"(kind|type)":\d*)-?\d+|true|false|null/gi, '');
 }
 
 /** The term that a message carries, or else that of its sender. */
@@ -18,7 +23,7 @@ export function termOf(sent: Sending): number {
 
 /** A guess, so it only serves to explain a failure. */
 export function isRefusal(sent: Sending): boolean {
-  const text = say(sent);
+  const text = textOf(sent);
   return (
     /(granted|accepted|"vote|"grant|"ok|"success|"yes)":false|:"(no"|refus|reject|den[iy])/i.test(text) &&
     !text.includes('true')

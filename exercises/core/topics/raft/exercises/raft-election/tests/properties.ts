@@ -3,9 +3,11 @@
  * holds where some of the faults are left out to make a failing run shorter.
  */
 import type { Grading } from 'dsim/grading';
+import { becomes, change, failWith, gets, timesOut, type Clue } from './clues.ts';
 import { run } from './cluster.ts';
-import { failToRun } from './conduct.ts';
-import { comparisonHint, isAhead, show } from './logs.ts';
+import { failToRun, SHORTEST_WAIT } from './conduct.ts';
+import type { History } from './history.ts';
+import { comparisonHint, isAhead, show, summarize } from './logs.ts';
 import { isLeader, majorityOf, named, type Check, type Server } from './servers.ts';
 import { explainStall, failForNewTerm } from './stalls.ts';
 
@@ -47,7 +49,7 @@ export function leaderBy(t: Grading, servers: number, deadlines: readonly number
       up.filter(({ term }) => term === leader.term).length >= majorityOf(servers);
     if (up.some((server) => isLeader(server) && isFollowed(server))) return;
     explainStall(t, servers, up, now, history);
-    t.expect.fail(`After ${deadline} ms no server leads a majority, although a majority is up and connected.`, {
+    t.expect.fail(`No server leads a majority after ${deadline} ms. A majority is up and connected.`, {
       expected: `a leader, and ${majorityOf(servers)} of ${servers} servers in its term`,
       actual: up.map(({ node, role, term }) => `server ${node}: ${role}, term ${term}`).join('\n'),
       hint: 'Follow the last election in the failing run: who asks, who answers, and what does the candidate count?',
@@ -106,17 +108,19 @@ export function expectPromptElections(t: Grading): void {
 /** A server that hears from nobody waits for a whole election timeout before each term. */
 export function waitsForTimeouts(t: Grading, node: number): Check {
   let last = { term: 0, at: 0 };
-  return (up, now) => {
+  return (up, now, history) => {
     const term = up.find((server) => server.node === node)?.term ?? 0;
     if (term <= last.term) return;
     const waited = Math.round(now - last.at);
-    // A server may show its new term only after a sync.
-    t.expect.ok(waited >= 145, `Server ${node} hears from nobody, and begins term ${term} after ${waited} ms.`, {
-      expected: 'an election timeout of 150 to 300 ms',
-      actual: `${waited} ms`,
-      hint: 'Check how you compute the timeout: it is never less than 150 ms, for a follower or a candidate.',
-      at: 'RaftServer.onTimer',
-    });
+    const turn = history.beganOf(node, term);
+    if (waited < SHORTEST_WAIT)
+      failWith(t, `Server ${node} begins term ${term} after only ${waited} ms.`, {
+        clues: [timesOut(turn, 'less than 150 ms', 'cause'), becomes(turn, 'too early', 'failure')],
+        expected: 'an election timeout of 150 to 300 ms',
+        actual: `${waited} ms`,
+        hint: 'Check how you compute the timeout: it is never less than 150 ms, for a follower or a candidate.',
+        at: 'RaftServer.onTimer',
+      });
     last = { term, at: now };
   };
 }
@@ -143,10 +147,18 @@ export function sendsHeartbeats(t: Grading, from: number, until: number): Check 
     const heartbeats = (until - from) / 50;
     for (const { node } of up.filter((server) => server !== leader)) {
       const heard = history.heardBetween(leader.node, node, from, until);
-      t.expect.ok(heard > 0.75 * heartbeats, `Server ${node} gets too few heartbeats from its leader.`, {
+      if (heard > 0.75 * heartbeats) continue;
+      const last = history.lastBetween(leader.node, node, Infinity);
+      const previous = last && history.lastBetween(leader.node, node, last.step - 1);
+      failWith(t, `Server ${node} gets too few heartbeats from its leader.`, {
         expected: `${heartbeats} messages from server ${leader.node} to server ${node} in ${until - from} ms`,
         actual: `${heard} messages`,
         hint: 'A leader sends every peer a heartbeat every 50 ms. Check the interval of that timer.',
+        clues: previous && [
+          gets(previous, 'a heartbeat'),
+          timesOut(history.turnOf(last.sent), 'should be 50 ms', 'cause'),
+          gets(last, `${Math.round(last.now - previous.now)} ms later`, 'failure'),
+        ],
         at: 'RaftServer.onTimer',
       });
     }
@@ -160,15 +172,19 @@ export function upToDateLeader(t: Grading, servers: number): Check {
   const latest = new Map<number, Server>();
   let entries = 0;
   let termOfEntries = 0;
-  return (up) => {
+  return (up, _now, history) => {
     for (const server of up) {
       const before = latest.get(server.node);
       latest.set(server.node, server);
       if (before && server.log.length < before.log.length)
-        t.expect.fail(`Server ${server.node} has lost entries of its log in a crash.`, {
+        failWith(t, `Server ${server.node} has lost entries of its log in a crash.`, {
           expected: show(before.log),
           actual: show(server.log),
           hint: 'Sync the log when it grows, and read it from the store after a restart.',
+          clues: [
+            lastAppend(server.node, history),
+            change(history.turnsOf(server.node).at(-1)!, `has ${show(server.log)}`, 'entries are missing', 'failure'),
+          ],
           at,
         });
     }
@@ -181,15 +197,27 @@ export function upToDateLeader(t: Grading, servers: number): Check {
     for (const leader of up.filter((server) => isLeader(server) && server.term > termOfEntries)) {
       const ahead = all.filter(({ log }) => isAhead(log, leader.log));
       if (servers - ahead.length >= majorityOf(servers)) continue;
-      t.expect.fail(
-        `Server ${leader.node} leads term ${leader.term}, but a majority has a log that is more up to date: ${named(ahead)}. Entries that they have committed would be lost.`,
+      failWith(
+        t,
+        `Server ${leader.node} leads term ${leader.term} with an outdated log. A majority has a log that is more up to date: ${named(ahead)}. Entries that they have committed would be lost.`,
         {
           expected: `a log that is not behind ${show(ahead[0]!.log)}`,
           actual: show(leader.log),
           hint: comparisonHint(leader.log, ahead[0]!.log),
+          clues: [
+            ...ahead.slice(0, 3).map(({ node }) => lastAppend(node, history)),
+            becomes(history.roleChangeOf({ node: leader.node, step: Infinity }), summarize(leader.log), 'failure'),
+          ],
           at: 'RaftServer.onMessage',
         },
       );
     }
   };
+}
+
+function lastAppend(node: number, history: History): Clue | undefined {
+  const turn = history
+    .turnsOf(node)
+    .findLast(({ before, after }) => before && after && after.log.length > before.log.length);
+  return turn && change(turn, 'appends an entry', summarize(turn.after!.log));
 }

@@ -2,6 +2,7 @@
 import type { Fault, Grading } from 'dsim/grading';
 
 export const AWAKE = 400;
+export const FIRST_TERM = 520;
 export const RIVAL_DELAY = 40;
 
 /** They don't hear of each other, and one of them asks later than the other. Server 2 crashes up to twice. */
@@ -165,6 +166,17 @@ export function crowd({ random }: Grading, crashes: number): readonly Fault[] {
     ...Array.from({ length: crashes }, () =>
       restart(random.pick(servers), AWAKE + 0.5 + random.next() * random.pick([10, 80])),
     ).flat(),
+  ];
+}
+
+/** Plays a story one term later, when every disk already holds a vote for the server that has won the first term. */
+export function afterATerm(winner: number, story: readonly Fault[]): readonly Fault[] {
+  return [
+    { at: 1, kind: 'pause', node: winner },
+    { at: AWAKE, kind: 'resume', node: winner },
+    ...[1, 2].flatMap((offset) => restart((winner + offset) % 3, 1, AWAKE)),
+    ...restart(winner, FIRST_TERM - 20),
+    ...story.map((fault) => ({ ...fault, at: fault.at + FIRST_TERM })),
   ];
 }
 

@@ -1,9 +1,10 @@
 /** Why no leader was elected. These checks run only once a deadline is missed, and fail if they find the reason. */
 import type { Grading } from 'dsim/grading';
+import { becomes, change, failWith, gets, sends, timesOut, wins, type Clues } from './clues.ts';
 import { isLeader, majorityOf, type Server } from './servers.ts';
-import { failToRun, LONG_SILENCE } from './conduct.ts';
+import { failToRun, LONG_SILENCE, SHORTEST_WAIT } from './conduct.ts';
 import type { Delivery, History, Sending, Turn } from './history.ts';
-import { isAhead, show } from './logs.ts';
+import { isAhead, show, summarize } from './logs.ts';
 import { isRefusal, say, termOf } from './messages.ts';
 
 const at = 'RaftServer.onMessage';
@@ -38,42 +39,60 @@ export function explainStall(t: Grading, servers: number, up: readonly Server[],
   for (const campaign of finished) expectVictory(t, servers, campaign, history);
   for (const turn of recent) if (turn.now < now - ROUND_TRIP) expectVote(t, turn, history);
   if (finished.length > 0 && recent.every(({ sent }) => sent.length === 0))
-    t.expect.fail('Servers become candidates, but send no messages.', {
+    failWith(t, 'Servers become candidates, but send no messages.', {
       hint: 'A candidate asks every peer for its vote.',
+      clues: finished.slice(-2).map((turn) => becomes(turn, 'asks for no vote', 'failure')),
       at: 'RaftServer.onTimer',
     });
   const terms = new Set(finished.map(({ after }) => after!.term));
   if (finished.length > (terms.size * up.length) / 2)
-    t.expect.fail('In term after term, the servers run for election at the same time, so the vote is split.', {
+    failWith(t, 'The vote is split in every term. The servers run for election at the same time.', {
       hint: 'Draw a new random timeout between 150 and 300 ms each time you set the election timer.',
       at: 'RaftServer.onTimer',
+      clues: finished
+        .slice(-3)
+        .map((turn) => timesOut(turn, `runs in term ${turn.after!.term}, at ${Math.round(turn.now)} ms`, 'failure')),
     });
   const best = up.find((server) => up.every((other) => other === server || isAhead(server.log, other.log)));
   if (best && !campaigns.some(({ node }) => node === best.node)) failToRun(t, best.node, history);
 }
 
-function expectCurrentLeader(t: Grading, { node, term, sent }: Delivery, history: History): void {
+function expectCurrentLeader(t: Grading, heartbeat: Delivery, history: History): void {
+  const { node, term, sent } = heartbeat;
   const { cause, after } = history.turnOf(sent);
   if (cause === 'timer' && after?.role === 'follower')
-    t.expect.fail(`No leader is elected, while server ${sent.node}, a follower, sends ${say(sent)} on a timer.`, {
+    failWith(t, `No leader is elected. Server ${sent.node}, a follower, sends ${say(sent)} on a timer.`, {
       hint: 'Is that a heartbeat? It would hold off elections. Stop the heartbeat timer when a leader steps down, or check the role when it fires.',
+      clues: [becomes(history.roleChangeOf(sent), 'not the leader'), sends(sent, 'sent by a follower', 'failure')],
       at: 'RaftServer.onTimer',
     });
-  t.expect.ok(
-    sent.term >= term,
-    `Server ${node} is in term ${term}, and starts no election while it gets heartbeats of the earlier term ${sent.term}.`,
-    {
-      hint: 'Check the term of a heartbeat before you restart the election timer. A deposed leader must not hold off elections.',
+  if (sent.term < term)
+    failWith(
+      t,
+      `Outdated heartbeats keep server ${node} from starting an election. It is in term ${term}, and they are of term ${sent.term}.`,
+      {
+        hint: 'Check the term of a heartbeat before you restart the election timer. A deposed leader must not hold off elections.',
+        at,
+        clues: [
+          change(history.beganOf(node, term), `enters term ${term}`, 'the later term'),
+          gets(heartbeat, 'from a deposed leader', 'cause'),
+          change(heartbeat, 'keeps waiting', 'no election for a second', 'failure'),
+        ],
+      },
+    );
+  if (sent.term > term)
+    failWith(t, `Server ${node} gets heartbeats of term ${sent.term}, but stays in term ${term}.`, {
+      hint: 'A server adopts a later term from any message, including a heartbeat.',
+      clues: [
+        gets(heartbeat, 'brings a later term', 'cause'),
+        change(heartbeat, `stays in term ${term}`, 'ignores it', 'failure'),
+      ],
       at,
-    },
-  );
-  t.expect.ok(sent.term <= term, `Server ${node} gets heartbeats of term ${sent.term}, but stays in term ${term}.`, {
-    hint: 'A server adopts a later term from any message, including a heartbeat.',
-    at,
-  });
+    });
 }
 
-function expectVictory(t: Grading, servers: number, { node, step, after }: Turn, history: History): void {
+function expectVictory(t: Grading, servers: number, campaign: Turn, history: History): void {
+  const { node, step, after } = campaign;
   const { term } = after!;
   if (history.elections.some((election) => election.term === term)) return;
   const votes = history
@@ -83,14 +102,25 @@ function expectVictory(t: Grading, servers: number, { node, step, after }: Turn,
   if (voters + 1 < majorityOf(servers)) return;
   const outdated = votes.find(({ sent }) => termOf(sent) !== term);
   if (outdated)
-    t.expect.fail(
-      `Server ${outdated.sent.node} answers a request of term ${term} with ${say(outdated.sent)}, and no leader is elected.`,
-      { hint: 'A vote carries the term of the request that it answers.', at },
+    failWith(
+      t,
+      `Server ${outdated.sent.node} votes in the wrong term. It answers a request of term ${term} with ${say(outdated.sent)}, and no leader is elected.`,
+      {
+        hint: 'A vote carries the term of the request that it answers.',
+        at,
+        clues: [becomes(campaign, 'asks for votes'), sends(outdated.sent, `not term ${term}`, 'failure')],
+      },
     );
-  t.expect.fail(
-    `Server ${node} has ${voters + 1} of ${servers} votes in term ${term}, including its own, but doesn't become the leader.`,
+  failWith(
+    t,
+    `Server ${node} has a majority, but doesn't become the leader. It has ${voters + 1} of ${servers} votes in term ${term}, including its own.`,
     {
       hint: `${majorityOf(servers)} votes are a majority. Does a candidate count its own vote, and is exactly that number enough?`,
+      clues: [
+        becomes(campaign, 'its own vote'),
+        ...votes.slice(-2).map((vote) => gets(vote, `vote of server ${vote.sent.node}`)),
+        change(votes.at(-1)!, 'doesn’t take the lead', `${voters + 1} of ${servers} votes`, 'failure'),
+      ],
       at,
     },
   );
@@ -111,13 +141,19 @@ function expectVote(t: Grading, { node, step, got, before }: Turn, history: Hist
   const answer = turns
     .flatMap(({ sent }) => sent)
     .find((sent) => sent.step >= step && sent.message.to === candidate && isRefusal(sent));
-  t.note(`Server ${node} gets ${say(got.sent)} from server ${candidate}.`, { node, at: got.now, isFailure: true });
-  t.expect.fail(
-    `No leader is elected. Server ${candidate} is the first to ask server ${node} in term ${term}, and its log is up to date, but it gets no vote.`,
+  failWith(
+    t,
+    `Server ${node} withholds its vote, and no leader is elected. Server ${candidate} is the first to ask it in term ${term}, with a log that is up to date.`,
     {
       expected: `a vote: the candidate has ${show(log)}, and the voter has ${show(before.log)}`,
       actual: answer ? say(answer) : 'no answer',
       hint: refusalHint(log, before.log, answer, history.turns.some(hasVote)),
+      clues: [
+        gets(got, `first request of term ${term}`),
+        answer
+          ? sends(answer, `own log: ${summarize(before.log)}`, 'failure')
+          : change(got, 'doesn’t answer', 'no vote', 'failure'),
+      ],
       at,
     },
   );
@@ -149,41 +185,52 @@ export function failForNewTerm(
   node: number,
   history: History,
 ): never {
-  const { before, step, now } = history.turnsOf(node).find(({ after }) => after && after.term > leader.term)!;
-  const fail = (problem: string, hint: string, method: string): never =>
-    t.expect.fail(`Server ${leader.node} has won term ${leader.term}, but ${problem}.`, {
+  const turn = history.turnsOf(node).find(({ after }) => after && after.term > leader.term)!;
+  const { before, step, now } = turn;
+  const deposing = becomes(turn, 'deposes a healthy leader', 'failure');
+  const fail = (message: string, hint: string, method: string, clues: Clues): never =>
+    failWith(t, message, {
+      clues: [wins(history.winOf(leader.node, leader.term)!, 'a healthy leader'), ...clues],
       hint,
       at: `RaftServer.${method}`,
     });
   if (node === leader.node && before?.role === 'leader')
     fail(
-      'then starts a new election itself',
+      `Server ${node} starts an election while it is the leader.`,
       'A leader has no election timeout. Cancel that timer when it wins, or ignore it while it leads.',
       'onTimer',
+      [timesOut(turn, 'still running', 'cause'), becomes(turn, 'gives up its own term', 'failure')],
     );
   const resigned = history
     .turnsOf(leader.node)
     .find(
-      (turn) => turn.before?.role === 'leader' && turn.after?.role === 'follower' && turn.after.term === leader.term,
+      (each) => each.before?.role === 'leader' && each.after?.role === 'follower' && each.after.term === leader.term,
     );
   if (resigned)
     fail(
-      `steps down in that same term${resigned.got ? ` when it gets ${say(resigned.got.sent)}` : ''}`,
+      `Server ${leader.node} wins term ${leader.term}, and steps down in that same term.`,
       'Only a later term deposes a healthy leader. How do you compare the terms?',
       'onMessage',
+      [resigned.got && gets(resigned.got, 'no later term', 'cause'), becomes(resigned, 'steps down', 'failure')],
     );
   const heard = history.lastBetween(leader.node, node, step);
-  if (!heard || history.isRequest(heard.sent) || now - heard.now >= 145)
+  if (!heard || history.isRequest(heard.sent) || now - heard.now >= SHORTEST_WAIT)
     fail(
-      `server ${node} gets no heartbeat for a whole election timeout, and starts a new term`,
+      `Server ${node} gets no heartbeat for a whole election timeout. It starts a new term, although server ${leader.node} has won term ${leader.term}.`,
       'A leader sends every peer a heartbeat as soon as it wins, and then every 50 ms. A timer fires only once: do you set it again each time?',
       'onTimer',
+      [heard && sends(heard.sent, 'its last message', 'cause'), deposing],
     );
   return fail(
-    `server ${node}, a ${before?.role}, starts a new term only ${Math.round(now - heard!.now)} ms after a heartbeat`,
+    `Server ${node} starts an election only ${Math.round(now - heard!.now)} ms after a heartbeat. It is a ${before?.role}, and server ${leader.node} has won term ${leader.term}.`,
     before?.role === 'candidate'
       ? 'A candidate that gets a heartbeat of its own term has lost. It becomes a follower and restarts its election timer.'
       : 'Every heartbeat of the current term has to restart the election timer, with a whole new timeout.',
     'onMessage',
+    [
+      gets(heard!, 'should restart the timer', 'cause'),
+      timesOut(turn, `${Math.round(now - heard!.now)} ms after the heartbeat`),
+      deposing,
+    ],
   );
 }

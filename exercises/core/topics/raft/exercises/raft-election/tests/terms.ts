@@ -1,5 +1,6 @@
 /** Whatever kind of message brings a later term, a server adopts it and becomes a follower. */
 import type { Grading } from 'dsim/grading';
+import { change, failWith, gets, becomes } from './clues.ts';
 import type { Delivery, History, Turn } from './history.ts';
 import { say } from './messages.ts';
 
@@ -11,21 +12,23 @@ export function adoptsLaterTerms(t: Grading, history: History): (turn: Turn) => 
   /** By server, a later term that it has yet to follow. */
   const news = new Map<number, Delivery>();
   return ({ node, now, before, after, got }) => {
-    for (const [late, { sent, now: at }] of news) {
+    for (const [late, delivery] of news) {
+      const { sent, now: at } = delivery;
       if (now - at <= GRACE) continue;
       const { role, term } = late === node ? before! : history.turnsOf(late).at(-1)!.after!;
-      t.note(`Server ${late} gets a message of term ${sent.term} from server ${sent.node}.`, {
-        node: late,
-        at,
-        isFailure: true,
-      });
-      t.expect.fail(
-        `Server ${late}, a ${role}, gets ${say(sent)}, but ${term < sent.term ? `stays in term ${term}` : 'doesn’t become a follower'}.`,
+      failWith(
+        t,
+        `Server ${late}, a ${role}, ${term < sent.term ? 'ignores a later term' : 'keeps its role in a later term'}. It gets ${say(sent)}, but ${term < sent.term ? `stays in term ${term}` : 'doesn’t become a follower'}.`,
         {
           expected: `follower, term ${sent.term}`,
           actual: `${role}, term ${term}`,
           hint: 'Compare the terms before anything else. In every role, a server adopts a later term from any kind of message, and becomes a follower.',
           at: 'RaftServer.onMessage',
+          clues: [
+            becomes(history.roleChangeOf({ node: late, step: delivery.step - 1 }), 'an earlier term'),
+            gets(delivery, 'brings a later term', 'cause'),
+            change(delivery, `is still ${role} in term ${term}`, `not a follower of term ${sent.term}`, 'failure'),
+          ],
         },
       );
     }

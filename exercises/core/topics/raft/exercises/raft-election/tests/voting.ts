@@ -1,12 +1,14 @@
 /** The rules for a vote hold when it leaves, whether or not it goes on to decide an election. */
 import type { Grading } from 'dsim/grading';
 import type { Ballot } from './ballot.ts';
-import type { Finding } from './counting.ts';
+import { becomes, change, failWith, gets, sends } from './clues.ts';
 import type { Vote } from './forgetting.ts';
 import type { Delivery, History, Sending, Turn } from './history.ts';
-import { comparisonHint, isAhead, show } from './logs.ts';
-import { say, termOf } from './messages.ts';
+import { comparisonHint, isAhead, show, summarize } from './logs.ts';
+import { termOf } from './messages.ts';
 import { failForSecondVote } from './votes.ts';
+
+const at = 'RaftServer.onMessage';
 
 /** Makes a check to call after every turn. @param isEarly whether the step about crashes and logs is still to come */
 export function lawfulVotes(t: Grading, ballot: Ballot, history: History, isEarly: boolean): (turn: Turn) => void {
@@ -21,16 +23,13 @@ export function lawfulVotes(t: Grading, ballot: Ballot, history: History, isEarl
   return ({ node, after, sent }) => {
     if (!after) {
       // A candidate may ask for votes while it saves its own. That one counts after a crash only if it has won.
-      const hasWon = (term: number): boolean =>
-        history.elections.some((each) => each.node === node && each.term === term);
       for (const [term, { candidate }] of votes[node] ?? [])
-        if (isEarly || (candidate === node && !hasWon(term))) votes[node]!.delete(term);
+        if (isEarly || (candidate === node && !history.winOf(node, term))) votes[node]!.delete(term);
       return;
     }
     const began = history.beganOf(node, after.term);
-    const isRunning =
-      after.role === 'candidate' && sent.length > 1 && history.turnOf(began).after?.role === 'candidate';
-    if (isRunning || after.role === 'leader') cast({ ...began, candidate: node }, after.term);
+    const isRunning = after.role === 'candidate' && sent.length > 1 && began.after?.role === 'candidate';
+    if (isRunning || after.role === 'leader') cast({ ...began, candidate: node, sent: undefined }, after.term);
     for (const sending of sent) {
       const term = ballot(sending);
       if (term === undefined) continue;
@@ -48,15 +47,37 @@ function expectRequest(t: Grading, vote: Sending, term: number, history: History
   const request = asked.find((each) => each.term <= term);
   if (request) return request;
   const last = asked[0] ?? heard.at(-1);
+  const { node, message } = vote;
+  const latest = history.beganOf(node, vote.term);
   if (last && last.term > termOf(last.sent))
-    return failForVote(t, vote, term, last, {
-      seen: `although it was already in term ${last.term} when it got the request of term ${termOf(last.sent)}`,
-      hint: 'A server never grants a request from an earlier term. Compare the terms before you vote.',
-    });
-  return failForVote(t, vote, term, last, {
-    seen: 'without having been asked in that term',
-    hint: 'The term can change while a voter waits for its sync. Does the vote carry the term of the request, or the one after the wait?',
-  });
+    failWith(
+      t,
+      `Server ${node} grants an outdated request. It was already in term ${last.term} when server ${message.to} asked for its vote in term ${termOf(last.sent)}.`,
+      {
+        hint: 'A server never grants a request from an earlier term. Compare the terms before you vote.',
+        at,
+        clues: [
+          becomes(history.beganOf(node, last.term), 'the later term'),
+          gets(last, 'of an earlier term', 'cause'),
+          sends(vote, 'grants it', 'failure'),
+        ],
+      },
+    );
+  return failWith(
+    t,
+    `Server ${node} votes in the wrong term. Server ${message.to} gets its vote for term ${term} without having asked in that term.`,
+    {
+      hint: 'The term can change while a voter waits for its sync. Does the vote carry the term of the request, or the one after the wait?',
+      at,
+      clues: [
+        last && gets(last, `asked in term ${termOf(last.sent)}`),
+        last && latest.step > last.step
+          ? change(latest, `enters term ${vote.term}`, 'during the wait', 'cause')
+          : undefined,
+        sends(vote, `votes in term ${term}`, 'failure'),
+      ],
+    },
+  );
 }
 
 /** Logs can change during an election, so only a difference that lasts through all of it counts. */
@@ -69,29 +90,23 @@ function expectUpToDate(t: Grading, vote: Sending, term: number, request: Delive
     return turns.slice(Math.max(0, first)).map(({ after }) => after!.log);
   };
   const [own, theirs] = [logsOf(vote.node), logsOf(candidate)];
-  if (own.every((log) => theirs.every((other) => isAhead(log, other))))
-    failForVote(t, vote, term, request, {
-      seen: `although it has ${show(own[0]!)}, and the candidate only has ${show(theirs[0]!)}`,
-      hint: comparisonHint(theirs[0]!, own[0]!),
+  if (!own.every((log) => theirs.every((other) => isAhead(log, other)))) return;
+  const message = `Server ${vote.node} votes for a candidate whose log is behind. It has ${show(own[0]!)}, and server ${candidate} has ${show(theirs[0]!)}.`;
+  const granting = [gets(request, summarize(theirs[0]!)), sends(vote, `own log: ${summarize(own[0]!)}`, 'failure')];
+  const turns = history.turnsOf(vote.node).filter(({ step }) => step < request.step);
+  const restart = turns.findLast(({ cause }) => cause === 'restart');
+  const entered = history.beganOf(vote.node, request.term);
+  const isTorn =
+    restart?.after?.term === term && restart.after.votedFor === candidate && entered.after?.votedFor !== candidate;
+  if (isTorn)
+    failWith(t, `${message} It restarted with term ${term} beside a vote from an earlier term.`, {
+      hint: 'An old vote beside a new term makes this request look like a repeated one. Do the term and the vote reach the disk in the same sync?',
+      at,
+      clues: [
+        { ...change(entered, `saves term ${term}`, 'saved without the vote', 'cause'), effect: 'write' },
+        change(restart, `is back with term ${term}, votedFor ${candidate}`, 'an earlier term’s vote'),
+        granting[1],
+      ],
     });
-}
-
-function failForVote(
-  t: Grading,
-  vote: Sending,
-  term: number,
-  request: Delivery | undefined,
-  { seen, hint }: Finding,
-): never {
-  const {
-    node,
-    now,
-    message: { to },
-  } = vote;
-  if (request) t.note(`Server ${node} gets ${say(request.sent)} from server ${to}.`, { node, at: request.now });
-  t.note(`Server ${node} sends server ${to} its vote: ${say(vote)}.`, { node, at: now });
-  return t.expect.fail(`Server ${node} votes for server ${to} in term ${term}, ${seen}.`, {
-    hint,
-    at: 'RaftServer.onMessage',
-  });
+  failWith(t, message, { hint: comparisonHint(theirs[0]!, own[0]!), at, clues: granting });
 }

@@ -1,0 +1,69 @@
+/** The events that a failure of Raft servers points at, in its picture and in the learner's code. */
+import type { Details, Grading, NotedMoment, SimulatedMessage } from 'dsim/grading';
+
+/** A step of the simulation at one server. */
+export interface Occasion {
+  readonly node: number;
+  readonly now: number;
+  readonly runStep: number;
+}
+
+export interface Clue extends NotedMoment {
+  readonly text: string;
+}
+
+/** What a run doesn't have is undefined, and left out. */
+export type Clues = readonly (Clue | undefined)[];
+
+export type Role = NonNullable<NotedMoment['role']>;
+
+export function failWith(
+  t: Grading,
+  message: string,
+  { clues = [], ...details }: Details & { readonly clues?: Clues | undefined },
+): never {
+  for (const { text, ...moment } of clues.filter((clue) => clue !== undefined)) t.note(text, moment);
+  return t.expect.fail(message, details);
+}
+
+export function arrival(occasion: Occasion, message: SimulatedMessage, remark: string, role?: Role): Clue {
+  return input(occasion, `gets ${quote(message)} from server ${message.from}`, remark, role);
+}
+
+export function departure(occasion: Occasion, message: SimulatedMessage, remark: string, role?: Role): Clue {
+  const clue = input(occasion, `sends ${quote(message)} to server ${message.to}`, remark, role);
+  return { ...clue, effect: 'send', message: message.id };
+}
+
+/** What a server does with its state. @param predicate such as "becomes leader of term 2" */
+export function change(occasion: Occasion, predicate: string, remark: string, role?: Role): Clue {
+  return { ...input(occasion, predicate, remark, role), effect: 'state', value: predicate };
+}
+
+/** What sets off a step, such as a timer or a command. */
+export function input(
+  { node, now, runStep }: Occasion,
+  predicate: string,
+  remark: string,
+  role: Role = 'context',
+): Clue {
+  const text = `Server ${node} ${predicate}.`;
+  return { text, node, at: now, step: runStep, effect: 'input', remark, role, isFailure: role === 'failure' };
+}
+
+/** A message in a sentence, whatever its format: “vote, term 2, not granted”. */
+export function quote({ content }: SimulatedMessage): string {
+  return `“${describe(content)}”`;
+}
+
+function describe(value: unknown): string {
+  if (typeof value !== 'object' || value === null) return String(value ?? 'none');
+  if (Array.isArray(value)) return value.map(describe).join(', ');
+  return Object.entries(value).map(describeField).join(', ');
+}
+
+function describeField([name, value]: [string, unknown]): string {
+  if (typeof value === 'boolean') return value ? name : `not ${name}`;
+  if (Array.isArray(value)) return value.length === 1 ? '1 entry' : `${value.length} entries`;
+  return typeof value === 'string' && ['kind', 'type'].includes(name) ? value : `${name} ${describe(value)}`;
+}
