@@ -1,4 +1,6 @@
 /** The steps of an order, and what the tests have seen of one. */
+import type { RecordedEvent } from 'dsim/grading';
+
 export type Action = 'charge' | 'refund' | 'reserve' | 'release' | 'ship' | 'deduct';
 export type Outcome = 'completed' | 'cancelled';
 
@@ -25,18 +27,32 @@ export interface Instant {
 export interface Attempt extends Instant {
   readonly action: Action;
   readonly key: string;
+  readonly order: string;
+  readonly event: RecordedEvent;
   readonly endsAt: number;
   answer: 'done' | 'refused' | 'timeout' | 'cut off';
 }
 
+/** One call of the orchestrator. */
+export interface Caller extends Instant {
+  readonly method: 'place' | 'recover';
+  event?: RecordedEvent | undefined;
+}
+
+export const isCompensation = ({ action }: Attempt): boolean => action in UNDOES;
+
 export class Order {
+  readonly name: string;
   readonly effects: Action[] = [];
   readonly attempts: Attempt[] = [];
   /** The calls that may work on it. */
-  readonly callers: (Instant & { readonly method: 'place' | 'recover' })[] = [];
+  readonly callers: Caller[] = [];
   /** What `place` returned first. */
-  told: (Instant & { readonly outcome: Outcome }) | undefined;
-  private readonly lines: { readonly text: string; times: number }[] = [];
+  told: (Instant & { readonly outcome: Outcome; readonly event: RecordedEvent | undefined }) | undefined;
+
+  constructor(name: string) {
+    this.name = name;
+  }
 
   get isCompleted(): boolean {
     return this.hasGone(STEPS);
@@ -46,18 +62,30 @@ export class Order {
     return WAYS.some((way) => this.hasGone(way));
   }
 
-  get story(): string {
-    return this.lines.map(({ text, times }) => (times > 1 ? `${text} × ${times}` : text)).join('\n');
+  /** The effects in words, such as `charge, refund`. */
+  get summary(): string {
+    return this.effects.join(', ') || 'nothing';
+  }
+
+  get refusal(): Attempt | undefined {
+    return this.attempts.findLast(({ answer }) => answer === 'refused');
+  }
+
+  /** The next step, or after a refusal, the next compensation. */
+  get missing(): Action | undefined {
+    return (this.refusal ? (['release', 'refund'] as const) : STEPS).find((action) => this.allows(action));
   }
 
   allows(action: Action): boolean {
     return WAYS.some((way) => way[this.effects.length] === action && this.isOn(way));
   }
 
-  tell(text: string): void {
-    const last = this.lines.at(-1);
-    if (last?.text === text) last.times++;
-    else this.lines.push({ text, times: 1 });
+  attemptsIn(life: number): Attempt[] {
+    return this.attempts.filter((each) => each.life === life);
+  }
+
+  findAttempt(action: Action | undefined): Attempt | undefined {
+    return this.attempts.findLast((each) => each.action === action);
   }
 
   private isOn(way: readonly Action[]): boolean {

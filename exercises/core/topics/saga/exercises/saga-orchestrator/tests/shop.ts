@@ -1,14 +1,10 @@
 /** The services that the learner's orchestrator talks to, and what they did for each order. */
 import type { Call, Grading, LearnerObject, Ref } from 'dsim/grading';
-import {
-  explainEarlyRecovery,
-  explainEffect,
-  explainHalfOrder,
-  explainOutcome,
-  explainStall,
-  type Finding,
-} from './diagnosis.ts';
-import { Order, STEPS, UNDOES, type Action, type Instant, type Outcome } from './order.ts';
+import { cite } from '../../../../../shared-tests/patterns/evidence.ts';
+import { explainEffect, explainOutcome, explainSharedKey, explainStall } from './diagnosis.ts';
+import { Order, type Action, type Attempt, type Caller, type Instant, type Outcome } from './order.ts';
+import { explainEarlyRecovery, explainHalfOrder } from './recovery.ts';
+import type { Finding, Scene } from './scene.ts';
 
 /**
  * What becomes of a call: with `no-answer` it is carried out, and the caller doesn't learn of it; with `lost` it isn't,
@@ -16,7 +12,15 @@ import { Order, STEPS, UNDOES, type Action, type Instant, type Outcome } from '.
  */
 export type Fate = 'done' | 'refused' | 'no-answer' | 'lost' | 'down';
 
-const ACTIONS: readonly string[] = [...STEPS, ...Object.keys(UNDOES)];
+const SERVICES: Readonly<Record<Action, string>> = {
+  charge: 'Payment',
+  refund: 'Payment',
+  reserve: 'Stock',
+  release: 'Stock',
+  ship: 'Shipping',
+  deduct: 'Stock',
+};
+const ACTIONS = Object.keys(SERVICES);
 
 const ANSWER_AFTER = 5;
 const TIMEOUT = 30;
@@ -62,9 +66,8 @@ export class Shop {
   private readonly fateOf: (action: Action, order: string, attempt: number) => Fate;
   private readonly orders = new Map<string, Order>();
   /** The command that was carried out under each key. */
-  private readonly keys = new Map<string, { readonly action: Action; readonly name: string }>();
+  private readonly keys = new Map<string, Attempt>();
   private readonly attempts = new Map<string, number>();
-  private lastEvent = 0;
 
   constructor(t: Grading, fateOf: (action: Action, order: string, attempt: number) => Fate = () => 'done') {
     this.t = t;
@@ -83,7 +86,6 @@ export class Shop {
   crash(): LearnerObject {
     this.t.crash();
     for (const order of this.orders.values()) {
-      order.tell(`the process crashes ${this.t.now - this.lastEvent} ms later`);
       for (const attempt of order.attempts) if (attempt.endsAt > this.t.now) attempt.answer = 'cut off';
     }
     return this.open();
@@ -92,15 +94,16 @@ export class Shop {
   /** The machine crashes, and the orchestrator finishes every order. */
   recover(): LearnerObject {
     const orchestrator = this.crash();
-    for (const order of this.orders.values()) order.callers.push({ ...this.now, method: 'recover' });
-    orchestrator.call('recover');
+    const call = this.start(orchestrator, 'recover', this.orders.values());
+    call.wait();
+    // An exception of the recovery fails the case.
+    call.whenReturned(() => {});
     for (const order of this.orders.values()) {
-      order.tell('recover() returns');
       if (order.isWhole) continue;
       // The case has failed. Waiting shows whether the order was forgotten, or just not waited for.
       this.t.advance(100);
       this.expectOrderWhole(order);
-      this.fail(order, explainEarlyRecovery(order, this.now));
+      this.fail(explainEarlyRecovery(this.sceneOf(order)));
     }
     return orchestrator;
   }
@@ -108,16 +111,14 @@ export class Shop {
   /** When `recover` returns, every order from before the crash has ended. */
   startToRecover(orchestrator: LearnerObject): Call {
     const begun = [...this.orders.values()].filter(({ effects }) => effects.length > 0);
-    for (const order of this.orders.values()) order.callers.push({ ...this.now, method: 'recover' });
-    const call = orchestrator.start('recover');
+    const call = this.start(orchestrator, 'recover', this.orders.values());
     call.whenReturned(() => {
       const open = begun.find(({ isWhole }) => !isWhole);
       if (!open) return;
-      this.tell(open, 'recover() returns');
       const isResumed = [...open.attempts, ...open.callers.filter(({ method }) => method === 'place')].some(
         ({ life }) => life === this.lives,
       );
-      if (isResumed) this.fail(open, explainEarlyRecovery(open, this.now));
+      if (isResumed) this.fail(explainEarlyRecovery(this.sceneOf(open)));
       this.expectOrderWhole(open);
     });
     return call;
@@ -133,22 +134,19 @@ export class Shop {
   /** Places an order. Whenever `place` returns, the order has ended as it says, and as it has said before. */
   place(orchestrator: LearnerObject, name: string): Call<Outcome> {
     const order = this.order(name);
-    this.tell(order, 'place() is called');
-    order.callers.push({ ...this.now, method: 'place' });
-    const call = orchestrator.start<Outcome>('place', name);
+    const call = this.start<Outcome>(orchestrator, 'place', [order], name);
     call.whenReturned((outcome) => {
-      this.tell(order, `place() returns ${JSON.stringify(outcome)}`);
       const hasEnded = order.isWhole && outcome === (order.isCompleted ? 'completed' : 'cancelled');
       if (!hasEnded || outcome !== (order.told?.outcome ?? outcome))
-        this.fail(order, explainOutcome(order, outcome, this.now));
-      order.told ??= { ...this.now, outcome };
+        this.fail(explainOutcome(this.sceneOf(order), outcome, call.event));
+      order.told ??= { ...this.now, outcome, event: call.event?.end };
     });
     return call;
   }
 
   /** `charge, refund` */
   effectsOf(name: string): string {
-    return this.order(name).effects.join(', ') || 'nothing';
+    return this.order(name).summary;
   }
 
   /** Places an order and waits for its end. */
@@ -157,9 +155,9 @@ export class Shop {
     const call = this.place(orchestrator, name);
     for (let waited = 0; call.state === 'pending' && waited < 10_000; waited++)
       this.t.advance(waited < 5_000 ? 1 : 1_000);
-    if (call.state === 'pending') this.fail(order, explainStall(order, this.now));
+    if (call.state === 'pending') this.fail(explainStall(this.sceneOf(order), call.event));
     const outcome = call.value;
-    if (expected && outcome !== expected) this.fail(order, explainOutcome(order, outcome, this.now));
+    if (expected && outcome !== expected) this.fail(explainOutcome(this.sceneOf(order), outcome, call.event));
   }
 
   /** Every step is done, or every step that was done is undone. */
@@ -168,17 +166,29 @@ export class Shop {
   }
 
   private expectOrderWhole(order: Order): void {
-    if (!order.isWhole) this.fail(order, explainHalfOrder(order, this.now, this.orders.size > 1));
+    if (!order.isWhole) this.fail(explainHalfOrder(this.sceneOf(order)));
   }
 
-  /** Fails, with what happened to the order. */
-  private fail(order: Order, { message, hint, method = 'place' }: Finding): never {
-    return this.t.expect.fail(message, {
-      expected: `${STEPS.join(', ')}; or what was done, undone in reverse order`,
-      actual: order.story,
-      at: `Orchestrator.${method}`,
-      hint,
-    });
+  /** Calls the orchestrator. The orders learn of it first, since it may send commands before its first wait. */
+  private start<Value>(
+    orchestrator: LearnerObject,
+    method: Caller['method'],
+    orders: Iterable<Order>,
+    ...values: string[]
+  ): Call<Value> {
+    const caller: Caller = { ...this.now, method };
+    for (const order of orders) order.callers.push(caller);
+    const call = orchestrator.start<Value>(method, ...values);
+    caller.event = call.event;
+    return call;
+  }
+
+  private fail({ message, method = 'place', values, ...details }: Finding): never {
+    return this.t.expect.fail(message, { at: `Orchestrator.${method}`, ...values, ...details });
+  }
+
+  private sceneOf(order: Order): Scene {
+    return { ...this.now, t: this.t, order, hasOthers: this.orders.size > 1 };
   }
 
   private get now(): Instant {
@@ -186,25 +196,22 @@ export class Shop {
   }
 
   private order(name: string): Order {
-    const order = this.orders.get(name) ?? new Order();
+    const order = this.orders.get(name) ?? new Order(name);
     this.orders.set(name, order);
     return order;
-  }
-
-  private tell(order: Order, line: string): void {
-    this.lastEvent = this.t.now;
-    order.tell(line);
   }
 
   private call(): Ref {
     const { t } = this;
     const call = (action: Action, name: string, key: string): Ref => {
+      const event = t.events.at(-1)!;
       t.expect.ok(
         ACTIONS.includes(action) && typeof name === 'string' && typeof key === 'string',
-        'A call names an action, an order and a key.',
+        'Your code sent a command that no service understands. A command has a known action, an order and a key.',
         {
           expected: "call('charge', order, key)",
           actual: [action, name, key],
+          evidence: () => [cite.plain(this.orders.get(name)?.refusal?.event), cite.failure(event, 'invalid command')],
           hint: ACTIONS.includes(action)
             ? ''
             : 'Only "charge" and "reserve" have a compensation, and a refused step needs none.',
@@ -213,12 +220,23 @@ export class Shop {
       const order = this.order(name);
       const fate = this.draw(action, name, key);
       const answer = fate === 'done' || fate === 'refused' ? fate : 'timeout';
-      order.attempts.push({ ...this.now, action, key, answer, endsAt: t.now + DURATIONS[fate] });
-      this.tell(order, `${action}: ${answer === 'timeout' ? 'no answer' : answer}`);
-      if (fate === 'done' || fate === 'no-answer') this.carryOut(action, name, key);
+      const attempt: Attempt = {
+        ...this.now,
+        action,
+        order: name,
+        key,
+        event,
+        answer,
+        endsAt: t.now + DURATIONS[fate],
+      };
+      order.attempts.push(attempt);
+      if (fate === 'done' || fate === 'no-answer') this.carryOut(order, attempt);
       return answer === 'timeout' ? t.failAfter(DURATIONS[fate], 'no answer') : t.after(DURATIONS[fate], answer);
     };
-    return t.callback(call);
+    return t.callback(call, {
+      service: (action: Action) => SERVICES[action],
+      label: (action: Action, name: string) => `${action} ${name}`,
+    });
   }
 
   private draw(action: Action, name: string, key: string): Fate {
@@ -230,17 +248,13 @@ export class Shop {
     return fate === 'refused' && this.keys.has(key) ? 'done' : fate;
   }
 
-  private carryOut(action: Action, name: string, key: string): void {
-    const order = this.order(name);
+  private carryOut(order: Order, attempt: Attempt): void {
+    const { action, key } = attempt;
     const known = this.keys.get(key);
-    if (known?.action === action && known.name === name) return;
-    if (known)
-      this.fail(order, {
-        message: `"${action}" for ${name} has the key "${key}", which "${known.action}" for ${known.name} has already used. So the service does nothing.`,
-        hint: `Each command needs a key of its own. Does yours include the ${known.name === name ? 'action that is sent' : 'order'}?`,
-      });
-    if (!order.allows(action)) this.fail(order, explainEffect(order, this.now));
+    if (known?.action === action && known.order === order.name) return;
+    if (known) this.fail(explainSharedKey(known, attempt));
+    if (!order.allows(action)) this.fail(explainEffect(this.sceneOf(order)));
     order.effects.push(action);
-    this.keys.set(key, { action, name });
+    this.keys.set(key, attempt);
   }
 }

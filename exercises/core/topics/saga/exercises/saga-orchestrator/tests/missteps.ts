@@ -1,0 +1,188 @@
+/** Mistakes that can surface in any later call or outcome of an order. */
+import { cite, explainUnsynced, findEvents, type Found } from '../../../../../shared-tests/patterns/evidence.ts';
+import { isCompensation, type Attempt } from './order.ts';
+import { citeSavedState, findCall, findWrites, type Finding, type Scene } from './scene.ts';
+
+const HOUR = 3_600_000;
+
+export function findMisstep(scene: Scene): Finding | undefined {
+  return findSecondRun(scene) ?? findIgnoredAnswer(scene) ?? findForgottenCancellation(scene);
+}
+
+export function findSecondRun(scene: Scene): Finding | undefined {
+  return findConcurrentRuns(scene) ?? findRerun(scene);
+}
+
+function findConcurrentRuns(scene: Scene): Finding | undefined {
+  const { attempts, callers } = scene.order;
+  for (const [index, attempt] of attempts.entries()) {
+    const before = attempts[index - 1];
+    if (before?.life !== attempt.life || before.endsAt <= attempt.at + 1e-6) continue;
+    const [first, second] = callers.filter(({ life, at }) => life === attempt.life && at <= attempt.at);
+    if (!first || !second) continue;
+    const isRepeated = first.method === second.method;
+    return {
+      message: `The same order ran twice at once. ${second.method}() was called while ${isRepeated ? 'an earlier ' : ''}${first.method}() was working on it, and both sent commands. Two runs can get different answers.`,
+      hint: isRepeated
+        ? 'A repeated place() has to join the run that is under way. Is that run registered in memory before its first wait, and kept until it ends?'
+        : 'place() and recover() need one shared table of running orders. Does each of them look there first, and register its run before it waits?',
+      method: isRepeated ? 'place' : 'recover',
+      evidence: [
+        cite.plain(first.event),
+        cite.cause(findCall(scene, second), 'the order is already running'),
+        cite.context(before.event, 'one run'),
+        cite.failure(attempt.event, 'the other run'),
+      ],
+    };
+  }
+  return undefined;
+}
+
+function findRerun(scene: Scene): Finding | undefined {
+  const { told, attempts, callers } = scene.order;
+  if (!told) return undefined;
+  const again = attempts.find((each) => each.at >= told.at && !isCompensation(each));
+  const last = attempts.findLast(({ at }) => at < told.at);
+  if (!again || !last) return undefined;
+  const isRestarted = again.life > told.life;
+  const heading = `A ${told.outcome} order ran again${isRestarted ? ' after a restart' : ''}.`;
+  const evidence = [cite.context(told.event, 'the outcome is final'), cite.failure(again.event, 'runs again')];
+  const writes = findWrites(scene, last.event, told.event);
+  const lost = writes.find(({ isLost }) => isLost);
+  if (lost && isRestarted) {
+    const why = explainUnsynced(scene.t, lost, told.event, `place() returned "${told.outcome}"`);
+    return { message: `${heading} ${why.message}`, hint: why.hint, evidence: [...why.evidence, ...evidence] };
+  }
+  // A long run has forgotten its early writes.
+  if (writes.length === 0 && scene.t.events.includes(last.event))
+    return {
+      message: `${heading} Your code stored nothing about it between the answer to "${last.action}" and returning "${told.outcome}".`,
+      hint: 'Save the outcome before any caller gets it, even if there is nothing to undo.',
+      evidence: [cite.cause(last.event.end, 'this answer isn’t saved'), ...evidence],
+    };
+  const caller = findCall(
+    scene,
+    callers.findLast(({ at }) => at <= again.at)!,
+  );
+  const overwrite = findWrites(scene, told.event, again.event).find(({ name }) => name === writes.at(-1)?.name);
+  const isOld = scene.at - told.at > HOUR;
+  return {
+    message: `${heading} place() had returned its outcome, but ${isOld ? 'hours ' : ''}later your code sent "${again.action}" for the same order.`,
+    hint: isOld
+      ? 'An order can be placed again at any time, so its outcome must not expire.'
+      : 'Does the outcome of a finished order stay in the store, however many orders follow, and does place() look there before it starts a run?',
+    evidence: [
+      cite.context(writes.at(-1), 'last write of the first run'),
+      cite.plain(caller),
+      cite.context(overwrite, 'replaces that write'),
+      ...evidence,
+    ],
+  };
+}
+
+function findIgnoredAnswer({ order: { attempts } }: Scene): Finding | undefined {
+  for (const [index, attempt] of attempts.entries()) {
+    const before = attempts[index - 1];
+    if (before?.life !== attempt.life) continue;
+    const abandoned =
+      before.action !== attempt.action &&
+      findAbandonedCall(attempts.slice(0, index), attempt.event, `Your code sent "${attempt.action}"`);
+    if (abandoned) return abandoned;
+    if (before.answer === 'refused' && !isCompensation(attempt))
+      return {
+        message: `Your code sent "${attempt.action}" after "${before.action}" was refused. A refusal cancels the order.`,
+        hint: '"refused" is a final answer: don’t retry the step or go forward, but undo the earlier steps.',
+        evidence: [
+          cite.cause(before.event.end, 'refused'),
+          cite.failure(attempt.event, before.action === attempt.action ? 'asks again' : 'goes forward anyway'),
+        ],
+      };
+  }
+  return undefined;
+}
+
+/**
+ * Checks whether the code went on without an answer to the last of these attempts.
+ * @param deed the `next` event as the beginning of a sentence
+ */
+export function findAbandonedCall(attempts: readonly Attempt[], next: Found, deed: string): Finding | undefined {
+  const last = attempts.at(-1);
+  if (!last || !next) return undefined;
+  if (last.endsAt > next.at + 1e-6)
+    return {
+      message: `${deed} while "${last.action}" was still in flight.`,
+      hint: 'Steps and compensations run one after the other. Wait for the answer to each before you go on.',
+      evidence: [cite.cause(last.event, 'not waited for'), cite.failure(next, 'before the answer')],
+    };
+  if (last.answer !== 'timeout') return undefined;
+  const times = attempts.filter(({ action }) => action === last.action).length;
+  return {
+    message: `${deed} although "${last.action}" got no answer. It ${times > 1 ? `gave up after ${times} attempts` : 'didn’t retry'}, so it can’t know whether the service carried out the command.`,
+    hint:
+      times > 1
+        ? 'The retries probably have a limit. Keep asking until there is an answer, however long that takes.'
+        : `A timeout is neither a refusal nor a success. Send "${last.action}" again with the same key until there is an answer.`,
+    evidence: [
+      cite.cause(last.event, times > 1 ? `attempt ${times} is the last` : 'timed out, never retried'),
+      cite.failure(next, 'goes on without an answer'),
+    ],
+  };
+}
+
+function findForgottenCancellation(scene: Scene): Finding | undefined {
+  const { attempts } = scene.order;
+  const undo = attempts.find(isCompensation);
+  const forward = undo && attempts.slice(attempts.indexOf(undo)).find((each) => !isCompensation(each));
+  if (!undo || !forward) return undefined;
+  const { message, evidence = [], ...rest } = explainReversal(scene, undo, forward);
+  return {
+    ...rest,
+    message: `The order was being cancelled, and then went forward again. ${message}`,
+    evidence: [
+      cite.context(undo.event, 'begins to cancel'),
+      ...evidence,
+      cite.failure(forward.event, `forward after the ${undo.action}`),
+    ],
+  };
+}
+
+function explainReversal(scene: Scene, undo: Attempt, forward: Attempt): Finding {
+  const { t, order } = scene;
+  const previous = order.attempts[order.attempts.indexOf(undo) - 1];
+  const writes = findWrites(scene, previous?.event, undo.event);
+  const isRestarted = forward.life > undo.life;
+  const lost = writes.findLast(({ isLost, end }) => isLost && end!.index > undo.event.index);
+  if (isRestarted && lost) {
+    const why = explainUnsynced(t, lost, undo.event, `Your code sent "${undo.action}"`);
+    const read = findEvents(t, 'read', lost.end).find(({ name }) => name === lost.name);
+    return { ...why, evidence: [...why.evidence, cite.plain(read)] };
+  }
+  if (isRestarted && writes.length === 0)
+    return {
+      message: `Your code sent "${undo.action}" without storing its decision to cancel, so the restart didn’t know of it.`,
+      hint: 'Save the decision to cancel, and wait for the sync before the first compensation.',
+      evidence: [
+        ...citeSavedState(scene, forward.event),
+        cite.plain(previous?.event),
+        cite.cause(undo.event, 'the decision isn’t stored'),
+      ],
+    };
+  const placed = order.callers.slice(1).find(({ method, life }) => method === 'place' && life === forward.life);
+  if (placed)
+    return {
+      message: `It was placed again, and your code sent "${forward.action}".`,
+      hint: 'Does place() start the order over, instead of joining its run or continuing from the stored state?',
+      evidence: [...citeSavedState(scene, forward.event), cite.cause(findCall(scene, placed), 'placed again')],
+    };
+  if (!isRestarted)
+    return {
+      message: `Your code sent "${forward.action}" after "${undo.action}".`,
+      hint: 'Does the loop over the steps end once the compensations have run?',
+      evidence: [cite.plain(previous?.event)],
+    };
+  return {
+    message: `The write before "${undo.action}" had reached the disk, but after the crash your code sent "${forward.action}".`,
+    hint: 'Does the stored state say that the order is being cancelled, and does the recovery continue in that direction?',
+    evidence: citeSavedState(scene, forward.event),
+  };
+}
