@@ -4,6 +4,7 @@
  * `>> machine` comes last, and describes a `Machine` to grade on.
  */
 import { readdirSync } from 'node:fs';
+import { listLines } from '../../src/course/grader/account/text.ts';
 import type { RunRecord } from '../../src/engine/sim/recorded-process.ts';
 import type { CaseResult, GradeRequest, Location } from '../../src/course/grader/verdict.ts';
 import { gradeInProcess } from '../course/grader/in-process.ts';
@@ -32,14 +33,14 @@ function at(place: Location | null | undefined): string {
 }
 
 function* describeCase(result: CaseResult): Iterable<string> {
-  const { id, state, seed, hasRun, location, message, expected, actual, stack, story } = result;
+  const { id, state, seed, hasRun, location, message, expected, actual, stack, account } = result;
   const notes = `${seed === undefined ? '' : ` with seed ${seed}`}${hasRun ? ', has a run' : ''}${at(location)}`;
   yield `${id} ${state}${notes}${message && `: ${message.replaceAll('\n\n', '\n  ')}`}`;
   if (expected !== undefined || actual !== undefined) yield `  expected ${expected}, actual ${actual}`;
   if (result.hint !== undefined) yield `  hint: ${result.hint}`;
   if (stack) yield `  stack: ${stack.map((frame) => frame.name + at(frame)).join(', ')}`;
-  if (story?.isWhole === false) yield '  …';
-  yield* story?.steps.map((step, index) => `  ${index + 1}. ${step}${at(story.places?.[index])}`) ?? [];
+  for (const { number, text, place } of account ? listLines(account) : [])
+    yield `  ${number ? `${number}.` : '  '} ${text}${at(place)}`;
 }
 
 function* describeRun({ steps, schedule, failure }: RunRecord): Iterable<string> {

@@ -3,6 +3,7 @@ import type { CompareOptions } from '../../../src/course/grader/grading/api.ts';
 import { ExpectationError, SeededFailure } from '../../../src/course/grader/grading/failures.ts';
 import { LearnerError } from '../../../src/course/grader/realm/learner-error.ts';
 import { sandbox } from './realm-support.ts';
+import { callsOf } from './account/support.ts';
 
 /** @param add the body of a method that keeps a sum on the disk */
 const counter = (add: string): string => `
@@ -39,7 +40,7 @@ async function differenceOf(code: string, more: Partial<typeof options> = {}) {
     return undefined;
   } catch (failure) {
     assert.ok(failure instanceof SeededFailure);
-    return { failure: failure.cause, story: t.journal.tell()?.steps };
+    return { failure: failure.cause, story: callsOf(t) };
   }
 }
 
@@ -50,16 +51,29 @@ describe('a comparison with a model', () => {
 
   const CREATED = 'counter = new Counter(store)';
   const [BEGINS, RETURNS] = ['counter.add(1) begins.', 'counter.add(1) returns 1.'];
-  const crash = (why: string) => [CREATED, RETURNS, `The machine crashes and restarts. ${why}`, CREATED, RETURNS];
+  const WRITES = "Your code calls store.set('total', 1).";
+  const byBoth = (verb) => [1, 2].map((caller) => `counter.add(1) of caller ${caller} ${verb}.`);
+  const crash = (why: string, lost = [BEGINS, WRITES]) => [
+    CREATED,
+    ...lost,
+    RETURNS,
+    `The machine crashes and restarts. ${why}`,
+    CREATED,
+    RETURNS,
+  ];
   const IN_MEMORY = counter('this.sum = (this.sum ?? 0) + n; return this.sum;');
   const RACY = counter(
     `const before = this.total(); await this.store.sync(); this.store.set('total', before + n); await this.store.sync(); return before + n;`,
   );
   for (const [name, code, story] of [
     ['a missing sync', RIGHT.replace('await this.store.sync();', ''), crash('"total" was written, but not synced.')],
-    ['a sum that is only in memory', IN_MEMORY, crash('Nothing was ever written to the store.')],
+    ['a sum that is only in memory', IN_MEMORY, crash('Nothing was ever written to the store.', [])],
     ['a sync that nobody waits for', RIGHT.replace('await ', ''), crash('The sync of "total" had not finished.')],
-    ['an update that is lost between two calls', RACY, [CREATED, BEGINS, BEGINS, RETURNS, RETURNS]],
+    [
+      'an update that is lost between two calls',
+      RACY,
+      [CREATED, ...byBoth('begins'), '2 ms pass.', ...byBoth('returns 1')],
+    ],
   ] as const) {
     it(`finds ${name} with the fewest calls`, async () => {
       const difference = await differenceOf(code, { calls: { add: options.calls['add']! } });
@@ -74,8 +88,14 @@ describe('a comparison with a model', () => {
   it('requires that reads last, unless they may return what a crash erases', async () => {
     const { total, ...others } = options.calls;
     const difference = await differenceOf(RIGHT, { calls: { ...others, total: { ...total!, dirtyReads: false } } });
-    const lost = crash('The sync of "total" had not finished.')[2];
-    assert.deepEqual(difference?.story?.slice(0, 4), [CREATED, BEGINS, 'counter.total() returns 1.', lost]);
+    const lost = crash('The sync of "total" had not finished.')[4];
+    assert.deepEqual(difference?.story?.slice(0, 5), [
+      CREATED,
+      byBoth('begins')[0],
+      WRITES,
+      'counter.total() of caller 2 returns 1.',
+      lost,
+    ]);
   });
 
   it('reports where an exception was thrown, and that a call never ends', async () => {
@@ -84,7 +104,10 @@ describe('a comparison with a model', () => {
     assert.match(typo.failure.message, /^TypeError: /);
     const stuck = await differenceOf(RIGHT.replace('return total;', 'if (total > 5) await new Promise(() => {}); $&'));
     const why = 'The promise of Counter.add never settles: nothing is left that could settle it.';
-    assert.deepEqual([(stuck?.failure as Error).message, stuck?.story], [why, [CREATED, 'counter.add(6) begins.']]);
+    assert.deepEqual(
+      [(stuck?.failure as Error).message, stuck?.story],
+      [why, [CREATED, 'counter.add(6) begins.', '1 ms passes.']],
+    );
   });
 
   it('requires an exception if the model throws, with any message', async () => {
@@ -140,7 +163,9 @@ describe('a comparison with a model', () => {
     assert.deepEqual(difference?.story, [
       'acceptor = new Acceptor(store)',
       'acceptor.accept(1) begins.',
-      '1.5 ms pass.',
+      '1 ms passes.',
+      "Your code calls store.set('accepted', 1).",
+      '0.5 ms pass.',
       'The machine crashes and restarts. The sync of "accepted" had not finished.',
       'acceptor = new Acceptor(store)',
       'acceptor.report() returns [ 1, 0 ].',

@@ -29,9 +29,12 @@ describe('the exercises of the built-in packs', () => {
   it('name the smallest load that a capacity plan is wrong for', async () => {
     const calculator = packExercises.find(({ id }) => id === 'capacity-calculator')!;
     const { cases } = await calculator.grade(grader, `${calculator.folder}/starter`);
-    assert.deepEqual(cases.at(-1)?.story?.steps, [
-      "planFor([ { kind: 'strong read', itemBytes: 1024, perSecond: 1, hottestShare: 0 } ], []) returns { table: { read: 0, write: 0 }, indexes: {}, monthly: { read: 0, write: 0 }, heat: { read: 0, write: 0 } }.",
-    ]);
+    assert.deepEqual(
+      cases.at(-1)?.account?.events.map(({ sentence }) => sentence),
+      [
+        "planFor([ { kind: 'strong read', itemBytes: 1024, perSecond: 1, hottestShare: 0 } ], []) returns { table: { read: 0, write: 0 }, indexes: {}, monthly: { read: 0, write: 0 }, heat: { read: 0, write: 0 } }.",
+      ],
+    );
   });
 
   for (const exercise of packExercises) {

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import type { Grading, History, PlayOptions } from '../../../src/course/grader/grading/api.ts';
 import type { SeededFailure } from '../../../src/course/grader/grading/failures.ts';
 import { sandbox } from './realm-support.ts';
+import { callsOf } from './account/support.ts';
 
 /** Confirms a name once it is on the disk. With the shortcut, a second caller doesn't wait for that. */
 const registry = (shortcut: string): string => `
@@ -57,7 +58,7 @@ describe('concurrent histories', () => {
       () => t.histories({ run: register }),
       (failure: SeededFailure) => (failure.cause as Error).message === 'A confirmed name stays.',
     );
-    const story = t.journal.tell()!.steps.filter((step) => !/ pass(es)?\.$/.test(step));
+    const story = callsOf(t).filter((step) => !/ pass(es)?\.$/.test(step));
     const name = /'(name \d+)'/.exec(story[1]!)![1];
     assert.deepEqual(story, [
       'registry = new Registry(store)',

@@ -4,6 +4,7 @@ import type { Disturb, Grading } from '../../../src/course/grader/grading/api.ts
 import type { SeededFailure } from '../../../src/course/grader/grading/failures.ts';
 import { tryPairs, type Seeds } from '../../../src/course/grader/grading/pairs/pairs.ts';
 import { sandbox } from './realm-support.ts';
+import { sentencesOf } from './account/support.ts';
 
 /** After a lost letter, it removes the letter from its disk before it tries again. */
 const outbox = (pause: string): string => `
@@ -53,15 +54,21 @@ describe('pairs of disturbances', () => {
       () => t.pairs({ run: mailALetter }),
       (failure: SeededFailure) => (failure.cause as Error).message === 'A letter gets mailed.',
     );
-    assert.deepEqual(t.journal.tell()?.steps, [
+    assert.deepEqual(sentencesOf(t), [
       'outbox = new Outbox(mail, store)',
       'outbox.send() begins.',
-      '1 ms passes.',
-      'Your code calls mail() (fails after 30 ms: no answer).',
+      "Your code calls store.set('letter', true).",
+      'Sync 1 begins and finishes.',
+      "Your code prints 'delivering'.",
+      'Your code calls mail().',
       'outbox.send() returns.',
-      '41 ms pass.',
+      'mail() fails after 30 ms: no answer.',
+      "Your code calls store.delete('letter').",
+      'Sync 2 begins and finishes.',
+      '10 ms pass.',
       'The machine crashes and restarts.',
       'outbox = new Outbox(mail, store)',
+      '100 ms pass.',
     ]);
     assert.deepEqual(printed.at(-1), ['delivering']);
   });
@@ -113,7 +120,7 @@ describe('pairs of disturbances', () => {
   it('tell a check that is left out of the story if it is the one that fails', async () => {
     const { t } = await sandbox('export function fail() { throw new Error("no"); }');
     assert.throws(() => t.untold(() => t.learner.call('fail')));
-    assert.deepEqual(t.journal.tell()?.steps, ['fail() throws Error: no.']);
+    assert.deepEqual(sentencesOf(t), ['fail() throws Error: no.']);
   });
 
   it('stay in a long story, like crashes and notes, and checks stay out of it', async () => {
@@ -123,17 +130,17 @@ describe('pairs of disturbances', () => {
       disturb.advance(0, { echo: () => (isDisturbed = t.learner.call('echo', true)) });
       t.learner.call('echo', 'routine');
       t.note('The sun rises.');
-      for (let n = 1; n <= 40; n++) t.learner.call('echo', n);
+      for (let n = 1; n <= 55; n++) t.learner.call('echo', n);
       t.untold(() => t.learner.call('echo', 'check'));
       t.expect.ok(!isDisturbed, 'Nothing happens.');
     };
     assert.throws(() => t.pairs({ run }));
-    assert.deepEqual(t.journal.tell()?.steps, [
+    assert.deepEqual(sentencesOf(t), [
       'echo(true) returns true.',
-      '(Some steps are left out.)',
+      '(Some events are left out.)',
       'The sun rises.',
-      '(Some steps are left out.)',
-      ...Array.from({ length: 30 }, (_, n) => `echo(${n + 11}) returns ${n + 11}.`),
+      '(Some events are left out.)',
+      ...Array.from({ length: 45 }, (_, n) => `echo(${n + 11}) returns ${n + 11}.`),
     ]);
   });
 });

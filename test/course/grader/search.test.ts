@@ -7,6 +7,7 @@ import { atMostOneDecided, twoProposers } from './learners/paxos-search.ts';
 import { FORGETFUL, HASTY, PAXOS } from './learners/paxos.ts';
 import { sandbox } from './realm-support.ts';
 import { request, resultOf, sourceGrader } from './support.ts';
+import { sentencesOf } from './account/support.ts';
 
 /** Node 0 asks node 1 to store a value. Node 1 confirms that, either before or after the value is on the disk. */
 const keeper = (sync: string): string => `
@@ -53,7 +54,7 @@ async function failureOf(learner: string, options: SearchOptions) {
   try {
     t.search(options);
   } catch (failure) {
-    return { failure: failure as Error, steps: t.journal.tell()?.steps ?? [] };
+    return { failure: failure as Error, steps: sentencesOf(t) ?? [] };
   }
   throw new Error('Nothing was found.');
 }

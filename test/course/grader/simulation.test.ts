@@ -5,6 +5,7 @@ import type {
   SimulationView as Run,
 } from '../../../src/course/grader/grading/api.ts';
 import { sandbox } from './realm-support.ts';
+import { sentencesOf } from './account/support.ts';
 
 /** A token goes around. Each node counts on its disk how often it had it, and restarts the round with a timer. */
 const RING = `
@@ -38,7 +39,7 @@ async function simulate<Seen>(options: SimulationOptions<unknown>, look?: (run: 
   const { t, printed } = await sandbox(code);
   const seen: Seen[] = [];
   t.simulate({ ...options, check: (run) => look && seen.push(look(run)) });
-  return { seen, printed: printed.map((values) => values.join(' ')), story: t.journal.tell()?.steps };
+  return { seen, printed: printed.map((values) => values.join(' ')), story: sentencesOf(t) };
 }
 
 describe('a simulation of learner code', () => {

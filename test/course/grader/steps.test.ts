@@ -6,6 +6,7 @@ import type { SeededFailure } from '../../../src/course/grader/grading/failures.
 import { Choices } from '../../../src/course/grader/grading/steps/choices.ts';
 import { everyPlan } from '../../../src/course/grader/grading/steps/every.ts';
 import { sandbox } from './realm-support.ts';
+import { callsOf } from './account/support.ts';
 
 /** Forgets its count after it has been idle for an hour and a second. */
 const FORGETFUL = `
@@ -48,7 +49,7 @@ describe('random steps', () => {
     const isFirst = ({ seed, cause }: SeededFailure) => seed === 1 && (cause as Error).message === message;
     assert.throws(() => t.steps(options), isFirst);
     const after = ['counter.add(1) returns 1.', '3,601,001 ms pass.', 'counter.add(3) returns 3.'];
-    assert.deepEqual(t.journal.tell(), { steps: ['counter = new Counter()', ...after], isWhole: true });
+    assert.deepEqual(callsOf(t), ['counter = new Counter()', ...after]);
     assert.deepEqual(printed, [[1], [3]], 'Only the run that is told prints.');
   });
 });

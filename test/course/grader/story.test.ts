@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { detailsOf, failsCheck, summaryOf } from '../../../src/course/grader/story.ts';
 import type { CaseResult } from '../../../src/course/grader/verdict.ts';
+import { accountWith } from './account/support.ts';
 
 const TOLD = { message: 'The sum survives a crash.', expected: '3', actual: '1' };
 const location = { file: 'index.ts', line: 12, column: 3 };
@@ -23,14 +24,17 @@ describe('a failure in words', () => {
     assert.deepEqual(checks, [{ message: 'It throws an Error: no' }]);
   });
 
-  it('has all details, and says whether the story is complete', () => {
+  it('has all details, and claims to know why only with evidence', () => {
     const steps = new Array(10).fill('1 ms passes.') as string[];
     const numbered = steps.map((step, position) => `${position === 9 ? '10' : ` ${position + 1}`}. ${step}`);
     assert.equal(
-      detailsOf({ ...FAILURE, seed: 4, story: { steps, isWhole: false } }),
-      ['Where: index.ts:12', 'Expected: 3', 'Actual: 1', 'What happened last:', ...numbered, 'Seed: 4'].join('\n'),
+      detailsOf({ ...FAILURE, seed: 4, account: accountWith(...steps) }),
+      ['Where: index.ts:12', 'Expected: 3', 'Actual: 1', 'What happened:', ...numbered, 'Seed: 4'].join('\n'),
     );
     const bare = { id: '', state: 'failed', message: '', durationMs: 1 } as const;
-    assert.equal(detailsOf({ ...bare, story: { steps: ['A.'], isWhole: true } }), 'What happened: 1. A.');
+    assert.equal(
+      detailsOf({ ...bare, account: accountWith({ sentence: 'A.', finding: { remark: 'lost' } }) }),
+      'Why it failed: 1. A. [lost]',
+    );
   });
 });

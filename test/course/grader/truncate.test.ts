@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { truncate } from '../../../src/course/grader/truncate.ts';
 import { VerdictBuilder } from '../../../src/course/grader/verdict-builder.ts';
+import { accountWith } from './account/support.ts';
 
 describe('a long text from a learner', () => {
   it('keeps both ends, and says how much is missing', () => {
@@ -14,7 +15,12 @@ describe('a long text from a learner', () => {
     const long = 'x'.repeat(1_000_000);
     const events = [];
     const builder = new VerdictBuilder(['a', 'b'], (event) => events.push(event));
-    const texts = { message: long, expected: long, actual: long, story: { steps: [long] }, calls: [{ text: long }] };
+    const texts = {
+      message: long,
+      expected: long,
+      actual: long,
+      account: accountWith({ sentence: long, result: long, finding: { remark: long } }),
+    };
     builder.handleEvent({ kind: 'case-ended', result: { id: 'a', state: 'failed', ...texts } });
     const verdict = builder.finish({ kind: 'crashed', message: long });
     assert.doesNotMatch(JSON.stringify([verdict, events]), /x{9001}/);

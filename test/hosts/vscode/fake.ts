@@ -483,7 +483,7 @@ export function createFake(): Fake {
     },
     ProgressLocation: { Window: 10, Notification: 15 },
     StatusBarAlignment: { Left: 1, Right: 2 },
-    TextEditorRevealType: { InCenterIfOutsideViewport: 2, AtTop: 3 },
+    TextEditorRevealType: { InCenter: 1, InCenterIfOutsideViewport: 2, AtTop: 3 },
     ViewColumn: { Active: -1, Beside: -2 },
     UIKind: { Desktop: 1, Web: 2 },
     TreeItemCollapsibleState: { None: 0, Collapsed: 1, Expanded: 2 },
@@ -516,6 +516,7 @@ export function createFake(): Fake {
         'onDidChangeWindowState',
       ),
       visibleTextEditors: [],
+      createTextEditorDecorationType: () => ({ dispose() {} }),
       tabGroups: {
         get all() {
           const open = panels.filter(({ isClosed }) => !isClosed);

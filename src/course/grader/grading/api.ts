@@ -110,12 +110,14 @@ export interface Grading {
   faults(options: FaultOptions): Fault[];
 }
 
-/** How the picture of a failure draws the calls of a function. Both functions get the arguments of a call. */
+/** How the picture of a failure draws the calls of a function. `service` and `label` get the arguments of a call. */
 export interface CallbackOptions {
   /** The name of its lane, such as "Payment". Functions with the same service share a lane. */
   readonly service?: string | ((...values: never[]) => string);
   /** The text on its arrow. By default, the function's name with all arguments. */
   readonly label?: (...values: never[]) => string;
+  /** The text for a value that it returns, such as "offsets 2 to 5". By default, the value itself. */
+  readonly result?: (value: never) => string;
 }
 
 /** Something that happened on the test's machine. */

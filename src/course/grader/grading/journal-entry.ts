@@ -11,6 +11,8 @@ export interface CreatedObject {
 
 /** An event on the test's machine. Tests see it as a `RecordedEvent`, which describes the public fields. */
 export class Entry implements RecordedEvent {
+  /** Identifies the run, so that an event of another run can't pass for evidence. */
+  readonly run: symbol;
   readonly kind: RecordedEvent['kind'];
   readonly index: number;
   readonly at: number;
@@ -30,6 +32,8 @@ export class Entry implements RecordedEvent {
   frames: readonly Frame[] = [];
   /** For a request: how the test wants it drawn. */
   options: CallbackOptions | undefined;
+  /** For a request: how many milliseconds its response takes, if that is known in advance. */
+  delay: number | undefined;
   /** For a write: the first sync that began after it. */
   sync: Entry | undefined;
   /** For a crash: the writes that it erased; undefined if the code has a store, and has never written to it. */
@@ -37,7 +41,8 @@ export class Entry implements RecordedEvent {
   /** Whether the test has disturbed the run here, for example by losing a request. */
   isDisturbance = false;
 
-  constructor(kind: Entry['kind'], index: number, at: number, name: string) {
+  constructor(run: symbol, kind: Entry['kind'], index: number, at: number, name: string) {
+    this.run = run;
     this.kind = kind;
     this.index = index;
     this.at = at;

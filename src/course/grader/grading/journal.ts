@@ -20,7 +20,8 @@ export interface Reply {
 type Tracer = Pick<Realm, 'isTracing' | 'callSites' | 'writtenTypes'>;
 
 export class Journal {
-  entries: Entry[] = [];
+  readonly run: symbol = Symbol('run');
+  readonly entries: Entry[] = [];
   /** The index from which no entry has been forgotten. */
   completeFrom = 0;
   /** Whether the entries have their lines of code. */
@@ -30,6 +31,8 @@ export class Journal {
   readonly now: () => number;
   private readonly tracer: Tracer;
   private count = 0;
+  /** How many entries came before the work that is being omitted. That work doesn't push them out. */
+  private beforeOmitted = 0;
   private readonly instances = new Map<string, number>();
   /** The object that has each function of the test, by the function's id; undefined if several have it. */
   private readonly holders = new Map<number, CreatedObject | undefined>();
@@ -147,16 +150,15 @@ export class Journal {
 
   /** Forgets what begins during the work, unless it fails. */
   omit<Result>(work: () => Result): Result {
-    const { entries, completeFrom, count } = this;
-    this.entries = [];
+    const { entries, completeFrom, count, beforeOmitted } = this;
+    this.beforeOmitted = entries.length;
     try {
       const result = work();
-      this.entries = this.entries.filter(({ start }) => start && start.index < count);
+      entries.push(...entries.splice(this.beforeOmitted).filter(({ start }) => start && start.index < count));
       this.completeFrom = completeFrom;
       return result;
     } finally {
-      entries.push(...this.entries);
-      this.entries = entries;
+      this.beforeOmitted = beforeOmitted;
     }
   }
 
@@ -190,13 +192,14 @@ export class Journal {
   }
 
   private add(kind: Entry['kind'], name: string): Entry {
-    const entry = new Entry(kind, this.count++, this.now(), name);
+    const entry = new Entry(this.run, kind, this.count++, this.now(), name);
     entry.object = this.active;
     entry.isDisturbance = this.stressesNext;
     this.stressesNext = false;
-    if (this.entries.push(entry) >= 2 * MAX_KEPT) {
+    if (this.entries.push(entry) >= this.beforeOmitted + 2 * MAX_KEPT) {
       const latest = this.entries.splice(-MAX_KEPT);
-      this.entries = [...this.entries.filter(({ isNotable }) => isNotable).slice(-MAX_NOTABLE), ...latest];
+      const notable = this.entries.splice(this.beforeOmitted).filter(({ isNotable }) => isNotable);
+      this.entries.push(...notable.slice(-MAX_NOTABLE), ...latest);
       this.completeFrom = latest[0]!.index;
     }
     return entry;

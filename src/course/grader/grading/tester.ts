@@ -68,6 +68,7 @@ export interface RunMode extends Seeds {
 class ReplyRef extends PromiseRef {
   /** The requests that have got this promise. */
   readonly requests: Entry[] = [];
+  delay: Entry['delay'];
 }
 
 /** The `t` of a test case, for one seed. */
@@ -152,8 +153,10 @@ export class Tester implements Grading, Place, Disturbed {
       const entry = journal.request(name, values, id, options);
       try {
         const result = work(...(values as never[]));
-        if (result instanceof ReplyRef) result.requests.push(entry);
-        else if (result !== undefined) journal.respond(entry, { value: result });
+        if (result instanceof ReplyRef) {
+          entry.delay = result.delay;
+          result.requests.push(entry);
+        } else if (result !== undefined) journal.respond(entry, { value: result });
         return result;
       } catch (error) {
         if (error instanceof Error && !(error instanceof ExpectationError))
@@ -178,7 +181,7 @@ export class Tester implements Grading, Place, Disturbed {
     throw new Error(message);
   }
 
-  deferred(): Deferred {
+  deferred(): Deferred & { readonly promise: ReplyRef } {
     const { life } = this.bench;
     const promise = new ReplyRef(life.newPromise());
     const record = (reply: Reply): void => promise.requests.forEach((request) => this.journal.respond(request, reply));
@@ -377,6 +380,7 @@ export class Tester implements Grading, Place, Disturbed {
     this.clock.schedule(micros(milliseconds), () =>
       error === undefined ? deferred.resolve(value) : deferred.reject(error),
     );
+    deferred.promise.delay = milliseconds;
     return deferred.promise;
   }
 

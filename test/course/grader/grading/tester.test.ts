@@ -8,6 +8,7 @@ import { smallest, type Plan } from '../../../../src/course/grader/grading/steps
 import { Tester, type RunMode } from '../../../../src/course/grader/grading/tester.ts';
 import type { Realm } from '../../../../src/course/grader/realm/realm.ts';
 import { sandbox } from '../realm-support.ts';
+import { sentencesOf } from '../account/support.ts';
 
 const CODE = `export { sleep } from 'dsim';
   export const fail = (why) => { throw new Error(why); }, use = (work) => work();
@@ -93,7 +94,11 @@ describe('the tools of a test case', () => {
     it('never turn the clock back', () => {
       const { clock } = tester();
       clock.runUntil(9);
-      assert.deepEqual({ toThePast: clock.skipTo(3), toTheFuture: clock.skipTo(11) }, { toThePast: 0, toTheFuture: 2 });
+      const skipTo = (time) => {
+        clock.skipTo(time);
+        return clock.now;
+      };
+      assert.deepEqual({ toThePast: skipTo(3), toTheFuture: skipTo(11) }, { toThePast: 9, toTheFuture: 11 });
       clock.runUntil(4);
       assert.equal(clock.now, 11);
     });
@@ -147,37 +152,38 @@ describe('the tools of a test case', () => {
     function storyOf(body: (t: Tester) => unknown): readonly string[] {
       const t = tester();
       body(t);
-      return t.journal.tell()!.steps;
+      return sentencesOf(t);
     }
 
     it('tell how and when a callback answers', () => {
-      const BEGINS = 'use(() => …) begins and calls the function that it was given';
-      const answeredWith = (answerOf) =>
+      const BEGINS = 'Your code calls the function that it was given';
+      const answeredWith = (answerOf, wait = 0) =>
         storyOf((t) => {
           const answer = answerOf(t);
           t.learner.start(
             'use',
             t.callback(() => answer),
           );
-        });
+          t.advance(wait);
+        })[1];
       assert.deepEqual(
         answeredWith((t) => t.after(60_000)),
-        [`${BEGINS} (takes 1 min).`],
+        `${BEGINS}, which would take 1 min.`,
       );
       assert.deepEqual(
-        answeredWith((t) => t.after(7_200_000, 0)),
-        [`${BEGINS} (returns 0 after 2 h).`],
+        answeredWith((t) => t.after(7_200_000, 0), 7_200_000),
+        `${BEGINS}, which returns 0 after 2 h.`,
       );
       assert.deepEqual(
         answeredWith((t) => t.failAfter(0, 'No.')),
-        [`${BEGINS} (fails after 0 ms: No).`],
+        `${BEGINS}, which fails: No.`,
       );
     });
 
     it('show a held value', () =>
       assert.deepEqual(
         storyOf((t) => t.learner.create('Box').hold('add', 1, 2)),
-        ['box = new Box()', 'box.add(1, 2) returns 1.'],
+        ['box = new Box()', 'box.add(1, 2) returns 1 after 1 ms.'],
       ));
 
     it('mention an unused store at a crash', () =>
@@ -198,13 +204,14 @@ describe('the tools of a test case', () => {
         ['A.', 'This happens 3 times in a row.', 'B.', 'B.'],
       ));
 
-    it('keep the calls around an early disturbance, and the last 30', () => {
+    it('keep the calls around an early disturbance, and the last 45', () => {
       const story = storyOf((t) => {
         const disturb = new Disturber(t, [{ place: 2, kind: 'a' }]);
-        times(40, (n) => [t.journal.callBack('f', [n]), disturb.pick('b', 'a')]);
+        times(55, (n) => [t.journal.request(`f${n}`, []), disturb.pick('b', 'a')]);
       });
-      const call = (n: number) => `Your code calls f(${n}).`;
-      assert.deepEqual(story, [call(2), call(3), '(Some steps are left out.)', ...times(30, (n) => call(n + 10))]);
+      const call = (n: number) => `Your code calls f${n}().`;
+      const gap = '(Some events are left out.)';
+      assert.deepEqual(story, [gap, call(2), call(3), gap, ...times(45, (n) => call(n + 10))]);
     });
   });
 

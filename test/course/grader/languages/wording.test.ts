@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { go, java, nameIn, python } from '../../../../src/course/grader/languages/language.ts';
 import { reword, rewordOutcome, wordingOf } from '../../../../src/course/grader/languages/wording.ts';
+import { accountWith } from '../account/support.ts';
 
 describe("a verdict in the learner's language", () => {
   const say = wordingOf(python, []);
@@ -9,7 +10,7 @@ describe("a verdict in the learner's language", () => {
   it('has its message, values and story translated, and gains no fields', () => {
     const bare = { id: 'null', state: 'failed', message: '', durationMs: 1 } as const;
     const saying = (message: string, expected: string, actual: string) => {
-      return { ...bare, message, expected, actual, story: { steps: [message], isWhole: false } };
+      return { ...bare, message, expected, actual, account: accountWith(message) };
     };
     assert.deepEqual(reword(saying('null', 'true', 'false'), say), saying('None', 'True', 'False'));
     assert.deepEqual(reword(bare, say), bare);

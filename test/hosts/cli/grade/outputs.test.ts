@@ -7,6 +7,7 @@ import { enterGrades, readSheet } from '../../../../src/hosts/cli/grade/gradeboo
 import { csvOf } from '../../../../src/hosts/cli/grade/spreadsheet.ts';
 import { expectText } from '../../../harness/expected.ts';
 import { BROKEN, EXERCISE, HOSTILE, UNLIKE } from './results.ts';
+import { accountWith } from '../../../course/grader/account/support.ts';
 
 /** Several files as one text. The byte order mark and the carriage returns of CSV are spelled out. */
 function sectionsOf(files: Record<string, string>): string[] {
@@ -176,7 +177,15 @@ Failures by test case:
 
   it('show every detail in every format', () => {
     const cases = HOSTILE.cases.map((each) =>
-      each.story ? { ...each, story: { ...each.story, isWhole: false } } : each,
+      each.account
+        ? {
+            ...each,
+            account: accountWith(...each.account.events, {
+              sentence: 'The machine crashes.',
+              finding: { remark: 'before the sync' },
+            }),
+          }
+        : each,
     );
     const all = { ...grades, grades: [{ ...HOSTILE, id: '7', isLate: true, cases }, BROKEN] };
     const pages = [...feedbackOf(EXERCISE, all.grades, new Set(), 'after_published')];

@@ -3,6 +3,7 @@ import type { Exercise } from '../../../../src/hosts/cli/grade/exercise.ts';
 import type { Grade } from '../../../../src/hosts/cli/grade/grades.ts';
 import type { Similarities } from '../../../../src/hosts/cli/grade/similar.ts';
 import type { CaseResult } from '../../../../src/course/grader/verdict.ts';
+import { accountWith } from '../../../course/grader/account/support.ts';
 
 export const EXERCISE: Exercise = {
   id: 'counter',
@@ -43,7 +44,7 @@ export const HOSTILE: Grade = {
       expected: '1',
       actual: '```\n</pre><img src=x>',
       location: { file: 'counter.ts', line: 3, column: 5 },
-      story: { steps: ['counter = new Counter()', 'counter.add() returns.'], isWhole: true },
+      account: accountWith('counter = new Counter()', 'counter.add() returns.'),
       seed: 7,
       durationMs: 1,
     },

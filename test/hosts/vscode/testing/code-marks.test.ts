@@ -1,50 +1,88 @@
 import assert from 'node:assert/strict';
-import type { CodeLens } from 'vscode';
 import { CodeMarks } from '../../../../src/hosts/vscode/testing/code-marks.ts';
-import { createFake, FakeUri, type Range } from '../fake.ts';
+import { accountWith } from '../../../course/grader/account/support.ts';
+import { createFake, FakeUri } from '../fake.ts';
 
-describe('the marks of a failing run in the code', () => {
-  it('stand above the lines that did its events, until the code changes', () => {
-    const { vscode, providers, fire } = createFake();
-    const revealed: unknown[] = [];
-    const editor = (path: string) => ({
-      document: { uri: FakeUri.file(path) },
-      revealRange: ({ start }: Range) => revealed.push([path, start.line]),
-    });
-    Object.assign(vscode.window, { visibleTextEditors: [editor('/mine/other.ts'), editor('/mine/index.ts')] });
-    const marks = new CodeMarks(vscode);
-    const [provider] = providers.lenses.keys();
-    let drawn: readonly string[] = [];
-    provider!.onDidChangeCodeLenses!(() => (drawn = marksIn('/mine/index.ts')));
-    const marksIn = (path: string) =>
-      (provider!.provideCodeLenses({ uri: FakeUri.file(path) }, {}) as CodeLens[]).map(
-        ({ range, command }) => `${range.start.line} ${command?.title} | ${command?.tooltip}`,
-      );
-    const change = (path: string, ...contentChanges: object[]) =>
-      fire('onDidChangeTextDocument', { document: { uri: FakeUri.file(path) }, contentChanges });
-    const place = { file: 'index.ts', line: 7, column: 1 };
-    marks.show(vscode.Uri.file('/mine'), {
-      names: ['node 0', 'node 1'],
-      failure: {
-        step: 3,
-        message: 'It gets it.',
-        evidence: [
-          { step: 1, node: 0, text: 'Node 0 sends it with counter 7.', value: 'counter 7', place },
-          { step: 2, node: 1, text: 'Node 1 crashes.' },
-          { step: 3, node: 1, text: 'Node 1 gets it.', place: { ...place, line: 12 } },
-        ],
-      },
-    });
-    assert.deepEqual(drawn, [
-      '6 1. node 0: counter 7 | Node 0 sends it with counter 7.',
-      '11 3. Node 1 gets it. | Node 1 gets it.',
-    ]);
-    assert.deepEqual(marksIn('/mine/other.ts'), []);
-    assert.deepEqual(revealed, [['/mine/index.ts', 11]]);
-    change('/mine/other.ts', {});
-    change('/mine/index.ts');
-    assert.equal(drawn.length, 2);
-    change('/mine/index.ts', {});
-    assert.deepEqual(drawn, []);
+const LONG_LINE = 12;
+const placeAt = (line) => line && { file: 'index.ts', line, column: 1 };
+
+function openEditors() {
+  const { vscode, providers, fire } = createFake();
+  const [other, editor] = ['/mine/other.ts', '/mine/index.ts'].map((path) => ({
+    decorations: new Map(),
+    document: {
+      uri: FakeUri.file(path),
+      lineCount: 200,
+      lineAt: (index) => ({ range: index + 1, text: 'x'.repeat(index + 1 === LONG_LINE ? 79 : 20) }),
+    },
+    revealRange({ start, end }) {
+      this.revealed = [start.line + 1, end.line + 1];
+    },
+    setDecorations(style, decorations) {
+      this.decorations.set(style, decorations);
+    },
+  }));
+  Object.assign(vscode.window, { visibleTextEditors: [other, editor] });
+  const marks = new CodeMarks(vscode);
+  const [provider] = providers.lenses.keys();
+  return {
+    marks,
+    editor,
+    other,
+    show(...evidence) {
+      const events = evidence.map(([line, remark, role = 'context']) => ({
+        sentence: 'It happens.',
+        place: placeAt(line),
+        finding: remark && { remark, role },
+      }));
+      marks.showFailure(FakeUri.file('/mine'), { account: accountWith(...events) });
+    },
+    change: ({ document }, ...contentChanges) => fire('onDidChangeTextDocument', { document, contentChanges }),
+    seenIn: ({ document, decorations }) => [
+      ...[...decorations.values()]
+        .flat()
+        .flatMap(({ range, renderOptions }) =>
+          renderOptions ? `after ${range}: ${renderOptions.after.contentText}` : [],
+        ),
+      ...provider
+        .provideCodeLenses(document, {})
+        .map(({ range, command }) => `above ${range.start.line + 1}: ${command.title}`),
+    ],
+  };
+}
+
+describe('the marks of a failure in the code', () => {
+  it('number the evidence, after its line if there is room, and else above it', () => {
+    const { show, seenIn, editor, other } = openEditors();
+    show([3], [7, 'lost'], [undefined, 'crash'], [LONG_LINE, 'refund'], [7, 'again']);
+    assert.deepEqual(seenIn(editor), ['after 7: 1 · lost | 4 · again', 'above 12: 3 · refund']);
+    assert.deepEqual([seenIn(other), other.revealed], [[], undefined]);
+  });
+
+  it('scroll to the cause, with the other evidence that fits on the screen', () => {
+    const { show, editor } = openEditors();
+    show([5, 'far', 'failure'], [100, 'lost', 'cause'], [110, 'near']);
+    assert.deepEqual(editor.revealed, [100, 110]);
+  });
+
+  it('stay until the marked code changes', () => {
+    const { show, seenIn, change, editor, other } = openEditors();
+    show([7, 'lost'], [LONG_LINE, 'refund']);
+    change(other, {});
+    change(editor);
+    assert.equal(seenIn(editor).length, 2);
+    change(editor, {});
+    assert.deepEqual(seenIn(editor), []);
+  });
+
+  it('follow the run in the player', () => {
+    const { marks, seenIn, editor } = openEditors();
+    const evidence = [
+      { text: 'Node 0 sends it.', value: 'counter 7', place: placeAt(7) },
+      { text: 'Node 1 crashes.' },
+      { text: 'Node 1 gets it.', place: placeAt(9) },
+    ];
+    marks.show(FakeUri.file('/mine'), { failure: { evidence } });
+    assert.deepEqual(seenIn(editor), ['after 7: 1 · counter 7', 'after 9: 3 · Node 1 gets it.']);
   });
 });

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import MarkdownIt from 'markdown-it';
 import type { MarkdownString } from 'vscode';
 import type { CaseResult } from '../../../../src/course/grader/verdict.ts';
+import { accountWith } from '../../../course/grader/account/support.ts';
 
 import type { GradableCopy } from '../../../../src/hosts/vscode/testing/items.ts';
 import { formatFailure, buildTestMessage } from '../../../../src/hosts/vscode/testing/messages.ts';
@@ -22,11 +23,10 @@ const RESULT: CaseResult = {
   message: 'No *timestamp* may come again: a < b.\n\nThe shortest way there:\n1. Node 0 crashes.\n2. Node 0 restarts.',
   expected: '{ counter: 2 }',
   actual: '{\n  counter: 1\n}',
-  story: {
-    steps: ['clock.tick() returns { counter: 1 }.', 'The machine crashes and restarts.'],
-    places: [{ file: 'index.ts', line: 3, column: 1 }, null],
-    isWhole: true,
-  },
+  account: accountWith(
+    { sentence: 'clock.tick() returns { counter: 1 }.', place: { file: 'index.ts', line: 3, column: 1 } },
+    'The machine crashes and restarts.',
+  ),
   seed: 17,
   stack: [{ name: 'Clock.tick', file: 'index.ts', line: 3, column: 5 }],
   durationMs: 1,
@@ -60,11 +60,11 @@ describe('the message of a failed case', () => {
     assert.equal(
       text,
       'No *timestamp* may come again: a < b.\nThe shortest way there:\n1. Node 0 crashes.\n2. Node 0 restarts.\n' +
-        'Open the Failing Run · Explain in Chat\nHint: What is on the disk?\nWhat happened\nclock.tick() returns { counter: 1 }. index.ts:3\nThe machine crashes and restarts.\n' +
+        'Open the Failing Run · Explain in Chat\nHint: What is on the disk?\nWhat happened\n1. clock.tick() returns { counter: 1 }. index.ts:3\n2. The machine crashes and restarts.\n' +
         'Expected: { counter: 2 }\nActual\n{\n  counter: 1\n}\n' +
         'Seed: 17. With this seed, it always fails in the same way.\nPrinted\ntick 0\n# tick 1',
     );
-    assert.match(html, /<ol>\n<li>clock[^<]*<a href="file:\/\/\/work\/index\.ts#L3">/);
+    assert.match(html, /<strong>1\.<\/strong> clock[^<]*<a href="file:\/\/\/work\/index\.ts#L3">/);
     assert.doesNotMatch(html, /<pre>/, "VS Code can't scroll to the end of a message with a code block.");
     const [, command, target = ''] = /href="command:([\w.]+)\?([^"]*)"/.exec(html) ?? [];
     assert.deepEqual((whole.message as { isTrusted?: unknown }).isTrusted, {
@@ -100,18 +100,18 @@ describe('the message of a failed case', () => {
     });
   });
 
-  it('says so if it has only the end of the story, and of the output', () => {
+  it('says so if it knows the cause, and if it has only the end of the output', () => {
     const printed = Array.from({ length: 21 }, (_, line) => `${line}`);
     const { message } = buildTestMessage(
       vscode,
       copy,
-      { ...RESULT, story: { steps: ['Go.'], isWhole: false } },
+      { ...RESULT, account: accountWith({ sentence: 'Go.', finding: { remark: 'early' } }) },
       printed,
       asWritten,
     );
     assert.match(
       (message as MarkdownString).value,
-      /\*\*What happened last\*\*[^]*\*\*Printed last\*\* {2}\n1 {2}\n[^]*\n20$/,
+      /\*\*Why it failed\*\*[^]*\*\*Printed last\*\* {2}\n1 {2}\n[^]*\n20$/,
     );
   });
 

@@ -17,7 +17,7 @@ export function accountOfCalls(
   failure: unknown,
   sources: Pick<Sources, 'placeOf' | 'declarationOf'>,
 ): Account | undefined {
-  const byTest = findCitedByTest(causeOf(failure));
+  const byTest = findCitedByTest(causeOf(failure), journal.run);
   const cited = byTest.size > 0 ? byTest : findCitedByRun(causeOf(failure), journal.entries);
   const stretches = selectEntries(journal, cited);
   const lanes = new Lanes(stretches.flat(), journal.severalOf);

@@ -14,12 +14,13 @@ export function causeOf(failure: unknown): unknown {
   return failure instanceof SeededFailure ? causeOf(failure.cause) : failure;
 }
 
-/** The events that the failed check has cited. */
-export function findCitedByTest(failure: unknown): Cited {
+/** The events of this run that the failed check has cited. */
+export function findCitedByTest(failure: unknown, run: symbol): Cited {
   const cited = new Map<Entry, Finding | undefined>();
   if (!(failure instanceof ExpectationError)) return cited;
   for (const { event, remark, role = 'context' } of failure.evidence) {
-    if (event instanceof Entry) cited.set(event, remark === undefined ? cited.get(event) : { remark, role });
+    if (event instanceof Entry && event.run === run)
+      cited.set(event, remark === undefined ? cited.get(event) : { remark, role });
   }
   return cited;
 }
@@ -31,7 +32,7 @@ export function findCitedByTest(failure: unknown): Cited {
 export function findCitedByRun(failure: unknown, entries: readonly Entry[]): Cited {
   if (failure instanceof LearnerError) {
     const thrown = entries.findLast(({ frames }) => frames.length > 0 && frames === failure.frames);
-    return new Map(thrown && [[thrown, { remark: `throws ${failure.thrown.name}`, role: 'failure' }]]);
+    return new Map(thrown && [[thrown, { remark: 'thrown here', role: 'failure' }]]);
   }
   const erased = entries.findLast((entry) => entry.erased?.length)?.erased ?? [];
   const unsynced = erased.filter(({ sync }) => !sync).slice(-MAX_LOST_WRITES);

@@ -38,14 +38,12 @@ export function buildRows(
 function pairUp(entries: readonly Entry[], cited: Cited, lanes: Lanes): readonly Row[] {
   const rows: Row[] = [];
   for (let index = 0; index < entries.length; index++) {
-    const [before, entry, next] = [entries[index - 1], entries[index]!, entries[index + 1]];
+    const [entry, next] = [entries[index]!, entries[index + 1]];
+    const since = entries[index - 1]?.at ?? (entry.index === 0 ? 0 : entry.at);
     // A response says itself how long it took, and a sync always takes the same time.
-    if (before && before.at < entry.at && entry.kind !== 'response' && entry.kind !== 'synced')
-      rows.push({ words: describePause(before.at, entry.at), entries: [] });
-    const isPair =
-      next?.start === entry &&
-      (entry.kind !== 'call' || next.at === entry.at) &&
-      !(cited.get(entry) && cited.get(next));
+    if (since < entry.at && entry.kind !== 'response' && entry.kind !== 'synced')
+      rows.push({ words: describePause(since, entry.at), entries: [] });
+    const isPair = next?.start === entry && !(cited.get(entry) && cited.get(next));
     rows.push({
       words: describeEntry(entry, isPair ? next : undefined, lanes),
       entries: isPair ? [entry, next] : [entry],

@@ -21,8 +21,8 @@ export function describeEntry(entry: Entry, end: Entry | undefined, lanes: Lanes
     case 'call':
     case 'return': {
       const [variable, caller] = [lanes.variableOf(entry), lanes.callerOf(entry)];
-      const call = `${variable ? `${variable}.` : ''}${callOf(entry)}${caller && !end ? ` of caller ${caller}` : ''}`;
-      const sentence = `${call} ${reply ? tellReturn(reply) : 'begins'}.`;
+      const call = `${variable ? `${variable}.` : ''}${callOf(entry)}${caller ? ` of caller ${caller}` : ''}`;
+      const sentence = `${call} ${reply ? tellReturn(reply) : 'begins'}${end ? tellDelay(end) : ''}.`;
       if (kind === 'return') return { kind, label: `${name}() ${tellReturn(entry)}`, sentence };
       return { kind, label: callOf(entry), result: end && resultOf(end), sentence };
     }
@@ -32,11 +32,13 @@ export function describeEntry(entry: Entry, end: Entry | undefined, lanes: Lanes
       const call = name
         ? callOf(entry)
         : `the function that it was given${listValues(entry).replace(/^./, ' with $&')}`;
+      const pending = !entry.end && entry.delay ? `, which would take ${span(entry.delay)}` : '';
       const sentence =
         kind === 'request'
-          ? `Your code calls ${call}${end ? `, which ${tellResponse(end)}` : ''}.`
+          ? `Your code calls ${call}${end ? `, which ${tellResponse(end)}` : pending}.`
           : `${name ? call : capitalized(call)} ${tellResponse(entry)}.`;
-      return { kind, label, result: reply && (resultOf(reply) ?? 'done'), sentence };
+      const named = reply && reply.error === undefined ? nameRequest(start.options?.result, [reply.value]) : undefined;
+      return { kind, label, result: reply && (named ?? resultOf(reply) ?? 'done'), sentence };
     }
     case 'write': {
       const { value } = entry;
@@ -98,7 +100,11 @@ function tellReturn(reply: Entry): string {
   return `${reply.error === undefined ? 'returns' : 'throws'} ${resultOf(reply) ?? ''}`.trimEnd();
 }
 
+function tellDelay({ at, start }: Entry): string {
+  return start && at > start.at ? ` after ${between(start.at, at)}` : '';
+}
+
 function tellResponse(reply: Entry): string {
-  const delay = reply.at > reply.start!.at ? ` after ${between(reply.start!.at, reply.at)}` : '';
+  const delay = tellDelay(reply);
   return reply.error === undefined ? tellReturn(reply) + delay : `fails${delay}: ${resultOf(reply)}`;
 }

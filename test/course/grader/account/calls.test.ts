@@ -1,0 +1,177 @@
+/** The rules by which a journal becomes an account. Whole programs are in test/transcripts/grading. */
+import assert from 'node:assert/strict';
+import { evidenceOf } from '../../../../src/course/grader/account/account.ts';
+import { pictureOf } from '../../../../src/course/grader/account/picture.ts';
+import { formatAccount } from '../../../../src/course/grader/account/text.ts';
+import { ExpectationError } from '../../../../src/course/grader/grading/failures.ts';
+import { Journal } from '../../../../src/course/grader/grading/journal.ts';
+import { LearnerError } from '../../../../src/course/grader/realm/learner-error.ts';
+import { ErrorValue } from '../../../../src/course/grader/realm/wire.ts';
+import { sequenceOf } from '../../../../webviews/exercise/failure-sequence.ts';
+import { describeSequence } from '../../../../webviews/simulation/views/sequence/text.ts';
+import { accountOfJournal } from './support.ts';
+
+const numbers = (length, period = Infinity) => Array.from({ length }, (_, serial) => serial % period);
+const GAP = '(Some events are left out.)';
+const RETURNED = { kind: 'returned', text: '1' };
+
+describe('the account of a test’s calls', () => {
+  let journal;
+  let lines;
+  beforeEach(() => {
+    lines = [];
+    const callSites = () => lines.map((line) => ({ file: 'index.ts', line, column: 1 }));
+    journal = new Journal(() => 0, { isTracing: true, callSites });
+  });
+  const account = (...evidence) => accountOfJournal(journal, new ExpectationError('No.', { evidence }));
+  const drawn = (of = account(), opened = []) => describeSequence(sequenceOf(pictureOf(of), opened).view);
+  const sentences = () => account().events.map(({ sentence }) => sentence);
+  const write = (key) => journal.observe({ kind: 'write', key, value: '1' });
+  /** Each letter is a note, and each number a call of `f`. */
+  function tell(...events) {
+    for (const event of events) {
+      if (typeof event === 'string') journal.note(event);
+      else journal.end(journal.call(undefined, 'f', [event]), RETURNED);
+    }
+    return sentences()
+      .join(' ')
+      .replaceAll(/f\((\d+)\) returns 1\./g, '$1');
+  }
+
+  it('has its last 45 events', () => {
+    assert.equal(tell(...numbers(45)), numbers(45).join(' '));
+    assert.equal(tell(45), `${GAP} ${numbers(46).slice(1).join(' ')}`);
+  });
+
+  it('has the last eight notes before them', () =>
+    assert.equal(
+      tell(...'ABCDEFG', 99, 'H', 'I', ...numbers(45)),
+      `${GAP} B C D E F G ${GAP} H I ${numbers(45).join(' ')}`,
+    ));
+
+  it('tells a repetition once', () =>
+    assert.equal(tell(...numbers(900, 2)), '0 1 These 2 things happen 450 times in a row.'));
+
+  it('draws an early crash, however much happens afterward', () => {
+    journal.crash();
+    tell(...numbers(5_000));
+    assert.deepEqual(drawn().slice(0, 2), ['The machine crashes.', '▸ more events']);
+    assert.equal(drawn().at(-1), 'Caller to Your code: f(4999) → 1');
+  });
+
+  it('names only the first and the last of many similar requests', () => {
+    for (const serial of numbers(30)) journal.request('evolve', [serial]);
+    assert.deepEqual(sentences(), [
+      'Your code calls evolve(0).',
+      '(28 more calls like this.)',
+      'Your code calls evolve(29).',
+    ]);
+  });
+
+  it('has no picture and no evidence for a plain wrong value', () => {
+    tell(1, 2);
+    assert.deepEqual([pictureOf(account()), evidenceOf(account())], [null, []]);
+  });
+
+  it('numbers the evidence in the order of the run, and folds the rest until it is opened', () => {
+    const first = journal.request('charge', [], 0, { service: 'Payment' });
+    tell(1, 2, 3, 4);
+    lines = [7];
+    const second = journal.request('send', ['reserve', 'key'], 1, {
+      service: () => 'Stock',
+      label: (action) => action,
+    });
+    const cited = account(
+      { event: second, remark: 'too late' },
+      { event: undefined },
+      { event: first, remark: 'paid' },
+    );
+    assert.deepEqual(drawn(cited), [
+      'Your code to Payment: charge(); paid',
+      '▸ 4 more events',
+      'Your code to Stock: reserve; too late · line 7',
+    ]);
+    assert.equal(drawn(cited, [1])[2], 'Caller to Your code: f(1) → 1');
+    assert.deepEqual(formatAccount(cited).split('\n'), [
+      '1. Your code calls charge(). [paid]',
+      '   (4 more events)',
+      "2. Your code calls send('reserve', 'key'). [too late] (index.ts:7)",
+    ]);
+  });
+
+  it('keeps evidence that a long run has forgotten, or that repeats', () => {
+    const early = journal.request('f', []);
+    const all = numbers(7_000).map(() => journal.request('f', []));
+    const cited = account({ event: early, remark: 'early' }, { event: all.at(-50), remark: 'late' });
+    assert.deepEqual(
+      evidenceOf(cited).map(({ finding }) => finding.remark),
+      ['early', 'late'],
+    );
+  });
+
+  it('takes no evidence from another run, and none that the test has made up', () => {
+    const other = new Journal(() => 0, { isTracing: false }).request('f', []);
+    const own = journal.request('f', []);
+    assert.deepEqual(evidenceOf(account({ event: other, remark: 'A' }, { event: { ...own }, remark: 'B' })), []);
+  });
+
+  it('marks the callers of a helper, if that tells two pieces of evidence apart', () => {
+    const [refund, reserve] = [10, 20].map((caller) => {
+      lines = [50, caller, 3];
+      return { event: journal.request('call', []), remark: 'sent' };
+    });
+    const linesOf = (...evidence) => evidenceOf(account(...evidence)).map(({ place }) => place.line);
+    assert.deepEqual([linesOf(refund), linesOf(refund, reserve)], [[50], [10, 20]]);
+  });
+
+  it('tells two syncs apart, and blames only a lost write whose sync never began', () => {
+    write('a');
+    journal.observe({ kind: 'sync', promise: 1 });
+    write('b');
+    journal.observe({ kind: 'sync', promise: 2 });
+    journal.observe({ kind: 'synced', promise: 1, writes: 1 });
+    write('c');
+    journal.crash();
+    assert.deepEqual(
+      account().events.map(({ label, outcome, finding }) =>
+        [label, outcome, finding?.remark].filter(Boolean).join(', '),
+      ),
+      [
+        "set('a', 1)",
+        'sync 1 begins',
+        "set('b', 1), lost",
+        'sync 2 begins',
+        'sync 1 finishes',
+        "set('c', 1), lost, never synced",
+        'The machine crashes. "c" was written, but not synced. The sync of "b" had not finished.',
+      ],
+    );
+  });
+
+  it('gives overlapping callers lanes of their own', () => {
+    const calls = ['a', 'b'].map((key) => journal.call(undefined, 'get', [key]));
+    journal.end(calls[0], RETURNED);
+    assert.deepEqual(drawn(), [
+      "Caller 1 to Your code: get('a')",
+      "Caller 2 to Your code: get('b')",
+      'Your code to Caller 1: get() returns 1',
+    ]);
+  });
+
+  it('has no response that came after a crash', () => {
+    const request = journal.request('f', []);
+    journal.crash();
+    journal.respond(request, { value: 1 });
+    assert.deepEqual(sentences(), ['Your code calls f().', 'The machine crashes and restarts.']);
+  });
+
+  it('blames the line that threw, and gives only the name of an error without a message', () => {
+    const thrown = new ErrorValue({ name: 'CircuitOpenError', message: '', stack: '', instanceOf: [] });
+    const error = new LearnerError(thrown, [{ file: 'index.ts', line: 9, column: 1 }]);
+    journal.end(journal.call(undefined, 'execute', []), { kind: 'threw', error });
+    assert.equal(
+      formatAccount(accountOfJournal(journal, error)),
+      '1. execute() throws CircuitOpenError. [thrown here] (index.ts:9)',
+    );
+  });
+});

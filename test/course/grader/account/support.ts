@@ -1,0 +1,29 @@
+import { accountOfCalls } from '../../../../src/course/grader/account/calls/build.ts';
+
+const SOURCES = { placeOf: (frame) => frame, declarationOf: () => ({ file: 'index.ts', line: 1, column: 1 }) };
+
+export function accountOfJournal(journal, failure?) {
+  return accountOfCalls(journal, failure, SOURCES);
+}
+
+/** Every sentence about a tester's latest run. */
+export function sentencesOf(t) {
+  return accountOfJournal(t.latestJournal)?.events.map(({ sentence }) => sentence);
+}
+
+/** The same without what the code does on its own machine, except for a write that a crash erased, for tests of which calls and crashes a run has. */
+export function callsOf(t) {
+  const journal = t.latestJournal;
+  journal.entries = journal.entries.filter(({ kind }) => !['read', 'write', 'sync', 'synced', 'print'].includes(kind));
+  return sentencesOf(t);
+}
+
+/** An account of notes, each given as a sentence or as the fields of an event. */
+export function accountWith(...events) {
+  return {
+    participants: [],
+    events: events
+      .map((event) => (typeof event === 'string' ? { sentence: event } : event))
+      .map((event) => ({ kind: 'note', label: event.sentence, isShown: true, ...event })),
+  };
+}
