@@ -3,6 +3,7 @@ import * as v from 'valibot';
 import { stringify } from 'yaml';
 import { DESIGN_FILES } from '../../course/pack/design-folders.ts';
 import { decode, folderOf, joinPath } from '../../course/pack/files.ts';
+import { findAccess } from '../../course/pack/layout.ts';
 import { GUIDE_SECTIONS } from '../../course/pack/solution-sections.ts';
 import { validate } from '../../course/pack/validate.ts';
 import { parseYaml } from '../../course/pack/yaml-document.ts';
@@ -62,17 +63,25 @@ function withholdInFolder(files: Files, file: string): readonly Giveaway[] {
       },
     ];
   write(files, file, stringify(withoutAnswers(question)));
+  for (const path of files.keys())
+    if (path.startsWith(`${folder}/`) && findAccess(path) === 'answer') files.delete(path);
   write(files, joinPath(folder, DESIGN_FILES.solution), `${WITHHELD}\n`);
-  files.delete(joinPath(folder, DESIGN_FILES.diagram));
-  files.delete(joinPath(folder, DESIGN_FILES.drills));
-  withholdProofs(files, joinPath(folder, DESIGN_FILES.challenges));
+  withholdInChallenges(files, joinPath(folder, DESIGN_FILES.challenges));
   return [{ file: folder, message: whatRemains(question) }];
 }
 
-function withholdProofs(files: Files, file: string): void {
+/** Removes the proofs and the model answers. A review shows a challenge's hint in place of its fix. */
+function withholdInChallenges(files: Files, file: string): void {
   if (!files.has(file)) return;
   const { challenges } = read(files, file, v.looseObject({ challenges: v.array(v.looseObject({})) }));
-  const edited = challenges.map((each) => ({ ...each, proofs: undefined, cost: each['cost'] && WITHHELD }));
+  const edited = challenges.map((each) => ({
+    ...each,
+    proofs: undefined,
+    fix: undefined,
+    sizing: undefined,
+    skippedCall: undefined,
+    cost: each['cost'] && WITHHELD,
+  }));
   write(files, file, stringify({ challenges: edited }));
 }
 

@@ -1,12 +1,14 @@
 /** The students' edition of a pack: without exercises' solutions, mutants, and cases that only the instructor runs. */
 import { UserError } from '../../shared/util/user-error.ts';
 import { readTests } from '../../course/grader/exercise-files.ts';
+import { DESIGNS } from '../../course/pack/design-folders.ts';
 import { keepSteps, stepsOf } from '../../course/pack/exercise-steps.ts';
 import { LANGUAGES, STEPS } from '../../course/pack/exercise-folders.ts';
 import { decode, folderOf, joinPath, readText, type PackFiles } from '../../course/pack/files.ts';
 import { HAND_IN_FILE, type HandIn } from '../../course/pack/hand-in.ts';
 import { takeInventory, type Inventory } from '../../course/pack/inventory.ts';
 import { parseJson } from '../../course/pack/json-document.ts';
+import { findAccess } from '../../course/pack/layout.ts';
 import { renderLesson } from '../../course/pack/markdown.ts';
 import type { CodeFile } from '../../course/pack/outline.ts';
 import { ExerciseFile } from '../../course/pack/schema/exercise.ts';
@@ -19,15 +21,6 @@ import { placeholdersIn, type Placeholder } from './placeholders.ts';
 import { visibleTests } from './visible-tests.ts';
 
 const LARGEST_FILE = 20 * 1024 * 1024;
-/**
- * The files that students get. All others in an instructor's folder stay there: the grades of a class, an old solution,
- * an unfinished topic.
- */
-const OF_PACK =
-  /^(pack\.json|(glossary|simulators)\.yaml|tsconfig\.json|LICEN[CS]E[^/]*|(assessments|deep-dives|simulations|simulators)\/.*)$/i;
-const OF_TOPIC =
-  /^(topic\.json|lesson\.md|(interview-)?questions\.yaml|scenarios\/.*|designs\/[^/]+\/((question|deep-dives)\.yaml|solution\.md|diagram\.mmd))$/;
-const OF_EXERCISE = /^(exercise\.json|(languages\/[^/]+\/)?(README\.md|starter\/.*)|steps\/\d+\.md|tests\/.*)$/;
 /** The instructions for TypeScript, and for each language with its own. */
 const INSTRUCTIONS = /^(languages\/[^/]+\/)?README\.md$/;
 /** Files that may hold code. */
@@ -52,25 +45,11 @@ export interface Edition {
 export async function studentsEdition(files: PackFiles): Promise<Edition> {
   const inventory = await takeInventory(files);
   const pack = await read(files, 'pack.json', PackFile);
-  const topics = pack.modules
-    .flatMap((module) => module.topics.map((id) => `topics/${id}`))
-    .filter((folder) => inventory.has(`${folder}/topic.json`));
-  const exercises: string[] = [];
-  for (const folder of topics)
-    for (const id of (await read(files, `${folder}/topic.json`, TopicFile)).exercises)
-      if (inventory.has(`${folder}/exercises/${id}/exercise.json`)) exercises.push(`${folder}/exercises/${id}`);
-  const below = (folder: string, kept: RegExp): readonly string[] =>
-    inventory
-      .filesBelow(folder)
-      .filter((path) => kept.test(path))
-      .map((path) => joinPath(folder, path));
+  const { topics, exercises, unlisted } = await findFolders(files, inventory, pack);
+  const isShipped = (path: string): boolean =>
+    findAccess(path) !== 'withheld' && !unlisted.some((folder) => path.startsWith(`${folder}/`));
   const edition = new Map<string, Uint8Array>();
-  for (const path of new Set([
-    ...below('', OF_PACK),
-    ...topics.flatMap((folder) => below(folder, OF_TOPIC)),
-    ...(await imagesIn(files, inventory, topics)),
-    ...exercises.flatMap((folder) => below(folder, OF_EXERCISE)),
-  ]))
+  for (const path of [...inventory.filesBelow('').filter(isShipped), ...(await imagesIn(files, inventory, topics))])
     edition.set(path, await files.read(path, LARGEST_FILE));
   const textsOf = (isWanted: (path: string) => boolean): readonly CodeFile[] =>
     [...edition].filter(([path]) => isWanted(path)).map(([path, bytes]) => ({ path, text: decode(bytes) }));
@@ -114,7 +93,8 @@ export async function studentsEdition(files: PackFiles): Promise<Edition> {
     const opening = exercise.round ? renumberParts(edition, folder, exercise.cases, hidden) : '';
     write(inFolder(HAND_IN_FILE), jsonOf({ hiddenCases: hidden.length } satisfies HandIn));
     const more = hidden.length === 1 ? 'one more test' : `${hidden.length} more tests`;
-    for (const path of below(folder, INSTRUCTIONS)) {
+    for (const name of inventory.filesBelow(folder).filter((each) => INSTRUCTIONS.test(each))) {
+      const path = inFolder(name);
       const instructions = await readText(files, path, LARGEST_FILE);
       write(
         path,
@@ -128,6 +108,30 @@ export async function studentsEdition(files: PackFiles): Promise<Edition> {
   );
   const warnings = [...copies, ...strays.filter(({ file }) => !copies.some((copy) => copy.file === file))];
   return { pack, files: edition, warnings, answers, placeholders };
+}
+
+/** Finds the folders of the topics and exercises that the pack lists, and those that it doesn't, such as a draft. */
+async function findFolders(
+  files: PackFiles,
+  inventory: Inventory,
+  pack: PackFile,
+): Promise<Record<'topics' | 'exercises' | 'unlisted', readonly string[]>> {
+  const listFolders = (parent: string, names = inventory.namesIn(parent)): string[] =>
+    names.map((name) => joinPath(parent, name));
+  const topicIds = pack.modules.flatMap((module) => module.topics);
+  const topics = listFolders('topics', topicIds).filter((folder) => inventory.has(`${folder}/topic.json`));
+  const [present, exercises, designs]: [string[], string[], string[]] = [listFolders('topics'), [], []];
+  for (const folder of topics) {
+    const topic = await read(files, `${folder}/topic.json`, TopicFile);
+    const [ofExercises, ofDesigns] = [joinPath(folder, 'exercises'), joinPath(folder, DESIGNS)];
+    present.push(...listFolders(ofExercises), ...listFolders(ofDesigns));
+    exercises.push(
+      ...listFolders(ofExercises, topic.exercises).filter((each) => inventory.has(`${each}/exercise.json`)),
+    );
+    designs.push(...listFolders(ofDesigns, topic.designs));
+  }
+  const listed = new Set([...topics, ...exercises, ...designs]);
+  return { topics, exercises, unlisted: present.filter((folder) => !listed.has(folder)) };
 }
 
 /**

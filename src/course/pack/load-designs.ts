@@ -4,6 +4,7 @@ import { loadDeepDiveUses } from './deep-dives/uses.ts';
 import { loadDrills } from './design-drills/load.ts';
 import { DESIGN_FILES, designPaths, DESIGNS, type DesignPaths } from './design-folders.ts';
 import { FILE_START } from './document.ts';
+import { DESIGN_LAYOUT, listNames } from './layout.ts';
 import { checkWritten } from './load-questions.ts';
 import type { Loading, ValidFile } from './loading.ts';
 import { renderSnippet, sectionOf } from './markdown.ts';
@@ -124,7 +125,7 @@ async function textOf(loading: Loading, path: string): Promise<string | null> {
 
 /** A file with an unknown name, such as design.mmd, would silently be ignored. */
 function checkContent(loading: Loading, { folder }: DesignPaths): void {
-  const known: readonly string[] = Object.values(DESIGN_FILES);
+  const known = listNames(DESIGN_LAYOUT);
   for (const name of loading.inventory.namesIn(folder).filter((each) => !known.includes(each)))
     loading.report(
       `${folder}/${DESIGN_FILES.question}`,

@@ -4,6 +4,7 @@ import type { DataPath } from './document.ts';
 import { readText } from './files.ts';
 import { INTERVIEW_QUESTIONS_FILE } from './interview-questions.ts';
 import { parseJson } from './json-document.ts';
+import { listNames, TOPIC_LAYOUT } from './layout.ts';
 import { loadDesigns } from './load-designs.ts';
 import { loadExercise } from './load-exercise.ts';
 import { interviewQuestionsIn, loadQuestions } from './load-questions.ts';
@@ -21,17 +22,7 @@ export interface LoadedTopic {
   readonly interviewFile: ValidFile<InterviewQuestionsFile> | null | undefined;
 }
 
-const CONTENT = [
-  'topic.json',
-  'lesson.md',
-  'questions.yaml',
-  INTERVIEW_QUESTIONS_FILE,
-  'designs',
-  'exercises',
-  'scenarios',
-  'images',
-  'README.md',
-];
+const CONTENT = listNames(TOPIC_LAYOUT);
 
 /** Loads a topic. Null if topic.json itself is unusable. Other problems are only reported. */
 export async function loadTopic(

@@ -45,6 +45,13 @@ describe("a pack's edition for students", () => {
     assert.match(text('tests/index.ts'), /'A new counter starts at 0\.'/);
   });
 
+  it("has no topic, exercise or design that the pack doesn't list", async () => {
+    const drafts = ['draft/lesson.md', 'my-topic/exercises/draft/tests/index.ts', 'my-topic/designs/draft/solution.md'];
+    const added = Object.fromEntries(drafts.map((path) => [`topics/${path}`, 'A draft.']));
+    const { files } = await studentsEdition(memoryFiles({ ...(await sample('hidden')), ...added }));
+    assert.doesNotMatch([...files.keys()].join(), /draft/);
+  });
+
   it('reports the errors that students would see', async () => {
     const own = await sample('hidden');
     const problemsWith = async (changes: object) =>
