@@ -42,6 +42,11 @@ export function replay(entries: readonly JournalEntry[]): Replayed {
   return { items, removedAt };
 }
 
+/** Merges two records of one item in the order of their last changes. The known one wins a tie. */
+export function joinByTime(id: string, known: ItemProgress | undefined, other: ItemProgress): ItemProgress {
+  return known === undefined || other.changedAt > known.changedAt ? joined(id, known, other) : joined(id, other, known);
+}
+
 /**
  * Merges two records of one item. Two windows may have written these without knowing of each other, so this keeps every
  * answer and test result.

@@ -6,8 +6,9 @@
 import { dequal } from 'dequal/lite';
 import * as v from 'valibot';
 import { compacted, expanded } from './compact-progress.ts';
-import { joined, replay, type Journal } from './progress-journal.ts';
+import { joinByTime, replay, type Journal, type Replayed } from './progress-journal.ts';
 import { isNewerProgress, parseProgress, PROGRESS_VERSION, type Progress } from './progress.ts';
+import { lacksWorkOf, mergeFromCopy, mergeIntoCopy, type Removals } from './synced-copy.ts';
 
 /** The interface of VS Code's global state. */
 export interface ProgressStorage {
@@ -25,12 +26,25 @@ const OWN_KEY = `progress.v${PROGRESS_VERSION}`;
 const COMPACT_KEY = `progress.v${PROGRESS_VERSION}.compact`;
 /** The keys that sync to the user's other machines. They never change, because Settings Sync only overwrites the receiver's. */
 export const SYNCED_KEYS: readonly string[] = [COMPACT_KEY];
-/** When items were removed here, by id. Another machine's copy still has them, and must not bring them back. */
+/** When items were removed here, by id. The copy that syncs still has them, and must not bring them back. */
 const REMOVED_KEY = `progress.v${PROGRESS_VERSION}.removed`;
 /** Unreadable data, oldest first: `{ at, value }`. It is never overwritten, so nothing gets lost. */
 const KEPT_ASIDE = 'progress.keptAside';
 
 const NO_JOURNAL: Journal = { read: () => [], append: async () => undefined };
+
+/** What the storage and the journal hold at one moment. */
+interface Snapshot {
+  /** What this machine has saved. */
+  readonly saved: Progress;
+  readonly copy: Progress;
+  /** Both together, as the learner sees them. */
+  readonly progress: Progress;
+  readonly removals: Removals;
+  readonly journaled: Replayed['items'];
+  /** The stored record, if a part of it is unreadable. */
+  readonly damaged: unknown;
+}
 
 export class ProgressStore {
   private readonly storage: ProgressStorage;
@@ -46,14 +60,22 @@ export class ProgressStore {
   }
 
   get current(): Progress {
-    return this.withOtherSources(parseProgress(this.storage.get(this.key) ?? this.storage.get(KEY)).progress).progress;
+    return this.read().progress;
   }
 
-  /** Writes the copy that syncs, if an earlier version has left a record without one. */
-  async prepareSync(): Promise<void> {
-    if (this.storage.get(COMPACT_KEY) !== undefined) return;
-    const { current } = this;
-    if (Object.keys(current.items).length > 0) await this.storage.set(COMPACT_KEY, compacted(current));
+  /**
+   * Saves what has arrived from another machine, and adds what the copy that syncs lacks. If there is neither, it
+   * writes nothing, so syncing comes to rest.
+   */
+  prepareSync(): Promise<void> {
+    return this.enqueue(async () => {
+      const snapshot = this.read();
+      const { saved, progress } = snapshot;
+      await Promise.all([
+        lacksWorkOf(saved, progress) && this.save(snapshot, progress, this.clock()),
+        this.completeCopy(snapshot),
+      ]);
+    });
   }
 
   /**
@@ -62,62 +84,78 @@ export class ProgressStore {
    * @throws whatever the storage throws; then nothing has changed
    */
   update(change: (progress: Progress, now: number) => Progress): Promise<Progress> {
-    const result = this.last.then(() => this.apply(change));
+    return this.enqueue(async () => {
+      const [snapshot, now] = [this.read(), this.clock()];
+      const next = change(snapshot.progress, now);
+      if (next === snapshot.progress) return next;
+      await this.save(snapshot, next, now, compacted(mergeIntoCopy(next, snapshot.copy, snapshot.removals)));
+      return next;
+    });
+  }
+
+  private enqueue<Result>(task: () => Promise<Result>): Promise<Result> {
+    const result = this.last.then(task);
     this.last = result.catch(() => undefined);
     return result;
   }
 
-  private async apply(change: (progress: Progress, now: number) => Progress): Promise<Progress> {
-    const key = this.key;
-    const stored = this.storage.get(key);
-    const { progress: shared, complete } = parseProgress(stored ?? this.storage.get(KEY));
-    const { progress, journaled } = this.withOtherSources(shared);
-    const now = this.clock();
-    const next = change(progress, now);
-    if (next === progress) return progress;
-    if (!complete && stored !== undefined) {
+  private async completeCopy({ progress, copy, removals }: Snapshot): Promise<void> {
+    const whole = mergeIntoCopy(progress, copy, removals);
+    if (!lacksWorkOf(copy, whole)) return;
+    const compact = compacted(whole);
+    // A copy that was cut to fit always lacks something, so only what survives the cut counts.
+    if (lacksWorkOf(copy, expanded(compact))) await this.storage.set(COMPACT_KEY, compact);
+  }
+
+  /** @param compact the new copy that syncs, if it changes too */
+  private async save(
+    { progress, removals, journaled, damaged }: Snapshot,
+    next: Progress,
+    now: number,
+    compact?: string,
+  ): Promise<void> {
+    if (damaged !== undefined) {
       const earlier = this.storage.get(KEPT_ASIDE);
       await this.storage.set(KEPT_ASIDE, [
         ...(Array.isArray(earlier) ? (earlier as unknown[]) : []),
-        { at: now, value: stored },
+        { at: now, value: damaged },
       ]);
     }
     const items = Object.fromEntries(
       Object.entries(next.items).filter(([id, item]) => !dequal(journaled.get(id)?.item, item)),
     );
     const removed = Object.keys(progress.items).filter((id) => next.items[id] === undefined);
+    // An item's time is later than now if it came from a machine whose clock is ahead.
+    const removedAt = Object.fromEntries(removed.map((id) => [id, Math.max(now, progress.items[id]!.changedAt)]));
     await Promise.all([
-      this.storage.set(key, next),
-      this.storage.set(COMPACT_KEY, compacted(next)),
-      removed.length > 0 &&
-        this.storage.set(REMOVED_KEY, { ...this.removals, ...Object.fromEntries(removed.map((id) => [id, now])) }),
+      this.storage.set(this.key, next),
+      compact !== undefined && this.storage.set(COMPACT_KEY, compact),
+      removed.length > 0 && this.storage.set(REMOVED_KEY, { ...removals, ...removedAt }),
     ]);
     // If the journal can't be written, for example because the disk is full, the storage still has the change.
     await this.journal.append({ at: now, items, removed }).catch(() => undefined);
-    return next;
   }
 
-  /** Adds what the journal has, and what another machine has synced. */
-  private withOtherSources(shared: Progress) {
-    const { removals } = this;
-    const synced = Object.entries(expanded(this.storage.get(COMPACT_KEY)).items).filter(
-      ([id, { changedAt }]) => changedAt > (removals[id] ?? -Infinity),
-    );
+  private read(): Snapshot {
+    const stored = this.storage.get(this.key);
+    const { progress: shared, complete } = parseProgress(stored ?? this.storage.get(KEY));
     const { items: journaled, removedAt } = replay(this.journal.read());
     const items = Object.fromEntries([...journaled].map(([id, { item }]) => [id, item]));
-    for (const [id, item] of [...Object.entries(shared.items), ...synced]) {
+    for (const [id, item] of Object.entries(shared.items)) {
       // A removed item may still be in the storage, from earlier or from a window that didn't know about the removal.
-      if (item.changedAt <= (removedAt.get(id) ?? -Infinity)) continue;
-      const known = items[id];
-      items[id] =
-        known === undefined || item.changedAt > known.changedAt ? joined(id, known, item) : joined(id, item, known);
+      if (item.changedAt > (removedAt.get(id) ?? -Infinity)) items[id] = joinByTime(id, items[id], item);
     }
-    return { progress: { version: PROGRESS_VERSION, items } satisfies Progress, journaled };
+    const saved: Progress = { version: PROGRESS_VERSION, items };
+    const [copy, removals] = [expanded(this.storage.get(COMPACT_KEY)), this.readRemovals(removedAt)];
+    const progress = mergeFromCopy(saved, copy, removals);
+    return { saved, copy, progress, removals, journaled, damaged: complete ? undefined : stored };
   }
 
-  private get removals(): Readonly<Record<string, number>> {
+  private readRemovals(journaled: Replayed['removedAt']): Removals {
     const stored = this.storage.get(REMOVED_KEY);
-    return v.is(v.record(v.string(), v.number()), stored) ? stored : {};
+    const removals = v.is(v.record(v.string(), v.number()), stored) ? { ...stored } : {};
+    for (const [id, at] of journaled) removals[id] = Math.max(at, removals[id] ?? at);
+    return removals;
   }
 
   private get key(): string {

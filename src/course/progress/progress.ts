@@ -251,7 +251,7 @@ export function merged(one: Progress, other: Progress): Progress {
   return { version: PROGRESS_VERSION, items };
 }
 
-function mergedItem(id: string, one: ItemProgress, other: ItemProgress): ItemProgress {
+export function mergedItem(id: string, one: ItemProgress, other: ItemProgress): ItemProgress {
   const [older, newer] = one.changedAt <= other.changedAt ? [one, other] : [other, one];
   if (older.kind === 'question' && newer.kind === 'question') {
     return { ...newer, reviews: joinedReviews(older.reviews, newer.reviews) };

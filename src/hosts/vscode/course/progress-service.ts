@@ -42,14 +42,15 @@ export class ProgressService implements Disposable {
     );
     this.latest = this.store.current;
     memento.setKeysForSync(SYNCED_KEYS);
-    // If this write fails, the next change makes up for it.
-    this.store.prepareSync().catch(() => undefined);
+    this.prepareSync();
     this.changed = this.disposables.add(new vscode.EventEmitter<void>());
     this.onDidChange = this.changed.event;
-    // Another window may have changed the progress. VS Code transfers the new value, but fires no event for it.
+    // Another window or machine may have changed the progress. VS Code transfers it, but fires no event for that.
     this.disposables.add(
       vscode.window.onDidChangeWindowState(({ focused }) => {
-        if (focused) this.take(this.store.current);
+        if (!focused) return;
+        this.take(this.store.current);
+        this.prepareSync();
       }),
     );
   }
@@ -64,6 +65,11 @@ export class ProgressService implements Disposable {
 
   dispose(): void {
     this.disposables.dispose();
+  }
+
+  private prepareSync(): void {
+    // If a write fails, the next change makes up for it.
+    this.store.prepareSync().catch(() => undefined);
   }
 
   private take(progress: Progress): void {

@@ -1,7 +1,9 @@
 import assert from 'node:assert/strict';
-import { MAX_SYNCED_CHARACTERS } from '../../../../src/course/progress/compact-progress.ts';
+import { setImmediate } from 'node:timers/promises';
+import { expanded, MAX_SYNCED_CHARACTERS } from '../../../../src/course/progress/compact-progress.ts';
 import { NO_PROGRESS } from '../../../../src/course/progress/progress.ts';
 import { ProgressService } from '../../../../src/hosts/vscode/course/progress-service.ts';
+import { record } from '../../../course/progress/large-record.ts';
 import { createFake, createMemento } from '../fake.ts';
 
 /** A machine without journals, like a browser. `sendTo` transfers what Settings Sync would. */
@@ -21,19 +23,6 @@ function machine() {
       for (const key of Object.keys(other.synced())) await other.memento.update(key, state[key]);
     },
   };
-}
-
-/** The times are irregular, so that they compress no better than real ones. */
-function record(questions: number, answers: number) {
-  let at = 1.79e12;
-  let random = 1;
-  const review = () => ({ at: (at += (random = (random * 48_271) % 2_147_483_647) % 9e6), right: random % 3 > 0 });
-  const item = () => {
-    const reviews = Array.from({ length: answers }, review);
-    return { kind: 'question', state: reviews.at(-1).right ? 'done' : 'in-progress', changedAt: at, reviews };
-  };
-  const items = Array.from({ length: questions }, (_, place) => [`core/topic/question/q${place}`, item()]);
-  return { version: 1, items: Object.fromEntries(items) };
 }
 
 async function transferred(progress) {
@@ -57,6 +46,7 @@ describe('synced progress', () => {
     const [here, there] = [machine(), machine()];
     await here.memento.update('progress', record(800, 6));
     here.open();
+    await setImmediate();
     await here.sendTo(there);
     assert.ok(here.size() <= MAX_SYNCED_CHARACTERS + 20);
     assert.deepEqual(there.open().current, record(800, 6));
@@ -71,6 +61,19 @@ describe('synced progress', () => {
     assert.ok(there.size() <= MAX_SYNCED_CHARACTERS + 20);
     await there.sendTo(here);
     assert.deepEqual(here.open().current, NO_PROGRESS);
+  });
+
+  it('is kept when it arrives in an open window, which then sends what the copy lacks', async () => {
+    const { here } = await transferred(record(1, 1));
+    const [fake, memento] = [createFake(), createMemento()];
+    const lesson = { kind: 'lesson', state: 'done', changedAt: 2e12 };
+    await new ProgressService(fake.vscode, memento).update((before) => ({ ...before, items: { lesson } }));
+    await memento.update('progress.v1.compact', here.memento.get('progress.v1.compact'));
+    fake.fire('onDidChangeWindowState', { focused: true });
+    await setImmediate();
+    const both = { ...record(1, 1).items, lesson };
+    assert.deepEqual(memento.get('progress').items, both);
+    assert.deepEqual(expanded(memento.get('progress.v1.compact')).items, both);
   });
 
   it('is compressed, and arrives whole with six answers to each question of a course', async () => {
@@ -94,7 +97,7 @@ describe('synced progress', () => {
   });
 
   it('is gone after a reset, and ignored if it is damaged', async () => {
-    const { here, there } = await transferred(record(800, 1));
+    const [{ here }, there] = [await transferred(record(800, 1)), machine()];
     await here.open().update(() => ({ ...NO_PROGRESS }));
     assert.deepEqual(here.open().current, NO_PROGRESS);
     await there.memento.update('progress.v1.compact', 'damaged');
