@@ -82,6 +82,7 @@ export class ProgressFiles {
       );
     await this.progress.missed.add(read.predictions);
     await this.written.add(read.written);
+    // Progress comes last, because its change rebuilds the plan and Home.
     await this.progress.update((before) => merged(before, read.progress));
     const added = l10n.t('The progress in "{0}" was added to yours.', nameOf(file));
     if (read.leftOut === 0) void window.showInformationMessage(added);

@@ -26,10 +26,10 @@ export class WrittenAnswers {
     this.onKept();
   }
 
-  /** Existing answers stay. */
+  /** Existing answers stay. Like `clear`, this doesn't call `onKept`, because a change of progress follows it. */
   async add(others: Readonly<Record<string, string>>): Promise<void> {
     for (const [question, text] of Object.entries(others))
-      if (this.of(question) === '') await this.keep(question, text);
+      if (this.of(question) === '') await this.kept.update(question, text);
   }
 
   async clear(): Promise<void> {
