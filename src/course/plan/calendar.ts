@@ -1,4 +1,5 @@
 /** Assigns an ordered list of tasks to the days until an interview. */
+import { DAYS_IN_LEAP_YEAR } from '../practice/days.ts';
 import { REHEARSAL_DAY } from './mocks.ts';
 import { isHandsOn, isOwnWork, sumTaskMinutes, topicOf, type Task } from './task.ts';
 
@@ -9,7 +10,7 @@ export interface Calendar {
   readonly minutesPerDay: number;
   /** The minutes by which a day may exceed `minutesPerDay`. */
   readonly overrun: number;
-  /** Returns the minutes that a day reserves for its review and its drill. @param day 0 for today */
+  /** Returns the minutes that a day reserves for its review and its drill. Only today, day 0, may differ. */
   reservedMinutes(day: number): number;
   /** The dress rehearsal, or undefined if the learner took it before today. */
   readonly rehearsal: Task | undefined;
@@ -27,7 +28,8 @@ const MAX_SPOKEN_PER_DAY = 6;
 const LOOKAHEAD = 16;
 
 /**
- * Returns each day's tasks, without its review and its drill, or undefined if the tasks don't all fit.
+ * Returns each day's tasks, without its review and its drill, or undefined if the tasks don't all fit. After a year,
+ * the days end with the last of these tasks, so that a distant interview costs no more than a near one.
  * @param isLeftForLater whether a task that didn't get into a day still needs a later one
  */
 export function fillDays(
@@ -36,11 +38,13 @@ export function fillDays(
   isLeftForLater = (_: Task) => true,
 ): Task[][] | undefined {
   let waiting = tasks;
-  const days = Array.from({ length: calendar.days }, (_, day) => {
+  const days: Task[][] = [];
+  for (let day = 0; day < calendar.days && (day < DAYS_IN_LEAP_YEAR || waiting.length > 0); day++) {
     if (day === 0 && calendar.today) {
       const settled = new Set(calendar.today.map(({ id }) => id));
       waiting = waiting.filter((task) => !settled.has(task.id) && isLeftForLater(task));
-      return [...calendar.today];
+      days.push([...calendar.today]);
+      continue;
     }
     const daysLeft = calendar.days - day;
     // A rehearsal that was missed moves to the last day.
@@ -56,8 +60,8 @@ export function fillDays(
       daily: calendar.reservedMinutes(day),
     });
     waiting = waiting.filter((task) => !work.includes(task) && isLeftForLater(task));
-    return [...work, ...fixed];
-  });
+    days.push([...work, ...fixed]);
+  }
   return waiting.length === 0 ? days : undefined;
 }
 

@@ -135,12 +135,10 @@ function fitWithDrills(
 
 /** Counts the plan's unused minutes as of this morning, so that finishing a task today doesn't change the result. */
 function countSpareMinutes(path: readonly Task[], calendar: BaseCalendar, now: number): number {
-  const days = Array.from(
-    { length: calendar.days },
-    (_, day) => calendar.minutesPerDay - calendar.reservedMinutes(day),
-  );
+  const freeOn = (day: number): number => calendar.minutesPerDay - calendar.reservedMinutes(day);
+  const free = calendar.days === 0 ? 0 : freeOn(0) + (calendar.days - 1) * freeOn(1);
   const tasks = [...path.filter((task) => wasOpenThisMorning(task, now)), ...calendar.closing];
-  return days.reduce((sum, minutes) => sum + minutes, 0) - sumTaskMinutes(tasks);
+  return free - sumTaskMinutes(tasks);
 }
 
 /**

@@ -11,7 +11,10 @@ import { isDone, listSkipKeys, type Task } from './task.ts';
 export interface Plan {
   /** All tasks of the plan, including those that were done on earlier days. */
   readonly path: readonly Task[];
-  /** The tasks of each day, beginning with today. Only today's list contains finished tasks. */
+  /**
+   * The tasks of each day, beginning with today. Only today's list contains finished tasks. The days may end before an
+   * interview that is more than a year away.
+   */
   readonly days: readonly (readonly Task[])[];
   /** The tasks of later days that the learner has done today. */
   readonly doneAhead: readonly Task[];

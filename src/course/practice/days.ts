@@ -1,5 +1,7 @@
 /** Days in the learner's local time. */
 
+export const DAYS_IN_LEAP_YEAR = 366;
+
 /** The beginning of the day that contains this moment. */
 export function startOfDay(at: number): number {
   return new Date(at).setHours(0, 0, 0, 0);

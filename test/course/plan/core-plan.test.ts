@@ -26,6 +26,12 @@ describe('the plan before an Amazon loop', () => {
       start,
     );
 
+  it('lays out no more days for an interview in ten years than for one in two', () => {
+    const [near, far] = [730, 3650].map((days) => planOf(start, [], days));
+    assert.equal(far.days.length, near.days.length);
+    assert.deepEqual([far.position.total, far.leftOut], [3650, []]);
+  });
+
   it('has four mocks in three weeks, each after the lessons that it needs', () => {
     const tasks = tasksOf();
     const mocks = tasks.filter(({ kind }) => kind === 'mock');

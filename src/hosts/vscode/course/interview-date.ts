@@ -1,7 +1,7 @@
 /** Asks the learner about their interview: its date, its level, its rounds, the company, and their time. */
 import type { Pack, Round } from '../../../course/pack/model.ts';
 import { MAX_MINUTES_PER_DAY, MIN_MINUTES_PER_DAY } from '../../../course/plan/weeks.ts';
-import { daysUntil, noonOf } from '../../../course/practice/days.ts';
+import { DAYS_IN_LEAP_YEAR, daysUntil, noonOf } from '../../../course/practice/days.ts';
 import {
   dailyMinutes,
   interviewGoal,
@@ -62,7 +62,28 @@ export async function setDailyTime(vscode: VsCode, progress: ProgressService): P
   return minutes !== undefined;
 }
 
-function askDate({ window, l10n }: VsCode, progress: ProgressService): Thenable<string | undefined> {
+/** Asks for the date, and has the learner confirm one that is so far away that its year may be a typo. */
+async function askDate(vscode: VsCode, progress: ProgressService, draft?: string): Promise<string | undefined> {
+  const { window, l10n, env } = vscode;
+  const given = await showDateInput(vscode, progress, draft);
+  const day = noonOf(given ?? '');
+  if (day === undefined || daysUntil(day, progress.clock()) <= DAYS_IN_LEAP_YEAR) return given;
+  const [change, keep] = [l10n.t('Change Date'), l10n.t('Keep Date')];
+  const choice = await window.showWarningMessage(
+    l10n.t('Is your interview on {0}?', new Date(day).toLocaleDateString(env.language, { dateStyle: 'long' })),
+    { modal: true, detail: l10n.t('That date is more than a year away.') },
+    change,
+    keep,
+  );
+  if (choice === change) return askDate(vscode, progress, given);
+  return choice === keep ? given : undefined;
+}
+
+function showDateInput(
+  { window, l10n }: VsCode,
+  progress: ProgressService,
+  draft?: string,
+): Thenable<string | undefined> {
   const before = interviewDate(progress.current);
   return window.showInputBox({
     title: l10n.t('Interview Date'),
@@ -71,7 +92,7 @@ function askDate({ window, l10n }: VsCode, progress: ProgressService): Thenable<
         ? l10n.t("You'll get a plan up to that day, and see everything once more before it.")
         : l10n.t('Clear the field to remove the date.'),
     placeHolder: l10n.t('Year, month and day, such as 2027-01-15'),
-    value: before ?? '',
+    value: draft ?? before ?? '',
     ignoreFocusOut: true,
     validateInput: (text) => {
       if (text.trim() === '') return undefined;

@@ -1,7 +1,7 @@
 /** Builds the plan's sections of Home: the heading, today's tasks, the days ahead, and the tasks that don't fit. */
 import { isTopicTask, topicOf, type Task } from '../../../course/plan/task.ts';
 import { interviewAhead } from '../../../course/practice/choose.ts';
-import { daysLater } from '../../../course/practice/days.ts';
+import { DAYS_IN_LEAP_YEAR, daysLater, daysUntil } from '../../../course/practice/days.ts';
 import { interviewGoal } from '../../../course/progress/preparation.ts';
 import { skipped } from '../../../course/progress/path.ts';
 import { idOf, type ItemKey, type Progress } from '../../../course/progress/progress.ts';
@@ -32,7 +32,8 @@ export function buildHeading({ l10n, env }: VsCode, { plan }: Agenda, progress: 
   }
   const { level, company } = interviewGoal(progress);
   const levels = { mid: l10n.t('Mid-level'), senior: l10n.t('Senior'), principal: l10n.t('Staff or principal') };
-  const date = new Date(interview).toLocaleDateString(env.language, { month: 'long', day: 'numeric' });
+  const year = daysUntil(interview, now) > DAYS_IN_LEAP_YEAR ? 'numeric' : undefined;
+  const date = new Date(interview).toLocaleDateString(env.language, { year, month: 'long', day: 'numeric' });
   return {
     title: current > total ? l10n.t('Interview today') : l10n.t('Day {0} of {1}', current, total),
     about: `${[company, levels[level]].filter(Boolean).join(', ')} · ${date}`,
