@@ -1,5 +1,6 @@
 /** Two disturbances at once, at the places where a rebuild waits. */
 import type { Call, Disturb, Grading, LearnerObject } from 'dsim/grading';
+import { cite, findLast } from '../../../../../shared-tests/patterns/evidence.ts';
 import { PARTITIONS, Shop, SLOW, type Revenue } from './shop.ts';
 import type { Release, Sale } from './trace.ts';
 
@@ -80,6 +81,11 @@ class Rebuild {
           expected: `${product}: 100 cents or more`,
           actual: `${product}: ${cents} cents`,
           at: 'Projection.revenue',
+          evidence: () => [
+            cite.plain(this.rebuild?.event),
+            shop.citeSale(sale),
+            cite.failure(findLast(t, 'return', 'revenue'), 'lacks that sale'),
+          ],
         },
       ),
     );

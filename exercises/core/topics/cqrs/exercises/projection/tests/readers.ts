@@ -1,5 +1,6 @@
 /** Readers with tokens: one example for each decision in `revenue`, the simplest first. */
-import type { Call, Grading, LearnerObject } from 'dsim/grading';
+import type { Call, Evidence, Grading, LearnerObject } from 'dsim/grading';
+import { addNote, cite, type Found } from '../../../../../shared-tests/patterns/evidence.ts';
 import { Shop, type Revenue } from './shop.ts';
 import type { Token } from './trace.ts';
 
@@ -107,8 +108,8 @@ function otherSales(t: Grading, readers: Readers): void {
   }
 }
 
-function slowLog(t: Grading, readers: Readers): void {
-  slowDown(t, readers.shop);
+function slowLog(_: Grading, readers: Readers): void {
+  readers.slowDown();
   expectAnswers(readers, 'The log is slow. revenue() must not wait for a read, or for a lock that is held during one.');
 }
 
@@ -130,17 +131,10 @@ function acrossTheSwitch(t: Grading, readers: Readers): void {
   readers.expectTimeout(patient, hint);
 }
 
-function slowRebuild(t: Grading, readers: Readers): void {
-  slowDown(t, readers.shop);
+function slowRebuild(_: Grading, readers: Readers): void {
+  readers.slowDown();
   readers.shop.rebuild(readers.projection);
   expectAnswers(readers, 'A slow rebuild is running. revenue() must not wait for it, but answer from the old table.');
-}
-
-function slowDown(t: Grading, shop: Shop): void {
-  shop.sell(0, 'tea', 100);
-  shop.wait();
-  shop.delayOfRead = () => 5_000;
-  t.note('From now on, each read of the log takes five seconds.');
 }
 
 function expectAnswers(readers: Readers, hint: string): void {
@@ -162,6 +156,9 @@ class Readers {
   readonly shop: Shop;
   projection: LearnerObject;
   private readonly t: Grading;
+  private readonly calls: Call[] = [];
+  /** The note that says that the log has become slow. */
+  private slowdown: Found;
 
   constructor(t: Grading) {
     this.t = t;
@@ -169,19 +166,27 @@ class Readers {
     this.projection = this.shop.open();
   }
 
+  slowDown(): void {
+    this.shop.sell(0, 'tea', 100);
+    this.shop.wait();
+    this.shop.delayOfRead = () => 5_000;
+    this.slowdown = addNote(this.t, 'From now on, each read of the log takes five seconds.');
+  }
+
   ask(token?: Token): Reader {
     const values = token ? [{ partition: token.partition, offset: token.offset }] : [];
     const call = this.projection.start<Revenue>('revenue', 'tea', ...values);
     call.whenReturned((value) => this.shop.expectRevenue(value));
+    this.calls.push(call);
     return { call, token, from: this.t.now, before: this.shop.total('tea') };
   }
 
   expectWaiting(reader: Reader, hint: string): void {
     if (reader.call.state === 'pending') return;
     const did = reader.call.value.isFresh
-      ? 'said isFresh, although that sale isn’t in the log'
-      : 'gave up before its second was over';
-    this.fail(reader, did, hint);
+      ? 'said isFresh, although the token’s sale isn’t in the log yet'
+      : `gave up after ${Math.round(reader.call.event!.end!.at - reader.from)} ms instead of a second`;
+    this.fail(reader, did, hint, 'returns too early');
   }
 
   expectFresh(reader: Reader, hint: string): void {
@@ -192,8 +197,9 @@ class Readers {
         this.shop.expectRight(this.projection, 'Does start() keep reading while revenue() waits?');
       this.fail(
         reader,
-        `${call.state === 'pending' ? 'is still waiting' : 'said that it isn’t fresh'}${token ? ', although that sale has been read' : ''}`,
+        `${call.state === 'pending' ? 'is still waiting' : 'said that it isn’t fresh'}${token ? ', although the token’s sale has been read' : ', although it has no token'}`,
         hint,
+        'should be fresh',
       );
     }
     const [{ cents }, expected] = [call.value, this.shop.total('tea')];
@@ -202,6 +208,7 @@ class Readers {
         reader,
         `said isFresh, but returned ${cents} cents instead of ${expected}`,
         'Read the total after the wait, from the table that is live by then. An offset must not move before its sale is in the total.',
+        `should be ${expected}`,
       );
   }
 
@@ -212,24 +219,63 @@ class Readers {
     this.expectWaiting(reader, hint);
     t.advance(200);
     if (call.state === 'pending')
-      this.fail(reader, 'is still waiting after 1100 ms. It may wait for one second in total', hint);
+      this.fail(reader, 'is still waiting after 1100 ms. It may wait for one second in total', hint, 'should time out');
     const { cents, isFresh } = call.value;
     if (isFresh !== false)
       this.fail(
         reader,
         'timed out, but said isFresh',
         'After the wait, isFresh says whether the token’s offset is counted.',
+        'isn’t fresh',
       );
     if (cents !== before && cents !== this.shop.total('tea'))
       this.fail(
         reader,
         `timed out, and returned ${cents} cents instead of ${before}`,
         'After a timeout, return the total that the live table has.',
+        `should be ${before}`,
       );
   }
 
-  private fail({ token }: Reader, did: string, hint: string): never {
-    const asked = token ? `with a token for offset ${token.offset} of partition ${token.partition}` : 'without a token';
-    return this.t.expect.fail(`revenue() ${asked} ${did}.`, { at: 'Projection.revenue', hint });
+  private fail(reader: Reader, did: string, hint: string, remark: string): never {
+    const { t } = this;
+    const {
+      call: { event },
+      token,
+    } = reader;
+    const asked = token ? ` Its token is for offset ${token.offset} of partition ${token.partition}.` : '';
+    return t.expect.fail(`revenue() ${did}.${asked}`, {
+      at: 'Projection.revenue',
+      hint,
+      evidence: [
+        ...this.citeCircumstances(reader),
+        cite.plain(event?.end ? event : addNote(t, 'revenue() is still waiting.')),
+        cite.failure(event?.end ?? event, remark),
+      ],
+    });
+  }
+
+  /** Cites what else was going on while a reader waited. */
+  private citeCircumstances({ call, token, from }: Reader): Evidence[] {
+    const { shop } = this;
+    const other = this.calls.findLast(
+      (each) => each !== call && (each.event?.end?.index ?? Infinity) > call.event!.index,
+    );
+    const counted = shop.trace.partitions
+      .flat()
+      .flatMap(({ valued }) => valued)
+      .toSorted((one, next) => one.index - next.index);
+    const last = counted.findLast(({ index }) => index < (call.event?.end?.index ?? Infinity));
+    return [
+      cite.plain(this.slowdown),
+      cite.context(other?.event, 'another reader'),
+      cite.plain(shop.trace.rebuilds.at(-1)?.event),
+      token && shop.wasRead(token)
+        ? shop.citeSale(token)
+        : cite.context(
+            this.slowdown ? undefined : last,
+            last && last.at > from ? 'another sale, meanwhile' : 'the last sale so far',
+          ),
+    ];
   }
 }

@@ -1,5 +1,7 @@
 /** Rebuilds of all kinds of logs. The storefront checks the rules. */
 import type { Grading } from 'dsim/grading';
+import { cite, findLast } from '../../../../../shared-tests/patterns/evidence.ts';
+import { citeDiskAtCrash } from './crash-diagnosis.ts';
 import { A_WHILE, PARTITIONS, Shop, SLOW } from './shop.ts';
 import { Storefront } from './storefront.ts';
 
@@ -16,10 +18,11 @@ export function rebuildQuietLog(t: Grading): void {
   t.expect.equal(
     shop.revenue(projection, 'tea').cents,
     3_000,
-    'Right after a restart, revenue() returns the numbers from before it.',
+    'Right after a restart, revenue() didn’t return the number from before it.',
     {
       at: 'Projection.start',
       hint: 'Is each page synced once it is counted, and are the numbers loaded before start() first waits?',
+      evidence: () => [...citeDiskAtCrash(t), cite.failure(findLast(t, 'return', 'revenue'), 'should be 3000')],
     },
   );
   shop.finish(shop.rebuild(projection));
@@ -71,7 +74,8 @@ export function rebuildUnevenLog(t: Grading, crashes: number): void {
 
 /** A log that never goes quiet has no end for the rebuild to reach. */
 export function rebuildBusyLog(t: Grading): void {
-  const front = new Storefront(t, new Shop(t), [15, 15, 15]);
+  const shop = new Shop(t);
+  const front = new Storefront(t, shop, [15, 15, 15]);
   front.rebuild();
   for (let step = 0; front.isRebuilding && step < 1_500; step++) {
     if (t.random.chance(0.2)) front.sell(t.random.integer(PARTITIONS));
@@ -81,6 +85,7 @@ export function rebuildBusyLog(t: Grading): void {
   t.expect.ok(!front.isRebuilding, 'rebuild() doesn’t return while sales keep arriving.', {
     at: 'Projection.rebuild',
     hint: 'A busy log has no end. Switch as soon as the new table has reached or passed the live offsets.',
+    evidence: () => shop.citeEndlessRebuild(),
   });
   front.close();
 }
@@ -110,7 +115,6 @@ export function readAcrossSwitch(t: Grading): void {
   shop.delayOfRead = (partition) => (partition === 0 ? SLOW : 0);
   for (let waited = 0; shop.read === read && waited < A_WHILE; waited++) t.advance(1);
   shop.delayOfRead = () => 0;
-  t.note('A slow read of partition 0 is under way, with a new sale.');
   shop.finish(shop.rebuild(projection));
   shop.wait();
   const restarted = shop.crash(2);

@@ -1,7 +1,20 @@
 /** The shop whose log the learner's projection reads. */
-import type { Call, Grading, LearnerObject } from 'dsim/grading';
-import { explainDrop, explainTotal, type Finding, type Mismatch } from './diagnosis.ts';
-import { sumOf, valueOf, type Entry, type Release, type Sale, type Token, type Trace } from './trace.ts';
+import type { Call, Evidence, Grading, LearnerObject } from 'dsim/grading';
+import { cite, findEvents, findLast, type Found } from '../../../../../shared-tests/patterns/evidence.ts';
+import { explainTotal } from './diagnosis.ts';
+import { explainDrop } from './rebuild-diagnosis.ts';
+import {
+  sumOf,
+  valueOf,
+  type Entry,
+  type Finding,
+  type Mismatch,
+  type Rebuild,
+  type Release,
+  type Sale,
+  type Token,
+  type Trace,
+} from './trace.ts';
 
 export interface Revenue {
   readonly cents: number;
@@ -20,19 +33,22 @@ const IDLE_AFTER = 60;
 export const A_WHILE = 300;
 
 export class Shop {
+  readonly trace: Trace;
   /** How many sales were read. */
   read = 0;
   /** How much longer than usual the next read takes. */
   delayOfRead: (partition: number) => number = () => 0;
   /** The last revenue of each product that the running process has returned. */
   private readonly seen = new Map<string, number>();
+  /** The last answer for each product, as evidence. */
+  private readonly answers = new Map<string, Found>();
   /** When the last slow read ends, and for how long reads will have been slow by then. */
   private slow = { until: 0, total: 0 };
   /** When a read last returned a sale, or `wait` began. */
   private busyAt = 0;
   private waitsUntil = 0;
   private readonly t: Grading;
-  private readonly trace: Trace;
+
   private readonly overlap: number;
   /** The clocks of the tills, in milliseconds by which they are ahead of the right time. */
   private readonly clocks: readonly number[];
@@ -51,7 +67,7 @@ export class Shop {
       partitions: Array.from({ length: partitions }, () => []),
       cursors: new Map(),
       rebuilds: [],
-      crashedAt: undefined,
+      crash: undefined,
       release: 1,
     };
     this.overlap = overlap;
@@ -76,7 +92,7 @@ export class Shop {
   get isRecounted(): boolean {
     const { at } = this.trace.rebuilds.at(-1)!;
     return this.trace.partitions.every((entries) =>
-      entries.findLast(({ soldAt }) => soldAt < at)?.valuedAt.some((time) => time >= at),
+      entries.findLast(({ soldAt }) => soldAt < at)?.valued.some((event) => event.at >= at),
     );
   }
 
@@ -92,7 +108,7 @@ export class Shop {
     // No two sales of a till have the same time.
     const time = 1_000_000 + this.t.now + this.clocks[sales.length % this.clocks.length]! + sales.length / 1_000;
     const sale: Sale = { partition, offset: sales.length + 1, product, cents, time };
-    sales.push({ sale, soldAt: this.t.now, reads: [], valuedAt: [] });
+    sales.push({ sale, soldAt: this.t.now, reads: [], valued: [] });
     return sale;
   }
 
@@ -103,17 +119,20 @@ export class Shop {
     trace.cursors.clear();
     trace.release = release;
     const read = (partition: number, after: number) => {
+      const event = t.events.at(-1)!;
       const sales = trace.partitions[partition];
       if (!sales || typeof after !== 'number')
-        return t.expect.fail('The log is asked for a partition and an offset.', {
+        return t.expect.fail(`Your code called read() with an invalid ${sales ? 'offset' : 'partition'}.`, {
           expected: `read(0 to ${trace.partitions.length - 1}, offset)`,
           actual: [partition, after],
           hint: 'Partitions are numbered from 0, and each starts after offset 0.',
+          evidence: [cite.failure(event, 'invalid argument')],
         });
       const page = after < sales.length ? sales.slice(Math.max(0, after - this.overlap), after + PAGE) : [];
       this.read += page.length;
-      trace.cursors.set(partition, { first: trace.cursors.get(partition)?.first ?? after, last: after, at: t.now });
-      for (const { reads } of page) reads.push({ after, from: page[0]!.sale.offset, at: t.now });
+      const last = { after, repeats: page.length > 0 && page[0]!.sale.offset <= after, event };
+      trace.cursors.set(partition, { first: trace.cursors.get(partition)?.first ?? last, last });
+      for (const { reads } of page) reads.push(last);
       if (page.length > 0) this.busyAt = t.now;
       return t.after(
         this.durationOfRead(partition),
@@ -121,25 +140,30 @@ export class Shop {
       );
     };
     const value = (sale: Sale) => {
-      trace.partitions[sale.partition]?.[sale.offset - 1]?.valuedAt.push(t.now);
+      trace.partitions[sale.partition]?.[sale.offset - 1]?.valued.push(t.events.at(-1)!);
       return valueOf(sale, release);
     };
-    const log = { partitions: trace.partitions.length, read: t.callback(read) };
-    const projection = t.learner.create('Projection', log, t.callback(value), t.learner.store);
+    const log = {
+      partitions: trace.partitions.length,
+      read: t.callback(read, { service: 'Log', result: describePage }),
+    };
+    const label = ({ partition, offset }: Sale): string => `partition ${partition}, offset ${offset}`;
+    const projection = t.learner.create('Projection', log, t.callback(value, { label }), t.learner.store);
     projection.start('start').whenReturned(() => {});
     return projection;
   }
 
   crash(release?: Release): LearnerObject {
-    this.trace.crashedAt = this.t.now;
     this.t.crash();
+    this.trace.crash = findLast(this.t, 'crash');
     return this.open(release);
   }
 
   rebuild(projection: LearnerObject): Call {
-    const rebuild = { at: this.t.now, hasReturned: false };
+    const rebuild: Rebuild = { at: this.t.now, hasReturned: false };
     this.trace.rebuilds.push(rebuild);
     const call = projection.start('rebuild');
+    rebuild.event = call.event;
     call.whenReturned(() => (rebuild.hasReturned = true));
     return call;
   }
@@ -153,6 +177,7 @@ export class Shop {
       {
         at: 'Projection.rebuild',
         hint: 'When does the new table count as caught up? Reaching or passing the live offsets is enough, even in an empty partition.',
+        evidence: () => this.citeEndlessRebuild(),
       },
     );
   }
@@ -181,7 +206,7 @@ export class Shop {
   /** Each number is what the log adds up to. @param hint for an example in which only one decision can be at fault */
   expectRight(projection: LearnerObject, hint?: string): void {
     for (const product of this.products) {
-      const actual = this.t.untold(() => this.revenue(projection, product).cents);
+      const actual = this.revenue(projection, product).cents;
       if (actual !== this.total(product, this.trace.release)) this.failTotal(product, actual, hint);
     }
   }
@@ -190,15 +215,37 @@ export class Shop {
     const expected = this.total(product, this.trace.release);
     const finding = explainTotal(this.trace, this.mismatch(product, actual));
     const observed = `The revenue of ${product} is too ${actual > expected ? 'high' : 'low'}: ${actual} cents instead of ${expected}.`;
-    this.fail(observed, { ...finding, hint: hint ?? finding.hint });
+    this.fail(observed, { ...finding, hint: hint ?? finding.hint }, `should be ${expected}`);
   }
 
   expectNoDrop(product: string, before: number, actual: number): void {
-    if (actual >= before) return;
+    const { t, trace, answers } = this;
+    if (actual >= before) {
+      answers.set(product, findLast(t, 'return'));
+      return;
+    }
+    const [rebuild, mismatch, earlier] = [trace.rebuilds.at(-1), this.mismatch(product, actual), answers.get(product)];
+    const finding = rebuild ? explainDrop(trace, rebuild, mismatch) : explainTotal(trace, mismatch);
+    const write = cite.context(findEvents(t, 'write', earlier).at(-1), 'last write before the drop');
     this.fail(
-      `The revenue of ${product} dropped from ${before} to ${actual} cents, which no customer may see.`,
-      explainDrop(this.trace, this.mismatch(product, actual)),
+      `The revenue of ${product} dropped from ${before} to ${actual} cents.`,
+      { ...finding, evidence: [cite.plain(earlier), write, ...(finding.evidence ?? [])] },
+      `${before - actual} cents less than before`,
     );
+  }
+
+  /** Cites the last thing that the projection has done with a token's sale. */
+  citeSale({ partition, offset }: Token): Evidence {
+    const { valued = [], reads = [] } = this.trace.partitions[partition]?.[offset - 1] ?? {};
+    return cite.context(valued.at(-1) ?? reads.at(-1)?.event, 'the token’s sale');
+  }
+
+  citeEndlessRebuild(): Evidence[] {
+    const { rebuilds, cursors } = this.trace;
+    return [
+      cite.failure(rebuilds.at(-1)?.event, 'never returns'),
+      ...[...cursors.values()].map(({ last }) => cite.plain(last.event)),
+    ];
   }
 
   /** Whether any read has returned this sale. */
@@ -213,16 +260,22 @@ export class Shop {
       this.slow = { until: now + takes, total: this.slow.total + takes - this.slowFor };
     const isIdle =
       now > this.busyAt + IDLE_AFTER &&
-      this.trace.partitions.every(({ length }, each) => (this.trace.cursors.get(each)?.last ?? 0) >= length);
+      this.trace.partitions.every(({ length }, each) => (this.trace.cursors.get(each)?.last.after ?? 0) >= length);
     return isIdle ? Math.max(takes, Math.min(SLOW, this.waitsUntil - now)) : takes;
   }
 
-  private fail(observed: string, { message, hint, method }: Finding): never {
-    return this.t.expect.fail(`${observed} ${message}`, { at: `Projection.${method ?? 'start'}`, hint });
+  /** @param remark what is wrong with the last answer of `revenue` */
+  private fail(observed: string, { message, hint, method = 'start', evidence = [] }: Finding, remark: string): never {
+    const answer = cite.failure(findLast(this.t, 'return', 'revenue'), remark);
+    return this.t.expect.fail(`${observed} ${message}`, {
+      at: `Projection.${method}`,
+      hint,
+      evidence: [...evidence, answer],
+    });
   }
 
   private mismatch(product: string, actual: number): Mismatch {
-    return { entries: this.entriesOf(product), actual, now: this.t.now };
+    return { entries: this.entriesOf(product), actual, t: this.t };
   }
 
   private entriesOf(product: string, through?: Token): Entry[] {
@@ -230,4 +283,9 @@ export class Shop {
     const entries = through ? partitions[through.partition]!.slice(0, through.offset) : partitions.flat();
     return entries.filter(({ sale }) => sale.product === product);
   }
+}
+
+function describePage(page: readonly Sale[]): string {
+  if (page.length === 0) return 'no sales';
+  return page.length === 1 ? `offset ${page[0]!.offset}` : `offsets ${page[0]!.offset} to ${page.at(-1)!.offset}`;
 }

@@ -1,5 +1,15 @@
 /** Customers who keep asking for revenue. Every answer is checked against all the rules, whatever else is going on. */
-import type { Call, Grading, LearnerObject } from 'dsim/grading';
+import type { Call, Evidence, Grading, LearnerObject } from 'dsim/grading';
+import {
+  addNote,
+  cite,
+  explainUnsynced,
+  findEvents,
+  findLast,
+  type Found,
+} from '../../../../../shared-tests/patterns/evidence.ts';
+import { citeDiskAtCrash } from './crash-diagnosis.ts';
+import { citeInterruptedRebuild } from './rebuild-diagnosis.ts';
 import { A_WHILE, PAGE, type Revenue, type Shop } from './shop.ts';
 import { valueOf, type Release, type Sale, type Token } from './trace.ts';
 
@@ -31,12 +41,19 @@ interface Question {
   readonly rebuilt: Release;
 }
 
+interface Sold {
+  readonly sale: Sale;
+  /** The sale has to be counted when the shop's `healthyTime` reaches this. */
+  due: number;
+  readonly note?: Found;
+}
+
 export class Storefront {
   readonly products: readonly [string, ...string[]];
   private readonly t: Grading;
   private readonly shop: Shop;
-  /** By partition. Each sale has to be counted when the shop's `healthyTime` reaches `due`. */
-  private readonly sales: { readonly sale: Sale; due: number }[][];
+  /** By partition. */
+  private readonly sales: Sold[][];
   private projection: LearnerObject;
   private release: Release = 1;
   /** The release whose rebuild has returned last. */
@@ -49,6 +66,8 @@ export class Storefront {
   private readonly seen = new Map<string, number>();
   /** The latest release whose numbers a customer has seen. */
   private shown: Release = 1;
+  /** The first answer with the numbers of that release. */
+  private shownIn: Found;
 
   /** Begins once release 1 has counted and saved a log. @param lengths how many sales each partition has, at least */
   constructor(t: Grading, shop: Shop, lengths: readonly number[]) {
@@ -76,8 +95,8 @@ export class Storefront {
   sell(partition: number, isCommon = false): Sale {
     const sale = this.shop.sell(partition, isCommon ? COMMON : OWN[partition]!, 100);
     const sales = this.sales[partition]!;
-    sales.push({ sale, due: Math.max(this.shop.healthyTime, sales.at(-DOZEN_PAGES)?.due ?? 0) + A_WHILE });
-    this.t.note(`The log gets ${sale.product} for 100 cents at offset ${sale.offset} of partition ${partition}.`);
+    const note = addNote(this.t, `The log gets ${sale.product} at offset ${sale.offset} of partition ${partition}.`);
+    sales.push({ sale, note, due: Math.max(this.shop.healthyTime, sales.at(-DOZEN_PAGES)?.due ?? 0) + A_WHILE });
     return sale;
   }
 
@@ -103,7 +122,7 @@ export class Storefront {
   /** Asks for every product. Call it whenever the numbers may have changed. */
   look(): void {
     const { t } = this;
-    for (const question of this.open.values()) this.expectPrompt(question);
+    for (const [call, question] of this.open) this.expectPrompt(question, call);
     const isSwitching = this.isRebuilding ? this.shop.isRecounted : t.now < this.rebuiltAt + INTERVAL / 4;
     if (!isSwitching && t.now < this.lookedAt + INTERVAL) return;
     this.lookedAt = t.now;
@@ -169,7 +188,11 @@ export class Storefront {
     if (!isFresh && (!token || t.now - from < 900))
       t.expect.fail(
         `revenue() gave up after ${Math.round(t.now - from)} ms. isFresh is false only after a second of waiting for a token’s sale.`,
-        { at, hint: 'A reader that is woken has to check its own token, and keep waiting until its own deadline.' },
+        {
+          at,
+          hint: 'A reader that is woken has to check its own token, and keep waiting until its own deadline.',
+          evidence: [this.citeAnswer('gives up too early')],
+        },
       );
     shop.expectNoDrop(product, question.seen, cents);
     const sales = this.salesOf(product);
@@ -184,54 +207,69 @@ export class Storefront {
     const named = sales.filter((each) => each === first || isNamed(each.sale));
     if (isFresh && token && (!this.saleOf(token) || cents < sumOf(named, release)))
       t.expect.fail(
-        `revenue() said isFresh for offset ${token.offset} of partition ${token.partition}, but its ${cents} cents don’t cover the sales through that offset.`,
+        `revenue() said isFresh, but its number lacks sales. The ${cents} cents don’t cover partition ${token.partition} through offset ${token.offset}, which the token names.`,
         {
           at,
           hint: 'Take the offset and the total from the same live table, after the wait. Can an offset move before its total does, for example in a rebuild?',
+          evidence: [cite.plain(this.rebuilding?.event), shop.citeSale(token), this.citeAnswer('isn’t fresh')],
         },
       );
     const overdue = sales.filter(({ due }) => due < question.healthyFrom);
-    if (cents < sumOf(overdue, release)) this.failBehind(product, cents, sumOf(overdue, release), release);
+    if (cents < sumOf(overdue, release))
+      this.failBehind(product, cents, sumOf(overdue, release), release, overdue.findLast(({ note }) => note)?.note);
     this.seen.set(product, Math.max(cents, this.seen.get(product) ?? 0));
-    if (release > this.shown) this.shown = release;
+    if (release > this.shown) [this.shown, this.shownIn] = [release, findLast(t, 'return')];
   }
 
   private expectRelease({ product, shown, rebuilt }: Question, release: Release): void {
     const { t, shop } = this;
     const details = { at: 'Projection.rebuild' };
-    if (release < rebuilt && !this.rebuilding)
-      t.expect.fail(`rebuild() had returned, but a crash brought the old revenue of ${product} back.`, {
-        ...details,
-        hint: 'Save the new table, or whatever says which table is live, and wait for the sync before rebuild() returns.',
-      });
+    if (release < rebuilt && !this.rebuilding) this.failUnsavedRebuild(product);
     if (release < rebuilt)
       t.expect.fail(
-        `The rebuild of release ${rebuilt} has returned, but the revenue of ${product} has sales as release ${release} counts them.`,
+        `After the rebuild, ${product} still has an old release’s number. Release ${rebuilt} has rebuilt it${shop.hasCrashedInRebuild ? ' after an earlier rebuild crashed' : ''}, but it has sales as release ${release} counts them.`,
         {
           ...details,
           hint: shop.hasCrashedInRebuild
             ? 'Does rebuild() pick up what a crashed one left in the store? It has to start with empty totals and offsets of 0, because the release may have changed.'
             : 'Is the new table live and synced before rebuild() returns, and can a loop of start() write the old one back?',
+          evidence: [
+            ...(shop.hasCrashedInRebuild
+              ? citeInterruptedRebuild(shop.trace, t)
+              : [cite.plain(this.rebuilding?.event?.end), ...this.citeLastWrite()]),
+            this.citeAnswer(`counted by release ${release}`),
+          ],
         },
       );
     if (release < shown)
       t.expect.fail(
-        `A customer had seen a number of release ${shown}, and then ${product} had the one of release ${release}. All numbers change at once.`,
+        `Customers saw a mix of new and old numbers. One had seen a number of release ${shown}, and then ${product} had the one of release ${release}.`,
         {
           ...details,
           hint: 'Does the switch wait between two products, or save them in several syncs? Replace the whole table in one step.',
+          evidence: [
+            ...this.citeLastWrite(),
+            cite.context(this.shownIn, `counted by release ${shown}`),
+            this.citeAnswer(`counted by release ${release}`),
+          ],
         },
       );
   }
 
-  private expectPrompt({ token, from, healthyFrom }: Question): void {
+  private expectPrompt({ token, from, healthyFrom }: Question, call: Call): void {
     const { t } = this;
+    const evidence = (): Evidence[] => [
+      cite.failure(call.event, 'doesn’t return'),
+      ...(token ? [this.shop.citeSale(token)] : []),
+      cite.context(this.rebuiltAt >= from ? this.rebuilding?.event?.end : undefined, 'the table is replaced'),
+      cite.plain(addNote(t, 'revenue() is still waiting.')),
+    ];
     const counted = Math.max(healthyFrom + A_WHILE, token ? (this.saleOf(token)?.due ?? Infinity) : 0);
     if (this.shop.healthyTime > counted + WAKEUP)
       t.expect.fail(
         `revenue() is still waiting, although ${token ? `its sale has been in the log for ${A_WHILE + WAKEUP} ms` : 'it has no token'}.`,
         {
-          actual: token ?? 'no token',
+          evidence,
           at,
           hint:
             this.rebuiltAt >= from
@@ -243,42 +281,77 @@ export class Storefront {
       t.expect.fail('revenue() has been waiting for more than a second.', {
         at,
         hint: 'Each call needs one deadline of its own.',
+        evidence,
       });
+  }
+
+  private failUnsavedRebuild(product: string): never {
+    const { t } = this;
+    const { event } = this.shop.trace.rebuilds.at(-1)!;
+    const lost = findEvents(t, 'write', event, event?.end).findLast(({ isLost }) => isLost);
+    const { message, hint, evidence } = lost
+      ? explainUnsynced(t, lost, event?.end, 'rebuild() returned')
+      : {
+          message: 'rebuild() had returned, but the restart didn’t find its numbers in the store.',
+          hint: 'Does rebuild() store the new table, or whatever says which table is live, where a restart looks for it?',
+          evidence: citeDiskAtCrash(t),
+        };
+    return t.expect.fail(`A crash brought the old revenue of ${product} back. ${message}`, {
+      at: 'Projection.rebuild',
+      hint,
+      evidence: [...evidence, cite.context(event?.end, 'the new numbers are final'), this.citeAnswer('the old number')],
+    });
   }
 
   private failForgotten(product: string, cents: number): never {
     return this.t.expect.fail(
-      `The revenue of ${product} is ${cents} cents, although a sale for ${FIRST_PRICE} cents was counted long ago.`,
+      `The revenue of ${product} has lost an old sale. It is ${cents} cents, although a sale for ${FIRST_PRICE} cents was counted long ago.`,
       {
         at: 'Projection.rebuild',
         hint: 'Does the rebuild clear or overwrite the live table before it is done, in memory or in the store? Leave that alone until the switch, and switch in one sync.',
+        evidence: [cite.plain(this.rebuilding?.event), ...this.citeLastWrite(), this.citeAnswer('lacks an old sale')],
       },
     );
   }
 
-  private failBehind(product: string, cents: number, least: number, release: Release): never {
+  private failBehind(product: string, cents: number, least: number, release: Release, sold: Found): never {
     const isOld = this.isRebuilding && release === this.rebuilt;
     return this.t.expect.fail(
-      `The revenue of ${product} lacks sales that have been in the log for over ${A_WHILE} ms.`,
+      `The revenue of ${product} lacks sales that have been in the log for over ${A_WHILE} ms.${isOld ? ' A rebuild is running, and the old numbers have to keep up meanwhile.' : ''}`,
       {
         expected: `${least} cents or more`,
         actual: `${cents} cents`,
         at: 'Projection.rebuild',
         hint: isOld
-          ? 'A rebuild is running. Does start() keep counting new sales into the old numbers meanwhile?'
+          ? 'Does start() keep counting new sales into the old numbers during a rebuild?'
           : 'Has the new table caught up in every partition when it goes live, and does start() go on with it afterward?',
+        evidence: [
+          cite.context(this.rebuilding?.event, this.isRebuilding ? 'still running' : 'has replaced the table'),
+          cite.plain(sold),
+          this.citeAnswer(`${least - cents} cents behind`),
+        ],
       },
     );
   }
 
+  private citeAnswer(remark: string): Evidence {
+    return cite.failure(findLast(this.t, 'return', 'revenue'), remark);
+  }
+
+  /** Cites where the numbers may have come from: the last write, or what a crash has left if none has followed it. */
+  private citeLastWrite(): Evidence[] {
+    const write = findEvents(this.t, 'write', this.shop.trace.crash).at(-1);
+    return write ? [cite.context(write, 'the last write')] : citeDiskAtCrash(this.t);
+  }
+
   /** Every answer needs them, and `flat` is slow. */
-  private salesOf(product: string): { readonly sale: Sale; readonly due: number }[] {
+  private salesOf(product: string): Sold[] {
     const found = [];
     for (const sales of this.sales) for (const each of sales) if (each.sale.product === product) found.push(each);
     return found;
   }
 
-  private saleOf({ partition, offset }: Token): { readonly due: number } | undefined {
+  private saleOf({ partition, offset }: Token): Sold | undefined {
     return this.sales[partition]![offset - 1];
   }
 }

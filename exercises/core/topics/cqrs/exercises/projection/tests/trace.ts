@@ -1,4 +1,7 @@
 /** What the projection has done with each sale, and when it was restarted or rebuilt. */
+import type { Grading, RecordedEvent } from 'dsim/grading';
+import type { Explanation } from '../../../../../shared-tests/patterns/evidence.ts';
+
 export interface Sale {
   readonly partition: number;
   readonly offset: number;
@@ -12,28 +15,52 @@ export type Token = Pick<Sale, 'partition' | 'offset'>;
 /** Release 1 counts sales without tax, release 2 with 20%, and release 3 with 40%. */
 export type Release = 1 | 2 | 3;
 
+/** One read of the log. */
+export interface Read {
+  readonly after: number;
+  /** Whether its page began with sales at or before `after`. */
+  readonly repeats: boolean;
+  readonly event: RecordedEvent;
+}
+
 export interface Entry {
   readonly sale: Sale;
   readonly soldAt: number;
-  /** The reads that have returned it, each with its `after` and the offset at which its page began. */
-  readonly reads: { readonly after: number; readonly from: number; readonly at: number }[];
-  /** When `value` was called for it. A program may ask for a value that it doesn't count, so this is only a clue. */
-  readonly valuedAt: number[];
+  /** The reads that have returned it. */
+  readonly reads: Read[];
+  /** The calls of `value` for it. A program may ask for a value that it doesn't count, so this is only a clue. */
+  readonly valued: RecordedEvent[];
 }
 
 export interface Rebuild {
   readonly at: number;
   hasReturned: boolean;
+  event?: RecordedEvent | undefined;
 }
 
 export interface Trace {
   readonly partitions: readonly Entry[][];
   /** By partition, the reads since the process started. */
-  readonly cursors: Map<number, { readonly first: number; readonly last: number; readonly at: number }>;
+  readonly cursors: Map<number, { readonly first: Read; readonly last: Read }>;
   readonly rebuilds: Rebuild[];
-  crashedAt: number | undefined;
+  /** The last crash. */
+  crash: RecordedEvent | undefined;
   release: Release;
 }
+
+/** The sales of a product, and the wrong number that `revenue` has returned for it. */
+export interface Mismatch {
+  readonly t: Grading;
+  readonly entries: readonly Entry[];
+  readonly actual: number;
+}
+
+export interface Finding extends Explanation {
+  /** `start` by default. */
+  readonly method?: 'start' | 'rebuild';
+}
+
+export const placeOf = ({ sale }: Entry): string => `offset ${sale.offset} of partition ${sale.partition}`;
 
 export function valueOf({ cents }: Sale, release: Release): number {
   return (cents * (4 + release)) / 5;
