@@ -191,7 +191,11 @@ export class Shop {
   }
 
   expectRevenue(value: unknown): Revenue {
-    return this.t.expect.shape<Revenue>(value, { cents: 'number', isFresh: 'boolean' }, 'What revenue() returns');
+    return this.t.expect.shape<Revenue>(
+      value,
+      { cents: 'number', isFresh: 'boolean' },
+      'revenue() didn’t return cents and isFresh.',
+    );
   }
 
   /** What the log says. @param through counts only this sale, and those before it in its partition */

@@ -1,5 +1,6 @@
 /** Writers, readers, crashes and deployments, each while any of the others waits. The log in the end has to explain all. */
-import type { Call, Draw, Grading, History, LearnerObject } from 'dsim/grading';
+import type { Call, Draw, Evidence, Grading, History, LearnerObject } from 'dsim/grading';
+import { cite, findEvents, type Found } from '../../../../../shared-tests/patterns/evidence.ts';
 import {
   balancesOf,
   HINTS,
@@ -11,6 +12,16 @@ import {
   type Loaded,
   type Recorded,
 } from './cards.ts';
+import {
+  citeAnswer,
+  citeDecision,
+  citeOverlap,
+  explainCrash,
+  explainDirtyRead,
+  explainStored,
+  findDecision,
+  findRival,
+} from './writes.ts';
 
 const CARDS = ['card-1', 'card-2'] as const;
 const SLOW = 10;
@@ -37,6 +48,8 @@ class Day {
   private readonly shop: Shop;
   private readonly writes: Write[] = [];
   private readonly seen: Recorded[] = [];
+  /** The answer in which each of those was first seen. */
+  private readonly answers: Found[] = [];
   private readonly confirmed = new Map<string, number>();
   /** Those of this life. A load may show what a crash takes back. */
   private loads: { readonly stream: string; readonly call: Call<Loaded> }[] = [];
@@ -120,6 +133,7 @@ class Day {
             : 'Can a call that has waited write an older version or state over a newer one?',
         expected: `version ${confirmed} or higher`,
         actual: loaded,
+        evidence: () => this.citeMissed(call, stream),
         at: 'EventStore.load',
       }),
     );
@@ -132,6 +146,7 @@ class Day {
     const call = this.start<readonly Recorded[]>('readAll', after);
     call.whenReturned((read) => {
       seen.push(...shop.check(read, after).slice(seen.length - after));
+      while (this.answers.length < seen.length) this.answers.push(call.event?.end);
       t.expect.ok(after + read.length >= confirmed, 'readAll() missed an event that was confirmed before it began.', {
         hint:
           this.life > 0
@@ -139,10 +154,34 @@ class Day {
             : 'Does the last readable position move before append() returns, and never go back?',
         expected: `the events through position ${confirmed} at least`,
         actual: `through position ${after + read.length}`,
+        evidence: () => this.citeMissed(call),
         at: 'EventStore.readAll',
       });
     });
     return call;
+  }
+
+  /** Cites the last write that was confirmed before a reader began. */
+  private citeMissed(reader: Call, stream?: string): Evidence[] {
+    const { t } = this;
+    const confirmed = findEvents(t, 'return', undefined, reader.event).findLast(
+      ({ start, value }) =>
+        !isRefusal(value) &&
+        this.writes.some((each) => each.call.event === start && each.stream === (stream ?? each.stream)),
+    );
+    return [
+      ...this.citeWrite(confirmed?.start),
+      cite.context(confirmed, 'confirmed'),
+      citeAnswer(t, 'lacks a confirmed event'),
+    ];
+  }
+
+  /** Cites what has disturbed a write: a crash, or else another writer. */
+  private citeWrite(call: Found): readonly Evidence[] {
+    const { t } = this;
+    const { message, evidence = [] } = explainCrash(t, call);
+    const rival = call && findRival(t, call);
+    return message || !rival ? evidence : citeOverlap(t, call, rival);
   }
 
   private start<Value>(method: string, ...values: unknown[]): Call<Value> {
@@ -167,6 +206,7 @@ class Day {
         `readAll() had returned position ${recorded.position}, but that event is no longer there.`,
         {
           hint: this.life > 0 ? HINTS.visible : 'Can two overlapping appends take the same position?',
+          evidence: () => explainDirtyRead(t, this.answers[recorded.position - 1], recorded.stream).evidence ?? [],
           at: 'EventStore.readAll',
         },
       );
@@ -178,9 +218,13 @@ class Day {
       t.expect.equal(
         call.value,
         { version, state },
-        'load() overlapped with a write, and returned a version and a state that don’t belong together.',
+        'load() returned a version and a state that don’t belong together.',
         {
           hint: 'An append can come whenever load() waits. Read the version once, and use it for the replay, the snapshot and the result.',
+          evidence: () => [
+            ...citeOverlap(t, call.event, findRival(t, call.event!, stream)),
+            cite.failure(call.event?.end, `version ${version} has ${state.cents} cents`),
+          ],
           at: 'EventStore.load',
         },
       );
@@ -191,8 +235,8 @@ class Day {
       t.expect.equal(
         versions,
         versions.map((_, place) => place + 1),
-        'The versions of a stream are 1, 2, 3 …, in the order of the log.',
-        { at: 'EventStore.append', hint: HINTS.race },
+        'The log has a gap or a repeat in the versions of a stream.',
+        { at: 'EventStore.append', hint: HINTS.race, evidence: () => explainStored(t, card).evidence ?? [] },
       );
       const cents = this.balanceOf(events, events.length);
       shop.expectBalance(this.store, card, events.length, cents);
@@ -212,6 +256,10 @@ class Day {
       t.expect.ok(isRight, `${method}() of ${amounts.join(' and ')} cents ${did}.`, {
         expected: { versions },
         actual: { versions: stored },
+        evidence: () => [
+          ...this.citeWrite(call.event),
+          cite.failure(call.event?.end ?? call.event, `${stored.length} stored, ${versions.length} expected`),
+        ],
         at,
         hint,
       });
@@ -236,8 +284,10 @@ class Day {
         'handle() stored a payment that the card no longer had the money for.',
         {
           hint: HINTS.decision,
-          expected: `${amounts[0]} cents are refused`,
-          actual: `they are taken from ${this.balanceOf(events, before)} cents`,
+          evidence: () => [
+            ...citeDecision(t, findDecision(t, amounts[0]!)),
+            cite.failure(call.event?.end ?? call.event, `only ${this.balanceOf(events, before)} cents were left`),
+          ],
           at,
         },
       );
@@ -249,11 +299,10 @@ class Day {
         : expected !== confirmed || events.length !== confirmed;
     t.expect.ok(
       isJustified,
-      `${method}() refused a valid write${amounts.length === 0 ? ' without events' : ''}, although no other write to its stream stood in the way.`,
+      `${method}() refused a valid write${amounts.length === 0 ? ' without events' : ''}. No other write to its stream stood in the way.`,
       {
         hint: 'Only a different version of the same stream is a conflict. An empty list, or another call that is still running, is not.',
-        expected: `the write of ${amounts.join(' and ') || 'no'} cents is stored`,
-        actual: call.value,
+        evidence: () => [...this.citeWrite(call.event), cite.failure(call.event?.end, 'should be accepted')],
         at,
       },
     );

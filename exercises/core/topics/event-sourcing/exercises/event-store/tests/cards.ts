@@ -1,6 +1,14 @@
 /** Gift cards: the model that the learner's event store is given, and the shop that uses it. */
 import type { Call, Grading, LearnerObject } from 'dsim/grading';
-import { explainReplay, type Finding, type Step } from './diagnosis.ts';
+import {
+  cite,
+  explainUnsynced,
+  findEvents,
+  findLast,
+  type Explanation,
+} from '../../../../../shared-tests/patterns/evidence.ts';
+import { citeSnapshot, explainReplay, type Step } from './diagnosis.ts';
+import { citeAnswer, explainStored, failWith, findCollision, findWriters } from './writes.ts';
 
 export interface CardEvent {
   readonly type: string;
@@ -42,7 +50,7 @@ export const A_WHILE = 200;
 export const HINTS = {
   atomic: 'Set all events of an append, with every counter and index, with no wait in between. Then sync once.',
   durable:
-    'Set everything first, then call sync(), and answer only when that sync has finished. A sync that was already running doesn’t cover the write.',
+    'Is everything set before the sync that the answer waits for? A sync that was already running doesn’t cover the write.',
   race: 'Until your code waits, no other call gets a turn. Check the version and move it with no wait, not even a sync, in between.',
   decision:
     'Append at the version that was loaded together with the state for decide(). After a conflict, load and decide again.',
@@ -71,8 +79,10 @@ function upcast({ type, format, cents, euros, town }: CardEvent, release: number
     : { type: type === 'spent' ? 'redeemed' : type, format: 3, cents: cents ?? 0, ...where };
 }
 
-const WRONG_EVENTS: Finding = {
-  message: 'Neither load() nor readAll() has exactly the events that were appended to this stream.',
+const describe = ({ type, cents, euros }: CardEvent): string => `${type} ${cents ?? euros}`;
+
+const WRONG_EVENTS: Explanation = {
+  message: 'A stream doesn’t have the events that were appended to it.',
   hint: 'Does each event get a key of its own, which no later append overwrites? Without a separator, card-1 with version 11 and card-11 with version 1 collide.',
 };
 
@@ -98,16 +108,19 @@ export class Shop {
     this.release = release;
     const model = {
       evolve: (state: Loaded['state'] | undefined, event: CardEvent) => {
+        const request = t.events.at(-1)!;
         if (typeof state?.cents !== 'number')
-          return t.expect.fail('evolve() is given a state: the initial one, or what it has returned before.', {
+          return t.expect.fail('evolve() got something that isn’t a state.', {
             expected: { cents: 0 },
             actual: state,
             hint: 'Start from model.initial, or from the state inside a snapshot.',
+            evidence: [cite.failure(request, 'not a state')],
           });
         if (typeof event?.format !== 'number')
           return t.expect.fail('evolve() got something that isn’t an event.', {
             actual: event,
             hint: 'Check the bounds of the replay, and pass the event itself, not its record.',
+            evidence: [cite.plain(findLast(t, 'read')), cite.failure(request, 'not an event')],
           });
         if (event.format !== 3)
           return t.expect.fail(`evolve() got an event in format ${event.format}, but understands only format 3.`, {
@@ -116,17 +129,22 @@ export class Shop {
               this.upcasts > 0
                 ? HINTS.upcast
                 : 'upcast() wasn’t called for it. Every path to evolve() has to upcast, including those that start from a snapshot or update one.',
+            evidence: [
+              cite.plain(findLast(t, 'call')),
+              cite.context(this.upcasts > 0 ? findLast(t, 'request', 'upcast') : undefined, 'the last upcast'),
+              cite.failure(request, `still in format ${event.format}`),
+            ],
           });
         this.upcasts = 0;
         const cents = state.cents + effectOf(event, release);
-        this.steps.push({ from: state.cents, to: cents });
+        this.steps.push({ from: state.cents, to: cents, event: request });
         return { cents };
       },
       decide: (state: Loaded['state'], { kind, cents }: Command) => {
         const balance = t.expect.shape<Loaded['state']>(
           state,
           { cents: 'number' },
-          'The state that decide() gets',
+          'decide() got something that isn’t a state.',
         ).cents;
         this.decisions.push(balance);
         const payment = cents <= balance ? [redeemed(cents)] : [];
@@ -139,6 +157,7 @@ export class Shop {
         t.expect.ok(event.format < 3, 'upcast() got an event that is already in today’s format.', {
           actual: event,
           hint: 'Upcast only while the event’s format is below model.format.',
+          evidence: () => [cite.failure(t.events.at(-1), 'one upcast too many')],
         });
         this.upcasts++;
         return upcast(event, release);
@@ -148,9 +167,20 @@ export class Shop {
       release,
       format: 3,
       initial: { cents: 0 },
-      evolve: t.callback(model.evolve),
-      decide: t.callback(model.decide),
-      upcast: t.callback(model.upcast),
+      evolve: t.callback(model.evolve, {
+        service: 'Model',
+        label: (state: Loaded['state'], event: CardEvent) => `evolve(${state.cents} cents, ${describe(event)})`,
+      }),
+      decide: t.callback(model.decide, {
+        service: 'Model',
+        label: (state: Loaded['state'], { kind, cents }: Command) => `decide(${state.cents} cents, ${kind} ${cents})`,
+        result: (events: readonly CardEvent[]) => events.map(describe).join(', ') || 'no events',
+      }),
+      upcast: t.callback(model.upcast, {
+        service: 'Model',
+        label: ({ format }: CardEvent) => `upcast(format ${format})`,
+        result: ({ format }: CardEvent) => `format ${format}`,
+      }),
     });
   }
 
@@ -166,16 +196,24 @@ export class Shop {
     t.expect.equal(
       store.call('append', stream, expected, events),
       true,
-      `append() didn’t accept a write that expects ${expected} events in ${stream}, which has exactly that many.`,
+      `append() didn’t accept a write at the right version. It expects ${expected} events in ${stream}, which has exactly that many.`,
       {
         hint: `Compare with the number of events in that one stream: 0 at first, and 1 more for each stored event${this.hasCrashed ? ', including those from before a restart' : ''}.`,
+        evidence: () => [
+          cite.plain(findWriters(t, stream).at(-2) ?? findWriters(t).at(-2)),
+          cite.plain(findEvents(t, 'read', findLast(t, 'call'))[0]),
+          citeAnswer(t, 'should be true'),
+        ],
       },
     );
-    t.expect.ok(
-      t.now - from >= SYNC,
-      'append() returned true before any sync could finish, so a crash can take its events back.',
-      { hint: HINTS.durable },
-    );
+    if (t.now - from >= SYNC) return;
+    const write = findEvents(t, 'write', findLast(t, 'call')).at(-1);
+    const cause = write
+      ? explainUnsynced(t, write, findLast(t, 'return'), 'It returned')
+      : { message: 'It wrote nothing to the store.', hint: 'Set the events in the store, and wait for a sync.' };
+    failWith(t, 'append() returned true before its events were on the disk.', cause, {
+      evidence: [citeAnswer(t, 'confirms too early')],
+    });
   }
 
   load(store: LearnerObject, stream: string): Loaded {
@@ -183,7 +221,7 @@ export class Shop {
     return this.t.expect.shape<Loaded>(
       store.call('load', stream),
       { version: 'number', state: 'object' },
-      'What load() returns',
+      'load() didn’t return a version and a state.',
     );
   }
 
@@ -193,7 +231,7 @@ export class Shop {
     stream: string,
     version: number,
     cents: number,
-    finding: Finding = WRONG_EVENTS,
+    finding: Explanation = WRONG_EVENTS,
   ): void {
     this.expectLoaded(store, stream, this.load(store, stream), version, cents, finding);
   }
@@ -205,16 +243,23 @@ export class Shop {
     actual: Loaded,
     version: number,
     cents: number,
-    finding: Finding = WRONG_EVENTS,
+    finding: Explanation = WRONG_EVENTS,
   ): void {
     const { t } = this;
     if (actual.version === version && actual.state?.cents === cents) return;
+    const answer = citeAnswer(
+      t,
+      actual.version === version ? `should be ${cents} cents` : `should be version ${version}`,
+    );
     const replay = { version: actual.version, cents: actual.state?.cents, steps: [...this.steps] };
     const events = t.untold(() => this.readAll(store)).filter((each) => each.stream === stream && each.event);
     const balances = balancesOf(events, this.release);
     const isLogRight = version > 0 && events.length === version && balances[version] === cents;
-    const { message, hint } = isLogRight ? explainReplay(replay, balances, balancesOf(events, 1)) : finding;
-    t.expect.fail(message, {
+    const { message, hint, evidence } = isLogRight
+      ? explainReplay(t, replay, balances, balancesOf(events, 1))
+      : finding;
+    failWith(t, message, (evidence ? findCollision(t, stream) : explainStored(t, stream)) ?? {}, {
+      evidence: [...(evidence ?? []), answer],
       expected: { version, state: { cents } },
       actual,
       hint,
@@ -229,11 +274,23 @@ export class Shop {
     if (applied <= 20) return;
     const cause =
       applied < version
-        ? `It started from version ${version - applied}. Is the snapshot renewed whenever load() has replayed more than 20 events?`
-        : 'It used no snapshot. Save one whenever load() has replayed more than 20 events, whatever the version is, and start from it next time, whatever happens to other streams.';
-    this.t.expect.fail(
-      `A stream of ${version} events was loaded twice with no change in between, and the second load() called evolve() ${applied} times. The limit is 20.`,
+        ? 'Is the snapshot renewed whenever load() has replayed more than 20 events?'
+        : 'Is a snapshot saved whenever load() has replayed more than 20 events, whatever the version is? Is it used next time, whatever happens to other streams?';
+    const {
+      t,
+      steps: [first],
+    } = this;
+    const loads = findEvents(t, 'call').filter(({ name, values }) => name === 'load' && values[0] === stream);
+    t.expect.fail(
+      `load() replayed ${applied} events of a stream that hadn’t changed. The limit is 20 after an earlier load(), but it ${applied < version ? `started from version ${version - applied}` : 'used no snapshot'}${this.release > 1 ? ' after a deployment' : ''}.`,
       {
+        evidence: [
+          ...citeSnapshot(t, first!.from),
+          cite.context(loads.at(-2), `has loaded version ${version}`),
+          cite.plain(findEvents(t, 'write', loads.at(-2), loads.at(-2)?.end)[0]),
+          cite.plain(loads.at(-1)),
+          cite.failure(first!.event, `the first of ${applied} calls`),
+        ],
         at: 'EventStore.load',
         hint:
           this.release > 1
@@ -248,7 +305,7 @@ export class Shop {
   }
 
   /** The log has these events, each as its stream and its version. */
-  expectLog(store: LearnerObject, expected: readonly string[], { message, hint }: Finding): void {
+  expectLog(store: LearnerObject, expected: readonly string[], { message, hint }: Explanation): void {
     const read = store.call<readonly Recorded[]>('readAll', 0);
     const actual = Array.isArray(read)
       ? read.map((each: Recorded | null) => `${each?.position}: ${each?.stream} v${each?.version}`)
@@ -257,19 +314,27 @@ export class Shop {
       actual,
       expected.map((each, place) => `${place + 1}: ${each}`),
       message,
-      { hint },
+      { hint, evidence: () => [...(explainStored(this.t).evidence ?? []), citeAnswer(this.t, 'the wrong log')] },
     );
   }
 
   /** Positions go on from where the reader was, and have no gaps. */
   check(read: readonly Recorded[], after: number): readonly Recorded[] {
     const { t } = this;
-    t.expect.ok(Array.isArray(read), 'readAll() returns a list.', { actual: read, at: 'EventStore.readAll', hint: '' });
+    t.expect.ok(Array.isArray(read), 'readAll() didn’t return a list.', {
+      actual: read,
+      at: 'EventStore.readAll',
+      hint: '',
+    });
     const positions = read.map((each) => each?.position);
     const place = positions.findIndex((position, place) => position !== after + place + 1);
     if (place >= 0)
       t.expect.fail(`readAll(${after}) returned position ${positions[place]} where ${after + place + 1} belongs.`, {
         actual: positions,
+        evidence:
+          place === 0
+            ? []
+            : [...(explainStored(t).evidence ?? []), citeAnswer(t, `position ${after + place + 1} is wrong`)],
         at: place === 0 ? 'EventStore.readAll' : 'EventStore.append',
         hint:
           place === 0

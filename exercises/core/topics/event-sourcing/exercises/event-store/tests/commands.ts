@@ -1,6 +1,8 @@
 /** One command with one conflict at most, so that the calls of `decide` show what `handle` did. */
 import type { Grading } from 'dsim/grading';
+import { cite, findEvents, findLast } from '../../../../../shared-tests/patterns/evidence.ts';
 import { A_WHILE, HINTS, redeem, redeemed, Shop, sold, type CardEvent } from './cards.ts';
+import { citeDecision } from './writes.ts';
 
 const at = 'EventStore.handle';
 
@@ -13,16 +15,20 @@ export function handleAlone(t: Grading): void {
   t.expect.equal(
     refused.state === 'pending' ? 'it is still running' : refused.value,
     [],
-    'decide() returned no events, so handle() has to return an empty list.',
+    'decide() refused the command, but handle() didn’t return an empty list.',
     {
       at,
       hint: 'A refused command isn’t a conflict, and needs no retry.',
+      evidence: () => [
+        cite.context(findLast(t, 'response', 'decide'), 'refuses'),
+        cite.failure(refused.event?.end ?? refused.event, 'should return no events'),
+      ],
     },
   );
   t.expect.equal(
     store.call('handle', 'card-1', redeem(300)),
     [redeemed(300)],
-    'handle() has to return the events of its decision.',
+    'handle() didn’t return the events of its decision.',
     {
       at,
       hint: 'Load the stream, pass its state to decide(), and append the events at the version that you have loaded.',
@@ -46,8 +52,22 @@ export function handleOneConflict(t: Grading): void {
   const { decisions } = shop;
   // There is no conflict if the other writer had to wait for the command, or came before its first decision.
   if (!rival.value || decisions[0] !== 1_000) return;
-  const fail = (did: string, hint: string): never =>
-    t.expect.fail(`Another writer changed the stream while decide() was running, and handle() ${did}.`, { at, hint });
+  const fail = (did: string, hint: string): never => {
+    const [first, second] = findEvents(t, 'request').filter(({ name }) => name === 'decide');
+    return t.expect.fail(
+      `After a conflict, handle() ${did}. Another writer had changed the stream while decide() was running.`,
+      {
+        at,
+        hint,
+        evidence: [
+          ...citeDecision(t, first),
+          decisions[1] === decisions[0]
+            ? cite.failure(second, 'the same state again')
+            : cite.failure(call.event?.end ?? call.event, second ? 'never returns' : 'no second decision'),
+        ],
+      },
+    );
+  };
   if (decisions.length > 1 && decisions.at(-1) === decisions[0])
     fail(
       'decided again on the old state',
@@ -62,5 +82,5 @@ export function handleOneConflict(t: Grading): void {
       'returned events that aren’t stored',
       'Check what append() returns. After a conflict, load the stream and decide again.',
     );
-  fail('stored its outdated decision without calling decide() again', HINTS.decision);
+  fail('stored its outdated decision', HINTS.decision);
 }

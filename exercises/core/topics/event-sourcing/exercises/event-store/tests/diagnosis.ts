@@ -1,13 +1,12 @@
 /** Once `load` has returned a wrong result, its calls of `evolve` tell which decision led there. */
-export interface Finding {
-  readonly message: string;
-  readonly hint: string;
-}
+import type { Evidence, Grading, RecordedEvent } from 'dsim/grading';
+import { cite, findEvents, type Explanation } from '../../../../../shared-tests/patterns/evidence.ts';
 
 /** One call of `evolve`, as balances. */
 export interface Step {
   readonly from: number;
   readonly to: number;
+  readonly event: RecordedEvent;
 }
 
 export interface Replay {
@@ -21,10 +20,11 @@ export interface Replay {
  * @param oldBalances the same, as the first release computes it
  */
 export function explainReplay(
+  t: Grading,
   { version, cents, steps }: Replay,
   balances: readonly number[],
   oldBalances: readonly number[],
-): Finding {
+): Explanation {
   const length = balances.length - 1;
   if (version !== length)
     return {
@@ -33,34 +33,57 @@ export function explainReplay(
     };
   const start = steps[0]?.from ?? cents;
   const covered = length - steps.length;
+  const startsAt = (remark: string): Evidence[] => [...citeSnapshot(t, start), cite.cause(steps[0]?.event, remark)];
+  const stray = steps.find(
+    ({ from, to }, index) => to - from !== balances[covered + index + 1]! - balances[covered + index]!,
+  );
   if (start === balances[covered])
-    return steps.some(
-      ({ from, to }, place) => to - from !== balances[covered + place + 1]! - balances[covered + place]!,
-    )
+    return stray
       ? {
-          message: 'load() gave evolve() other events than readAll() has for that stream, or in another order.',
+          message:
+            'load() replayed the wrong events. readAll() has others for that stream, or has them in another order.',
           hint: 'Can the keys of two streams collide, as card-1 with version 11 and card-11 with version 1 do without a separator? Replay a stream’s own events in numeric order.',
+          evidence: [cite.cause(stray.event, `not version ${covered + steps.indexOf(stray) + 1} of this stream`)],
         }
       : {
           message: 'load() gave evolve() the right events, but returned another state.',
           hint: 'Pass each result of evolve() to the next call, and return the last one.',
+          evidence: steps.slice(-2).map(({ event, from, to }) => cite.context(event, `from ${from} to ${to} cents`)),
         };
   if (start === oldBalances[covered])
     return {
-      message: `After a deployment, load() started from the state that the previous release had computed for version ${covered}.`,
+      message: `After a deployment, load() used a snapshot of the previous release. That state of version ${covered} came from the old evolve().`,
       hint: 'Save model.release in each snapshot, and replay from the first event if it differs. That has to be checked for each stream.',
+      evidence: startsAt('the old release’s state'),
     };
   const snapshot = balances.indexOf(start);
   if (snapshot < 0)
     return {
       message: `load() started from ${start} cents, a state that this stream has never had.`,
       hint: 'Does each stream have a snapshot of its own, computed from exactly the events through its version?',
+      evidence: startsAt('starts from this state'),
     };
   return {
-    message: `load() started from the state of version ${snapshot} and ${steps.length > length - snapshot ? 'repeated' : 'skipped'} events: it applied ${steps.length} instead of ${length - snapshot}.`,
+    message: `load() ${steps.length > length - snapshot ? 'repeated' : 'skipped'} events in its replay. It started from the state of version ${snapshot}, and applied ${steps.length} instead of ${length - snapshot}.`,
     hint:
       snapshot === 0
         ? 'If you skip the events that a snapshot covers, start from its state. When you start from the initial state, also after discarding a snapshot, replay all events of that stream from version 1.'
         : 'A snapshot’s version has to be that of the last event in its state, even if an append comes while load() waits. The replay starts at the next event.',
+    evidence: startsAt(`the state of version ${snapshot}`),
   };
+}
+
+/** Cites the last write and the last read of a stored state with this balance. */
+export function citeSnapshot(t: Grading, cents: number): Evidence[] {
+  const find = (kind: 'write' | 'read') => findEvents(t, kind).filter(({ value }) => holdsState(value, cents));
+  const read = find('read').at(-1);
+  const write = read && find('write').findLast(({ name, index }) => name === read.name && index < read.index);
+  return [cite.context(write, 'the snapshot is saved'), cite.context(read, 'the snapshot is read')];
+}
+
+/** Events have cents, too, but only they have a format. */
+function holdsState(value: unknown, cents: number): boolean {
+  if (typeof value !== 'object' || value === null) return false;
+  if ('cents' in value) return value.cents === cents && !('format' in value);
+  return Object.values(value).some((part) => holdsState(part, cents));
 }

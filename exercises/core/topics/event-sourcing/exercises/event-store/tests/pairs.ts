@@ -1,6 +1,16 @@
 /** Two disturbances at once, at the places where handle() waits. */
 import type { Call, Grading, LearnerObject } from 'dsim/grading';
+import { findLast, type Found } from '../../../../../shared-tests/patterns/evidence.ts';
 import { A_WHILE, HINTS, redeem, redeemed, Shop, sold, type CardEvent, type Recorded } from './cards.ts';
+import {
+  citeAnswer,
+  citeDecision,
+  explainCrash,
+  explainDirtyRead,
+  explainStored,
+  failWith,
+  findDecision,
+} from './writes.ts';
 
 const CARD = 'card-1';
 /** Long enough for a snapshot. The card has 977 cents left. */
@@ -38,7 +48,7 @@ class Day {
   readonly shop: Shop;
   private readonly t: Grading;
   private readonly writes: Write[] = [];
-  private readonly seen: Recorded[] = [];
+  private readonly seen: { readonly recorded: Recorded; readonly answer: Found }[] = [];
   private store: LearnerObject;
   private release: 1 | 2 = 1;
 
@@ -70,7 +80,13 @@ class Day {
     this.store.start('load', CARD);
     this.store
       .start<readonly Recorded[]>('readAll', HISTORY.length)
-      .whenReturned((read) => this.seen.push(...this.shop.check(read, HISTORY.length)));
+      .whenReturned((read) =>
+        this.seen.push(
+          ...this.shop
+            .check(read, HISTORY.length)
+            .map((recorded) => ({ recorded, answer: findLast(this.t, 'return') })),
+        ),
+      );
   }
 
   restart(release: 1 | 2): void {
@@ -81,24 +97,33 @@ class Day {
   expectRight(): void {
     const { t, shop, store } = this;
     const log = shop.readAll(store, HISTORY.length);
-    for (const recorded of this.seen)
+    for (const { recorded, answer } of this.seen)
       t.expect.equal(
         log[recorded.position - HISTORY.length - 1],
         recorded,
-        'An event that was read stays where it is.',
+        `readAll() had returned position ${recorded.position}, but that event is no longer there.`,
         {
           at: 'EventStore.readAll',
           hint: HINTS.visible,
+          evidence: () => explainDirtyRead(t, answer, recorded.stream).evidence ?? [],
         },
       );
     for (const write of this.writes) this.expectStored(write, log);
     const own = log.filter(({ stream }) => stream === CARD).map(({ event }) => event.cents!);
     t.expect.ok(
       own.every((cents, place) => cents < 700 || place === 0),
-      'handle() decides again if anybody has written in the meantime. Then there is too little money.',
+      'handle() stored a payment that the card no longer had the money for.',
       {
-        expected: 'no payment of 700 cents after another one',
-        actual: own,
+        evidence: () => [
+          ...citeDecision(
+            t,
+            findDecision(
+              t,
+              own.findLast((cents) => cents >= 700)!,
+            ),
+          ),
+          citeAnswer(t, 'has both payments'),
+        ],
         hint: HINTS.decision,
         at: 'EventStore.handle',
       },
@@ -111,12 +136,15 @@ class Day {
     const stored = log.filter(({ event }) => events.some(({ cents }) => cents === event.cents)).length;
     const isRefused = (): boolean => call.value === false || (Array.isArray(call.value) && call.value.length === 0);
     const possible = call.state === 'pending' ? [0, events.length] : [isRefused() ? 0 : events.length];
-    this.t.expect.ok(
-      possible.includes(stored),
-      'A confirmed write is stored once, a refused one not at all, and one that a crash cuts off whole or not at all.',
+    if (possible.includes(stored)) return;
+    const { t } = this;
+    const fate = call.state === 'pending' ? 'cut off by a crash' : isRefused() ? 'refused' : 'confirmed';
+    failWith(
+      t,
+      `${method}() was ${fate}, but the log has ${stored} of its events.`,
+      findLast(t, 'crash') ? explainCrash(t, call.event) : explainStored(t),
       {
-        expected: `${possible.join(' or ')} events of the write of ${events[0]?.cents} cents`,
-        actual: stored,
+        evidence: [citeAnswer(t, `should have ${possible.join(' or ')} of them`)],
         hint: call.state === 'pending' ? HINTS.atomic : HINTS.durable,
         at: `EventStore.${method}`,
       },
