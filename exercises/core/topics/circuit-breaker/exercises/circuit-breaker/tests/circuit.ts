@@ -1,6 +1,8 @@
-import type { Call, Grading, LearnerObject, Ref } from 'dsim/grading';
+import type { Call, Evidence, Grading, LearnerObject, Ref } from 'dsim/grading';
+import { cite, findEvents, type Found } from '../../../../../shared-tests/patterns/evidence.ts';
 import { hintFor, sayAdmitted, sayRefused } from './diagnosis.ts';
-import { Model, type Options, type Period } from './model.ts';
+import { citeHistory, type PastCall } from './evidence.ts';
+import { Model, type Options } from './model.ts';
 
 export const OPTIONS: Options = {
   failureRate: 0.5,
@@ -39,11 +41,9 @@ export const failure = (takes = 10): Action => ({ fails: true, takes });
  */
 type Hint = string | ((admitted: number) => string) | { after(): string };
 
-interface Running {
+interface Running extends PastCall {
   readonly action: Action;
   readonly call: Call;
-  readonly period: Period;
-  readonly endsAt: number;
 }
 
 /** The learner's breaker next to the model. Both have to admit and refuse the same calls. */
@@ -52,6 +52,7 @@ export class Circuit {
   private readonly breaker: LearnerObject;
   private readonly model: Model;
   private readonly running: Running[] = [];
+  private readonly history: PastCall[] = [];
 
   constructor(t: Grading, options: Partial<Options> = {}) {
     this.t = t;
@@ -66,28 +67,48 @@ export class Circuit {
     const mayPass = model.begin(t.now);
     const longest = model.period.state === 'half-open' ? model.options.slowCall + SLOW_PROBE : Infinity;
     const action = { ...planned, takes: Math.min(planned.takes, longest) };
-    const { call, isCalled } = this.send(action);
+    const { call, request } = this.send(action);
+    const isCalled = request !== undefined;
+    const answer = call.event?.end;
     const isRefused = call.error?.is('CircuitOpenError') && !(isCalled && action.errorName);
     if (!isCalled && !isRefused) this.failUndecided(call);
     if (isCalled && isRefused)
       t.expect.fail('execute() ran the action, and then failed with a CircuitOpenError of its own.', {
         at,
         hint: 'Decide whether to refuse before you call the action. A call that went through ends as its action does.',
+        evidence: [cite.cause(request, 'runs the action'), cite.failure(answer, 'refuses afterward')],
       });
     if (isCalled !== mayPass)
       t.expect.fail(isCalled ? sayAdmitted(model, t.now) : sayRefused(model, t.now), {
-        expected: isCalled ? 'the call is refused' : 'the action runs',
-        actual: isCalled ? 'the action runs' : 'the call is refused',
+        evidence: [
+          ...citeHistory(model, this.history, t.now),
+          this.citeOtherBreaker(call),
+          isCalled ? cite.failure(request, 'should be refused') : cite.failure(answer, 'should go through'),
+        ],
         at,
         hint: this.textOf(hint ?? hintFor(model), isCalled),
       });
-    if (!isCalled) return call;
+    const { period } = model;
+    if (!isCalled) {
+      this.history.push({ period, event: answer, outcome: 'refused', endsAt: t.now });
+      return call;
+    }
     if (action.takes !== AT_ONCE && call.state === 'returned')
       t.expect.fail('execute() returned while its action was still running.', {
         at,
         hint: 'Wait for the action, and return its result.',
+        evidence: [cite.cause(request, 'not waited for'), cite.failure(answer, 'returns too early')],
       });
-    this.running.push({ action, call, period: model.period, endsAt: t.now + action.takes });
+    const running = {
+      action,
+      call,
+      period,
+      event: request,
+      outcome: outcomeOf(action, model.options),
+      endsAt: t.now + action.takes,
+    };
+    this.running.push(running);
+    this.history.push(running);
     return call;
   }
 
@@ -117,7 +138,7 @@ export class Circuit {
   verifyOpen(ifLate: string, ifNever: string): this {
     const opensLater = (): boolean => {
       for (let call = 0; call < CROWD; call++) {
-        if (!this.send(failure()).isCalled) return true;
+        if (!this.send(failure()).request) return true;
         this.t.advance(10);
       }
       return false;
@@ -141,18 +162,31 @@ export class Circuit {
     return this.open().wait(OPTIONS.openTime + 1);
   }
 
-  private send({ fails, takes, result, errorName = 'Error' }: Action): { call: Call; isCalled: boolean } {
+  private send({ fails, takes, result, errorName = 'Error' }: Action): { call: Call; request: Found } {
     const { t } = this;
-    let isCalled = false;
-    const dependency = (): Ref => {
-      if (isCalled)
-        t.expect.fail('execute() called the action a second time. It has to call it once.', { at, hint: '' });
-      isCalled = true;
+    let request: Found;
+    const action = (): Ref => {
+      if (request)
+        t.expect.fail('execute() called the action a second time. It has to call it once.', {
+          at,
+          hint: '',
+          evidence: [cite.context(request, 'the first call'), cite.failure(t.events.at(-1), 'the second call')],
+        });
+      request = t.events.at(-1);
       if (takes === AT_ONCE) throw Object.assign(new Error(ERROR), { name: errorName });
       return fails ? t.failAfter(takes, ERROR) : t.after(takes, result);
     };
-    const call = this.breaker.start('execute', t.callback(dependency));
-    return { call, isCalled };
+    const call = this.breaker.start('execute', t.callback(action, { service: 'Dependency' }));
+    return { call, request };
+  }
+
+  /** Cites the last action before a call that went through another breaker. */
+  private citeOtherBreaker({ event }: Call): Evidence {
+    const own = new Set(this.history.map((call) => call.event));
+    return cite.context(
+      findEvents(this.t, 'request', undefined, event).findLast((request) => !own.has(request)),
+      'another breaker’s call',
+    );
   }
 
   private textOf(hint: Hint, isCalled: boolean): string {
@@ -163,16 +197,20 @@ export class Circuit {
   /** Includes the call that has just gone through. */
   private countAdmitted(): number {
     const others = this.t.untold(() => Array.from({ length: CROWD - 1 }, () => this.send(success())));
-    return 1 + others.filter(({ isCalled }) => isCalled).length;
+    return 1 + others.filter(({ request }) => request).length;
   }
 
   private failUndecided(call: Call): never {
-    return this.t.expect.fail(`execute() neither called the action nor refused the call: it ${endOf(call)}.`, {
+    return this.t.expect.fail(`execute() neither called the action nor refused the call. It ${endOf(call)}.`, {
       at,
       hint:
         call.state === 'pending'
           ? 'The breaker decides immediately. Does this call wait for a timer, or for a lock that another call holds during its action?'
           : 'Every refusal is a CircuitOpenError, whether the breaker is open or half-open.',
+      evidence: [
+        cite.context(this.running.at(-1)?.event, 'still running'),
+        cite.failure(call.event?.end ?? call.event, 'neither runs nor refuses'),
+      ],
     });
   }
 
@@ -186,38 +224,59 @@ export class Circuit {
       const isLate = period !== model.period;
       const isSlow = action.takes > model.options.slowCall;
       model.end(period, endsAt, action.fails || isSlow);
+      ended.endedIn = isLate ? model.period : period;
+      let remark: string = ended.outcome;
       let hint = 'Record the outcome, and then pass the result or the error on unchanged.';
       if (isLate) {
-        t.note(`The call that ended at ${endsAt} ms began in an earlier state, so it doesn’t count.`);
+        remark = `late: began while ${period.state}`;
         hint = 'The breaker changed state during this call. It ignores the outcome, but the caller still gets it.';
       } else if (period !== model.period) {
-        t.note(`After the call that ended at ${endsAt} ms, the breaker should be ${model.period.state}.`);
+        remark = `makes the breaker ${model.period.state}`;
         hint = 'This call changes the breaker’s state, but its caller still gets the outcome of the action.';
       }
       if (isSlow && !isLate)
         hint =
           'slowCall isn’t a timeout. A slow call counts as failed, but its caller still gets the outcome of the action.';
       const isTimedOut = isSlow && period.state === 'half-open' && ended.call.state === 'threw';
-      if (!isTimedOut) this.expectOutcome(ended, hint);
+      if (!isTimedOut) this.expectOutcome(ended, hint, remark);
     }
   }
 
-  private expectOutcome({ action, call }: Running, hint: string): void {
+  /** @param remark what is special about the end of the action */
+  private expectOutcome({ action, call, event }: Running, hint: string, remark: string): void {
+    const evidence = () => [
+      cite.context(event?.end, remark),
+      cite.failure(call.event?.end ?? call.event, 'not the action’s outcome'),
+    ];
     const { expect } = this.t;
     if (action.fails) {
       const isSame = action.errorName
         ? call.state === 'threw'
         : call.error?.message === ERROR && !call.error.is('CircuitOpenError');
-      expect.ok(isSame, `The action failed with "${ERROR}", but execute() ${endOf(call)}.`, { at, hint });
+      expect.ok(
+        isSame,
+        `execute() didn’t pass on its action’s error. The action failed with "${ERROR}", but execute() ${endOf(call)}.`,
+        { at, hint, evidence },
+      );
     } else {
       expect.ok(
         call.state === 'returned',
-        `The action succeeded after ${action.takes} ms, but execute() ${endOf(call)}.`,
-        { at, hint },
+        `execute() didn’t pass on its action’s result. The action succeeded after ${action.takes} ms, but execute() ${endOf(call)}.`,
+        { at, hint, evidence },
       );
-      expect.equal(call.value, action.result, 'execute() didn’t return the result of its action.', { at, hint });
+      expect.equal(call.value, action.result, 'execute() didn’t return the result of its action.', {
+        at,
+        hint,
+        evidence,
+      });
     }
   }
+}
+
+function outcomeOf({ fails, takes }: Action, { slowCall }: Options): PastCall['outcome'] {
+  if (takes > slowCall) return fails ? 'slow and failed' : 'slow';
+  if (takes === AT_ONCE) return 'failed at once';
+  return fails ? 'failed' : 'succeeded';
 }
 
 function endOf({ state, error }: Call): string {

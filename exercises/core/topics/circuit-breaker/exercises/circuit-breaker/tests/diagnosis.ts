@@ -4,22 +4,18 @@ import { failuresOf, type Model, type Options, type Period } from './model.ts';
 export function sayRefused({ period, options }: Model, now: number): string {
   if (period.state === 'half-open')
     return `The breaker refused a call that should be probe ${period.admitted} of ${options.probes}. Its openTime ended ${now - period.since} ms ago.`;
-  const closed = `The breaker refused a call, but it should be closed${period.previous ? ' again, since all of its probes succeeded' : ''}.`;
-  return period.finished.length === 0
-    ? closed
-    : `${closed} When the last call finished, ${sayWindow(period, options)}.`;
+  const closed = `The breaker refused a call, but it should be closed${period.previous ? ' again. All of its probes had succeeded' : ''}.`;
+  return period.finished.length === 0 ? closed : `${closed} ${sayWindow(period, options)}`;
 }
 
 export function sayAdmitted({ period, options }: Model, now: number): string {
   if (period.state === 'half-open')
-    return `The breaker let a call through, but it should be half-open with no probe left: ${period.admitted} of ${options.probes} started, and ${period.finished.length} succeeded so far.`;
+    return `The breaker let a call through, but it has no probe left. It should still be half-open: ${period.admitted} of ${options.probes} probes have started, and ${period.finished.length} succeeded so far.`;
   const before = period.previous!;
-  const cause = before.state === 'closed' ? sayWindow(before, options) : 'a probe failed';
-  const when =
-    now === period.since
-      ? 'it should just have opened'
-      : `it should have opened ${now - period.since} ms ago, for ${options.openTime} ms`;
-  return `The breaker let a call through, but ${when}: ${cause}.`;
+  const cause = before.state === 'closed' ? sayWindow(before, options) : 'A probe had failed or was slow.';
+  if (now === period.since)
+    return `The breaker let a call through, but it should just have ${before.state === 'closed' ? 'opened' : 'reopened'}. ${cause}`;
+  return `The breaker let a call through, but it should be open. Only ${now - period.since} ms of its openTime of ${options.openTime} ms have passed. ${cause}`;
 }
 
 /** The hint for a call that isn't the subject of a directed example. */
@@ -39,6 +35,7 @@ export function hintFor({ period, options }: Model): string {
     : 'The failure rate is the failures divided by all calls in the window, successes included. What do you compare with failureRate?';
 }
 
-function sayWindow(period: Period, { minimumCalls, failureRate }: Options): string {
-  return `${failuresOf(period)} of ${period.finished.length} calls in the window counted as failed (minimumCalls: ${minimumCalls}, failureRate: ${failureRate})`;
+function sayWindow(period: Period, { minimumCalls, failureRate, window }: Options): string {
+  const expired = period.expired > 0 ? ` The window of ${window} ms leaves out ${period.expired} more.` : '';
+  return `In the window, ${failuresOf(period)} of ${period.finished.length} calls counted as failed (minimumCalls: ${minimumCalls}, failureRate: ${failureRate}).${expired}`;
 }
