@@ -36,10 +36,10 @@ export const success = (takes = 10): Action => ({ fails: false, takes, result: '
 export const failure = (takes = 10): Action => ({ fails: true, takes });
 
 /**
- * As a function, it learns how many calls of a `CROWD` the breaker admits, which shows the state that it is in. With
- * `after`, it makes calls of its own.
+ * As a function, it learns how many calls of a `CROWD` the breaker admits, which shows the state that it is in. As a
+ * pair, it depends on whether more failures open the breaker.
  */
-type Hint = string | ((admitted: number) => string) | { after(): string };
+type Hint = string | ((admitted: number) => string) | { readonly ifLate: string; readonly ifNever: string };
 
 interface Running extends PastCall {
   readonly action: Action;
@@ -78,19 +78,10 @@ export class Circuit {
         hint: 'Decide whether to refuse before you call the action. A call that went through ends as its action does.',
         evidence: [cite.cause(request, 'runs the action'), cite.failure(answer, 'refuses afterward')],
       });
-    if (isCalled !== mayPass)
-      t.expect.fail(isCalled ? sayAdmitted(model, t.now) : sayRefused(model, t.now), {
-        evidence: [
-          ...citeHistory(model, this.history, t.now),
-          this.citeOtherBreaker(call),
-          isCalled ? cite.failure(request, 'should be refused') : cite.failure(answer, 'should go through'),
-        ],
-        at,
-        hint: this.textOf(hint ?? hintFor(model), isCalled),
-      });
+    if (isCalled !== mayPass) this.failDecision(call, request, hint ?? hintFor(model));
     const { period } = model;
     if (!isCalled) {
-      this.history.push({ period, event: answer, outcome: 'refused', endsAt: t.now });
+      this.history.push({ period, event: answer, outcome: 'refusal', endsAt: t.now });
       return call;
     }
     if (action.takes !== AT_ONCE && call.state === 'returned')
@@ -136,14 +127,7 @@ export class Circuit {
 
   /** Like `verify`, for a breaker that should just have opened. The hint depends on whether more failures open it. */
   verifyOpen(ifLate: string, ifNever: string): this {
-    const opensLater = (): boolean => {
-      for (let call = 0; call < CROWD; call++) {
-        if (!this.send(failure()).request) return true;
-        this.t.advance(10);
-      }
-      return false;
-    };
-    return this.verify({ after: () => (this.t.untold(opensLater) ? ifLate : ifNever) });
+    return this.verify({ ifLate, ifNever });
   }
 
   wait(milliseconds: number): this {
@@ -189,9 +173,35 @@ export class Circuit {
     );
   }
 
-  private textOf(hint: Hint, isCalled: boolean): string {
-    if (typeof hint === 'string') return hint;
-    return 'after' in hint ? hint.after() : hint(isCalled ? this.countAdmitted() : 0);
+  /** @param request the call of the action, unless the breaker has refused it */
+  private failDecision(call: Call, request: Found, hint: Hint): never {
+    const { t, model } = this;
+    const message = request ? sayAdmitted(model, t.now) : sayRefused(model, t.now);
+    const evidence = [
+      ...citeHistory(model.period, this.history, t.now),
+      this.citeOtherBreaker(call),
+      request ? cite.failure(request, 'should be refused') : cite.failure(call.event?.end, 'should go through'),
+    ];
+    const fail = (hint: string, observed = ''): never =>
+      t.expect.fail(`${message} ${observed}`.trimEnd(), { at, hint, evidence });
+    if (typeof hint === 'string') return fail(hint);
+    if (typeof hint === 'function') {
+      if (!request) return fail(hint(0));
+      const admitted = this.countAdmitted();
+      return fail(hint(admitted), `Of ${CROWD} calls at that moment, it admitted ${admitted}.`);
+    }
+    if (!request) return fail(hintFor(model));
+    return t.untold(() => this.opensLater())
+      ? fail(hint.ifLate, 'It opened only after more failures.')
+      : fail(hint.ifNever, `${CROWD} more failures didn’t open it either.`);
+  }
+
+  private opensLater(): boolean {
+    for (let call = 0; call < CROWD; call++) {
+      if (!this.send(failure()).request) return true;
+      this.t.advance(10);
+    }
+    return false;
   }
 
   /** Includes the call that has just gone through. */
@@ -273,10 +283,10 @@ export class Circuit {
   }
 }
 
-function outcomeOf({ fails, takes }: Action, { slowCall }: Options): PastCall['outcome'] {
-  if (takes > slowCall) return fails ? 'slow and failed' : 'slow';
-  if (takes === AT_ONCE) return 'failed at once';
-  return fails ? 'failed' : 'succeeded';
+function outcomeOf({ fails, takes, errorName }: Action, { slowCall }: Options): PastCall['outcome'] {
+  if (takes > slowCall) return fails ? 'slow failure' : 'slow success';
+  if (takes === AT_ONCE) return errorName ? 'inner CircuitOpenError' : 'immediate failure';
+  return fails ? 'failure' : 'success';
 }
 
 function endOf({ state, error }: Call): string {

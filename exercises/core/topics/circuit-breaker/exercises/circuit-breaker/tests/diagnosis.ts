@@ -36,6 +36,6 @@ export function hintFor({ period, options }: Model): string {
 }
 
 function sayWindow(period: Period, { minimumCalls, failureRate, window }: Options): string {
-  const expired = period.expired > 0 ? ` The window of ${window} ms leaves out ${period.expired} more.` : '';
+  const expired = period.expired > 0 ? ` Calls older than ${window} ms have expired.` : '';
   return `In the window, ${failuresOf(period)} of ${period.finished.length} calls counted as failed (minimumCalls: ${minimumCalls}, failureRate: ${failureRate}).${expired}`;
 }

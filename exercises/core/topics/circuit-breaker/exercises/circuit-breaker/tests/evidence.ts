@@ -1,7 +1,7 @@
 /** Chooses the earlier calls that show which state the breaker should be in. */
 import type { Evidence } from 'dsim/grading';
 import { cite, type Found } from '../../../../../shared-tests/patterns/evidence.ts';
-import type { Model, Period } from './model.ts';
+import type { Period } from './model.ts';
 
 /** A call of `execute`, as the model has treated it. */
 export interface PastCall {
@@ -9,20 +9,29 @@ export interface PastCall {
   readonly period: Period;
   /** The call of the action, or the refusal. */
   readonly event: Found;
-  readonly outcome: 'refused' | 'succeeded' | 'failed' | 'failed at once' | 'slow' | 'slow and failed';
+  readonly outcome:
+    | 'refusal'
+    | 'success'
+    | 'failure'
+    | 'immediate failure'
+    | 'inner CircuitOpenError'
+    | 'slow success'
+    | 'slow failure';
   readonly endsAt: number;
   /** The period in which it ended, once it has. */
   endedIn?: Period;
 }
 
 const MAX_CITED = 4;
+/** Within this many milliseconds, a breaker that admits a call has probably never opened. */
+const JUST_OPENED = 100;
 
-export function citeHistory({ period, options }: Model, calls: readonly PastCall[], now: number): Evidence[] {
+export function citeHistory(period: Period, calls: readonly PastCall[], now: number): Evidence[] {
   // A breaker that should just have opened is explained by the period before.
-  const deciding = period.state === 'open' && now - period.since < options.openTime / 20 ? period.previous! : period;
+  const deciding = period.state === 'open' && now - period.since < JUST_OPENED ? period.previous! : period;
   const recent = [period, period.previous, deciding.previous];
   const late = calls.findLast((call) => call.endedIn && call.endedIn !== call.period && recent.includes(call.endedIn));
-  const refused = calls.findLast((call) => call.outcome === 'refused' && recent.includes(call.period));
+  const refused = calls.findLast((call) => call.outcome === 'refusal' && recent.includes(call.period));
   const special = [
     cite.context(late?.event?.end, `late: began while ${late?.period.state}`),
     citeTransition(deciding, calls, now),
@@ -35,27 +44,31 @@ export function citeHistory({ period, options }: Model, calls: readonly PastCall
 function citeTransition(period: Period, calls: readonly PastCall[], now: number): Evidence {
   const { state, since, previous } = period.state === 'half-open' ? period.previous! : period;
   const call = calls.findLast((each) => each.period === previous && each.endedIn === previous && each.endsAt === since);
-  const opened = previous?.state === 'half-open' ? 'reopens' : 'opens';
+  const opened = previous?.state === 'half-open' ? 'reopens it' : previous?.previous ? 'second outage' : 'opens it';
   return cite.context(
     call?.event?.end,
-    state === 'closed' ? 'closes it: counts start at 0' : `${opened} it, ${now - since} ms ago`,
+    state === 'closed' ? 'closes it: counts start at 0' : `${opened}, ${now - since} ms ago`,
   );
 }
 
 /** Cites the admitted calls of a period. Of several in a row that count in the same way, the last one stands for all. */
 function citeCalls(period: Period, calls: readonly PastCall[]): Evidence[] {
   const own = calls.filter(
-    (call) => call.period === period && call.outcome !== 'refused' && (call.endedIn ?? period) === period,
+    (call) => call.period === period && call.outcome !== 'refusal' && (call.endedIn ?? period) === period,
   );
   const fates = own.map(({ endedIn, endsAt, outcome }) => {
-    if (!endedIn) return 'still running';
-    return endsAt < period.finished[0]!.at ? `${outcome}, expired` : outcome;
+    if (!endedIn) return period.state === 'half-open' ? 'running probe' : 'running call';
+    if (period.state === 'half-open') return outcome.replace(/\w+$/, 'probe $&');
+    return endsAt < period.finished[0]!.at ? `expired ${outcome}` : outcome;
   });
   const ends = [...own.keys()].filter((index) => fates[index] !== fates[index + 1]);
   return ends.map((end, index) => {
     const count = end - (ends[index - 1] ?? -1);
-    const noun = `${period.state === 'half-open' ? 'probe' : 'call'}${count > 1 ? 's' : ''}`;
+    const fate = fates[end]!;
     const { event } = own[end]!;
-    return cite.context(event?.end ?? event, `${count} ${noun} ${fates[end]}`);
+    return cite.context(
+      event?.end ?? event,
+      count === 1 ? fate : `last of ${count} ${fate}${fate.endsWith('s') ? 'es' : 's'}`,
+    );
   });
 }

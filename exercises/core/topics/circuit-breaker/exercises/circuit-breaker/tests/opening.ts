@@ -11,8 +11,8 @@ export function minimumCalls(t: Grading): void {
     circuit
       .calls('FFFFF')
       .verifyOpen(
-        'It opens, but too late. Exactly minimumCalls calls are enough. Does your comparison include equality, and is the call that just finished already in the window?',
-        'More failures don’t make it refuse a call either. Do you wait for the action before you record its outcome, and refuse calls once the breaker is open?',
+        'Exactly minimumCalls calls are enough. Does your comparison include equality, and is the call that just finished already in the window?',
+        'Do you wait for the action before you record its outcome, and refuse calls once the breaker is open?',
       ),
   );
   example(t, {}, (circuit) =>

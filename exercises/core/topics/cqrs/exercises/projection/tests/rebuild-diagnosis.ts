@@ -1,6 +1,6 @@
 /** Explains a wrong number during or after a rebuild. */
 import type { Evidence, Grading } from 'dsim/grading';
-import { cite, findEvents } from '../../../../../shared-tests/patterns/evidence.ts';
+import { cite, findEvents, type Found } from '../../../../../shared-tests/patterns/evidence.ts';
 import { citeDiskAtCrash } from './crash-diagnosis.ts';
 import { placeOf, sumOf, type Entry, type Finding, type Mismatch, type Rebuild, type Trace } from './trace.ts';
 
@@ -159,6 +159,18 @@ function explainJump({ partitions }: Trace, rebuild: Rebuild, skipped: Entry): F
   };
 }
 
+/** Cites the answer before a drop, the last write since then, and a sync that the code had waited for before that write. */
+export function citeDrop(t: Grading, answer: Found): Evidence[] {
+  const write = findEvents(t, 'write', answer).at(-1);
+  const before =
+    write && t.events.findLast(({ kind, index }) => index < write.index && kind !== 'write' && kind !== 'read');
+  return [
+    cite.plain(answer),
+    cite.context(before?.kind === 'synced' ? before.start : undefined, 'waits here, then writes'),
+    cite.context(write, 'last write before the drop'),
+  ];
+}
+
 /** Cites a rebuild that a crash cut off, and where the next one began to count. */
 export function citeInterruptedRebuild({ rebuilds }: Trace, t: Grading): Evidence[] {
   const [interrupted, next] = [rebuilds.slice(0, -1).findLast(({ hasReturned }) => !hasReturned), rebuilds.at(-1)!];
@@ -169,7 +181,10 @@ export function citeInterruptedRebuild({ rebuilds }: Trace, t: Grading): Evidenc
     ({ at, name }) => at === next.at && saved.some((write) => write.name === name),
   );
   return [
-    cite.context(saved.findLast(({ name }) => name === read?.name) ?? interrupted?.event, 'in the interrupted rebuild'),
+    cite.context(
+      saved.findLast(({ name }) => name === read?.name) ?? interrupted?.event,
+      read ? 'left by the earlier rebuild' : 'cut off by a crash',
+    ),
     cite.plain(next.event),
     read ? cite.context(read, 'read by the next rebuild') : cite.plain(request),
   ];

@@ -1,8 +1,8 @@
 /** The shop whose log the learner's projection reads. */
 import type { Call, Evidence, Grading, LearnerObject } from 'dsim/grading';
-import { cite, findEvents, findLast, type Found } from '../../../../../shared-tests/patterns/evidence.ts';
+import { cite, findLast, type Found } from '../../../../../shared-tests/patterns/evidence.ts';
 import { explainTotal } from './diagnosis.ts';
-import { explainDrop } from './rebuild-diagnosis.ts';
+import { citeDrop, explainDrop } from './rebuild-diagnosis.ts';
 import {
   sumOf,
   valueOf,
@@ -230,10 +230,10 @@ export class Shop {
     }
     const [rebuild, mismatch, earlier] = [trace.rebuilds.at(-1), this.mismatch(product, actual), answers.get(product)];
     const finding = rebuild ? explainDrop(trace, rebuild, mismatch) : explainTotal(trace, mismatch);
-    const write = cite.context(findEvents(t, 'write', earlier).at(-1), 'last write before the drop');
+
     this.fail(
       `The revenue of ${product} dropped from ${before} to ${actual} cents.`,
-      { ...finding, evidence: [cite.plain(earlier), write, ...(finding.evidence ?? [])] },
+      { ...finding, evidence: [...citeDrop(t, earlier), ...(finding.evidence ?? [])] },
       `${before - actual} cents less than before`,
     );
   }
@@ -269,12 +269,12 @@ export class Shop {
   }
 
   /** @param remark what is wrong with the last answer of `revenue` */
-  private fail(observed: string, { message, hint, method = 'start', evidence = [] }: Finding, remark: string): never {
+  private fail(observed: string, { message, hint, method = 'start', evidence }: Finding, remark: string): never {
     const answer = cite.failure(findLast(this.t, 'return', 'revenue'), remark);
     return this.t.expect.fail(`${observed} ${message}`, {
       at: `Projection.${method}`,
       hint,
-      evidence: [...evidence, answer],
+      evidence: evidence && [...evidence, answer],
     });
   }
 

@@ -305,7 +305,7 @@ export class Storefront {
 
   private failForgotten(product: string, cents: number): never {
     return this.t.expect.fail(
-      `The revenue of ${product} has lost an old sale. It is ${cents} cents, although a sale for ${FIRST_PRICE} cents was counted long ago.`,
+      `The revenue of ${product} has lost an old sale. It is ${cents} cents, although a sale for ${FIRST_PRICE} cents was counted long ago.${this.isRebuilding ? ' A rebuild is running, and the old numbers have to stay until it is done.' : ''}`,
       {
         at: 'Projection.rebuild',
         hint: 'Does the rebuild clear or overwrite the live table before it is done, in memory or in the store? Leave that alone until the switch, and switch in one sync.',

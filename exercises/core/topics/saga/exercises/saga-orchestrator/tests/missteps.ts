@@ -46,7 +46,13 @@ function findRerun(scene: Scene): Finding | undefined {
   if (!again || !last) return undefined;
   const isRestarted = again.life > told.life;
   const heading = `A ${told.outcome} order ran again${isRestarted ? ' after a restart' : ''}.`;
-  const evidence = [cite.context(told.event, 'the outcome is final'), cite.failure(again.event, 'runs again')];
+  const evidence = [
+    cite.context(
+      told.event,
+      told.event?.start === callers[0]!.event ? 'the outcome is final' : 'told to a later caller',
+    ),
+    cite.failure(again.event, 'runs again'),
+  ];
   const writes = findWrites(scene, last.event, told.event);
   const lost = writes.find(({ isLost }) => isLost);
   if (lost && isRestarted) {
@@ -67,7 +73,7 @@ function findRerun(scene: Scene): Finding | undefined {
   const overwrite = findWrites(scene, told.event, again.event).find(({ name }) => name === writes.at(-1)?.name);
   const isOld = scene.at - told.at > HOUR;
   return {
-    message: `${heading} place() had returned its outcome, but ${isOld ? 'hours ' : ''}later your code sent "${again.action}" for the same order.`,
+    message: `${heading} place() had returned its outcome, but ${isOld ? 'hours later' : scene.hasOthers ? 'after other orders' : 'later'} your code sent "${again.action}" for the same order.`,
     hint: isOld
       ? 'An order can be placed again at any time, so its outcome must not expire.'
       : 'Does the outcome of a finished order stay in the store, however many orders follow, and does place() look there before it starts a run?',
