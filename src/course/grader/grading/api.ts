@@ -444,11 +444,14 @@ export interface Expect {
   /** Fails with the message unless the condition holds. */
   ok(condition: boolean, message: string, details?: Details): void;
   fail(message: string, details?: Details): never;
-  /** Checks that a value is an object with fields of these types, and returns it. */
+  /**
+   * Checks that a value is an object with fields of these types, and returns it.
+   * @param message the failure's heading, as a whole sentence, such as "load() didn't return a version."
+   */
   shape<Value>(
     value: unknown,
     fields: Readonly<Record<keyof Value & string, 'number' | 'string' | 'boolean' | 'object'>>,
-    what: string,
+    message: string,
   ): Value;
 }
 

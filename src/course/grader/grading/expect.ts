@@ -31,12 +31,12 @@ export function createExpect(
     ok(condition, message, details) {
       if (!condition) fail(message, details);
     },
-    shape<Value>(value: unknown, fields: Readonly<Record<string, string>>, what: string): Value {
+    shape<Value>(value: unknown, fields: Readonly<Record<string, string>>, message: string): Value {
       const right =
         typeof value === 'object' &&
         value !== null &&
         Object.entries(fields).every(([name, type]) => typeof (value as Record<string, unknown>)[name] === type);
-      if (!right) fail(what, { expected: fields, actual: value });
+      if (!right) fail(message, { expected: fields, actual: value });
       return value as Value;
     },
   };

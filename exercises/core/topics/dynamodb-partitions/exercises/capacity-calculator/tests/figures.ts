@@ -57,10 +57,14 @@ export function planFor(t: Grading, { load, indexes = [] }: Pick<Example, 'load'
   const plan = t.expect.shape<Plan>(
     t.learner.call('planFor', load, indexes),
     { table: 'object', indexes: 'object', monthly: 'object', heat: 'object' },
-    'The plan',
+    'planFor() didn’t return a plan with all of its fields.',
   );
   for (const part of ['table', 'monthly', 'heat'] as const)
-    t.expect.shape(plan[part], { read: 'number', write: 'number' }, `The plan's field "${part}"`);
+    t.expect.shape(
+      plan[part],
+      { read: 'number', write: 'number' },
+      `The plan's field "${part}" doesn’t have the numbers read and write.`,
+    );
   return plan;
 }
 

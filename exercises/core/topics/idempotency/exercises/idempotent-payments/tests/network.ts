@@ -67,7 +67,11 @@ export class CardNetwork {
     const call = this.service.start<Answer>('pay', key, payment);
     this.requests.set(call, request);
     call.whenReturned((answer) => {
-      request.answer = t.expect.shape<Answer>(answer, { status: 'number' } as never, 'What pay() returns');
+      request.answer = t.expect.shape<Answer>(
+        answer,
+        { status: 'number' } as never,
+        'pay() didn’t return an answer with a status.',
+      );
       request.endsAt = t.now;
     });
     return call;

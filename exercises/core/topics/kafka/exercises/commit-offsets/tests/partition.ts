@@ -111,7 +111,11 @@ export class Partition {
 
   private handle(value: LogRecord): Ref {
     const { progress } = this;
-    const { offset } = this.t.expect.shape<LogRecord>(value, { offset: 'number', key: 'string' }, 'A record');
+    const { offset } = this.t.expect.shape<LogRecord>(
+      value,
+      { offset: 'number', key: 'string' },
+      'handle() got something that isn’t a record with an offset and a key.',
+    );
     const record = progress.records.find((each) => each.offset === offset);
     if (!record) this.fail({ message: `handle() got offset ${offset}, which was never received.`, hint: '' });
     if (this.isRevoked) this.fail(explainWorkAfterRevoke(record), REVOKE);

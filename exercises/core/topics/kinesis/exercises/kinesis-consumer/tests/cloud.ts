@@ -414,7 +414,7 @@ export class Cloud {
     const lease = t.expect.shape<Lease>(
       input.lease,
       { leaseKey: 'string', leaseOwner: 'string', leaseCounter: 'number', checkpoint: 'string' },
-      'A lease',
+      'Your code wrote a lease with a missing or mistyped field.',
     );
     const { leaseKey, leaseCounter } = lease;
     const before = this.leases.get(leaseKey);

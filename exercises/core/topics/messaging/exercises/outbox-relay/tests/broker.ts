@@ -234,7 +234,11 @@ export class Broker {
   private publish(): Ref {
     const { t } = this;
     const publish = (message: Message): Ref => {
-      const { id, order } = t.expect.shape<Message>(message, { id: 'string', order: 'object' }, 'A message');
+      const { id, order } = t.expect.shape<Message>(
+        message,
+        { id: 'string', order: 'object' },
+        'Your code published something that isn’t a message with an id and an order.',
+      );
       if (this.probed) {
         this.probed.add(order.id);
         return t.after(ANSWER_AFTER, 'confirmed');

@@ -21,7 +21,14 @@ export function expectUpdate(
     });
   t.expect.ok(Array.isArray(call.value), 'update() returns a list of entries.', { actual: call.value, hint: '' });
   const actual = sorted(
-    call.value.map((entry) => t.expect.shape<Pick<Entry, 'number'>>(entry, { number: 'number' }, 'An entry') as Entry),
+    call.value.map(
+      (entry) =>
+        t.expect.shape<Pick<Entry, 'number'>>(
+          entry,
+          { number: 'number' },
+          'update() returned an entry without a field number.',
+        ) as Entry,
+    ),
   );
   const changed = schema.flatMap(({ number, name }) =>
     Object.hasOwn(changes, name) ? [{ number, value: changes[name]! }] : [],
