@@ -197,7 +197,7 @@ export const java: Language = {
 };
 
 /** In Go, errors and tables with contents are as good as constants, and `_` holds nothing. */
-const GO_CONSTANT = String.raw`_\s|.*=\s*(?:(?:errors\.New|fmt\.Errorf|regexp\.MustCompile)\(|&?[\w.]*Error[{(]|(?:\w+\.)?Err[A-Z]|(?:map)?\[[\w.]*\](?:[\w.*[\]]|(?<=struct)\{\})+\{(?!\}))`;
+const GO_CONSTANT = String.raw`_\s|[eE]rr[A-Z]\w*\s+(?:error\s+)?=\s*&?[\w.]+\{|.*=\s*(?:(?:errors\.New|fmt\.Errorf|regexp\.MustCompile)\(|&?[\w.]*Error[{(]|(?:\w+\.)?Err[A-Z]|(?:map)?\[[\w.]*\](?:[\w.*[\]]|(?<=struct)\{\})+\{(?!\}))`;
 
 /** Windows only starts a program with this ending. Other systems don't mind it. */
 const GO_PROGRAM = '{solution}/program.exe';
@@ -245,7 +245,8 @@ export const go: Language = {
       message: '{name} reads real time, but the simulation uses virtual time. Call Now().',
     },
   ],
-  build: ['go', 'build', '-o', GO_PROGRAM, './{package}'],
+  // Debug information takes a quarter of a build's time, and stack traces don't need it.
+  build: ['go', 'build', '-gcflags=-dwarf=false', '-ldflags=-w', '-o', GO_PROGRAM, './{package}'],
   run: [GO_PROGRAM],
   debug: {
     build: ['go', 'build', '-gcflags=-N -l', '-o', GO_PROGRAM, './{package}'],

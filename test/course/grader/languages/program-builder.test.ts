@@ -84,7 +84,7 @@ describe('the builder of programs', () => {
       compiles,
       'then java -agentlib:jdwp=transport=dt_socket,server=y,suspend=y,address=127.0.0.1:0 -cp ../java dsimdriver.DsimDriver .',
       'go version',
-      'go build -o ./program.exe ./',
+      'go build -gcflags=-dwarf=false -ldflags=-w -o ./program.exe ./',
       'then ./program.exe',
       'then ./program.exe',
       'go build -gcflags=-N -l -o ./program.exe ./',

@@ -122,9 +122,12 @@ Failures by test case:
 
   const rowOf = (grade: object) => tableOf({ ...grades, grades: [{ ...BROKEN, ...grade }] }).split('\n')[2];
 
-  it('have at most 160 characters of a problem in the table', () => {
-    assert.match(rowOf({ problem: 'x'.repeat(160) }), / x{160}$/);
-    assert.match(rowOf({ problem: 'x'.repeat(161) }), / x{160}…$/);
+  it('have at most 160 characters of a failure in the table, in whole words, and all of a refusal', () => {
+    const failing = (message: string) => rowOf({ problem: null, cases: [{ id: 'id', state: 'failed', message }] });
+    assert.match(failing('x'.repeat(156)), / id: x{156}$/);
+    assert.match(failing('x'.repeat(157)), / id: x{156}…$/);
+    assert.match(failing(`${'x'.repeat(152)} words`), / id: x{152}…$/);
+    assert.match(rowOf({ problem: 'x'.repeat(300) }), / x{300}$/);
   });
 
   it("have no control characters of a learner's name in the table", () =>

@@ -198,6 +198,22 @@ describe('the submissions of a class', () => {
     });
   });
 
+  it("may have a leftover starter, a huge bundle, or code above the entry's folder", async () => {
+    disk.write({
+      'projects/ana/solution.py': exercise.inLanguages.get('python').starter[0].text,
+      'projects/ana/src/clocks/solution.py': 'class LamportClock: pass',
+      'projects/ben/index.ts': SOLUTION,
+      'projects/ben/dist/index.js': ' '.repeat(600_000),
+      'projects/cem/src/index.ts': "export * from '../lib/clock.ts';",
+      'projects/cem/lib/clock.ts': SOLUTION,
+    });
+    assert.deepEqual(await read(disk.at('projects')), {
+      ana: 'src/clocks/solution.py',
+      ben: 'index.ts',
+      cem: 'src/index.ts',
+    });
+  });
+
   it('are found among other files, or explained', async () => {
     const layouts = `a/index.ts a/b/index.ts, index.ts x/lamport-clocks/index.ts, a/b/my.ts, a.ts b.ts, Index.ts b.ts,
       a.py, a.py b.py, a.htm, a.pdf, readme.md, a.ipynb, a.rs, e d c b a, f e d c b a`.split(/,\s+/);

@@ -33,9 +33,13 @@ export interface Unit extends SourceFile {
   readonly isConstrained: boolean;
 }
 
-/** Whether `go build` never looks at a file. */
+/** The build tags that Go sets by itself on the systems that run VS Code. */
+const SYSTEM_TAG = String.raw`(?:linux|darwin|windows|unix|[a-z]+bsd|amd64|arm64|arm|cgo|gc)\b`;
+const OTHER_TAG = new RegExp(String.raw`^//(?:go:| \+)build (?!${SYSTEM_TAG})\w+\s*$`, 'm');
+
+/** Whether a plain `go build` never looks at a file: a test, or one with a tag such as `ignore` or `integration`. */
 export function isIgnored({ path, text }: SourceFile): boolean {
-  return /^_|_test\.go$/.test(fileNameOf(path)) || /^\/\/(?:go:| \+)build (?:ignore|tools)\s*$/m.test(text);
+  return /^_|_test\.go$/.test(fileNameOf(path)) || OTHER_TAG.test(text);
 }
 
 export function readUnit({ path, text }: SourceFile): Unit {
@@ -57,7 +61,7 @@ export function readUnit({ path, text }: SourceFile): Unit {
     package: /\bpackage\s+(\w+)/.exec(code)?.[1] ?? 'main',
     declared: findDeclarations(code),
     words: new Set(code.match(new RegExp(NAME, 'gu'))),
-    isConstrained: /^\/\/go:build /m.test(text) || /_(?:linux|darwin|windows|\w+bsd|amd64|arm64)\.go$/.test(path),
+    isConstrained: /^\/\/go:build /m.test(text) || new RegExp(`_${SYSTEM_TAG}`).test(path),
   };
 }
 

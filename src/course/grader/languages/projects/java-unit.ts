@@ -22,22 +22,32 @@ export function readUnit({ path, text }: SourceFile): Unit {
   const body = bodyOf(text);
   const imports = captured(codeOf(text), IMPORT);
   const imported = imports.map((name) => name.split('.').at(-1));
-  const topLevel = [...outlineOf(body).matchAll(TYPE_DECLARATION)];
-  // A nested class hides another file's class of that name, but only within its own top-level class.
-  const starts = [0, ...topLevel.map(({ index }) => index)];
-  const references = starts.flatMap((start, index) => {
-    const part = body.slice(start, starts[index + 1]);
-    const hidden = new Set([...imported, ...captured(part, TYPE_DECLARATION)]);
-    const names = (part.match(DOTTED_NAME) ?? []).map((name) => name.replace(/\s/g, ''));
-    return names.filter((name) => !hidden.has(name.split('.')[0]));
-  });
+  const references = findFreeNames(body).filter((name) => !imported.includes(name.split('.')[0]));
   return {
     path,
     text,
     package: captured(body, PACKAGE)[0] ?? '',
     imports,
     types: captured(body, TYPE_DECLARATION),
-    topLevel: topLevel.map(([, name = '']) => name),
+    topLevel: captured(outlineOf(body), TYPE_DECLARATION),
     references: new Set([...imports, ...references]),
   };
+}
+
+/** Finds the names that no class of this file explains. A nested class hides others only within its own block. */
+function findFreeNames(body: string): readonly string[] {
+  const parts = body.split(/([{}])/).values();
+  const readBlock = (): readonly string[] => {
+    const inner: (readonly string[])[] = [];
+    let own = '';
+    for (const part of parts) {
+      if (part === '}') break;
+      if (part === '{') inner.push(readBlock());
+      else own += `${part};`;
+    }
+    const declared = captured(own, TYPE_DECLARATION);
+    const names = (own.match(DOTTED_NAME) ?? []).map((name) => name.replace(/\s/g, ''));
+    return [...names, ...inner.flat()].filter((name) => !declared.includes(name.split('.')[0] ?? ''));
+  };
+  return readBlock();
 }

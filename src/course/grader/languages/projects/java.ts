@@ -1,7 +1,7 @@
 /** Java projects: the classes that the tests use, and all that those refer to, in any files and packages. */
 import type { SourceFile } from '../../verdict.ts';
-import { adaptJava, bodyOf, codeOf, IMPORT, replace } from '../java-source.ts';
-import { applyEdits, blank, closingOf } from '../source-text.ts';
+import { adaptJava, bodyOf, codeOf, IMPORT, replace, TYPE_DECLARATION } from '../java-source.ts';
+import { applyEdits, blank, captured, closingOf } from '../source-text.ts';
 import { arrangePackages } from './java-packages.ts';
 import { readUnit, type Unit } from './java-unit.ts';
 import { fileNameOf, FIT, folderOf, type Layout } from './layout.ts';
@@ -14,8 +14,10 @@ export const javaLayout: Layout = {
   rateEntry(file, { exports }) {
     const [first = MAIN_CLASS] = exports.flatMap(classNamesOf);
     const name = fileNameOf(file.path).toLowerCase();
-    if ([MAIN_CLASS, first].some((each) => name === `${each.toLowerCase()}.java`)) return FIT.likely;
-    return readUnit(file).types.includes(first) ? FIT.possible : FIT.none;
+    const isNamed = (type: string): boolean => name === `${type.toLowerCase()}.java`;
+    const declaresIt = captured(codeOf(file.text), TYPE_DECLARATION).includes(first);
+    if (isNamed(MAIN_CLASS)) return declaresIt ? FIT.certain : FIT.likely;
+    return isNamed(first) ? FIT.likely : declaresIt ? FIT.possible : FIT.none;
   },
 
   arrange(entry, { code, others, exports }) {

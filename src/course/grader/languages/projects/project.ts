@@ -22,11 +22,12 @@ export function findEntries(
 ): readonly SourceFile[] {
   const contents = contentsOf(language, files, exports);
   const rate = (file: SourceFile): number => LAYOUTS[language.id]?.rateEntry(file, contents) ?? FIT.none;
+  const candidates = contents.code.filter((file) => rate(file) !== FIT.none);
   return keepLowest(
-    contents.code.filter((file) => rate(file) !== FIT.none),
-    ({ path }) => Number(path !== language.entry || exerciseId !== ''),
+    candidates,
+    ({ path }) => Number(asideness(path) > 0 || !path.split('/').includes(exerciseId)),
+    ({ path }) => Number(path !== language.entry),
     ({ path }) => asideness(path),
-    ({ path }) => Number(!path.split('/').includes(exerciseId)),
     (file) => -rate(file),
     ({ path }) => depthOf(path),
     ({ path }) => Number(fileNameOf(path) !== language.entry),

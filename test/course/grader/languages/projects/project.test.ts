@@ -1,0 +1,55 @@
+import assert from 'node:assert/strict';
+import { go, java, python, type Language } from '../../../../../src/course/grader/languages/language.ts';
+import { findEntries, findProject } from '../../../../../src/course/grader/languages/projects/project.ts';
+import { prepareJob } from '../../../../../src/course/grader/prepare.ts';
+import { file, request } from '../../support.ts';
+
+const usedOf = (language: Language, files: Record<string, string>): string => {
+  const sources = Object.entries(files).map(([path, text]) => file(path, text));
+  return findProject(language, sources, ['Till'])
+    .sources.map(({ path }) => path)
+    .join(' ');
+};
+
+describe('finding the solution in a project', () => {
+  it("prefers the exercise's folder, then sources to build output, then the top, and reports a tie", () => {
+    const entriesIn = (...folders: string[]) => {
+      const files = folders.map((folder) => file(`${folder}solution.py`, ''));
+      return findEntries(python, files, [], 'till').map(({ path }) => path.replace('solution.py', ''));
+    };
+    assert.deepEqual(entriesIn('', 'a/till/'), ['a/till/']);
+    assert.deepEqual(entriesIn('build/', 'src/shop/'), ['src/shop/']);
+    assert.deepEqual(entriesIn('a/', 'b/', 'a/c/'), ['a/', 'b/']);
+  });
+
+  it('lets a nested Java class hide a file only within its block', () => {
+    const files = (till: string) => ({ 'Till.java': `class Till { ${till} }`, 'Sale.java': 'class Sale {}' });
+    assert.equal(usedOf(java, files('Sale last; record Sale() {}')), 'Till.java');
+    assert.equal(usedOf(java, files('Sale last; interface Event { record Sale() {} }')), 'Till.java Sale.java');
+  });
+
+  it('starts at an adapter in Solution.java, not at the class of the same name behind it', () => {
+    const files = {
+      'a/Till.java': 'package a; class Till {}',
+      'a/b/Solution.java': 'package a.b; class Till { a.Till own; }',
+    };
+    assert.equal(usedOf(java, files), 'a/b/Solution.java a/Till.java');
+  });
+
+  it("leaves the choice among systems to Go, keeps an init(), and drops a file with the learner's own tag", () => {
+    const files = {
+      'main.go': 'func main() { Run(limit) }',
+      'a_linux.go': 'const limit = 1',
+      'a_windows.go': 'const limit = 2',
+      'b.go': 'func init() {}',
+      'c.go': '//go:build integration\nfunc init() {}',
+    };
+    assert.equal(usedOf(go, files), 'main.go b.go a_linux.go a_windows.go');
+  });
+
+  it('follows a TypeScript entry into src', async () => {
+    const sources = [file('test/index.ts', '('), file('src/index.ts', '')];
+    const { job } = await prepareJob(request('', '', { sources }), { onSlowMachine: '' });
+    assert.equal(job.entry, 'src/index.ts');
+  });
+});
