@@ -10,8 +10,12 @@ import {
   SKIPPED,
 } from '../../../course/grader/learner-files.ts';
 import type { Language } from '../../../course/grader/languages/language.ts';
+import { findMovedEntries } from '../../../course/grader/languages/projects/ranking.ts';
 import type { SourceFile } from '../../../course/grader/verdict.ts';
+import type { Exercise } from '../../../course/pack/model.ts';
 import type { VsCode } from '../host.ts';
+import { exists } from '../new-files.ts';
+import { languageOf } from './languages.ts';
 import { MANIFEST_NAME } from './manifest.ts';
 
 /** Saves open files with changes, so what the learner sees is what gets graded. */
@@ -51,6 +55,29 @@ export async function readSources(vscode: VsCode, folder: vscode.Uri, language?:
   return Promise.all(
     paths.sort().map(async (path) => ({ path, text: await readText(vscode, Uri.joinPath(folder, path)) })),
   );
+}
+
+/** Finds a file of the starter, or what has taken its place in the learner's own layout. */
+export async function locateFile(
+  vscode: VsCode,
+  folder: vscode.Uri,
+  exercise: Exercise,
+  name: string,
+): Promise<vscode.Uri | undefined> {
+  const usual = vscode.Uri.joinPath(folder, name);
+  if (await exists(vscode, usual)) return usual;
+  const language = languageOf(exercise);
+  // The whole folder may be gone.
+  const sources = await readSources(vscode, folder, language).catch(() => []);
+  const { findEntries } = await import('../../../course/grader/languages/projects/project.ts');
+  const [moved] = language
+    ? findEntries(language, sources, exercise.exports).map(({ path }) => path)
+    : findMovedEntries(
+        sources.map(({ path }) => path),
+        name,
+        exercise.exerciseId,
+      );
+  return moved === undefined ? undefined : vscode.Uri.joinPath(folder, moved);
 }
 
 async function readText({ workspace }: VsCode, uri: vscode.Uri): Promise<string> {

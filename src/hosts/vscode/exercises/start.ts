@@ -25,7 +25,7 @@ import { READING_COLUMN, type ExerciseSubject } from './page/subject.ts';
 import { MANIFEST_NAME, writeManifest } from './manifest.ts';
 import { chooseLanguage, inLanguage, languageOf } from './languages.ts';
 import { readInstructions, readStarter } from './pack-content.ts';
-import { readSources } from './sources.ts';
+import { locateFile, readSources } from './sources.ts';
 import type { GlobalState } from './whereabouts.ts';
 
 /** The workspace folder for exercises. */
@@ -105,7 +105,7 @@ export async function openExercise(services: StartServices, copy: GradableCopy):
   await pages.openInBackground({ folder: folder.toString() }, READING_COLUMN);
   if (!(await isComplete(services, copy))) return;
   const [first = found.exercise.entry] = found.exercise.files;
-  const file = vscode.Uri.joinPath(folder, first);
+  const file = (await locateFile(vscode, folder, found.exercise, first)) ?? vscode.Uri.joinPath(folder, first);
   const pageColumn = pages.panelFor({ folder: folder.toString() })?.viewColumn ?? READING_COLUMN;
   const codeColumn = columnBeside(vscode, pageColumn);
   await vscode.window.showTextDocument(file, { viewColumn: codeColumn, preview: false });
@@ -128,10 +128,10 @@ async function closeTabOf(
 /** Whether the copy has its main file. If not, offers to restore that. */
 export async function isComplete(services: StartServices, { folder, found }: GradableCopy): Promise<boolean> {
   const { vscode } = services;
-  const { window, workspace, l10n, Uri } = vscode;
+  const { window, workspace, l10n } = vscode;
   const { files, entry, packId, topicId, exerciseId } = found.exercise;
   for (const name of new Set([files[0] ?? entry, entry])) {
-    if (await exists(vscode, Uri.joinPath(folder, name))) continue;
+    if (await locateFile(vscode, folder, found.exercise, name)) continue;
     const restore = l10n.t('Restore File');
     const message = l10n.t(
       '{0} has no {1}. You can restore it with the starter code.',

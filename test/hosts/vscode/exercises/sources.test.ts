@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { MAX_FILES } from '../../../../src/course/grader/learner-files.ts';
 import { python } from '../../../../src/course/grader/languages/language.ts';
-import { readSources, saveSources } from '../../../../src/hosts/vscode/exercises/sources.ts';
+import { locateFile, readSources, saveSources } from '../../../../src/hosts/vscode/exercises/sources.ts';
 import { createFake } from '../fake.ts';
 
 describe("a learner's code", () => {
@@ -29,6 +29,15 @@ describe("a learner's code", () => {
     assert.deepEqual(await readSources(vscode, folder, python), [{ path: 'a.py', text: 'on disk' }]);
     await saveSources(vscode, folder);
     assert.deepEqual(saved, ['/mine/z.ts']);
+  });
+
+  it('has its main file wherever the learner has moved the class', async () => {
+    const exercise = { language: 'java', exports: ['Till'] };
+    const locate = async () => (await locateFile(vscode, vscode.Uri.file('/maven'), exercise, 'Solution.java'))?.path;
+    files.set('/maven/src/Other.java', 'class Other {}');
+    assert.equal(await locate(), undefined);
+    files.set('/maven/src/Till.java', 'class Till {}');
+    assert.equal(await locate(), '/maven/src/Till.java');
   });
 
   it('is refused if there are too many files', async () => {

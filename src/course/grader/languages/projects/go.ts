@@ -2,7 +2,6 @@
  * Go projects: the `main` that calls `Run`, and all that it refers to. They are built without modules, so that nothing
  * is downloaded and go.mod may ask for any version. For that, imports of the project's own packages become relative.
  */
-import { posix } from 'node:path';
 import { capitalized } from '../../../../shared/util/text.ts';
 import type { SourceFile } from '../../verdict.ts';
 import { applyEdits } from '../source-text.ts';
@@ -52,7 +51,7 @@ function createLocator(files: readonly SourceFile[], folders: ReadonlySet<string
     .map(({ path, text }) => ({ root: folderOf(path), name: /^\s*module\s+"?([^\s"]+)/m.exec(text)?.[1] ?? '' }));
   return (imported, from) => {
     const candidates = imported.startsWith('.')
-      ? [posix.join('/', from.folder, imported, '/').slice(1)]
+      ? [...folders].filter((folder) => relativeImport(from.folder, folder) === imported)
       : modules
           .filter(({ name }) => `${imported}/`.startsWith(`${name}/`))
           .map(({ root, name }) => root + `${imported}/`.slice(name.length + 1));
@@ -98,9 +97,15 @@ function rewriteImports(unit: Unit, locate: Locate): string {
   const rewrite = (imported: string): string => {
     const folder = locate(imported, unit);
     if (folder === undefined) return imported === 'sync' ? SYNC_TWIN : imported;
-    const relative = posix.relative(`/${unit.folder}`, `/${folder}`);
-    return relative.startsWith('..') ? relative : `./${relative}`;
+    return relativeImport(unit.folder, folder);
   };
   const edits = unit.imports.map(({ start, path }) => ({ start, end: start + path.length, text: rewrite(path) }));
   return applyEdits(unit.text, edits);
+}
+
+/** The path by which one folder imports another, such as `./rules` or `../..`. */
+function relativeImport(from: string, to: string): string {
+  const below = (folder: string): string[] => folder.split('/').slice(sharedDepth(from, to), -1);
+  const up = below(from).map(() => '..');
+  return [...(up.length > 0 ? up : ['.']), ...below(to)].join('/');
 }
