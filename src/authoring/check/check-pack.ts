@@ -79,7 +79,7 @@ export interface CheckOptions {
   readonly chooseSteps?: (numbers: readonly number[]) => readonly number[];
   /** Picks the exercises whose second solution is graded, too. All that have one by default. */
   readonly chooseAlternatives?: (exercises: readonly Exercise[]) => readonly Exercise[];
-  /** Picks the cases of an exercise that have to prove that they can fail. All of them by default. */
+  /** Picks the cases of an exercise that must prove that they can fail, and shrink fairly. All by default. */
   readonly chooseCases?: (cases: Exercise['cases']) => Exercise['cases'];
   /** The languages in which exercises are graded besides TypeScript. All of them by default. */
   readonly languages?: readonly Language[];

@@ -32,7 +32,7 @@ export interface Tried {
   readonly alternative: boolean;
   /** The other languages in which it is graded. */
   readonly translations: readonly Translation[];
-  /** The cases that have to prove that they can fail, if neither the starter nor a mutant does that. */
+  /** The cases that have to prove that they can fail, and that their shrunk runs can be passed. */
   readonly cases: Exercise['cases'];
 }
 
@@ -62,7 +62,7 @@ export function checksOfExercise(
     () => checked.solution('solution'),
     ...(alternative ? [() => checked.solution(ALTERNATIVE)] : []),
     () => checked.starter(cases),
-    ...mutants.map((mutant) => () => checked.mutant(mutant)),
+    ...mutants.map((mutant) => () => checked.mutant(mutant, cases)),
     ...steps.map((number) => () => checked.step(number)),
     ...inLanguages,
   ];
@@ -172,7 +172,8 @@ class CheckedExercise {
       );
   }
 
-  async mutant({ name, failsCase }: Mutant): Promise<void> {
+  /** @param doubted cases whose shrunk runs are examined */
+  async mutant({ name, failsCase }: Mutant, doubted: Exercise['cases']): Promise<void> {
     const { files } = this.grading;
     // Loading has reported a mutant without files of its own.
     if (!(await replacesFile(files, this.exercise, name))) return;
@@ -190,7 +191,11 @@ class CheckedExercise {
       cases: [result],
     } = await this.grade({ sources, cases: [failsCase], untilFailure: true });
     if (!result) return;
-    if (result.state === 'failed') return this.checkShrunkRun(result, sources, `the mutant "${name}"`);
+    if (result.state === 'failed') {
+      if (doubted.some(({ id }) => id === failsCase))
+        await this.checkShrunkRun(result, sources, `the mutant "${name}"`);
+      return;
+    }
     const path = ['mutants', this.exercise.mutants.findIndex((mutant) => mutant.name === name), 'failsCase'];
     if (result.state === 'passed')
       await this.tellOfWeakTest(

@@ -13,7 +13,7 @@ type Grade = (
 
 /**
  * Shrinks the run in which a wrong program fails, and lets the solution take it.
- * @returns the solution's failure, if it fails the shrunk run but not the whole one
+ * @returns the solution's failure, if it fails the shrunk run in the same way, but passes the whole one
  */
 export async function findFailureInShrunkRun(
   failure: CaseResult,
@@ -33,6 +33,12 @@ export async function findFailureInShrunkRun(
   const runSolution = async (replay: typeof whole): Promise<CaseResult | undefined> =>
     (await grade({ ...request, sources: solution, replay, untilFailure: true })).cases[0];
   const result = await runSolution(shrunk);
-  // A test may aim its faults at what a program did before. Then even the whole run doesn't fit the solution.
-  return result?.state === 'failed' && (await runSolution(whole))?.state === 'passed' ? result : undefined;
+  // A test may aim its faults at what a program did, such as its leader. The solution may then fail in some other way,
+  // or fail the whole run as well, although the shrunk run shows the wrong program's own bug.
+  if (result?.state !== 'failed' || withoutNumbers(result) !== withoutNumbers(failure)) return undefined;
+  return (await runSolution(whole))?.state === 'passed' ? result : undefined;
+}
+
+function withoutNumbers({ message }: CaseResult): string {
+  return message.replace(/\d+(?:[.,]\d+)*/g, '#');
 }

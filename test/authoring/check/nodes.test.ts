@@ -46,7 +46,17 @@ describe("the exercise on several nodes in the authors' guide", () => {
       if (now === END) t.expect.ok(sent('elected') === 8, 'An election was not announced.');`;
     assert.match(
       await check('tests/index.ts', 'check({ now, events, inspect }) {', bothAnnounced),
-      /^warning: The solution also fails the shrunk run of the starter in the case "highest-wins": An election .*\nwarning: .* the mutant "passes-on-any" .*$/,
+      /^warning: The solution also fails the shrunk run of the starter in the case "highest-wins": An election .*$/,
+    );
+  });
+
+  it('gets that warning for the run of a mutant, too', async () => {
+    const bothNominated = `check({ now, events, inspect, sent }) {
+      if (now === END) t.expect.ok(sent('election') === 12, 'The number of nominations is wrong.');
+      return;`;
+    assert.match(
+      await check('tests/index.ts', 'check({ now, events, inspect }) {', bothNominated),
+      /^warning: .* shrunk run of the mutant "passes-on-any"/m,
     );
   });
 
