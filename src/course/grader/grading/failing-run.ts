@@ -9,15 +9,20 @@ import type { Schedule } from '../../../engine/sim/schedule.ts';
 import type { Micros } from '../../../engine/sim/time.ts';
 import type { Account } from '../account/account.ts';
 import { LearnerError } from '../realm/learner-error.ts';
+import type { Realm } from '../realm/realm.ts';
 import { ExpectationError, SeededFailure } from './failures.ts';
 import type { ToldMoment } from './replay/evidence.ts';
 import { Recorder, type Recording, type Subject } from './replay/recorder.ts';
-import { Simulation } from './simulation.ts';
+import { isTapeable, Tape } from './replay/tape.ts';
+import { Simulation, type Simulated } from './simulation.ts';
 import type { RunMode } from './tester.ts';
 
 /** The most attempts at shrinking a run, and how many steps they may take together. The learner waits for them. */
 const MAX_TRIES = 200;
-const MAX_TRIED_STEPS = 10_000;
+const MAX_TRIED_STEPS = 8_000;
+/** What a step from a tape counts in that budget, and how many bytes all tapes may take. */
+const TAPED_STEP_COST = 0.1;
+const MAX_TAPED = 16_000_000;
 /** The most steps to record after the failure. */
 const MAX_STEPS_AFTER = 5_000;
 
@@ -35,6 +40,8 @@ export class FailingRun {
   /** That simulation as the test has written it. */
   private readonly original: Played | undefined;
   private latest: Played | undefined;
+  /** By the number of the simulation. */
+  private readonly tapes = new Map<number, Tape>();
   /** How many steps all attempts have taken. */
   private steps = 0;
 
@@ -45,11 +52,16 @@ export class FailingRun {
     this.tell = tell;
     this.subject = subject;
     let simulations = 0;
+    let capacity = MAX_TAPED;
     this.failure = runCase({
       seed,
       simulate: (...simulation) => {
         simulations++;
-        this.playing()(...simulation);
+        if (!isTapeable(simulation[2])) return this.playing()(...simulation);
+        const tape = new Tape(capacity);
+        this.playing(undefined, tape)(...simulation);
+        capacity -= tape.size;
+        if (tape.isComplete) this.tapes.set(simulations, tape);
       },
     });
     this.simulations = simulations;
@@ -102,11 +114,11 @@ export class FailingRun {
     let recorded: Pick<Recorder<unknown>, 'result'> | undefined;
     let moments: ToldMoment[] = [];
     const failure = this.runLast(
-      (...simulation) => {
-        const recorder = new Recorder(...simulation, { ...this.subject, schedule, stepsAfter });
+      (realm, ...simulation) => {
+        const recorder = new Recorder(realm, ...simulation, { ...this.subject, schedule, stepsAfter });
         recorded = recorder;
         moments = [];
-        recorder.run();
+        realm.trace(() => recorder.run());
       },
       (text, moment) => moments.push({ ...moment, text }),
     );
@@ -114,10 +126,17 @@ export class FailingRun {
     return recorded.result(failure === undefined ? undefined : this.tell(failure), moments);
   }
 
-  /** Simulates without recording, and counts the steps. @param schedule replaces the faults */
-  private playing(schedule?: Schedule): RunMode['simulate'] {
-    return (realm, seed, options, called) => {
-      const simulation = new Simulation(realm, seed, options, called, { schedule });
+  /** Simulates, and counts the steps. @param schedule replaces the faults */
+  private playing(schedule?: Schedule, tape?: Tape): RunMode['simulate'] {
+    return <Message>(realm: Realm, seed: number, options: Simulated<Message>, called: (name: string) => void) => {
+      const check = tape?.recording(options.check, (node) => simulation.shownBy(node));
+      const simulation: Simulation<Message> = new Simulation(
+        realm,
+        seed,
+        check ? { ...options, check } : options,
+        called,
+        { schedule },
+      );
       try {
         simulation.run();
       } finally {
@@ -136,9 +155,12 @@ export class FailingRun {
       ...(note && { note }),
       simulate: (...simulation) => {
         begun++;
-        if (begun < this.simulations) this.playing()(...simulation);
-        else if (begun === this.simulations) last(...simulation);
-        else throw new Over();
+        if (begun > this.simulations) throw new Over();
+        if (begun === this.simulations) return last(...simulation);
+        const tape = this.tapes.get(begun);
+        if (!tape) return this.playing()(...simulation);
+        this.steps += tape.length * TAPED_STEP_COST;
+        tape.play(simulation[2].check);
       },
     });
     const cause = failure instanceof SeededFailure ? failure.cause : failure;

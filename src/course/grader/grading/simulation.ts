@@ -140,6 +140,11 @@ export class Simulation<Message> {
     for (const process of this.lives.values()) process.end();
   }
 
+  /** What a node shows, as wire text; undefined while it is down. */
+  shownBy(node: number): string | undefined {
+    return this.simulator.nodes[node]?.status === 'crashed' ? undefined : this.lives.get(node)?.show?.();
+  }
+
   /** The current state, in the form that searches use. */
   private world(): WorldView<string> {
     const { simulator, lives } = this;
@@ -173,7 +178,7 @@ export class Simulation<Message> {
       diskUsage: (node) => usageOf(this.simulator.nodes[node]!.disk),
       isCut: (from, to) => this.simulator.network.isBlocked(from, to),
       inspect: (node) => {
-        const shown = this.simulator.nodes[node]?.status === 'crashed' ? undefined : this.lives.get(node)?.show?.();
+        const shown = this.shownBy(node);
         return shown === undefined ? undefined : decode(shown);
       },
     };

@@ -55,7 +55,7 @@ export interface Crash extends Located {
 type Details =
   | { readonly kind: 'start' | 'restart' }
   | { readonly kind: 'command'; readonly command: string }
-  | { readonly kind: 'timer'; readonly name: string; readonly waited: Micros }
+  | { readonly kind: 'timer'; readonly name: string; readonly delay: Micros }
   | { readonly kind: 'synced'; readonly sync: Sync }
   | { readonly kind: 'deliver'; readonly send: Send; readonly isCopy: boolean }
   | { readonly kind: 'fault'; readonly fault: TraceEvent }
@@ -66,8 +66,8 @@ export type RunEvent = Send | Write | Sync | Crash | (Located & Details);
 
 /** What the chronicle remembers of a node. */
 interface NodeMemory {
-  /** Where each timer was last set, by its name. */
-  readonly timers: Map<string, Located>;
+  /** How each timer was last set, by its name. */
+  readonly timers: Map<string, { readonly delay: Micros; readonly lines: Lines }>;
   /** The syncs, by the name of the timer that ends each. */
   readonly syncs: Map<string, Sync>;
   syncCount: number;
@@ -128,7 +128,7 @@ export class Chronicle {
     if (effect[0] === 'send' && last?.kind === 'send') Object.assign(last, { lines });
     else if (effect[0] === 'write') this.addWrite(located, effect[1], effect[2]);
     else if (effect[0] === 'set-timer' && isSyncTimer(effect[1])) this.addSync(located, effect[1]);
-    else if (effect[0] === 'set-timer') this.memory.timers.set(effect[1], located);
+    else if (effect[0] === 'set-timer') this.memory.timers.set(effect[1], { delay: effect[2], lines });
   }
 
   /** Adds the state that the node shows after the present step. */
@@ -158,8 +158,7 @@ export class Chronicle {
     const { position, memory } = this;
     const sync = memory.syncs.get(name);
     if (sync) return this.add({ ...position, kind: 'synced', sync, lines: sync.lines });
-    const { time, lines }: Located = memory.timers.get(name) ?? position;
-    this.add({ ...position, kind: 'timer', name, waited: position.time - time, lines });
+    this.add({ ...position, kind: 'timer', name, ...memory.timers.get(name)! });
   }
 
   private addWrite(located: Located, key: string, value: unknown): void {

@@ -86,20 +86,24 @@ export class CodePlaces {
 
   /**
    * The line that wrote or sent something, or else the method that ran. Undefined if no code ran, as in a crash.
-   * @param method such as `LamportClock.receive`; if the step has called it, the place is in that call
+   * @param method such as `LamportClock.receive`, in which the place has to be
    */
   at(step: number, method?: string): CodePlace | undefined {
     const { lines, calls } = this.steps.get(step) ?? newStep();
-    const named = calls.find(({ name }) => name === method);
-    if (!named && lines.length > 0) return this.lineAmong(lines);
+    if (method !== undefined)
+      return (
+        this.lineAmong(calls.find(({ name }) => name === method)?.lines ?? []) ?? this.sources.declarationOf(method)
+      );
+    if (lines.length > 0) return this.lineAmong(lines);
     // A value that a method returns after a wait was written before.
-    const call = named ?? calls.find((each) => each.lines.length > 0) ?? calls[0];
+    const call = calls.find((each) => each.lines.length > 0) ?? calls[0];
     return call && (this.lineAmong(call.lines) ?? this.sources.declarationOf(call.name));
   }
 
-  /** An assignment leaves no trace, so the first effect of its step is the closest that a run gets to its line. */
-  firstAt(step: number): CodePlace | undefined {
-    return this.lineAmong(this.steps.get(step)?.first ?? []) ?? this.at(step);
+  /** An assignment leaves no trace. The closest known line is the write that saves it, or else the first effect. */
+  nearChange(step: number): CodePlace | undefined {
+    const { rank, first = [] } = this.steps.get(step) ?? newStep();
+    return (rank === RANKS.write ? undefined : this.lineAmong(first)) ?? this.at(step);
   }
 
   /** The declaration of the first method that ran. */

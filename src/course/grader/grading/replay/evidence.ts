@@ -72,7 +72,7 @@ type Marked = readonly [RunEvent, Mark];
 /**
  * Marks a crash of each node that the evidence is about, or the write that it erased. A crash at a noted time is left
  * to that note.
- * @param isExact whether the test has weighed its moments. Then a crash counts only between two of the same node
+ * @param isExact whether the test has weighed its moments. Then only a write counts, if lost between two of its node
  */
 function markCrashes(events: readonly RunEvent[], evidence: readonly RunEvent[], isExact: boolean): readonly Marked[] {
   return [...new Set(evidence.map(({ node }) => node))].flatMap((node): Marked[] => {
@@ -81,6 +81,7 @@ function markCrashes(events: readonly RunEvent[], evidence: readonly RunEvent[],
     const crashes = crashesIn(events).filter((crash) => crash.node === node && isBetween(crash));
     const write = crashes.flatMap((crash) => findLoss(events, crash) ?? []).at(0);
     if (write) return [[write, LOST]];
+    if (isExact) return [];
     return crashes.slice(-1).map((crash) => [crash, { remark: 'memory is lost', role: 'context' }]);
   });
 }

@@ -1,5 +1,6 @@
 /** Explains a recorded failure once, for both the account and the run that the learner steps through. */
 import type { CodePlace, Evidence } from '../../../../engine/check/monitor.ts';
+import { MILLISECOND } from '../../../../engine/sim/time.ts';
 import { capitalized } from '../../../../shared/util/text.ts';
 import type { Account, AccountEvent } from '../../account/account.ts';
 import type { RunEvent } from './chronicle.ts';
@@ -64,6 +65,7 @@ export class Explanation {
     const place = this.placeOf(event);
     return {
       ...this.narrate(event),
+      at: Math.round(event.time / MILLISECOND),
       ...(place && { place }),
       ...(mark && { finding: { remark: mark.remark, role: mark.role } }),
       isShown: this.shown.has(event),
@@ -87,7 +89,9 @@ export class Explanation {
     const { places } = this;
     const { method, effect = event.kind } = this.run.marks.get(event)?.moment ?? {};
     if (method !== undefined || effect === 'note') return places.at(event.step, method);
-    if (effect === 'state') return places.firstAt(event.step);
+    if (effect === 'state') return places.nearChange(event.step);
+    // A timer's duration is computed where it is set, even if that is a helper.
+    if (event.kind === 'timer' && event.lines?.[0]) return places.lineAmong([event.lines[0]]);
     return places.lineAmong(event.lines ?? []) ?? places.methodAt(event.step);
   }
 }

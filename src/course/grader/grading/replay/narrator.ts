@@ -58,7 +58,7 @@ export class Narrator {
         return told('note', event.command === '' ? 'gets a command' : `gets the command “${valueText(event.command)}”`);
       case 'timer': {
         const timer = isGuestTimer(event.name) ? 'timer' : `${event.name.replace(TEST_TIMER, '')} timer`;
-        const label = `${timer} fires after ${span(Math.round(event.waited / MILLISECOND))}`;
+        const label = `${timer} of ${span(Math.round(event.delay / MILLISECOND))} fires`;
         return told('note', label, `${name}’s ${label}`);
       }
       case 'write': {
@@ -72,7 +72,7 @@ export class Narrator {
         return told('sync', `sync ${event.ordinal} begins`, `${name} begins sync ${event.ordinal}`);
       case 'synced': {
         const { ordinal, writes } = event.sync;
-        const label = `sync ${ordinal} ${writes.length > 0 ? `has saved ${cellsText(writes)}` : 'ends'}`;
+        const label = `sync ${ordinal} ${writes.length > 0 ? `saved ${cellsText(writes)}` : 'ends'}`;
         return told('synced', label, `${name}’s ${label}`);
       }
       case 'send': {

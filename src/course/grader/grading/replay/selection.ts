@@ -2,9 +2,9 @@
 import { NETWORK, type RunEvent } from './chronicle.ts';
 import type { MarkedRun } from './evidence.ts';
 
-/** Context is added to the evidence as long as the picture has fewer rows and lanes than this. */
+/** Context is added to the evidence as long as the picture has no more rows and lanes than this. */
 const MAX_ROWS = 7;
-const MAX_LANES = 5;
+const MAX_LANES = 4;
 
 /**
  * Leaves one event for each message, because an arrow takes one row: its arrival, or else its sending. Evidence always
@@ -21,22 +21,49 @@ export function withOneArrowEach({ events, marks }: MarkedRun): readonly RunEven
 /** The evidence with its context. Without a note of the test, the last changes take the remaining rows. */
 export function selectShown({ events, marks }: MarkedRun): ReadonlySet<RunEvent> {
   const evidence = events.filter((event) => marks.has(event));
-  const crashes = events.filter((event) => event.kind === 'crash' && event.erased.some((write) => marks.has(write)));
+  const losses = events.filter((event) => event.kind === 'crash' && event.erased.some((write) => marks.has(write)));
+  const crashes = losses.length > 0 ? [] : crashesWithin(events, evidence);
   const inputs = new Map(events.filter(isInput).map((event) => [event.step, event]));
   const inputOf = ({ step }: RunEvent): readonly RunEvent[] => (inputs.has(step) ? [inputs.get(step)!] : []);
-  const causes = evidence.toReversed().flatMap(inputOf);
+  const latestFirst = evidence.toReversed();
+  const causes = [...latestFirst.filter((event) => marks.get(event)!.role === 'cause'), ...latestFirst].flatMap(
+    inputOf,
+  );
+  const recoveries = crashes.filter(
+    (crash) => marks.has(crash) || causes.some(({ kind, node }) => kind === 'restart' && node === crash.node),
+  );
   const isNoted = [...marks.values()].some(({ moment }) => moment);
   const context = [
     ...evidence.flatMap((event) => (event.kind === 'write' && event.sync ? [[event.sync]] : [])),
-    ...[...causes.filter(isExchange), ...causes].map((cause) => [cause]),
+    ...recoveries.map((crash) => lastSave(events, crash)),
+    ...['synced', 'deliver', 'command', 'timer'].flatMap((kind) =>
+      causes.filter((cause) => cause.kind === kind).map((cause) => [cause]),
+    ),
     ...(isNoted ? [] : lastChanges(events).map((change) => [...inputOf(change), change])),
   ];
-  let shown = new Set([...evidence, ...crashes]);
+  let shown = new Set([...evidence, ...losses, ...crashes]);
   for (const group of context) {
     const extended = new Set([...shown, ...group]);
     if (extended.size <= MAX_ROWS && new Set([...extended].flatMap(nodesOf)).size <= MAX_LANES) shown = extended;
   }
   return shown;
+}
+
+/** The last crash between each event of the evidence and the one before it at the same node. */
+function crashesWithin(events: readonly RunEvent[], evidence: readonly RunEvent[]): readonly RunEvent[] {
+  return evidence.flatMap(({ node, step }) => {
+    const crash = events.findLast((event) => event.kind === 'crash' && event.node === node && event.step < step);
+    return crash && evidence.some((event) => event.node === node && event.step < crash.step) ? [crash] : [];
+  });
+}
+
+/** The last sync before a crash shows what the node had on its disk, and what it had left out. */
+function lastSave(events: readonly RunEvent[], { node, step }: RunEvent): readonly RunEvent[] {
+  return events
+    .filter(
+      (event) => event.kind === 'synced' && event.node === node && event.step < step && event.sync.writes.length > 0,
+    )
+    .slice(-1);
 }
 
 /** The last input and the changes before it, the latest first. Where few nodes change, messages have to do. */
@@ -52,11 +79,6 @@ function lastChanges(events: readonly RunEvent[]): readonly RunEvent[] {
 
 function isInput({ kind }: RunEvent): boolean {
   return !['state', 'write', 'sync', 'send', 'note'].includes(kind);
-}
-
-/** Whether it comes from another node or from the disk. That explains a step better than a timer or a restart does. */
-function isExchange({ kind }: RunEvent): boolean {
-  return kind === 'deliver' || kind === 'synced';
 }
 
 function nodesOf(event: RunEvent): readonly number[] {

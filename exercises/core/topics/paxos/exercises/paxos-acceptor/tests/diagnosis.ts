@@ -2,10 +2,14 @@
 import type { Asked, Request } from './transcript.ts';
 
 export interface Diagnosis {
-  /** What was observed, as the beginning of the message. */
+  /** What was observed, which follows the violation in the message. */
   readonly finding: string;
   readonly hint: string;
   readonly at: string;
+  /** Two requests that overlapped, in the order in which they began. */
+  readonly race?: readonly [Asked, Asked];
+  /** The request whose writes a crash may have erased. */
+  readonly writer?: Asked;
 }
 
 /** A call that takes less, in milliseconds, can't have waited for a whole sync. */
@@ -26,11 +30,13 @@ export function explainRace(acceptance: Asked, promise: Asked): Diagnosis {
       finding: `${nameOf(acceptance)} began while ${nameOf(promise)} was waiting, and both said yes.`,
       hint: 'Does prepare() raise the promised ballot only after its wait? If requests queue up instead, accept() has to check the ballot when its turn comes, not before.',
       at: 'Acceptor.prepare',
+      race: [promise, acceptance],
     };
   return {
     finding: `${nameOf(promise)} began while ${nameOf(acceptance)} was waiting, and both said yes.`,
     hint: 'Does accept() record the proposal only after a wait, so that prepare() reads the old one? Check the ballot and update the state with no wait in between.',
     at: 'Acceptor.accept',
+    race: [acceptance, promise],
   };
 }
 
@@ -46,6 +52,8 @@ export function explainForgetting(all: readonly Asked[], granted: Asked, witness
         granted.duration === 0
           ? 'Which shortcut skips the sync? Even if the request changes nothing, or a sync is already running, the state may not be on the disk yet. Every yes has to wait until it is.'
           : 'Does it share a sync that was already running? That sync saves only what was set before it began, so a later write needs another one.',
+      race: [earlier, granted],
+      writer: earlier,
       at,
     };
   const crash = hasCrashed ? ' Then the acceptor crashed.' : '';
@@ -54,15 +62,18 @@ export function explainForgetting(all: readonly Asked[], granted: Asked, witness
     const [first, second] = granted.during.includes(other) ? [other, granted] : [granted, other];
     return {
       finding: `${nameOf(second)} began while ${nameOf(first)} was waiting.${crash}`,
+      race: [first, second],
+      writer: first,
       ...explainOverwrite(granted, other, hasCrashed),
     };
   }
   return (
     explainInterruption(all) ?? {
-      finding: `${nameOf(granted)} said yes.${crash}`,
+      finding: `${nameOf(granted)} had said yes.${crash}`,
       hint: hasCrashed
         ? 'Is its effect written and synced before it returns, and loaded after a restart?'
         : 'What has changed the state since? Neither a later request nor the passing of time may undo a yes.',
+      writer: granted,
       at,
     }
   );
@@ -88,6 +99,7 @@ export function explainInterruption(all: readonly Asked[]): Diagnosis | undefine
     interrupted && {
       finding: `A crash interrupted ${nameOf(interrupted)}.`,
       hint: 'Does it save its state with several syncs? A crash between them leaves half an update. Set all that belongs together, and then sync once.',
+      writer: interrupted,
       at: `Acceptor.${interrupted.method}`,
     }
   );

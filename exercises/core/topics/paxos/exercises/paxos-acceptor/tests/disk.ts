@@ -116,6 +116,14 @@ function unsyncedHint(method: string, { key, durableAt }: Write, hasSynced: bool
     : `That ${method} call wrote "${key}", but returned without a sync. Call sync() and wait for it on this path.`;
 }
 
+function describe(value: unknown): string {
+  if (typeof value !== 'object' || value === null) return JSON.stringify(value);
+  const parts = Array.isArray(value)
+    ? value.map(describe)
+    : Object.entries(value).map(([name, field]) => `${name} ${describe(field)}`);
+  return `(${parts.join(', ')})`;
+}
+
 function quoted(keys: readonly string[]): string {
   return keys.map((key) => `"${key}"`).join(' and ');
 }
@@ -157,6 +165,6 @@ class RecordingDisk {
   }
 
   contents(): string {
-    return [...this.cells].map(([key, value]) => `"${key}" = ${JSON.stringify(value)}`).join(', ') || 'nothing';
+    return [...this.cells].map(([key, value]) => `"${key}" = ${describe(value)}`).join(', ') || 'nothing';
   }
 }

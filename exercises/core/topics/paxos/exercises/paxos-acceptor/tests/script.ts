@@ -1,6 +1,7 @@
 /** Requests that come one after the other, so that each has exactly one right answer. */
-import type { Grading } from 'dsim/grading';
+import type { Evidence, Grading, RecordedEvent } from 'dsim/grading';
 import { explainLoss, type Step } from './disk.ts';
+import { writesAndCrash } from './evidence.ts';
 import type { Answer, Proposal } from './transcript.ts';
 
 export type Request = readonly ['prepare', number] | readonly ['accept', Proposal];
@@ -15,6 +16,7 @@ export interface Example {
 
 interface Mistake {
   readonly message: string;
+  readonly remark: string;
   /** The earlier request that the answer disregards, and what it had established. */
   readonly lost?: { readonly request: Request; readonly what: string };
 }
@@ -26,6 +28,7 @@ export function expectExamples(t: Grading, examples: readonly Example[]): void {
 function play(t: Grading, { steps, hint, at }: Example): void {
   const open = () => t.learner.create('Acceptor', t.learner.store);
   const model = new Model();
+  const calls = new Map<Request, RecordedEvent | undefined>();
   let acceptor = open();
   for (const [place, step] of steps.entries()) {
     if (step === 'restart') {
@@ -34,22 +37,41 @@ function play(t: Grading, { steps, hint, at }: Example): void {
       continue;
     }
     const [method, argument] = step;
-    const actual = acceptor.call(method, argument);
+    const call = acceptor.attempt(method, argument);
+    const actual = call.value;
+    calls.set(step, call.event);
     const mistake = model.judge(step, answerOf(t, method, actual));
     if (!mistake) continue;
     const done = steps.slice(0, place + 1);
     const earlier = done.slice(0, -1).map(nameOf).join(', then ');
-    const message = `${earlier ? `After ${earlier}` : 'On a new acceptor'}: ${nameOf(step)} ${mistake.message}`;
+    const message = `${nameOf(step)} ${mistake.message} ${earlier ? `It came after ${earlier}` : 'The acceptor was new'}.`;
+    const evidence = evidenceOf(t, calls, step, mistake);
     const cause = mistake.lost && causeOnDisk(t, done, mistake.lost.request, mistake.lost.what);
     const isLast = place === steps.length - 1;
     t.expect.fail(message, {
       actual,
+      evidence,
       at: cause?.at ?? `Acceptor.${(isLast && at) || method}`,
       hint:
         [isLast && hint, cause?.hint].filter(Boolean).join(' ') ||
         'What did the step before this request do to the promised ballot and the accepted proposal?',
     });
   }
+}
+
+/** An example is short, so all of its calls are shown. */
+function evidenceOf(
+  t: Grading,
+  calls: ReadonlyMap<Request, RecordedEvent | undefined>,
+  last: Request,
+  { remark, lost }: Mistake,
+): readonly Evidence[] {
+  const answers = [...calls].flatMap(([request, call]): Evidence[] => {
+    const event = call?.end;
+    if (request === last) return [{ event: call }, { event, remark, role: 'failure' }];
+    return [{ event: call }, { event, remark: request === lost?.request ? lost.what : undefined }];
+  });
+  return [...answers, ...writesAndCrash(t, lost && calls.get(lost.request))];
 }
 
 function causeOnDisk(t: Grading, steps: readonly Step[], call: Request, what: string) {
@@ -100,16 +122,19 @@ class Model {
     const [ballot, lowest] = [ballotOf(request), promised ? ballotOf(promised) : 0];
     if (promised && ballot < lowest) {
       const what = `the promise to ballot ${lowest}`;
-      return isGranted ? { message: `said yes, which breaks ${what}.`, lost: { request: promised, what } } : undefined;
+      return isGranted
+        ? { message: `breaks ${what}.`, remark: 'had to say no', lost: { request: promised, what } }
+        : undefined;
     }
     // The paper lets an acceptor ignore a second prepare request of the same ballot.
     if (!isGranted && request[0] === 'prepare' && ballot === lowest) return undefined;
-    if (!isGranted) return { message: 'said no, although no higher ballot has a promise.' };
+    if (!isGranted) return { message: 'says no, although no higher ballot has a promise.', remark: 'had to say yes' };
     if (ballot > lowest) this.promised = request;
     if (request[0] === 'accept') this.accepted = request;
     else if (show(reported) !== show(accepted?.[1]))
       return {
-        message: `reported ${show(reported)}, but has to report ${show(accepted?.[1])}.`,
+        message: `reports ${show(reported)} instead of ${show(accepted?.[1])}.`,
+        remark: `had to report ${show(accepted?.[1])}`,
         ...(accepted && { lost: { request: accepted, what: `the proposal ${show(accepted[1])}` } }),
       };
     return undefined;

@@ -1,6 +1,7 @@
 /** Judges the answers of one acceptor, while requests overlap and crashes interrupt them. */
-import type { Call, Grading, LearnerObject } from 'dsim/grading';
+import type { Call, Evidence, Grading, LearnerObject } from 'dsim/grading';
 import { explainForgetting, explainInterruption, explainRace, nameOf, overlap, type Diagnosis } from './diagnosis.ts';
+import { writesAndCrash } from './evidence.ts';
 
 export interface Proposal {
   readonly ballot: number;
@@ -30,8 +31,6 @@ export interface Asked extends Request {
   isGranted?: boolean;
   isInterrupted?: boolean;
 }
-
-const UNREPORTED = 'A promise has to report a lower proposal or rule it out, and this one did neither.';
 
 /** What an acceptor was asked and has answered. */
 export class Transcript {
@@ -88,6 +87,10 @@ export class Transcript {
       this.t.expect.fail(`${nameOf(first)} has not returned after 50 ms.`, {
         at: `Acceptor.${first.method}`,
         hint: 'What is it waiting for? If requests take turns or share a sync, does every path let the next one continue, including a refusal?',
+        evidence: [
+          ...first.during.map(({ call }) => ({ event: call.event })),
+          { event: first.call.event, remark: 'never returns', role: 'failure' },
+        ],
       });
   }
 
@@ -119,6 +122,10 @@ export class Transcript {
           : 'Only a promise to a higher ballot is a reason to refuse.',
         expected: method === 'accept' ? true : 'a promise',
         actual: value,
+        evidence: () => [
+          ...asked.during.map((other) => ({ event: other.call.event, remark: 'still waiting' })),
+          ...answerOf(asked, 'had to say yes', 'failure'),
+        ],
         at,
       });
       return;
@@ -126,7 +133,11 @@ export class Transcript {
     if (promised && promised.proposal.ballot > ballot)
       this.fail(
         explainForgetting(this.asked, promised, asked),
-        `Later, ${nameOf(asked)} said yes, which breaks the promise to ballot ${promised.proposal.ballot}.`,
+        `${nameOf(asked)} breaks the promise to ballot ${promised.proposal.ballot}.`,
+        [
+          ...answerOf(promised, `promises ballot ${promised.proposal.ballot}`),
+          ...answerOf(asked, 'had to say no', 'failure'),
+        ],
       );
     if (ballot > (this.promised?.proposal.ballot ?? 0)) this.promised = asked;
     if (method === 'accept') this.judgeAcceptance(asked);
@@ -138,7 +149,7 @@ export class Transcript {
     const { ballot } = asked.proposal;
     const [promise] =
       this.reports.find(([{ proposal }, reported]) => proposal.ballot > ballot && reported < ballot) ?? [];
-    if (promise) this.fail(explainRace(asked, promise), UNREPORTED);
+    if (promise) this.failForRace(asked, promise);
     this.accepted.push(asked);
   }
 
@@ -159,7 +170,8 @@ export class Transcript {
           hint: 'Does accept() update the ballot and the value together, with no wait in between, and only if it says yes?',
           at: 'Acceptor.accept',
         },
-        `${report}, but the acceptor never accepted that proposal.`,
+        `A promise reports a proposal that was never accepted. ${report}.`,
+        answerOf(asked, 'never accepted', 'failure'),
       );
     this.reports.push([asked, reported?.ballot ?? 0]);
     const missing = this.accepted.find(
@@ -167,14 +179,52 @@ export class Transcript {
         (proposal.ballot < ballot || place < asked.accepted) && proposal.ballot > (reported?.ballot ?? 0),
     );
     if (!missing) return;
-    if (overlap(missing, asked)) this.fail(explainRace(missing, asked), UNREPORTED);
+    if (overlap(missing, asked)) this.failForRace(missing, asked);
     this.fail(
       explainForgetting(this.asked, missing, asked),
-      `Later, ${report}, although ballot ${missing.proposal.ballot} was accepted.`,
+      `The accepted proposal of ballot ${missing.proposal.ballot} is forgotten. ${report}.`,
+      [
+        ...answerOf(missing, `accepts ballot ${missing.proposal.ballot}`),
+        ...answerOf(asked, `omits ballot ${missing.proposal.ballot}`, 'failure'),
+      ],
     );
   }
 
-  private fail({ finding, ...details }: Diagnosis, violation: string): never {
-    return this.t.expect.fail(`${finding} ${violation}`.trim(), details);
+  private failForRace(acceptance: Asked, promise: Asked): never {
+    const { ballot } = acceptance.proposal;
+    return this.fail(
+      explainRace(acceptance, promise),
+      `The promise to ballot ${promise.proposal.ballot} neither reports ballot ${ballot} nor rules it out.`,
+      [
+        ...answerOf(promise, `omits ballot ${ballot}`, 'failure'),
+        ...answerOf(acceptance, `accepts ballot ${ballot}`, 'failure'),
+      ],
+    );
   }
+
+  private fail(
+    { finding, race, writer, ...details }: Diagnosis,
+    violation: string,
+    answers: readonly Evidence[],
+  ): never {
+    const evidence: Evidence[] = [
+      ...answers,
+      { event: writer?.call.event },
+      ...writesAndCrash(this.t, writer?.call.event),
+    ];
+    if (race)
+      evidence.push(
+        { event: race[0].call.event },
+        { event: race[1].call.event, remark: `while ${race[0].method}() waits`, role: 'cause' },
+      );
+    return this.t.expect.fail(`${violation} ${finding}`.trim(), { ...details, evidence });
+  }
+}
+
+function answerOf(
+  { call: { event } }: Asked,
+  remark: string,
+  role: 'context' | 'failure' = 'context',
+): readonly Evidence[] {
+  return [{ event }, { event: event?.end, remark, role }];
 }

@@ -19,7 +19,7 @@ export function wins(election: Election, remark: string, role?: Role): Clue {
 /** The role and the term in which a turn leaves its server. */
 export function becomes(turn: Turn, remark: string, role?: Role): Clue {
   const { before, after } = turn;
-  const verb = !before ? 'is' : before.role === after!.role ? 'is still' : 'becomes';
+  const verb = before ? 'becomes' : `${turn.cause === 'restart' ? 'restarts' : 'starts'} as`;
   return change(turn, `${verb} ${after!.role} in term ${after!.term}`, remark, role);
 }
 

@@ -80,7 +80,7 @@ function expectWaitAfterRestart(t: Grading, turn: Turn, history: History): void 
     hint: 'Which timeout does onRestart() set? It is 150 to 300 ms, like any other, so that a healthy leader is heard first.',
     at,
     clues: [
-      becomes(restart, 'has restarted'),
+      becomes(restart, 'has to wait for a leader'),
       timesOut(turn, 'less than 150 ms', 'cause'),
       becomes(turn, 'too early', 'failure'),
     ],

@@ -39,7 +39,7 @@ export function explainSecondVote(first: Vote, second: Vote, term: number, histo
     const vote = votedFor === undefined ? '' : `, votedFor ${String(votedFor ?? 'none')}`;
     return {
       ...loss,
-      clues: [change(restart, `is back with term ${restored}${vote}`, 'the vote is forgotten', 'cause')],
+      clues: [change(restart, `restarts with term ${restored}${vote}`, 'the vote is forgotten', 'cause')],
     };
   }
   const { votedFor } = history.turnOf(asked).before ?? {};
@@ -85,7 +85,7 @@ export function explainLoss(vote: Vote, term: number, crashes: readonly Crash[],
       };
     const part = restarts.some(({ after }) => after && after.term < term) ? 'term' : 'vote';
     return {
-      seen: `It had forgotten its ${part} after a restart, although the crash undid no write.`,
+      seen: `The crash undid no write, but its ${part} was gone after the restart.`,
       hint: `Does ${answer ? 'a voter' : 'a candidate'} write the new ${part} to the store? If so, does a restart read it back and keep it${part === 'vote' && vote.candidate === 0 ? ', even if it is for server 0' : ''}?`,
     };
   }

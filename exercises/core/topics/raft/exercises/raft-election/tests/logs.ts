@@ -6,6 +6,7 @@ export function isAhead(log: readonly number[], other: readonly number[]): boole
 }
 
 export function show(log: readonly number[]): string {
+  if (log.length === 1) return `one entry, of term ${log[0]}`;
   return log.length === 0 ? 'an empty log' : `entries of the terms ${log.join(', ')}`;
 }
 

@@ -151,7 +151,7 @@ function expectVote(t: Grading, { node, step, got, before }: Turn, history: Hist
       clues: [
         gets(got, `first request of term ${term}`),
         answer
-          ? sends(answer, `own log: ${summarize(before.log)}`, 'failure')
+          ? sends(answer, `own ${summarize(before.log)}`, 'failure')
           : change(got, 'doesn’t answer', 'no vote', 'failure'),
       ],
       at,

@@ -92,7 +92,7 @@ function expectUpToDate(t: Grading, vote: Sending, term: number, request: Delive
   const [own, theirs] = [logsOf(vote.node), logsOf(candidate)];
   if (!own.every((log) => theirs.every((other) => isAhead(log, other)))) return;
   const message = `Server ${vote.node} votes for a candidate whose log is behind. It has ${show(own[0]!)}, and server ${candidate} has ${show(theirs[0]!)}.`;
-  const granting = [gets(request, summarize(theirs[0]!)), sends(vote, `own log: ${summarize(own[0]!)}`, 'failure')];
+  const granting = [gets(request, summarize(theirs[0]!)), sends(vote, `own ${summarize(own[0]!)}`, 'failure')];
   const turns = history.turnsOf(vote.node).filter(({ step }) => step < request.step);
   const restart = turns.findLast(({ cause }) => cause === 'restart');
   const entered = history.beganOf(vote.node, request.term);
@@ -104,7 +104,7 @@ function expectUpToDate(t: Grading, vote: Sending, term: number, request: Delive
       at,
       clues: [
         { ...change(entered, `saves term ${term}`, 'saved without the vote', 'cause'), effect: 'write' },
-        change(restart, `is back with term ${term}, votedFor ${candidate}`, 'an earlier term’s vote'),
+        change(restart, `restarts with term ${term}, votedFor ${candidate}`, 'an earlier term’s vote'),
         granting[1],
       ],
     });

@@ -23,6 +23,8 @@ export interface Moment {
   /** What has just happened. */
   readonly turns: readonly Turn[];
   readonly trace: Trace;
+  /** How many commands of the story haven't arrived. A shortened run leaves some out. */
+  readonly openCommands: number;
 }
 
 /** Looks at the servers after every event. */
@@ -56,6 +58,7 @@ export function run(t: Grading, options: Run, check: Check): void {
   } = options;
   const seen = new Map<number, Server>();
   const trace = new Trace();
+  let openCommands = faults.filter(({ kind }) => kind === 'command').length;
   t.simulate({
     nodes: servers,
     noun: 'server',
@@ -64,13 +67,14 @@ export function run(t: Grading, options: Run, check: Check): void {
     sync,
     faults: faults.toSorted((one, other) => one.at - other.at),
     until,
-    check: ({ now, events, inspect }) => {
+    check: ({ now, step, events, inspect }) => {
+      if (events[0]?.kind === 'command') openCommands--;
       if (now < from || isOver()) return;
       // Nothing changes at a server while nothing happens there.
       const nodes = [...new Set(events.map(({ node }) => node))].filter((node) => node >= 0);
       const turns = nodes.map((node) =>
         trace.add(
-          now,
+          { now, node, runStep: step },
           events.filter((event) => event.node === node),
           seen.get(node),
           serverOf(t, node, inspect(node)),
@@ -80,7 +84,7 @@ export function run(t: Grading, options: Run, check: Check): void {
         seen.delete(node);
         if (after) seen.set(node, after);
       }
-      check({ now, up: [...seen.values()], turns, trace });
+      check({ now, up: [...seen.values()], turns, trace, openCommands });
     },
   });
 }

@@ -1,4 +1,5 @@
 /** Learners make up their own messages. These functions read the fields that have customary names. */
+import { quote } from '../../../../../shared-tests/raft/evidence.ts';
 import type { Entry } from './cluster.ts';
 import type { Sending } from './trace.ts';
 
@@ -35,19 +36,23 @@ export function termOf(sending: Sending): number {
 }
 
 export function isRefusal(sending: Sending): boolean {
-  const text = sayMessage(sending);
+  const text = textOf(sending);
   const isDenied = /(success(ful)?|succeeded|ok|accepted|match(ed|es)?|fits)":false/i.test(text);
   return (isDenied || /(refus|reject|nack)[\w-]*"(:true|[,}])/i.test(text)) && !/vote/i.test(text);
 }
 
 /** The index through which a follower says that it has the leader's log. */
 export function confirmedBy(sending: Sending): number | undefined {
-  const text = sayMessage(sending);
+  const text = textOf(sending);
   const mayBeRefusal = isRefusal(sending) || (text.includes('false') && !text.includes('true'));
   return mayBeRefusal ? undefined : numberIn(sending, /^(match|ack|index$|upto$)/i);
 }
 
 export function sayMessage({ message }: Sending): string {
+  return quote(message);
+}
+
+function textOf({ message }: Sending): string {
   return JSON.stringify(message.content ?? null, (_, value: unknown) =>
     Array.isArray(value) && value.length > 2 ? `${value.length} entries` : value,
   );

@@ -1,9 +1,11 @@
 /** What has to be committed by a deadline. */
 import type { Grading } from 'dsim/grading';
+import { becomes, change, failWith, input, type Clues } from './clues.ts';
 import { isLeader, type Check, type Entry, type Server } from './cluster.ts';
 import { sayLog } from './logs.ts';
 import { failAtCause } from './missteps.ts';
 import { explainStall, latestLeader } from './stalls.ts';
+import type { Trace, Turn } from './trace.ts';
 
 export function all(...checks: readonly Check[]): Check {
   return (moment) => checks.forEach((check) => check(moment));
@@ -20,14 +22,10 @@ export function committedBy(t: Grading, deadline: number): Check {
     const last = leader.log.at(-1);
     if (!last) {
       const { node } = leader;
-      const since = trace.of(node).find(({ cause, after }) => cause === 'command' && after && isLeader(after))?.now;
-      if (since === undefined) return;
-      t.note(`Server ${node} is the leader and gets a command, but appends nothing.`, {
-        node,
-        at: since,
-        isFailure: true,
-      });
-      return t.expect.fail(`Server ${node} leads and was given commands, but its log is empty.`, {
+      const asked = trace.of(node).find(({ cause, after }) => cause === 'command' && after && isLeader(after));
+      if (!asked) return;
+      return failWith(t, `Server ${node} leads and was given commands, but its log is empty.`, {
+        clues: ignoring(asked, trace),
         expected: 'an entry for each command',
         actual: sayLog(leader.log),
         hint: 'In onCommand(), a leader appends an entry with its term and the command, and sends it to the followers.',
@@ -61,27 +59,46 @@ export function settlesBetween(t: Grading, from: number, deadline: number): Chec
 /** At a moment, every server that is up has committed exactly these commands. */
 export function allCommittedBy(t: Grading, deadline: number, commands: readonly string[]): Check {
   let isOver = false;
-  return ({ up, now, trace }) => {
-    if (isOver || now < deadline) return;
+  return ({ up, now, trace, openCommands }) => {
+    if (isOver || now < deadline || openCommands > 0) return;
     isOver = true;
     for (const { node, log, commitIndex } of up) {
       const own = log.slice(0, commitIndex).filter(({ command }) => command !== '');
       if (own.length === commands.length && own.every(({ command }, index) => command === commands[index])) continue;
-      const finding =
-        commitIndex === latestLeader(up)?.log.length
-          ? {
-              seen: "It has committed all of the leader's log.",
-              hint: 'Does the leader append every command once and in order, even if it equals an earlier one or arrives during a sync?',
-              at: 'RaftServer.onCommand',
-            }
-          : explainStall(up, trace);
-      failAtCause(t, trace, `Server ${node} hasn't committed exactly the commands that clients sent.`, {
+      const ignored = trace.turns.find(
+        ({ cause, before, after }) =>
+          cause === 'command' && before && isLeader(before) && after?.log.length === before.log.length,
+      );
+      const isCaughtUp = commitIndex === latestLeader(up)?.log.length;
+      const finding = isCaughtUp
+        ? {
+            hint: 'Does the leader append every command once and in order, even if it equals an earlier one, arrives during a sync, or comes after a reelection?',
+            clues: ignored ? ignoring(ignored, trace) : [],
+            at: 'RaftServer.onCommand',
+          }
+        : explainStall(up, trace);
+      const message = isCaughtUp
+        ? "The leader's log differs from the commands that clients sent."
+        : "The clients' commands aren't committed everywhere in time.";
+      failAtCause(t, trace, message, {
         expected: sayCommands(commands.map((command) => ({ command }))),
         actual: sayCommands(own),
         ...finding,
       });
     }
   };
+}
+
+function ignoring(turn: Turn, trace: Trace): Clues {
+  return [
+    becomes(
+      trace,
+      turn,
+      trace.hasLedBefore(turn.after!, turn.step) ? 'leads for a second time' : 'has to take commands',
+    ),
+    input(turn, 'gets a command', 'as the leader'),
+    change(turn, 'appends nothing', 'the command is dropped', 'failure'),
+  ];
 }
 
 function sayCommands(log: readonly Pick<Entry, 'command'>[]): string {

@@ -3,6 +3,7 @@
  * where some of the faults are left out to make a failing run shorter.
  */
 import type { Details, Grading } from 'dsim/grading';
+import { appends, becomes, commits, failWith, gets, holds, input, justBefore } from './clues.ts';
 import { isLeader, type Check, type Server } from './cluster.ts';
 import { explainCount, explainLoss, type Committed } from './commits.ts';
 import { commonLength, isEqual, say, sayLog } from './logs.ts';
@@ -45,48 +46,74 @@ class Ledger {
     if (before && isSame(server, before)) return;
     const latest = this.latest.get(server.node);
     this.latest.set(server.node, server);
-    if (before && turn.cause === 'command') this.expectOwnEntry(server, before);
-    this.expectOrder(server, !before);
-    this.expectMatching(server, !before);
-    if (isLeader(server)) this.expectLeader(server, before);
-    this.expectCommitIndex(server, before);
+    if (before && turn.cause === 'command') this.expectOwnEntry(server, before, turn);
+    this.expectOrder(server, turn);
+    this.expectMatching(server, turn);
+    if (isLeader(server)) this.expectLeader(server, turn);
+    this.expectCommitIndex(server, turn);
     this.expectCommitted(server, turn);
-    if (latest) this.expectKept(server, latest, !before);
+    if (latest) this.expectKept(server, latest, turn);
   }
 
   private fail(message: string, details: Details & Finding): never {
     return failAtCause(this.t, this.trace, message, details);
   }
 
-  private expectOwnEntry({ node, role, term, log }: Server, before: Server): void {
+  private expectOwnEntry({ node, role, term, log }: Server, before: Server, turn: Turn): void {
     const entry = log[before.log.length];
     if (entry && (role !== 'leader' || entry.term !== term))
-      this.t.expect.fail(`Server ${node}, a ${role} in term ${term}, gets a command and appends ${say(entry)}.`, {
+      failWith(this.t, `Server ${node}, a ${role} in term ${term}, gets a command and appends ${say(entry)}.`, {
         hint: 'Only a leader takes a command, and the entry gets its current term.',
+        clues: [
+          input(turn, 'gets a command', `as a ${role} in term ${term}`),
+          holds(turn, before.log.length + 1, role === 'leader' ? `not term ${term}` : 'not the leader', 'failure'),
+        ],
         at: 'RaftServer.onCommand',
       });
   }
 
   /** Leaders append entries of their own term, so terms never go back. */
-  private expectOrder({ node, log }: Server, isRestart: boolean): void {
+  private expectOrder({ node, log }: Server, turn: Turn): void {
+    const isRestart = !turn.before;
     const index = log.findIndex(({ term }, place) => term < (log[place - 1]?.term ?? 0));
     if (index < 0) return;
+    const cut = this.trace.of(node).findLast(({ before, after }) => before?.log[index] && after && !after.log[index]);
     this.fail(
       `Server ${node} ${isRestart ? 'restarts with' : 'has'} ${say(log[index]!)} after ${say(log[index - 1]!)}. Terms never go back in a log.`,
       {
         actual: sayLog(log),
         hint: isRestart ? CUT_ON_DISK : 'At a conflict, does a follower delete everything after that entry as well?',
+        clues: [
+          appends(this.trace, turn, index + 1, 'a stale entry'),
+          isRestart ? cut && holds(cut, index + 1, 'cuts its log', 'cause') : undefined,
+          holds(
+            turn,
+            index + 1,
+            isRestart ? 'back from the disk' : `follows one of term ${log[index - 1]!.term}`,
+            'failure',
+          ),
+        ],
       },
     );
   }
 
   /** Log Matching: an entry of a term at an index is the same everywhere, and so is everything before it. */
-  private expectMatching(server: Server, isRestart: boolean): void {
+  private expectMatching(server: Server, turn: Turn): void {
+    const isRestart = !turn.before;
     const { node, log } = server;
-    const details = (holder: Server, hint: string) => ({
+    const details = (holder: Server, index: number, hint: string) => ({
       expected: `server ${holder.node}: ${sayLog(holder.log)}`,
       actual: `server ${node}: ${sayLog(log)}`,
       hint: isRestart ? CUT_ON_DISK : hint,
+      clues: [
+        appends(
+          this.trace,
+          this.trace.turns.find(({ after }) => after === holder)!,
+          index,
+          'one entry',
+        ),
+        holds(turn, index, 'another at the same index', 'failure'),
+      ],
     });
     for (const [index, entry] of log.entries()) {
       const key = `${index} ${entry.term}`;
@@ -94,76 +121,114 @@ class Ledger {
       if (!holder) this.holders.set(key, server);
       else if (!isEqual(holder.log[index]!, entry))
         this.fail(
-          `Index ${index + 1} has two entries of term ${entry.term}: ${say(holder.log[index]!)} at server ${holder.node}, and ${say(entry)} at server ${node}.`,
+          `Index ${index + 1} has two entries of term ${entry.term}. They are ${say(holder.log[index]!)} at server ${holder.node}, and ${say(entry)} at server ${node}.`,
           details(
             holder,
+            index + 1,
             'Messages can repeat entries or arrive out of order. Does a follower place each entry by its index, counting from prevLogIndex + 1?',
           ),
         );
       else if (index > 0 && holder.log[index - 1]!.term !== log[index - 1]!.term)
         this.fail(
-          `Servers ${holder.node} and ${node} have the same entry at index ${index + 1}, ${say(entry)}, but different ones before it.`,
+          `The logs of servers ${holder.node} and ${node} have diverged. They have the same entry at index ${index + 1}, ${say(entry)}, but different ones before it.`,
           details(
             holder,
+            index,
             'Does a follower refuse unless its entry at prevLogIndex is of prevLogTerm, and does it replace entries that conflict?',
           ),
         );
     }
   }
 
-  private expectLeader(server: Server, before: Server | undefined): void {
+  private expectLeader(server: Server, turn: Turn): void {
+    const { before } = turn;
     const { t, committed } = this;
     const { node, term, log } = server;
     const first = this.leaders.get(term) ?? node;
     this.leaders.set(term, first);
     const hasLed = before && isLeader(before);
     if (first !== node)
-      t.expect.fail(`Servers ${first} and ${node} have both led term ${term}.`, {
+      failWith(t, `Servers ${first} and ${node} have both led term ${term}.`, {
         hint: hasLed
           ? `Server ${node} kept its role when it adopted that term. A later term in any message makes a server a follower.`
           : 'A server votes once in each term, even across a crash. Are its term and vote synced before it answers, and is the vote cleared only for a later term?',
+        clues: [
+          becomes(
+            this.trace,
+            this.trace.of(first).find(({ after }) => after?.term === term && isLeader(after))!,
+            'first leader',
+          ),
+          becomes(this.trace, turn, 'second leader', 'failure'),
+        ],
         at: 'RaftServer.onMessage',
       });
     if (hasLed && before.term === term) {
       const kept = commonLength(before.log, log);
       if (kept < before.log.length)
         this.fail(
-          `Server ${node} has changed its own log while it was the leader: ${say(before.log[kept]!)} is gone from index ${kept + 1}.`,
+          `Server ${node} overwrites its own log as the leader. The entry ${say(before.log[kept]!)} is gone from index ${kept + 1}.`,
           {
             expected: sayLog(before.log),
             actual: sayLog(log),
             hint: 'A leader only appends. Does it act on an old AppendEntries, or assign a log that it read before a wait?',
+            clues: [
+              appends(this.trace, justBefore(turn), kept + 1, 'its own entry'),
+              holds(turn, kept + 1, 'a leader only appends', 'failure'),
+            ],
           },
         );
     }
     const lost = committed.find(({ entry, by }, index) => term > by.term && !isEqual(entry, log[index]));
     if (!lost) return;
     this.fail(
-      `Server ${node} was elected in term ${term} without ${say(lost.entry)}, which is committed at index ${lost.index}.`,
+      `Server ${node} wins term ${term} without a committed entry. It lacks ${say(lost.entry)} at index ${lost.index}.`,
       {
         expected: sayLog(committed.map((each) => each.entry)),
         actual: sayLog(log),
         hint: `A server with that entry has probably voted for it. ${log.at(-1)?.term === lost.entry.term ? 'If the last terms are equal, does a voter refuse the shorter log?' : 'Does a voter compare the terms of the last entries first, and the lengths only if those are equal?'}`,
+        clues: [
+          commits(lost.turn, `commits ${say(lost.entry)}`),
+          gets(turn, 'elects an outdated log', 'cause'),
+          becomes(this.trace, turn, `lacks index ${lost.index}`, 'failure'),
+        ],
       },
     );
   }
 
-  private expectCommitIndex(server: Server, before: Server | undefined): void {
+  private expectCommitIndex(server: Server, turn: Turn): void {
+    const { before } = turn;
     const { node, role, log, commitIndex } = server;
     if (commitIndex > log.length)
-      this.fail(`Server ${node}, a ${role}, has commitIndex ${commitIndex}, but its log ends at index ${log.length}.`, {
-        hint:
-          before && log.length < before.log.length
-            ? 'It has just cut its log. A follower does that only where an entry has a different term, because the message may be an old one.'
-            : commitHint(server, before),
-      });
+      this.fail(
+        `Server ${node} commits beyond its log. It is a ${role} with commitIndex ${commitIndex}, but its log ends at index ${log.length}.`,
+        {
+          hint:
+            before && log.length < before.log.length
+              ? 'It has just cut its log. A follower does that only where an entry has a different term, because the message may be an old one.'
+              : commitHint(server, before),
+          clues: [holds(turn, commitIndex, `but commitIndex is ${commitIndex}`, 'failure')],
+        },
+      );
     if (before && commitIndex < before.commitIndex)
-      this.t.expect.fail(
+      failWith(
+        this.t,
         `The commitIndex of server ${node}, a ${role}, moves back from ${before.commitIndex} to ${commitIndex}. Only a restart may lower it.`,
         {
           hint: isLeader(server)
             ? 'Answers arrive out of order, and a new leader knows little about its followers. Let matchIndex and commitIndex only grow.'
             : 'An old message or a new leader may name a lower commit index, or cover fewer entries. Keep the larger of the old and the new value.',
+          clues: [
+            commits(
+              this.trace
+                .of(node)
+                .findLast(
+                  (each) =>
+                    each.after?.commitIndex === before.commitIndex && each.before?.commitIndex !== before.commitIndex,
+                )!,
+              'committed for good',
+            ),
+            commits(turn, 'moves back', 'failure'),
+          ],
           at: 'RaftServer.onMessage',
         },
       );
@@ -178,23 +243,33 @@ class Ledger {
       const first = (committed[index] ??= { entry, index: index + 1, by: server, turn });
       if (isEqual(first.entry, entry)) continue;
       this.fail(
-        `Two different entries are committed at index ${index + 1}: ${say(first.entry)} by server ${first.by.node}, and ${say(entry)} by server ${node}.`,
+        `Two different entries are committed at index ${index + 1}. Server ${first.by.node} commits ${say(first.entry)}, and server ${node} commits ${say(entry)}.`,
         {
           expected: `server ${first.by.node}: ${sayLog(first.by.log)}`,
           actual: `server ${node}: ${sayLog(log)}`,
           hint: commitHint(server, turn.before),
+          clues: [
+            commits(first.turn, `commits ${say(first.entry)}`),
+            commits(turn, `commits ${say(entry)}`, 'failure'),
+          ],
         },
       );
     }
     const last = log[server.commitIndex - 1];
     if (!isFirst || !last) return;
     if (isLeader(server) && last.term < term)
-      this.t.expect.fail(
-        `Server ${node} leads term ${term}, and commits ${say(last)} without an entry of its own term. Another leader may still replace it.`,
+      failWith(
+        this.t,
+        `Server ${node} commits an entry of an earlier term by counting. It leads term ${term}, and commits ${say(last)} without an entry of its own term. Another leader may still replace it.`,
         {
           expected: `a committed entry of term ${term} after it`,
           actual: sayLog(log),
           hint: 'Advance commitIndex by counting copies only if the entry at that very index is of the current term. Figure 8 of the paper shows why.',
+          clues: [
+            appends(this.trace, turn, server.commitIndex, 'an earlier term’s entry'),
+            becomes(this.trace, turn, 'a later term'),
+            commits(turn, `no entry of term ${term} yet`, 'failure'),
+          ],
           at: 'RaftServer.onMessage',
         },
       );
@@ -202,24 +277,39 @@ class Ledger {
   }
 
   /** What is committed is in the logs of a majority, and stays there. */
-  private expectKept({ node, term, log }: Server, before: Server, isRestart: boolean): void {
+  private expectKept({ node, term, log }: Server, before: Server, turn: Turn): void {
+    const isRestart = !turn.before;
     const gone = this.committed.find(
       ({ entry }, index) => isEqual(entry, before.log[index]) && !isEqual(entry, log[index]),
     );
     if (!gone) return;
     if (isRestart) return this.expectMajority((commit) => explainLoss(commit, node, this.trace));
     const { entry, index } = gone;
-    const deleted = `Server ${node} has deleted ${say(entry)} from index ${index}, although it is committed.`;
+    const deleted = `Server ${node} deletes a committed entry. That is ${say(entry)} at index ${index}.`;
+    const appending = appends(this.trace, justBefore(turn), index, 'gets committed');
+    const deleting = holds(turn, index, 'the committed entry is gone', 'failure');
     if (term < entry.term)
       this.fail(`${deleted} It has fallen back to term ${term}, and follows an old leader.`, {
         expected: `term ${entry.term} or later`,
         actual: `term ${term}`,
         hint: 'A term has to survive a crash. Does a server save a term that it learns from AppendEntries before it answers, and read it after a restart?',
+        clues: [
+          appending,
+          becomes(
+            this.trace,
+            this.trace.of(node).findLast(({ cause }) => cause === 'restart') ?? turn,
+            `term ${entry.term} is forgotten`,
+            'cause',
+          ),
+          gets(turn, 'from a deposed leader'),
+          deleting,
+        ],
       });
     this.fail(deleted, {
       expected: sayLog(before.log),
       actual: sayLog(log),
       hint: 'Cut the log only where an entry has a different term than the current leader’s. An old message may hold fewer entries than have arrived since.',
+      clues: [appending, gets(turn, 'makes it cut its log', 'cause'), deleting],
     });
   }
 
@@ -228,7 +318,7 @@ class Ledger {
     const holders = [...this.latest.values()].filter(({ log }) => isEqual(last.entry, log[last.index - 1])).length;
     if (holders * 2 > this.servers) return;
     this.fail(
-      `Server ${last.by.node} has committed ${say(last.entry)}, which is in only ${holders} of ${this.servers} logs.`,
+      `A committed entry is in only ${holders} of ${this.servers} logs. Server ${last.by.node} has committed ${say(last.entry)}.`,
       explain(last, holders),
     );
   }

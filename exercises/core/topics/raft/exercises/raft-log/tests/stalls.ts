@@ -1,4 +1,5 @@
 /** Where replication is stuck: at the election, the copying, the leader's commit, or a follower's. */
+import { appends, becomes, change, gets, sends } from './clues.ts';
 import { isLeader, type Server } from './cluster.ts';
 import { commonLength } from './logs.ts';
 import { appendEntriesOf, confirmedBy, isRefusal, sayMessage } from './messages.ts';
@@ -6,12 +7,15 @@ import type { Finding, Trace } from './trace.ts';
 
 /** In milliseconds: several heartbeats. */
 const RECENT = 200;
+const SHORTEST_TIMEOUT = 150;
 
 export function latestLeader(up: readonly Server[]): Server | undefined {
   return up.filter(isLeader).sort((one, other) => other.term - one.term)[0];
 }
 
 export function explainStall(up: readonly Server[], trace: Trace): Finding {
+  const silence = explainSilence(trace);
+  if (silence) return silence;
   const leader = latestLeader(up);
   if (!leader || up.filter(({ term }) => term > leader.term).length > 1)
     return {
@@ -29,21 +33,38 @@ export function explainStall(up: readonly Server[], trace: Trace): Finding {
   if (commitIndex < log.length && holders[0]) {
     const seen = `${holders.length + 1} servers have all of the leader's log through index ${log.length}, but its commitIndex stays at ${commitIndex}.`;
     const answer = trace.between(holders[0].node, node).findLast(({ sender }) => sender.log.length >= log.length);
+    const answered = trace.arrivalOf(answer);
+    const clues = [
+      appends(trace, leader, log.length, 'its last entry'),
+      appends(
+        trace,
+        holders[0],
+        log.length,
+        answer ? `${holders.length + 1} servers have it` : 'never confirmed',
+        answer ? 'context' : 'failure',
+      ),
+      gets(answered, 'its latest answer'),
+      answered &&
+        change(answered, `has commitIndex ${answered.after!.commitIndex}`, `should reach ${log.length}`, 'failure'),
+    ];
     if (!answer)
       return {
         seen,
         hint: `Server ${holders[0].node} hasn't answered. A follower confirms each AppendEntries that fits.`,
+        clues,
       };
     if ((confirmedBy(answer) ?? log.length) < log.length)
       return {
         seen: `${seen} The last answer is ${sayMessage(answer)}.`,
         hint: 'A follower confirms prevLogIndex plus the number of entries in the message, including those that it already had.',
+        clues,
       };
     const next = log[commitIndex];
     if (next && next.term < leader.term)
       return {
         seen,
         hint: 'The next entry is of an earlier term. Does the leader look past it? An entry of its own term commits everything before it.',
+        clues,
       };
     return {
       seen,
@@ -51,6 +72,7 @@ export function explainStall(up: readonly Server[], trace: Trace): Finding {
         holders.length > 2
           ? 'Does the leader update matchIndex with each answer, and consider every index up to and including the last?'
           : 'A bare majority is enough. Does the leader count its own copy once that is synced, and is its threshold one too high?',
+      clues,
     };
   }
   const behind = followers.find((server) => server.commitIndex < commitIndex);
@@ -59,14 +81,43 @@ export function explainStall(up: readonly Server[], trace: Trace): Finding {
       hint: 'Follow the leader in the failing run. Does it append each command, and send it to every follower?',
     };
   const seen = `The leader has committed through index ${commitIndex}, but server ${behind.node} only through index ${behind.commitIndex}.`;
+  const last = trace.between(node, behind.node).at(-1);
+  const heard = trace.arrivalOf(last);
+  const stuck =
+    heard && change(heard, `has commitIndex ${heard.after!.commitIndex}`, `the leader has ${commitIndex}`, 'failure');
   if (!isReached(behind))
     return {
       seen,
       hint: 'It no longer hears from the leader. Does the leader send every follower an AppendEntries with each heartbeat, even without new entries or an answer to the last one?',
+      clues: [sends(last, 'the last one to arrive', 'cause'), stuck],
     };
   return {
-    seen: `${seen} It has the entries, and last got ${sayMessage(trace.between(node, behind.node).at(-1)!)}.`,
+    seen: `${seen} It has the entries, and last got ${sayMessage(last!)}.`,
     hint: "Does every message carry the leader's commitIndex, and does a follower adopt it even if the message brings no new entries?",
+    clues: [sends(last, 'its latest message'), stuck],
+  };
+}
+
+/** The latest election began because a leader that was up had sent nothing for a whole timeout. */
+function explainSilence(trace: Trace): Finding | undefined {
+  const turn = trace.turns.findLast(({ before, after }) => before?.role === 'follower' && after?.role === 'candidate');
+  if (!turn) return undefined;
+  const past = trace.turns.slice(0, turn.step);
+  const last = past.flatMap(({ sent }) => sent).findLast(({ sender }) => isLeader(sender));
+  const leader = last && past.findLast(({ node }) => node === last.sender.node)?.after;
+  if (!leader || !isLeader(leader) || turn.now - last.turn.now < SHORTEST_TIMEOUT) return undefined;
+  return {
+    seen: `Server ${leader.node} sends no heartbeats in term ${leader.term}, so server ${turn.node} deposes it.`,
+    hint: 'Does the heartbeat timer start after every election that a server wins, and again each time it fires?',
+    clues: [
+      becomes(
+        trace,
+        last.turn,
+        trace.hasLedBefore(leader, turn.step) ? 'leads for a second time' : 'has to send heartbeats',
+      ),
+      sends(last, 'its last message', 'cause'),
+      becomes(trace, turn, `${Math.round(turn.now - last.turn.now)} ms later`, 'failure'),
+    ],
   };
 }
 
@@ -77,17 +128,30 @@ function explainLag(leader: Server, { node, log }: Server, trace: Trace): Findin
   const answer = trace.between(node, leader.node).findLast(({ sender }) => sender.term === leader.term);
   const seen = `${lag} It last got ${sendings.slice(-1).map(sayMessage).join('')}, and its last answer is ${answer ? sayMessage(answer) : 'missing'}.`;
   const requests = sendings.flatMap((each) => appendEntriesOf(each) ?? []);
+  const clues = [
+    appends(trace, leader, common + 1, `server ${node} lacks it`),
+    sends(answer, 'its latest answer'),
+    sends(sendings.at(-1), `logs match only through ${common}`, 'failure'),
+  ];
   const last = requests.at(-1);
   if (!last)
     return {
       seen,
       hint: 'Does each heartbeat carry the entries from nextIndex on, and does a refusal lower nextIndex by a whole term?',
+      clues,
     };
   const tried = [...new Set(requests.map(({ prevLogIndex }) => prevLogIndex))].slice(-4);
   if (tried.length > 3 && tried.every((index, place) => index === tried[0]! - place))
     return {
       seen: `${lag} The leader goes back one entry at a time: prevLogIndex ${tried.join(', ')}.`,
       hint: "That is too slow. Let a refusal say where the follower's conflicting term begins, or where its log ends, and set nextIndex from that.",
+      clues: tried.slice(1).map((index) =>
+        sends(
+          sendings.find((each) => appendEntriesOf(each)?.prevLogIndex === index),
+          `one back, to index ${index}`,
+          index === tried.at(-1) ? 'failure' : 'cause',
+        ),
+      ),
     };
   if (last.prevLogIndex > common)
     return {
@@ -96,11 +160,13 @@ function explainLag(leader: Server, { node, log }: Server, trace: Trace): Findin
         answer && isRefusal(answer)
           ? 'The leader never gets back to where the logs match. Does the refusal name an index before the mismatch, and does the leader lower nextIndex to it?'
           : "That message doesn't fit its log. Does the follower answer it with a refusal, so that the leader lowers nextIndex?",
+      clues,
     };
   if (last.entries.length === 0)
     return {
       seen,
       hint: 'The leader sends none of the missing entries. Every heartbeat has to carry those from nextIndex through the end of the log.',
+      clues,
     };
   return {
     seen,
@@ -108,5 +174,6 @@ function explainLag(leader: Server, { node, log }: Server, trace: Trace): Findin
       last.prevLogIndex + last.entries.length <= common
         ? 'The leader sends only a part of what is missing. Does an answer raise nextIndex, and does the leader then send the rest at once?'
         : "That message fits, but the follower hasn't taken its entries. Does it replace conflicting entries, and append all that it lacks?",
+    clues,
   };
 }

@@ -66,7 +66,7 @@ export class Story {
     return failAtCause(
       this.t,
       trace,
-      `This hasn’t happened within ${patience / 1000} seconds: ${what}.`,
+      `The cluster is stuck. This hasn’t happened within ${patience / 1000} seconds: ${what}.`,
       explainStall(up, trace),
     );
   }

@@ -1,5 +1,6 @@
 /** What each server got, did and sent in a run. It explains failures, and never decides whether there is one. */
 import type { SimulatedMessage, SimulationEvent } from 'dsim/grading';
+import type { Clues, Occasion } from '../../../../../shared-tests/raft/evidence.ts';
 import type { Server } from './cluster.ts';
 
 export interface Sending {
@@ -9,10 +10,8 @@ export interface Sending {
 }
 
 /** An event at a server, and what the server made of it. */
-export interface Turn {
+export interface Turn extends Occasion {
   readonly step: number;
-  readonly now: number;
-  readonly node: number;
   readonly cause: SimulationEvent['kind'];
   readonly before: Server | undefined;
   readonly after: Server | undefined;
@@ -26,6 +25,7 @@ export interface Turn {
 export interface Finding {
   readonly seen?: string;
   readonly hint: string;
+  readonly clues?: Clues;
 }
 
 export class Trace {
@@ -33,11 +33,16 @@ export class Trace {
   private readonly sendings = new Map<number, Sending>();
 
   /** @param events those of one step at one server */
-  add(now: number, events: readonly SimulationEvent[], before: Server | undefined, after: Server | undefined): Turn {
-    const { kind: cause, node, message, lost = [] } = events.find(({ kind }) => kind === 'sync') ?? events[0]!;
+  add(
+    occasion: Occasion,
+    events: readonly SimulationEvent[],
+    before: Server | undefined,
+    after: Server | undefined,
+  ): Turn {
+    const { kind: cause, message, lost = [] } = events.find(({ kind }) => kind === 'sync') ?? events[0]!;
     const sent: Sending[] = [];
     const got = message && this.sendings.get(message.id);
-    const turn = { step: this.turns.length, now, node, cause, before, after, got, sent, lost };
+    const turn = { ...occasion, step: this.turns.length, cause, before, after, got, sent, lost };
     for (const event of events)
       if (event.kind === 'send' && after) sent.push({ message: event.message!, sender: after, turn });
     for (const sending of sent) this.sendings.set(sending.message.id, sending);
@@ -47,6 +52,11 @@ export class Trace {
 
   of(node: number): readonly Turn[] {
     return this.turns.filter((turn) => turn.node === node);
+  }
+
+  /** The latest turn that has handled a message. */
+  arrivalOf(sending: Sending | undefined): Turn | undefined {
+    return sending && this.turns.findLast(({ got }) => got === sending);
   }
 
   /** The messages that have arrived on a link. */

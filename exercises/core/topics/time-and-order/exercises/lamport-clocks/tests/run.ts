@@ -26,7 +26,12 @@ export function runProcesses(t: Grading, processes: number, until: number, fault
   const overdue = history.overdue(PATIENCE);
   if (overdue) {
     const { kind, process: node, at } = overdue;
-    t.note(`Node ${node} calls ${kind}().`, { node, at, value: `${kind}() is pending` });
+    t.note(`Node ${node} calls ${kind}().`, {
+      node,
+      at,
+      value: `${kind}() is pending`,
+      method: `LamportClock.${kind}`,
+    });
     t.expect.fail(`${kind}() has not returned after ${PATIENCE} ms.`, {
       expected: 'a timestamp',
       actual: 'the call is still waiting',
@@ -78,7 +83,12 @@ export function expectClockCondition(t: Grading, history: History): void {
   if (!a || !b) return;
   const counter = ({ stamp }: typeof a): string => `counter ${stamp.counter}`;
   const note = (event: typeof a, sentence: string): void =>
-    t.note(sentence, { node: event.process, at: event.stampedAt, value: counter(event) });
+    t.note(sentence, {
+      node: event.process,
+      at: event.stampedAt,
+      value: counter(event),
+      method: `LamportClock.${event.kind}`,
+    });
   if (a.process === b.process) {
     note(a, `Node ${a.process} ${WHAT[a.kind]}, and ${a.kind}() returns ${counter(a)}.`);
     note(b, `Then it ${WHAT[b.kind]}, and ${b.kind}() returns ${counter(b)}.`);

@@ -111,7 +111,12 @@ export function noteKeeping(
   if (!wrong) return;
   const { node, at, given, kept } = wrong;
   const value = kept.join(', ');
-  t.note(`${NAMES[node]} calls reconcile() with ${given.join(', ')}. It keeps ${value}.`, { node, at, value });
+  t.note(`${NAMES[node]} calls reconcile() with ${given.join(', ')}. It keeps ${value}.`, {
+    node,
+    at,
+    value,
+    method: 'reconcile',
+  });
 }
 
 function textsOf(versions: readonly Version[]): string[] {

@@ -1,0 +1,73 @@
+/**
+ * What a test's check saw of a simulation. Every attempt at shrinking a later simulation has to pass through this one
+ * again, and a tape does that without running the learner's code.
+ */
+import { decode } from '../../realm/wire.ts';
+import type { SimulationView } from '../api.ts';
+import type { Simulated } from '../simulation.ts';
+
+type Check = Simulated<unknown>['check'];
+type Frame = Pick<SimulationView, 'now' | 'step' | 'events'>;
+
+/** Roughly the memory of a step's events, in bytes. */
+const FRAME_SIZE = 500;
+
+/** Whether the test learns about a simulation only through its check. */
+export function isTapeable<Message>({ process, clients, found, crashPoints }: Simulated<Message>): boolean {
+  return typeof process === 'string' && !clients && !found && !crashPoints;
+}
+
+export class Tape {
+  /** Roughly its memory, in bytes. */
+  size = 0;
+  private readonly capacity: number;
+  private readonly frames: Frame[] = [];
+  /** The answers to the check's questions. A test is deterministic, so it asks in the same order again. */
+  private readonly answers: unknown[] = [];
+
+  constructor(capacity: number) {
+    this.capacity = capacity;
+  }
+
+  get isComplete(): boolean {
+    return this.size <= this.capacity;
+  }
+
+  get length(): number {
+    return this.frames.length;
+  }
+
+  /** Wraps the check, to record what it sees. @param shownBy gives a node's state as wire text */
+  recording(check: Check, shownBy: (node: number) => string | undefined): NonNullable<Check> {
+    return (view) => {
+      if (!this.isComplete) return check?.(view);
+      const frame = { now: view.now, step: view.step, events: view.events };
+      this.frames.push(frame);
+      this.size += FRAME_SIZE;
+      check?.({
+        ...frame,
+        inspect: (node) => readState(this.keep(shownBy(node))),
+        sent: (type) => this.keep(view.sent(type)),
+        diskUsage: (node) => this.keep(view.diskUsage(node)),
+        isCut: (from, to) => this.keep(view.isCut(from, to)),
+      });
+    };
+  }
+
+  play(check: Check): void {
+    let index = 0;
+    const answer = (): never => this.answers[index++] as never;
+    const inspect = (): unknown => readState(answer());
+    for (const frame of this.frames) check?.({ ...frame, inspect, sent: answer, diskUsage: answer, isCut: answer });
+  }
+
+  private keep<Answer>(answer: Answer): Answer {
+    this.answers.push(answer);
+    this.size += String(answer).length;
+    return answer;
+  }
+}
+
+function readState(text: string | undefined): unknown {
+  return text === undefined ? undefined : decode(text);
+}
