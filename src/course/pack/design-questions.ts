@@ -78,9 +78,10 @@ function grown(conditions: Conditions, factor: number): Conditions {
 /**
  * The flowchart of a mistake. Lines of `changes` that begin with "-" leave the solution, and those with "+" take the
  * place of the line that left last, or else go before the comments. Anything else is a whole flowchart.
+ * @param name what a message calls the solution
  * @throws UserError that names a line that the solution doesn't have
  */
-export function changedDesign(solution: string, changes: string): string {
+export function changedDesign(solution: string, changes: string, name = "The question's design"): string {
   if (!/^[-+] /.test(changes)) return changes;
   const lines = solution.trimEnd().split('\n');
   let place = lines.findLastIndex((each) => !each.trim().startsWith('%%')) + 1;
@@ -93,7 +94,7 @@ export function changedDesign(solution: string, changes: string): string {
     }
     if (!change.startsWith('-')) throw new UserError(`"${change}" begins with neither "-" nor "+".`);
     place = lines.findIndex((each) => each.trim() === line);
-    if (place < 0) throw new UserError(`The question's design has no line "${line}".`);
+    if (place < 0) throw new UserError(`${name} has no line "${line}".`);
     indent = /^\s*/.exec(lines.splice(place, 1)[0]!)![0];
   }
   return `${lines.join('\n')}\n`;

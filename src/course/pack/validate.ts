@@ -142,10 +142,13 @@ function flawOf(issue: Issue, schema: v.GenericSchema, document: DataDocument): 
       remedy: `Add it: ${descriptionAt(schema, path) ?? inWords(issue.expected)}`,
     };
   }
+  if (path.length === 0 && issue.input === null)
+    return { ...document.locate(path), message: 'The file is empty.', remedy: 'Write its content.' };
+  const lacksQuotes = issue.expected === 'string' && ['number', 'boolean'].includes(typeof issue.input);
   return {
     ...document.locate(path),
     message: `${name} is ${show(issue.input)}, which does not fit.`,
-    remedy: `Write ${inWords(issue.expected)}.`,
+    remedy: lacksQuotes ? 'Put it in quotes, so that it is read as text.' : `Write ${inWords(issue.expected)}.`,
   };
 }
 

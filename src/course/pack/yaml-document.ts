@@ -99,6 +99,8 @@ function misplacedLine(text: string, { line }: Position): Flaw | null {
 
 function remedyFor({ code, pos: [start] }: YAMLError, text: string): string {
   if (code === 'TAB_AS_INDENT') return 'Indent with spaces.';
+  if (/^\s*```/.test(text)) return 'Remove the lines that begin with ```, which belong to Markdown.';
+  if (/\r(?!\n)/.test(text)) return 'Save the file with LF or CRLF line endings, instead of CR alone.';
   const [line = ''] = text.slice(text.lastIndexOf('\n', start) + 1).split('\n', 1);
   // The parser treats it as a letter, and then reports something else.
   return /[:-]\u00a0/.test(line) ? 'Replace the no-break space in this line with an ordinary one.' : YAML_REMEDY;

@@ -45,6 +45,19 @@ describe('the design drills of a pack', () => {
   });
 
   const [tempting, right] = DRILL.fixes;
+  it("report a line that a fix can't remove at that fix's drawing", async () => {
+    const files = filesWith([{ ...DRILL, fixes: [tempting, { ...right, drawing: '- gone' }] }]);
+    const [{ file, line, column }] = (await load(files)).problems;
+    assert.match(files[file].split('\n')[line - 1].slice(column - 1), /^"- gone"/);
+  });
+
+  it('say how to write a number that has only one value', async () => {
+    const problemsWith = async (fans) =>
+      (await load(filesWith([{ ...own, run: { kind, boxes, traffic, numbers: { ...numbers, fans } } }]))).problems;
+    assert.match((await problemsWith([5]))[0].remedy, /a single number without brackets/);
+    assert.deepEqual(await problemsWith(5), []);
+  });
+
   const MISTAKES = {
     'The scenario has no load, incident or race "gone".': { ...DRILL, challenge: 'gone' },
     'The drill has no "challenge", and no challenge supplies it.': own,
@@ -52,7 +65,7 @@ describe('the design drills of a pack', () => {
     'The drill has no fix that holds.': { ...DRILL, fixes: [tempting, { ...right, holds: false }] },
     'There is no number "fans".': { ...DRILL, situation: '{fans} fans.' },
     'There is no box "counter".': { ...own, run: { kind, numbers, traffic, boxes: [{ ...boxes[0], id: 'other' }] } },
-    'The question\'s design has no line "a".': { ...DRILL, fixes: [{ ...tempting, drawing: '- a' }, right] },
+    'The drill\'s given design has no line "a".': { ...DRILL, fixes: [{ ...tempting, drawing: '- a' }, right] },
   };
   for (const [message, drill] of Object.entries(MISTAKES))
     it(`report: ${message}`, async () => {

@@ -1,7 +1,9 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
+import * as v from 'valibot';
 import type { DataDocument } from '../../../src/course/pack/document.ts';
 import { parseJson } from '../../../src/course/pack/json-document.ts';
+import { validate } from '../../../src/course/pack/validate.ts';
 import { parseYaml } from '../../../src/course/pack/yaml-document.ts';
 import { seeds } from '../../harness/seeds.ts';
 
@@ -42,6 +44,17 @@ describe('YAML with positions', () => {
     assert.match(parseYaml('a: 1\na: 2').flaws[0]?.message ?? '', /"a" is given twice/);
     assert.match(parseYaml('a: 1\n---\na: 2').flaws[0]?.message ?? '', /multiple documents/);
   });
+
+  for (const [mistake, text, advice] of [
+    ['a number in place of a text', 'a: 20', /Put it in quotes/],
+    ['an empty file', '# Later.\n', /^The file is empty/],
+    ['a Markdown fence', '```yaml\na: b\n```\n', /Remove the lines that begin with ```/],
+    ['CR line endings', 'a: b\rc: d\r', /LF or CRLF/],
+  ] as const)
+    it(`names the remedy for ${mistake}`, () => {
+      const [{ message, remedy }] = validate(v.object({ a: v.string() }), parseYaml(text)).flaws;
+      assert.match(`${message} ${remedy}`, advice);
+    });
 
   it('reports a wrong indentation exactly once', () => {
     const text =

@@ -180,6 +180,13 @@ export const Proof = v.strictObject({
   mechanisms: v.optional(list(Mechanism, 'What the candidate adds.', 0, 10), []),
 });
 
+const Variants = v.pipe(
+  v.array(v.number()),
+  v.minLength(2, 'Write a single number without brackets, or list at least 2.'),
+  v.maxLength(5, 'List at most 5.'),
+  v.description('One for each attempt.'),
+);
+
 const Factors = list(v.pipe(v.number(), v.gtValue(0, 'Write more than 0.')), 'One for each attempt.', 2, 5);
 
 const heading = {
@@ -266,10 +273,7 @@ export const Run = v.strictObject({
     'What Practice asks after a failure. By default, a question from the topic of its "dive".',
   ),
   sizing: optional(Remedy, 'Replaces "fix" and "practice" if only a count or a rate was wrong.'),
-  numbers: v.optional(
-    described(v.record(v.string(), v.union([v.number(), list(v.number(), 'One for each attempt.', 2, 5)])), 'By name.'),
-    {},
-  ),
+  numbers: v.optional(described(v.record(v.string(), v.union([v.number(), Variants])), 'By name.'), {}),
   seconds: v.optional(wholeNumber(20, 300, 'How long the run lasts.'), 60),
   threads: optional(Amount, 'Of each service that users wait for. By default, unlimited.'),
   callersRetry: optional(

@@ -5,12 +5,27 @@ import type { RaceChallenge, RunChallenge } from '../../../design/checks/challen
 import { Numbers } from '../../../design/checks/challenges/numbers.ts';
 import { withSteps } from '../../../design/drawing/reading/flow-blocks.ts';
 import { changedDesign } from '../design-questions.ts';
+import type { DataPath } from '../document.ts';
 import { deriveRaceDesigns, deriveRunDesigns, type Scenario } from './defaults.ts';
 import type { DrillContent, DrillDesign, DrillFix } from './drill.ts';
 import type { WrittenDrill } from './schema.ts';
 
 type Practiced = RunChallenge | RaceChallenge | undefined;
 type WrittenDesign = NonNullable<WrittenDrill['given']>;
+
+/** The changes to a drawing don't fit the design that they start from. */
+export class DrawingError extends UserError {
+  /** Where the changes are, within the drill. */
+  readonly path: DataPath;
+
+  constructor(problem: string, path: DataPath) {
+    super(
+      problem,
+      'Copy each line that is to go from the given design, with "- " before it. New lines begin with "+ ".',
+    );
+    this.path = path;
+  }
+}
 
 /** @throws UserError if neither the drill nor its challenge has something that a drill needs */
 export function buildDrill(written: WrittenDrill, scenario: Scenario, name: string): DrillContent {
@@ -73,20 +88,20 @@ function buildDesigns(
   const usual = isRace ? deriveRaceDesigns(written.flow ? undefined : scenario) : deriveRunDesigns(test, scenario);
   const drawing = written.given?.drawing ?? (isRace ? scenario.design : undefined);
   const start = drawing === undefined ? usual.given : { text: drawing, approach: AS_DRAWN };
-  const given = required(written.given ? start && changeDesign(start, written.given) : usual.given, 'given');
+  const given = required(written.given ? start && changeDesign(start, written.given, ['given']) : usual.given, 'given');
   const fixes =
-    written.fixes?.map(({ title, holds, result, why, ...changes }): DrillFix => ({
+    written.fixes?.map(({ title, holds, result, why, ...changes }, index): DrillFix => ({
       title,
       holds,
-      design: changeDesign(given, changes),
+      design: changeDesign(given, changes, ['fixes', index]),
       explanation: { result, why },
     })) ?? usual.fixes;
   if (fixes.some(({ holds }) => holds)) return { given, fixes };
   throw new UserError('The drill has no fix that holds.', 'Add one to "fixes".');
 }
 
-function changeDesign({ text, approach }: DrillDesign, changes: WrittenDesign): DrillDesign {
-  const drawing = changes.drawing === undefined ? text : changedDesign(text, changes.drawing);
+function changeDesign({ text, approach }: DrillDesign, changes: WrittenDesign, path: DataPath): DrillDesign {
+  const drawing = changes.drawing === undefined ? text : changeDrawing(text, changes.drawing, path);
   return {
     text: changes.steps === undefined ? drawing : withSteps(drawing, changes.steps),
     approach: {
@@ -95,6 +110,14 @@ function changeDesign({ text, approach }: DrillDesign, changes: WrittenDesign): 
       mechanisms: [...approach.mechanisms, ...changes.mechanisms],
     },
   };
+}
+
+function changeDrawing(drawing: string, changes: string, path: DataPath): string {
+  try {
+    return changedDesign(drawing, changes, "The drill's given design");
+  } catch (error) {
+    throw error instanceof UserError ? new DrawingError(error.problem, [...path, 'drawing']) : error;
+  }
 }
 
 function required<Value>(value: Value | undefined, member: string): Value {

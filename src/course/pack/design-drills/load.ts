@@ -3,7 +3,7 @@ import { UserError } from '../../../shared/util/user-error.ts';
 import { problemOfRun } from '../challenges/load.ts';
 import type { Loading } from '../loading.ts';
 import { parseYaml } from '../yaml-document.ts';
-import { buildDrill } from './build.ts';
+import { buildDrill, DrawingError } from './build.ts';
 import type { Scenario } from './defaults.ts';
 import type { DrillContent } from './drill.ts';
 import { DrillsFile } from './schema.ts';
@@ -32,7 +32,8 @@ export async function loadDrills(
       loading.reportAt(file, ['drills', index, 'run'], ...problem);
     } catch (error) {
       if (!(error instanceof UserError)) throw error;
-      loading.reportAt(file, ['drills', index], error.problem, error.remedy || 'Correct the drill.');
+      const within = error instanceof DrawingError ? error.path : [];
+      loading.reportAt(file, ['drills', index, ...within], error.problem, error.remedy || 'Correct the drill.');
     }
     return [];
   });
