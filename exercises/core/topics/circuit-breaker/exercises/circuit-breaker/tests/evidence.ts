@@ -33,7 +33,7 @@ export function citeHistory(period: Period, calls: readonly PastCall[], now: num
   const late = calls.findLast((call) => call.endedIn && call.endedIn !== call.period && recent.includes(call.endedIn));
   const refused = calls.findLast((call) => call.outcome === 'refusal' && recent.includes(call.period));
   const special = [
-    cite.context(late?.event?.end, `late: began while ${late?.period.state}`),
+    cite.context(late?.event?.end, 'began in an earlier state'),
     citeTransition(deciding, calls, now),
     cite.context(period.state === 'open' ? undefined : refused?.event, 'refused: doesn’t count'),
   ].filter(({ event }) => event);

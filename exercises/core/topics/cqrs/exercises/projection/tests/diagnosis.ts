@@ -1,5 +1,5 @@
 /** Once a number is wrong, the reads and the calls of `value` tell which decision led there. */
-import type { Evidence } from 'dsim/grading';
+import type { Evidence, Grading } from 'dsim/grading';
 import { cite, findEvents } from '../../../../../shared-tests/patterns/evidence.ts';
 import { explainRestart } from './crash-diagnosis.ts';
 import { explainRebuiltTotal } from './rebuild-diagnosis.ts';
@@ -21,6 +21,23 @@ export function explainTotal(trace: Trace, mismatch: Mismatch): Finding {
   if (rebuild) return { method: 'rebuild', ...explainRebuiltTotal(trace, rebuild, mismatch) };
   if (trace.crash) return explainRestart(trace, mismatch, trace.crash, actual > expected);
   return actual > expected ? countedTwice(entries) : notCounted(trace, mismatch);
+}
+
+/** The projection has just asked for a sale that it has counted, although it has neither crashed nor been rebuilt. */
+export function explainLostUpdate(t: Grading, entry: Entry): Finding {
+  const [first, ...later] = findEvents(t, 'write', entry.valued[0]);
+  return {
+    message: `An update was probably overwritten: earlier, your code counted ${placeOf(entry)}, and then asked for it again.`,
+    hint: 'Does a partition’s loop take the table before it waits for a read or a sync, and write that outdated copy back afterward?',
+    evidence: [
+      cite.context(first ?? entry.valued[0], `after a page of partition ${entry.sale.partition}`),
+      cite.context(
+        later.findLast(({ name }) => name === first?.name),
+        'replaces that write',
+      ),
+      cite.context(t.events.at(-1), 'asks for that page again'),
+    ],
+  };
 }
 
 function explainUnread({ cursors, partitions, rebuilds, crash }: Trace, entry: Entry, now: number): Finding {

@@ -1,7 +1,7 @@
 /** The shop whose log the learner's projection reads. */
 import type { Call, Evidence, Grading, LearnerObject } from 'dsim/grading';
 import { cite, findLast, type Found } from '../../../../../shared-tests/patterns/evidence.ts';
-import { explainTotal } from './diagnosis.ts';
+import { explainLostUpdate, explainTotal } from './diagnosis.ts';
 import { citeDrop, explainDrop } from './rebuild-diagnosis.ts';
 import {
   sumOf,
@@ -130,6 +130,8 @@ export class Shop {
         });
       const page = after < sales.length ? sales.slice(Math.max(0, after - this.overlap), after + PAGE) : [];
       this.read += page.length;
+      if (!trace.crash && trace.rebuilds.length === 0 && sales[after]?.valued.length)
+        trace.lostUpdate ??= explainLostUpdate(t, sales[after]);
       const last = { after, repeats: page.length > 0 && page[0]!.sale.offset <= after, event };
       trace.cursors.set(partition, { first: trace.cursors.get(partition)?.first ?? last, last });
       for (const { reads } of page) reads.push(last);
@@ -230,10 +232,9 @@ export class Shop {
     }
     const [rebuild, mismatch, earlier] = [trace.rebuilds.at(-1), this.mismatch(product, actual), answers.get(product)];
     const finding = rebuild ? explainDrop(trace, rebuild, mismatch) : explainTotal(trace, mismatch);
-
     this.fail(
       `The revenue of ${product} dropped from ${before} to ${actual} cents.`,
-      { ...finding, evidence: [...citeDrop(t, earlier), ...(finding.evidence ?? [])] },
+      trace.lostUpdate ?? { ...finding, evidence: [...citeDrop(t, earlier), ...(finding.evidence ?? [])] },
       `${before - actual} cents less than before`,
     );
   }

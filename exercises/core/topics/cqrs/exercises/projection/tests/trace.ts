@@ -45,6 +45,8 @@ export interface Trace {
   readonly rebuilds: Rebuild[];
   /** The last crash. */
   crash: RecordedEvent | undefined;
+  /** The first sign of a lost update. Counting again repairs one, so customers may see the fault only much later. */
+  lostUpdate?: Finding;
   release: Release;
 }
 

@@ -288,6 +288,7 @@ export class Shop {
           ...citeSnapshot(t, first!.from),
           cite.context(loads.at(-2), `has loaded version ${version}`),
           cite.plain(findEvents(t, 'write', loads.at(-2), loads.at(-2)?.end)[0]),
+          cite.context(findEvents(t, 'call', loads.at(-2), loads.at(-1)).at(-1), 'another stream in between'),
           cite.plain(loads.at(-1)),
           cite.failure(first!.event, `the first of ${applied} calls`),
         ],
@@ -310,12 +311,15 @@ export class Shop {
     const actual = Array.isArray(read)
       ? read.map((each: Recorded | null) => `${each?.position}: ${each?.stream} v${each?.version}`)
       : read;
-    this.t.expect.equal(
+    const numbered = expected.map((each, index) => `${index + 1}: ${each}`);
+    if (Array.isArray(actual) && actual.join('\n') === numbered.join('\n')) return;
+    const { t } = this;
+    failWith(t, message, explainStored(t), {
+      expected: numbered,
       actual,
-      expected.map((each, place) => `${place + 1}: ${each}`),
-      message,
-      { hint, evidence: () => [...(explainStored(this.t).evidence ?? []), citeAnswer(this.t, 'the wrong log')] },
-    );
+      hint,
+      evidence: [citeAnswer(t, 'the wrong log')],
+    });
   }
 
   /** Positions go on from where the reader was, and have no gaps. */

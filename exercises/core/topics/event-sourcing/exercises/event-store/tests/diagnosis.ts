@@ -28,7 +28,7 @@ export function explainReplay(
   const length = balances.length - 1;
   if (version !== length)
     return {
-      message: `load() returned version ${version}, but readAll() has ${length} events of that stream.`,
+      message: `load() returned version ${version}, but readAll() has that stream at version ${length}.`,
       hint: 'The version is the number of all events in that one stream, including those that a snapshot covers. Does each append keep it up to date, in the same sync as its events?',
     };
   const start = steps[0]?.from ?? cents;

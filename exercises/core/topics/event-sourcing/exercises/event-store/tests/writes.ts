@@ -71,10 +71,10 @@ export function explainCrash(t: Grading, call: Found): Cause {
         cite.cause(lost, 'lost in the crash'),
       ],
     };
-  const evidence = [call, ...writes.slice(-2), crash, findEvents(t, 'read', crash)[0]].map(cite.plain);
+  const evidence = [call, ...writes.slice(-2), crash].map(cite.plain);
   if (lost || !saved || !call.end) return { evidence };
   return {
-    message: `Everything that ${call.name}() wrote had reached the disk.`,
+    message: `Everything that ${call.name}() wrote had reached the disk, so the crash took only what was in memory.`,
     hint: 'Does a counter or an index live only in memory? After a restart, each one has to come from the store.',
     evidence,
   };
@@ -150,10 +150,10 @@ function findRefusedWrite(t: Grading, writers: readonly RecordedEvent[]): Cause 
 /** Finds a key with a stream's name that an append to another stream has written, too. */
 export function findCollision(t: Grading, stream: string | undefined): Cause | undefined {
   if (stream === undefined) return undefined;
-  const owners = new Map<string, { readonly write: RecordedEvent; readonly stream: unknown }>();
+  const owners = new Map<string, { readonly write: RecordedEvent; readonly stream: string }>();
   for (const call of findWriters(t).filter((each) => each.end && !findRival(t, each)))
     for (const write of findEvents(t, 'write', call, call.end)) {
-      const [first, own] = [owners.get(write.name), call.values[0]];
+      const [first, own] = [owners.get(write.name), call.values[0] as string];
       if (first && first.stream !== own && write.name.toLowerCase().includes(stream.toLowerCase()))
         return {
           message: `Two streams share the key "${write.name}".`,

@@ -43,7 +43,7 @@ export function explainOutcome(scene: Scene, outcome: string, call: Found): Find
     };
   const { refusal, missing } = order;
   const truth = missing
-    ? `without "${missing}" being done`
+    ? `although "${missing}" wasn’t done`
     : `for an order that is ${refusal ? 'cancelled' : 'completed'}`;
   return (
     findAbandonedCall(order.attemptsIn(life), call?.end, returned) ?? {
