@@ -5,6 +5,7 @@ import * as v from 'valibot';
 import { inProject } from '../../../scripts/lib/project.ts';
 import { sourcesOfMutant } from '../../../src/authoring/check/mutants.ts';
 import { readTests } from '../../../src/course/grader/exercise-files.ts';
+import { wordsOf } from '../../../src/course/pack/exercise-words.ts';
 import { nodeFiles } from '../../../src/course/pack/node-files.ts';
 import { ExerciseFile } from '../../../src/course/pack/schema/exercise.ts';
 import type { Language } from '../../../src/course/grader/languages/language.ts';
@@ -62,6 +63,7 @@ function load(folder: string): PackExercise {
       tests: await tests(),
       cases: caseIds,
       untilFailure,
+      words: wordsOf(exercise),
     });
   return {
     ...exercise,

@@ -492,7 +492,7 @@ function snapshotArrivesTwice(t: Grading): void {
     if (view.now <= from) confirmed = undefined;
     else if (hasSnapshot(view) && answersTo('deliver', view).includes(confirmation!)) confirmed ??= view.now;
     if (confirmed === undefined || view.events[0]?.kind !== 'restart' || hasSnapshot(view)) return;
-    t.note(`Server ${node} answers ${confirmation} during its sync.`, { node, at: confirmed, isFailure: true });
+    t.note(`Server ${node} confirms the snapshot during its sync.`, { node, at: confirmed, isFailure: true });
     t.expect.fail(`Server ${node} confirms a snapshot that isn't on its disk yet, and then loses it in a crash.`, {
       hint: 'The snapshot arrived again while the first copy was being synced. Does the follower wait for a sync before it answers, even if a message changes nothing?',
       at: 'KvServer.onMessage',

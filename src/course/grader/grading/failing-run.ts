@@ -11,7 +11,6 @@ import type { Account } from '../account/account.ts';
 import { LearnerError } from '../realm/learner-error.ts';
 import type { Realm } from '../realm/realm.ts';
 import { ExpectationError, SeededFailure } from './failures.ts';
-import type { ToldMoment } from './replay/evidence.ts';
 import { Recorder, type Recording, type Subject } from './replay/recorder.ts';
 import { isTapeable, Tape } from './replay/tape.ts';
 import { Simulation, type Simulated } from './simulation.ts';
@@ -111,19 +110,17 @@ export class FailingRun {
   }
 
   private replay(schedule: Schedule | undefined, stepsAfter: number): Recording {
-    let recorded: Pick<Recorder<unknown>, 'result'> | undefined;
-    let moments: ToldMoment[] = [];
+    let recorded: Pick<Recorder<unknown>, 'note' | 'result'> | undefined;
     const failure = this.runLast(
       (realm, ...simulation) => {
         const recorder = new Recorder(realm, ...simulation, { ...this.subject, schedule, stepsAfter });
         recorded = recorder;
-        moments = [];
         realm.trace(() => recorder.run());
       },
-      (text, moment) => moments.push({ ...moment, text }),
+      (text, moment) => recorded?.note({ ...moment, text }),
     );
     if (!recorded) throw new Error('The test behaved differently when it was run again.');
-    return recorded.result(failure === undefined ? undefined : this.tell(failure), moments);
+    return recorded.result(failure === undefined ? undefined : this.tell(failure));
   }
 
   /** Simulates, and counts the steps. @param schedule replaces the faults */

@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict';
+import { mock } from 'node:test';
 import type { SimulationOptions } from '../../../../src/course/grader/grading/api.ts';
 import { FailingRun } from '../../../../src/course/grader/grading/failing-run.ts';
+import { ExpectationError } from '../../../../src/course/grader/grading/failures.ts';
 import { Tester } from '../../../../src/course/grader/grading/tester.ts';
 import { Sources } from '../../../../src/course/grader/job/sources.ts';
 import { sandbox } from '../realm-support.ts';
@@ -9,7 +11,11 @@ const CODE = `export class A { constructor(c) { c.send(0, new Set([1])); } onMes
   inspect() { return new Set([[[[[[1]]]]]]); } }`;
 
 /** A case that simulates twice. @param failureOf what its nth run throws @param rounds how many of them simulate */
-async function failing(more: Partial<SimulationOptions<unknown>>, failureOf: (n: number) => unknown, rounds = 9) {
+async function failing(
+  more: Partial<SimulationOptions<unknown>>,
+  failureOf: (n: number) => unknown,
+  rounds = Infinity,
+) {
   const { realm } = await sandbox(CODE);
   const counts = { runs: 0 };
   const runCase: ConstructorParameters<typeof FailingRun>[0] = (way) => {
@@ -17,9 +23,12 @@ async function failing(more: Partial<SimulationOptions<unknown>>, failureOf: (n:
     if (counts.runs < rounds) for (const each of [{}, more]) t.simulate({ nodes: 1, process: 'A', until: 20, ...each });
     return failureOf(counts.runs++);
   };
-  const tell = () => ({ message: 'No.', about: [], moments: [] });
-  return { realm, counts, run: new FailingRun(runCase, undefined, tell, new Sources([], [], 'index.ts')) };
+  const subject = { sources: new Sources([], [], 'index.ts'), words: {} };
+  return { realm, counts, run: new FailingRun(runCase, undefined, String, subject) };
 }
+
+const commands = (length: number) =>
+  Array.from({ length }, () => ({ at: 1, kind: 'command', node: 0, command: '' }) as const);
 
 describe('the failing run', () => {
   it('has messages and states as plain data, and no failure if the case passes with another schedule', async () => {
@@ -39,11 +48,48 @@ describe('the failing run', () => {
   });
 
   it('is shrunk in at most 200 attempts, and fewer if it is long', async () => {
-    const faults = Array.from({ length: 150 }, (_, at) => ({ at, kind: 'command', node: 0, command: '' }) as const);
-    const { run, counts } = await failing({ faults, until: 0 }, (n) => new Error(`Run ${n}.`), 2);
-    const record = run.record();
-    const attempts = (steps: number) => ((counts.runs = 9), run.smallest({ ...record, steps }), counts.runs - 9);
-    assert.deepEqual([1, 2_000, 30_000].map(attempts), [200, 50, 4]);
+    const attempts = async (length: number, rounds: number) => {
+      const { run, counts } = await failing(
+        { faults: commands(length), process: () => ({}) },
+        (n) => new Error(`Run ${n}.`),
+        rounds,
+      );
+      run.smallest();
+      return counts.runs - 1;
+    };
+    assert.deepEqual([await attempts(150, 1), await attempts(2_000, Infinity)], [200, 6]);
+  });
+
+  it('keeps its last command, but no fault that the failure does not need', async () => {
+    const { run } = await failing(
+      { faults: [...commands(3), { at: 2, kind: 'crash', node: 0 }] },
+      () => new Error('No.'),
+    );
+    assert.deepEqual(
+      run.smallest().map(({ action }) => action.kind),
+      ['command'],
+    );
+  });
+
+  it('is not shrunk to a run with other values than the learner has read', async () => {
+    const { run } = await failing({ faults: commands(3) }, (n) => new ExpectationError('No.', { actual: `${n}` }));
+    assert.equal(run.smallest().length, 3);
+  });
+
+  it("shows the check of an earlier simulation the same again, without running the learner's code", async () => {
+    const { realm } = await sandbox(CODE);
+    const seen = [];
+    const runCase = (way) => {
+      const t = new Tester(realm, 1, way);
+      const check = (view) => seen.push([view.now, view.events.length, view.inspect(0), view.sent(), view.isCut(0, 0)]);
+      t.simulate({ nodes: 1, process: 'A', until: 20, check });
+      t.simulate({ nodes: 1, process: 'A', until: 20 });
+    };
+    const run = new FailingRun(runCase, undefined, String, { words: {} });
+    const first = seen.splice(0);
+    const begin = mock.method(realm, 'begin');
+    run.record();
+    assert.deepEqual([seen, begin.mock.callCount()], [first, 1]);
   });
 
   it('ends after 50,000 steps', async () => {

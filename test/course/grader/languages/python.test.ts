@@ -310,7 +310,11 @@ class Box:
 `;
     const cases = `
   ticks: (t) => t.simulate({
-    nodes: 1, process: 'Ticker', until: 20, check: ({ inspect }) => t.expect.ok(!inspect(0).last, 'It ticks.'),
+    nodes: 1, process: 'Ticker', until: 20, check({ inspect, now }) {
+      if (!inspect(0).last) return;
+      t.note('It writes.', { node: 0, at: now, effect: 'write' });
+      t.expect.fail('It ticks.');
+    },
   }),`;
     const runs: RunRecord[] = [];
     const asked = { ...request('', cases), language: python, sources: [file('solution.py', text)] };

@@ -60,7 +60,7 @@ type Details =
   | { readonly kind: 'deliver'; readonly send: Send; readonly isCopy: boolean }
   | { readonly kind: 'fault'; readonly fault: TraceEvent }
   | { readonly kind: 'state'; readonly before: unknown; readonly after: unknown }
-  | { readonly kind: 'note'; readonly text: string };
+  | { readonly kind: 'note'; readonly text: string; readonly isBetweenSteps: boolean };
 
 export type RunEvent = Send | Write | Sync | Crash | (Located & Details);
 
@@ -147,7 +147,9 @@ export class Chronicle {
     const { memory } = this;
     const crash = this.present.find((event) => event.kind === 'crash')!;
     const cells = memory.writes.flatMap((write) => write.cells.map(([key, value]) => ({ write, key, value })));
-    const erased = cells.slice(cells.length - unsynced.length).filter(({ key, value }) => disk.get(key) !== value);
+    const erased = cells
+      .slice(Math.max(0, cells.length - unsynced.length))
+      .filter(({ key, value }) => disk.get(key) !== value);
     crash.lost = unsynced.filter(({ key }) => erased.some((cell) => cell.key === key));
     crash.erased = [...new Set(erased.map(({ write }) => write))];
     for (const write of crash.erased) write.isErased = true;

@@ -1,5 +1,5 @@
 /** Finds the evidence among a run's events: the moments that the test has noted, and what crashes did in between. */
-import { MILLISECOND } from '../../../../engine/sim/time.ts';
+import { MILLISECOND, type Micros } from '../../../../engine/sim/time.ts';
 import type { Finding } from '../../account/account.ts';
 import type { NotedMoment } from '../api.ts';
 import { NETWORK, type Crash, type RunEvent, type Write } from './chronicle.ts';
@@ -26,11 +26,13 @@ export function markEvidence(recorded: Steps, moments: readonly ToldMoment[]): M
   const steps = new Map(recorded);
   const noted = new Map<RunEvent, ToldMoment>();
   for (const moment of distinct(moments)) {
-    const events = findStep(steps, moment);
+    const time = Math.round(moment.at * MILLISECOND);
+    const own = findStep(steps, moment, time);
+    const events = own ?? [...steps.values()].findLast(([input]) => input!.time <= time);
     if (!events) continue;
-    const meant = findMeant(events, moment);
-    const { step, time } = events[0]!;
-    const note: RunEvent = { kind: 'note', step, time, node: moment.node, text: moment.text };
+    const meant = own && findMeant(own, moment);
+    const { step } = events[0]!;
+    const note: RunEvent = { kind: 'note', step, time, node: moment.node, text: moment.text, isBetweenSteps: !own };
     const event = meant && !noted.has(meant) ? meant : note;
     if (event === note) steps.set(step, [...events, note]);
     noted.set(event, moment);
@@ -52,9 +54,9 @@ function distinct(moments: readonly ToldMoment[]): readonly ToldMoment[] {
   return [...new Map(moments.map((moment) => [JSON.stringify(moment), moment])).values()];
 }
 
-function findStep(steps: Steps, { step, node, at }: NotedMoment): readonly RunEvent[] | undefined {
+function findStep(steps: Steps, { step, node }: NotedMoment, time: Micros): readonly RunEvent[] | undefined {
   if (step !== undefined) return steps.get(step);
-  const then = [...steps.values()].filter(([input]) => input!.time === Math.round(at * MILLISECOND));
+  const then = [...steps.values()].filter(([input]) => input!.time === time);
   return then.find(([input]) => input!.node === node) ?? then.find(([input]) => input!.node === NETWORK);
 }
 
@@ -79,7 +81,12 @@ function markCrashes(events: readonly RunEvent[], evidence: readonly RunEvent[],
     const times = evidence.filter((event) => !isExact || event.node === node).map(({ time }) => time);
     const isBetween = ({ time }: Crash): boolean => time > times[0]! && time < times.at(-1)! && !times.includes(time);
     const crashes = crashesIn(events).filter((crash) => crash.node === node && isBetween(crash));
-    const write = crashes.flatMap((crash) => findLoss(events, crash) ?? []).at(0);
+    const losses = crashes.flatMap((crash) => {
+      const last = evidence.findLast((event) => event.node === node && event.step < crash.step);
+      // The evidence can rest only on what was written before it.
+      return findLosses(events, crash).findLast(({ step }) => !isExact || step <= last!.step) ?? [];
+    });
+    const [write] = losses;
     if (write) return [[write, LOST]];
     if (isExact) return [];
     return crashes.slice(-1).map((crash) => [crash, { remark: 'memory is lost', role: 'context' }]);
@@ -88,15 +95,15 @@ function markCrashes(events: readonly RunEvent[], evidence: readonly RunEvent[],
 
 /** Without notes, nothing tells which of several losses matters. */
 function markOnlyLoss(events: readonly RunEvent[]): readonly Marked[] {
-  const losses = crashesIn(events).flatMap((crash) => findLoss(events, crash) ?? []);
+  const losses = crashesIn(events).flatMap((crash) => findLosses(events, crash).slice(0, 1));
   return losses.length === 1 ? [[losses[0]!, { ...LOST, role: 'context' }]] : [];
 }
 
 const LOST: Mark = { remark: 'lost in the crash', role: 'cause' };
 
 /** Right code loses writes, too. A loss is suspect only if the node never synced, or sent something before it had. */
-function findLoss(events: readonly RunEvent[], crash: Crash): Write | undefined {
-  return crash.erased.find(
+function findLosses(events: readonly RunEvent[], crash: Crash): readonly Write[] {
+  return crash.erased.filter(
     (write) =>
       !write.sync ||
       events.some(

@@ -19,10 +19,12 @@ export class Explanation {
   private readonly places: CodePlaces;
 
   constructor(run: MarkedRun, narrator: Narrator, places: CodePlaces) {
-    // A change has no label if the exercise's words leave out its fields.
-    const isWorded = (event: RunEvent): boolean =>
-      event.kind !== 'state' || run.marks.has(event) || narrator.narrate(event).label !== '';
-    this.run = { ...run, events: withOneArrowEach(run).filter(isWorded) };
+    // A node's first state is no news, and a change has no label if the exercise's words leave out its fields.
+    const isNews = (event: RunEvent): boolean =>
+      event.kind !== 'state' ||
+      run.marks.has(event) ||
+      (event.before !== undefined && narrator.narrate(event).label !== '');
+    this.run = { ...run, events: withOneArrowEach(run).filter(isNews) };
     this.shown = selectShown(this.run);
     this.narrator = narrator;
     this.places = places;
@@ -86,6 +88,7 @@ export class Explanation {
   }
 
   private placeOf(event: RunEvent): CodePlace | undefined {
+    if (event.kind === 'note' && event.isBetweenSteps) return undefined;
     const { places } = this;
     const { method, effect = event.kind } = this.run.marks.get(event)?.moment ?? {};
     if (method !== undefined || effect === 'note') return places.at(event.step, method);

@@ -47,6 +47,8 @@ export class Recorder<Message> {
   private readonly chronicle = new Chronicle();
   private readonly codePlaces: CodePlaces;
   private readonly narrator: Narrator;
+  private readonly moments: ToldMoment[] = [];
+  private phase: 'step' | 'check' | 'over' = 'step';
   private until: Micros;
   private failure: { readonly step: number; readonly error: unknown } | undefined;
 
@@ -70,7 +72,9 @@ export class Recorder<Message> {
     this.simulation = new Simulation(realm, seed, options, called, {
       schedule,
       observe: (step, event) => {
-        if (!this.failure) this.chronicle.observe(step, event);
+        // A search's run changes the network only to put the messages in order.
+        const isStaging = options.found !== undefined && event.kind === 'network';
+        if (!this.failure && !isStaging) this.chronicle.observe(step, event);
       },
       watch: (context, life, create) =>
         new RecordedProcess(context, create, (this.lives[context.node]![life - 1] = []), {
@@ -102,13 +106,19 @@ export class Recorder<Message> {
       this.failure ??= { step: simulator.step, error };
     } finally {
       realm.watchCall = undefined;
+      this.phase = 'over';
       simulation.end();
     }
     if (this.failure) throw this.failure.error;
   }
 
+  /** What the test notes during the consequences of a failure is no evidence for it. */
+  note(moment: ToldMoment): void {
+    if (!this.failure || this.phase === 'over') this.moments.push(moment);
+  }
+
   /** @param message describes the failure; undefined if the case passes */
-  result(message: string | undefined, moments: readonly ToldMoment[]): Recording {
+  result(message: string | undefined): Recording {
     const { simulator, schedule, network } = this.simulation;
     const run: RunRecord = {
       names: this.narrator.names,
@@ -122,7 +132,7 @@ export class Recorder<Message> {
       failure: null,
     };
     if (message === undefined) return { run };
-    const marked = markEvidence(this.chronicle.steps, moments);
+    const marked = markEvidence(this.chronicle.steps, this.moments);
     const noted = marked.events.filter((event) => marked.marks.get(event)?.moment);
     const first = noted.find((event) => marked.marks.get(event)!.moment!.isFailure);
     // A test may find a failure only after the run. The failure then dates from the last moment that shows it.
@@ -143,7 +153,7 @@ export class Recorder<Message> {
 
   private did(effect: Effect): void {
     // The effect `sync` is the end of a sync, which the machine causes, and not the learner's code.
-    if (this.failure || effect[0] === 'sync') return;
+    if (this.failure || this.phase === 'check' || effect[0] === 'sync') return;
     const lines = this.realm.callSites();
     this.codePlaces.did(effect[0], lines);
     this.chronicle.did(effect, lines);
@@ -158,11 +168,13 @@ export class Recorder<Message> {
 
   private judge(check: () => void): void {
     if (this.failure) return;
+    this.phase = 'check';
     try {
       check();
     } catch (error) {
       this.failure = { step: this.simulation.simulator.step, error };
     }
+    this.phase = 'step';
   }
 }
 

@@ -66,15 +66,12 @@ function lastSave(events: readonly RunEvent[], { node, step }: RunEvent): readon
     .slice(-1);
 }
 
-/** The last input and the changes before it, the latest first. Where few nodes change, messages have to do. */
+/** The last input and the changes before it, the latest first. Where few nodes change, messages and writes have to do. */
 function lastChanges(events: readonly RunEvent[]): readonly RunEvent[] {
   const atNodes = events.filter(({ node }) => node !== NETWORK).reverse();
-  const changes = atNodes.filter(
-    (event) =>
-      event.kind === 'crash' || event.kind === 'command' || (event.kind === 'state' && event.before !== undefined),
-  );
-  const messages = atNodes.filter(({ kind }) => kind === 'deliver' || kind === 'send');
-  return [...atNodes.filter(isInput).slice(0, 1), ...changes, ...messages].slice(0, MAX_ROWS);
+  const changes = atNodes.filter(({ kind }) => kind === 'crash' || kind === 'command' || kind === 'state');
+  const others = atNodes.filter(({ kind }) => kind === 'deliver' || kind === 'send' || kind === 'write');
+  return [...atNodes.filter(isInput).slice(0, 1), ...changes, ...others].slice(0, MAX_ROWS);
 }
 
 function isInput({ kind }: RunEvent): boolean {

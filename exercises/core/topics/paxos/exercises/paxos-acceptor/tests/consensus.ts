@@ -104,10 +104,17 @@ function findBreach(exchanges: readonly Exchange[]): readonly [promise: Exchange
 }
 
 function exchangeOf(moment: Moment, { id, from, content }: SimulatedMessage): Exchange {
-  const { kind, ballot, proposal, accepted } = content as Pick<Exchange, 'kind' | 'ballot'> & {
+  const {
+    kind: name,
+    ballot,
+    proposal,
+    accepted,
+  } = content as Pick<Exchange, 'kind' | 'ballot'> & {
     readonly proposal?: Proposal | null;
     readonly accepted?: Proposal | null;
   };
+  // In Python and Java, a message is named after its class.
+  const kind = name.toLowerCase() as Exchange['kind'];
   const method = kind === 'prepare' || kind === 'promise' ? 'Acceptor.prepare' : 'Acceptor.accept';
   return {
     moment: { ...moment, effect: from === moment.node ? 'send' : 'input', message: id, method },

@@ -12,6 +12,7 @@ export function writesAndCrash(t: Grading, call: RecordedEvent | undefined): rea
     ...writes.map((event): Evidence =>
       event === (lost ?? writes.at(-1)) ? { event, remark, role: lost ? 'cause' : 'context' } : { event },
     ),
+    { event: lost && call?.end },
     { event: crash },
   ];
 }

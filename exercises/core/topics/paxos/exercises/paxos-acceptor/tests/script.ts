@@ -66,11 +66,11 @@ function evidenceOf(
   last: Request,
   { remark, lost }: Mistake,
 ): readonly Evidence[] {
-  const answers = [...calls].flatMap(([request, call]): Evidence[] => {
-    const event = call?.end;
-    if (request === last) return [{ event: call }, { event, remark, role: 'failure' }];
-    return [{ event: call }, { event, remark: request === lost?.request ? lost.what : undefined }];
-  });
+  const answers = [...calls].map(([request, event]): Evidence =>
+    request === last
+      ? { event, remark, role: 'failure' }
+      : { event, remark: request === lost?.request ? 'says yes' : undefined },
+  );
   return [...answers, ...writesAndCrash(t, lost && calls.get(lost.request))];
 }
 
@@ -123,18 +123,19 @@ class Model {
     if (promised && ballot < lowest) {
       const what = `the promise to ballot ${lowest}`;
       return isGranted
-        ? { message: `breaks ${what}.`, remark: 'had to say no', lost: { request: promised, what } }
+        ? { message: `breaks ${what}.`, remark: 'says yes, but had to refuse', lost: { request: promised, what } }
         : undefined;
     }
     // The paper lets an acceptor ignore a second prepare request of the same ballot.
     if (!isGranted && request[0] === 'prepare' && ballot === lowest) return undefined;
-    if (!isGranted) return { message: 'says no, although no higher ballot has a promise.', remark: 'had to say yes' };
+    if (!isGranted)
+      return { message: 'says no, although no higher ballot has a promise.', remark: 'refuses without a reason' };
     if (ballot > lowest) this.promised = request;
     if (request[0] === 'accept') this.accepted = request;
     else if (show(reported) !== show(accepted?.[1]))
       return {
         message: `reports ${show(reported)} instead of ${show(accepted?.[1])}.`,
-        remark: `had to report ${show(accepted?.[1])}`,
+        remark: `reports ${show(reported)}`,
         ...(accepted && { lost: { request: accepted, what: `the proposal ${show(accepted[1])}` } }),
       };
     return undefined;

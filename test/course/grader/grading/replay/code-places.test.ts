@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import { CodePlaces } from '../../../../src/course/grader/grading/code-places.ts';
-import { Task } from '../../../../src/course/grader/realm/task.ts';
+import { CodePlaces } from '../../../../../src/course/grader/grading/replay/code-places.ts';
+import { Task } from '../../../../../src/course/grader/realm/task.ts';
 
 /** Records steps of a run. Lines are given with the innermost first. */
 function recording() {
@@ -11,7 +11,10 @@ function recording() {
   const effect =
     (kind: string) =>
     (...lines: number[]) =>
-      places.did(kind, () => lines.map((line) => ({ file: 'a.ts', line })));
+      places.did(
+        kind,
+        lines.map((line) => ({ file: 'a.ts', line })),
+      );
   let steps = 0;
   return {
     places,
@@ -22,11 +25,11 @@ function recording() {
         work();
         return new Task();
       }),
-    /** Ends the step. @returns its place for a sentence about it, which later steps may still change */
+    /** Ends the step. @returns its place, which later steps may still change */
     endStep() {
       const step = steps++;
       places.endStep(step);
-      return (sentence = 'Something happens.') => places.at(step, sentence);
+      return (method?: string) => places.at(step, method);
     },
   };
 }
@@ -42,13 +45,13 @@ describe('the line behind a step', () => {
     assert.equal(endStep()(), 'line 2');
   });
 
-  it('is its send, unless the sentence names a method that ran', () => {
+  it('is its send, unless a method is asked for', () => {
     const { call, send, endStep } = recording();
     call('A.get');
     send(8);
     const placeOf = endStep();
-    assert.equal(placeOf('It is about to get a vote.'), 'line 8');
-    assert.equal(placeOf('get() returns 7.'), 'the declaration of A.get');
+    assert.equal(placeOf(), 'line 8');
+    assert.equal(placeOf('A.get'), 'the declaration of A.get');
   });
 
   it('is in the outer method, if that sends after an inner one has returned', () => {
@@ -57,7 +60,7 @@ describe('the line behind a step', () => {
       call('B.tell');
       send(10);
     });
-    assert.equal(endStep()('tell() returns.'), 'line 10');
+    assert.equal(endStep()('A.tell'), 'line 10');
   });
 
   it("is the first method that ran if there is no effect, not counting the test's own checks", () => {
@@ -98,9 +101,13 @@ describe('the line behind a step', () => {
     assert.equal(first(), 'line 12');
   });
 
-  it('is unknown for a sync, whose lines are never looked up', () => {
-    const { places, endStep } = recording();
-    places.did('sync', () => assert.fail('A sync needs no lines.'));
-    assert.equal(endStep()(), undefined);
+  it('is, for a change of state, its write, or else its first effect of any kind', () => {
+    const { places, send, write, endStep } = recording();
+    for (const effect of [send, write]) {
+      places.did('cancel-timer', [{ file: 'a.ts', line: 1 }]);
+      effect(2);
+      endStep();
+    }
+    assert.deepEqual([places.nearChange(0), places.nearChange(1)], ['line 1', 'line 2']);
   });
 });
