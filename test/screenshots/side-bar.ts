@@ -10,7 +10,7 @@ export async function closeSideBar(workbench: Workbench): Promise<void> {
   await hideSideBar(workbench);
 }
 
-export async function hideSideBar(workbench: Workbench): Promise<void> {
+async function hideSideBar(workbench: Workbench): Promise<void> {
   await workbench.command('View: Toggle Primary Side Bar Visibility');
   await workbench.page.locator('.part.sidebar').waitFor({ state: 'hidden' });
 }
