@@ -19,7 +19,8 @@ export function Actions({ panel, actions, hasPrimary = false, before, children }
       {before}
       {actions.map(({ id, title }, position) => (
         <Button
-          key={id}
+          // Cancel takes the place of Run Tests, and keeps its focus.
+ key={id === 'cancel' ? 'test' : id}
           appearance={hasPrimary && position === 0 ? 'primary' : 'secondary'}
           onClick={() => void panel.attempt('act', { id })}
         >

@@ -8,6 +8,7 @@ const ActionId = v.picklist([
   'skip',
   'folder',
   'test',
+  'cancel',
   'play',
   'next',
   'open',

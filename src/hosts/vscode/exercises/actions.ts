@@ -252,6 +252,8 @@ export class ExerciseActions {
     const copy = item && testing.items.copyOf(item);
     if (!item || (copy && !(await isComplete(this.services, copy)))) return;
     if (copy) await revealPage(this.services, copy);
+    // A step's result comes early, so the learner may have changed the code while later tests still run on the old one.
+    await testing.running.cancel(folder);
     const isShownOnPage = copy !== undefined;
     await testing.run(new vscode.TestRunRequest([item], undefined, undefined, false, isShownOnPage), { isShownOnPage });
   }

@@ -160,6 +160,7 @@ export class ExerciseTesting implements Disposable {
     if (!copy) return;
     const caseId = this.failingRuns.failedIn(copy, item.id)[0]?.result.id ?? item.id;
     const only = await this.failingRuns.buildReplayOptions(copy, caseId);
+    await this.running.cancel(copy.folder);
     await this.run(new vscode.TestRunRequest([item.children.get(caseId) ?? item], undefined, this.profiles.debug), {
       debugging: debugging(vscode, log, item),
       only,

@@ -183,7 +183,7 @@ async function gradeBatch(
   if (!only) status.begin(exercise.title);
   showProgress();
   const disposables = new Disposables();
-  disposables.add({ dispose: () => running.end(copy.folder, stop) });
+  disposables.add({ dispose: () => running.end(stop) });
   disposables.add(run.token.onCancellationRequested(() => stop.abort()));
   try {
     const urgent = step && { cases: stepIds, onResult: handleResult };

@@ -21,30 +21,47 @@ export interface Running {
 export class RunningTests implements Disposable {
   readonly onDidChange: vscode.Event<void>;
   private readonly changed: vscode.EventEmitter<void>;
-  private readonly byFolder = new Map<string, Running>();
+  private readonly runs = new Map<AbortController, { readonly folder: string; readonly running: Running }>();
 
   constructor(vscode: VsCode) {
     this.changed = new vscode.EventEmitter<void>();
     this.onDidChange = this.changed.event;
   }
 
+  /** The copy's run that began last. */
   in(folder: vscode.Uri): Running | undefined {
-    return this.byFolder.get(folder.toString());
+    return this.allIn(folder).at(-1);
   }
 
   report(folder: vscode.Uri, running: Running): void {
-    this.byFolder.set(folder.toString(), running);
+    this.runs.set(running.stop, { folder: folder.toString(), running });
     this.changed.fire();
   }
 
-  /** @param stop tells this run from a later one of the same copy */
-  end(folder: vscode.Uri, stop: AbortController): void {
-    if (this.in(folder)?.stop !== stop) return;
-    this.byFolder.delete(folder.toString());
+  end(stop: AbortController): void {
+    this.runs.delete(stop);
     this.changed.fire();
+  }
+
+  /** Cancels a copy's runs, and waits until they have stored what they know. */
+  async cancel(folder: vscode.Uri): Promise<void> {
+    const stops = this.allIn(folder).map(({ stop }) => stop);
+    if (stops.length === 0) return;
+    await new Promise<void>((resolve) => {
+      const listener = this.onDidChange(() => {
+        if (stops.some((stop) => this.runs.has(stop))) return;
+        listener.dispose();
+        resolve();
+      });
+      for (const stop of stops) stop.abort();
+    });
   }
 
   dispose(): void {
     this.changed.dispose();
+  }
+
+  private allIn(folder: vscode.Uri): readonly Running[] {
+    return [...this.runs.values()].filter((run) => run.folder === folder.toString()).map(({ running }) => running);
   }
 }

@@ -171,11 +171,11 @@ export class WorkPage extends Page {
     return { number, total: stepsOf(this.found.exercise.cases).length, title, task: wording(task) };
   }
 
-  /** The button that starts a run also cancels it, so it keeps the focus. */
-  protected get testing(): { readonly test: Offer } {
+  /** Cancel is an action of its own, so a click that arrives after the run's end doesn't start another. */
+  protected get testing(): { readonly test: Offer } | { readonly cancel: Offer } {
     const { vscode, testing } = this.services;
     const running = testing.running.in(this.folder);
-    if (running) return { test: { title: vscode.l10n.t('Cancel'), run: async () => running.stop.abort() } };
+    if (running) return { cancel: { title: vscode.l10n.t('Cancel'), run: async () => running.stop.abort() } };
     return { test: { title: vscode.l10n.t('Run Tests'), run: this.runTests } };
   }
 

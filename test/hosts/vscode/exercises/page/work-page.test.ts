@@ -34,7 +34,7 @@ async function opened(changes = {}) {
       const end = (result) => (open.delete(result.id), onEvent({ kind: 'case-ended', result }));
       report({ start, end, urgent });
       during = await page.state();
-      await page.methods.act({ id: 'test' });
+      await page.methods.act({ id: 'cancel' });
       for (const id of open) end({ id, state: 'skipped', message: '' });
       return { cases: [], outcome: { kind: signal.aborted ? 'cancelled' : 'completed' } };
     };
@@ -100,6 +100,20 @@ describe('the page beside the code', () => {
     const [during] = await cancelAfter(({ start, end }) => (start('a'), end(passed('a'))));
     assert.equal(during.failure, null);
     assert.equal(progress.current, before);
+  });
+
+  it('marks the shown failure in the code, unless that was edited since', async () => {
+    const { page, after, testing, vscode, grader } = await opened({ cases: WITHOUT_STEPS });
+    let marked;
+    Object.assign(testing.marks, { showFailure: (_, { id }) => (marked = id), clear: () => (marked = undefined) });
+    await after(failed('a'), failed('b'));
+    assert.equal(marked, 'a');
+    page.showTest('b');
+    assert.equal(marked, 'b');
+    grader.requests[0].sources.push({ path: 'index.ts', text: 'tested' });
+    vscode.workspace.textDocuments.push({ uri: vscode.Uri.file('/copy/index.ts'), getText: () => 'edited' });
+    page.showTest('a');
+    assert.equal(marked, undefined);
   });
 
   it('stays at its step after a syntax error, and blames no test', async () => {
