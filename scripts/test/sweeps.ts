@@ -9,7 +9,7 @@ export const WHOLE_COURSE = 'test/authoring/check/core-pack.test.ts';
 
 /** Every lesson, exercise, scenario or simulation. */
 const ALL_CONTENT = [
-  'course/grader/{capstone,exercises,languages/idioms,wrong-results}',
+  'course/grader/{account/mutants,capstone,exercises,languages/idioms,wrong-results}',
   'authoring/check/{challenges,deep-dives}',
   'course/interview/deep-dives/core',
   'course/mistakes/record',

@@ -62,8 +62,9 @@ describe('concurrent histories', () => {
     const name = /'(name \d+)'/.exec(story[1]!)![1];
     assert.deepEqual(story, [
       'registry = new Registry(store)',
-      `registry.add('${name}') begins.`,
-      `registry.add('${name}') returns.`,
+      `registry.add('${name}') of caller 1 begins.`,
+      `Your code calls store.set('${name}', true).`,
+      `registry.add('${name}') of caller 2 returns.`,
       `The machine crashes and restarts. The sync of "${name}" had not finished.`,
       'registry = new Registry(store)',
       `registry.has('${name}') returns false.`,

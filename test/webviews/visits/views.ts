@@ -219,18 +219,50 @@ export const views = simulation(
   },
 );
 
+const charge = {
+  participants: [0, 1],
+  label: 'charge(5)',
+  sentence: 'Your code calls charge(5).',
+  tone: 'plain',
+  isLost: false,
+  time: '0 ms',
+  place: null,
+  evidence: null,
+};
 const failure = {
-  title: '1.2 Pays once',
-  message: 'It paid twice.',
+  heading: 'It paid twice.',
+  explanation: 'The retry had a new key.',
   place: { file: 'bank.ts', line: 9 },
   hint: 'Is the write synced before the reply?',
   expected: '5',
   actual: '10',
-  calls: { sequence, places: [null, { file: 'bank.ts', line: 7 }, null, null, null] },
-  story: ['Ana pays.', 'She retries.'],
-  leadsWithStory: false,
+  picture: {
+    participants: [
+      { name: 'bank', role: 'Your code' },
+      { name: 'Payment', role: null },
+    ],
+    stretches: [
+      { fold: '1 more event', events: [{ ...charge, id: 0 }] },
+      {
+        fold: null,
+        events: [
+          {
+            ...charge,
+            id: 1,
+            tone: 'bad',
+            time: '5 ms',
+            place: { file: 'bank.ts', line: 7 },
+            evidence: { number: 1, remark: 'second charge' },
+          },
+        ],
+      },
+    ],
+  },
+  lines: [
+    { number: null, text: 'Ana pays.' },
+    { number: 1, text: 'She retries.' },
+  ],
   printed: ['paying 5'],
-  actions: [{ id: 'debug' as const, title: 'Debug This Run' }],
 };
 
 const part = { title: 'Pay', spent: 754_000, planned: 600_000 };
@@ -248,7 +280,7 @@ const review = {
   obstacle: {
     title: 'Pays once',
     cost: 'It took 5 min.',
-    failure: { ...failure, calls: null, place: null, actions: [] },
+    failure: { ...failure, picture: null, place: null },
   },
   followUps: [{ question: 'And threads?', answer: 'Take a lock.', note: "The tests don't check this." }],
 };
@@ -280,8 +312,11 @@ export const exercise: Script<typeof exerciseContract> = {
     turn: 1,
   },
   steps: [
-    'click .seq-scroller button',
-    'click .exercise-place',
+    'click .failure-picture button[title]',
+    'click .failure-fold',
+    'click .failure-message .exercise-place',
+    'click As text',
+    'click Your output',
     ['then a hint is shown', { hints: ['Store the key.'], hintsLeft: 0 }],
     'audit',
     'click .exercise-tests button',

@@ -33,10 +33,14 @@ export function pictureOf(account: Account): FailurePicture | null {
   };
   // The times beside the events replace the pauses between them.
   const drawn = events.filter(({ kind, isShown }) => kind !== 'pause' || isShown);
+  // A fold around a single event saves no room, unless the event needs another lane.
+  const lanes = new Set(drawn.flatMap(({ isShown, from, to }) => (isShown ? [from, to, undefined] : [])));
+  const isCheapToShow = (stretch: readonly AccountEvent[]): boolean =>
+    stretch.length === 1 && stretch.every(({ from, to }) => lanes.has(from) && lanes.has(to));
   return {
     participants: participants.map(({ name, kind }) => ({ name, role: ROLES[kind] ?? null })),
     stretches: splitAtFolds(drawn).map((stretch) => ({
-      fold: stretch[0]!.isShown ? null : countEvents(stretch),
+      fold: stretch[0]!.isShown || isCheapToShow(stretch) ? null : countEvents(stretch),
       events: stretch.map(draw),
     })),
   };

@@ -30,7 +30,7 @@ const COLORS = {
   context: { text: 'editorInfo.foreground', line: '#4090f01f' },
 };
 /** About what an editor shows beside the task. A title that wouldn't fit after its line stands above it. */
-const [COLUMNS, LINES] = [72, 30];
+const [COLUMNS, LINES] = [72, 24];
 
 export class CodeMarks implements Disposable {
   private readonly vscode: VsCode;

@@ -70,11 +70,7 @@ export function selectShown(rows: readonly Row[], cited: Cited, isComplete: bool
   for (const row of optional) {
     if (!shown.has(row) && shown.add(row) && countRows() > ROOM) shown.delete(row);
   }
-  // A fold around a single event would save no room.
-  const isOpen = (row: Row | undefined): boolean => row === undefined || shown.has(row);
-  return new Set(
-    drawn.filter((row, index) => shown.has(row) || (isOpen(drawn[index - 1]) && isOpen(drawn[index + 1]))),
-  );
+  return shown;
 }
 
 /** The shown rows, those around the evidence, and the last ones, after the latest notable ones before them. */

@@ -167,8 +167,26 @@ describe('the page beside the code', () => {
   it('leads from a call to its line, and debugs only the failing seed', async () => {
     const view = await opened();
     const { vscode, page, after, failingRuns } = view;
-    const calls = [{ kind: 'call', object: '', text: 'f()', place: { file: 'index.ts', line: 7 } }];
-    assert.deepEqual(idsOf({ actions: (await after(failed('a', { calls, seed: 9 }))).failureActions }), ['debug']);
+    const call = {
+      kind: 'request',
+      from: 0,
+      to: 1,
+      label: 'f()',
+      sentence: 'Your code calls f().',
+      isShown: true,
+      place: { file: 'index.ts', line: 7 },
+    };
+    const account = {
+      participants: [
+        { name: 'Your code', kind: 'code' },
+        { name: 'f()', kind: 'service' },
+      ],
+      events: [call],
+    };
+    assert.deepEqual(
+      idsOf({ actions: (await after(failed('a', { account, callCount: 1, seed: 9 }))).failureActions }),
+      ['debug'],
+    );
     assert.equal((await failingRuns.buildReplayOptions(view, 'a')).seed, 9);
     const shown = [];
     vscode.window.showTextDocument = async (uri, { selection }) => shown.push([uri.path, selection]);
