@@ -270,7 +270,7 @@ describe('a search of learner code', () => {
       const runs = events.flatMap((event) => (event.kind === 'recorded' ? [event.run] : []));
       assert.deepEqual(
         runs.map(({ steps, failure }) => [steps, failure?.step, failure?.message, failure?.evidence?.at(-1)?.text]),
-        [[7, 6, 'What is said to be kept is on the disk.', 'Node 0 gets “message” from node 1: now kept x.']],
+        [[7, 6, 'What is said to be kept is on the disk.', 'Node 0 sets kept to x.']],
       );
     });
 

@@ -5,7 +5,6 @@ import type {
   SimulationView as Run,
 } from '../../../src/course/grader/grading/api.ts';
 import { sandbox } from './realm-support.ts';
-import { sentencesOf } from './account/support.ts';
 
 /** A token goes around. Each node counts on its disk how often it had it, and restarts the round with a timer. */
 const RING = `
@@ -39,7 +38,7 @@ async function simulate<Seen>(options: SimulationOptions<unknown>, look?: (run: 
   const { t, printed } = await sandbox(code);
   const seen: Seen[] = [];
   t.simulate({ ...options, check: (run) => look && seen.push(look(run)) });
-  return { seen, printed: printed.map((values) => values.join(' ')), story: sentencesOf(t) };
+  return { seen, printed: printed.map((values) => values.join(' ')) };
 }
 
 describe('a simulation of learner code', () => {
@@ -58,15 +57,13 @@ describe('a simulation of learner code', () => {
       { at: 62.5, kind: 'crash', node: 1 },
       { at: 70, kind: 'restart', node: 1 },
     ] as const;
-    const { seen, printed, story } = await simulate({ ...THREE, faults, until: 100 }, (run) =>
-      run.now === 20 ? [run.inspect(2)] : [],
+    const { seen, printed } = await simulate({ ...THREE, faults, until: 100 }, ({ now, events, inspect }) =>
+      events.flatMap(({ kind, node, lost }) => (kind === 'crash' ? [[now, inspect(node), lost]] : [])),
     );
-    assert.deepEqual([seen.flat(), printed], [[undefined], ['restarted with 2', 'restarted with 1']]);
-    assert.deepEqual(story, [
-      'At 20 ms, node 2 crashes.',
-      'At 30 ms, node 2 restarts.',
-      'At 62.5 ms, node 1 crashes. The sync of "last" had not finished.',
-      'At 70 ms, node 1 restarts.',
+    assert.deepEqual(printed, ['restarted with 2', 'restarted with 1']);
+    assert.deepEqual(seen.flat(), [
+      [20, undefined, []],
+      [62.5, undefined, [{ key: 'last', isSyncing: true }]],
     ]);
   });
 

@@ -1,12 +1,11 @@
 /** The events that a failure of Raft servers points at, in its picture and in the learner's code. */
-import type { Details, Grading, NotedMoment, SimulatedMessage, SimulationEvent } from 'dsim/grading';
+import type { Details, Grading, NotedMoment, SimulatedMessage } from 'dsim/grading';
 
 /** A step of the simulation at one server. */
 export interface Occasion {
   readonly node: number;
   readonly now: number;
   readonly runStep: number;
-  readonly cause?: SimulationEvent['kind'];
 }
 
 export interface Clue extends NotedMoment {
@@ -38,12 +37,7 @@ export function departure(occasion: Occasion, message: SimulatedMessage, remark:
 
 /** What a server does with its state. @param predicate such as "becomes leader of term 2" */
 export function change(occasion: Occasion, predicate: string, remark: string, role?: Role): Clue {
-  return {
-    ...input(occasion, predicate, remark, role),
-    effect: 'state',
-    value: predicate,
-    ...(occasion.cause === 'restart' && { method: 'RaftServer.onRestart' }),
-  };
+  return { ...input(occasion, predicate, remark, role), effect: 'state', value: predicate };
 }
 
 /** What sets off a step, such as a timer or a command. */

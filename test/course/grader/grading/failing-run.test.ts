@@ -89,7 +89,8 @@ describe('the failing run', () => {
     const first = seen.splice(0);
     const begin = mock.method(realm, 'begin');
     run.record();
-    assert.deepEqual([seen, begin.mock.callCount()], [first, 1]);
+    const nodes = begin.mock.calls.filter(({ arguments: [machine] }) => machine.label === 'node 0');
+    assert.deepEqual([seen, nodes.length], [first, 1]);
   });
 
   it('ends after 50,000 steps', async () => {

@@ -20,8 +20,6 @@ interface Call extends Effects {
 interface Step extends Effects {
   /** The calls that began or ended in it. */
   readonly calls: Call[];
-  /** The lines of its first effect of any kind. */
-  first?: Lines;
 }
 
 /** A write explains more than a message. Timers and syncs explain little. */
@@ -69,7 +67,6 @@ export class CodePlaces {
 
   did(kind: Effect[0], lines: Lines): void {
     if (lines.length === 0) return;
-    this.present.first ??= lines;
     const { [kind]: rank = 0 } = RANKS;
     const outranked = [this.present, ...(this.running ? [this.running] : [])].filter((effects) => effects.rank < rank);
     for (const effects of outranked) Object.assign(effects, { rank, lines });
@@ -98,12 +95,6 @@ export class CodePlaces {
     // A value that a method returns after a wait was written before.
     const call = calls.find((each) => each.lines.length > 0) ?? calls[0];
     return call && (this.lineAmong(call.lines) ?? this.sources.declarationOf(call.name));
-  }
-
-  /** An assignment leaves no trace. The closest known line is the write that saves it, or else the first effect. */
-  nearChange(step: number): CodePlace | undefined {
-    const { rank, first = [] } = this.steps.get(step) ?? newStep();
-    return (rank === RANKS.write ? undefined : this.lineAmong(first)) ?? this.at(step);
   }
 
   /** The declaration of the first method that ran. */

@@ -92,10 +92,12 @@ export class Explanation {
     const { places } = this;
     const { method, effect = event.kind } = this.run.marks.get(event)?.moment ?? {};
     if (method !== undefined || effect === 'note') return places.at(event.step, method);
-    if (effect === 'state') return places.nearChange(event.step);
     // A timer's duration is computed where it is set, even if that is a helper.
     if (event.kind === 'timer' && event.lines?.[0]) return places.lineAmong([event.lines[0]]);
-    return places.lineAmong(event.lines ?? []) ?? places.methodAt(event.step);
+    // An assignment leaves no trace. All that is known is the sync after which it came, or else its handler.
+    const located =
+      effect === 'state' ? this.run.events.find(({ kind, step }) => kind === 'synced' && step === event.step) : event;
+    return places.lineAmong(located?.lines ?? []) ?? places.methodAt(event.step);
   }
 }
 

@@ -101,13 +101,9 @@ describe('the line behind a step', () => {
     assert.equal(first(), 'line 12');
   });
 
-  it('is, for a change of state, its write, or else its first effect of any kind', () => {
-    const { places, send, write, endStep } = recording();
-    for (const effect of [send, write]) {
-      places.did('cancel-timer', [{ file: 'a.ts', line: 1 }]);
-      effect(2);
-      endStep();
-    }
-    assert.deepEqual([places.nearChange(0), places.nearChange(1)], ['line 1', 'line 2']);
+  it('is unknown if the step has only set a timer', () => {
+    const { places, endStep } = recording();
+    places.did('set-timer', [{ file: 'a.ts', line: 1 }]);
+    assert.equal(endStep()(), undefined);
   });
 });

@@ -123,6 +123,17 @@ describe('the account of a simulation', () => {
     assert.deepEqual(marked, ['Look.: noted, line 2', 'Look.: noted, line undefined']);
   });
 
+  it('places a state at its handler, or at the sync that it follows, and never at another effect', async () => {
+    const { findings } = await explain(
+      ['write sync'],
+      [1, 3.5].map((at) => ({ at, effect: 'state' })),
+    );
+    assert.deepEqual(
+      findings.map(({ place }) => place.line),
+      [1, 3],
+    );
+  });
+
   it('keeps only a few events on each side of the evidence', async () => {
     const { events } = await explain(Array(20).fill('wait'), [{ at: 10, effect: 'input' }]);
     assert.deepEqual(
