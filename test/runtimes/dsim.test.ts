@@ -1,6 +1,6 @@
-/** The command line as people install it, on the oldest Node that it promises, compared with the checkout. */
+/** The command line as people install it, on the oldest Node that it promises, compared with stored output. */
 import assert from 'node:assert/strict';
-import { spawnSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, existsSync, readdirSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { Client } from '@modelcontextprotocol/sdk/client/index.js';
@@ -9,7 +9,7 @@ import { packagedFiles } from '../../scripts/build/shipped.ts';
 import { installNode, oldestNode } from '../../scripts/lib/node-version.ts';
 import { inProject, root } from '../../scripts/lib/project.ts';
 import { OVERVIEW } from '../../src/hosts/cli/dsim.ts';
-import { sampleOf } from '../harness/sample.ts';
+import { expectText } from '../harness/expected.ts';
 import { copyStage, freePorts, serve } from '../hosts/cli/served.ts';
 import { drawingWith, SEAT } from '../design/flow/flows.ts';
 import { Disk } from '../transcripts/kit/disk.ts';
@@ -44,12 +44,11 @@ const COMMANDS = {
   [`check-pack queues ${PATIENT}`]: 0,
   'site queues --out queues-site': 0,
   'pack logs --vsix logs.vsix': 0,
-  reference: 0,
   'check-history history.edn': 1,
 };
 
 /** What each command prints, and the grades. */
-async function resultsOf(node: string, home: string) {
+function runCommands(node: string, home: string): string {
   const disk = new Disk();
   try {
     disk.write(INPUTS);
@@ -59,17 +58,18 @@ async function resultsOf(node: string, home: string) {
     const printed = Object.entries(COMMANDS).map(([line, exitCode]) => {
       const { status, stdout, stderr } = spawnSync(node, [path.join(home, SCRIPT), ...line.split(' ')], options);
       assert.equal(status, exitCode, `${line}\n${String(stdout)}${String(stderr)}`);
-      return disk.anonymous(String(stdout));
+      return `$ dsim ${line}\n${disk.anonymous(String(stdout))}`;
     });
-    return {
-      printed,
-      csv: disk.read('grades.csv'),
-      json: disk.read('grades.json'),
-      tools: await callTools(node, home),
-    };
+    return [...printed, disk.read('grades.csv'), disk.read('grades.json')].join('\n');
   } finally {
     disk.remove();
   }
+}
+
+/** These answers change with the course and the manual, so they are compared with the checkout's. */
+async function lookUp(node: string, home: string) {
+  const reference = execFileSync(node, [path.join(home, SCRIPT), 'reference'], { encoding: 'utf8' });
+  return { reference, search: await callTools(node, home) };
 }
 
 async function callTools(node: string, home: string) {
@@ -92,20 +92,22 @@ describe(`an installed dsim, on Node ${oldestNode}`, function () {
     disk = new Disk();
     assert.ok(existsSync(inProject(SCRIPT)), 'There is nothing to pack. Run `npm run build` first.');
     node = await installNode(oldestNode);
-    ofCheckout = await resultsOf(process.execPath, root);
+    ofCheckout = await lookUp(process.execPath, root);
   });
   after(() => disk.remove());
 
-  it('is tried with every command, and with a copied, a broken and an untouched submission', () => {
-    const tried = [...Object.keys(COMMANDS).map((line) => line.split(' ')[0]), 'mcp', 'serve', 'maelstrom'];
+  it('is tried with every command', () => {
+    const tried = [
+      ...Object.keys(COMMANDS).map((line) => line.split(' ')[0]),
+      'reference',
+      'mcp',
+      'serve',
+      'maelstrom',
+    ];
     assert.deepEqual(new Set(tried), new Set(OVERVIEW.match(/(?<=^ {2})[a-z-]+/gm)));
-    assert.match(
-      ofCheckout.printed.join('\n'),
-      /Anna +6\/6 .*own solution\n +Ben +0\/6 .*\n +Cem +0\/6 .*is the starter/,
-    );
   });
 
-  for (const [source, install] of sampleOf(Object.entries({ 'a tarball': installFromTarball, git: installFromGit })))
+  for (const [source, install] of Object.entries({ 'a tarball': installFromTarball, git: installFromGit }))
     describe(`from ${source}`, () => {
       let home: string;
       before(async () => {
@@ -121,8 +123,13 @@ describe(`an installed dsim, on Node ${oldestNode}`, function () {
         assert.deepEqual(compared(files), compared(packagedFiles()));
       });
 
-      it('prints and grades what the checkout does', async () =>
-        assert.deepEqual(await resultsOf(node, home), ofCheckout));
+      it('runs the commands, and grades a copied, a broken and an untouched submission', async () => {
+        const printed = runCommands(node, home);
+        assert.match(printed, /Anna +6\/6 .*own solution\n +Ben +0\/6 .*\n +Cem +0\/6 .*is the starter/);
+        await expectText(new URL('./dsim.txt', import.meta.url), printed);
+      });
+
+      it('looks up what the checkout does', async () => assert.deepEqual(await lookUp(node, home), ofCheckout));
 
       it('runs a program for Maelstrom', () => {
         const args = ['maelstrom', ...'-w unique-ids --nodes 1 --time 0.3 --rate 100 --'.split(' ')];

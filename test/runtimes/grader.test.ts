@@ -5,7 +5,6 @@ import { launchChromium } from '../../scripts/lib/chromium.ts';
 import type { GradeEvent, Grader, GradeRequest, Verdict } from '../../src/course/grader/verdict.ts';
 import { packExercises } from '../course/grader/pack-exercises.ts';
 import { calling, request, resultOf, sourceGrader, timeless } from '../course/grader/support.ts';
-import { sampleOf } from '../harness/sample.ts';
 import { chromiumGrader } from './chromium-grader.ts';
 
 /** Pure functions, virtual time, a disk that crashes, pairs of disturbances, and a simulated network. */
@@ -38,15 +37,12 @@ describe('the grader of browsers', () => {
   const both: Grader = { grade: gradeInBoth, dispose: () => undefined };
   const statesOf = ({ cases }: Verdict): string[] => [...new Set(cases.map(({ state }) => state))];
 
-  // A solution goes through all seeds of every case, which takes QuickJS long.
-  for (const id of sampleOf(EXERCISES)) {
+  for (const id of EXERCISES) {
     it(`gives the same verdict on the solution of ${id}`, async () => {
       const exercise = packExercises.find((each) => each.id === id)!;
       assert.deepEqual(statesOf(await exercise.grade(both, 'solution')), ['passed']);
     });
-  }
 
-  for (const id of EXERCISES) {
     it(`gives the same verdicts on ${id}: starter and a wrong program`, async () => {
       const exercise = packExercises.find((each) => each.id === id)!;
       assert.ok(statesOf(await exercise.grade(both, 'starter')).includes('failed'));

@@ -7,13 +7,12 @@ import { instructionWording } from '../../src/course/grader/languages/instructio
 import { hintOf } from '../../src/course/grader/story.ts';
 import { packExercises } from '../course/grader/pack-exercises.ts';
 import { sourceGrader } from '../course/grader/support.ts';
-import { sampleOf } from '../harness/sample.ts';
 import { transcripts } from './kit/transcript.ts';
 
 const exercises = new Map(packExercises.map((exercise) => [exercise.id, exercise]));
 const ids = [...exercises.keys()];
 
-transcripts('./first-failures', ids, firstFailures, { chosen: sampleOf(ids) });
+transcripts('./first-failures', ids, firstFailures);
 
 async function* firstFailures(exerciseId) {
   const exercise = exercises.get(exerciseId);

@@ -6,7 +6,6 @@ import { inProject } from '../../../scripts/lib/project.ts';
 import { languages, python } from '../../../src/course/grader/languages/language.ts';
 import { needs } from '../../course/grader/languages/needs.ts';
 import { expectText, linesOf } from '../../harness/expected.ts';
-import { sampleOf } from '../../harness/sample.ts';
 import { inTerminal, type Terminal } from '../../transcripts/kit/terminal.ts';
 
 const EXERCISE = 'pack/topics/fencing/exercises/fenced-store';
@@ -69,7 +68,7 @@ describe('an instructor', function () {
       expectPlayed('copies', (terminal) => terminal.runs(`grade ${EXERCISE} copies`)));
   });
 
-  for (const language of sampleOf(languages))
+  for (const language of languages)
     describe(`with ${language.title}`, () => {
       before(needs(language));
 

@@ -9,8 +9,6 @@ import { canReach, type Subject } from './reach.ts';
 interface Options {
   /** Narrows down which changes can reach a transcript. */
   readonly subjectOf?: (name: string) => Subject;
-  /** The names to play, if not all. */
-  readonly chosen?: readonly string[];
 }
 
 /**
@@ -22,13 +20,13 @@ export function transcripts(
   relative: string,
   names: readonly string[],
   play: (name: string) => Lines,
-  { subjectOf, chosen = names }: Options = {},
+  { subjectOf }: Options = {},
 ): void {
   const folder = path.basename(relative);
   const place = pathToFileURL(path.join(import.meta.dirname, '..', folder, path.sep));
   const changed = process.env['DSM_CHANGED']?.split('\n');
   const played =
-    changed && subjectOf ? chosen.filter((name) => canReach(changed, folder, name, subjectOf(name))) : chosen;
+    changed && subjectOf ? names.filter((name) => canReach(changed, folder, name, subjectOf(name))) : names;
   describe('transcript', () => {
     for (const name of played) it(`${folder}/${name}`, () => expectText(new URL(`${name}.txt`, place), play(name)));
 
