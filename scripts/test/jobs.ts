@@ -83,6 +83,8 @@ export function withInstallations(jobs: readonly Job[]): readonly Job[] {
 /** One editor keeps more than a core busy while it starts, so a second one would make both miss their deadlines. */
 const IN_EDITOR = { lock: 'editor', after: [BUILD, chromium.name, server.name] } as const;
 
+const TIMEOUT_MS = 120_000;
+
 export interface FileOptions extends TestOptions {
   /** For each test, in milliseconds. */
   readonly timeout?: number;
@@ -90,10 +92,10 @@ export interface FileOptions extends TestOptions {
 }
 
 export function fileJobs(files: readonly string[], options: FileOptions): readonly Job[] {
-  const { timeout = 120_000, env, grep, vscode = newestServer } = options;
+  const { timeout = TIMEOUT_MS, env, grep, vscode = newestServer } = options;
   const workers = new Workers({ DSM_VSCODE_SERVER: vscode, ...env });
   return files.map((file): Job => {
-    const attempt = () => workers.run({ file, timeout, grep, isVerbose: files.length === 1 });
+    const attempt = () => workers.run({ files: [file], timeout, grep, isVerbose: files.length === 1 });
     if (opensEditor(file)) return { name: file, ...IN_EDITOR, run: inBrowser(() => inWindow(attempt)) };
     if (opensBrowser(file))
       return { name: file, after: [BUILD, chromium.name], run: inBrowser(() => inWindow(attempt)) };
@@ -104,6 +106,13 @@ export function fileJobs(files: readonly string[], options: FileOptions): readon
     ].flat();
     return { name: file, after, run: attempt };
   });
+}
+
+/** Runs test files one after another in the same editor. */
+export function sharedWindowJob(files: readonly string[], { grep, vscode = newestServer }: TestOptions): Job {
+  const workers = new Workers({ DSM_VSCODE_SERVER: vscode });
+  const attempt = () => workers.run({ files, timeout: TIMEOUT_MS, grep, isVerbose: false });
+  return { name: 'shared window', ...IN_EDITOR, run: inBrowser(() => inWindow(attempt)) };
 }
 
 /** For tests that run the built product, in Node or in Chromium. */

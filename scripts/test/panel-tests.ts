@@ -1,6 +1,7 @@
 /** Finds the browser tests that a change to a panel can break. */
 import path from 'node:path';
 import { dependsOn } from './dependencies.ts';
+import { isCampaign } from './files.ts';
 
 /** One per kind of panel, which tests the panel as a whole. */
 export const overviews: readonly string[] = [
@@ -34,7 +35,8 @@ const REDRAWING = 'test/webviews/simulation/redrawing.test.ts';
 
 /**
  * Browser tests open a built panel, so their imports don't show on which files they depend. This returns the overview
- * test of each changed panel, the tests named after a changed file, and those that import one.
+ * test of each changed panel, the tests named after a changed file, and those that import one. It adds the
+ * campaigns that a change can reach, because CI only samples them.
  */
 export function panelTestsFor(changed: readonly string[], tests: readonly string[]): readonly string[] {
   const own = changed.filter((file) => /^(test\/)?webviews\//.test(file));
@@ -43,6 +45,7 @@ export function panelTestsFor(changed: readonly string[], tests: readonly string
   const isConcerned = (test: string): boolean =>
     (test === PAGES && (names.has('simulation') || names.has('kit'))) ||
     (test === CRAWL && (names.size > 0 || changedTopics(changed).length > 0 || dependsOn(test, changed))) ||
+    (isCampaign(test) && dependsOn(test, changed)) ||
     (test === VISITS && names.size > 0) ||
     (test === REDRAWING && own.some((file) => file.startsWith('webviews/simulation/views/network/'))) ||
     names.has(path.posix.basename(test, '.test.ts')) ||

@@ -12,6 +12,7 @@ import {
   desktopJob,
   fileJobs,
   serverJob,
+  sharedWindowJob,
   toolJob,
   withInstallations,
   type FileOptions,
@@ -39,6 +40,11 @@ const SMOKE = 'smoke';
 
 /** Browser tests that `npm test` runs: the crawl, and a short one whose code it doesn't reach. */
 const QUICK_BROWSER_TESTS = [CRAWL, 'test/webviews/bridge.test.ts'];
+
+/** The files that use test/host/ui/shared-window.ts. `panels` expects simulations that no earlier file has opened. */
+export const IN_SHARED_WINDOW = ['interview', 'panels', 'beside', 'files'].map(
+  (name) => `test/host/ui/${name}.test.ts`,
+);
 
 /** A single job, so that it runs once however many suites need it. */
 const BUILD_ALL = toolJob(BUILD, [
@@ -174,17 +180,17 @@ function withAllSeeds(file: string): string {
   return `${file}, all seeds`;
 }
 
-/** With changed files, only the campaigns that they can reach, in full and freshly built. */
+/** With changed files, only the tests that they can reach, freshly built. */
 function runtimes(options: SuiteOptions): readonly Job[] {
   const { changed } = options;
-  if (!changed) return ofBuild(RUNTIMES, 5, { ...options, env: SAMPLES });
-  const chosen = testFiles(RUNTIMES).filter((file) => isCampaign(file) && dependsOn(file, changed));
+  if (!changed) return ofBuild(RUNTIMES, 5, options);
+  const chosen = testFiles(RUNTIMES).filter((file) => dependsOn(file, changed));
   return chosen.length === 0 ? [] : [BUILD_ALL, ...ofBuild(chosen, 5, options)];
 }
 
 /** The tests in test/full, and the whole of those that CI only samples. */
 function campaigns(options: SuiteOptions): readonly Job[] {
-  const sampled = [...nodeTests(), ...testFiles(RUNTIMES)].filter(isCampaign);
+  const sampled = [...nodeTests(), ...browserTests()].filter(isCampaign);
   const inFull = fileJobs(sampled, { ...options, timeout: 60 * MINUTE, env: { DSM_SEEDS: 'all' } });
   return [
     ...ofBuild('test/full/**/*.test.ts', 60, options),
@@ -204,14 +210,16 @@ function browser(options: SuiteOptions): readonly Job[] {
   const tests = browserTests();
   const chosen = changed ? panelTestsFor(changed, tests) : tests.filter((file) => !QUICK_BROWSER_TESTS.includes(file));
   const build = changed && chosen.length > 0 ? [BUILD_ALL] : [];
-  const env = changed ? { DSM_CRAWL: changedTopics(changed).join() } : {};
+  const env = changed ? { DSM_CRAWL: changedTopics(changed).join() } : SAMPLES;
   return [...build, ...fileJobs(chosen, { ...options, env })];
 }
 
 /** Tests inside the extension host, and from outside, with mouse and keyboard. */
 function host(options: SuiteOptions): readonly Job[] {
-  const outside = options.scenario === undefined ? testFiles('test/host/ui/**/*.test.ts') : [];
-  return [...chosenScenarios(options).map((scenario) => serverJob(scenario, options)), ...fileJobs(outside, options)];
+  const inside = chosenScenarios(options).map((scenario) => serverJob(scenario, options));
+  if (options.scenario !== undefined) return inside;
+  const alone = testFiles('test/host/ui/**/*.test.ts').filter((file) => !IN_SHARED_WINDOW.includes(file));
+  return [...inside, sharedWindowJob(IN_SHARED_WINDOW, options), ...fileJobs(alone, options)];
 }
 
 /** All except that of the smoke suite, unless it is named. */

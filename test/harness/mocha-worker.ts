@@ -7,7 +7,7 @@ import { runMocha } from './mocha.ts';
 import './seeded.ts';
 
 export interface FileRun {
-  readonly file: string;
+  readonly files: readonly string[];
   /** For each test, in milliseconds. */
   readonly timeout: number;
   readonly grep?: string | undefined;
@@ -23,7 +23,7 @@ class FailureReporter extends Mocha.reporters.Base {
   }
 }
 
-async function runFile({ file, timeout, grep, isVerbose }: FileRun): Promise<Report> {
+async function runFiles({ files, timeout, grep, isVerbose }: FileRun): Promise<Report> {
   const mocha = new Mocha({
     timeout,
     forbidPending: !maySkip,
@@ -31,7 +31,8 @@ async function runFile({ file, timeout, grep, isVerbose }: FileRun): Promise<Rep
     reporter: isVerbose ? 'spec' : FailureReporter,
     ...(grep === undefined ? {} : { grep }),
   });
-  await mocha.addFile(file).loadFilesAsync();
+  for (const file of files) mocha.addFile(file);
+  await mocha.loadFilesAsync();
   const report = await runMocha(mocha);
   mocha.dispose();
   // Node would write its cache only on exit, so in a fresh clone every worker would strip the same types again.
@@ -44,7 +45,7 @@ async function runFile({ file, timeout, grep, isVerbose }: FileRun): Promise<Rep
 }
 
 process.on('message', (run: FileRun) => {
-  runFile(run).then(
+  runFiles(run).then(
     (report) => process.send?.(report),
     (error: unknown) => {
       console.error(error);

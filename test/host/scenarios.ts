@@ -84,19 +84,23 @@ export const scenarios: readonly Scenario[] = [
     settings: packs,
     suites: () => import('./two-folders.test.ts'),
   },
-  { name: 'no-folder', workspace: null, trusted: true, settings: packs, suites: () => import('./no-folder.test.ts') },
+  {
+    name: 'no-folder',
+    workspace: null,
+    trusted: true,
+    settings: packs,
+    extensions: ['warm-up', 'empty'],
+    suites: async () => {
+      // This one comes first, because it needs an extension that isn't active yet.
+      await import('./activation-time.test.ts');
+      await import('./no-folder.test.ts');
+    },
+  },
   {
     name: 'restricted',
     workspace: 'empty',
     trusted: false,
     settings: packs,
     suites: () => import('./restricted.test.ts'),
-  },
-  {
-    name: 'activation-time',
-    workspace: 'empty',
-    trusted: true,
-    extensions: ['warm-up', 'empty'],
-    suites: () => import('./activation-time.test.ts'),
   },
 ];

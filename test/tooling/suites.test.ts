@@ -3,10 +3,10 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { parse } from 'yaml';
 import { inProject } from '../../scripts/lib/project.ts';
-import { isCampaign, testFiles } from '../../scripts/test/files.ts';
+import { drawsSeeds, isCampaign, testFiles } from '../../scripts/test/files.ts';
 import { changedTopics, CRAWL } from '../../scripts/test/panel-tests.ts';
 import { withoutRepeats } from '../../scripts/test/run-suites.ts';
-import { integrationSuites, quickSuites, suiteOf } from '../../scripts/test/suites.ts';
+import { IN_SHARED_WINDOW, integrationSuites, quickSuites, suiteOf } from '../../scripts/test/suites.ts';
 import { SWEEPS, WHOLE_COURSE } from '../../scripts/test/sweeps.ts';
 import { scenarios } from '../host/scenarios.ts';
 
@@ -18,7 +18,9 @@ describe('the suites of CI', () => {
     const elsewhere = testFiles(['test/{full,windows,oldest,fixtures}/**/*.test.ts', 'test/host/*.test.ts']);
     const files = testFiles('test/**/*.test.ts').filter((file) => !elsewhere.includes(file));
     const windows = scenarios.map(({ name }) => `window ${name}`);
-    const run = [...quick, ...integration].filter((name) => /^window |\.test\.ts$/.test(name));
+    const run = [...quick, ...integration]
+      .flatMap((name) => (name === 'shared window' ? IN_SHARED_WINDOW : name))
+      .filter((name) => /^window |\.test\.ts$/.test(name));
     assert.deepEqual(run.toSorted(), [...files, ...windows].toSorted());
   });
 
@@ -72,19 +74,28 @@ describe('the suites of CI', () => {
     assert.ok(quick.includes(CRAWL) && jobsOf(['campaigns']).includes(`${CRAWL}, everything`));
   });
 
-  it('leave the rest of each campaign to test:full and to --changed, and none of it to npm test', () => {
+  it('leave the rest of each campaign to test:full and to --changed, and give npm test at most a tenth of its seeds', () => {
     const campaigns = testFiles('test/**/*.test.ts').filter(isCampaign);
     const inFull = jobsOf(['campaigns']);
     // In parts, or this file would count as a campaign.
     const changed = [['test', 'harness', 'sample.ts'].join('/'), 'exercises/core/pack.json'];
-    const picked = ['unit', 'runtimes'].flatMap((suite) => suiteOf(suite, { changed }).jobs.map(({ name }) => name));
-    assert.ok(campaigns.includes('test/transcripts/first-failures.test.ts'));
+    const picked = ['unit', 'browser'].flatMap((suite) => suiteOf(suite, { changed }).jobs.map(({ name }) => name));
+    assert.ok(campaigns.includes('test/webviews/simulation/experiments.test.ts'));
     for (const file of campaigns)
       assert.deepEqual(
-        [quick.includes(file), inFull.includes(`${file}, all cases`), picked.includes(file)],
+        [quick.includes(file) && !drawsSeeds(file), inFull.includes(`${file}, all cases`), picked.includes(file)],
         [false, true, true],
         file,
       );
+  });
+
+  it('sample no transcript, no golden run and no way to install', () => {
+    const whole = testFiles([
+      'test/{transcripts,runtimes}/*.test.ts',
+      'test/webviews/{panels,pages}.test.ts',
+      'test/**/golden-runs.test.ts',
+    ]);
+    assert.deepEqual(whole.filter(isCampaign), []);
   });
 
   it("run all of the course's designs when the code that runs them has changed", () => {

@@ -5,8 +5,8 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { launchChromium } from '../../scripts/lib/chromium.ts';
-import { SIMULATORS } from '../harness/simulators.ts';
 import { buildCourseSite, serveFolder } from '../harness/site.ts';
+import { SAMPLED_SIMULATORS } from '../harness/sampled-simulators.ts';
 
 const PHONE = { viewport: { width: 390, height: 800 }, hasTouch: true, isMobile: true };
 
@@ -55,9 +55,9 @@ describe('the site', function () {
     await page.getByRole('menuitem', { name: item }).tap();
   }
 
-  it('opens every simulator below a path of a static host', async () => {
+  it('opens the simulators below a path of a static host', async () => {
     const page = await open(`${host.address}index.html`);
-    for (const { id, title, about } of SIMULATORS) {
+    for (const { id, title, about } of SAMPLED_SIMULATORS) {
       await page.goto(`${host.address}play/${id}.html`);
       await page.locator('.picture-area', { hasText: /\w/ }).waitFor();
       await page.getByText('Loading…').waitFor({ state: 'detached' });

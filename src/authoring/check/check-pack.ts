@@ -47,7 +47,7 @@ import { reportFor, since, type Report } from './report.ts';
 import { checkRound } from './rounds.ts';
 import { scenariosOfSimulation } from './simulations.ts';
 import { checkEngineOfSimulators, checksOfSimulators } from './simulators.ts';
-import { carryOutAll, checkWords, compileAll, type PackScenario } from './scenarios.ts';
+import { carryOutAll, checkWords, compileAll, type PackScenario, type Subject } from './scenarios.ts';
 
 /** Programs to start, with the names of their bundles in `dist/`. */
 export interface Scripts {
@@ -85,6 +85,8 @@ export interface CheckOptions {
   readonly languages?: readonly Language[];
   /** Picks the designs and the drills of questions that are run. All of them by default; the others are only read. */
   readonly chooseDesigns?: <Design>(designs: readonly Design[]) => readonly Design[];
+  /** Picks the scenes whose controls, puzzles and labels are tried. All of them by default; the others are only run. */
+  readonly chooseScenes?: (scenes: readonly Subject[]) => readonly Subject[];
   /** Picks the simulators whose experiments are played. All of them by default; the others are only compiled. */
   readonly chooseSimulators?: (simulators: readonly Simulator[]) => readonly Simulator[];
   /** Whether the check guards the export of a pack, which weak tests haven't stopped before format 0.1.15. */
@@ -151,6 +153,7 @@ async function run(
     chooseCases = (cases) => cases,
     languages = allLanguages,
     chooseDesigns = (designs) => designs,
+    chooseScenes = (scenes) => scenes,
     chooseSimulators = (simulators) => simulators,
     isForExport = false,
     signal = new AbortController().signal,
@@ -200,9 +203,10 @@ async function run(
   const pool = (scenes: readonly Scene[]) =>
     createPoolFor({ script: scripts.scenarios, scenes, size: 1 }, () => programs);
   const guides = topics.flatMap((topic) => checksOfGuides(files, topic, pool, report));
+  const chosenScenes = chooseScenes(subjects);
   const ofScenes = [
-    ...checksOfPlaygrounds(subjects, report, warn),
-    ...checksOfLabels(subjects, warn),
+    ...checksOfPlaygrounds(chosenScenes, report, warn),
+    ...checksOfLabels(chosenScenes, warn),
     ...checksOfSimulators(chooseSimulators(simulators), compileAll(presets, report), report),
   ];
   const total =

@@ -1,7 +1,7 @@
 /**
- * Proves the built-in pack as `dsim check-pack exercises/core` does: with all seeds in the suite `sweeps`, otherwise with
- * a tenth. Mutants, second solutions, the proofs that cases can fail and the runs of designs are a campaign. CI still
- * assesses every solution's drawing, in test/transcripts/assessments.test.ts.
+ * Proves the built-in pack as `dsim check-pack exercises/core` does. CI runs every scene with one seed, grades every
+ * starter and solution, and samples the rest. Its transcripts still solve every puzzle, grade every mutant and assess
+ * every solution's drawing.
  */
 import assert from 'node:assert/strict';
 import { diagramScript } from '../../../scripts/lib/diagram-script.ts';
@@ -9,7 +9,7 @@ import { inProject } from '../../../scripts/lib/project.ts';
 import { scenarioWorker } from '../../../scripts/lib/scenario-worker.ts';
 import { checkPack } from '../../../src/authoring/check/check-pack.ts';
 import { nodeFiles } from '../../../src/course/pack/node-files.ts';
-import { sampleAcrossLists, sampleOf } from '../../harness/sample.ts';
+import { sampleAcrossLists, sampleOf, sampleSize } from '../../harness/sample.ts';
 import { seeds } from '../../harness/seeds.ts';
 import { childScript } from '../../course/grader/support.ts';
 
@@ -22,7 +22,8 @@ describe('the built-in pack', function () {
     const problems = await checkPack(nodeFiles(inProject('exercises/core')), {
       scripts: { grading: childScript, scenarios: scenarioWorker(), programs: '', diagrams: diagramScript() },
       timeLimitFactor: 20,
-      mostSeeds: seeds(10),
+      mostSeeds: sampleSize(seeds(10)),
+      chooseScenes: sampleOf,
       chooseMutants: sampleAcrossLists(),
       chooseSteps: sampleAcrossLists(),
       chooseAlternatives: sampleOf,

@@ -1,7 +1,10 @@
 import assert from 'node:assert/strict';
 import type { Frame } from 'playwright-core';
-import { openWorkbench, type Workbench } from '../../harness/workbench.ts';
-import { drawn, openSimulation, press } from './learner.ts';
+import type { Workbench } from '../../harness/workbench.ts';
+import { drawn, openSimulation, press, showDetails } from './learner.ts';
+import { windowSharer } from './shared-window.ts';
+
+const shareWindow = windowSharer();
 
 const [RAFT, MULTI_PAXOS] = ['Three servers', 'Multi-Paxos: same faults'];
 
@@ -9,18 +12,15 @@ describe('two simulations side by side in a window', () => {
   let workbench: Workbench;
 
   before(async () => {
-    workbench = await openWorkbench({
-      settings: (fixtures) => ({ 'distributedSystemsMastery.packFolders': [`${fixtures}/packs`] }),
-    });
+    workbench = await shareWindow();
   });
-  after(() => workbench.close());
 
   const moment = (frame: Frame) => frame.locator('.moment').innerText();
   const shows = (frame: Frame, time: string) => frame.locator('.moment', { hasText: time }).waitFor();
 
   it('are opened from one run, and show the same moments under the same faults', async () => {
     const raft = await openSimulation(workbench, RAFT);
-    await raft.getByRole('button', { name: 'Details', exact: true }).click();
+    await showDetails(raft);
     await press(raft, 'Step forward', 5);
     await raft.getByRole('button', { name: 'Same faults in…' }).click();
     await raft.getByRole('button', { name: /^Multi-Paxos/ }).click();

@@ -1,4 +1,4 @@
-/** Files that the extension opens in its panels. They share a window, which takes longer to start than each test. */
+/** Files that the extension opens in its panels. */
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
@@ -6,9 +6,12 @@ import path from 'node:path';
 import { inProject } from '../../../scripts/lib/project.ts';
 import { excalidraw, SHOP } from '../../design/drawing/import/drawings.ts';
 import { until } from '../../harness/until.ts';
-import { openWorkbench, type Workbench } from '../../harness/workbench.ts';
+import type { Workbench } from '../../harness/workbench.ts';
 import { showDoubleSale } from '../../screenshots/flow.ts';
 import { closeEditors, drawn, openFile, position, press, title } from './learner.ts';
+import { windowSharer } from './shared-window.ts';
+
+const shareWindow = windowSharer();
 
 const STARTER = 'exercises/core/topics/time-and-order/exercises/lamport-clocks/starter/index.ts';
 const RUN = 'Ada.clock-condition.dsim-run.json';
@@ -17,9 +20,8 @@ describe('a file in the window', () => {
   let workbench: Workbench;
 
   before(async () => {
-    workbench = await openWorkbench({ viewport: { width: 1280, height: 800 } });
+    workbench = await shareWindow({ width: 1280, height: 800 });
   });
-  after(() => workbench.close());
 
   it('with a drawing takes a flow, which sells the seat twice, passes once it is fixed, and is saved', async () => {
     const design = await showDoubleSale(workbench);

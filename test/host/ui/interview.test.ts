@@ -4,6 +4,9 @@ import path from 'node:path';
 import { openWorkbench, type Workbench } from '../../harness/workbench.ts';
 import { handInDesign, playFlashSale, press } from './flash-sale.ts';
 import { chooseInterview, drawn } from './learner.ts';
+import { windowSharer } from './shared-window.ts';
+
+const shareWindow = windowSharer();
 
 describe('an interview with a language model, in the window', () => {
   let workbench: Workbench;
@@ -41,9 +44,8 @@ describe('a mock interview with challenges, in the window', () => {
   let workbench: Workbench;
 
   before(async () => {
-    workbench = await openWorkbench();
+    workbench = await shareWindow();
   });
-  after(() => workbench.close());
 
   it('plays a load, a race and two deep dives', async () => {
     const interview = await playFlashSale(workbench);

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { openWorkbench, type Workbench } from '../../harness/workbench.ts';
+import type { Workbench } from '../../harness/workbench.ts';
 import {
   choose,
   drawn,
@@ -15,6 +15,9 @@ import {
   showTopics,
   title,
 } from './learner.ts';
+import { windowSharer } from './shared-window.ts';
+
+const shareWindow = windowSharer();
 
 const ELECTIONS =
   'scenario "Elections"\nsystem raft\nseeds 1..3\nuntil 2s\nsweep nodes 3, 5\nplot "First leader": time of first leader\nfinally: some server is leader\n';
@@ -23,11 +26,8 @@ describe('panels in a window', () => {
   let workbench: Workbench;
 
   before(async () => {
-    workbench = await openWorkbench({
-      settings: (fixtures) => ({ 'distributedSystemsMastery.packFolders': [`${fixtures}/packs`] }),
-    });
+    workbench = await shareWindow();
   });
-  after(() => workbench.close());
 
   it('are restored at their positions after a reload of the window', async () => {
     const before = await openSimulation(workbench, 'Three servers');
@@ -97,7 +97,7 @@ describe('panels in a window', () => {
     await inTree(workbench, /^Lesson, done/);
   });
 
-  it('play a scene, keep its answers across a reload, and mark it as done in the tree', async () => {
+  it('play a scene, and mark it as done in the tree', async () => {
     await openSimulation(workbench, 'Somebody leads');
     await showTopics(workbench);
     await expand(workbench, 'Doubling');
@@ -107,9 +107,8 @@ describe('panels in a window', () => {
     await scene.getByRole('button', { name: 'Answer', exact: true }).click();
     await scene.getByText('1 of 1 right.').waitFor();
     await inTree(workbench, /^Somebody leads, scene, done/);
-    await workbench.reload();
-    const again = await drawn(workbench, 'Somebody leads');
-    await again.getByText('Two of three are a majority.').waitFor();
+    // The next simulation would replace it.
+    await workbench.command('View: Pin Editor');
   });
 
   it('search for a violation, and open the run that shows it', async () => {
@@ -119,12 +118,9 @@ describe('panels in a window', () => {
     const found = await drawn(workbench, 'Found: Two leaders were elected in one term after 8 steps');
     await found.getByRole('heading', { name: 'Two leaders were elected in one term after 8 steps.' }).waitFor();
     await found.getByRole('region', { name: 'Violation', exact: true }).waitFor();
-    await workbench.reload();
-    const again = await drawn(workbench, 'Found: Two leaders were elected in one term after 8 steps');
-    await again.getByRole('region', { name: 'Violation', exact: true }).waitFor();
   });
 
-  it('plot a scenario at all of its points, and keep the results across a reload', async () => {
+  it('plot a scenario at all of its points', async () => {
     const { page } = workbench;
     await writeFile(path.join(workbench.workspace!, 'elections.dsim'), ELECTIONS);
     await openFile(workbench, 'elections.dsim');
@@ -132,10 +128,20 @@ describe('panels in a window', () => {
     const plots = await drawn(workbench, 'Plots: Elections');
     await plots.getByText(/It holds in all 6 runs at 2 points/).waitFor();
     await plots.getByRole('img', { name: /^First leader\. Servers 3: / }).waitFor();
-    const shown = await plots.getByRole('table').innerText();
+  });
+
+  it("keep the plot's results, the found run and the scene's answers across a reload", async () => {
+    const results = async () => (await drawn(workbench, 'Plots: Elections')).getByRole('table').innerText();
+    const reveal = async (name: string) => {
+      await workbench.page.locator('.tab').getByText(name, { exact: true }).click();
+      return drawn(workbench, name);
+    };
+    const shown = await results();
     await workbench.reload();
-    const again = await drawn(workbench, 'Plots: Elections');
-    assert.equal(await again.getByRole('table').innerText(), shown);
+    assert.equal(await results(), shown);
+    const found = await reveal('Found: Two leaders were elected in one term after 8 steps');
+    await found.getByRole('region', { name: 'Violation', exact: true }).waitFor();
+    await (await reveal('Somebody leads')).getByText('Two of three are a majority.').waitFor();
   });
 
   it("have VS Code's find box", async () => {

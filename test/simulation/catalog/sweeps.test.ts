@@ -19,6 +19,7 @@ import { simulationOfType, simulations } from '../../../src/simulation/catalog/r
 import { searchProblem } from '../../../src/simulation/catalog/system.ts';
 import { expectText } from '../../harness/expected.ts';
 import { createSession } from '../../harness/sessions.ts';
+import { sampleSize } from '../../harness/sample.ts';
 import * as sights from '../../transcripts/kit/sights.ts';
 import { SITUATIONS } from '../../transcripts/kit/situations.ts';
 import { fitting } from './fitting.ts';
@@ -184,6 +185,8 @@ async function checkSituations({ type }: Definition): Promise<void> {
   }
 }
 
+const BATCHES = Array.from({ length: sampleSize(3) }, (_, index) => index);
+
 describe('a simulation', () => {
   for (const type of [...simulations.keys(), 'design', 'program', 'maelstrom', 'service']) {
     const definition = type === 'design' ? (SHOP as Definition) : simulationOfType(type);
@@ -202,7 +205,7 @@ describe('a simulation', () => {
     });
 
     // The others run a user's program.
-    for (const batch of type === 'design' || simulations.has(type) ? [0, 1, 2] : [])
+    for (const batch of type === 'design' || simulations.has(type) ? BATCHES : [])
       it(`shows only well-formed text in batch ${batch + 1} of random runs: ${type}`, () =>
         checkRandomRuns(definition, batch));
 

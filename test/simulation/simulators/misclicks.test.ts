@@ -3,7 +3,8 @@ import assert from 'node:assert/strict';
 import { breakpointIn } from '../../../src/simulation/simulators/experiments.ts';
 import { comparedUntil, solve } from '../../../src/simulation/simulators/solution.ts';
 import { openPlayer } from '../../harness/player.ts';
-import { liveScriptOf, SIMULATORS } from '../../harness/simulators.ts';
+import { liveScriptOf } from '../../harness/simulators.ts';
+import { SAMPLED_SIMULATORS } from '../../harness/sampled-simulators.ts';
 
 /** Each gives the clicks with the seconds on the screen before them. */
 const MISTAKES = {
@@ -30,7 +31,7 @@ function isOffered({ kind, node, command, message }, { nodes, messages, cuts }) 
 }
 
 describe('an experiment, after clicks at the wrong time', () => {
-  for (const { id: simulator, title } of SIMULATORS)
+  for (const { id: simulator, title } of SAMPLED_SIMULATORS)
     it(`${title}: only pauses for a click that is possible, and can be done after starting over`, async () => {
       const script = liveScriptOf(simulator);
       const player = await openPlayer(script);

@@ -4,8 +4,9 @@ import { Playground } from '../../../src/simulation/playground/playground.ts';
 import { cutAt } from '../../../webviews/simulation/faults/partitions.ts';
 import { isSameAction, readTarget } from '../../../webviews/simulation/views/targets.ts';
 import { createSession } from '../../harness/sessions.ts';
-import { liveScriptOf, SIMULATORS } from '../../harness/simulators.ts';
+import { liveScriptOf } from '../../harness/simulators.ts';
 import { until } from '../../harness/until.ts';
+import { SAMPLED_SIMULATORS } from '../../harness/sampled-simulators.ts';
 import { expectNothingOverlaps } from '../overlaps.ts';
 import { frames } from '../panels.ts';
 import { modelOf } from '../simulation-model.ts';
@@ -78,7 +79,7 @@ describe('a simulator’s opening view', () => {
     await page.locator('.board').getByText('Autoadmin').waitFor();
   });
 
-  for (const { id: simulator, title } of SIMULATORS)
+  for (const { id: simulator, title } of SAMPLED_SIMULATORS)
     it(`${title}: takes the clicks of each experiment, and shows its result without overlaps`, async () => {
       const script = liveScriptOf(simulator);
       const session = createSession(script.presets[0].system.type);

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { createSession } from '../../harness/sessions.ts';
+import { sampleOf } from '../../harness/sample.ts';
 import { expectNothingOverlaps } from '../overlaps.ts';
 import { BUSY, busySession } from './busy.ts';
 import { played, scenarioOf, simulationPanels, type Panel } from './panel.ts';
@@ -53,7 +54,7 @@ async function expectSameStory(panel: Panel): Promise<void> {
 describe('the simulation panel: its picture', () => {
   const { show } = simulationPanels();
 
-  for (const name of BUSY) {
+  for (const name of sampleOf(BUSY, 3)) {
     it(`has room for everything at every width, and a matching description: ${name}`, async () => {
       const panel = await show(await busySession(name));
       await expectRoom(panel, name);

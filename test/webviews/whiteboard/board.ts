@@ -10,9 +10,10 @@ export function boardOpener() {
   const contents = [];
   afterEach(() => contents.splice(0).forEach((content) => content.dispose()));
 
-  return async (text, width = 922) => {
+  /** @param isRun false spares the thread that would run the design after each edit */
+  return async (text, width = 922, isRun = true) => {
     const desk = new Desk('shop.mmd', text);
-    const model = await desk.open();
+    const model = await desk.open(0, undefined, isRun ? undefined : () => new Promise(() => {}));
     contents.push(model);
     const panel = await open({ panel: 'design', contract: designContract, model, width, height: 700 });
     model.onDidChange(() => panel.pushState());

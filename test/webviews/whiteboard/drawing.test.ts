@@ -29,9 +29,10 @@ const placeIn = (text, id) => boardOf(text).places.find((place) => place.id === 
 
 describe('the whiteboard', () => {
   const show = boardOpener();
+  const showWithoutRuns = (text) => show(text, undefined, false);
 
   it('draws ten boxes by keyboard alone, typed faster than the text changes', async () => {
-    const { page, desk, canvas, has } = await show('');
+    const { page, desk, canvas, has } = await showWithoutRuns('');
     await canvas.focus();
     await page.keyboard.type('Users\nLB\nAPI\nRedis\nPostgreSQL\nID generator\n');
     await page.keyboard.type('api > Kafka > Analytics worker > Cassandra\nusers > CDN\n');
@@ -50,7 +51,7 @@ describe('the whiteboard', () => {
   });
 
   it('selects, renames, labels, sets, moves and deletes by keyboard', async () => {
-    const { page, desk, canvas, has, press } = await show(SHOP);
+    const { page, desk, canvas, has, press } = await showWithoutRuns(SHOP);
     await canvas.focus();
     await press('ArrowRight ArrowRight Enter');
     await page.keyboard.type('Link API\n');
@@ -71,7 +72,7 @@ describe('the whiteboard', () => {
   });
 
   it('undoes and redoes each step, down to the text as it was written', async () => {
-    const { page, desk, box, has, press } = await show(SHOP);
+    const { page, desk, box, has, press } = await showWithoutRuns(SHOP);
     await box('api').click();
     await page.keyboard.type('kafka\n');
     await has('kafka');
@@ -96,7 +97,7 @@ describe('the whiteboard', () => {
   });
 
   it('adds from the palette, and connects by dragging from a dot', async () => {
-    const { page, box, button, centerOf, drag, has } = await show(SHOP);
+    const { page, box, button, centerOf, drag, has } = await showWithoutRuns(SHOP);
     await box('api').click();
     await button('Add: Queue').click();
     await has('api --> queue');
@@ -112,7 +113,7 @@ describe('the whiteboard', () => {
   });
 
   it('selects with a rubber band, copies, pastes and deletes', async () => {
-    const { page, desk, box, centerOf, drag, has, press } = await show(`${SHOP}  %% db: 2 replicas\n`);
+    const { page, desk, box, centerOf, drag, has, press } = await showWithoutRuns(`${SHOP}  %% db: 2 replicas\n`);
     const { x } = await centerOf(box('users'));
     const { y: top } = await page.locator('.react-flow__pane').boundingBox();
     await drag({ x: x + 70, y: top + 20 }, { x: 860, y: 460 });
@@ -153,7 +154,7 @@ describe('the whiteboard', () => {
       rectangle 0,900 120x60 "Users" id=first
       rectangle 300,900 120x60 "PostgreSQL" id=second
       arrow 120,930 300,930 from=first to=second`;
-    const { page, has, box } = await show(importDrawing(excalidraw(scene)));
+    const { page, has, box } = await showWithoutRuns(importDrawing(excalidraw(scene)));
     const checks = page.getByRole('region', { name: 'Check the import' });
     assert.match(await box('redis').getAttribute('aria-label'), /To check/);
     await checks.getByRole('button', { name: 'Make it a box' }).click();
@@ -170,7 +171,7 @@ describe('the whiteboard', () => {
 
   it('lets boxes be dragged into a zone and out of it, and moves them with the zone', async () => {
     const zoned = `${SHOP}  subgraph z[Zone A]\n  end\n  %% at 0,0 users\n  %% at 180,0 api\n  %% at 360,0 db\n  %% at 360,90 cache\n  %% at 0,120 260x180 z\n`;
-    const { page, desk, box, centerOf, drag, has } = await show(zoned);
+    const { page, desk, box, centerOf, drag, has } = await showWithoutRuns(zoned);
     const zone = page.locator('[data-frame=z]');
     const start = await centerOf(box('db'));
     await drag(start, await centerOf(zone));
@@ -185,7 +186,7 @@ describe('the whiteboard', () => {
   });
 
   it('puts a note where the canvas is right-clicked, and shows markup as text', async () => {
-    const { page, canvas, has } = await show(SHOP);
+    const { page, canvas, has } = await showWithoutRuns(SHOP);
     await canvas.click({ button: 'right', position: { x: 60, y: 60 } });
     await page.getByRole('menuitem', { name: 'Add a note' }).click();
     await page.locator('.board-editor:focus').waitFor();
@@ -240,7 +241,7 @@ describe('the whiteboard', () => {
   });
 
   it('exports the drawing as SVG and PNG', async () => {
-    const { page, desk, button } = await show(SHOP);
+    const { page, desk, button } = await showWithoutRuns(SHOP);
     const { vscode } = desk.fake;
     const saved = new Map();
     vscode.window.showSaveDialog = async ({ defaultUri }) => defaultUri;
@@ -256,7 +257,7 @@ describe('the whiteboard', () => {
   });
 
   it('says so if it can’t be loaded, and tries again', async () => {
-    const { page, canvas, button } = await show(SHOP);
+    const { page, canvas, button } = await showWithoutRuns(SHOP);
     await page.route('**/whiteboard.js', (route) => route.abort(), { times: 1 });
     await page.reload();
     await button('Try again').click();

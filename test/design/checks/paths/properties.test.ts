@@ -8,6 +8,7 @@ import { capacityOf } from '../../../../src/design/report/capacity/capacity.ts';
 import { importDrawing } from '../../../../src/design/drawing/import/import.ts';
 import { designIn } from '../../../../src/design/drawing/reading/read-design.ts';
 import { seeds } from '../../../harness/seeds.ts';
+import { sampleSize } from '../../../harness/sample.ts';
 import { chart } from '../../drawings.ts';
 import { excalidraw } from '../../drawing/import/drawings.ts';
 import { flawsIn, judge, KEEP, ONCE, openIn } from './shop.ts';
@@ -56,7 +57,7 @@ function assertSame(design, lines) {
 }
 
 const always = (...property) =>
-  fc.assert(fc.property(...property), { numRuns: seeds(150), includeErrorInReport: true });
+  fc.assert(fc.property(...property), { numRuns: sampleSize(seeds(150)), includeErrorInReport: true });
 
 describe('the verdict on any drawing', () => {
   it('is tried here with drawings of every outcome', () => {

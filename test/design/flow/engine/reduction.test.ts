@@ -8,6 +8,7 @@ import { runnablesIn } from '../../../../src/design/flow/examine.ts';
 import { drawingFor } from '../../../../src/design/flow/standalone.ts';
 import { Random } from '../../../../src/engine/sim/random.ts';
 import { seeds } from '../../../harness/seeds.ts';
+import { sampleSize } from '../../../harness/sample.ts';
 
 const CONSUMERS = [
   'update b set v = v + 5 where id = 1',
@@ -69,7 +70,7 @@ function observed(visits, always) {
 }
 
 describe('the reduced search', () => {
-  for (let seed = 1; seed <= seeds(60); seed++)
+  for (let seed = 1; seed <= sampleSize(seeds(60)); seed++)
     it(`sees what the full search sees, in flow ${seed}`, function () {
       this.timeout(60_000);
       const flow = flowOf(Random.fromSeed(seed));

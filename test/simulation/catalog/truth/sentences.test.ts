@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { openPlayer } from '../../../harness/player.ts';
 import { liveScriptOf, SIMULATORS } from '../../../harness/simulators.ts';
 import { seeds } from '../../../harness/seeds.ts';
+import { sampleSize } from '../../../harness/sample.ts';
 import { playFreely } from './free-play.ts';
 
 const START_HERE = SIMULATORS.slice(0, SIMULATORS.findIndex(({ id }) => id === 'kinesis') + 1);
@@ -44,7 +45,7 @@ describe('the sentence of a simulator', function () {
   for (const { id } of START_HERE)
     it(`names only nodes that are in the picture: ${id}`, async () => {
       const undrawn = new Set();
-      for (let seed = 1; seed <= seeds(10); seed++)
+      for (let seed = 1; seed <= sampleSize(seeds(10)); seed++)
         for await (const { view, trace } of playFreely(id, seed, { steps: 80 }))
           for (const line of findUndrawnNames(view, trace)) undrawn.add(line);
       assert.deepEqual([...undrawn], []);

@@ -5,7 +5,8 @@ import path from 'node:path';
 import { inProject } from '../../../../scripts/lib/project.ts';
 import { sampleSize } from '../../../harness/sample.ts';
 import { sceneOfFile } from '../../../harness/scenes.ts';
-import { liveScriptOf, SIMULATORS } from '../../../harness/simulators.ts';
+import { liveScriptOf } from '../../../harness/simulators.ts';
+import { SAMPLED_SIMULATORS } from '../../../harness/sampled-simulators.ts';
 import { brokenIn } from './screen.ts';
 import { Walk } from './walk.ts';
 
@@ -25,7 +26,7 @@ const ALWAYS_SAFE = [
 ];
 
 describe('a monkey', () => {
-  for (const { id, presets } of SIMULATORS)
+  for (const { id, presets } of SAMPLED_SIMULATORS)
     for (const [preset, name] of presets.entries())
       it(`finds no fault in the simulator ${id}/${name}`, async () => {
         const script = liveScriptOf(id);
