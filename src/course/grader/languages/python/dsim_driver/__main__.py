@@ -190,6 +190,7 @@ def end(number: int) -> None:
     life = lives.pop(number)
     life.is_over = True
     scheduler.end_threads(life.loop)
+    life.loop.unregister_tasks()
 
 
 class Output:

@@ -6,6 +6,7 @@ import asyncio
 import collections
 import contextvars
 import math
+import weakref
 from typing import Any, Callable, Iterable
 
 from . import wire
@@ -34,6 +35,7 @@ class Task(Numbered, asyncio.Task):
     def __init__(self, coro: Any, loop: Loop, name: str | None = None, **options: Any):
         self.number = loop.number()
         super().__init__(coro, loop=loop, name=name, **options)
+        loop.tasks.append(weakref.ref(self))
 
 
 class Handle(asyncio.Handle):
@@ -66,6 +68,13 @@ class Loop(asyncio.AbstractEventLoop):
         self._awaitables = 0
         self._failures: list[Task] = []
         self.executor: Any = None
+        self.tasks: list[weakref.ref[Task]] = []
+
+    def unregister_tasks(self) -> None:
+        """asyncio keeps the tasks of all loops in one set, where those with the same number slow each other down."""
+        for reference in self.tasks:
+            if task := reference():
+                asyncio._unregister_task(task)
 
     def number(self) -> int:
         self._awaitables += 1
