@@ -2,7 +2,7 @@
 import path from 'node:path';
 import type { Scene } from '../../engine/scene/scene.ts';
 import { ProgramBuilder } from '../../course/grader/languages/program-builder.ts';
-import type { PatternName } from '../../course/pack/patterns.ts';
+import { PATTERN_CLASSES, type PatternName } from '../../course/pack/patterns.ts';
 import { withLoopGuards } from './loop-guard.ts';
 import { prepareProgram } from './read-program.ts';
 import { RunningProgram, type ProcessOptions } from './running-program.ts';
@@ -22,10 +22,12 @@ export class Programs {
    * @param scenes the ones that tasks refer to
    */
   start(place: string, scenes: readonly Scene[] = [], pattern?: PatternName): RunningProgram {
-    const order = prepareProgram(place, this.programBuilder).then(async (program) => {
-      const modules = pattern ? await Promise.all(program.modules.map(withLoopGuards)) : program.modules;
-      return { program: { ...program, modules }, scenes, pattern };
-    });
+    const order = prepareProgram(place, this.programBuilder, pattern && PATTERN_CLASSES[pattern]).then(
+      async (program) => {
+        const modules = pattern ? await Promise.all(program.modules.map(withLoopGuards)) : program.modules;
+        return { program: { ...program, modules }, scenes, pattern };
+      },
+    );
     const running = new RunningProgram(order, this.options, () => {
       if (!this.running.delete(running)) return;
       // If the build failed, there is nothing to release.

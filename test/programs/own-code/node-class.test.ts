@@ -32,6 +32,11 @@ describe('the class that runs on each node', () => {
     );
   });
 
+  it('may be in another file, if the entry only gathers the exports', () => {
+    const gathering = program("export * from './1.ts';", 'export class A {}\nexport class M {\n  onMessage() {}\n}');
+    assert.equal(nodeClassOf(gathering, ['A', 'M']), 'M');
+  });
+
   it('may be written on one line', () => {
     const short = program('export class A { onMessage() {} onCommand() {} }');
     assert.deepEqual([nodeClassOf(short, ['A']), takesCommands(short)], ['A', true]);

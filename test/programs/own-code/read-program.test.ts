@@ -14,7 +14,7 @@ async function build(_: unknown, files: readonly SourceFile[]): ReturnType<Progr
   const wrong = files.find(({ text }) => text === 'wrong');
   if (wrong) return { kind: 'failed', message: 'No luck.', location: { file: wrong.path, line: 3, column: 1 } };
   if (files.some(({ text }) => text === 'unable')) return { kind: 'unable', message: 'Install it.' };
-  return { kind: 'built', command: {} };
+  return { kind: 'built', command: {}, sources: files };
 }
 
 const many = (count: number) => Object.fromEntries(Array.from({ length: count }, (_, name) => [`${name}.txt`, '']));
@@ -31,6 +31,12 @@ describe('reading a program', () => {
     ['a.py', { 'a.py': '', 'b.py': '' }, 'a.py as solution.py: solution.py'],
     ['', { 'solution.py': '', 'b.py': '', 'notes.txt': '' }, 'solution.py as solution.py: b.py solution.py'],
     ['', { 'a.py': '', 'b.py': '' }, 'There is no solution.py in HERE. Name the file with the program instead.'],
+    [
+      '',
+      { 'in/A.java': 'class A {\n  void onMessage() {}\n}', 'B.java': '', 'build/a.js': '' },
+      'in/A.java as in/A.java: B.java in/A.java',
+    ],
+    ['', { 'src/index.ts': '', 'a.ts': '' }, 'src/index.ts: src/index.ts'],
     ['a.py', { 'a.py': 'wrong' }, 'a.py:3: No luck.'],
     ['', { 'solution.py': '', 'b.py': 'wrong' }, 'b.py:3: No luck.'],
     ['a.py', { 'a.py': 'unable' }, 'Install it.'],

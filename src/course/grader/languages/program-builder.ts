@@ -65,7 +65,7 @@ export interface Start {
   readonly exports?: readonly string[];
 }
 
-const USUAL_START: Start = { memory: 256, tool: '' };
+export const USUAL_START: Start = { memory: 256, tool: '' };
 
 export class ProgramBuilder {
   /** The folder with a folder for each language. */

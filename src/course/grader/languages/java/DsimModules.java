@@ -28,7 +28,7 @@ final class DsimModules extends ClassLoader {
   /** The path of the file with each top-level class, beginning with those that the entry leads to first. */
   private static final Map<String, String> files = new LinkedHashMap<>();
 
-  /** The full name of the class that the tests mean by a simple name. */
+  /** The full names behind the tests' simple ones: top-level classes, those inside of the main class, and errors. */
   private static final Map<String, String> fullNames = new TreeMap<>();
 
   private static DsimModules shared;
@@ -50,8 +50,8 @@ final class DsimModules extends ClassLoader {
       }
       for (String name : files.keySet()) fullNames.putIfAbsent(simpleName(name), name);
       for (String name : codes.keySet())
-        if (name.startsWith(fullNames.get(ENTRY) + "$")) fullNames.putIfAbsent(simpleName(name), name);
-      for (String name : codes.keySet()) fullNames.putIfAbsent(simpleName(name), name);
+        if (name.equals(fullNames.get(ENTRY) + "$" + simpleName(name))) fullNames.putIfAbsent(simpleName(name), name);
+      for (String name : codes.keySet()) if (asError(name).endsWith("Error")) fullNames.putIfAbsent(simpleName(name), name);
       Path found = Path.of(solution, DsimLint.FINDING);
       if (Files.exists(found)) finding = Files.readAllLines(found);
     } catch (IOException error) {

@@ -31,7 +31,7 @@ export function findMovedEntries(paths: readonly string[], entry: string, exerci
   return keepLowest(
     paths.filter((path) => `/${path}`.toLowerCase().endsWith(`/${entry}`.toLowerCase())),
     asideness,
-    (path) => Number(!path.includes(`${exerciseId}/`)),
+    (path) => Number(exerciseId === '' || !path.includes(`${exerciseId}/`)),
     depthOf,
   );
 }
