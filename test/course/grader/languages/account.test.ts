@@ -41,7 +41,9 @@ func Save(store *Store, send func()) {
 	store.Set("a", 1)
 	store.Sync()
 	send()
-}`;
+}
+
+func main() { Run(Save) }`;
 
 for (const [language, entry, code, expected] of [
   [
@@ -60,7 +62,7 @@ for (const [language, entry, code, expected] of [
 ]) {
   describe(`the account of a failure in ${entry}`, function () {
     this.timeout(300_000);
-    needs(language);
+    before(needs(language));
     const grader = sourceGrader();
     after(() => grader.dispose());
 

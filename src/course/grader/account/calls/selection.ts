@@ -12,11 +12,12 @@ const MAX_AROUND = 8;
 /** How many rows fit on the exercise's page, counting each fold as one. */
 const ROOM = 10;
 const MAX_CRASHES = 2;
+const MAX_PRINTS = 5;
 
 /** The stretches of a journal that an account may need. An empty first one means that the beginning is missing. */
 export function selectEntries({ entries, completeFrom }: Journal, cited: Cited): readonly (readonly Entry[])[] {
   const wanted = [...cited.keys()].flatMap((entry) => [entry, entry.start ?? entry.end ?? entry]);
-  const all = dropRoutineReads(
+  const all = dropRoutine(
     [...new Set([...entries, ...wanted])].sort((one, other) => one.index - other.index),
     cited,
   );
@@ -33,11 +34,13 @@ export function selectEntries({ entries, completeFrom }: Journal, cited: Cited):
   return stretches;
 }
 
-/** A read tells something new only if it is a key's first use after a crash. */
-function dropRoutineReads(entries: readonly Entry[], cited: Cited): readonly Entry[] {
+/** Drops what would crowd out the calls: all but the last prints, and reads, except a key's first use after a crash. */
+function dropRoutine(entries: readonly Entry[], cited: Cited): readonly Entry[] {
+  const prints = entries.filter(({ kind }) => kind === 'print').slice(-MAX_PRINTS);
   let used: Set<string> | undefined;
   return entries.filter((entry) => {
     const { kind, name } = entry;
+    if (kind === 'print') return prints.includes(entry) || cited.has(entry);
     if (kind === 'crash') used = new Set();
     const isKept = kind !== 'read' || cited.has(entry) || used?.has(name) === false;
     if (kind === 'read' || kind === 'write') used?.add(name);
