@@ -60,7 +60,9 @@ function runCommands(node: string, home: string): string {
       assert.equal(status, exitCode, `${line}\n${String(stdout)}${String(stderr)}`);
       return `$ dsim ${line}\n${disk.anonymous(String(stdout))}`;
     });
-    return [...printed, disk.read('grades.csv'), disk.read('grades.json')].join('\n');
+    // Git would remove the carriage returns from the stored text.
+    const csv = disk.read('grades.csv').replaceAll('\r', '␍');
+    return [...printed, csv, disk.read('grades.json')].join('\n');
   } finally {
     disk.remove();
   }

@@ -52,7 +52,8 @@ describe('the browser tests of a change', () => {
       'test/webviews/simulation/views/independence.test.ts',
       ...['gestures', 'painting', 'sweep', 'viewport'].map((name) => `test/webviews/space-time/${name}.test.ts`),
     ],
-    'src/simulation/catalog/lease/definition.ts': [],
+    // CI's sample of this campaign leaves the lease out.
+    'src/simulation/catalog/lease/definition.ts': ['test/webviews/simulation/picture.test.ts'],
   };
   for (const [changed, expected] of Object.entries(cases)) {
     it(`of ${changed}`, () => assert.deepEqual([...panelTestsFor([changed], tests)].sort(), expected));
