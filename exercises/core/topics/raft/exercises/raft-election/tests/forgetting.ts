@@ -1,7 +1,7 @@
 /** Why a server's first vote in a term didn't keep it from giving a second one. */
 import { change, gets, sends } from './clues.ts';
 import type { Finding } from './counting.ts';
-import type { Crash, Happening, History, Sending } from './history.ts';
+import type { Crash, Happening, History, Sending, Turn } from './history.ts';
 import { say, termOf } from './messages.ts';
 
 /** In whose favor a server has voted, and when. */
@@ -30,18 +30,7 @@ export function explainSecondVote(first: Vote, second: Vote, term: number, histo
   const crashes = history.crashes.filter(
     (crash) => crash.node === node && crash.step > first.step && crash.step < second.step,
   );
-  if (crashes.length > 0) {
-    const loss = explainLoss(first, term, crashes, history);
-    const restart = turns.findLast(({ cause }) => cause === 'restart');
-    // A write that the crash has erased is evidence enough.
-    if (!restart?.after || crashes.some(({ lost }) => lost.length > 0)) return loss;
-    const { term: restored, votedFor } = restart.after;
-    const vote = votedFor === undefined ? '' : `, votedFor ${String(votedFor ?? 'none')}`;
-    return {
-      ...loss,
-      clues: [change(restart, `restarts with term ${restored}${vote}`, 'the vote is forgotten', 'cause')],
-    };
-  }
+  if (crashes.length > 0) return explainLoss(first, term, crashes, history);
   const { votedFor } = history.turnOf(asked).before ?? {};
   if (votedFor === candidate)
     return {
@@ -76,45 +65,30 @@ export function explainLoss(vote: Vote, term: number, crashes: readonly Crash[],
   const { node, sent: answer } = vote;
   const lost = crashes.flatMap((crash) => crash.lost);
   const keys = [...new Set(lost.map(({ key }) => `"${key}"`))].join(' and ');
-  if (lost.length === 0) {
-    const restarts = history.turnsOf(node).filter(({ cause, step }) => cause === 'restart' && step > vote.step);
-    if (restarts.length > 1 && restarts[0]!.after?.votedFor === vote.candidate)
-      return {
-        seen: 'It still knew its vote after one restart, but not after the next.',
-        hint: 'Does a restart overwrite the term or the vote in the store?',
-      };
-    const part = restarts.some(({ after }) => after && after.term < term) ? 'term' : 'vote';
+  const turns = history.turnsOf(node).filter(({ step }) => step >= vote.step);
+  const restarts = turns.filter(({ cause, after }) => cause === 'restart' && after);
+  const told =
+    answer ?? turns.flatMap(({ sent }) => sent).find((sent) => history.isRequest(sent) && termOf(sent) === term);
+  if (lost.length === 0 || !told) return explainOmission(vote, term, restarts);
+  const clues = answer ? [] : [sends(told, `term ${term} isn’t saved yet`, 'cause')];
+  if (history.turnOf(told).cause === 'sync') {
+    const restored = restarts[0]?.after?.term ?? 0;
+    // The lost writes may only have repeated what the disk had. A term that falls back shows that they mattered.
+    if (answer || restored === 0 || restored >= term) return explainOmission(vote, term, restarts);
     return {
-      seen: `The crash undid no write, but its ${part} was gone after the restart.`,
-      hint: `Does ${answer ? 'a voter' : 'a candidate'} write the new ${part} to the store? If so, does a restart read it back and keep it${part === 'vote' && vote.candidate === 0 ? ', even if it is for server 0' : ''}?`,
+      seen: `It asked for votes when an earlier sync ended, which didn’t cover term ${term}.`,
+      hint: 'The next election can begin during a sync. Does the request carry the term that this sync has saved, or the one after the wait?',
+      clues,
     };
   }
   const seen = lost.some(({ isSyncing }) => isSyncing)
     ? `It had crashed before its sync of ${keys} finished.`
     : `It had crashed with ${keys} written, but not synced.`;
-  const hasWaited = (sent: Sending): boolean => history.turnOf(sent).cause === 'sync';
-  if (!answer) {
-    const request = history
-      .turnsOf(node)
-      .flatMap(({ sent }) => sent)
-      .find((sent) => sent.step >= vote.step && history.isRequest(sent) && termOf(sent) === term);
-    const clues = [request && sends(request, `term ${term} isn’t saved yet`, 'cause')];
-    if (request && hasWaited(request))
-      return {
-        seen: `It asked for votes when an earlier sync ended, which didn’t cover term ${term}.`,
-        hint: 'A sync saves only what was written before it began, and the next election can begin during the wait. Does the request carry the term that this sync has saved, or the one after the wait?',
-        clues,
-      };
+  if (!answer)
     return {
       seen,
       hint: 'It asked for votes without waiting for the disk. Its vote for itself counts only once the sync has ended.',
       clues,
-    };
-  }
-  if (hasWaited(answer))
-    return {
-      seen: 'It answered when an earlier sync ended, which didn’t cover that vote.',
-      hint: 'A sync saves only what was written before it began. Does the sync that the answer waits for begin after the vote is written?',
     };
   const { got } = history.turnOf(vote);
   const isRepeat =
@@ -126,5 +100,27 @@ export function explainLoss(vote: Vote, term: number, crashes: readonly Crash[],
     hint: isRepeat
       ? 'The request arrived twice, and the server answered the copy at once. A repeated vote has to wait for the sync, too.'
       : 'The vote left before it was on the disk. Does the answer wait until a sync has ended?',
+  };
+}
+
+/** The server didn't answer too early, so it has left something out when it saved or when it restarted. */
+function explainOmission({ candidate, sent }: Vote, term: number, restarts: readonly Turn[]): Finding {
+  const part = restarts.some(({ after }) => after!.term < term) ? 'term' : 'vote';
+  const clues = restarts.slice(-1).map((restart) => {
+    const { term: restored, votedFor } = restart.after!;
+    const vote = votedFor === undefined ? '' : `, votedFor ${String(votedFor ?? 'none')}`;
+    return change(restart, `restarts with term ${restored}${vote}`, `the ${part} is forgotten`, 'cause');
+  });
+  const first = restarts[0]?.after;
+  if (restarts.length > 1 && first?.votedFor === candidate && first.term === term)
+    return {
+      seen: 'It still knew its vote after one restart, but not after the next.',
+      hint: 'Does a restart overwrite the term or the vote in the store?',
+      clues,
+    };
+  return {
+    seen: `Its ${part} was gone after a restart.`,
+    hint: `Is the new ${part} among what ${sent ? 'a voter' : 'a candidate'} writes before its sync begins? If so, does a restart read it back and keep it${part === 'vote' && candidate === 0 ? ', even if it is for server 0' : ''}?`,
+    clues,
   };
 }

@@ -33,16 +33,17 @@ function expectMemory(t: Grading, servers: number, { node, term }: Server, histo
   const crashes = history.crashes.filter((crash) => crash.node === node && crash.step > election.step);
   const vote = { ...election.began, candidate: node };
   const { seen, hint, clues = [] } = explainLoss(vote, election.term, crashes, history);
+  const request = clues.find((clue) => clue?.effect === 'send');
   failWith(
     t,
-    `Server ${node} won term ${election.term}, and forgot that term in a crash. ${seen} Now it can vote in that term again.`,
+    `Server ${node} won term ${election.term}, and forgot that term in a crash. ${request ? `${seen} ` : ''}Now it can vote in that term again.`,
     {
       expected: `term ${election.term} or later`,
       actual: `term ${term}`,
       hint,
       at: 'RaftServer.onTimer',
       clues: [
-        clues[0] ?? voting(vote, election.term, 'has to survive a crash', 'cause'),
+        request ?? voting(vote, election.term, 'has to survive a crash', 'cause'),
         wins(election, 'counts its own vote'),
         becomes(history.turnsOf(node).at(-1)!, `term ${election.term} is forgotten`, 'failure'),
       ],
