@@ -79,25 +79,14 @@ describe('a learner’s failing run in the panel', function () {
     assert.deepEqual([clients, external], [[1], [0]]);
   });
 
-  it('is explained in a few events, each at its line, in the verdict as well', async () => {
+  it('has the same last changes as the verdict, and blames no line if the test notes nothing', async () => {
     const { cases } = await grader.grade(order);
-    const evidence = records[0]!.failure!.evidence!;
+    const evidence = records.at(-1)!.failure!.evidence!;
+    assert.ok(evidence.some(({ text }) => text === 'Node 1 crashes.'));
     assert.deepEqual(
-      evidence.map(({ text, place }) => [text, place?.line]),
-      [
-        ['Node 1 gets “tick, turn 2” from node 0: now heard 3, kept 3.', 10],
-        ['Node 1 crashes.', undefined],
-        // The restart calls `onTimer`, like the start and each timer.
-        ['Node 1 restarts: now heard 0.', 8],
-      ],
+      evidence.map(({ text, place }) => [text, place]),
+      cases[0]!.account!.events.filter(({ isShown }) => isShown).map(({ sentence }) => [sentence, undefined]),
     );
-    assert.deepEqual(cases[0]!.story, {
-      steps: evidence.map(({ text }) => text),
-      places: evidence.map(({ place }) =>
-        place ? { file: place.file, line: place.line, column: place.column } : null,
-      ),
-      isWhole: true,
-    });
   });
 
   it('shows the state of each node, forward and backward, up to the violation and after it', async () => {

@@ -54,7 +54,12 @@ export function checkTurn(t: Grading, turn: Turn, history: History): void {
         hint: 'Check the term first. A heartbeat or request of an earlier term changes nothing.',
         at: 'RaftServer.onMessage',
         clues: [
-          becomes(history.beganOf(node, before.term), 'the later term'),
+          becomes(
+            before.role === 'leader'
+              ? history.roleChangeOf({ node, step: turn.step - 1 })
+              : history.beganOf(node, before.term),
+            'the later term',
+          ),
           gets(got, 'of an earlier term', 'cause'),
           becomes(turn, 'steps down', 'failure'),
         ],

@@ -100,6 +100,19 @@ function expectVictory(t: Grading, servers: number, campaign: Turn, history: His
     .filter((each) => each.term === term && each.sent.term === term && history.isVote(each.sent));
   const voters = new Set(votes.map(({ sent }) => sent.node)).size;
   if (voters + 1 < majorityOf(servers)) return;
+  const retreat = votes
+    .map((vote) => history.turnOf(vote))
+    .find((turn) => turn.before?.role === 'candidate' && turn.after?.role === 'follower');
+  if (retreat)
+    failWith(t, `Server ${node} gives up its election when it gets a vote.`, {
+      hint: 'Only a later term or a heartbeat makes a candidate step down. How do you compare the terms?',
+      at,
+      clues: [
+        becomes(campaign, 'asks for votes'),
+        gets(retreat.got!, 'no later term', 'cause'),
+        becomes(retreat, 'steps down', 'failure'),
+      ],
+    });
   const outdated = votes.find(({ sent }) => termOf(sent) !== term);
   if (outdated)
     failWith(
@@ -138,6 +151,10 @@ function expectVote(t: Grading, { node, step, got, before }: Turn, history: Hist
     turns.some((turn) => turn.step >= step && turn.now < got.now + ROUND_TRIP && hasVote(turn))
   )
     return;
+  const memory =
+    typeof before.votedFor === 'number' && log.length === 0
+      ? `last voted before term ${term}`
+      : `own ${summarize(before.log)}`;
   const answer = turns
     .flatMap(({ sent }) => sent)
     .find((sent) => sent.step >= step && sent.message.to === candidate && isRefusal(sent));
@@ -150,9 +167,7 @@ function expectVote(t: Grading, { node, step, got, before }: Turn, history: Hist
       hint: refusalHint(log, before.log, answer, history.turns.some(hasVote)),
       clues: [
         gets(got, `first request of term ${term}`),
-        answer
-          ? sends(answer, `own ${summarize(before.log)}`, 'failure')
-          : change(got, 'doesn’t answer', 'no vote', 'failure'),
+        answer ? sends(answer, memory, 'failure') : change(got, 'doesn’t answer', 'no vote', 'failure'),
       ],
       at,
     },
