@@ -55,6 +55,8 @@ type dsimBeginning struct {
 }
 
 func dsimServe(exports []any) {
+	// One goroutine runs at a time, so a second thread would be woken for nothing at every turn.
+	runtime.GOMAXPROCS(1)
 	for _, each := range exports {
 		if value := reflect.ValueOf(each); value.Kind() == reflect.Func {
 			name := runtime.FuncForPC(value.Pointer()).Name()
@@ -80,12 +82,14 @@ func dsimServe(exports []any) {
 	}
 }
 
-// dsimPrinted is a file that takes what the solution prints.
+// dsimPrinted is a file that takes what the solution prints. Each process has its own, since cases run in parallel.
 func dsimPrinted() *os.File {
-	file, err := os.Create("output.txt")
+	file, err := os.CreateTemp(".", "output")
 	if err != nil {
 		return os.Stderr
 	}
+	// The file stays usable without a name. Windows refuses, and there it goes with the folder.
+	_ = os.Remove(file.Name())
 	return file
 }
 
