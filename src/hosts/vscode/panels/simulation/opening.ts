@@ -24,7 +24,6 @@ import type { CarriedRun } from './beside.ts';
 import { nameOf, replay, replayFile } from '../run-files/run-files.ts';
 import type { Foreseen } from './notebook.ts';
 import { onwardFrom, withPlan, type Onward } from './onward.ts';
-import { MANIFEST_NAME } from '../../exercises/manifest.ts';
 import { exists } from '../../new-files.ts';
 import { folderOf } from './live-code.ts';
 import { simulationRecord, type SimulationRecord } from './record.ts';
