@@ -5,7 +5,8 @@ import { packagedFiles } from '../../../scripts/build/shipped.ts';
 import { inProject, root } from '../../../scripts/lib/project.ts';
 import { loadPack } from '../../../src/course/pack/load-pack.ts';
 import { AUTHORS_GUIDE, pageFor, pagePath } from '../../../src/hosts/vscode/course/documentation.ts';
-import { sourceGrader } from '../grader/support.ts';
+import { gradeInProcess } from '../grader/in-process.ts';
+import { request, sourceGrader } from '../grader/support.ts';
 import { BUILT_IN, ENVIRONMENT, memoryFiles } from './packs.ts';
 
 const page = (file: string): string => readFileSync(inProject(file), 'utf8');
@@ -82,6 +83,20 @@ describe('the documentation of exercises’ tests', () => {
     } finally {
       grader.dispose();
     }
+  });
+
+  it('has an example of evidence that marks the lost write of the new exercise’s mutant', async () => {
+    const example = examples.find((text) => text.includes('evidence:'));
+    const grade = async (folder: string) => {
+      const code = page(`samples/pack/topics/my-topic/exercises/durable-counter/${folder}/counter.ts`);
+      return (await gradeInProcess(request(code, example, { cases: ['saves-before-it-returns'] }))).cases[0];
+    };
+    assert.equal((await grade('solution')).state, 'passed');
+    const { events } = (await grade('mutants/never-syncs')).account;
+    assert.deepEqual(
+      events.flatMap(({ finding }) => finding?.remark ?? []),
+      ['never reached the disk', 'confirmed too early'],
+    );
   });
 
   it('has an example with several nodes that accepts right solutions and rejects wrong ones', async () => {
