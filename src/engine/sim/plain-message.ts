@@ -11,16 +11,23 @@ const LONGEST_TEXT = 24;
 
 /** The type, the first text, the first number, and any flags: `run, job backup, attempt 2, urgent`. */
 export function labelOfMessage(message: unknown): string {
-  const fields = Object.entries(Object(message) as Readonly<Record<string, unknown>>);
   const type = typeOfMessage(message);
+  const fields = fieldsOf(message, type);
   // A text that begins with # is the id of a message.
-  const text = fields.find(([, value]) => typeof value === 'string' && value !== type && /^[^#]/.test(value));
+  const text = fields.find(([, value]) => typeof value === 'string' && /^[^#]/.test(value));
   const [number] = fields.filter(([, value]) => typeof value === 'number');
   const flags = fields.flatMap(([label, value]) =>
     typeof value === 'boolean' ? [value ? label : `not ${label}`] : [],
   );
   const named = typeof message === 'object' && text ? [`${text[0]} ${shortened(String(text[1]))}`] : [];
   return [type, ...named, ...(number ? [number.join(' ')] : []), ...flags].join(', ');
+}
+
+/** A message that only wraps objects, such as a proposal, is known by their fields. */
+function fieldsOf(message: unknown, type: string): readonly [string, unknown][] {
+  const fields = Object.entries<unknown>(Object(message)).filter(([, value]) => value !== type);
+  const isWrapper = fields.every(([, value]) => typeof value === 'object' && !Array.isArray(value));
+  return isWrapper ? fields.flatMap(([, value]) => Object.entries<unknown>(Object(value))) : fields;
 }
 
 function shortened(text: string): string {

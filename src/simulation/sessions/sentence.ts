@@ -43,9 +43,7 @@ export function narrateMoment(run: SentenceInput, { step, time }: Position, mome
   );
   const latest = stepUnderWay > 0 ? narrateStep(run, stepUnderWay) : narrateOpening(run, step);
   if (isHiddenStep(trace, step, hidden)) return { now: latest, isRoutine: true, latest, milestones };
-  // In a learner's code, a step that looks like the one before it may hold the bug.
-  const isAlwaysTold = definition.narrateStep !== undefined && stepUnderWay > 0;
-  const isRoutine = latest !== null && !isAlwaysTold && !isNotableStep(definition, trace, step);
+  const isRoutine = latest !== null && !isNotableStep(definition, trace, step);
   // Pausing usually lands on a routine step, such as a heartbeat. The sentence then stays with the operation under way,
   // unless the cursor is exactly on a routine step at a later instant.
   const isQuiet =

@@ -142,8 +142,8 @@ function ToldViolation({ model, violated: { title, step, time }, story }: ToldPr
           </button>
         </span>
       </p>
-      {story.events.length > 0 && <ToldEvents model={model} story={story} />}
       {rest && <p>{rest}</p>}
+      {story.events.length > 0 && <ToldEvents model={model} story={story} />}
       <Hints hints={model.view.value.hints ?? []} />
     </section>
   );

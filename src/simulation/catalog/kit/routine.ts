@@ -4,7 +4,7 @@ import type { SimulationDefinition } from './definition.ts';
 
 export type RoutineRules<Message = unknown> = Pick<
   SimulationDefinition<Message>,
-  'isRoutine' | 'isRoutineMessage' | 'isSettledBy'
+  'isRoutine' | 'isRoutineMessage' | 'isSettledBy' | 'narrateStep'
 >;
 
 /** How many notes back to look for one that settles a message. A late message is seldom that late. */
@@ -28,6 +28,8 @@ export function isRoutineLoss<Message>(rules: RoutineRules<Message>, trace: Trac
 
 /** Whether a step changes anything that a learner should be told. */
 export function isNotableStep(rules: RoutineRules, trace: TraceView, step: number): boolean {
+  // Where the trace lacks what a step has changed, one that looks like the last may hold a learner's bug.
+  if (rules.narrateStep) return trace.at(trace.firstEvent(step)).kind !== 'start';
   if (isJoiningIn(trace, step) || isRepeatedAnswer(rules, trace, step)) return false;
   return trace.eventsOf(step).some((event, position) => {
     switch (event.kind) {

@@ -74,7 +74,7 @@ function narrateTurn(step: Step): Narration | undefined {
   return compose(`${describeInput(step, disk)}${role === undefined ? '' : `, and becomes ${role}`}`, [
     explainInput(step),
     state && `Its state: ${state}`,
-    actions.length > 0 ? `${name} ${listed(actions)}` : '',
+    actions.length > 0 ? `${name} ${actions.join(', and ')}` : '',
     ...describePrints(step),
     role && findSentence(words.roles, role),
   ]);

@@ -14,8 +14,10 @@ export function drawFailingRaft(moment: PicturedMoment<unknown>, { failure, node
   return drawLearnersNetwork(moment, {
     contentOf: (message) => message,
     expectsEntries: nodes.some((lives) => lives.some((turns) => turns.some(showsEntries))),
-    evidenceOf: (node) =>
-      evidence.flatMap((each, position) => (each.node === node && each.step <= moment.step ? position + 1 : [])),
+    evidenceOf(node) {
+      const index = evidence.findLastIndex((each) => each.node === node && each.step <= moment.step);
+      return index < 0 ? undefined : index + 1;
+    },
   });
 }
 

@@ -13,11 +13,15 @@ const MAX_LANES = 6;
 
 export function drawFailingRun(
   moment: PicturedMoment<unknown>,
-  { names, failure }: RunRecord,
+  { names, nodes, failure }: RunRecord,
   { words = {}, requests }: Task,
 ): SequenceView {
   const evidence = failure?.evidence ?? [];
-  const involvedFirst = new Set([...evidence.map(({ node }) => node), ...names.keys()]);
+  // Where the lanes are crowded, a node that does nothing but start gives up its own.
+  const isActive = (node: number): boolean =>
+    (nodes[node] ?? []).some((turns) => turns.length > 1 || turns.some(({ deeds }) => deeds.length > 0));
+  const active = names.length < MAX_LANES ? [] : [...names.keys()].filter(isActive);
+  const involvedFirst = new Set([...evidence.map(({ node }) => node), ...(active.length > 1 ? active : names.keys())]);
   /** Numbered like the marks in the code. */
   const markEvidence = (_: unknown, { event, node }: Occasion): Wording => {
     const step = moment.trace.stepOf(event);

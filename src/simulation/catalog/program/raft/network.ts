@@ -20,6 +20,7 @@ const COMMITMENT: readonly LegendEntry[] = [
   { sign: 'bar', text: 'this server’s commitIndex' },
   { sign: 'open', text: 'not known to be committed' },
 ];
+const EVIDENCE: LegendEntry = { sign: 'none', text: '(1) event 1 of the list' };
 const RING: readonly LegendEntry[] = [
   { sign: 'timer', text: 'time until its timeout' },
   { sign: 'routine', text: 'heartbeat or ack' },
@@ -29,8 +30,8 @@ export interface Reading {
   readonly contentOf: ContentOf;
   /** Whether the logs have their place before there is an entry, so that the servers don't move. */
   readonly expectsEntries: boolean;
-  /** The numbers of a node's events so far in the story of a failure. */
-  evidenceOf?(node: number): readonly number[];
+  /** The number of a node's latest event in the story of a failure. */
+  evidenceOf?(node: number): number | undefined;
 }
 
 export function drawLearnersNetwork(named: Moment, { contentOf, expectsEntries, evidenceOf }: Reading): NetworkView {
@@ -64,6 +65,7 @@ export function drawLearnersNetwork(named: Moment, { contentOf, expectsEntries, 
   const cells = table.rows.flatMap((row) => row.cells.filter((cell) => cell !== null));
   const hasCommitment = cells.length > 0 && servers.some((server) => raftStateOf(server)?.commitIndex !== undefined);
   const isOneGroup = groups.some(({ members }) => members.length === servers.length);
+  const hasEvidence = servers.some(({ id }) => evidenceOf?.(id));
   const favored = receiverOfVote(moment, contentOf);
   return buildNetworkView(moment, {
     words: { isRoutineMessage: (message, request) => isRoutine(contentOf(message), request && contentOf(request)) },
@@ -79,15 +81,19 @@ export function drawLearnersNetwork(named: Moment, { contentOf, expectsEntries, 
             moment,
           )
         : { caption: null };
-      const evidence = evidenceOf?.(node.id) ?? [];
-      const marked =
-        `${look.caption?.text ?? ''} (${evidence.length > 1 ? 'events' : 'event'} ${evidence.join(', ')})`.trim();
-      return { ...look, ...(tally && { tally }), ...(evidence.length > 0 && { caption: remark(marked, 'bad') }) };
+      const evidence = evidenceOf?.(node.id);
+      const marked = `${look.caption?.text ?? ''} (${evidence})`.trim();
+      return { ...look, ...(tally && { tally }), ...(evidence && { caption: remark(marked, 'bad') }) };
     },
     labelOf: (message) => labelOf(contentOf(message)),
     ...(isOneGroup && { voters: { nodes: servers.map(({ id }) => id), noun: 'servers' } }),
     ...((expectsEntries || cells.length > 0) && { table }),
-    legend: [...(cells.length > 0 ? [TERM] : []), ...(hasCommitment ? COMMITMENT : []), ...RING],
+    legend: [
+      ...(cells.length > 0 ? [TERM] : []),
+      ...(hasCommitment ? COMMITMENT : []),
+      ...RING,
+      ...(hasEvidence ? [EVIDENCE] : []),
+    ],
   });
 }
 
