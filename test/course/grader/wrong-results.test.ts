@@ -12,6 +12,32 @@ describe('a result of the wrong shape', function () {
   this.timeout(600_000);
   for (const exercise of sampleOf(packExercises))
     it(`crashes no test of ${exercise.id}`, async () => assert.deepEqual(await findCrashes(exercise), []));
+
+  it('is the learner’s failure on whichever call it comes', async () => {
+    const { run } = await openExercise(packExercises.find(({ id }) => id === 'event-store'));
+    let calls = 0;
+    const spoilCall = (index: number): unknown => {
+      calls = 0;
+      return run('decides-again', (method, text) =>
+        method === 'EventStore.handle' && calls++ === index ? encode(undefined) : text,
+      );
+    };
+    assert.equal(spoilCall(Infinity), undefined);
+    const errors = Array.from({ length: calls }, (_, index) => spoilCall(index)).filter(Boolean);
+    assert.ok(errors.every((error) => error instanceof ExpectationError));
+    assert.ok(errors.some(({ message }) => message === 'handle() has to return a list, but it returned nothing.'));
+  });
+});
+
+describe('a result of the right shape with invented content', () => {
+  it('fails the replicas of vector-clocks', async () => {
+    const { run } = await openExercise(packExercises.find(({ id }) => id === 'vector-clocks'));
+    const error = run('no-lost-edit', (_, text) => text.replace('"edit ', '"other '));
+    assert.partialDeepStrictEqual(
+      { ...(error as object) },
+      { message: 'reconcile() returned a version that it wasn’t given.' },
+    );
+  });
 });
 
 /**

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { mock } from 'node:test';
 import { compile } from '../../../src/course/grader/compile.ts';
 import type { ResultShapes } from '../../../src/course/grader/grading/api.ts';
 import { SeededFailure } from '../../../src/course/grader/grading/failures.ts';
@@ -34,16 +35,26 @@ export async function openExercise(exercise: PackExercise) {
       task.settle = (end) => settle(end.kind === 'returned' ? { ...end, text: replace(method, end.text) } : end);
     });
     const tester = new Tester(realm, 1, { simulate, seed: 1 });
+    skipShrinking();
     try {
       return void cases[id](tester);
     } catch (error) {
       return error instanceof SeededFailure ? error.cause : error;
     } finally {
       tester.end();
+      mock.reset();
     }
   }
 
   return { run, shapes: (evaluateTests(tests.modules, sandbox)['resultShapes'] ?? {}) as ResultShapes };
+}
+
+/** Shrinking takes minutes if a failure needs one exact result, and it doesn't change who is blamed. */
+function skipShrinking(): void {
+  const attempts = Tester.prototype['attempts'];
+  mock.method(Tester.prototype, 'attempts', function (this: Tester, ...values) {
+    return { ...attempts.apply(this, values), quietly: () => undefined };
+  });
 }
 
 /** How many fields of an object are spoiled. Larger ones are maps, whose fields are all alike. */

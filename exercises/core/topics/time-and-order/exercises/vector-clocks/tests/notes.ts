@@ -72,6 +72,11 @@ function createReplica(
       actual: `${left.length} versions`,
       at: 'reconcile',
     });
+    const invented = left.find(({ text }) => edits.every((each) => each.text !== text));
+    t.expect.ok(!invented, 'reconcile() returned a version that it wasn’t given.', {
+      actual: invented,
+      at: 'reconcile',
+    });
     copies[id] = left;
   };
   const edit = (): void => {
