@@ -94,6 +94,11 @@ const visits: Readonly<Record<string, (editor: Editor) => AsyncIterable<string>>
     yield* editor.runsOn('openSimulation', { ...CLOCKS, itemId: 'gone' });
   },
 
+  async *exercises(editor) {
+    await editor.install(filesWith());
+    yield* editor.runs('codingExercises');
+  },
+
   async *drills(editor) {
     const move = (kind: string, more = {}) => editor.asks('move', { kind, ...more });
     await editor.install(filesWith());

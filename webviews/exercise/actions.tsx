@@ -20,7 +20,7 @@ export function Actions({ panel, actions, hasPrimary = false, before, children }
       {actions.map(({ id, title }, position) => (
         <Button
           // Cancel takes the place of Run Tests, and keeps its focus.
- key={id === 'cancel' ? 'test' : id}
+          key={id === 'cancel' ? 'test' : id}
           appearance={hasPrimary && position === 0 ? 'primary' : 'secondary'}
           onClick={() => void panel.attempt('act', { id })}
         >

@@ -69,7 +69,7 @@ describe('commands', () => {
 
   it("are few in a learner's palette", () => {
     const conditional = (manifest.contributes.menus['commandPalette'] ?? []).map(({ command }) => command);
-    assert.equal(names.filter((name) => !conditional.includes(commandId(name))).length, 18);
+    assert.equal(names.filter((name) => !conditional.includes(commandId(name))).length, 19);
   });
 
   it('include all that menus and walkthroughs mention', () => {

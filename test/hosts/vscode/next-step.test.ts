@@ -29,6 +29,19 @@ describe('the next step in buttons and links', () => {
     assert.equal(await next.title(), "You're done for today");
   });
 
+  it("has led to today's exercise, and to a later one only through its lesson", async () => {
+    const counter = { ...CLOCKS, kind: 'exercise', itemId: 'counter' };
+    const planned = new Learner(await load(SAMPLE));
+    await planned.openExercise(counter);
+    assert.equal(await planned.next.hasLedTo(counter), true);
+    const breaker = { packId: 'core', topicId: 'circuit-breaker', kind: 'exercise', itemId: 'circuit-breaker' };
+    const learner = new Learner({ kind: 'loaded', pack: await corePack() });
+    await learner.openExercise(breaker);
+    assert.equal(await learner.next.hasLedTo(breaker), false);
+    await learner.openLesson(breaker);
+    assert.equal(await learner.next.hasLedTo(breaker), true);
+  });
+
   it('stays in a topic that the learner has opened out of turn', async () => {
     const { next } = new Learner(await load(SAMPLE));
     assert.deepEqual([await next.title(), await next.title(ORDER)], ['Clocks', 'Questions on Order']);

@@ -223,9 +223,10 @@ export class ExerciseActions {
   }
 
   async openSolution(ref: SolutionRef): Promise<void> {
-    const { vscode, course } = this.services;
+    const { vscode, course, desk } = this.services;
+    const viewColumn = await desk.chooseColumnForCode();
     for (const solution of await solutionUris(vscode, course, ref))
-      await vscode.window.showTextDocument(solution, { viewColumn: READING_COLUMN, preview: false });
+      await vscode.window.showTextDocument(solution, { viewColumn, preview: false });
   }
 
   /** A folder only stands for a program if its entry has the usual name. */

@@ -3,6 +3,7 @@ import type * as vscode from 'vscode';
 import { columnBeside } from '../columns.ts';
 import { inBackground } from '../errors.ts';
 import type { GradableCopy } from '../testing/items.ts';
+import { SOLUTION_SCHEME } from './solutions.ts';
 import { isInside } from './sources.ts';
 import { openExercise, type StartServices } from './start.ts';
 
@@ -40,7 +41,8 @@ export async function leaveDesk(services: StartServices, copy: GradableCopy | un
   const { vscode, copies, pages, desk } = services;
   const { tabGroups } = vscode.window;
   const files = tabGroups.all[1]?.tabs.flatMap(({ input }) => (input instanceof vscode.TabInputText ? input.uri : []));
-  const folders = await Promise.all((files ?? []).map((file) => copies.folderAt(file)));
+  const ownFiles = files?.filter(({ scheme }) => scheme !== SOLUTION_SCHEME) ?? [];
+  const folders = await Promise.all(ownFiles.map((file) => copies.folderAt(file)));
   if (!folders.some(Boolean)) return;
   // A column with other files is the learner's own, so it stays.
   if (!(await desk.release(folders.every(Boolean))) || !copy) return;

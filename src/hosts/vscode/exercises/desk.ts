@@ -51,6 +51,12 @@ export class Desk {
     });
   }
 
+  /** Chooses the column for other code: beside the learner's own if there is room to read it, or else in front of it. */
+  async chooseColumnForCode(): Promise<vscode.ViewColumn> {
+    const columns = await this.measure();
+    return columns && columns.share < 0.5 && columns.width * columns.share < DESK_WIDTH / 2 ? 2 : 1;
+  }
+
   /**
    * Gives back the room.
    * @param joins whether the columns become one. Otherwise, they get equal widths

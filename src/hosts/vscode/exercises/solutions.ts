@@ -15,7 +15,7 @@ import type { VsCode } from '../host.ts';
 import { inLanguage } from './languages.ts';
 import { solutionFiles } from './pack-content.ts';
 
-const SCHEME = 'dsim-solution';
+export const SOLUTION_SCHEME = 'dsim-solution';
 
 const Query = v.object({
   packId: v.string(),
@@ -28,7 +28,7 @@ const Query = v.object({
 });
 
 export function solutionDocuments(vscode: VsCode, course: CourseService): vscode.Disposable {
-  return vscode.workspace.registerTextDocumentContentProvider(SCHEME, {
+  return vscode.workspace.registerTextDocumentContentProvider(SOLUTION_SCHEME, {
     async provideTextDocumentContent({ query }) {
       const { file, ...ref } = v.parse(Query, JSON.parse(query));
       const found = await exerciseOf(vscode, course, ref);
@@ -47,7 +47,7 @@ export async function solutionUris(vscode: VsCode, course: CourseService, ref: S
   return [...others, main].map((file) =>
     // The name tells the solution's tab from that of the learner's own file.
     fileOf(vscode, found, ref, file.replace(/\.\w+$/, ref.isAlternative ? ' (alternative)$&' : ' (solution)$&')).with({
-      scheme: SCHEME,
+      scheme: SOLUTION_SCHEME,
       query: JSON.stringify(file === main ? ref : { ...ref, file }),
     }),
   );

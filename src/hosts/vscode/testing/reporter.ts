@@ -150,10 +150,15 @@ export class RunReporter {
         );
         const message = buildTestMessage(this.vscode, this.copy, result, this.printed, this.wording);
         // VS Code writes a message after its line, where it would cover the page's marks. An exception keeps its line.
-        if (this.mode.isShownOnPage && result.account && !result.stack?.length) delete message.location;
+        const hasMarks = this.mode.isShownOnPage && [result, this.firstFailure].some(hasMarkedEvidence);
+        if (hasMarks && !result.stack?.length) delete message.location;
         this.run[result.state](item, [message], result.durationMs);
         return;
       }
     }
   }
+}
+
+function hasMarkedEvidence({ account }: CaseResult): boolean {
+  return account?.events.some(({ finding, place }) => finding && place) ?? false;
 }

@@ -58,6 +58,17 @@ describe('the desk', () => {
     }
   });
 
+  it('puts a solution beside the code only if there is room to read it', async () => {
+    for (const [width, column] of [
+      [1230, 2],
+      [1980, 1],
+    ]) {
+      const { desk } = createWindow({ width });
+      await desk.widen(2);
+      assert.equal(await desk.chooseColumnForCode(), column);
+    }
+  });
+
   it('keeps a side bar that the learner has reopened', async () => {
     const { desk, layout } = createWindow();
     await desk.widen(2);

@@ -95,7 +95,7 @@ describe('the page of a coding round', () => {
     await after(passed('a'));
     const { news, review, comparison } = await press('moveOn');
     assert.deepEqual([news, ...review.parts.map(({ result }) => result)], [null, '1 of 1', '0 of 1']);
-    assert.equal(review.obstacle.failure.message, 'Too small.');
+    assert.equal(review.obstacle.failure.heading, 'Too small.');
     assert.match(review.followUps[0].note, /don't check this/);
     assert.equal(comparison.actions[0].id, 'solution');
   });
