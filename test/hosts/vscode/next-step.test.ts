@@ -34,12 +34,13 @@ describe('the next step in buttons and links', () => {
     const planned = new Learner(await load(SAMPLE));
     await planned.openExercise(counter);
     assert.equal(await planned.next.hasLedTo(counter), true);
-    const breaker = { packId: 'core', topicId: 'circuit-breaker', kind: 'exercise', itemId: 'circuit-breaker' };
     const learner = new Learner({ kind: 'loaded', pack: await corePack() });
-    await learner.openExercise(breaker);
-    assert.equal(await learner.next.hasLedTo(breaker), false);
-    await learner.openLesson(breaker);
-    assert.equal(await learner.next.hasLedTo(breaker), true);
+    const { path } = (await learner.plan.agenda()).plan;
+    const later = path.flatMap(({ items = [] }) => items).findLast(({ kind }) => kind === 'exercise');
+    await learner.openExercise(later);
+    assert.equal(await learner.next.hasLedTo(later), false);
+    await learner.openLesson(later);
+    assert.equal(await learner.next.hasLedTo(later), true);
   });
 
   it('stays in a topic that the learner has opened out of turn', async () => {

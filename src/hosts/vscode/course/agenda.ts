@@ -4,7 +4,7 @@ import type { DistributedSystemsTopic } from '../../../course/pack/model.ts';
 import { buildPlan } from '../../../course/plan/plan.ts';
 import type { Plan } from '../../../course/plan/schedule.ts';
 import { isDone, isTopicTask, topicOf, type Task } from '../../../course/plan/task.ts';
-import { isSameItem, type ItemKey } from '../../../course/progress/progress.ts';
+import { isSameItem, itemState, lessonKey, type ItemKey, type Progress } from '../../../course/progress/progress.ts';
 import { describeTasks, type PlanLine } from './plan-lines.ts';
 import type { PlanServices } from './plan-services.ts';
 
@@ -105,13 +105,11 @@ export class Agenda {
     return this.plan.days[0]?.find((task) => 'items' in task && task.items.some((key) => isSameItem(key, item)));
   }
 
-  /** Whether an item was planned for today, or the learner has worked ahead to it through its topic. */
-  hasLedTo(item: ItemKey): boolean {
+  /** Whether an item was planned for today, or the learner has worked ahead to it through its lesson. */
+  hasLedTo(item: ItemKey, progress: Progress): boolean {
     const task = this.taskWith(item);
     if (!task) return false;
-    const { path, doneAhead } = this.plan;
-    const isLessonRead = path.some((each) => each.kind === 'learn' && topicOf(each) === topicOf(task) && isDone(each));
-    return !doneAhead.includes(task) || isLessonRead;
+    return !this.plan.doneAhead.includes(task) || itemState(progress, lessonKey(item)) === 'done';
   }
 
   private linesOn(day: number): PlanLine[] {

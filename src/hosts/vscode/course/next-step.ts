@@ -103,7 +103,7 @@ export class NextStep {
 
   /** Whether the learner came to an item by following the plan, and not by their own choice. */
   async hasLedTo(item: ItemKey): Promise<boolean> {
-    return (await this.plan.agenda()).hasLedTo(item);
+    return (await this.plan.agenda()).hasLedTo(item, this.progress.current);
   }
 
   /**

@@ -148,6 +148,8 @@ export class ExerciseActions {
     await this.services.testing.results.close();
     await revealPage(this.services, copy);
     this.pageOf(copy)?.showTest(result.id);
+    // The page takes the focus, so that a keyboard or a screen reader arrives at the failure.
+    await this.openInstructions(copy);
   }
 
   /**

@@ -40,11 +40,10 @@ describe('the failing run of an exercise', () => {
 
   it('is a list of calls if the case has no simulation', async () => {
     const { grader, runTests, failingRuns } = await exerciseInTestingView();
-    const story = { steps: ['double(-3) returns -1.'], isWhole: true };
-    grader.results = [failed('negative', { story })];
+    grader.results = [failed('negative')];
     await runTests();
     assert.equal(failingRuns.latest, undefined);
-    assert.deepEqual(failingRuns.findPlainFailure().result.story, story);
+    assert.deepEqual(failingRuns.findPlainFailure().result.id, 'negative');
   });
 
   describe("says why it can't be opened", () => {

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { keepSteps } from '../../../../src/course/pack/exercise-steps.ts';
 import { readInstructions } from '../../../../src/hosts/vscode/exercises/pack-content.ts';
+import { accountWith } from '../../../course/grader/account/support.ts';
 import { exerciseInTestingView, failed, passed } from './exercise.ts';
 
 const cases = [
@@ -23,7 +24,9 @@ describe('an exercise in steps', () => {
   });
 
   it("repeats the first failure's hint at the end of the output", async () => {
-    const { run } = await afterRun(failed('a', { message: 'Too small.', hint: 'Add it twice.', story: { steps: [] } }));
+    const { run } = await afterRun(
+      failed('a', { message: 'Too small.', hint: 'Add it twice.', account: accountWith('It runs.') }),
+    );
     assert.match(run.output, /Fix this first: 1.1 A\nToo small.\nHint: Add it twice.\n/);
   });
 
@@ -37,7 +40,7 @@ describe('an exercise in steps', () => {
   });
 
   it('opens the first failure, even if a later one has a simulation', async () => {
-    const { failingRuns } = await afterRun(failed('a', { story: { steps: [] } }), failed('c', { hasRun: true }));
+    const { failingRuns } = await afterRun(failed('a'), failed('c', { hasRun: true }));
     assert.equal(failingRuns.findPlainFailure().result.id, 'a');
   });
 
