@@ -60,9 +60,6 @@ export class Journal {
     this.instances.set(className, ordinal);
     if (ordinal > 1) this.severalOf.add(className);
     const object = { className, ordinal };
-    const parts = values.flatMap((value) => [value, ...Object.values(Object(value) as Record<string, unknown>)]);
-    for (const part of parts)
-      if (part instanceof CallbackRef) this.holders.set(part.id, this.holders.has(part.id) ? undefined : object);
     this.enter('create', object, className, values);
     return object;
   }
@@ -164,6 +161,15 @@ export class Journal {
 
   private enter(kind: Entry['kind'], object: Entry['object'], name: string, values: readonly unknown[]): Entry {
     this.hasStore ||= values.some((value) => value instanceof MachineRef);
+    for (const value of values) {
+      const isRecord =
+        typeof value === 'object' && value !== null && !(value instanceof CallbackRef) && !Array.isArray(value);
+      for (const part of isRecord ? Object.values(value) : [value]) {
+        if (!(part instanceof CallbackRef)) continue;
+        const isShared = this.holders.has(part.id) && this.holders.get(part.id) !== object;
+        this.holders.set(part.id, isShared ? undefined : object);
+      }
+    }
     this.active = object;
     const entry = this.add(kind, name);
     entry.values = values;

@@ -6,7 +6,7 @@ import { formatAccount } from '../../../../src/course/grader/account/text.ts';
 import { ExpectationError } from '../../../../src/course/grader/grading/failures.ts';
 import { Journal } from '../../../../src/course/grader/grading/journal.ts';
 import { LearnerError } from '../../../../src/course/grader/realm/learner-error.ts';
-import { ErrorValue } from '../../../../src/course/grader/realm/wire.ts';
+import { CallbackRef, ErrorValue } from '../../../../src/course/grader/realm/wire.ts';
 import { sequenceOf } from '../../../../webviews/exercise/failure-sequence.ts';
 import { describeSequence } from '../../../../webviews/simulation/views/sequence/text.ts';
 import { accountOfJournal } from './support.ts';
@@ -156,6 +156,14 @@ describe('the account of a test’s calls', () => {
       "Caller 2 to Your code: get('b')",
       'Your code to Caller 1: get() returns 1',
     ]);
+  });
+
+  it('draws a request from the object that was given the function, whichever ran last', () => {
+    const workers = [1, 2].map(() => journal.create('Worker', []));
+    for (const [id, worker] of workers.entries())
+      journal.end(journal.call(worker, 'use', [{ list: new CallbackRef(id, 'list') }]), RETURNED);
+    journal.request('list', [], 0);
+    assert.equal(drawn().at(-1), 'worker1 to list(): list()');
   });
 
   it('has no response that came after a crash', () => {

@@ -1,4 +1,5 @@
 import { cases, type Grading, type ResultShapes } from 'dsim/grading';
+import { cite, findEvents, findLast } from '../../../../../shared-tests/patterns/evidence.ts';
 import { hits, lru, ttl } from './local.ts';
 import { Shop, TTL } from './shop.ts';
 
@@ -27,9 +28,13 @@ export default cases({
     example(t, { stale: 'A loaded value expires like any other. Do you keep the finished load around?' }, (shop, t) => {
       shop.read();
       shop.finish();
-      t.advance(TTL + 100);
-      shop.forget().read();
-      shop.finish().drain();
+      shop.hints.wasted =
+        'The key had expired, and was reloaded. Does the new value replace the old entry, with a new TTL?';
+      for (let expiry = 0; expiry < 2; expiry++) {
+        t.advance(TTL + 100);
+        shop.forget().read();
+        shop.finish().drain().read();
+      }
     });
     t.seeds(1, (t) => {
       const shop = new Shop(t, 2);
@@ -41,6 +46,7 @@ export default cases({
       t.expect.equal(held, ['tea', 'egg'], 'A cache with a capacity of 2 holds the wrong keys.', {
         at,
         hint: 'A loaded value takes room like any other, and a hit in getOrLoad() is a use.',
+        evidence: () => findEvents(t, 'call').map(cite.plain),
       });
     });
   },
@@ -50,14 +56,30 @@ export default cases({
       for (let caller = 0; caller < 100; caller++) shop.read();
       shop.finish().drain();
     });
+    example(
+      t,
+      { wasted: 'The key has expired. Do its callers share one load, as they do for a new key?' },
+      (shop, t) => {
+        shop.write('put');
+        t.advance(TTL + 100);
+        shop.forget().read();
+        shop.read();
+        shop.finish().drain();
+      },
+    );
     example(t, {}, (shop, t) => {
       shop.write('put', 'egg').read();
       shop.expectDone(shop.read('egg'), 'A hit for another key');
       const miss = shop.cache.start('get', 'tea');
       t.advance(1);
-      t.expect.equal(shop.expectDone(miss, 'get()') ?? null, null, 'During the key’s first load, get() is a miss.', {
-        hint: '',
-      });
+      t.expect.equal(
+        shop.expectDone(miss, 'get()') ?? null,
+        null,
+        'get() returned a value while the key’s first load was in flight.',
+        {
+          hint: '',
+        },
+      );
       shop.hints.stale = 'Another key is being loaded. Do all keys share one lock, or one load?';
       const other = shop.read('jam');
       shop.finish(1).expectDone(other, 'A miss for another key');
@@ -81,8 +103,19 @@ export default cases({
       t.expect.equal(
         calls.map(({ state }) => ({ threw: 'got the error', returned: 'got a value', pending: 'is waiting' })[state]),
         calls.map(() => 'got the error'),
-        'When a load fails, all three of its callers get the error.',
-        { at, hint: 'Do you pass the error on to those who only waited?' },
+        'A load failed, but not all three of its callers got the error.',
+        {
+          at,
+          hint: 'Do you pass the error on to those who only waited?',
+          evidence: () => {
+            const missed = calls.find(({ state }) => state !== 'threw')?.event;
+            return [
+              cite.context(findLast(t, 'response'), 'the load fails'),
+              cite.plain(calls[0]?.event),
+              cite.failure(missed?.end ?? missed, 'doesn’t get the error'),
+            ];
+          },
+        },
       );
       const next = shop.read();
       shop.finish().expectDone(next, 'The caller after the failure');
@@ -195,7 +228,7 @@ export default cases({
       run(t, steps) {
         const shop = new Shop(t);
         const hint =
-          'Follow what your maps hold for this key through the story. Which load or write changes an entry that isn’t its own?';
+          'Follow what your maps hold for this key through these events. Which load or write changes an entry that isn’t its own?';
         shop.hints = { wasted: hint, stale: hint };
         for (const { action, key, load } of steps) {
           if (action === 'read') shop.read(key);
@@ -209,7 +242,7 @@ export default cases({
   },
 });
 
-/** Plays on a machine of its own, so a failure's story has nothing else in it. */
+/** Plays on a machine of its own, so a failure's account has nothing else in it. */
 function example(t: Grading, { wasted = '', stale = '' }, play: (shop: Shop, t: Grading) => void): void {
   t.seeds(1, (t) => {
     const shop = new Shop(t);

@@ -1,17 +1,20 @@
 /** The first part: a cache without loads. */
 import type { Grading, LearnerObject } from 'dsim/grading';
+import { cite, findEvents } from '../../../../../shared-tests/patterns/evidence.ts';
 
 const TTL = 1_000;
 const KEYS = ['a', 'b', 'c', 'd', 'e'] as const;
 /** No sum of these pauses is exactly the TTL, so it doesn't matter whether an entry is valid at that moment. */
 const GRAIN = 70;
+/** Any earlier call may have changed the order of eviction, so a failure shows this many. */
+const MAX_SHOWN = 7;
 
 class Local {
   private readonly cache: LearnerObject;
 
   constructor(
     private readonly t: Grading,
-    capacity: number,
+    private readonly capacity: number,
   ) {
     this.cache = t.learner.create('Cache', capacity, TTL);
   }
@@ -28,13 +31,39 @@ class Local {
 
   get(key: string, expected: string | null, hint = ''): this {
     const actual = this.cache.call('get', key) ?? null;
-    const wrong = expected === null ? 'has to be a miss' : 'has to return the key’s latest value';
-    this.t.expect.equal(actual, expected, `get("${key}") ${wrong}.`, { at: 'Cache.get', hint });
-    return this;
+    if (actual === expected) return this;
+    const { t } = this;
+    const calls = findEvents(t, 'call');
+    const read = calls.pop();
+    const put = calls.findLast(({ name, values }) => name === 'put' && values[0] === key);
+    const used = calls.findLast(({ values }) => values[0] === key);
+    const age = t.now - (put?.at ?? 0);
+    const gone = age > TTL ? 'an expired value' : 'a value that should have been evicted';
+    const wrong = !put
+      ? 'returned a value for a key that was never put'
+      : expected === null
+        ? `returned ${gone}`
+        : actual === null
+          ? 'missed, although its entry should still be there'
+          : 'didn’t return the key’s latest value';
+    const limits =
+      age > 0 ? `The TTL is ${TTL} ms, and the capacity ${this.capacity}.` : `The capacity is ${this.capacity}.`;
+    return t.expect.fail(`get("${key}") ${wrong}. ${limits}`, {
+      at: 'Cache.get',
+      hint,
+      expected,
+      actual,
+      evidence: [
+        ...calls.slice(-MAX_SHOWN).map(cite.plain),
+        cite.context(used, 'its last use'),
+        cite.context(put, age > 0 ? `put ${age} ms earlier` : 'its latest value'),
+        cite.failure(read, actual === null ? 'a miss' : expected === null ? 'not a miss' : 'wrong value'),
+      ],
+    });
   }
 }
 
-/** Plays on a machine of its own, so a failure's story has nothing else in it. */
+/** Plays on a machine of its own, so a failure's account has nothing else in it. */
 function example(t: Grading, capacity: number, play: (cache: Local) => unknown): void {
   t.seeds(1, (t) => play(new Local(t, capacity)));
 }

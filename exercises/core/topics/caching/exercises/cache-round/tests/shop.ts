@@ -1,15 +1,24 @@
 /** The cache between its callers and a database whose loads end when the test says so. */
-import type { Call, Deferred, Grading, LearnerObject, Ref } from 'dsim/grading';
+import type { Call, Deferred, Evidence, Grading, LearnerObject, RecordedEvent, Ref } from 'dsim/grading';
+import {
+  cite,
+  findEvents,
+  findLast,
+  type Explanation,
+  type Found,
+} from '../../../../../shared-tests/patterns/evidence.ts';
 
 export const TTL = 60_000;
 const at = 'Cache.getOrLoad';
 /** Enough for callers to notice that a load has ended. */
 const MOMENT = 50;
+const MAX_SHOWN = 5;
 
 interface Load {
   readonly key: string;
   readonly version: number;
   readonly result: Deferred;
+  readonly request: RecordedEvent;
 }
 
 interface Read {
@@ -27,10 +36,12 @@ export class Shop {
   hints = { wasted: '', stale: '' };
   private readonly load: Ref;
   private readonly versions = new Map<string, number>();
-  /** The keys whose current value the cache has been given. */
-  private readonly cached = new Set<string>();
+  /** The keys whose current value the cache has been given, with the load that gave it unless put() did. */
+  private readonly cached = new Map<string, Found>();
+  /** The call that told the cache of each value in the database. */
+  private readonly writes = new Map<string, Found>();
   private reads: Read[] = [];
-  private waste: string | undefined;
+  private waste: Omit<Explanation, 'hint'> | undefined;
   private hasFailed = false;
 
   constructor(
@@ -40,15 +51,13 @@ export class Shop {
     this.cache = t.learner.create('Cache', capacity, TTL);
     const load = (key: string): Ref => {
       const version = this.versionOf(key);
-      if (this.cached.has(key))
-        this.waste ??= `"${key}" was loaded again, although the cache had been given its current value.`;
-      if (this.open.some((each) => each.key === key && each.version === version))
-        this.waste ??= `"${key}" was loaded again, while a load of its current value was in flight.`;
+      const request = t.events.at(-1)!;
+      this.waste ??= this.findWaste(key, request);
       const result = t.deferred();
-      this.open.push({ key, version, result });
+      this.open.push({ key, version, result, request });
       return result.promise;
     };
-    this.load = t.callback(load);
+    this.load = t.callback(load, { service: 'Database' });
   }
 
   /** Starts a getOrLoad(), and doesn't wait for it. */
@@ -61,17 +70,15 @@ export class Shop {
 
   /** Ends a load in flight, the oldest by default. */
   finish(index = 0): this {
-    const { key, version, result } = this.take(index);
-    if (version === this.versionOf(key)) this.cached.add(key);
-    this.t.note(`A load of "${key}" ends with "${valueOf(key, version)}".`);
+    const { key, version, result, request } = this.take(index);
+    if (version === this.versionOf(key)) this.cached.set(key, request);
     result.resolve(valueOf(key, version));
     return this.settle();
   }
 
   fail(index = 0): this {
-    const { key, result } = this.take(index);
+    const { result } = this.take(index);
     this.expectFailures();
-    this.t.note(`A load of "${key}" fails.`);
     result.reject('The database is unreachable.');
     return this.settle();
   }
@@ -87,9 +94,10 @@ export class Shop {
     const version = this.versionOf(key) + 1;
     this.versions.set(key, version);
     this.t.note(`The database now has "${valueOf(key, version)}".`);
-    if (how === 'put') this.cached.add(key);
+    if (how === 'put') this.cached.set(key, undefined);
     else this.cached.delete(key);
     const call = this.cache.start(how, key, ...(how === 'put' ? [valueOf(key, version)] : []));
+    this.writes.set(valueOf(key, version), call.event);
     this.settle(1);
     this.expectDone(call, `${how}()`);
     return this;
@@ -107,6 +115,7 @@ export class Shop {
     this.t.expect.ok(this.reads.length === 0, 'No load is in flight, but a getOrLoad() is still waiting.', {
       at,
       hint: 'However a load ends, and whatever happened in the meantime, all of its callers need its result or its error.',
+      evidence: () => [...this.latestEvents(), cite.failure(this.reads[0]?.call.event, 'never answered')],
     });
     return this;
   }
@@ -115,18 +124,44 @@ export class Shop {
   expectDone(call: Call, what: string): unknown {
     this.t.expect.ok(call.state !== 'pending', `${what} waits for a load that it doesn’t need.`, {
       hint: 'Do you hold a lock, or share one queue, while a load runs?',
+      evidence: [cite.context(this.open[0]?.request, 'still in flight'), cite.failure(call.event, 'still waiting')],
     });
     return call.value;
+  }
+
+  /** The last calls and loads, which are shown without blaming any of them. */
+  latestEvents(): readonly Evidence[] {
+    return this.t.events
+      .filter(({ kind }) => ['call', 'request', 'response'].includes(kind))
+      .slice(-MAX_SHOWN)
+      .map(cite.plain);
+  }
+
+  /** Explains why a load that has just begun isn't needed, if it isn't. */
+  private findWaste(key: string, request: RecordedEvent): Shop['waste'] {
+    const version = this.versionOf(key);
+    const running = this.open.find((each) => each.key === key && each.version === version);
+    if (!running && !this.cached.has(key)) return undefined;
+    const given = this.cached.get(key)?.end ?? this.writes.get(valueOf(key, version));
+    return {
+      message: `"${key}" was loaded again. ${running ? 'A load of its current value was in flight.' : 'The cache had been given its current value.'}`,
+      evidence: [
+        ...this.latestEvents(),
+        running ? cite.context(running.request, 'still in flight') : cite.context(given, 'the current value'),
+        cite.failure(request, 'loads it again'),
+      ],
+    };
   }
 
   private take(index: number): Load {
     const [load] = this.open.splice(index, 1);
     return (
       load ??
-      this.t.expect.fail(
-        'getOrLoad() didn’t call load(), although the cache has no usable value or load for the key.',
-        { at, hint: this.hints.stale },
-      )
+      this.t.expect.fail('getOrLoad() didn’t call load(). The cache has no usable value or load for the key.', {
+        at,
+        hint: this.hints.stale,
+        evidence: [...this.latestEvents(), cite.failure(findLast(this.t, 'call', 'getOrLoad'), 'starts no load')],
+      })
     );
   }
 
@@ -137,7 +172,7 @@ export class Shop {
   private settle(milliseconds = MOMENT): this {
     const { t } = this;
     t.advance(milliseconds);
-    if (this.waste) t.expect.fail(this.waste, { at, hint: this.hints.wasted });
+    if (this.waste) t.expect.fail(this.waste.message, { ...this.waste, at, hint: this.hints.wasted });
     for (const { key, version, call } of this.reads) {
       if (call.state === 'pending' || (call.state === 'threw' && this.hasFailed)) continue;
       const { value } = call;
@@ -147,12 +182,26 @@ export class Shop {
       if (position < 0)
         t.expect.fail(`getOrLoad() returned something that the database never had for "${key}".`, {
           ...details,
-          hint: 'Every caller needs the value of the load, also those who only waited for it.',
+          hint:
+            findEvents(t, 'response', call.event, call.event?.end).length > 0 ||
+            this.open.some((load) => load.key === key)
+              ? 'Every caller needs the value of the load, also those who only waited for it.'
+              : 'No load was involved. What do you return for a hit, and does an expired entry count as a miss?',
+          evidence: [...this.latestEvents(), cite.failure(call.event?.end, 'wrong value')],
         });
       if (position + 1 < version)
-        t.expect.fail('getOrLoad() returned a stale value: the key had been written before this call began.', {
+        t.expect.fail('getOrLoad() returned a stale value. The key had been written before this call began.', {
           ...details,
           hint: this.hints.stale,
+          evidence: [
+            cite.context(
+              t.events.findLast((event) => event.kind === 'response' && event.value === value),
+              'brings the old value',
+            ),
+            cite.context(this.writes.get(valueOf(key, version)), 'the key has changed'),
+            cite.plain(call.event),
+            cite.failure(call.event?.end, 'returns the old value'),
+          ],
         });
     }
     this.reads = this.reads.filter(({ call }) => call.state === 'pending');

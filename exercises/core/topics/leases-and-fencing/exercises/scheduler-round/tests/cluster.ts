@@ -1,5 +1,12 @@
 /** One scheduler, or several with a table. It plays the jobs, and checks the rules whenever one starts or should have. */
-import type { Deferred, Grading, LearnerObject, Ref } from 'dsim/grading';
+import type { Deferred, Evidence, Grading, LearnerObject, RecordedEvent, Ref } from 'dsim/grading';
+import {
+  addNote,
+  cite,
+  findLast,
+  type Explanation,
+  type Found,
+} from '../../../../../shared-tests/patterns/evidence.ts';
 import { Table } from './table.ts';
 
 const BACKOFF = [1_000, 2_000, 4_000];
@@ -32,6 +39,10 @@ interface Job extends Required<Behavior> {
   isCanceled?: boolean;
   /** Whether its worker has crashed. It may then start at any time before its deadline. */
   isOrphan?: boolean;
+  /** The events that a failure may cite. */
+  scheduling?: Found;
+  cancellation?: Found;
+  lastRun?: { readonly worker: number; readonly request: RecordedEvent };
 }
 
 export class Cluster {
@@ -42,8 +53,8 @@ export class Cluster {
   private readonly jobs = new Map<string, Job>();
   private readonly hasTable: boolean;
   private readonly tolerance: number;
-  private readonly story: string[] = [];
-  private violation: { readonly message: string; readonly kind: keyof Hints } | undefined;
+  private violation: Required<Explanation> | undefined;
+  private lastCrash: Found;
   /** Since when some worker has had a free slot. */
   private freeSince = 0;
 
@@ -60,10 +71,9 @@ export class Cluster {
     this.workers = Array.from({ length: size }, (_, worker) => {
       const isAlive = (): boolean => !this.crashed.has(worker);
       const run = (id: string): Ref => (isAlive() ? this.start(id, worker) : t.deferred().promise);
-      const scheduler = t.learner.create('Scheduler', t.callback(run), concurrency);
-      const tell = (deed: string): void => this.tell(`${this.nameOf(worker)} ${deed}`);
+      const scheduler = t.learner.create('Scheduler', t.callback(run, { service: 'Jobs' }), concurrency);
       const isSlow = (): boolean => this.slow.has(worker);
-      if (this.hasTable) scheduler.call('useTable', this.table.connect(isAlive, isSlow, tell));
+      if (this.hasTable) scheduler.call('useTable', this.table.connect(worker, isAlive, isSlow));
       return scheduler;
     });
   }
@@ -71,7 +81,7 @@ export class Cluster {
   schedule(id: string, delay: number, { takes = 10, fails = 0, on = 0 }: Behavior = {}): this {
     const dueAt = this.t.now + delay;
     this.jobs.set(id, { id, takes, fails, on, dueAt, failures: 0 });
-    this.call(on, 'schedule', id, delay);
+    this.jobs.get(id)!.scheduling = this.call(on, 'schedule', id, delay);
     if (this.hasTable && delay > this.tolerance)
       this.t.expect.ok(this.table.has(id), 'schedule() has returned, but the table doesn’t have the job.', {
         hint: 'A job that is only in memory is lost when its worker crashes.',
@@ -80,9 +90,9 @@ export class Cluster {
   }
 
   cancel(id: string, on = 0): this {
-    this.call(on, 'cancel', id);
+    const cancellation = this.call(on, 'cancel', id);
     const job = this.jobs.get(id);
-    if (job) Object.assign(job, { isCanceled: true, dueAt: undefined });
+    if (job) Object.assign(job, { isCanceled: true, cancellation, dueAt: undefined });
     return this;
   }
 
@@ -95,7 +105,8 @@ export class Cluster {
 
   crash(worker: number): this {
     this.crashed.add(worker);
-    this.tell(`${this.nameOf(worker)} crashes`);
+    this.catchUp();
+    this.lastCrash = addNote(this.t, `The worker of ${this.nameOf(worker)} crashes.`);
     for (const job of this.jobs.values())
       if (job.attempt?.worker === worker)
         Object.assign(job, { attempt: undefined, isOrphan: true, dueAt: this.t.now + TAKEOVER - this.tolerance });
@@ -113,88 +124,153 @@ export class Cluster {
     const job = this.jobs.get(id)!;
     for (let waited = 0; waited < TAKEOVER && !this.table.hasDelayed; waited += TICK) this.wait(TICK);
     job.attempt = { ...job.attempt!, endsAt: this.t.now };
-    this.quietly(() => job.end!.reject('The job has failed.'));
+    job.end!.reject('The job has failed.');
+    this.check();
     return this;
   }
 
   wait(milliseconds: number): this {
-    for (let left = milliseconds; left > 0; left -= TICK)
-      this.quietly(() => {
-        this.t.advance(Math.min(left, TICK));
-        this.table.deliver();
-      });
+    for (let left = milliseconds; left > 0; left -= TICK) {
+      this.t.advance(Math.min(left, TICK));
+      this.table.deliver();
+      this.check();
+    }
     return this;
   }
 
-  private call(worker: number, method: string, ...values: readonly unknown[]): void {
+  private call(worker: number, method: string, ...values: readonly unknown[]): Found {
     const { t } = this;
-    this.tell(`${this.nameOf(worker)} gets ${method}(${values.map((value) => JSON.stringify(value)).join(', ')})`);
-    const call = t.untold(() => this.workers[worker]!.start(method, ...values));
+    const call = this.workers[worker]!.start(method, ...values);
     for (let waited = 0; waited < TICK && call.state === 'pending'; waited += 5) this.wait(5);
-    this.quietly(() => undefined);
+    this.check();
     t.expect.ok(call.state !== 'pending', `${method}() hasn’t returned after ${TICK} ms.`, {
       hint: 'It must not wait for a job, or for a lock that is held while a job runs.',
+      evidence: [cite.failure(call.event, 'still waiting')],
     });
     void call.value;
+    return call.event;
   }
 
-  /** Polling would crowd everything else out of the story, so the story has only what was told. */
-  private quietly(work: () => void): void {
-    const { t } = this;
-    t.untold(work);
+  private check(): void {
     this.catchUp();
     this.checkDeadlines();
-    for (const sentence of this.story.splice(0)) t.note(sentence);
-    if (this.violation)
-      t.expect.fail(this.violation.message, { at: 'Scheduler', hint: this.hints[this.violation.kind] ?? '' });
+    if (this.violation) this.t.expect.fail(this.violation.message, { ...this.violation, at: 'Scheduler' });
   }
 
   private start(id: string, worker: number): Ref {
     const { t } = this;
     this.catchUp();
-    this.tell(`${this.nameOf(worker)} starts "${id}"`);
+    const request = t.events.at(-1)!;
     const job = this.jobs.get(id);
     if (!job) {
-      this.breach('again', 'run() was called with an id that was never scheduled.');
+      this.breach('again', 'run() was called with an id that was never scheduled.', [
+        cite.failure(request, 'unknown id'),
+      ]);
       return t.after(1);
     }
-    this.checkStart(job, worker);
+    this.checkStart(job, worker, request);
+    job.lastRun = { worker, request };
     Object.assign(job, { attempt: { worker, endsAt: t.now + job.takes }, dueAt: undefined, isOrphan: false });
     if (job.takes === Infinity) return (job.end = t.deferred()).promise;
     if (job.failures >= job.fails) return t.after(job.takes);
     return job.takes === 0 ? t.failAtOnce('The job has failed.') : t.failAfter(job.takes, 'The job has failed.');
   }
 
-  private checkStart({ id, attempt, isCanceled, isOrphan, dueAt, failures, fails }: Job, worker: number): void {
+  private checkStart(job: Job, worker: number, run: Found): void {
+    const { id, attempt, isCanceled, isOrphan, dueAt, failures, fails } = job;
+    const breach = (kind: keyof Hints, message: string, remark: string, evidence = this.citePast(job)): void =>
+      this.breach(kind, message, [...evidence, cite.failure(run, remark)]);
     if (attempt)
-      return this.breach('twice', `"${id}" was started while ${this.nameOf(attempt.worker)} was still running it.`);
-    if (isCanceled) return this.breach('canceled', `"${id}" was started after it had been canceled.`);
+      return breach(
+        'twice',
+        `"${id}" was started while ${this.nameOf(attempt.worker)} was still running it.`,
+        'starts it again',
+        [...this.citePast(job), this.table.citeLastWrite(id, worker)],
+      );
+    if (isCanceled) return breach('canceled', `"${id}" was started after it had been canceled.`, 'starts it anyway');
     if (dueAt === undefined)
-      return this.breach(
+      return breach(
         'again',
         `"${id}" was started again after ${fails > BACKOFF.length ? 'its fourth failure' : 'it had succeeded'}.`,
+        'starts it again',
       );
     if (!isOrphan && this.t.now < dueAt - ROUNDING)
-      return this.breach('early', `${attemptOf(id, failures)} was started ${Math.round(dueAt - this.t.now)} ms early.`);
-    if (this.loadOf(worker) >= this.concurrency)
-      return this.breach('crowded', `"${id}" was started without a free slot. The concurrency is ${this.concurrency}.`);
+      return breach(
+        'early',
+        `${attemptOf(id, failures)} was started ${Math.round(dueAt - this.t.now)} ms early.`,
+        `not due until ${secondsOf(dueAt)}`,
+      );
+    if (this.loadOf(worker) >= this.concurrency) {
+      const running = [...this.jobs.values()].filter((other) => other.attempt?.worker === worker);
+      const evidence = running.flatMap((other) => [
+        cite.context(other.lastRun?.request, 'still running'),
+        cite.plain(other.cancellation),
+      ]);
+      return breach(
+        'crowded',
+        `"${id}" was started without a free slot. The concurrency is ${this.concurrency}.`,
+        'one too many',
+        evidence,
+      );
+    }
     // With more than one slot, jobs that start at the same moment may come in any order.
     if (this.hasTable || this.concurrency > 1) return;
     const earlier = [...this.jobs.values()].find((other) => other.dueAt !== undefined && other.dueAt < dueAt - TICK);
-    if (earlier) this.breach('order', `"${id}" was started before "${earlier.id}", which was due earlier.`);
+    if (earlier)
+      breach(
+        'order',
+        `"${id}" was started before "${earlier.id}", which was due earlier.`,
+        'out of order',
+        [job, earlier].flatMap((each) => this.citePast(each)),
+      );
   }
 
   private checkDeadlines(): void {
     if (!this.hasFreeSlot) return;
-    for (const { id, dueAt, failures, isOrphan } of this.jobs.values()) {
-      if (dueAt === undefined || this.t.now <= Math.max(dueAt, this.freeSince) + this.tolerance + ROUNDING) continue;
+    for (const job of this.jobs.values()) {
+      const { id, dueAt, failures, isOrphan } = job;
+      if (this.violation || dueAt === undefined) continue;
+      if (this.t.now <= Math.max(dueAt, this.freeSince) + this.tolerance + ROUNDING) continue;
+      // Another job may be what holds this one up.
+      const others = [...this.jobs.values()].filter((other) => other !== job).slice(0, 2);
       this.breach(
         'late',
         isOrphan
           ? `30 seconds after its worker crashed, "${id}" hasn’t been started again.`
-          : `${attemptOf(id, failures)} was due at ${secondsOf(dueAt)}. At ${secondsOf(this.t.now)}, it hasn’t been started, although a slot is free.`,
+          : `${attemptOf(id, failures)} hasn’t been started, although a slot is free. It was due at ${secondsOf(dueAt)}.`,
+        [
+          ...others.map(({ lastRun, scheduling }) => cite.plain(lastRun?.request ?? scheduling)),
+          ...this.citePast(job),
+          cite.failure(addNote(this.t, `"${id}" is still waiting.`), 'overdue'),
+        ],
       );
     }
+  }
+
+  /** Cites what has decided whether and when a job is due. */
+  private citePast({
+    id,
+    scheduling,
+    cancellation,
+    lastRun,
+    attempt,
+    isOrphan,
+    dueAt,
+    failures,
+  }: Job): readonly Evidence[] {
+    const end = attempt || isOrphan ? undefined : lastRun?.request.end;
+    const outcome = end?.error === undefined ? 'succeeds' : cancellation ? 'fails' : `failure ${failures}`;
+    return [
+      lastRun
+        ? cite.context(end ?? lastRun.request, end ? outcome : attempt ? 'still running' : 'its last start')
+        : cite.context(
+            scheduling ?? findLast(this.t, 'call', 'schedule'),
+            dueAt === undefined ? 'scheduled' : `due at ${secondsOf(dueAt)}`,
+          ),
+      cite.context(cancellation, 'canceled'),
+      this.table.citeLastWrite(id, lastRun?.worker),
+      cite.plain(this.lastCrash),
+    ];
   }
 
   /** Ends the attempts whose time is over. */
@@ -206,7 +282,6 @@ export class Cluster {
       const backoff = hasFailed && !job.isCanceled ? BACKOFF[job.failures++] : undefined;
       this.freeSince = this.hasFreeSlot ? this.freeSince : endsAt;
       Object.assign(job, { attempt: undefined, dueAt: backoff === undefined ? undefined : endsAt + backoff });
-      this.story.push(`At ${secondsOf(endsAt)}, "${job.id}" ${hasFailed ? 'fails' : 'succeeds'}.`);
     }
   }
 
@@ -218,17 +293,13 @@ export class Cluster {
     return [...this.jobs.values()].filter(({ attempt }) => attempt?.worker === worker).length;
   }
 
-  private breach(kind: keyof Hints, message: string): void {
-    this.violation ??= { kind, message };
+  private breach(kind: keyof Hints, message: string, evidence: readonly Evidence[]): void {
+    this.violation ??= { message, evidence, hint: this.hints[kind] ?? '' };
   }
 
-  private tell(event: string): void {
-    this.catchUp();
-    if (!this.violation) this.story.push(`At ${secondsOf(this.t.now)}, ${event}.`);
-  }
-
+  /** The name of a worker's lane in the picture of a failure. */
   private nameOf(worker: number): string {
-    return this.hasTable ? `worker ${worker + 1}` : 'the scheduler';
+    return this.hasTable ? `scheduler${worker + 1}` : 'the scheduler';
   }
 }
 

@@ -93,6 +93,9 @@ export default cases({
     alone(t, 1, { late: atOnce, early: backoff }, (cluster) =>
       cluster.schedule('email', 0, { fails: 2, takes: 0 }).schedule('report', 600).wait(6_000),
     );
+    alone(t, 1, { crowded: 'A retry needs a free slot, like a first attempt.', late: slot }, (cluster) =>
+      cluster.schedule('email', 0, { fails: 1 }).schedule('backup', 400, { takes: 3_000 }).wait(6_000),
+    );
     const own = 'Does each job have its own count of failures?';
     alone(t, 2, { early: own, late: own }, (cluster) =>
       cluster.schedule('a', 0, { fails: 2 }).schedule('b', 1_500, { fails: 3 }).wait(12_000),
@@ -171,6 +174,16 @@ export default cases({
         cluster.crash(worker).wait(33_000);
       },
     );
+    together(
+      t,
+      1,
+      { late: 'The worker that took the job over has crashed, too. Does its claim expire like the first one?' },
+      (cluster) => {
+        cluster.schedule('report', 0, { takes: 2_000 });
+        for (let crashes = 0; crashes < 2; crashes++) cluster.crash(cluster.untilRunning('report'));
+        cluster.untilRunning('report');
+      },
+    );
   },
 
   'long-job': (t) => {
@@ -199,8 +212,11 @@ export default cases({
     together(
       t,
       1,
-      { late: 'The lease was renewed while the job ran. Do you write the retry with the row’s latest version?' },
-      (cluster) => cluster.schedule('backup', 0, { fails: 1, takes: 31_000 }).wait(37_000),
+      {
+        late: 'The lease was renewed while the job ran. Do you write the retry with the row’s latest version?',
+        twice: 'This attempt is a retry. Do you renew its lease, too?',
+      },
+      (cluster) => cluster.schedule('backup', 0, { fails: 1, takes: 31_000 }).wait(68_000),
     );
     together(
       t,

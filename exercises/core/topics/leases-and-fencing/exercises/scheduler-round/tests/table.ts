@@ -1,5 +1,5 @@
 /** The table that workers share. A call takes effect when it begins, unless it is delayed, and answers a little later. */
-import type { Grading, Ref } from 'dsim/grading';
+import type { Evidence, Grading, RecordedEvent, Ref } from 'dsim/grading';
 
 const LATENCY = 5;
 /** With the pause between two calls of `deliver`, this stays within half a second. */
@@ -12,7 +12,16 @@ interface Row {
   readonly version: number;
 }
 
+interface Write {
+  readonly id: string;
+  readonly worker: number;
+  readonly request: RecordedEvent;
+  /** What came of it, as a remark. */
+  outcome: string;
+}
+
 export class Table {
+  private readonly writes: Write[] = [];
   private readonly rows = new Map<string, Row>();
   private delayed: { readonly at: number; arrive(): void }[] = [];
 
@@ -37,45 +46,54 @@ export class Table {
   /**
    * One worker's connection. After the worker's crash, its calls have no effect and never return.
    * @param isSlow whether its updates are delayed
-   * @param tell puts what the worker does into the story, which leaves out its polling
    */
-  connect(isAlive: () => boolean, isSlow: () => boolean, tell: (deed: string) => void): Readonly<Record<string, Ref>> {
+  connect(worker: number, isAlive: () => boolean, isSlow: () => boolean): Readonly<Record<string, Ref>> {
     const { t, rows } = this;
     const answer = (work: () => unknown): Ref => (isAlive() ? t.after(LATENCY, work()) : t.deferred().promise);
     const delay = (work: () => unknown): Ref => {
       const { promise, resolve } = t.deferred();
-      tell('sends an update, which is delayed');
       this.delayed.push({ at: t.now + DELAY, arrive: () => resolve(work()) });
       return promise;
     };
-    const insert = (id: string, dueAt: number): Ref =>
-      answer(() => {
-        tell(`inserts "${id}"`);
-        rows.set(id, { id, dueAt, failures: 0, version: 1 });
-      });
+    const record = (id: string, outcome: string): Write => {
+      const write = { id, worker, outcome, request: t.events.at(-1)! };
+      if (isAlive()) this.writes.push(write);
+      return write;
+    };
+    const insert = (id: string, dueAt: number): Ref => {
+      record(id, 'inserts the row');
+      return answer(() => void rows.set(id, { id, dueAt, failures: 0, version: 1 }));
+    };
     const list = (): Ref => answer(() => [...rows.values()].sort((one, other) => one.dueAt - other.dueAt));
-    const update = (id: string, version: number, dueAt: number, failures: number): Ref =>
-      (isSlow() ? delay : answer)(() => {
+    const update = (id: string, version: number, dueAt: number, failures: number): Ref => {
+      const write = record(id, 'still on its way');
+      return (isSlow() ? delay : answer)(() => {
         const current = rows.get(id)?.version;
         const refusal = current === undefined ? 'the row is gone' : `the row is at version ${current}`;
-        tell(
-          current === version
-            ? `updates "${id}" to version ${version + 1}`
-            : `fails to update "${id}" at version ${version}: ${refusal}`,
-        );
+        write.outcome = current === version ? `writes version ${version + 1}` : `refused: ${refusal}`;
         if (current === version) rows.set(id, { id, dueAt, failures, version: version + 1 });
         return current === version;
       });
-    const remove = (id: string): Ref =>
-      answer(() => {
-        tell(`removes "${id}"`);
-        rows.delete(id);
-      });
-    return {
-      insert: t.callback(insert),
-      list: t.callback(list),
-      update: t.callback(update),
-      remove: t.callback(remove),
     };
+    const remove = (id: string): Ref => {
+      record(id, 'removes the row');
+      return answer(() => void rows.delete(id));
+    };
+    const service = 'Table';
+    return {
+      insert: t.callback(insert, { service }),
+      list: t.callback(list, {
+        service,
+        result: ({ length }: readonly Row[]) => (length === 1 ? '1 row' : `${length} rows`),
+      }),
+      update: t.callback(update, { service }),
+      remove: t.callback(remove, { service }),
+    };
+  }
+
+  /** Cites the last write to a job's row, by one worker or by any. */
+  citeLastWrite(id: string, worker?: number): Evidence {
+    const write = this.writes.findLast((each) => each.id === id && each.worker === (worker ?? each.worker));
+    return { event: write?.request, remark: write?.outcome };
   }
 }

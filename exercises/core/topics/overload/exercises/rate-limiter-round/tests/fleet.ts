@@ -1,5 +1,6 @@
 /** Ten limiters, and the store that they share. */
-import type { Grading, LearnerObject, Ref } from 'dsim/grading';
+import type { Call, Evidence, Grading, LearnerObject, Ref } from 'dsim/grading';
+import { addNote, cite, findEvents } from '../../../../../shared-tests/patterns/evidence.ts';
 import { at, decisionOf } from './server.ts';
 
 export const SERVERS = 10;
@@ -40,7 +41,12 @@ export class Fleet {
         if (entry) entry.expiresAt = t.now + ms;
       });
     const get = (key: string): Ref => this.answer('get', () => this.entryOf(key)?.count ?? 0);
-    const store = { increment: t.callback(increment), expire: t.callback(expire), get: t.callback(get) };
+    const lane = { service: 'Store' };
+    const store = {
+      increment: t.callback(increment, lane),
+      expire: t.callback(expire, lane),
+      get: t.callback(get, lane),
+    };
     const start = (): LearnerObject => {
       const server = t.learner.create('RateLimiter', limit, WINDOW);
       server.call('useStore', store, size);
@@ -62,35 +68,74 @@ export class Fleet {
     this.t.untold(() => this.servers.forEach((server) => server.call('addPlan', name, limit)));
   }
 
-  /** Sends a request to each of these servers at the same moment. @returns how many were allowed */
-  atOnce(servers: readonly number[], ...request: readonly string[]): number {
+  /** Sends a request to each of these servers at the same moment. */
+  atOnce(servers: readonly number[], ...request: readonly string[]): readonly Call[] {
     const { t } = this;
     const calls = servers.map((server) => this.servers[server % this.servers.length]!.start('allow', ...request));
     const isOpen = (): boolean => calls.some(({ state }) => state === 'pending');
     for (let waited = 0; waited < DEADLINE && isOpen(); waited += 10) t.advance(10);
     // A timeout of exactly 100 ms is in time.
     if (isOpen()) t.advance(1);
-    t.expect.ok(!isOpen(), `allow() hasn’t answered after ${DEADLINE} ms.`, { at, hint: this.lateHint });
-    return calls.filter(({ value }) => decisionOf(t, value)).length;
+    t.expect.ok(!isOpen(), `allow() hasn’t answered after ${DEADLINE} ms.`, {
+      at,
+      hint: this.lateHint,
+      evidence: () => this.citeLate(calls),
+    });
+    for (const { value } of calls) decisionOf(t, value);
+    return calls;
   }
 
-  /** Sends requests to these servers, each after the answer to the one before. @returns how many were allowed */
-  inTurn(servers: readonly number[], ...request: readonly string[]): number {
-    return servers.reduce((sum, server) => sum + this.atOnce([server], ...request), 0);
+  /** Sends requests to these servers, each after the answer to the one before. */
+  inTurn(servers: readonly number[], ...request: readonly string[]): readonly Call[] {
+    return servers.flatMap((server) => this.atOnce([server], ...request));
   }
 
   /** Lets every expiry pass. @param cause what may have kept a key from getting one */
   expectNoKeys(cause: string, hint: string): void {
     this.t.advance(5 * WINDOW);
-    this.t.expect.equal(this.keys, [], `${cause}Five windows after the last request, the store still has keys.`, {
-      at,
-      hint,
-    });
+    this.t.expect.equal(
+      this.keys,
+      [],
+      `Five windows after the last request, the store still has keys. ${cause}`.trim(),
+      {
+        at,
+        hint,
+        evidence: () => {
+          const uses = findEvents(this.t, 'request').filter(({ values }) => values[0] === this.keys[0]);
+          return [
+            ...uses.slice(-2).map(cite.plain),
+            cite.context(
+              uses.find(({ name }) => name === 'increment'),
+              'creates the key',
+            ),
+            cite.context(
+              uses.findLast(({ name }) => name === 'expire'),
+              'its last expire()',
+            ),
+            cite.failure(addNote(this.t, 'The key is still in the store.'), 'not expired'),
+          ];
+        },
+      },
+    );
   }
 
   /** How many clients the first server holds in memory. */
   held(): number {
     return this.servers[0]!.call<number>('size');
+  }
+
+  private citeLate(calls: readonly Call[]): readonly Evidence[] {
+    const { t } = this;
+    const requests = findEvents(t, 'request', calls[0]?.event);
+    return [
+      ...requests.slice(-3).map(cite.plain),
+      cite.context(calls.find(({ state }) => state === 'pending')?.event, 'the request begins'),
+      cite.context(
+        requests.findLast(({ end }) => !end),
+        'no answer yet',
+      ),
+      cite.failure(addNote(t, 'allow() is still waiting.'), 'past the deadline'),
+    ];
   }
 
   private entryOf(key: string) {
@@ -102,6 +147,26 @@ export class Fleet {
     const { takes, fails } = this.fateOf(command);
     return fails ? this.t.failAfter(takes, 'The store is unreachable.') : this.t.after(takes, work());
   }
+}
+
+/** Cites the first of these requests that got the wrong answer, and what the store had said by then. */
+export function citeDecision(t: Grading, calls: readonly Call[], expected: number): readonly Evidence[] {
+  const allowed = calls.filter(({ value }) => value);
+  const wrong = allowed[expected] ?? calls.find(({ value }) => !value);
+  const [call, answer] = [wrong?.event, wrong?.event?.end];
+  const requests = findEvents(t, 'request', call, answer);
+  const [first] = requests;
+  const reply = first?.end && answer && first.end.index < answer.index ? first.end : undefined;
+  const outcome = allowed.length > expected ? `${expected + 1} allowed` : 'rejected too soon';
+  return [
+    cite.plain(findEvents(t, 'request', undefined, call).at(-1)),
+    // A failed call, a recovery or a change of plan may be long ago.
+    cite.plain(findEvents(t, 'response', undefined, call).findLast(({ error }) => error)),
+    cite.plain(findEvents(t, 'note', undefined, call).at(-1)),
+    cite.plain(call),
+    cite.context(reply ?? first, reply ? (reply.error ? 'the store fails' : 'the store’s answer') : 'no answer yet'),
+    cite.failure(answer, first ? outcome : `${outcome}, store not asked`),
+  ];
 }
 
 /** The servers for this many requests, round robin. */

@@ -1,6 +1,6 @@
-import { cases, type Grading, type ResultShapes } from 'dsim/grading';
-import { Fleet, HEALTHY, spread, sticky, WINDOW } from './fleet.ts';
-import { at, Server } from './server.ts';
+import { cases, type Call, type Grading, type ResultShapes } from 'dsim/grading';
+import { citeDecision, Fleet, HEALTHY, spread, sticky, WINDOW } from './fleet.ts';
+import { at, citeSize, Server } from './server.ts';
 
 /** No sum of these pauses is exactly a window, so it doesn't matter which end of a window is open. */
 const GRAIN = 70;
@@ -91,7 +91,10 @@ export default cases({
       .expectSize(200, 200, '')
       .wait(2_100)
       .send(1)
-      .expectSize(1, 1, 'An idle client never calls again. Does a request of another client evict all idle ones?');
+      .expectSize(1, 1, 'An idle client never calls again. Does a request of another client evict all idle ones?')
+      .wait(2_100)
+      .send(1, { client: 'bob' })
+      .expectSize(1, 1, 'The first eviction worked. Does it run again?');
     example(t, (t) => {
       const busy = new Server(t, 2, 1_000).send(1).send(1, { client: 'bob' });
       const lenient = 'Was this client evicted? Judge a client by its latest request, not by its first.';
@@ -164,14 +167,12 @@ export default cases({
     const fleet = new Fleet(t, 3);
     fleet.inTurn(spread(3), 'ann');
     t.advance(WINDOW / 2);
-    t.expect.ok(
-      fleet.inTurn([3], 'ann') === 0,
-      'Half a window after a client had used up its limit, it was allowed again.',
-      {
-        at,
-        hint: 'Does the key change or expire too early? expire() takes milliseconds.',
-      },
-    );
+    const early = fleet.inTurn([3], 'ann');
+    t.expect.ok(!early[0]!.value, 'Half a window after a client had used up its limit, it was allowed again.', {
+      at,
+      hint: 'Does the key change or expire too early? expire() takes milliseconds.',
+      evidence: () => citeDecision(t, early, 0),
+    });
     t.advance(WINDOW / 2 + 500);
     expectAllowed(t, fleet.inTurn(spread(4), 'ann'), 3, '4 requests in the next window', {
       fewer: 'The old count is still in use. Does it never expire, or does each request push its expiry back?',
@@ -195,7 +196,7 @@ export default cases({
         },
       );
       unlucky.expectNoKeys(
-        'One expire() failed, and later requests used the same key. ',
+        'One expire() failed, and later requests used the same key.',
         'Does only the first request of a window set the expiry? Let later ones set it, too.',
       );
     });
@@ -228,12 +229,17 @@ export default cases({
         fewer: 'Is the share based on the plan’s limit?',
       },
     );
-    fleet.fateOf = () => HEALTHY;
-    t.note('The store is back.');
-    t.advance(1_100);
-    expectAllowed(t, fleet.inTurn(sticky(8), 'cy'), 8, '8 requests to one server, a second after the store was back', {
-      fewer: 'The server still enforces its share. When does it try the store again?',
-    });
+    expectRecovery(t, fleet, 'cy', 'an outage');
+    fleet.fateOf = () => down;
+    t.note('The store is down again.');
+    expectAllowed(
+      t,
+      fleet.inTurn(sticky(6), 'dan'),
+      3,
+      '6 requests to one of ten servers, with a limit of 25 in a second outage',
+      hints,
+    );
+    expectRecovery(t, fleet, 'eve', 'its second outage');
     example(t, (t) => {
       const pair = new Fleet(t, 8, 2);
       pair.fateOf = () => down;
@@ -259,6 +265,7 @@ export default cases({
       t.expect.ok(size <= 1, `With the store down, size() is ${size}, but only 1 client isn’t idle.`, {
         at,
         hint: 'The fallback keeps clients in memory. Does your eviction still run once there is a store?',
+        evidence: () => citeSize(t),
       });
       alone.inTurn([0], 'eve');
       alone.fateOf = () => HEALTHY;
@@ -269,6 +276,7 @@ export default cases({
       t.expect.ok(left <= 1, `Two windows after the store was back, size() is ${left}, but only 1 client isn’t idle.`, {
         at,
         hint: 'The clients of the outage are still in memory. Does your eviction only run in the fallback?',
+        evidence: () => citeSize(t),
       });
     });
   },
@@ -288,6 +296,8 @@ export default cases({
       '4 requests to one of ten servers, with a limit of 20 and a slow store',
       hints,
     );
+    // The store is only back once its slow calls have ended, which a small pool of threads makes one after the other.
+    expectRecovery(t, fleet, 'bob', 'being slow', WINDOW);
     example(t, (t) => {
       const crowded = new Fleet(t, 20);
       crowded.fateOf = () => ({ takes: 3_000, fails: true });
@@ -316,20 +326,20 @@ export default cases({
       late.fateOf = () => ({ takes: 3_000 });
       late.inTurn([0], 'ann');
       late.expectNoKeys(
-        'The store answered late, but no call failed. ',
+        'The store answered late, but no call failed.',
         'An increment() that you have given up on still creates its key. Do you call expire() when its answer arrives?<!-- python: wait_for() cancels what it waits for, unless you wrap that in asyncio.shield(). -->',
       );
     });
   },
 });
 
-/** Plays on a machine of its own, so a failure's story has nothing else in it. */
+/** Plays on a machine of its own, so a failure's account has nothing else in it. */
 function example(t: Grading, play: (t: Grading) => unknown): void {
   t.seeds(1, play);
 }
 
 function atRandom(t: Grading, plans: readonly [undefined, ...string[]]): void {
-  const hint = 'Compare the times that you keep for this client with the allowed requests in the story.';
+  const hint = 'Compare the times that you keep for this client with the allowed requests in the picture.';
   t.steps({
     runs: 20,
     steps: 25,
@@ -344,17 +354,39 @@ function atRandom(t: Grading, plans: readonly [undefined, ...string[]]): void {
   });
 }
 
+/** Ends the store's trouble. A second later, one server may use more than its share again. */
+function expectRecovery(t: Grading, fleet: Fleet, client: string, trouble: string, pause = 1_100): void {
+  fleet.fateOf = () => HEALTHY;
+  t.note('The store is back.');
+  t.advance(pause);
+  expectAllowed(
+    t,
+    fleet.inTurn(sticky(8), client),
+    8,
+    `8 requests to one server, over a second after the store had recovered from ${trouble}`,
+    {
+      fewer: 'The server still enforces its share. When does it try the store again?',
+    },
+  );
+}
+
 function expectAllowed(
   t: Grading,
-  allowed: number,
+  calls: readonly Call[],
   expected: number,
   requests: string,
   { more = '', fewer = '' },
 ): void {
-  t.expect.ok(allowed === expected, `Of ${requests}, your code allowed ${allowed} instead of ${expected}.`, {
-    at,
-    hint: allowed > expected ? more : fewer,
-  });
+  const allowed = calls.filter(({ value }) => value).length;
+  t.expect.ok(
+    allowed === expected,
+    `Your code allowed ${allowed} ${allowed === 1 ? 'request' : 'requests'} instead of ${expected}. The test sent ${requests}.`,
+    {
+      at,
+      hint: allowed > expected ? more : fewer,
+      evidence: () => citeDecision(t, calls, expected),
+    },
+  );
 }
 
 export const resultShapes: ResultShapes = { 'RateLimiter.allow': 'boolean', 'RateLimiter.size': 'number' };

@@ -1,7 +1,10 @@
 /** One limiter without a store, and an exact record of what it has to answer. */
-import type { Grading, LearnerObject } from 'dsim/grading';
+import type { Evidence, Grading, LearnerObject } from 'dsim/grading';
+import { cite, findEvents, findLast } from '../../../../../shared-tests/patterns/evidence.ts';
 
 export const at = 'RateLimiter.allow';
+/** How many of the last calls a failure shows. */
+const MAX_SHOWN = 6;
 
 export class Server {
   readonly limiter: LearnerObject;
@@ -37,8 +40,8 @@ export class Server {
       const answer = decisionOf(t, this.limiter.call('allow', client, ...(plan === undefined ? [] : [plan])));
       if (answer !== isDue)
         t.expect.fail(
-          `allow() ${answer ? 'allowed' : 'rejected'} a request of "${client}". Its limit is ${limit}, and it had ${recent.length} allowed in the last ${windowMs} ms.`,
-          { at, hint: answer ? lenient : strict },
+          `allow() ${answer ? 'allowed' : 'rejected'} a request ${answer ? 'over' : 'within'} the limit of "${client}". That limit is ${limit}, and the client had ${recent.length} allowed in the last ${windowMs} ms.`,
+          { at, hint: answer ? lenient : strict, evidence: this.citeRequests(client, answer) },
         );
       this.allowed.set(client, isDue ? [...recent, t.now] : recent);
     }
@@ -47,16 +50,35 @@ export class Server {
 
   expectSize(least: number, most: number, hint: string): this {
     const size = this.limiter.call<number>('size');
+    const evidence = () => citeSize(this.t);
     this.t.expect.ok(size >= least, `size() is ${size}, but the requests of ${least} still count.`, {
       at: 'RateLimiter.size',
       hint: 'Does size() count every client whose history you hold?',
+      evidence,
     });
     this.t.expect.ok(
       size <= most,
       `size() is ${size}, but only ${most} of the clients made a request in the last two windows.`,
-      { at, hint },
+      { at, hint, evidence },
     );
     return this;
+  }
+
+  /** Cites a client's last request, after the earlier ones that do and don't count against it. */
+  private citeRequests(client: string, isAllowed: boolean): readonly Evidence[] {
+    const { t, windowMs } = this;
+    const requests = findEvents(t, 'call').filter(({ name, values }) => name === 'allow' && values[0] === client);
+    const last = requests.pop();
+    const allowed = requests.filter(({ end }) => end?.value === true);
+    const counted = allowed.filter((request) => request.at > t.now - windowMs);
+    const rejected = requests.findLast((request) => request.at > t.now - windowMs && !allowed.includes(request));
+    return [
+      ...findEvents(t, 'call').slice(-MAX_SHOWN).map(cite.plain),
+      cite.context(allowed.at(-counted.length - 1), 'has left the window'),
+      cite.context(counted[0], counted.length > 1 ? `first of ${counted.length} that count` : 'still counts'),
+      cite.context(isAllowed ? undefined : rejected, 'doesn’t count'),
+      cite.failure(last, isAllowed ? 'over the limit' : 'within the limit'),
+    ];
   }
 }
 
@@ -67,7 +89,21 @@ interface Requests {
   readonly lenient?: string;
 }
 
+/** Cites a wrong size(), after the last request of each of the latest clients. */
+export function citeSize(t: Grading): readonly Evidence[] {
+  const requests = findEvents(t, 'call').filter(({ name }) => name === 'allow');
+  const latest = [...new Map(requests.map((request) => [request.values[0], request])).values()].slice(-3);
+  return [
+    ...latest.map((request) =>
+      request === requests.at(-1)
+        ? cite.context(request, 'the last request')
+        : cite.context(request, `then idle for ${Math.round(t.now - request.at)} ms`),
+    ),
+    cite.failure(findLast(t, 'call', 'size'), 'wrong count'),
+  ];
+}
+
 export function decisionOf(t: Grading, answer: unknown): boolean {
   if (typeof answer === 'boolean') return answer;
-  return t.expect.fail('allow() has to return a boolean.', { at, actual: answer, hint: '' });
+  return t.expect.fail('allow() didn’t return a boolean.', { at, actual: answer, hint: '' });
 }
