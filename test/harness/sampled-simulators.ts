@@ -1,4 +1,4 @@
-/** The simulators that a long walk visits. In CI, those are CAP, Raft, Paxos and commit, and a sample of the others. */
+/** The simulators that a long walk visits. In CI, those are the main ones, and a sample of the others. */
 import { sampleOf } from './sample.ts';
 import { SIMULATORS } from './simulators.ts';
 
@@ -11,6 +11,8 @@ const NEVER_SAMPLED = [
   'three-phase-commit',
   'paxos-commit',
   'commit-over-groups',
+  // It stands for the cloud services, whose pictures change with the experiment.
+  'dynamodb',
 ];
 
 export const SAMPLED_SIMULATORS = [

@@ -32,6 +32,8 @@ describe('two simulations side by side in a window', () => {
     await paxos.locator('.network-node', { hasText: 's2' }).click();
     await paxos.getByRole('menuitem', { name: 'Crash s2' }).click();
     await raft.locator('.network-node[data-status=crashed]', { hasText: 'n2' }).waitFor();
+    // The crash is a step, too. If it arrived later, it would count as the answer to the first click.
+    await paxos.locator('.network-node[data-status=crashed]', { hasText: 's2' }).waitFor();
     await press(paxos, 'Step forward', 4);
     await shows(raft, await moment(paxos));
   });
