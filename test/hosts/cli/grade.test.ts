@@ -181,7 +181,7 @@ describe('dsim grade', () => {
     const { cursor, nodes, violations } = await session.snapshot();
     assert.deepEqual(
       violations.map(({ step, title, story }) => [step, title, story?.message, story?.events.at(-1)?.text]),
-      [[cursor.step, 'It <ticks>', 'Node 0 ticks too often.', 'Node 0 sets ticks to 3.']],
+      [[cursor.step, 'Node 0 ticks too often.', 'Node 0 ticks too often.', 'Node 0 writes mine = 3.']],
     );
     assert.deepEqual(nodes[0]?.fields, [{ label: 'ticks', value: '3', changed: true }]);
     await assert.rejects(session.act({ kind: 'crash', node: 0 }), /^UserError: This file shows what the code did/);
