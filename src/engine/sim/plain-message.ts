@@ -1,8 +1,10 @@
 /** Names for messages that no simulation describes: those of learners and of tests. */
 
+type Fields = Readonly<Record<string, unknown>>;
+
 /** The first text under one of the names that people commonly use for a message's type. */
 export function typeOfMessage(message: unknown): string {
-  const { kind, type, name } = Object(message) as Readonly<Record<string, unknown>>;
+  const { kind, type, name } = Object(message) as Fields;
   return [kind, type, name].find((text) => typeof text === 'string') ?? 'message';
 }
 
@@ -25,9 +27,9 @@ export function labelOfMessage(message: unknown): string {
 
 /** A message that only wraps objects, such as a proposal, is known by their fields. */
 function fieldsOf(message: unknown, type: string): readonly [string, unknown][] {
-  const fields = Object.entries<unknown>(Object(message)).filter(([, value]) => value !== type);
+  const fields = Object.entries(Object(message) as Fields).filter(([, value]) => value !== type);
   const isWrapper = fields.every(([, value]) => typeof value === 'object' && !Array.isArray(value));
-  return isWrapper ? fields.flatMap(([, value]) => Object.entries<unknown>(Object(value))) : fields;
+  return isWrapper ? fields.flatMap(([, value]) => Object.entries(Object(value) as Fields)) : fields;
 }
 
 function shortened(text: string): string {

@@ -14,10 +14,8 @@ export function withPicture(definition: SimulationDefinition<unknown>): Simulati
   const state = run.at(1).nodes.map(raftStateOf).find(Boolean);
   if (!state) return definition;
   const expectsEntries = state.commitIndex !== undefined;
-  // Raft's servers begin without a command.
-  const { opening: _, ...rest } = definition;
   return {
-    ...rest,
+    ...definition,
     offers(_node, _moment, told) {
       const command = `x=${told.length + 1}`;
       return { requests: [{ label: `Send it the command ${command}`, command }] };

@@ -57,6 +57,21 @@ describe('the session of a program', () => {
     );
   });
 
+  it("begins with an exercise's commands, or else says how to give one", async () => {
+    const place = inProject('test/fixtures/programs/obedient.ts');
+    const lastTitle = async (words) => {
+      const session = await openSession(async () => programs.start(place), place, {}, words);
+      const { telling } = await session.seek({ time: 5_000 });
+      session.close();
+      return telling.now.title;
+    };
+    assert.equal(await lastTitle({}), 'The nodes have started, and are idle.');
+    assert.equal(
+      await lastTitle({ nodes: { noun: 'station' }, commands: [{ node: 1, command: 'go' }] }),
+      'Station 1 gets the command “go”.',
+    );
+  });
+
   it('uses the latest code when it starts over', async () => {
     const folder = await mkdtemp(path.join(tmpdir(), 'dsim-session-'));
     const place = path.join(folder, 'node.ts');

@@ -74,7 +74,7 @@ function narrateTurn(step: Step): Narration | undefined {
   return compose(`${describeInput(step, disk)}${role === undefined ? '' : `, and becomes ${role}`}`, [
     explainInput(step),
     state && `Its state: ${state}`,
-    actions.length > 0 ? `${name} ${actions.join(', and ')}` : '',
+    actions.length > 0 ? `${name} ${joinClauses(actions)}` : '',
     ...describePrints(step),
     role && findSentence(words.roles, role),
   ]);
@@ -168,8 +168,13 @@ function describePrints({ events, words, name }: Step): readonly string[] {
   });
 }
 
+/** A clause may hold a list of its own, so even two are set apart by a comma. */
+function joinClauses(clauses: readonly string[]): string {
+  return clauses.length > 1 ? `${clauses.slice(0, -1).join(', ')}, and ${clauses.at(-1)}` : clauses.join('');
+}
+
 function compose(title: string, parts: readonly (string | undefined)[]): Narration {
-  const sentences = parts.flatMap((part) => (part ? beginSentence(/[.?!]$/.test(part) ? part : `${part}.`) : []));
+  const sentences = parts.flatMap((part) => (part ? beginSentence(/[.?!…]$/.test(part) ? part : `${part}.`) : []));
   return { title: beginSentence(title), explanation: sentences.join(' '), reference: null };
 }
 

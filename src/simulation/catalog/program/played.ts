@@ -1,16 +1,23 @@
 /** A learner's own program as they play with it: named, described and set going by its exercise, if it has one. */
 import type { Schedule } from '../../../engine/sim/schedule.ts';
 import { MILLISECOND } from '../../../engine/sim/time.ts';
-import type { Narration, SimulationDefinition } from '../kit/definition.ts';
+import type { NarratedStep, Narration, SimulationDefinition } from '../kit/definition.ts';
 import { sequenceOf } from '../kit/views/sequence.ts';
-import { contentOf, NODES, programSimulation, systemOf, type EncodedMessage } from './definition.ts';
+import {
+  contentOf,
+  NODES,
+  programSimulation,
+  systemOf,
+  type EncodedMessage,
+  type ProgramProcess,
+} from './definition.ts';
 import { narrateProgramStep } from './narration.ts';
 import { describeWordedMessage, describeWordedNode, labelNode } from './worded.ts';
 import { labelMessage, nameNode, rangeOfNodes, type ProgramWords } from './words.ts';
 
 const AWAITING_COMMAND: Narration = {
-  title: 'The nodes start',
-  explanation: 'If your code waits for a command, open Details, select a node, and type one.',
+  title: 'The nodes have started, and are idle',
+  explanation: 'To give one a command, open Details and select the node.',
   reference: null,
 };
 
@@ -39,8 +46,8 @@ export function playedSimulation(words: ProgramWords, takesCommands: boolean): S
     },
     describeNode: (node) => describeWordedNode(words, node),
     describeMessage: ({ content }) => describeWordedMessage(content),
-    narrateStep: (step) => narrateProgramStep(step, words, contentOf),
-    ...(takesCommands && commands.length === 0 && { opening: AWAITING_COMMAND }),
+    narrateStep: (step) =>
+      takesCommands && isIdleAfterStart(step) ? AWAITING_COMMAND : narrateProgramStep(step, words, contentOf),
     views: {
       sequence: (moment) =>
         sequenceOf(moment, {
@@ -52,4 +59,10 @@ export function playedSimulation(words: ProgramWords, takesCommands: boolean): S
     // What a command sets off is a conversation, which a sequence shows best.
     ...(commands.length > 0 && { defaultView: 'sequence' }),
   };
+}
+
+function isIdleAfterStart({ trace, step, simulatorAt }: NarratedStep<EncodedMessage>): boolean {
+  if (trace.at(trace.firstEvent(step)).kind !== 'start') return false;
+  const { nextTime, nodes } = simulatorAt(step);
+  return nextTime === Infinity && nodes.every(({ life }) => !(life as ProgramProcess | undefined)?.thrown);
 }

@@ -22,7 +22,7 @@ export function entriesOf(value: unknown): readonly Entry[] {
 export function formatValue(value: unknown, maxLength = Infinity, depth = 0): string {
   if (value === null || value === undefined) return 'none';
   if (value === '') return '""';
-  if (typeof value !== 'object') return abbreviate(String(value), maxLength);
+  if (typeof value !== 'object') return abbreviate(String(value as string | number | boolean), maxLength);
   if (depth === MAX_DEPTH) return '…';
   if (Array.isArray(value) || value instanceof Set) {
     const items = [...value].map((item) => formatValue(item, maxLength, depth + 1));

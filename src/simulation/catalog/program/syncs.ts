@@ -1,7 +1,7 @@
 /** Tells a node's syncs apart: each gets a number, and covers the writes that were made since the one before it began. */
 import type { Turn } from '../../../engine/sim/recorded-process.ts';
 import { isSyncTimer } from '../../../engine/sim/timer.ts';
-import { formatField, joinWithin } from './readable.ts';
+import { formatField, hasFields, joinWithin } from './readable.ts';
 
 const MAX_WRITES_LENGTH = 60;
 
@@ -53,7 +53,7 @@ export function labelWrites(writes: Writes): string {
 function parseStored(stored: unknown): unknown {
   if (typeof stored !== 'string') return stored;
   try {
-    return JSON.parse(stored, (_, value) => (typeof value?.$ === 'string' ? value.v : value));
+    return JSON.parse(stored, (_, value: unknown) => (hasFields(value) && '$' in value ? value['v'] : value));
   } catch {
     return stored;
   }

@@ -16,7 +16,7 @@ describe('the words for a program', () => {
     [{ kind: 'append', entries: Array.from({ length: 9 }, () => ({ term: 1 })) }, 'append, entries [9 entries]'],
     [{ seen: new Set([1, 2]), clock: {} }, 'seen [1, 2], clock (empty)'],
     ['ping', 'ping'],
-  ])
+  ] as const)
     it(`label a message as "${label}"`, () => assert.equal(labelMessage(message), label));
 
   it('say that a label leaves out fields', () => {
