@@ -57,7 +57,8 @@ export function quote({ content }: SimulatedMessage): string {
 }
 
 function describe(value: unknown): string {
-  if (typeof value !== 'object' || value === null) return String(value ?? 'none');
+  if (value === null || value === undefined) return 'none';
+  if (typeof value !== 'object') return `${value as string | number | boolean}`;
   if (Array.isArray(value)) return value.map(describe).join(', ');
   return Object.entries(value).map(describeField).join(', ');
 }

@@ -108,7 +108,7 @@ function explainOmission({ candidate, sent }: Vote, term: number, restarts: read
   const part = restarts.some(({ after }) => after!.term < term) ? 'term' : 'vote';
   const clues = restarts.slice(-1).map((restart) => {
     const { term: restored, votedFor } = restart.after!;
-    const vote = votedFor === undefined ? '' : `, votedFor ${String(votedFor ?? 'none')}`;
+    const vote = votedFor === undefined ? '' : `, votedFor ${votedFor === null ? 'none' : JSON.stringify(votedFor)}`;
     return change(restart, `restarts with term ${restored}${vote}`, `the ${part} is forgotten`, 'cause');
   });
   const first = restarts[0]?.after;

@@ -62,7 +62,7 @@ export function allCommittedBy(t: Grading, deadline: number, commands: readonly 
   return ({ up, now, trace, openCommands }) => {
     if (isOver || now < deadline || openCommands > 0) return;
     isOver = true;
-    for (const { node, log, commitIndex } of up) {
+    for (const { log, commitIndex } of up) {
       const own = log.slice(0, commitIndex).filter(({ command }) => command !== '');
       if (own.length === commands.length && own.every(({ command }, index) => command === commands[index])) continue;
       const ignored = trace.turns.find(
