@@ -20,9 +20,9 @@ export function entriesOf(value: unknown): readonly Entry[] {
 
 /** @param maxLength a longer list is only counted, and a longer text is cut */
 export function formatValue(value: unknown, maxLength = Infinity, depth = 0): string {
-  if (value === null || value === undefined) return 'none';
-  if (value === '') return '""';
-  if (typeof value !== 'object') return abbreviate(String(value as string | number | boolean), maxLength);
+  if (typeof value === 'string') return abbreviate(value, maxLength) || '""';
+  if (typeof value === 'number' || typeof value === 'boolean' || typeof value === 'bigint') return String(value);
+  if (typeof value !== 'object' || value === null) return 'none';
   if (depth === MAX_DEPTH) return '…';
   if (Array.isArray(value) || value instanceof Set) {
     const items = [...value].map((item) => formatValue(item, maxLength, depth + 1));
