@@ -24,6 +24,12 @@ export async function saveSources({ workspace }: VsCode, folder: vscode.Uri): Pr
   await Promise.all(changed.map((document) => document.save()));
 }
 
+/** Saves the code of a program. If that is named by an exercise's entry, it includes the exercise's other files. */
+export async function saveProgram(vscode: VsCode, program: vscode.Uri): Promise<void> {
+  const parent = vscode.Uri.joinPath(program, '..');
+  await saveSources(vscode, (await exists(vscode, vscode.Uri.joinPath(parent, MANIFEST_NAME))) ? parent : program);
+}
+
 /**
  * The code in an exercise's folder, without that of nested exercises. If a file couldn't be
  * saved, the text in the editor counts.

@@ -21,7 +21,7 @@ import { requirePrograms } from '../computer.ts';
 import type { Kept } from '../course/kept-files.ts';
 import type { CourseService } from '../course/course-service.ts';
 import type { Disposable } from '../disposables.ts';
-import { saveSources } from '../exercises/sources.ts';
+import { saveProgram } from '../exercises/sources.ts';
 import type { VsCode } from '../host.ts';
 import type { Consent } from './consent.ts';
 import type { ProgramWords } from './program-words.ts';
@@ -204,7 +204,7 @@ export class RunService implements Disposable {
             )
           : vscode.l10n.t('This runs code from the workspace. Trust this workspace first.'),
       );
-    await Promise.all(folders.map((folder) => saveSources(vscode, vscode.Uri.file(folder))));
+    await Promise.all(folders.map((folder) => saveProgram(vscode, vscode.Uri.file(folder))));
     return (this.programs ??= import('../../../programs/own-code/programs.ts').then(
       ({ Programs }) => new Programs({ script }),
     ));

@@ -147,6 +147,7 @@ export class ExerciseTesting implements Disposable {
     const { runTests } = await import('./run.ts');
     const run = this.controller.createTestRun(request);
     if (!request.preserveFocus) void this.results.open();
+    if (!options?.isShownOnPage) this.results.testsRan();
     const { items, rounds, copyResults, running, failingRuns, status } = this;
     const announce = (graded: GradedRun): void => this.gradeEmitter.fire(graded);
     const services = { ...this.services, items, rounds, copyResults, running, failingRuns, status, announce };

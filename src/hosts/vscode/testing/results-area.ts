@@ -1,7 +1,7 @@
 /**
- * The test results below the editors. They open when the Testing view starts tests, and close for a failing run, whose
- * picture they would cover. VS Code doesn't tell what is shown there. After such a run, it is the results, until the
- * learner turns to a terminal.
+ * The test results below the editors. They open when tests start, and close for a failing run, whose picture they would
+ * cover. VS Code doesn't tell what is shown there. After tests have run, it is their results, until the learner turns
+ * to a terminal.
  */
 import type { VsCode } from '../host.ts';
 import { Disposables, type Disposable } from '../disposables.ts';
@@ -24,9 +24,13 @@ export class ResultsArea implements Disposable {
    * new window has been idle, which can take half a minute.
    */
   async open(): Promise<void> {
-    if (this.setting() !== 'neverOpen') this.showsResults = true;
     if (this.setting() !== 'openOnTestStart') return;
     await this.vscode.commands.executeCommand('workbench.panel.testResults.view.focus', { preserveFocus: true });
+  }
+
+  /** The Testing view has run tests, which opens their results. */
+  testsRan(): void {
+    if (this.setting() !== 'neverOpen') this.showsResults = true;
   }
 
   async close(): Promise<void> {

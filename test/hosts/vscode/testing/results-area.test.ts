@@ -20,18 +20,18 @@ describe('the area below the editors', () => {
     const area = new ResultsArea(vscode);
     const isClosed = async (): Promise<boolean> => {
       await area.close();
-      return executed.splice(0).some(([command]) => command === 'workbench.action.closePanel');
+      return executed.pop() !== undefined;
     };
     assert.equal(await isClosed(), false, 'no tests have run');
     for (const event of ['onDidChangeActiveTerminal', 'onDidStartTerminalShellExecution'] as const) {
-      await area.open();
+      area.testsRan();
       assert.equal(await isClosed(), true, 'tests have run');
       assert.equal(await isClosed(), true, 'a second run is opened');
       fire(event);
       assert.equal(await isClosed(), false, 'a terminal is in use');
     }
     settings.set('testing.automaticallyOpenTestResults', 'neverOpen');
-    await area.open();
+    area.testsRan();
     assert.equal(await isClosed(), false, 'the results never open');
   });
 });
