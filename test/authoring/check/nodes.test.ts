@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { checksOfExercise } from '../../../src/authoring/check/exercises.ts';
 import { gradeInProcess } from '../../course/grader/in-process.ts';
+import { request } from '../../course/grader/support.ts';
 import { packOf } from '../../course/pack/loaded.ts';
 import { load, memoryFiles, SAMPLE } from '../../course/pack/packs.ts';
 import { readGuideExercise } from './guide.ts';
@@ -39,6 +40,20 @@ async function check(file = 'README.md', text = '', replacement = ''): Promise<s
 describe("the exercise on several nodes in the authors' guide", () => {
   it('loads, passes its solution, and fails its starter and its mutant', async () => {
     assert.equal(await check(), '');
+  });
+
+  it('opens a failing run of its starter that has a command, and the names of its nodes', async () => {
+    const { events } = await gradeInProcess(
+      request(RING['starter/index.ts'], '', {
+        tests: [{ path: 'tests/index.ts', text: RING['tests/index.ts'] }],
+        cases: ['highest-wins'],
+        words: JSON.parse(RING['exercise.json']),
+        seed: 1,
+        record: { schedule: null },
+      }),
+    );
+    const { names, schedule } = events.findLast(({ kind }) => kind === 'recorded').run;
+    assert.deepEqual([names[0], schedule.map(({ action }) => action.kind)], ['station 0', ['command']]);
   });
 
   it('gets only a warning if a check relies on a command that shrinking removes', async () => {

@@ -30,6 +30,7 @@ function open(subject: object, saved?: object, kind = 'guided') {
     course: { catalog: async () => ({ simulation: ({ itemId }) => itemId === 'election' && { simulation } }) },
     runService: { begin: session, restore: session, openProgram: session },
     progress: {},
+    copies: { exerciseAt: async () => undefined },
   };
   const { vscode, course } = 'freePlay' in subject ? simulatorServices() : services;
   return openSubject({ ...services, vscode, course }, subject, saved);
