@@ -130,8 +130,13 @@ export class CodeMarks implements Disposable {
         this.marksIn(editor.document).filter((mark) => mark.role === role),
       ))
         if (lines.every((other) => Math.abs(other - line) < LINES)) lines.push(line);
+      // Centering a mark near the end of the file would leave half of the editor empty.
+      const lastScreen = Math.max(0, editor.document.lineCount - LINES);
       if (lines.length > 0)
-        editor.revealRange(new Range(Math.min(...lines), 0, Math.max(...lines), 0), TextEditorRevealType.InCenter);
+        editor.revealRange(
+          new Range(Math.min(...lines, lastScreen), 0, Math.max(...lines), 0),
+          TextEditorRevealType.InCenter,
+        );
     }
   }
 

@@ -151,12 +151,18 @@ export class RunReporter {
         const message = buildTestMessage(this.vscode, this.copy, result, this.printed, this.wording);
         // VS Code writes a message after its line, where it would cover the page's marks. An exception keeps its line.
         const hasMarks = this.mode.isShownOnPage && [result, this.firstFailure].some(hasMarkedEvidence);
-        if (hasMarks && !result.stack?.length) delete message.location;
+        if (hasMarks && !result.stack?.length) message.location = findEndOfFile(this.vscode, message.location!);
         this.run[result.state](item, [message], result.durationMs);
         return;
       }
     }
   }
+}
+
+/** Finds the place below all code. A message without any location would be written after the first line. */
+function findEndOfFile({ Location, Position, workspace }: VsCode, location: vscode.Location): vscode.Location {
+  const document = workspace.textDocuments.find(({ uri }) => uri.toString() === location.uri.toString());
+  return document ? new Location(location.uri, new Position(document.lineCount - 1, 0)) : location;
 }
 
 function hasMarkedEvidence({ account }: CaseResult): boolean {

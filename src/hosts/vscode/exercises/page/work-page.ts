@@ -1,6 +1,7 @@
 /** The page beside a learner's code. It follows the latest run of the tests. */
 import type * as vscode from 'vscode';
 import * as v from 'valibot';
+import { evidenceOf } from '../../../../course/grader/account/account.ts';
 import type { Wording } from '../../../../course/grader/languages/wording.ts';
 import { currentStep, labelOfCase, stepsOf, type ExerciseStep } from '../../../../course/pack/exercise-steps.ts';
 import type { ExerciseState, TestRow } from '../../../../shared/contract/exercise.ts';
@@ -281,8 +282,26 @@ export class WorkPage extends Page {
     if (failed === this.marked) return;
     this.marked = failed;
     const { vscode, testing } = this.services;
-    if (failed && !isEditedSince(vscode, failed)) testing.marks.showFailure(this.folder, failed.result);
-    else testing.marks.clear();
+    if (!failed || isEditedSince(vscode, failed)) return testing.marks.clear();
+    testing.marks.showFailure(this.folder, failed.result);
+    this.openMarkedFile(failed);
+  }
+
+  /** Brings the evidence on screen, if the learner is looking at another file of a solution that has several. */
+  private openMarkedFile({ result: { account } }: FailedTest): void {
+    const { Range, Uri, window } = this.services.vscode;
+    const places = (account ? evidenceOf(account) : []).flatMap(({ place }) => place ?? []);
+    const files = places.map(({ file }) => Uri.joinPath(this.folder, file));
+    const editors = window.visibleTextEditors.filter(({ document }) =>
+      document.uri.path.startsWith(`${this.folder.path}/`),
+    );
+    // An editor with unsaved changes is being typed in, and stays.
+    const stays = ({ document }: vscode.TextEditor): boolean =>
+      document.isDirty || files.some(({ path }) => path === document.uri.path);
+    const [place, viewColumn] = [places[0], editors[0]?.viewColumn];
+    if (!place || viewColumn === undefined || editors.some(stays)) return;
+    const selection = new Range(place.line - 1, 0, place.line - 1, 0);
+    void window.showTextDocument(files[0]!, { viewColumn, selection, preserveFocus: true });
   }
 
   private offerFor({ result: { id, hasRun } }: FailedTest): ExerciseState['actions'] {

@@ -6,6 +6,7 @@ import { itemState, NO_PROGRESS } from '../../../../../src/course/progress/progr
 import { readInstructions } from '../../../../../src/hosts/vscode/exercises/pack-content.ts';
 import { WorkPage } from '../../../../../src/hosts/vscode/exercises/page/work-page.ts';
 import { applyUpdate } from '../../../../../src/hosts/vscode/exercises/updates.ts';
+import { accountWith } from '../../../../course/grader/account/support.ts';
 import { createMemento } from '../../fake.ts';
 import { exerciseInTestingView, failed, passed } from '../../testing/exercise.ts';
 
@@ -162,6 +163,23 @@ describe('the page beside the code', () => {
     await after({ ...passed('a'), prints: 'one' }, failed('b', { prints: 'two' }));
     const fresh = await opened();
     assert.deepEqual((await new WorkPage(fresh, fresh, {}, page.restoreData()).state()).failure.printed, ['two']);
+  });
+
+  it('opens the file with the evidence in place of another one, unless that one is being edited', async () => {
+    const { vscode, after } = await opened();
+    const shown = [];
+    vscode.window.showTextDocument = async (uri, { viewColumn }) => shown.push([uri.path, viewColumn]);
+    const account = accountWith({
+      sentence: 'Lost.',
+      finding: { remark: 'lost', role: 'cause' },
+      place: { file: 'log.ts', line: 7 },
+    });
+    for (const isDirty of [true, false]) {
+      const document = { uri: vscode.Uri.file('/copy/index.ts'), isDirty };
+      vscode.window.visibleTextEditors = [{ document, viewColumn: 2, setDecorations() {} }];
+      await after(failed('a', { account }));
+      assert.deepEqual(shown, isDirty ? [] : [['/copy/log.ts', 2]]);
+    }
   });
 
   it('leads from a call to its line, and debugs only the failing seed', async () => {

@@ -51,8 +51,8 @@ class Local {
     return t.expect.fail(`get("${key}") ${wrong}. ${limits}`, {
       at: 'Cache.get',
       hint,
-      expected,
-      actual,
+      expected: quote(expected),
+      actual: quote(actual),
       evidence: [
         ...calls.slice(-MAX_SHOWN).map(cite.plain),
         cite.context(used, 'its last use'),
@@ -61,6 +61,10 @@ class Local {
       ],
     });
   }
+}
+
+function quote(value: unknown): unknown {
+  return typeof value === 'string' ? `'${value}'` : value;
 }
 
 /** Plays on a machine of its own, so a failure's account has nothing else in it. */
