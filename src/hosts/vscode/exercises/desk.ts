@@ -42,7 +42,7 @@ export class Desk {
   }
 
   /** Widens one of two columns if it is too narrow for code, and closes as many side bars as that takes. */
-  async widen(column: vscode.ViewColumn): Promise<void> {
+  async widen(column: number): Promise<void> {
     await this.change(async ({ width, share }) => {
       const isFirst = column === 1;
       if (width * (isFirst ? share : 1 - share) >= CODE_WIDTH) return;
