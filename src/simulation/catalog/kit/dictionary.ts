@@ -180,7 +180,8 @@ export function wordsFrom<Message extends { readonly type: string }, Note extend
   const observe = (event: TraceEvent, nameOf: NameOf, trace: TraceView): Observed => {
     if (event.kind === 'note') {
       const note = event.payload as Note;
-      return notes[note.note]!.observed?.(note, nameOf(event.node), new StepRecord(trace, event), nameOf);
+      // A learner's code on one of the nodes adds notes that the dictionary lacks, such as what it prints or throws.
+      return notes[note.note]?.observed?.(note, nameOf(event.node), new StepRecord(trace, event), nameOf);
     }
     if (event.kind === 'timer') {
       const [timer = '', of = ''] = String(event.payload).split(' ');

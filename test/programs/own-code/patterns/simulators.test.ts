@@ -65,6 +65,12 @@ describe('a simulator with the code of an exercise', function () {
     assert.deepEqual(violations, []);
   });
 
+  for (const pattern of ['event-store', 'projection'] as const)
+    it(`opens the unfinished ${pattern}, and shows its mistake`, async () => {
+      const { wait } = await lab.open(pattern, folderOf(pattern, 'starter'));
+      assert.notEqual((await wait(100)).violations.length, 0);
+    });
+
   it('opens with the starter, and says that it throws', async () => {
     const shown = await FOLLOW_TIP.saga(await lab.open('saga', folderOf('saga', 'starter')));
     assert.equal(shown.at(-1), 'The code threw an uncaught error');
