@@ -48,23 +48,26 @@ describe('everyday TypeScript', () => {
       assert.match((await resultOf(`export function f() {\n${code}\n}`)).message, expected));
 
   it('has its calls and their replies recorded in the order in which they happen', async () => {
-    const { calls } = await resultOf(
+    const {
+      account: { events, participants },
+    } = await resultOf(
       'export class A { constructor(private ask) {} f(time) { return this.ask(time); } }',
       `const ask = (time) => (time > 5 ? t.failAfter(time, 'late') : t.after(time, 'ok'));
        const [one, two] = [1, 2].map(() => t.learner.create('A', t.callback(ask)));
        const slow = one.start('f', 9); two.call('f', 1); slow.wait(); t.expect.fail('No.')`,
     );
     assert.deepEqual(
-      calls.slice(2).map(({ object, kind, text }) => `${object} ${kind}: ${text}`),
+      events
+        .slice(2)
+        .map(({ from, to, sentence }) => `${participants[from].name} to ${participants[to].name}: ${sentence}`),
       [
-        'a1 call: f(9)',
-        'a1 request: ask(9)',
-        'a2 call: f(1)',
-        'a2 request: ask(1)',
-        "a2 response: 'ok' (after 1 ms)",
-        "a2 return: returns 'ok'",
-        'a1 response: late (after 9 ms)',
-        'a1 return: f(9) throws Error: late',
+        'Caller 1 to a1: a1.f(9) of caller 1 begins.',
+        'a1 to ask(): Your code calls ask(9).',
+        'Caller 2 to a2: a2.f(1) of caller 2 begins.',
+        "a2 to ask(): Your code calls ask(1), which returns 'ok' after 1 ms.",
+        "a2 to Caller 2: a2.f(1) of caller 2 returns 'ok'.",
+        'ask() to a1: ask(9) fails after 9 ms: late.',
+        'a1 to Caller 1: a1.f(9) of caller 1 throws Error: late.',
       ],
     );
   });

@@ -60,7 +60,7 @@ for (const [language, entry, code, expected] of [
   ],
   [go, 'solution.go', GO, ['4: Get("a")', '5: Set("a", 1)', '6: sync 1', '7: send()']],
 ]) {
-  describe(`the account of a failure in ${entry}`, function () {
+  describe(`the account of a failure in ${language.title}`, function () {
     this.timeout(300_000);
     before(needs(language));
     const grader = sourceGrader();
