@@ -196,6 +196,12 @@ describe('the assembled extension', () => {
     };
     assert.equal(await startWith(undefined), undefined);
     assert.equal(await startWith('Continue with My Code'), '// Mine.');
+
+    for (const file of fake.files.keys()) if (file.startsWith('/w/exercises/raft-log/')) fake.files.delete(file);
+    fake.files.delete('/w/exercises/raft-election/index.ts');
+    fake.files.set('/w/exercises/raft-election/src/index.ts', '// Moved.');
+    assert.equal(await startWith('Continue with My Code'), undefined, 'The starter would hide the moved code.');
+    assert.equal(fake.files.get('/w/exercises/raft-log/src/index.ts'), '// Moved.');
   });
 
   it("puts a learner's own Raft beside the new entry of the capstone", async () => {

@@ -1,7 +1,7 @@
 /** Says why a solution can't be built, and whether the fault is in the code or in the machine. */
 import type { Ending } from '../../../shared/os/run-to-end.ts';
 import type { Location, SourceFile } from '../verdict.ts';
-import { explainTwinError, restoreJdkNames } from './java-source.ts';
+import { explainTwinError, qualifyTwins, restoreJdkNames } from './java-source.ts';
 import { explainImport, java, type Language } from './language.ts';
 import type { Project } from './projects/layout.ts';
 
@@ -120,9 +120,11 @@ export function firstError(
     if (!source || message.startsWith('warning:')) continue;
     const [caret = '', symbol = '', owner = ''] = lines.slice(index + 2);
     const [, missing] = /^\s*symbol:\s*(.+)$/.exec(symbol) ?? [];
+    const qualified = qualifyTwins(message, sources);
     return {
       message: restoreJdkNames(
-        explainTwinError(message, missing, owner) ?? (missing ? `${message}: ${missing}` : message),
+        explainTwinError(qualified, missing, qualifyTwins(owner, sources)) ??
+          (missing ? `${qualified}: ${missing}` : qualified),
       ),
       location: {
         file: source.path,

@@ -105,6 +105,15 @@ export function restoreJdkNames(message: string): string {
   });
 }
 
+/** Adds the outer class that javac leaves out of a nested twin's name, unless the learner's code has that word. */
+export function qualifyTwins(message: string, sources: readonly SourceFile[]): string {
+  const used = new Set(sources.flatMap(({ text }) => codeOf(text).match(/\w+/g) ?? []));
+  return message.replace(/(?<![\w.$])[A-Z]\w*/g, (name) => {
+    const twin = Object.entries(TYPES).find(([type, full]) => used.has(type) && full.endsWith(`.${name}`))?.[1];
+    return twin === undefined || used.has(name) ? name : twin;
+  });
+}
+
 /**
  * Explains an error of javac that is about a twin, since the code may be right for the JDK's own class.
  * @param symbol what javac can't find, if that is the error

@@ -216,6 +216,7 @@ async function writeMissing(
   earlier: readonly SourceFile[] = [],
 ): Promise<void> {
   const { vscode } = services;
+  const { entry, keepsEntryAs } = found.exercise;
   const files: SourceFile[] = [
     { path: 'README.md', text: await readInstructions(found) },
     ...carriedOver(earlier, found.exercise),
@@ -224,7 +225,13 @@ async function writeMissing(
     { path: MANIFEST_NAME, text: writeManifest(ref, crypto.randomUUID(), found.exercise.language) },
   ];
   try {
-    for (const { path, text } of files) await writeNew(vscode, vscode.Uri.joinPath(folder, path), text);
+    for (const file of files) {
+      // If the earlier work has its entry elsewhere, the starter's would be graded in its place.
+      const mayHide =
+        earlier.length > 0 && !earlier.includes(file) && file.path === entry && keepsEntryAs === undefined;
+      if (mayHide && (await locateFile(vscode, folder, found.exercise, entry))) continue;
+      await writeNew(vscode, vscode.Uri.joinPath(folder, file.path), file.text);
+    }
   } catch (error) {
     throw new UserError(
       vscode.l10n.t(

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { adaptJava, restoreJdkNames } from '../../../../src/course/grader/languages/java-source.ts';
+import { adaptJava, qualifyTwins, restoreJdkNames } from '../../../../src/course/grader/languages/java-source.ts';
 
 const adapt = (text: string): string => adaptJava([{ path: 'Solution.java', text }])[0].text;
 
@@ -27,6 +27,13 @@ describe('adapting Java to virtual time', () => {
   it("is undone in messages, except for the learner's own names", () => {
     const message = 'DsimBlocking.Latch dsimdriver.DsimTimer$Task DsimLock.lock() dsimdriver.Dsim$Store DsimAdapter';
     assert.equal(restoreJdkNames(message), 'CountDownLatch TimerTask ReentrantLock.lock() Dsim.Store DsimAdapter');
+  });
+
+  it("is undone for a twin's short name, unless the learner has a class of that name", () => {
+    const restore = (text) =>
+      restoreJdkNames(qualifyTwins('Latch cannot be converted to int', [{ path: 'A.java', text }]));
+    assert.equal(restore('CountDownLatch done;'), 'CountDownLatch cannot be converted to int');
+    assert.equal(restore('CountDownLatch done; class Latch {}'), 'Latch cannot be converted to int');
   });
 
   it('guards the whole body of a synchronized method', () => {
