@@ -18,7 +18,9 @@ import type { RunMode } from './tester.ts';
 
 /** The most attempts at shrinking a run, and how many steps they may take together. The learner waits for them. */
 const MAX_TRIES = 200;
-const MAX_TRIED_STEPS = 8_000;
+const MAX_TRIED_STEPS = 48_000;
+/** What a step counts in that budget if the code runs in another process, which each event has to be sent to. */
+const REMOTE_STEP_COST = 6;
 /** What a step from a tape counts in that budget, and how many bytes all tapes may take. */
 const TAPED_STEP_COST = 0.1;
 const MAX_TAPED = 16_000_000;
@@ -138,7 +140,7 @@ export class FailingRun {
         simulation.run();
       } finally {
         const { step, now } = simulation.simulator;
-        this.steps += step;
+        this.steps += step * (realm.program.isRemote ? REMOTE_STEP_COST : 1);
         this.latest = { schedule: simulation.schedule, end: now, isFound: options.found !== undefined };
       }
     };

@@ -79,6 +79,7 @@ export function processProgram(exchange: Exchange, entry: string, files: Readonl
     entry,
     files,
     nullEqualsUndefined: true,
+    isRemote: true,
     start: (host, isTracing) => startProgram(exchange, host, all, isTracing),
   };
 }

@@ -9,6 +9,8 @@ export interface Program {
   readonly files: ReadonlyMap<string, string>;
   /** Whether null, undefined and a missing field are the same to it. */
   readonly nullEqualsUndefined?: boolean;
+  /** Whether it runs in a process of its own. */
+  readonly isRemote?: boolean;
   /** Corrects the frames of a stack, if the code that runs differs from the modules. */
   locate?(frames: readonly Frame[]): readonly Frame[];
   /** Starts the program again, with fresh module state. @param isTracing as in `Realm` */

@@ -57,7 +57,7 @@ describe('the failing run', () => {
       run.smallest();
       return counts.runs - 1;
     };
-    assert.deepEqual([await attempts(150, 1), await attempts(2_000, Infinity)], [200, 6]);
+    assert.deepEqual([await attempts(150, 1), await attempts(2_000, Infinity)], [200, 28]);
   });
 
   it('keeps its last command, but no fault that the failure does not need', async () => {
