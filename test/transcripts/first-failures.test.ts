@@ -3,12 +3,10 @@
  * still lead to that bug. The first failure is often in an earlier case than the one that the mutant names.
  */
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
 import { instructionWording } from '../../src/course/grader/languages/instructions.ts';
 import { hintOf } from '../../src/course/grader/story.ts';
 import { packExercises } from '../course/grader/pack-exercises.ts';
 import { sourceGrader } from '../course/grader/support.ts';
-import { sampleOf } from '../harness/sample.ts';
 import { transcripts } from './kit/transcript.ts';
 
 const exercises = new Map(packExercises.map((exercise) => [exercise.id, exercise]));
@@ -16,23 +14,13 @@ const ids = [...exercises.keys()];
 
 transcripts('./first-failures', ids, firstFailures);
 
-/**
- * CI compares every mutant's failure. Most of the time goes into the cases that pass before it, so outside of a sample
- * of the exercises, CI begins with the case that the transcript names.
- */
-function findFirstCase(exerciseId, mutant) {
-  if (sampleOf(ids).includes(exerciseId)) return undefined;
-  const recorded = readFileSync(new URL(`./first-failures/${exerciseId}.txt`, import.meta.url), 'utf8');
-  return new RegExp(`^=== ${mutant}: .*\\r?\\n([\\w-]+): `, 'm').exec(recorded)?.[1];
-}
-
 async function* firstFailures(exerciseId) {
   const exercise = exercises.get(exerciseId);
   const wording = instructionWording(undefined, exercise.entry, []);
   const grader = sourceGrader({ reuse: true });
   try {
     for (const { name, bug } of exercise.mutants) {
-      const failure = await exercise.firstFailure(grader, name, findFirstCase(exerciseId, name));
+      const failure = await exercise.firstFailure(grader, name);
       // Accepting the transcript must not hide a bug that passes, or that runs into a limit first.
       assert.equal(failure?.state, 'failed', `${name}: ${failure?.message ?? 'It passes.'}`);
       const testCase = exercise.cases.find(({ id }) => id === failure.id);

@@ -29,8 +29,8 @@ export interface PackExercise extends ExerciseFile {
   ): Promise<Verdict>;
   /** Runs only the case that has to catch the mutant. */
   gradeMutant(grader: Grader, name: string): Promise<Verdict>;
-  /** Runs the cases in order, until a mutant doesn't pass one. @param from the case to begin with */
-  firstFailure(grader: Grader, name: string, from?: string): Promise<CaseResult | undefined>;
+  /** Runs the cases in order, until a mutant doesn't pass one. */
+  firstFailure(grader: Grader, name: string): Promise<CaseResult | undefined>;
   mutant(name: string): Promise<readonly SourceFile[]>;
 }
 
@@ -81,14 +81,8 @@ function load(folder: string): PackExercise {
       const caseIds = mutants.flatMap((one) => (one.name === name ? [one.failsCase] : []));
       return gradeIn(grader, undefined, await mutant(name), caseIds);
     },
-    firstFailure: async (grader, name, from = '') => {
-      const verdict = await gradeIn(
-        grader,
-        undefined,
-        await mutant(name),
-        all.slice(Math.max(0, all.indexOf(from))),
-        true,
-      );
+    firstFailure: async (grader, name) => {
+      const verdict = await gradeIn(grader, undefined, await mutant(name), all, true);
       return verdict.cases.find(({ state }) => state !== 'passed');
     },
   };
