@@ -16,7 +16,7 @@ const EDITS = 15;
 
 const range = (length: number): number[] => Array.from({ length }, (_, index) => index);
 
-/** With 49 services, 100 boxes and 491 arrows. */
+/** Draws a dense design. With the default of 49 services, it has 100 boxes and 491 arrows. */
 const drawing = (load: number, services = 49): string =>
   [
     'flowchart LR',
@@ -36,7 +36,7 @@ function millisecondsOf(work: () => unknown, usage = process.cpuUsage): number {
   return (user + system) / 1_000;
 }
 
-/** From the text to whether it meets its goals. */
+/** Measures the time from a design's text to the verdict on whether it meets its goals. */
 const verdictMilliseconds = (text: string): number =>
   millisecondsOf(() => buildOverview(designIn(text)), process.threadCpuUsage);
 
@@ -46,7 +46,7 @@ export default async function bench(): Promise<Row[]> {
     // The editor waits for this thread, and not for those that compile and collect garbage beside it.
     return millisecondsOf(() => buildCapacityReport(design), process.threadCpuUsage);
   });
-  // The peak of memory is that of a whole process.
+  // Peak memory can only be measured for a whole process, so this measurement runs in a new one.
   const { stdout } = await promisify(execFile)(process.execPath, [import.meta.filename]);
   const [seconds, megabytes] = JSON.parse(stdout) as [number, number];
   return [

@@ -25,7 +25,7 @@ const batches = splitIntoBatches(sharesOf([scene.seeds], WHOLE), BATCH);
 
 const here = (): number => RUNS / secondsOf(() => batches.forEach((batch) => carryOutBatch([scene], batch)));
 
-/** Threads are started and warmed up beforehand. */
+/** Starts a pool of threads and warms it up. Returns a function that takes one measurement. */
 async function onThreads(size: number): Promise<() => Promise<number>> {
   const pool = createPool({ script: WORKER, scenes: [scene], size });
   await pool.carryOut(batches, () => undefined);

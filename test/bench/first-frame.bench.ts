@@ -16,7 +16,7 @@ const REPETITIONS = 21;
 /** Looking for a page takes time from the thread that loads it, so the benchmark leaves it alone for this long. */
 const UNDISTURBED_MS = 500;
 
-/** Milliseconds of the system's clock. */
+/** The moments in the opening of a panel, in milliseconds on the system's clock. */
 interface Opening {
   /** When the entry was chosen. */
   readonly begin: number;
@@ -66,7 +66,10 @@ const [OPEN, QUESTIONS] = ['Distributed Systems Mastery: Open Simulation', ['Cho
 const openRaft = (workbench: Workbench) => opening(workbench, OPEN, QUESTIONS, RAFT);
 const openBare = (workbench: Workbench) => opening(workbench, 'Bare Webview: Open', ['Choose'], 'Bare');
 
-/** @param questions the titles of the lists to choose from, one after the other */
+/**
+ * Opens a panel with a command, and records when each stage is reached.
+ * @param questions the titles of the lists to choose from, one after the other
+ */
 async function opening(
   workbench: Workbench,
   command: string,

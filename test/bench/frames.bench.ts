@@ -125,7 +125,7 @@ async function turning(page: Page, sideways: number, down: number): Promise<void
   }
 }
 
-/** Leaves out the frames that the two clicks cause. */
+/** Times the frames of a playing run, without those that the clicks on Play and Pause cause. */
 async function playing(browser: Browser, page: Page): Promise<number[]> {
   await page.getByRole('button', { name: 'Play', exact: true }).click();
   const times = await timeFrames(browser, page, () => page.waitForTimeout(6_000));

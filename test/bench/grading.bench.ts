@@ -18,7 +18,7 @@ import { sourceGrader } from '../course/grader/support.ts';
 import { costRow, median, type Row } from './lib/rows.ts';
 
 const REPETITIONS = 10;
-/** For the next process to get ready, in milliseconds. */
+/** The time allowed for the next process to get ready, in milliseconds. */
 const PAUSE = 500;
 
 const folder = inProject('exercises/core/topics/time-and-order/exercises/lamport-clocks');

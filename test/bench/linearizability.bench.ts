@@ -21,7 +21,7 @@ interface FloorHistory {
     readonly out: string;
     readonly client: number;
   }[];
-  /** id + 1 for an invocation, -(id + 1) for a return, in order of time. */
+  /** The events in order of time: id + 1 for an invocation, and -(id + 1) for a return. */
   readonly ev: Int32Array;
 }
 
@@ -49,8 +49,8 @@ function historyOf({ ops, ev }: FloorHistory): Operation<KeyValueInput, string>[
 }
 
 /**
- * 2,000 operations of 50 clients on 10 keys. One write in ten is a put, each client repeats its values after ten
- * writes, and in a wrong history one late read in ten finds nothing.
+ * Generates 2,000 operations of 50 clients on 10 keys. One write in ten is a put, each client repeats its values after
+ * ten writes, and in a wrong history one late read in ten finds nothing.
  */
 function likeC50(corrupt: number, seed: number): FloorHistory {
   const random = Random.fromSeed(seed);
@@ -96,7 +96,7 @@ function rowsOf(kind: string, generate: (corrupt: number, seed: number) => Floor
       ] as const;
       if (verdict !== (corrupt ? 'violated' : 'linearizable'))
         throw new Error(`Seed ${7 + repetition}: the verdict is ${verdict}.`);
-      // The first one warms both up.
+      // The first repetition only warms up the two checkers.
       if (repetition > 0) {
         floors.push(1 / seconds[0]);
         ours.push(1 / seconds[1]);

@@ -12,10 +12,12 @@ import { PAXOS } from '../course/grader/learners/paxos.ts';
 import { sandbox } from '../course/grader/realm-support.ts';
 import { rateRow, stopwatch, type Row } from './lib/rows.ts';
 
-/** As many as `t.search` takes by default, and five times as many, which reach more known states. */
+/**
+ * The numbers of choices to measure: the default of `t.search`, and five times as many, which reach more known states.
+ */
 const CHOICES = [20_000, 100_000];
 const REPETITIONS = 20;
-/** The target, because there is no other program to compare with. */
+/** The target in choices per second. It serves as the floor, because there is no other program to compare with. */
 const BAR = 60_000;
 
 const options: SearchOptions = { ...twoProposers, invariants: { 'at-most-one': atMostOneDecided } };

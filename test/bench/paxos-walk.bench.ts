@@ -18,7 +18,7 @@ import { costRow, stopwatch, type Row } from './lib/rows.ts';
 
 const SEEDS = 20;
 const WALK = { length: 60, choices: 1_000_000, faults: 0.2 };
-/** Of DSLabs, in milliseconds and events. */
+/** The result that DSLabs reports: the time in milliseconds, and the length in events. */
 const FLOOR = { time: 1_000, length: 14 };
 
 class DecidesByOneAcknowledgement extends Proposer {
@@ -38,7 +38,7 @@ function wrongPaxos(bounds: Bounds): SearchModel<PaxosMessage> {
   };
 }
 
-/** The time is in milliseconds, the shortening included. */
+/** Finds the bug with a random walk. The reported time is in milliseconds, and includes shrinking. */
 function find(bounds: Bounds, keys: readonly SafetyKey[], seed: number) {
   const seconds = stopwatch();
   const goals = { invariants: paxosInvariants({ layout: LAYOUT, values: VALUES }, keys) };

@@ -32,7 +32,10 @@ const system = raftSystem({
   retryTimeout: 100 * MILLISECOND,
 });
 
-/** From 1 s on a crash or restart every 300 to 1000 ms, from 1.5 s on a partition or none every 500 to 2000 ms. */
+/**
+ * Draws the faults. From 1 s on, a server crashes or restarts every 300 to 1000 ms. From 1.5 s on, the network is
+ * partitioned or healed every 500 to 2000 ms.
+ */
 function faults(seed: number): Schedule {
   const random = Random.fromSeed(seed).split('floor');
   const schedule: ScheduledAction[] = [];

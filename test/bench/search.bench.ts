@@ -10,7 +10,7 @@ import { median, rateRow, runFloor, stopwatch, type Row } from './lib/rows.ts';
 
 const RESOURCE_MANAGERS = 7;
 const WORLDS = 296_448;
-/** How often the floor runs, and how often we run after each time. */
+/** How often the floor runs, and how often our search runs after each of those runs. */
 const ROUNDS = 3;
 const REPETITIONS = 7;
 

@@ -9,7 +9,7 @@ import { chromiumProblem, launchChromium } from '../../scripts/lib/chromium.ts';
 import { buildCourseSite, serveFolder } from '../harness/site.ts';
 import { build, costRow, median } from './lib/rows.ts';
 
-/** 1.6 Mbit/s, in bytes, and a round trip of 150 ms. */
+/** A slow mobile connection: 1.6 Mbit/s, given in bytes per second, and a round trip of 150 ms. */
 const CONNECTION = { offline: false, latency: 150, downloadThroughput: 200_000, uploadThroughput: 94_000 };
 const REPETITIONS = 3;
 const PAGES = { 'index.html': '.gallery-card', 'play/cap.html': '.main-picture', 'play/raft.html': '.main-picture' };

@@ -20,7 +20,7 @@ const FRAME_MS = 1000 / 60;
 /** Each round is an action and the frames that follow it. */
 const ROUNDS = Number(process.env['DSM_REPETITIONS'] ?? 3);
 const ROUND_MS = 1_500;
-/** For a control to appear, and for its request to be answered. */
+/** How long to wait for a control to appear, and for its request to be answered. */
 const PATIENCE_MS = 10_000;
 
 export default async function* bench(leaveOut: LeaveOut, only?: readonly string[]): AsyncIterable<Row> {
@@ -79,7 +79,10 @@ async function* rowsOf(browser: Browser, id: string, leaveOut: LeaveOut): AsyncI
   }
 }
 
-/** The first that the page offers: a request's button, a dial, a new operation, or the first item of a menu. */
+/**
+ * Finds the first control that the page offers: a request's button, a dial, a new operation, or the first item of a
+ * menu.
+ */
 async function controlFor(page: Page, { nodes }: SimulationView): Promise<Locator> {
   const offers = [
     ...nodes.flatMap(({ name, requests = [] }) =>
@@ -99,7 +102,7 @@ async function controlFor(page: Page, { nodes }: SimulationView): Promise<Locato
 
 /**
  * Uses a control, and waits for the frame after the answer to its request.
- * @param method matches the request's. The other side of a comparison has `actOnTwin`
+ * @param method matches the name of the request's method. The other side of a comparison has `actOnTwin`
  */
 function timeOf(control: Locator, method: RegExp): Promise<number> {
   return control.evaluate(

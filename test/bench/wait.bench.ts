@@ -23,7 +23,7 @@ import { costRow, median, secondsOf, stopwatch, type Row } from './lib/rows.ts';
 
 const EXERCISES = ['circuit-breaker', 'saga-orchestrator', 'event-store', 'projection', 'raft-election'];
 const REPETITIONS = Number(process.env['DSM_REPETITIONS'] ?? 3);
-/** For the next processes to get ready, as they do while a learner types, in milliseconds. */
+/** The time allowed for the next processes to get ready, as they do while a learner types, in milliseconds. */
 const PAUSE = 500;
 
 /** A program that does nothing, and the commands that compile and start it. */

@@ -8,7 +8,7 @@ import { planOf } from '../../src/design/run/plan.ts';
 export const chart = (...lines: readonly string[]): string =>
   `flowchart LR\n${lines.map((line) => `  ${line}\n`).join('')}`;
 
-/** Fails unless the text is a design that the engine accepts, without problems. */
+/** Reads a design. Fails unless the text is a design that the engine accepts, without problems. */
 export function designOf(text: string): Design {
   const reading = readDesign(text);
   assert.ok(reading.isDesign, reading.isDesign ? '' : reading.why);
@@ -20,7 +20,7 @@ export function designOf(text: string): Design {
 export interface Graph {
   readonly nodes: readonly string[];
   readonly edges: readonly string[];
-  /** Each as `node in subgraph`. */
+  /** The members of subgraphs, each written as `node in subgraph`. */
   readonly members: readonly string[];
 }
 
@@ -43,7 +43,7 @@ interface MermaidsDatabase {
   getSubGraphs(): { id: string; title: string; nodes: string[] }[];
 }
 
-/** Rejects if Mermaid can't parse the text. */
+/** Parses a flowchart with Mermaid's own parser. Rejects if Mermaid can't parse the text. */
 export async function mermaidsGraph(text: string): Promise<Graph> {
   // Without a DOM, DOMPurify has no methods. Nothing is displayed here, so labels can stay as they are.
   Object.assign((await import('dompurify')).default, { addHook: () => undefined, sanitize: (label: string) => label });

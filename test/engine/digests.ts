@@ -15,7 +15,10 @@ export function digestOf(seed: number): string {
   return traceHash(run.trace) + hashText(transcendental(seed));
 }
 
-/** Times are rounded to microseconds, which hides most differences between runtimes' logarithms. These aren't. */
+/**
+ * Lists unrounded logarithms and exponentials. A run's times are rounded to microseconds, which hides most differences
+ * between runtimes' logarithms.
+ */
 function transcendental(seed: number): string {
   const random = Random.fromSeed(seed);
   return Array.from({ length: 20 }, () => random.next())

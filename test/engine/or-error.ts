@@ -1,6 +1,6 @@
 import { AssertionError } from 'node:assert';
 
-/** For examples in which a refusal is an expected output: it is shown as `UserError: …`. */
+/** Wraps `run` for examples in which a refusal is an expected output. The refusal is shown as `UserError: …`. */
 export function orError(run: (input: string) => string): (input: string) => string {
   return (input) => {
     try {

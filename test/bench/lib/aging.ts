@@ -32,7 +32,7 @@ async function play(player, frames) {
   return (60 * (view.cursor.time - start)) / seconds;
 }
 
-/** A simulator that has run for this long, with requests and turns of its dials at even intervals. */
+/** Opens a simulator and runs it for this long, sending requests and turning its dials at even intervals. */
 export async function aged(id, time, actions) {
   const player = await openPlayer(liveScriptOf(id));
   let view = await player.snapshot();

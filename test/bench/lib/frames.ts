@@ -15,7 +15,7 @@ const SCRIPT = new Set([
   'MajorGC',
 ]);
 
-/** Script, and the rendering that follows it. */
+/** The trace entries of a whole frame: its script, and the rendering that follows. */
 export const WHOLE_FRAME = new Set([
   ...SCRIPT,
   'UpdateLayoutTree',
@@ -26,7 +26,7 @@ export const WHOLE_FRAME = new Set([
   'Layerize',
 ]);
 
-/** Ends a frame on the main thread: the picture is ready for the compositor. */
+/** The trace entry that ends a frame on the main thread: the picture is ready for the compositor. */
 const FRAME = 'Layerize';
 
 interface TraceEntry {

@@ -1,4 +1,4 @@
-/** How the benchmarks measure, and the rows that they make of it. */
+/** The benchmarks' measuring functions, and the rows of their results. */
 import { execFile, spawnSync } from 'node:child_process';
 import { promisify } from 'node:util';
 import { inProject, root } from '../../../scripts/lib/project.ts';
@@ -17,13 +17,13 @@ export interface Row {
 export const median = (values: readonly number[]): number =>
   values.toSorted((a, b) => a - b)[values.length >> 1] ?? NaN;
 
-/** For measurements per second, where more is better. */
+/** Builds the row for a rate per second, where more is better. */
 export function rateRow(name: string, rates: readonly number[], floor: number): Row {
   const ours = median(rates);
   return { name, ours, floor, ratio: ours / floor, spread: [Math.min(...rates), Math.max(...rates)] };
 }
 
-/** For measurements where less is better. */
+/** Builds the row for a cost, where less is better. */
 export function costRow(name: string, costs: readonly number[], floor: number, unit = 'ms'): Row {
   return { ...rateRow(name, costs, floor), unit, ratio: floor / median(costs) };
 }
@@ -40,7 +40,7 @@ export function secondsOf(work: () => unknown): number {
   return seconds();
 }
 
-/** What a program in `floors/` prints. */
+/** Runs a program in `floors/`, and returns its output. */
 export async function runFloor(name: string, ...args: string[]): Promise<string> {
   return (await promisify(execFile)(process.execPath, [inProject(`test/bench/floors/${name}`), ...args])).stdout;
 }

@@ -40,7 +40,7 @@ export const SHOP = boxesOf(
 
 export const effectOf = (...lines) => lines.reduce(withEffectLine, NO_EFFECT);
 
-/** The block begins in line 10. */
+/** Reads a flow as if its block began on line 10 of a drawing. */
 export function flowOf(text, effect = undefined) {
   const lines = text.split('\n').map((line, index) => ({ text: line, line: 11 + index }));
   return readFlow({ firstLine: 10, lines }, SHOP, effect);

@@ -14,7 +14,7 @@ const BOOK = 'hold with key → call with key → confirm';
 const FENCED = 'with fencing token';
 const CACHE_ASIDE = 'write → invalidate in redis → reply; reader: read from db → copy to redis';
 
-/** Each expects a verdict, or the kind of damage, in a report that a panel accepts. */
+/** Declares a test for each case, which expects a verdict, or the kind of damage, in a report that a panel accepts. */
 function cases(all) {
   for (const [expected, effect, faults, steps] of all)
     it(`${steps || 'no steps'} (${faults}): ${expected}`, () => {

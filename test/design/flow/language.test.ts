@@ -16,7 +16,7 @@ const ONE_BUYER = 'succeeded(buy) <= 1';
 const flowOf = (body, setup = STOCK, invariant = ONE_BUYER) =>
   `${setup}\nbuy x2:\n${body.replace(/^/gm, '  ')}\nfinally: ${invariant}`;
 
-/** Each expects a verdict, or a pattern for the summary. */
+/** Declares a test for each case, which expects a verdict, or a pattern for the summary. */
 function cases(all) {
   for (const [expected, body, { setup = STOCK, invariant = ONE_BUYER, faults = 'race' } = {}] of all)
     it(`${body.replace(/\n */g, ' ⏎ ')} (${faults}; ${invariant}): ${expected}`, () => {

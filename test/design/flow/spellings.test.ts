@@ -14,7 +14,7 @@ HSET h a 0 b 2`;
 const KEY = "Key: {pk: 'a', sk: 1}, ConsistentRead: true";
 const QUERY = `KeyConditionExpression: "pk = 'a'", ConsistentRead: true`;
 
-/** The value of x after the lines. */
+/** Each case has the expected value of x, followed by the lines that compute it. */
 const CASES = {
   'typed declarations': [3, 'final long a = 1;', 'let x: number = a + 1;', 'x++;'],
   'a constant': [3000, 'x = MAX_TRIES * 1_000'],

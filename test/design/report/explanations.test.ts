@@ -13,7 +13,7 @@ import { assertBetween } from '../run/designs.ts';
 import { designOf } from '../drawings.ts';
 import { drawn } from './told.ts';
 
-/** With no time for any failure. */
+/** Finds a design's first limit. The budget is zero, so no failure is simulated. */
 const firstLimitOf = (text: string) => whatBreaks(designOf(text), undefined, new Budget(0)).limit;
 
 function outcomeIn(text: string, key: string) {
@@ -26,7 +26,7 @@ function outcomeIn(text: string, key: string) {
   );
 }
 
-/** By failure of a zone: what it takes of each box. */
+/** For each zone failure, how many servers each box loses. */
 function zonesOf(...lines: string[]) {
   return failuresOf(planOf(designOf(drawn(lines.join('\n')))))
     .filter(({ key }) => key.startsWith('zone'))

@@ -1,4 +1,7 @@
-/** What we make of measurements. They are made up here, so each threshold can be tried from both sides. */
+/**
+ * Tests the conclusions that are drawn from measurements. They are made up here, so each threshold can be tried from
+ * both sides.
+ */
 import type { Part } from '../../../src/design/run/part.ts';
 import { consequenceOf } from '../../../src/design/report/answers.ts';
 import { failuresOf } from '../../../src/design/report/failures.ts';
@@ -16,7 +19,10 @@ const ARROWS = ['users --> api --> redis & db & queue', 'queue --> worker', 'api
 const DESIGN = designOf(chart(...ARROWS, '%% api: 2 servers', '%% goal: p99 below 150 ms'));
 const range = ([since, until]: Span) => Array.from({ length: until - since }, (_, index) => since + index);
 
-/** `db busy 1 10-13` holds from second 10 until 13, and `db busy 1` always. Requests usually take 100 ms. */
+/**
+ * Builds a trial with made-up measurements. `db busy 1 10-13` holds from second 10 until 13, and `db busy 1` always.
+ * Requests usually take 100 ms.
+ */
 function madeUp(facts: readonly string[]): Trial {
   const trial = new Trial(DESIGN, 1, []);
   const stated = facts.map((fact) => fact.split(/[ -]/));

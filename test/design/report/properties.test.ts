@@ -17,7 +17,9 @@ import { drawn } from './told.ts';
 
 const optional = (text: string) => fc.constantFrom('', text);
 
-/** Small and slow servers, so that a low load is enough for trouble. Each box is named by its id. */
+/**
+ * Random drawings with small and slow servers, so that a low load is enough for trouble. Each box is named by its id.
+ */
 const drawings = fc
   .record({
     load: fc.constantFrom(8, 15, 30),

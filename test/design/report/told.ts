@@ -6,7 +6,7 @@ import { chart } from '../drawings.ts';
 export const drawn = (arrows: string, ...comments: string[]) =>
   chart(arrows, ...comments.map((comment) => `%% ${comment}`));
 
-/** Such as `slow 10x at 2 s`, each once. */
+/** Lists the distinct actions of a schedule, such as `slow 10x at 2 s`. */
 export function deedsOf(schedule: Schedule): readonly string[] {
   const deeds = schedule.map(({ at, action }) => {
     const deed = action.kind === 'command' ? action.command.replace(/(\.\d{3})\d+/, '$1') : action.kind;
@@ -27,7 +27,7 @@ export function* told(row: Row): Iterable<string> {
   if (check) yield `  ${check}`;
 }
 
-/** The result, and the first and the last report of progress, which show how it counts. */
+/** Runs `work`, and returns its result with its first and last progress reports, which show how it counts. */
 export function watched<Result>(work: (onProgress: (progress: Progress) => void) => Result): readonly [Result, string] {
   const reports: string[] = [];
   const result = work(({ done, total, doing }) => reports.push(`${done}/${total} ${doing}`));

@@ -13,7 +13,7 @@ import { deedsOf } from './told.ts';
 
 const drawn = (lines: readonly string[]) => designOf(chart('users --> api', ...lines));
 
-/** What the work says, followed by each of its runs. */
+/** Runs `work`, and returns its lines, followed by the runs that it made. */
 function withRuns(work: () => readonly string[]): readonly string[] {
   const spy = mock.method(Trial.prototype, 'runUntil');
   try {

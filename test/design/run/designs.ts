@@ -54,19 +54,25 @@ export const READ: RequestKind = { name: 'read', share: 1, writes: false, charge
 export const ORDER: RequestKind = { name: 'order', share: 1, writes: true, charges: true, way: [] };
 export const READS = { requests: [READ] };
 
-/** @param labels by the id of a box: what the arrows to it state */
+/** @param labels what the arrows to each box state, by the box's id */
 export function labeled(subject: Design, labels): Design {
   return { ...subject, arrows: subject.arrows.map((arrow) => ({ ...arrow, ...labels[arrow.to] })) };
 }
 
-/** The parts by id, for one kind of request. @param services by id @param labels as for `labeled` */
+/**
+ * The parts of a design by their ids, for one kind of request.
+ * @param services the service of each box, by its id
+ * @param labels the arrows' labels, as for `labeled`
+ */
 export function partsOf(drawing, settings = {}, request = ORDER, services = {}, labels = {}) {
   const drawn = labeled(design(drawing, settings, { requests: [request] }), labels);
   const boxes = drawn.boxes.map((box) => ({ ...box, service: services[box.id] }));
   return Object.fromEntries(planOf({ ...drawn, boxes }).parts.map((part) => [part.box.id, part]));
 }
 
-/** `1 db crash, 2.5 api slow 10x`, or a list of those: a second, a box, and a fault or a command. */
+/**
+ * Events such as `1 db crash, 2.5 api slow 10x`, or a list of them. Each has a second, a box, and a fault or a command.
+ */
 type Events = string | readonly string[];
 
 export function simulatorOf(subject: Design, events: Events = [], scale = 1, trace?: Trace) {

@@ -1,4 +1,7 @@
-/** Whoever makes several calls at once waits for the slowest, so a rare delay of the parts is common for the whole. */
+/**
+ * A service that makes several calls at once waits for the slowest, so a rare delay of the parts is common for the
+ * whole.
+ */
 import assert from 'node:assert/strict';
 import { Spread } from '../../../src/design/run/components/spread.ts';
 import type { Design } from '../../../src/design/run/design.ts';
@@ -20,10 +23,13 @@ function rooted(root: Partial<Settings>, leaves: BoxSettings, request = READ): D
 const services = (count: number, settings: Partial<Settings> = LEAF): BoxSettings =>
   Object.fromEntries(Array.from({ length: count }, (_, index) => [`leaf${index}`, settings]));
 
-/** What the messages between users, root and a leaf take. */
+/** The time that messages spend traveling between the users, the root and a leaf. */
 const travel = (): number => run(rooted({}, services(1, { time: 0 })), 1).users().mean;
 
-/** Of the time that a leaf stays below with a probability of p, 1 - p^n of the requests must take longer. */
+/**
+ * Checks the tail latency. If a leaf answers within some time with probability p, then 1 - p^n of the requests with n
+ * calls must take longer than that.
+ */
 function assertTail(subject: Design, calls: number, p: number): void {
   const slow = 1 - p ** calls;
   const users = run(subject, 6).users(1);

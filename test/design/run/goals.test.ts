@@ -10,7 +10,10 @@ const LEVELS = [
   { kind: 'done', below: 2 * SECOND, request: 'order' },
 ] as const;
 
-/** Each word is a second: how many requests succeeded, were refused, and timed out. */
+/**
+ * Lists what the monitor reports. Each word of the text is a second: how many requests succeeded, were refused, and
+ * timed out.
+ */
 function reported(text: string, scale = 1): readonly string[] {
   const monitor = designMonitor(design('users', {}, { requests: [ORDER], goals: LEVELS }), scale);
   const disk = Object.assign(new Map(), { sync() {} });

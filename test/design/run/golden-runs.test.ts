@@ -26,7 +26,10 @@ const GOALS: readonly Goal[] = [
 const withGoals = (drawing: string, settings: BoxSettings) =>
   design(drawing, settings, { requests: [READ, ORDER], goals: GOALS });
 
-/** Its first box is in one zone, the next in another, and the last in another region. */
+/**
+ * Spreads a design's boxes: the first after the users is in one zone, the second in another, and the third in another
+ * region.
+ */
 function spread(drawn: Design): Design {
   const places = [{}, { zone: 'a', region: 'east' }, { zone: 'b', region: 'east' }, { zone: 'c', region: 'west' }];
   return { ...drawn, boxes: drawn.boxes.map((box, node) => ({ ...box, ...places[node] })) };

@@ -15,8 +15,9 @@ const SHOP = ordering('users -> api -> db ~> copy:database, api -> files, api ->
 ]);
 
 /**
- * Each step is what a box notes about an order (7 unless a number follows), or the end of a second, at which a call
- * (`sending`) or a reply (`answering`) may be in flight. Findings list the steps of their evidence.
+ * Feeds steps to the monitor, and lists its findings. Each step is what a box notes about an order (7 unless a number
+ * follows), or the end of a second, at which a call (`sending`) or a reply (`answering`) may be in flight. Findings
+ * list the steps of their evidence.
  */
 function followed(text: string, drawn = SHOP): readonly string[] {
   const monitor = designMonitor(drawn);

@@ -423,7 +423,10 @@ describe('the way of a request', () => {
 });
 
 describe('the shares of calls', () => {
-  /** The steps of the second box. @param shares by callee */
+  /**
+   * The steps of the second box.
+   * @param shares the share of calls for each callee
+   */
   function stepsOf(drawing, shares, labels = {}, request = ORDER) {
     const stated = Object.entries(shares).map(([id, callShare]) => [id, { settings: { callShare } }]);
     const subject = design(`users -> ${drawing}`, { b: { servers: 3 } });

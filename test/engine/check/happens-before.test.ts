@@ -7,7 +7,10 @@ import { configurationOf } from '../configurations.ts';
 import { echoSystem } from '../sim/echo.ts';
 import { scheduleOf } from '../sim/script.ts';
 
-/** For each event those before it, by going along nodes and messages: the definition. */
+/**
+ * For each event, the events that happen before it. This applies the definition directly, by following nodes and
+ * messages.
+ */
 function pasts(events: readonly TraceEvent[]): Set<number>[] {
   const latest = new Map<number, number>();
   const all: Set<number>[] = [];

@@ -30,7 +30,7 @@ export function nodeOf<Message>(name: string, behave: Behavior<Message>): NodeSp
   return { name, kind: 'server', create };
 }
 
-/** Reports the property `bug` at every step at which this shows. */
+/** A monitor that reports the property `bug` at every step at which `shows` is true. */
 export const monitorOf = <Message>(shows: (simulator: Simulator<Message>) => boolean): Monitor<Message> => ({
   afterStep: (simulator) => (shows(simulator) ? [{ property: 'bug', step: simulator.step, message: 'it shows' }] : []),
   capture: () => null,

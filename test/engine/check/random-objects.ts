@@ -11,7 +11,7 @@ export interface RandomObject {
   outputOf(input: unknown, state: unknown): unknown;
 }
 
-/** In two steps, so that the model alone decides the types. */
+/** Defines a random object. It takes two calls, so that the types are inferred from the model alone. */
 function object<State, Input, Output>(model: Model<State, Input, Output>) {
   return (
     inputsOf: (value: number, random: Random) => readonly Input[],

@@ -10,7 +10,7 @@ import { runOf } from '../protocols/runs.ts';
 import { at, tell } from './runs.ts';
 
 const [BALANCER, S1, S3, S4] = [0, 1, 3, 4];
-/** Its number comes after the six servers, if there is one. */
+/** The node ID of the helper, if the system has one. It comes after the six servers. */
 const HELPER = 7;
 
 const CALM: BalancingParameters = {

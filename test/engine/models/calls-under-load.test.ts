@@ -33,7 +33,7 @@ function goodput(seconds: readonly Second[], from: number, to: number): number {
   return seconds.slice(from, to).reduce((sum, { answered }) => sum + answered, 0) / (to - from);
 }
 
-/** After the workers are back. */
+/** The goodput from 40 s to 60 s, after the workers are back. */
 const after = (changes: Partial<CallsParameters>, seed: number): number =>
   goodput(runFor(60, changes, seed).seconds, 40, 60);
 

@@ -74,7 +74,7 @@ describe('contention', () => {
     assert.deepEqual(steadily(1), { lastSuccess: 30 * MILLISECOND, calls: 1 }));
 
   it('lets one write of each round take effect if all hops take equally long', () => {
-    // Rounds of four hops: with n clients left, n try and one succeeds.
+    // Each round takes four hops. With n clients left, n try and one succeeds.
     assert.deepEqual(steadily(4), { lastSuccess: 150 * MILLISECOND, calls: 4 + 3 + 2 + 1 });
   });
 

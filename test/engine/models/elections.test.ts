@@ -43,7 +43,7 @@ describe('elections', () => {
       const error = standardError(times);
       assertNear(mean(times), published.mean, 0.03, error, 'mean');
       assertNear(quantile(times, 0.5), published.p50, 0.02, MEDIAN * error, 'median');
-      // Only twenty values are above it, so it is off by the distance between a few of them.
+      // Only twenty values are above the 99th percentile, so it is off by the distance between a few of them.
       const gap = (quantile(times, 0.993) - quantile(times, 0.987)) / 3;
       assertNear(quantile(times, 0.99), published.p99, 0.06, gap, '99th percentile');
     });
@@ -87,7 +87,7 @@ describe('elections', () => {
     const elections = Array.from({ length: 200 }, (_, seed) => holdElection({ ...WAN, failed: 2 }, seed));
     assert.ok(elections.every(({ elected, terms, time }) => elected && terms >= 1 && time > 300 * MILLISECOND));
     const quick = elections.filter(({ terms }) => terms === 1);
-    // One timeout and one round trip.
+    // A quick election takes at most one timeout and one round trip.
     assert.ok(quick.length > 100 && quick.every(({ time }) => time <= 680 * MILLISECOND));
     assert.ok(elections.some(({ terms }) => terms > 1));
   });

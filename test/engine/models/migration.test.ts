@@ -57,7 +57,7 @@ describe('a move to a new table', () => {
 
   describe('with a single change', () => {
     const calm = { ...BUSY, changes: 0 };
-    /** It comes when the backfill has read the row but hasn't written it yet. */
+    /** This change arrives when the backfill has read the row but hasn't written it yet. */
     const change = tell(2.5, CUSTOMERS, 'change k12 at app3');
 
     it('undoes the change if copies replace newer rows', () => {

@@ -50,7 +50,7 @@ function billOf(parameters: Partial<StreamParameters>, schedule: Schedule): Read
   return bill;
 }
 
-/** Each time after a result and before the checkpoint that follows it. */
+/** The job crashes twice, each time after a result and before the checkpoint that follows it. */
 const CRASHES = [18, 30].flatMap((second) => [at(second, `crash ${JOB}`), at(second + 1, `restart ${JOB}`)]);
 
 const PHONE1 = 0;
@@ -74,7 +74,7 @@ describe('a job that counts clicks', () => {
     const silence = (from: number) => [at(from, `cut ${JOB} ${BILL}`), at(35, 'heal')];
     // The first checkpoint is saved, and its commit never arrives.
     assert.deepEqual(violatedBy(options, silence(20)), ['no-lost-click']);
-    // It waits for a result that never arrives, and meanwhile the whole transaction is aborted.
+    // The checkpoint waits for a result that never arrives, and meanwhile the whole transaction is aborted.
     assert.deepEqual(violatedBy(options, silence(11)), []);
     assert.ok(billOf(options, silence(11))[0]! > 0);
   });

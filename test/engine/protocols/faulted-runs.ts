@@ -45,7 +45,7 @@ interface Series {
 
 /**
  * Draws any of a simulation's choices, and the commands that its panel suggests.
- * @param numbers that switch on something which is off by default; each is used in half of the runs
+ * @param numbers values that switch on something which is off by default; each is used in half of the runs
  */
 function ofSimulation(type: string, seeds: number, until: Micros, numbers: Values = {}): Series {
   const definition = simulationOfType(type);

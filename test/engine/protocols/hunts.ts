@@ -23,7 +23,7 @@ export interface Mutant<Message> {
   readonly hunt: (seed: number) => Violation | undefined;
   /** Watches a run for the same properties; it repeats what a search has found. */
   readonly monitor?: () => Monitor<Message>;
-  /** Undefined if a search can't detect it. */
+  /** The search that finds the bug, or undefined if no search can detect it. */
   readonly searched: SearchProblem<Message> | undefined;
   /** Options for the random walk, if the usual ones don't find the bug. */
   readonly walk?: Partial<WalkOptions>;
@@ -33,7 +33,10 @@ export interface Mutant<Message> {
   readonly seldomBy?: readonly Way[];
 }
 
-/** For a protocol that can't be searched. @param hunt makes a run with faults of the protocol with this bug */
+/**
+ * Defines the mutants of a protocol that can't be searched.
+ * @param hunt makes a run with faults of the protocol with this bug
+ */
 export function seenInRuns<Message, Broken>(
   hunt: (seed: number, broken: Broken) => ExaminationResult<Message>,
   mutants: readonly (Pick<Mutant<Message>, 'name' | 'breaks' | 'seldomBy'> & { readonly broken: NoInfer<Broken> })[],
@@ -47,13 +50,13 @@ export function seenInRuns<Message, Broken>(
 
 export interface Catch {
   readonly property: string;
-  /** Seeds, choices or worlds that it took to find it. */
+  /** How many seeds, choices or worlds it took to find the bug. */
   readonly effort: number;
   /** Steps of the shortened result; undefined for a run with faults. */
   readonly length: number | undefined;
 }
 
-/** Runs with faults, one seed after the other. */
+/** Looks for the bug in runs with faults, one seed after the other. */
 export function huntBySeeds<Message>({ hunt }: Mutant<Message>, first: number, patience: number): Catch | undefined {
   for (let tried = 1; tried <= patience; tried++) {
     const violation = hunt(first + tried - 1);
@@ -125,7 +128,7 @@ export function assertReplays<Message>(
     );
 }
 
-/** No run with faults violates a property, with any seed from 1 to `seeds`. */
+/** Checks that no run with faults violates a property, with any seed from 1 to `seeds`. */
 export function assertSafe(hunt: (seed: number) => { readonly violation: Violation | undefined }, seeds: number): void {
   for (let seed = 1; seed <= seeds; seed++) {
     const { violation } = hunt(seed);
@@ -133,7 +136,9 @@ export function assertSafe(hunt: (seed: number) => { readonly violation: Violati
   }
 }
 
-/** Reductions reach the same verdict: partial order on fewer paths, and symmetry in a share of the states. */
+/**
+ * Checks that reductions reach the same verdict: partial order on fewer paths, and symmetry in a share of the states.
+ */
 export function assertReduces<Message>({ model, goals, symmetry }: SearchProblem<Message>, paths = 1, states = 0.6) {
   const search = (reduction: Partial<SearchModel<Message>>) => {
     const { kind, coverage } = new BreadthFirst({ ...model, ...reduction }, goals).run();
@@ -162,7 +167,7 @@ export function itFinds<Message>(mutants: readonly Mutant<Message>[]): void {
   for (const mutant of mutants) if (mutant.searched) it(`finds the bug: ${mutant.name}`, () => assertFound(mutant));
 }
 
-/** Both searches find it, and the reduced one finds a result that is as short as the full one's. */
+/** Checks that both searches find the bug, and that a reduced search finds a path as short as the full search's. */
 function assertFound<Message>(mutant: Mutant<Message>): void {
   const { name, searched } = mutant;
   const walked = caughtBy('walk', mutant, () => huntByWalk(mutant, 1, CHOICES));

@@ -1,7 +1,9 @@
 import type { Monitor, Violation } from '../../../src/engine/check/monitor.ts';
 import type { Simulator } from '../../../src/engine/sim/simulator.ts';
 
-/** Each leg is longer than the last, because copying a monitor's memory takes longer as the run goes on. */
+/**
+ * The factor by which the interval between handovers grows. Copying a monitor's memory takes longer as the run goes on.
+ */
 const GROWTH = 1.3;
 
 /**

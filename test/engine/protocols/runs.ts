@@ -53,7 +53,7 @@ export function countOf<Message>(run: Run<Message>, kind: EventKind): Record<str
   return counts;
 }
 
-/** A run that continues from a copy made on the way ends like one that was never interrupted. */
+/** Checks that a run that continues from a copy made on the way ends like one that was never interrupted. */
 export function assertGoesOnFromCopies<Message>(
   system: System<Message>,
   schedule: Schedule,

@@ -8,9 +8,9 @@ export interface Users {
   /** The nodes that begin transactions. */
   readonly begin: readonly NodeId[];
   readonly participants: readonly NodeId[];
-  /** Whether participants are told to abort some of them. */
+  /** Whether participants are told to abort some of the transactions. */
   readonly aborts: boolean;
-  /** Mean time between two. Some should meet while they hold the same participant. */
+  /** The mean time between two transactions. Some of them should overlap at the same participant. */
   readonly interval: Micros;
   readonly until: Micros;
 }

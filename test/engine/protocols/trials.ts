@@ -38,7 +38,7 @@ export function anyFaults(random: Random, count: number, until: Micros, source =
 export const inOrder = (...parts: readonly Schedule[]): Schedule =>
   parts.flat().sort((one, other) => one.at - other.at);
 
-/** A factory of a class. */
+/** Turns a class into a factory function. */
 export function making<Args extends unknown[], Made>(Kind: new (...args: Args) => Made): (...args: Args) => Made {
   return (...args) => new Kind(...args);
 }

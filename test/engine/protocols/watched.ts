@@ -77,7 +77,7 @@ export function averageOf<Figure extends string>(
   return part.reduce((sum, second) => sum + second[figure], 0) / part.length;
 }
 
-/** Within 1 % by default: batches arrive a little earlier or later than a second apart. */
+/** Checks that a value is within a tolerance, 1% by default, because batches don't arrive exactly a second apart. */
 export function assertAbout(actual: number, expected: number, tolerance = 0.01): void {
   assert.ok(Math.abs(actual - expected) <= tolerance * expected + 1e-9, `${actual}, not ${expected}`);
 }

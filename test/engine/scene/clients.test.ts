@@ -13,7 +13,10 @@ function note(time: number, node: number, payload: unknown): TraceEvent {
   return { id: events++, time, kind: 'note', node, cause: null, payload };
 }
 
-/** `1 c5 set 7, 2 c5 set 7 = 7, 3 c6 get`: a time, a client, and the command that it begins, or ends with a result. */
+/**
+ * Parses notes such as `1 c5 set 7, 2 c5 set 7 = 7, 3 c6 get`: a time, a client, and the command that it begins, or
+ * ends with a result.
+ */
 function notesOf(text: string): TraceEvent[] {
   return [...text.matchAll(/(\d+) c(\d) (\w+)(?: (\d))?(?: = (\w+))?/g)].map(([, time, client, op, value, result]) => {
     const command = { op, key: 'x', ...(value && { value: Number(value) }) };
@@ -38,7 +41,7 @@ function satisfied(text: string): string {
     .join('\n');
 }
 
-/** A history with this many operations, answered by `answers`. It counts how often it is judged. */
+/** A history whose verdict is what `answers` returns for its number of operations. It counts how often it is judged. */
 function judged(answers: (operations: number) => Truth) {
   let times = 0;
   const history: ClientHistory = {

@@ -23,7 +23,10 @@ const vocabulary = { roleOf: ({ role }: { role?: string }) => role, valueOf: ({ 
 const clients = { keepTo: () => 'undecided', measure: (_: string, at?: readonly number[]) => (at ? 500 : 1_500) };
 const MOMENT = { nodes, events, tallies, vocabulary, clients, groups: new Map() };
 
-/** Whether it holds, whether it still does after this step, for which nodes, and the values behind that. */
+/**
+ * Evaluates a condition, and tells whether it holds, whether it still does after this step, for which nodes, and the
+ * values behind that.
+ */
 function answered(text: string): string {
   const condition = conditionOf(sceneOf(`scenario "A test" system raft { nodes 3 } finally: ${text}`).claims[0]!)!;
   const { holds, stays, nodes: ids, vacuous } = ask(condition, MOMENT, new Map());

@@ -1,4 +1,4 @@
-/** Scenes in few words, for tests. */
+/** Shorthand for writing scenes in tests. */
 import { SceneRun } from '../../../src/engine/scene/scene-run.ts';
 import {
   SCENE_VERSION,

@@ -13,7 +13,7 @@ function startScene(text: string, changes: Partial<Stage<unknown>> = {}): SceneR
   return new SceneRun(scene, { ...stageFor(scene, 1), ...changes }, 1);
 }
 
-/** What it says, fails at and plots, with times in microseconds. */
+/** Runs a scene, and lists what it says, fails at and plots, with times in microseconds. */
 function outcome(text: string, changes?: Partial<Stage<unknown>>): string {
   const run = startScene(text, changes);
   run.finish();

@@ -5,8 +5,8 @@ import { carryOut } from '../../../src/simulation/scenario/trial.ts';
 const ACTIONS = ['crash', 'restart', 'pause', 'drop', 'cut', 'command'];
 
 /**
- * What a scenario does, says and fails at, each with its time in milliseconds. Unless it says otherwise, it runs five
- * Raft servers for a second.
+ * Runs a scenario, and lists what it does, says and fails at, each with its time in milliseconds. Unless it says
+ * otherwise, it runs five Raft servers for a second.
  */
 export function told(statements: string): string {
   const system = statements.startsWith('system') ? '' : 'system raft { }';

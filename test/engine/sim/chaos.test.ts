@@ -100,7 +100,7 @@ describe('random faults', () => {
   it('that have already ended need no step to end', () => {
     const simulator = new Simulator({ system: echoSystem(3), seed: 1, schedule: endOfFaults([0, 1, 2], SECOND) });
     while (simulator.advance());
-    // Three starts, and healing, which can always be done.
+    // The four steps are the three starts and the heal, which is always possible.
     assert.equal(simulator.step, 4);
   });
 });

@@ -22,7 +22,7 @@ describe('Clock', () => {
       fc.property(fc.integer({ min: -900_000, max: 1_000_000 }), fc.nat({ max: 3_600 * SECOND }), (drift, delay) => {
         const clock = new Clock({ offset: 0, drift });
         const duration = clock.durationOf(delay);
-        // Both round to whole microseconds.
+        // The clock's readings and the duration are both rounded to whole microseconds.
         assert.ok(clock.read(duration) - clock.read(0) >= delay - 1);
         assert.ok(duration === 0 || clock.read(duration - 1) - clock.read(0) <= delay);
       }),

@@ -29,7 +29,7 @@ export class Echo implements Process<number> {
     this.seen.push(`${name} at ${this.context.now()}`);
   }
 
-  /** `send TO NUMBER`, `timer NAME DELAY`, `cancel NAME`, `save VALUE`, `sync` */
+  /** Handles the commands `send TO NUMBER`, `timer NAME DELAY`, `cancel NAME`, `save VALUE`, `sync` */
   onCommand(command: string): void {
     const [verb, first = '', second = ''] = command.split(' ');
     if (verb === 'send') this.context.send(Number(first), Number(second));
@@ -59,7 +59,7 @@ export function echoSystem(size: number, network: Partial<NetworkSpec> = {}): Sy
   };
 }
 
-/** Two nodes of another kind of echo. */
+/** A system of two nodes that run a subclass of `Echo`. */
 export function systemOf(Kind: typeof Echo): System<number> {
   const { nodes, network } = echoSystem(2);
   return { nodes: nodes.map((spec) => ({ ...spec, create: (context) => new Kind(context) })), network };

@@ -55,7 +55,7 @@ const someAction: fc.Arbitrary<Action> = fc.oneof(
   fc.record({ kind: any('link'), from: node, to: node, quality: any(null, UNRELIABLE, IN_ORDER) }),
 );
 
-/** Faults and commands, many of them at one moment. */
+/** Draws faults and commands, many of them at one moment. */
 function echoChaos(seed: number): Schedule {
   const random = Random.fromSeed(seed);
   let time = 0;
@@ -79,7 +79,7 @@ function traffic(seed: number): Schedule {
   }));
 }
 
-/** No message arrives before one that was sent earlier on the same link. */
+/** Checks that no message arrives before one that was sent earlier on the same link. */
 function assertInOrder(run: Run<number>): void {
   const delivered = [...run.trace].filter(({ kind }) => kind === 'deliver').map(({ payload }) => payload as Envelope);
   const last = new Map<string, number>();
@@ -115,7 +115,7 @@ function scripted(script: string, system = echoSystem(2)): Run<number> {
   return new Run({ system, seed: 1, schedule: scheduleOf(script) });
 }
 
-/** A fork has the same trace as a run of its schedule from the start. */
+/** Checks that a fork has the same trace as a run of its schedule from the start. */
 function assertRepeatable(run: Run<number>, system: System<number>): void {
   const repeated = new Run({ system, seed: run.seed, schedule: run.schedule });
   for (const each of [run, repeated]) each.advanceTo(400);

@@ -1,4 +1,4 @@
-/** Schedules for systems of echoes, in few words. */
+/** Shorthand for the schedules of systems of echo nodes. */
 import type { LinkQuality } from '../../../src/engine/sim/network.ts';
 import type { Action, Schedule } from '../../../src/engine/sim/schedule.ts';
 import { slowness } from '../../../src/shared/contract/slowdowns.ts';
@@ -11,7 +11,10 @@ const QUALITIES: Readonly<Record<string, LinkQuality>> = {
   invalid: { ...SLOW, loss: 2 },
 };
 
-/** `5 e0 send 1 3, 9 crash e1`: a time, and then a command to a node, or an action with its fields in order. */
+/**
+ * Parses a script such as `5 e0 send 1 3, 9 crash e1`: a time, and then a command to a node, or an action with its
+ * fields in order.
+ */
 export function scheduleOf(script: string): Schedule {
   return script.split(', ').map((item) => {
     const [at, ...words] = item.split(' ');

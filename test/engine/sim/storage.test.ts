@@ -163,7 +163,7 @@ describe('Disk', () => {
           if (index % (copyEvery + 1) === copyEvery) {
             const next = (who + 1) % 4;
             disks[next]!.restore(disk.capture());
-            // The same without sharing.
+            // The reference disks make the same copy without sharing any entries.
             const { log, ...rest } = plain.capture();
             alone[next]!.restore({ ...rest, log: { ...log, entries: entriesIn(log) } });
           }

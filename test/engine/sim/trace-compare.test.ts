@@ -6,7 +6,7 @@ import { seeds } from '../../harness/seeds.ts';
 import { faultedRun, faultedTrace, traceOf } from './traces.ts';
 import { serializeEvent } from './trace-text.ts';
 
-/** Compares as text, event by event. */
+/** Finds the length of two traces' common prefix by comparing their events as text. */
 function commonAsText(one: TraceView, other: TraceView): number {
   const [lines, others] = [[...one].map(serializeEvent), [...other].map(serializeEvent)];
   const differs = lines.findIndex((line, index) => line !== others[index]);

@@ -15,7 +15,7 @@ export function faultedTrace(seed: number, steps: number): TraceView {
   return faultedRun(seed, steps).trace;
 }
 
-/** Each step is a list of events. */
+/** Builds a trace from steps, each of which is a list of events. */
 export function traceOf(...steps: Parameters<Trace['append']>[][]): Trace {
   const trace = new Trace();
   for (const events of steps) {

@@ -15,9 +15,9 @@ type Definition = SimulationDefinition<unknown>;
 
 interface Busy {
   readonly values: Values;
-  /** In place of the faults that it has by default. */
+  /** A schedule that replaces the simulation's default faults. */
   readonly schedule?: Schedule;
-  /** Six seconds by default. */
+  /** How long the run lasts. The default is six seconds. */
   readonly until?: Micros;
 }
 
@@ -34,7 +34,7 @@ const TWO_WITHDRAWALS: Schedule = [4, 5].map((node) => ({
   action: { kind: 'command', node, command: 'withdraw A 60' },
 }));
 
-/** Only for answers that are so rare that no run of `runsOf` has them. */
+/** Extra runs by simulation, for answers that are so rare that no run of `runsOf` has them. */
 const BUSY: Readonly<Record<string, readonly Busy[]>> = {
   raft: [{ values: { thinkTime: 30_000, preVote: 1, snapshotThreshold: 5 } }],
   'multi-paxos': [{ values: { thinkTime: 30_000 } }],

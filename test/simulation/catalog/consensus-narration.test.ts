@@ -35,7 +35,7 @@ const paxos = (settings, milliseconds, script) =>
   );
 const RETRIES = 'retry-timeout 400ms, back-off 300ms';
 
-/** Some one screen has all of these. */
+/** Checks that a single screen shows all of these texts. */
 function assertShown(screens, ...texts) {
   const candidates = screens.filter((screen) => screen.includes(texts[0]));
   assert.ok(

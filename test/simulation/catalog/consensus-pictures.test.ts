@@ -8,7 +8,7 @@ const STEADY = { latencyMin: 60_000, latencyMax: 60_000 };
 
 const command = (node, text) => ({ kind: 'command', node, command: text });
 
-/** Each yields the moments that its picture has to make plain, with a title. */
+/** Each story yields the moments that its picture has to make plain, with a title. */
 const STORIES = {
   async *raft() {
     const [N1, N2, N3, ANA, BEN] = [0, 1, 2, 3, 4];

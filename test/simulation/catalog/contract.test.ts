@@ -16,13 +16,13 @@ const DEEDS = 20;
 function assertShowable(view: SimulationView): void {
   // The schema would drop a field that it doesn't name.
   assert.equal(JSON.stringify(v.parse(SimulationView, view)).length, JSON.stringify(view).length);
-  // Sentences are built from the values in nodes and messages.
+  // Sentences are built from the values in nodes and messages, so a missing value shows up in the text.
   assert.doesNotMatch(JSON.stringify(view), /undefined|\bNaN\b|\[object /);
 }
 
 /**
- * Takes another option of each choice, so all of them have their turn, including broken protocols; and an unreliable
- * network.
+ * Picks another option of each choice at each turn, so that all are used, including broken protocols. It also makes the
+ * network unreliable.
  */
 function valuesAt(turn: number, parameters: readonly ParameterDefinition[]): Values {
   const options = parameters.flatMap((each) =>
@@ -50,7 +50,7 @@ describe('the simulations', () => {
       loadDefinitionOfType('chess'),
       /^UserError: There is no simulation of type "chess"; there is raft, /,
     );
-    // A folder with parts that simulations share.
+    // `kit` is a folder with parts that simulations share, and not a simulation.
     await assert.rejects(loadDefinitionOfType('kit'), /^UserError: There is no simulation of type "kit"/);
   });
 

@@ -7,7 +7,10 @@ import { endOfJob, STEADY, viewAfter, violated } from './sessions.ts';
 
 const TRANSACTIONS = { transactionsEvery: 150 * MILLISECOND };
 
-/** Work that comes by itself, and the goal that has to be reached once the faults have stopped. */
+/**
+ * For each simulation, the parameters that generate work, and the goal that has to be reached once the faults have
+ * stopped.
+ */
 const BUSY: readonly (readonly [type: string, values: Values, goal: string, seconds: number])[] = [
   ['raft', { thinkTime: 100 * MILLISECOND }, 'progress', 10],
   ['paxos', { wishes: 3, proposers: 3 }, 'progress', 20],
@@ -97,7 +100,7 @@ describe('progress', () => {
       ['paxos', {}, `${paxos}; crash a1; crash a2`, []],
       ['paxos', {}, `${paxos}; stall p1`, ['progress']],
       ['multi-paxos', { nodes: 3, thinkTime: 50_000 }, 'go 2.1; crash s1; crash s2', []],
-      // Raft makes no such exception.
+      // Unlike the others, Raft reports a lack of progress even if a majority is down.
       ['raft', { nodes: 3, thinkTime: 100_000 }, 'go 2; crash n1; crash n2', ['progress']],
     ] as const) {
       const view = await viewAfter(

@@ -8,7 +8,10 @@ import { assertRuleIsNamed, prevented } from './sessions.ts';
 
 interface Hunt {
   readonly property: string;
-  /** Of the shortest run. Without it, a random walk looks for a run that is too long for an exhaustive search. */
+  /**
+   * The number of steps in the shortest failing run. If it's missing, a random walk looks for a run that is too long
+   * for an exhaustive search.
+   */
   readonly steps?: number;
   readonly bounds?: Values;
   readonly values?: Values;
@@ -18,7 +21,10 @@ interface Hunt {
 const TWO_LEADERS = { servers: 2, timeouts: 2 };
 const TWO_COMMANDS = { begins: 2, commands: 2 };
 
-/** In the order of the flaws. Null if the small system can't show it: `prevention.test.ts` has runs for those. */
+/**
+ * How to find each flaw of a simulation, in the order of its flaws. An entry is null if the small system can't show the
+ * flaw. `prevention.test.ts` has runs for those.
+ */
 const HUNTS: Readonly<Record<string, readonly (Hunt | null)[]>> = {
   raft: [
     null,
@@ -26,7 +32,7 @@ const HUNTS: Readonly<Record<string, readonly (Hunt | null)[]>> = {
     { property: 'leader-completeness', bounds: { maximalTerm: 2, commands: 1, crashes: 0 } },
     { property: 'log-matching', bounds: { maximalTerm: 3, commands: 2, crashes: 0 } },
     null,
-    // It takes ReadIndex reads and a change of leader, which the scene first-read-flaw shows.
+    // This flaw needs ReadIndex reads and a change of leader, which the scene first-read-flaw shows.
     null,
   ],
   paxos: [
@@ -123,7 +129,7 @@ describe('a rule that is left out', () => {
   }
 });
 
-/** `known-searches.test.ts` has more: those of consensus and commit protocols. */
+/** The searches of consensus and commit protocols continue in `known-searches.test.ts`. */
 describe('a protocol with all its rules', () => {
   const crash = { requests: 1, timers: 2, crashes: 1 };
   const SEARCHES: readonly (readonly [type: string, values: Values, bounds: Values, violates?: string])[] = [

@@ -28,7 +28,7 @@ async function answersInPanel(first: string, node: string, command: string): Pro
 }
 
 describe('an impossible command', () => {
-  // These follow from the definition, so a simulation needs no example to be tested.
+  // These tests follow from the definition, so a simulation needs no example to be tested.
   for (const definition of simulations.values()) {
     const { type, parameters, build, commandForm } = definition;
     const system = build(valuesOf(parameters, {}));

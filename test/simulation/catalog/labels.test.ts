@@ -4,7 +4,7 @@ import { simulations } from '../../../src/simulation/catalog/registry.ts';
 import { sceneOf } from '../../../src/simulation/scenario/compile/compile.ts';
 import { findRawIds } from '../../../src/simulation/scenario/raw-ids.ts';
 
-/** Those whose clients name keys, which a scene can label. */
+/** The simulations whose clients name keys, with those keys, which a scene can label. */
 const KEYS = {
   'replicated-store': ['x'],
   'consistency-ladder': ['x', 'y'],

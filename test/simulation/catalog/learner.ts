@@ -25,7 +25,7 @@ export class Learner {
       assert.ok(seen.includes(sight), `It isn't so that “${sight}”, but:\n${seen.join('\n')}`);
   }
 
-  /** Does one thing after the other: `tell c1 set x 1; crash s1; go 1.5`. */
+  /** Performs a list of actions in order, such as `tell c1 set x 1; crash s1; go 1.5`. */
   async follow(deeds: string): Promise<void> {
     this.view = await this.session.snapshot();
     for (const deed of deeds.split('; ')) await this.do(deed);

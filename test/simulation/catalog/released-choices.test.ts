@@ -1,4 +1,4 @@
-/** Run files and links store a choice as its position, so an option that was released must keep it. */
+/** Run files and links store a choice as its index, so an option that was released must keep its index. */
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { choice, count, readerOf } from '../../../src/simulation/catalog/kit/common-parameters.ts';

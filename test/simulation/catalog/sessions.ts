@@ -46,7 +46,7 @@ export function fieldOf({ nodes }: SimulationView, node: number, label: string):
   return nodes[node]?.fields.find((field) => field.label === label)?.value;
 }
 
-/** The ids of the properties. */
+/** The ids of the violated properties. */
 export function violated({ properties }: SimulationView): readonly string[] {
   return properties.flatMap(({ id, violation }) => (violation ? [id] : []));
 }

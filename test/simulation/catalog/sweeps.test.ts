@@ -38,7 +38,7 @@ const SHOP = designSimulation(`flowchart LR
   %% goal: nobody charged twice
   %% goal: errors below 10%`);
 
-/** Any other error is a crash, and fails the test. */
+/** Returns the result of `attempt`, or its refusal. Any other error is a crash, and fails the test. */
 function orRefusal(attempt: () => unknown): unknown {
   try {
     return attempt();
@@ -48,7 +48,7 @@ function orRefusal(attempt: () => unknown): unknown {
   }
 }
 
-/** One change at a time: each option of a choice, and both ends of a range. */
+/** Lists changes of one parameter at a time: each option of a choice, and both ends of a range. */
 const changesOf = (parameters: readonly ParameterDefinition[]): Values[] =>
   parameters.flatMap((each) =>
     (each.unit === 'choice' ? [...each.choices.keys()] : [each.minimum, each.maximum]).map((value) => ({
@@ -80,7 +80,7 @@ const variantsOf = (command: string): string[] => [
   ...[command.replace(/ ?\S+$/, ''), ...['0', '1', '9', '1.5', '9999999'].map((to) => command.replace(/\d+/, to))],
 ];
 
-/** Sentences are built from the values in nodes and messages. */
+/** Sentences are built from the values in nodes and messages, so a missing value shows up in the text. */
 function assertWellFormed(shown: unknown): void {
   const text = shown instanceof Error ? shown.message : (JSON.stringify(shown) ?? '');
   const at = text.search(/undefined|\bNaN\b|\[object /);
@@ -158,7 +158,7 @@ function checkSights(seen: Iterable<sights.Sight>): void {
   for (const sight of seen) assertWellFormed(sight);
 }
 
-/** Six runs. In three such batches, each option of each choice has its turn. */
+/** Checks a batch of six random runs. In three such batches, each option of each choice has its turn. */
 function checkRandomRuns(definition: Definition, batch: number): void {
   const choices = definition.parameters.flatMap((each) => (each.unit === 'choice' && each.name !== 'flaw' ? each : []));
   for (let turn = 6 * batch; turn < 6 * batch + 6; turn++) {
@@ -173,7 +173,10 @@ function checkRandomRuns(definition: Definition, batch: number): void {
   }
 }
 
-/** The transcripts stop at a few moments of each situation. This looks after each deed, and at the steps that follow. */
+/**
+ * The transcripts stop at a few moments of each situation. This checks the view after each action, and at the steps
+ * that follow.
+ */
 async function checkSituations({ type }: Definition): Promise<void> {
   for (const [, values, script] of SITUATIONS[type]!) {
     const learner = new Learner(createSession(type, fitting(type, { ...STEADY, ...values })));
@@ -204,7 +207,7 @@ describe('a simulation', () => {
       for (const change of [{}, ...changesOf(firstChoice)]) checkWords(definition, { ...initial, ...change });
     });
 
-    // The others run a user's program.
+    // The remaining simulations run a user's program, so they get no random runs.
     for (const batch of type === 'design' || simulations.has(type) ? BATCHES : [])
       it(`shows only well-formed text in batch ${batch + 1} of random runs: ${type}`, () =>
         checkRandomRuns(definition, batch));

@@ -22,7 +22,7 @@ export async function played(source: string | Scene, isLive = false, saved?) {
     ...methods,
     ...{ session, playground, story, snapshot },
     view: await snapshot(),
-    /** @param changes of the latest input */
+    /** @param changes the fields that differ from the latest input */
     choose: (changes) => methods.choose({ ...playground.save().input, ...changes }),
   };
 }

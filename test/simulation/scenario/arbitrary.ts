@@ -469,7 +469,7 @@ export const parameters: Arbitrary<Readonly<Record<string, number>>> = fc
     ),
   );
 
-/** For a search in a system with at least the nodes of the simulation. */
+/** Bounds for a search in a system with at least the nodes of the simulation. */
 const bounds: Arbitrary<Readonly<Record<string, number>>> = fc.record(
   { servers: fc.constant(5), maximalTerm: fc.constantFrom(1, 4), crashes: fc.constantFrom(0, 2) },
   { requiredKeys: ['servers'] },

@@ -7,7 +7,7 @@ import { stageFor } from '../../../src/simulation/catalog/stage.ts';
 
 const sceneWith = (faults: string) => sceneOf(`scenario "A" system raft { nodes 3, clients 1 } until 400s ${faults}`);
 
-/** Each different action before the repairs at the end. */
+/** Draws random faults, and lists their distinct actions before the repairs at the end. */
 function struck(faults: string, describe: (action: Action) => string): readonly string[] {
   const scene = sceneWith(faults);
   const drawn = drawSceneFaults(scene, stageFor(scene, 1), 1).filter(({ at }) => at < scene.faults!.until);

@@ -13,7 +13,7 @@ function marked(text: string, { start, end, message }: Problem): string[] {
 
 const problemsIn = (text: string) => compile(text).problems.flatMap((problem) => marked(text, problem));
 
-/** The mistake is between « and ». */
+/** Checks the messages for a scenario whose mistake is marked with « and ». */
 function check(annotated: string, messages: readonly string[]): void {
   const text = annotated.replace(/[«»]/g, '');
   const { problems } = compile(text);

@@ -101,7 +101,7 @@ describe('a run that is carried over to another simulation', () => {
       message:
         'Raft has 6 servers and 1 client here, and Multi-Paxos has 5 servers and 1 client. Faults can be carried over only if the numbers match: change the parameters so that they do.',
     });
-    // Both have as many nodes, but one of them is a server on one side and a client on the other.
+    // Both systems have the same number of nodes, but some nodes are clients in one and servers in the other.
     assert.throws(
       () => carryOver(recorded('raft', { nodes: 3, clients: 3 }, []), 'two-phase-commit', { participants: 5 }),
       /Raft has 3 servers and 3 clients here, and Two-phase commit \(2PC\) has 6 servers and 0 clients/,
@@ -160,7 +160,7 @@ describe('a run that is carried over to another simulation', () => {
     const carried = carryOver(run, 'multi-paxos');
     assert.ok(run.schedule.length > 10 && carried.schedule.length === run.schedule.length);
     assert.deepEqual(runOf(carried, 12_000_000).violations, []);
-    // Both draw the same from the same seed, so that it makes no difference whether it is carried over.
+    // Both simulations draw the same faults from the same seed, so carrying the schedule over makes no difference.
     assert.deepEqual(simulationOfType('multi-paxos').schedule?.(carried.values), carried.schedule);
   });
 });

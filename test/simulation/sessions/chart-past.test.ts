@@ -4,7 +4,10 @@ import { MILLISECOND, SECOND } from '../../../src/engine/sim/time.ts';
 import { isJoined, latestOf } from '../../../webviews/simulation/values.ts';
 import { createSession, restoreSession } from '../../harness/sessions.ts';
 
-/** The lines of a view, as far as they went in an earlier one. A point for that very moment is a value that moves on. */
+/**
+ * A view's chart lines, cut to the length that they had in an earlier view. The point at that very moment is left out,
+ * because its value still changes.
+ */
 function pastIn({ elements }: SimulationView, earlier: SimulationView, then: number) {
   return earlier.elements.series.map(({ chart, name, points }) =>
     elements.series

@@ -50,7 +50,7 @@ describe('messages in flight', () => {
   it('of a large cluster are shown in the order of their arrival, up to a limit', async () => {
     const session = createSession('raft', { nodes: 50, clients: 3, thinkTime: 1_000_000 });
     let view = await session.seek({ time: 1_000_000 });
-    // Everybody stands for election at once.
+    // All servers start an election at once.
     for (const { id, timers } of view.nodes)
       if (timers.some(({ name }) => name === 'election'))
         view = await session.act({ kind: 'fire', node: id, timer: 'election' });

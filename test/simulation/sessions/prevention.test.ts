@@ -31,7 +31,7 @@ const remediesIn = ({ remedies }: PreventionView) =>
 const duringVote = (deeds: string) =>
   learnerAfter('two-phase-commit', { ...STEADY, participants: 2 }, `go 0.1; tell c T1; go 0.115; ${deeds}; go 2`);
 
-/** Raft's servers vote for everybody who asks. */
+/** With this flaw, Raft's servers vote for every candidate that asks. */
 const FLAWED = { flaw: 3, faults: 3, thinkTime: 20_000, clients: 2, seed: 3 };
 
 describe('how a violation could have been prevented', () => {

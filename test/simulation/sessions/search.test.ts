@@ -8,11 +8,11 @@ import { raftSimulation } from '../../../src/simulation/catalog/raft/definition.
 import { asRestored, replayRun, restoreSession } from '../../harness/sessions.ts';
 import { foundIn, searchIn } from '../catalog/searches.ts';
 
-/** Positions of Raft's choices of a rule to leave out. */
+/** The indexes of Raft's flaws, each of which leaves out a rule. */
 const FORGETS_VOTE = 2;
 const VOTES_FOR_ALL = 3;
 const KEEPS_CONFLICTS = 4;
-/** Two servers, one of which votes twice: a few thousand worlds. */
+/** Bounds for three servers, one of which can vote twice. The search visits a few thousand worlds. */
 const VOTES_TWICE = { servers: 3, commands: 0, maximalTerm: 1, maximalLength: 1, crashes: 1 };
 const SMALLEST = { servers: 2, commands: 1, maximalTerm: 1, maximalLength: 2, crashes: 0 };
 

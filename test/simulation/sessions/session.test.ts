@@ -6,7 +6,7 @@ import { acted, firstLeader, learnerAfter } from '../catalog/sessions.ts';
 
 const CLIENT = 5;
 
-/** Takes far more steps than a run has room for. */
+/** A run with these values takes far more steps than a session has room for. */
 const LONG = { nodes: 15, heartbeatInterval: 10_000, clients: 3, thinkTime: 10_000 };
 
 const withLeader = () => firstLeader(createSession('raft'));

@@ -5,7 +5,7 @@ import { createSession, replayRun, restoreSession } from '../../harness/sessions
 import { foundIn } from '../catalog/searches.ts';
 import { endOfJob, learnerAfter, violated, yieldToEventLoop } from '../catalog/sessions.ts';
 
-/** Servers vote for everybody who asks. */
+/** With this flaw, Raft's servers vote for every candidate that asks. */
 const FLAWED = { flaw: 3, faults: 3, thinkTime: 20_000, clients: 2, seed: 3 };
 
 /** A session that has begun to shrink its first violation. */

@@ -4,7 +4,7 @@ import type { ExportFormat } from '../../../src/shared/contract/simulation.ts';
 import { asRestored, createSession, replayRun, type Session } from '../../harness/sessions.ts';
 import { StoredRun } from '../../../src/simulation/sessions/stored-run.ts';
 
-/** Two branches, the second of which is shown, at a moment in its middle. */
+/** A session with two branches, which shows a moment in the middle of the second. */
 async function session(): Promise<Session> {
   const made = createSession('raft', { thinkTime: 40_000, seed: 3, loss: 0.1 });
   await made.seek({ step: 900 });

@@ -29,7 +29,7 @@ export async function openPreset(name) {
     timeOut: (node) => act({ kind: 'fire', node: idOf(node), timer: 'election' }),
     tell: (node, command) => act({ kind: 'command', node: idOf(node), command }),
     heal: () => act({ kind: 'heal' }),
-    /** Each side is a list of names. The other nodes form one more. */
+    /** Partitions the network. Each side is a list of names. The other nodes form one more. */
     split(...sides) {
       const groups = sides.map((side) => side.map(idOf));
       const rest = view.nodes.map(({ id }) => id).filter((id) => !groups.flat().includes(id));

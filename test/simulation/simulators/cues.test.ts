@@ -72,7 +72,7 @@ describe('an experiment’s cue', () => {
         if (!solution?.body.length) continue;
         const delays = [0];
         const { input, clicks } = await solve(script, id, pause, { reactionTime: () => delays.pop() ?? 0.3 });
-        // Another preset opens with its own settings, so it takes a second choice.
+        // Switching presets resets the settings to the preset's own, so a second call has to apply them.
         await player.choose(input);
         await player.choose(input);
         let view = await player.restart();

@@ -6,7 +6,7 @@ import { openPlayer } from '../../harness/player.ts';
 import { liveScriptOf } from '../../harness/simulators.ts';
 import { SAMPLED_SIMULATORS } from '../../harness/sampled-simulators.ts';
 
-/** Each gives the clicks with the seconds on the screen before them. */
+/** Each mistake returns the clicks, each with the seconds of playback that pass before it. */
 const MISTAKES = {
   'all at once': (actions) => actions.map((action) => [0, action]),
   'in reverse order': (actions) => actions.toReversed().map((action) => [0.3, action]),
@@ -43,7 +43,7 @@ describe('an experiment, after clicks at the wrong time', () => {
         const to = await findComparisonEnd(script, solution, async () => {});
         const { pace } = session.definition;
         const awaited = clicks.find(({ at }) => at > (breakpointIn(session, id) ?? Infinity))?.action;
-        // Another preset opens with its own settings, so it takes a second choice.
+        // Switching presets resets the settings to the preset's own, so a second call has to apply them.
         await player.choose(input);
         await player.choose(input);
         for (const [mistake, plan] of Object.entries(MISTAKES)) {

@@ -12,7 +12,7 @@ import {
 
 const BASE = 'vscode://publisher.name';
 
-/** The second of two branches, at a moment between two steps. */
+/** A session that shows the second of two branches, at a moment between two steps. */
 async function session(): Promise<Session> {
   const made = createSession('raft', { thinkTime: 40_000, seed: 3, loss: 0.1 });
   await made.seek({ step: 900 });

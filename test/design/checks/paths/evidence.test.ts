@@ -5,7 +5,10 @@ import { duty, judge, KEEP, ONCE, PLAIN } from './shop.ts';
 
 const [ASKED, NOTHING] = ['a question', 'no box'];
 
-/** Each rule is a title, a drawing, and the box that takes the last of the responsibilities. */
+/**
+ * Declares a test for each row of a table. A row has a title, a drawing, and the box that takes the last of the
+ * responsibilities.
+ */
 function rules(responsibilities, table) {
   for (const [title, lines, expected] of table)
     it(title, () => {
@@ -162,7 +165,10 @@ describe('the evidence for a responsibility', () => {
   const STORED = 'users --> api --> db';
   const LIMIT = duty('limit', 'limits', { words: ['limit'] });
 
-  /** Each rule is a title, a model, its labels, and what it says, followed by the boxes that it names. */
+  /**
+   * Declares a test for each row of a table. A row has a title, a model's chains, its labels, and what the evidence
+   * should say, followed by the boxes that it names.
+   */
   function says(responsibility, table) {
     for (const [title, chains, said, expected, fields] of table)
       it(title, () => {

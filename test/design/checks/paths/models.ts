@@ -4,7 +4,7 @@ import { clausesOf } from '../../../../src/design/drawing/model/mentions.ts';
 import { roleOf } from '../../../../src/design/drawing/model/read-model.ts';
 import { SHOP } from './shop.ts';
 
-/** By a box's id, without its number. Any other box is a service. */
+/** The kind of each box, by its id without the trailing digit. Any other box is a service. */
 const KINDS = {
   users: 'users',
   lb: 'balancer',
@@ -18,7 +18,7 @@ const KINDS = {
   stripe: 'outside-service',
 };
 
-/** @param said its label, or its label and the fields that differ */
+/** @param said the box's label, or its label and the fields that differ */
 export function box(id, said = {}) {
   const { label = '', frame, ...fields } = typeof said === 'string' ? { label: said } : said;
   const kind = KINDS[id.replace(/\d$/, '')] ?? 'service';
@@ -51,7 +51,7 @@ export function model(chains, said = {}) {
   return { components: new Map(ids.map((id) => [id, box(id, said[id])])), connections };
 }
 
-/** By the name of the shop's operation. */
+/** Creates a path finder for each of the shop's operations, by the operation's name. */
 export const findersIn = (drawn) =>
   new Map(SHOP.requests.map((request) => [request.name, new PathFinder(drawn, request, SHOP.requests)]));
 

@@ -5,7 +5,10 @@ import { duty, SHOP } from './shop.ts';
 
 const STORED = 'users --> api --> db';
 
-/** Walks "order". @param stops the ids of the boxes that have a responsibility for the operation `of` */
+/**
+ * Walks the path of the operation "order".
+ * @param stops the ids of the boxes that have a responsibility for the operation `of`
+ */
 function walk(chains, { stops = [] as string[], of = 'order', path, answer } = {}) {
   const drawn = model(chains);
   const assignments = stops.map((id) => ({

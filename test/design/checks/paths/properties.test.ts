@@ -15,7 +15,7 @@ import { flawsIn, judge, KEEP, ONCE, openIn } from './shop.ts';
 
 const BRANCHES = [['Redis cache'], ['Kafka', 'Email worker'], ['Stripe'], ['Search service', 'Elasticsearch'], ['S3']];
 
-/** Boxes are their labels, and each chain is a row of arrows. */
+/** Random designs. A box is given by its label, and each chain is a row of arrows. */
 const designs = fc.record({
   front: fc.subarray(['CDN', 'Load balancer']),
   api: fc.constantFrom('API', 'Order service: idempotency key', 'API: idempotency key', 'API: no idempotency key'),
@@ -45,7 +45,7 @@ function linesOf(design, idOf = (box) => `b${box}`) {
 
 const judged = ({ load }, lines) => judge(lines.join('\n'), { load, responsibilities: [KEEP, ONCE] });
 
-/** Without any ids of boxes. */
+/** The verdict on a design, in a form that doesn't mention the ids of boxes. */
 function verdictOn(design, lines = linesOf(design)) {
   const judgment = judged(design, lines);
   const flaws = judgment.findings.filter(({ id }) => flawsIn(judgment).includes(id)).map(({ headline }) => headline);

@@ -9,7 +9,7 @@ const withApi = (settings, conditions) =>
 const basisOf = ({ findings }, id) => findings.find((finding) => finding.id === id)?.restsOn;
 
 describe('an overload', () => {
-  /** 200 requests a second. */
+  /** A box with these settings handles 200 requests a second. */
   const SMALL = '2 servers, 10 at a time, 100 ms';
 
   it('begins above 100% of a stated capacity', () => {

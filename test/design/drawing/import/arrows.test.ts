@@ -6,7 +6,7 @@ describe('a net of connectors', () => {
   const BOXES = [...'abcd'].map((name, index) => shape(`${1_000 * index},5000 100x60`, name));
   const netOf = (...connectors) => findArrows(sketch(...BOXES, ...connectors));
   const arrowsIn = (connectors) => netOf(...connectors).arrows;
-  /** From a box to a waypoint, and from there to a box. */
+  /** These helpers draw a connector from a box to a waypoint, and from the waypoint to a box. */
   const into = (from, make = line, more = {}) => make('0,0 0,200', { id: `from ${from}`, from, to: 'dot', ...more });
   const outTo = (to, make = arrow, more = {}) => make('0,200 0,400', { id: `to ${to}`, from: 'dot', to, ...more });
 

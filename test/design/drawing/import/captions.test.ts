@@ -11,7 +11,7 @@ describe('a caption', () => {
   const ARROW = arrow('-500,100 500,100');
   const below = (gap, label, more = {}) => text(`30,${60 + gap} 40x10`, label, more);
   const above = (gap, label, more = {}) => text(`30,${-10 - gap} 40x10`, label, more);
-  /** Far from everything else. */
+  /** A labeled shape that lies far from everything else. */
   const named = (label, fontSize) => shape('5000,0 9x9', label, { fontSize });
 
   describe('of a shape', () => {

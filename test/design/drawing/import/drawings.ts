@@ -65,7 +65,7 @@ export function drawio(...pages: readonly string[]): string {
 
 export const compressed = (page: string): string => deflateRawSync(encodeURIComponent(page)).toString('base64');
 
-/** As Excalidraw embeds a scene: one character for each byte. */
+/** Encodes a scene the way Excalidraw embeds it, with one character for each byte. */
 export function envelope(scene: string): Buffer {
   const encoded = deflateSync(scene).toString('latin1');
   return Buffer.from(JSON.stringify({ version: '1', encoding: 'bstring', compressed: true, encoded }), 'latin1');

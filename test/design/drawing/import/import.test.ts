@@ -41,7 +41,10 @@ function lzStringRun(phrases: number): string {
   return Buffer.from(bytes.map((byte) => Number.parseInt(byte, 2))).toString('base64');
 }
 
-/** Without its places, its other versions, and the comment that every import has. */
+/**
+ * Imports a drawing, and checks that Mermaid reads the same graph. Returns the flowchart without its coordinates, its
+ * other versions, and the comment that every import has.
+ */
 async function validFlowchart(drawing: string): Promise<string> {
   const text = importDrawing(drawing);
   assert.deepEqual(ourGraph(text), await mermaidsGraph(text), 'Mermaid reads the same graph');

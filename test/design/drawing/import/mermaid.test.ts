@@ -82,7 +82,7 @@ describe('the flowchart of an import', () => {
     ['0,0 200x200', 'flowchart LR'],
   );
 
-  /** The first is the farthest from the design. */
+  /** Draws a row of notes, the first of which is the farthest from the design. */
   const row = (count, length) =>
     Array.from({ length: count }, (_, at) => text(`${-500 * (count - at)},0 9x9`, `${at}`.padEnd(length, '.')));
   cases(

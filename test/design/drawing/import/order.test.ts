@@ -1,9 +1,9 @@
-/** Where the import puts things in order, their places decide, and not their order in the file. */
+/** The import orders elements by their positions on the canvas, and not by their order in the file. */
 import assert from 'node:assert/strict';
 import { importDrawing } from '../../../../src/design/drawing/import/import.ts';
 import { excalidraw } from './drawings.ts';
 
-/** Centered, so the longer text below begins further left. */
+/** The two texts are centered, so the longer one below begins further left. */
 const TEXTS = ['text 80,10 40x20 "Redis"', 'text 20,40 160x20 "recent sessions"'];
 
 const version = (title, x, y) => [

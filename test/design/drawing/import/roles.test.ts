@@ -6,7 +6,7 @@ const box = (label, more = {}) => shape('0,0 100x60', label, more);
 const loose = (label) => text('0,0 100x60', label);
 const [API, WORKER] = ['Order service', 'Email worker'].map((label) => shape('500,0 100x60', label));
 
-/** With "?" for a guess. */
+/** The role that a figure is assigned, followed by "?" if it's a guess. */
 function roleOf(figure, ...arrows) {
   const figures = new Set([figure, ...arrows.flatMap(({ from, to }) => [from, to])]);
   const role = assignRoles([...figures], arrows).get(figure);

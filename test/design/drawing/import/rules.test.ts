@@ -9,7 +9,10 @@ const BOXES = `${API}\nrectangle 600,0 100x60 "MySQL" id=db`;
 const ARROW = 'arrow 100,30 600,30 from=api to=db';
 const JOINED = `${BOXES}\n${ARROW}`;
 
-/** @param draw makes a file from each of the values. Its import has `result` for those in `yes`, and not for the others */
+/**
+ * Declares a test that an import matches `result` for the values in `yes`, and not for those in `no`.
+ * @param draw makes a file from a value
+ */
 function rule(title, draw, result, { yes, no }) {
   it(title, () => {
     for (const value of yes) assert.match(importDrawing(draw(value)), result, `With ${value}, ${result} is missing.`);

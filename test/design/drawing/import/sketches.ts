@@ -2,13 +2,13 @@
 import assert from 'node:assert/strict';
 import { inspect } from 'node:util';
 
-/** From `10,20 100x60`. */
+/** Parses a rectangle such as `10,20 100x60`. */
 export function rect(place: string) {
   const [x, y, width, height] = place.split(/[, x]/).map(Number);
   return { x, y, width, height };
 }
 
-/** From `0,0 100,0 100,50`. */
+/** Parses a list of points such as `0,0 100,0 100,50`. */
 export function points(path: string) {
   return path.split(' ').map((point) => {
     const [x, y] = point.split(',').map(Number);
@@ -16,7 +16,7 @@ export function points(path: string) {
   });
 }
 
-/** Its id is its label, or else its place. */
+/** Creates a shape. Its id is its label, or `place` if it has no label. */
 export function shape(place: string, label = '', more = {}) {
   return { ids: [label || place], shape: 'other', bounds: rect(place), label, groups: [], ...more };
 }
@@ -24,7 +24,7 @@ export function shape(place: string, label = '', more = {}) {
 export const text = (place: string, label: string, more = {}) => shape(place, label, { shape: 'note', ...more });
 export const frame = (place: string, label = '', more = {}) => shape(place, label, { isFrame: true, ...more });
 
-/** Its id is its path. `from` and `to` are the ids that it is bound to. */
+/** Creates a line whose id is its path. `from` and `to` are the ids that it is bound to. */
 export function line(path: string, { from, to, ...more }: Record<string, unknown> = {}) {
   const all = points(path);
   const ends = { from: { point: all[0], id: from }, to: { point: all.at(-1), id: to } };
@@ -53,14 +53,14 @@ export const joins = (arrows) => arrows.map(({ from, to }) => `${from.label} > $
 
 export const PROSE = 'one two three four five six seven eight nine ten eleven twelve thirteen';
 
-/** A test that `observe` gives the second of each pair for the first. */
+/** Declares a test from pairs of an input and the result that `observe` should return for it. */
 export function cases(title: string, observe, ...pairs): void {
   it(title, () => {
     for (const [input, expected] of pairs) assert.deepEqual({ input, is: observe(input) }, { input, is: expected });
   });
 }
 
-/** A test that `holds` is true for the values in `yes`, and false for those in `no`. */
+/** Declares a test that `holds` is true for the values in `yes`, and false for those in `no`. */
 export function onlyFor(title: string, holds, yes, no): void {
   it(title, () => {
     for (const value of yes) if (!holds(value)) assert.fail(`It should hold for ${inspect(value, { depth: 4 })}.`);

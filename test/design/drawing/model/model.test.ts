@@ -19,7 +19,7 @@ const CONDITIONS: Conditions = {
   failures: [],
 };
 
-/** V8 counts the calls, so the parser needs no hook for this test. */
+/** Counts how often the parser runs during `work`. V8 counts the calls, so the parser needs no hook for this test. */
 async function parsesDuring(work: () => void): Promise<number> {
   const session = new Session();
   session.connect();

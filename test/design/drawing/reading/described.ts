@@ -8,11 +8,11 @@ import { readDesign } from '../../../../src/design/drawing/reading/read-design.t
 import type { DesignReading, NumberReading, Reading } from '../../../../src/design/drawing/reading/reading.ts';
 import { formatPhrase, formatValue } from '../../../../src/design/drawing/reading/values.ts';
 
-/** An example may leave out its first line. */
+/** Adds the flowchart's header line, which an example may leave out. */
 const flowchartOf = (input: string): string =>
   /^(?:flowchart|graph|C4|sequence|architecture|@startuml)/.test(input) ? input : `flowchart LR\n${input}`;
 
-/** Its boxes, its arrows, and what we tell the author beyond the guesses that "?" marks. */
+/** Describes a drawing's boxes, its arrows, and what we tell the author beyond the guesses that "?" marks. */
 export function described(input: string): readonly string[] {
   const reading = readDesign(flowchartOf(input));
   if (!reading.isDesign) return [`No design: ${reading.why}`];
@@ -20,7 +20,10 @@ export function described(input: string): readonly string[] {
   return [...boxesOf(reading, reading.design), ...arrowsOf(reading, reading.design), ...messagesOf(reading, input)];
 }
 
-/** Only the settings that differ from ours, the requests and the goals, and what we tell the author about them. */
+/**
+ * Describes a drawing's settings that differ from the defaults, its requests and goals, and what we tell the author
+ * about them.
+ */
 export function settingsDescribed(input: string): readonly string[] {
   const reading = readDesign(flowchartOf(input));
   assert.ok(reading.isDesign, reading.why);
@@ -41,7 +44,10 @@ export function settingsDescribed(input: string): readonly string[] {
   ];
 }
 
-/** Its boxes, and the calls of each kind of request. Boxes that stand in for each other are joined by "or". */
+/**
+ * Describes a drawing's boxes, and the calls of each kind of request. Boxes that stand in for each other are joined by
+ * "or".
+ */
 export function routesDescribed(input: string): readonly string[] {
   const reading = readDesign(flowchartOf(input));
   if (!reading.isDesign) return [`No design: ${reading.why}`];
@@ -66,7 +72,7 @@ export function routesDescribed(input: string): readonly string[] {
   return [...boxesOf(reading, design), ...routes, ...messagesOf(reading, input)];
 }
 
-/** Each line is a box without its id, which a service calls. */
+/** Describes the kind that each line is read as. A line is a box without its id, and a service calls that box. */
 export function kindsDescribed(input: string): readonly string[] {
   return input.split('\n').map((box) => {
     const { kind = 'left out', isGuess } = readDesign(flowchartOf(`users --> api --> it${box}`)).boxes[2];

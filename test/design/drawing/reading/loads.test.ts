@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { capacityOf } from '../../../../src/design/report/capacity/capacity.ts';
 import { chart, designOf } from '../../drawings.ts';
 
-/** By box: its requests a second. */
+/** The requests per second at each box, by its id. */
 function loadsIn(...lines: readonly string[]) {
   const boxes = capacityOf(designOf(chart(...lines)));
   return Object.fromEntries(boxes.map(({ id, reads, writes }) => [id, Math.round(reads + writes)]));

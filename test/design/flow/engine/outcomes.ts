@@ -83,8 +83,8 @@ export function flowOf(server, { level, schema, transactions }) {
 }
 
 /**
- * The outcomes, and why the model may lack some: then the checker's verdict is "undecided". If the workload has a
- * server's outcomes, the search stops once it has found them.
+ * Searches for the outcomes that the model allows. `gap` says why some may be missing, in which case the checker's
+ * verdict is "undecided". If the workload has a server's outcomes, the search stops once it has found them.
  */
 export function modelOutcomes(server, workload) {
   const { text, sessions } = flowOf(server, workload);

@@ -27,7 +27,7 @@ describe('a deleted row, as seen on real servers,', () => {
   });
 });
 
-/** The recorded sample shows what the model has to allow. These also show what it has to rule out. */
+/** The recorded sample shows what the model has to allow. These tests also show what it has to rule out. */
 describe('an anomaly at read committed, repeatable read and serializable:', () => {
   const read = (id) => `x = select v from t where id = ${id}`;
   const set = (id, value) => `update t set v = ${value} where id = ${id}`;
@@ -81,12 +81,12 @@ describe('an anomaly at read committed, repeatable read and serializable:', () =
       });
 });
 
-/** As in the tests read-write-unique, -2 and -4 of PostgreSQL's isolation suite. */
+/** These cases follow the tests read-write-unique, -2 and -4 of PostgreSQL's isolation suite. */
 describe('two serializable inserts of one key in PostgreSQL', () => {
   const INSERT = 'insert into t values (4, 0)';
   const errorsOf = (...transactions) => {
     const outcomes = [...modelOutcomes('PostgreSQL', { level: 'serializable', transactions })];
-    // Only those in which the loser hasn't seen the winner's row.
+    // Only the outcomes in which the loser hasn't seen the winner's row count.
     const overlapping = outcomes.filter((outcome) => !outcome.includes('found'));
     return [...new Set(overlapping.flatMap((outcome) => outcome.match(/duplicate|serialization/g)))];
   };

@@ -29,7 +29,7 @@ export function workloadOf(server, seed) {
     text.replace(/\{([\w ]+)\}/g, (_, part) => (literals[part] ? random.pick(literals[part]) : sample(part)));
   const times = (counts, make) => Array.from({ length: random.pick(counts) }, make);
   if (server === 'Redis') {
-    // Two families of commands at a time, so that most find a key of their type.
+    // A workload uses two families of commands at a time, so that most commands find a key of their type.
     const pool = times([2], () => random.pick(Object.entries(CONSTRUCTS).filter(([, { part }]) => part === 'command')));
     const commands = (counts) => times(counts, () => sample('command', pool));
     const queued = () => commands([1, 2]).filter((command) => !command.includes('watch'));

@@ -14,7 +14,7 @@ const AUCTION = effectOf('record seat: one holder', 'record bid: highest wins, c
 
 const problemsIn = (text, effect = EFFECT) => problemsOf(flowOf(text, effect).flow, effect, SHOP);
 
-/** The flows in `bad` have this problem first, and those in `good` have none. */
+/** Declares a test that the flows in `bad` have this problem first, and those in `good` have none. */
 function rule(title, message, { bad, good = [] }, effect = EFFECT) {
   it(title, () => {
     for (const text of bad) assert.match(problemsIn(text, effect)[0]?.message ?? text, message);

@@ -9,7 +9,7 @@ import { DRAWING } from '../flows.ts';
 const GIVEN = 'table t (id primary key, n)\ninsert into t values (1, 0)\nadd x2:\nfinally: t.n = 2';
 const STEPS = 'add:\n  begin\n  select n from t where id = 1\n  update t set n = :n + 1 where id = 1\n  commit';
 
-/** Each move is the name of a thread that steps, or "name: label". */
+/** Plays these moves. Each move is the name of a thread that steps, or "name: label". */
 function after(...wanted) {
   const choices = [];
   const play = () =>

@@ -170,7 +170,7 @@ describe('the search for a ceiling', () => {
   };
 
   it('allows for the writes that a write-behind cache merges', () => {
-    // Of 2,000 writes a second to 2,000 keys, it passes on the 1,000 that the primary takes.
+    // Of 2,000 writes a second to 2,000 keys, the cache passes on the 1,000 that the primary takes.
     assertBetween(behindCache(2_000)!.load, 1_900, 2_100);
   });
 

@@ -67,7 +67,7 @@ describe('the cost of a design', () => {
   it('counts downloads from a CDN once, at its own rates', () => {
     const text = drawn('users[10 requests/s] --> cdn --> s3', 'users -> cdn: size 1 MB', 'request "video": 100%');
     const transfers = costOf(designOf(text)).parts.filter(({ id }) => id === 'users');
-    // 10,240 GB at $0.085, and 14,235 at $0.08.
+    // The first 10,240 GB cost $0.085 each, and the other 14,235 cost $0.08.
     assert.deepEqual(
       transfers.map(({ amount }) => amount),
       ['$2,010'],
@@ -109,7 +109,7 @@ rules('the hourly cost of servers', (design: Design) => costOf(design).dollars /
   ['counts what an autoscaler starts', box('service', { time: 200 * MS, workers: 100, autoscaling: true }), 5 * 0.192],
 ]);
 
-// Calls a second, times the price of a million.
+// Each expected cost is the calls per second times the price of a million calls.
 rules('the cost of calls', (design: Design) => costOf(design).dollars / MILLIONS, [
   ['has one price for reads and one for writes', box('object-store', {}), 800 * 0.4 + 200 * 5],
   ["adds a function's running time", box('function', { time: 100 * MS }), 1_000 * 0.2 + 100 * 16.6667],
@@ -153,7 +153,7 @@ rules('the basis of a charge', (design: Design) => costOf(design).parts.at(-1)!.
 describe('the bill', () => {
   const amountsOf = (design: Design) => costOf(design).parts.map(({ label, amount }) => `${label}: ${amount}`);
   const GIB = 2 ** 30;
-  /** Users who download so many GiB a month, in calls of 1 KiB. */
+  /** Users who download this many GiB a month, in calls of 1 KiB. */
   const downloading = (gib: number) => ({ rate: (gib * GIB) / 1_024 / (MILLIONS * 1e6), size: 1_024 });
 
   it('cites the source of each price', () => {

@@ -15,7 +15,7 @@ const limitOn = (resource: Limit['resource'], remedy?: Limit['remedy']) => (desi
 };
 
 const service = (box: Box, users: Box = {}) => reading('users -> box:service', { users, box });
-/** It works for 10 ms, and waits 20 ms for the database. */
+/** A service that works for 10 ms, and waits 20 ms for the database. */
 const caller = (box: Box) =>
   reading('users -> box:service -> db', { box: { time: 10 * MS, workers: 100, ...box }, db: { time: 19.5 * MS } });
 

@@ -7,7 +7,7 @@ import { mixed, rules, type Stated } from './sketches.ts';
 const box = (kind: string, stated: Stated[string] = {}) => mixed(`users -> box:${kind}`, { box: stated });
 const CONCURRENCY = 30;
 
-/** Each as what is used and what is allowed, at 800 reads and 200 writes a second. */
+/** The usage and the limit of each quota of the second box, at 800 reads and 200 writes a second. */
 function quotasIn(design: Design) {
   const plan = planOf(design);
   return quotasOf(plan.parts[1]!, calculateTraffic(plan)[1]!, CONCURRENCY).map(({ used, value }) => [used, value]);

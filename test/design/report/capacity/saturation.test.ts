@@ -27,7 +27,7 @@ describe('the saturation of a design', () => {
   it('allows for the writes that a write-behind cache merges', () => {
     const db = { workers: 1, writeTime: MS, lockTime: 0 };
     const stated = { users: { ...EVEN, keys: 2_000 }, redis: { writeBehind: true }, db };
-    // Of 2,000 writes a second to 2,000 keys, it passes on the 1,000 that the primary takes.
+    // Of 2,000 writes a second to 2,000 keys, the cache passes on the 1,000 that the primary takes.
     assertBetween(findSaturation(planOf(writing('users -> redis -> db', stated)))!.load, 1_980, 2_020);
   });
 });

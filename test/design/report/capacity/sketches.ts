@@ -6,10 +6,10 @@ import { design, READ } from '../../run/designs.ts';
 
 export const MS = 1_000;
 
-/** By the id of a box, or by an arrow such as `api -> db`. */
+/** The values that a test states, keyed by the id of a box or by an arrow such as `api -> db`. */
 export type Stated = Readonly<Record<string, Partial<Settings> & Partial<Omit<Box, 'id' | 'settings'>>>>;
 
-/** Users among whose keys none is hot. */
+/** The settings of users who have no hot key. */
 export const EVEN = { hotKey: 0, keys: 1e12 };
 
 /** Users make 1,000 requests a second unless `stated` has another rate. The drawing is written as for `design`. */
@@ -32,7 +32,7 @@ function sketch(writes: number, drawing: string, stated: Stated = {}): Design {
 
 export const reading = (drawing: string, stated?: Stated): Design => sketch(0, drawing, stated);
 export const writing = (drawing: string, stated?: Stated): Design => sketch(1, drawing, stated);
-/** 80% reads and 20% writes. */
+/** A design with 80% reads and 20% writes. */
 export const mixed = (drawing: string, stated?: Stated): Design => sketch(0.2, drawing, stated);
 
 /** Like `deepEqual`, with numbers rounded to six decimal places. */
@@ -47,7 +47,7 @@ function rounded(value: unknown): unknown {
   return Object.fromEntries(Object.entries(value).map(([name, each]) => [name, rounded(each)]));
 }
 
-/** One test for each row: its title, the input of `measure`, and the expected result. */
+/** Declares a test for each row, which has a title, the input of `measure`, and the expected result. */
 export function rules<Input>(
   subject: string,
   measure: (input: Input) => unknown,

@@ -78,7 +78,7 @@ rules(
 );
 
 rules('a cache that only some requests ask', (design: Design) => [at('redis', design).reads, at('db', design).reads], [
-  // 500 lookups, of which 100 miss and fill the cache.
+  // There are 500 lookups, of which 100 miss and fill the cache.
   [
     'leaves the database its misses and all other requests',
     reading(BESIDE, { redis, 'api -> redis': HALF }),

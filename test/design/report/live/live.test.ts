@@ -47,7 +47,7 @@ describe('The trace of an operation', () => {
   });
 
   it('has the mean latency', () => {
-    // 20 ms from the users and back, 20 ms in the API, and under 1 ms for the cache and its misses.
+    // The latency is 20 ms from the users and back, 20 ms in the API, and under 1 ms for the cache and its misses.
     assert.equal(look.summary, 'Mean latency without queueing: 41 ms');
   });
 

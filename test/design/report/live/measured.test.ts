@@ -7,7 +7,7 @@ import { design } from '../../run/designs.ts';
 const PLAN = planOf(design('users -> api -> cache, api -> queue, admins:users -> api'));
 const QUIET = { arrivals: 1_000, refused: 0, busy: 0.5, queue: 0, hits: 0, misses: 0, arrows: [], requests: [] };
 
-/** @param seconds by id: what differs from a quiet second */
+/** @param seconds how each box's measurements differ from a quiet second, by its id */
 function snapshotOf(seconds, { scale = 1, ...state } = {}) {
   const states = PLAN.parts.map(({ box }) => ({ second: { ...QUIET, ...seconds[box.id] }, fault: '', ...state }));
   return measuredSnapshot(PLAN, scale, states);

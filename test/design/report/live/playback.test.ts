@@ -6,7 +6,7 @@ import { design, READS } from '../../run/designs.ts';
 const SHOP = design('users -> api -> cache, api -> db', { users: { rate: 10 }, api: { servers: 3 } }, READS);
 const nodeOf = (id) => SHOP.boxes.findIndex((box) => box.id === id);
 
-/** @param commands each a second, a box and a command */
+/** @param commands triples of a second, a box and a command */
 function play(commands, { links, ...replay } = {}) {
   const schedule = commands.map(([at, id, command]) => ({
     at: at * SECOND,
@@ -20,7 +20,7 @@ function play(commands, { links, ...replay } = {}) {
   });
 }
 
-/** By second, where it has any. */
+/** A box's trouble by second, for the seconds in which it has any. */
 function troublesOf({ seconds }, id) {
   const troubles = seconds.map(({ boxes }, second) => [second, boxes[nodeOf(id)].trouble]);
   return Object.fromEntries(troubles.filter(([, trouble]) => trouble));

@@ -51,7 +51,7 @@ describe('the connections of a box', () => {
   });
 });
 
-// A herd comes every 20 ms, so without a backoff it takes fifty of them to be back within a second.
+// A herd comes every 20 ms, so clients without a backoff are back within a second, after fifty herds.
 describe('a herd of clients who reconnect', () => {
   for (const [rule, count, herd] of [
     ['is a fiftieth of the clients who have no connection', 800, 6],

@@ -25,8 +25,9 @@ export function stepOf(
 }
 
 /**
- * Processes, with `|` between them: `w x 1` writes, `r x 1` reads, `r x -` finds nothing. Operations at the same
- * position of two processes overlap, unless they name their time, as in `w x 1 @10-20` or `w x 1 @10-Infinity`.
+ * Parses a history that lists processes with `|` between them: `w x 1` writes, `r x 1` reads, `r x -` finds nothing.
+ * Operations at the same position of two processes overlap, unless they name their time, as in `w x 1 @10-20` or
+ * `w x 1 @10-Infinity`.
  */
 export function historyOf(...processes: string[]): RegisterHistory {
   return processes
@@ -64,7 +65,7 @@ const KINDS: readonly Kind[] = ['x', 'y'].flatMap((key): Kind[] => [
 export interface Space {
   readonly operations: number;
   readonly processes: number;
-  /** Undefined if each write has a value of its own. */
+  /** The values that writes choose from. If it's undefined, each write has a value of its own. */
   readonly values?: readonly Value[];
 }
 

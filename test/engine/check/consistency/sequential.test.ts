@@ -50,7 +50,7 @@ function change<Input, Output>(random: Random, history: Operation<Input, Output>
   if (changed.output !== undefined && other) history[id] = { ...changed, output: other.output };
 }
 
-/** The verdict matches the oracle's, and its evidence holds. */
+/** Checks that the verdict matches the oracle's, and its evidence holds. */
 function compare(model: AnyModel, history: AnyHistory): string {
   const verdict = checkSequential(model, history);
   assert.equal(verdict.kind, isSequential(model, history) ? 'holds' : 'violated', JSON.stringify(history));

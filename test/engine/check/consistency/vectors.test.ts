@@ -10,7 +10,7 @@ describe('vectors that were seen', () => {
     const seen = new SeenVectors(3, new Allowance(1e9));
     for (let tries = 0; tries < 5_000; tries++) {
       const vector = Int32Array.from({ length: 3 }, () => random.integer(12));
-      // Few different hashes, so many vectors share one.
+      // There are few different hashes, so many vectors share one.
       assert.equal(seen.add(vector, vector[0]! % 4), !known.has(vector.join()));
       known.add(vector.join());
     }

@@ -117,8 +117,8 @@ describe('what was done to a run', () => {
       return `${failure?.message ?? 'safe'}: ${schedule.map(({ action }) => action.kind).join(' ')}`;
     };
     assert.equal(outcomeOf(flawed), 'election-safety: network fire deliver deliver crash restart fire deliver deliver');
-    // With the vote on its disk before it answers, n2 has one more event. n3 still asks it, but doesn't get the answer
-    // that was delivered.
+    // A correct n2 syncs its vote before it answers, so it has one more event. n3 still asks it, but doesn't get the
+    // answer that was delivered.
     assert.equal(outcomeOf(sound), 'safe: network fire deliver deliver crash restart fire deliver');
     // A restart without a crash is impossible.
     assert.equal(outcomeOf(flawed, 'crash'), 'safe: network fire deliver deliver fire deliver');

@@ -7,7 +7,7 @@ import { toJson } from '../../../../src/engine/check/import/jepsen-maps.ts';
 import { examples } from '../../../harness/expected.ts';
 import { orError } from '../../or-error.ts';
 
-/** All that is read, at once. */
+/** Collects all items of an EDN text into an array. */
 const whole = ({ items, asides }: edn.EdnText) => ({ items: [...items], asides });
 const readEdnItems = (text: string) => whole(edn.readEdnItems(text));
 const values = (text: string) => {

@@ -20,11 +20,11 @@ import { performer, runOf } from './runs.ts';
 const MODELS: Readonly<Record<string, AnyModel>> = { register, text: keyValue, list: listAppend, set: readableSet };
 const plain: AnyModel = register;
 
-/** Many operations, and then some more. */
+/** A history of `count` generated operations, followed by those in `rest`. */
 const after = (count: number, make: (id: number) => string, rest: string) =>
   operationsOf(`${many(count, make).join(', ')}, ${rest}`);
 
-/** Without the shortcuts that need no search. */
+/** Removes a model's shortcuts, so that the checker has to search. */
 const searched = ({ values: _, decide: __, ...model }: AnyModel): AnyModel => model;
 
 describe('the linearizability checker', () => {

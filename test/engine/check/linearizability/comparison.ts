@@ -4,7 +4,7 @@ import { checkLinearizability, type Conflict } from '../../../../src/engine/chec
 import type { AnyHistory, AnyModel } from './notation.ts';
 import { isLinearizable, reachableStates, verifyOrder } from './oracle.ts';
 
-/** The answer must match the oracle's, its reason must hold, and observing must not change anything. */
+/** Checks that the checker's answer matches the oracle's, that its reason holds, and that observing changes nothing. */
 export function verify(model: AnyModel, history: AnyHistory): boolean {
   verifyObservers(model, history);
   const isRight = isLinearizable(model, history);

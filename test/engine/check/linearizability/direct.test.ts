@@ -18,7 +18,7 @@ function searched<State, Input, Output>(model: Model<State, Input, Output>, hist
   return search.run(Infinity).kind === 'found' ? 'linearizable' : 'violated';
 }
 
-/** Swaps the outputs of two operations of a kind, or their inputs as well, or drops an operation. */
+/** Gives one operation the input and output of another of its kind, usually as a swap, or drops an operation. */
 function damaged<Input extends { op: string }, Output>(random: Random, history: History<Input, Output>) {
   const one = random.pick(history)!;
   const other = random.pick(history.filter(({ input }) => input.op === one.input.op))!;

@@ -14,8 +14,9 @@ const FIELDS: Readonly<Record<string, string[]>> = {
 };
 
 /**
- * `write 1 @0-9, x.get = "a" @10, read @20-?`: a key before the dot, arguments and output as JSON, and the time. An
- * operation begins at 0 and takes 5 unless told otherwise, and has a process of its own. With `?` it never returns.
+ * Parses operations such as `write 1 @0-9, x.get = "a" @10, read @20-?`: a key before the dot, arguments and output as
+ * JSON, and the time. An operation begins at 0 and takes 5 unless told otherwise, and has a process of its own. With
+ * `?` it never returns.
  */
 export function operationsOf(text: string): Operation<unknown, unknown>[] {
   return text.split(', ').map((each, process) => {

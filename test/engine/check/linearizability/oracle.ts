@@ -36,7 +36,10 @@ export function reachableStates(model: AnyModel, history: AnyHistory): unknown[]
   return [...states.values()];
 }
 
-/** @param visit is told every state, and the search then goes on even when all that returned have taken effect */
+/**
+ * @param visit is called with every state. If it's given, the search continues even after all operations that returned
+ * have taken effect
+ */
 function canGoOn(
   model: AnyModel,
   history: AnyHistory,

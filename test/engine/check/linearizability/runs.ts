@@ -9,7 +9,7 @@ export interface Shape {
   readonly clients: number;
   /** The share of operations whose client never learns the outcome. Half of those take effect. */
   readonly unknown: number;
-  /** How long operations take at most. Each draws one of these. */
+  /** The possible limits on an operation's duration. Each operation draws one of them. */
   readonly lengths?: readonly number[];
 }
 
@@ -50,7 +50,7 @@ export function performer({ model, outputOf }: RandomObject): (input: unknown) =
   };
 }
 
-/** Of three clients. One operation gets the output of another one. */
+/** Draws a history of three clients. One operation gets the output of another one. */
 export function randomHistory(object: RandomObject, random: Random, size: number, areDistinct = false) {
   const shape = { size, clients: 3, unknown: random.pick([0, 0.1, 0.5]) };
   const inputOf = (id: number) => object.inputOf(random, areDistinct ? id + 1 : random.between(1, 2));
@@ -60,7 +60,10 @@ export function randomHistory(object: RandomObject, random: Random, size: number
   return history.map((operation) => (operation === wrong ? { ...operation, output: other!.output } : operation));
 }
 
-/** On a coarse clock, many operations touch. Each gets a process of its own, because it may touch the next one. */
+/**
+ * Rounds times to a coarse clock, on which many operations touch. Each gets a process of its own, because it may touch
+ * the next one.
+ */
 export function coarsely<Input, Output>(history: History<Input, Output>, tick: number): History<Input, Output> {
   return history.map(({ invoked, returned, ...rest }, process) => ({
     ...rest,

@@ -1,6 +1,6 @@
 import type { Invariant, WorldView } from '../../../../src/engine/check/search/model.ts';
 
-/** Invariants that forbid one thing. It is described by a text, or just true. */
+/** An invariant that is violated whenever `shows` returns true, or a text that describes the violation. */
 export function never<Message>(shows: (world: WorldView<Message>) => unknown): Invariant<Message>[] {
   const violation = (world: WorldView<Message>) => {
     const shown = shows(world);

@@ -9,7 +9,10 @@ import { drawModel } from './random-models.ts';
 const MODELS = 120;
 const DRAWN: Record<'alike' | 'different', SearchModel<number>[]> = { alike: [], different: [] };
 
-/** Small enough to be searched completely. Finding them takes a search of its own, so they are kept. */
+/**
+ * Draws models that are small enough to be searched completely. Finding them takes a search of its own, so they are
+ * cached.
+ */
 function models(alike: boolean): SearchModel<number>[] {
   const drawn = alike ? DRAWN.alike : DRAWN.different;
   for (let seed = 1; drawn.length < MODELS; seed++) {
@@ -26,7 +29,7 @@ function compare(models: SearchModel<number>[], reduction: Partial<SearchModel<n
   for (const model of models)
     for (const state of [0, 1, 2, 3])
       for (const kind of kinds) {
-        // This says nothing about a single node, so it works with a symmetry too.
+        // This invariant singles out no node, so it works with symmetry reduction too.
         const twoIn = never<number>(
           ({ nodes }) => nodes.filter((node) => node.isUp && node.state === state).length > 1,
         );

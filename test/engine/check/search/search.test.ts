@@ -32,7 +32,10 @@ function hasty(managers: number): SearchModel<Commit> {
   return { nodes: nodes.with(0, { ...nodes[0]!, create }) };
 }
 
-/** Passes commands on to b, which counts them and syncs if told to save. After a restart, none is 10 and one is 20. */
+/**
+ * A node that passes commands on to b, which counts them and syncs if told to save. After a restart, none is 10 and one
+ * is 20.
+ */
 const counter: Behavior<string> = (context, own) => ({
   onRestart: () => void (own.state = 10 * (1 + Number(context.store.get('count') ?? 0))),
   onCommand: (command) => context.send(1, command),
@@ -210,8 +213,8 @@ describe('breadth-first search', () => {
       onRestart() {},
       onMessage: (_, to) => store.set('last', to),
     }));
-    // Before the crash, while it is down, and after it: it has sent nothing, x, y or both, and last written nothing or
-    // one of them.
+    // The sum counts the worlds before b's crash, while b is down, and after its restart. In each, a has sent nothing,
+    // x, y or both, and b has last written nothing or one of them.
     assert.equal(search({ ...model, bounds: { ...crashOf(1), restarts: true } }), `exhausted ${8 + 4 + 8}`);
   });
 
@@ -266,7 +269,7 @@ describe('a random walk', () => {
     assertShortensTo(5, hasty(5), CONSISTENT));
 
   it('loses steps that only change the numbers in messages, unless the number matters', () => {
-    // Node a counts its ticks, and sends the count on command. Node b answers with the same.
+    // Node a counts its ticks, and sends the count on command. Node b answers with the same number.
     const teller: Behavior<number> = (context, own) => ({
       onStart: () => void (context.node === 0 && context.setTimer('tick', 1)),
       onCommand: () => context.send(1, own.state),

@@ -10,7 +10,7 @@ import type { System } from '../../../../src/engine/sim/system.ts';
 import { MILLISECOND, SECOND } from '../../../../src/engine/sim/time.ts';
 import { many, monitorOf } from '../kit.ts';
 
-/** Counts greetings and orders, and greets somebody now and then. */
+/** A node that counts greetings and orders, and sends a greeting now and then. */
 function handOf(context: Context<string, string>) {
   const wait = () => context.setTimer('greet', context.random.between(20, 60) * MILLISECOND);
   const hand = {

@@ -84,7 +84,7 @@ describe('the search for cycles', () => {
   });
 });
 
-/** A few transactions, and relays with edges of a single kind. */
+/** Draws a graph with a few transactions, and relays with edges of a single kind. */
 function randomGraph(random: Random): Graph {
   const transactions = random.between(2, 6);
   const graph = new GraphBuilder(transactions);

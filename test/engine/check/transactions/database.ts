@@ -7,9 +7,9 @@ type Content = Value | null | readonly Value[];
 /** The operations of a single transaction. */
 interface Session {
   read(key: Key): Content;
-  /** @returns false if it has to wait for others */
+  /** @returns false if the write has to wait for other transactions */
   write(operation: MicroOperation): boolean;
-  /** Whether it committed. */
+  /** Tries to commit, and returns whether that succeeded. */
   commit(): boolean;
   abort(): void;
 }
@@ -19,9 +19,9 @@ interface Database {
 }
 
 export const DATABASES = {
-  /** One transaction at a time. */
+  /** Runs one transaction at a time. */
   serial: (): Database => lockedDatabase(() => 0),
-  /** One writing transaction at a time; those that only read see some earlier state. */
+  /** Runs one writing transaction at a time. Read-only transactions see some earlier state. */
   'serial with stale reads': (random: Random): Database => lockedDatabase((age) => random.integer(age + 1)),
   /**
    * Each transaction sees the state at its beginning. If two overlap and write the same key, only the first one

@@ -5,7 +5,8 @@ import { allListHistories, allRegisterHistories, compareWithOracles } from './co
 describe('the check of transactions, against trying everything', () => {
   it("rules out only levels that don't explain the history, for all register histories of three transactions with up to two operations", () => {
     const { all, exact } = count(allRegisterHistories());
-    // The others could only be ruled out by trying both orders of any two writes.
+    // In the few histories with an inexact verdict, more levels could only be ruled out by trying both orders of any
+    // two writes.
     assert.ok(all > 13_000 && all - exact < 60, `${exact} of ${all}`);
   });
 

@@ -7,7 +7,7 @@ import { randomHistory } from './comparison.ts';
 import { historyOf } from './notation.ts';
 import { isSerializable, levelsByDefinition } from './oracle.ts';
 
-/** The same with few values, so that most are written more than once. */
+/** Maps a history's values to just two, so that most are written more than once. */
 function withFewValues(history: TransactionHistory): TransactionHistory {
   const few = (operation: MicroOperation): MicroOperation =>
     typeof operation.value === 'number' ? { ...operation, value: operation.value % 2 } : operation;

@@ -29,8 +29,8 @@ export function concurrent(...lines: string[]): Transaction[] {
 }
 
 /**
- * `|` stands between transactions that overlap, `;` between those that follow one another. `1:` before a transaction
- * names its client, and `@10-20` after it gives its time.
+ * Parses a history. `|` stands between transactions that overlap, `;` between those that follow one another. `1:`
+ * before a transaction names its client, and `@10-20` after it gives its time.
  */
 export function historyOf(text: string): Transaction[] {
   return text.split(/ [|;] /).map((line, i) => {

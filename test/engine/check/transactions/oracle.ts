@@ -109,7 +109,7 @@ function runsSerially(history: TransactionHistory, serial: readonly number[]): b
   return serial.every((id) => history[id]!.operations.every((operation) => execute(state, operation)));
 }
 
-/** @returns false for a read that gives something else */
+/** Applies an operation to the state. Returns false for a read whose value doesn't match the state. */
 function execute(state: Map<Key, Content>, operation: MicroOperation): boolean {
   const { op, key, value } = operation;
   const content = state.get(key) ?? null;
@@ -173,7 +173,10 @@ function constraintsOf(history: TransactionHistory, order: Order): Edge[] {
   return [...ofProcesses, ...pairs(history, (a, b) => history[a]!.completed < history[b]!.invoked)];
 }
 
-/** A transaction with an unknown outcome may take effect late. */
+/**
+ * Lists the order edges that `isBefore` implies. They start only at committed transactions, because one with an unknown
+ * outcome may take effect late.
+ */
 function pairs(history: TransactionHistory, isBefore: (a: number, b: number) => boolean): Edge[] {
   const ids = [...history.keys()];
   return ids.flatMap((from) =>
@@ -218,8 +221,8 @@ function areWritesExplained(history: TransactionHistory, order: readonly number[
 }
 
 /**
- * Adya's direct serialization graph, if writes took effect in the order of whole transactions. Undefined if a read
- * returns an aborted or intermediate version, or none.
+ * Adya's direct serialization graph, if writes took effect in the order of whole transactions. Returns undefined if a
+ * read returns an aborted or intermediate version, or none.
  */
 function serializationGraph(
   history: TransactionHistory,
@@ -276,7 +279,7 @@ function serializationGraph(
 /** Whether no register goes back from a transaction to one that comes after it. */
 function goForward(history: TransactionHistory, order: readonly number[], constraints: readonly Edge[]): boolean {
   if (constraints.length === 0) return true;
-  /** Positions of the versions that a transaction found or left in a key. */
+  /** The indexes of the versions that a transaction found or left in a key. */
   const positions = (id: number, key: Key): number[] => {
     const finalOf = (writer: number) =>
       history[writer]!.operations.findLast((operation) => operation.op === 'write' && operation.key === key)?.value;

@@ -4,7 +4,7 @@ import { MILLISECOND, SECOND } from '../../../../src/engine/sim/time.ts';
 
 const LIMIT = 60;
 
-/** A second with many calls, half in one window and half in the next. */
+/** Offers a rate limit 1,000 calls in one second, half in one window and half in the next. */
 function burst(kind: RateLimitKind) {
   const limit = new RateLimit(kind, LIMIT);
   let taken = 0;

@@ -41,5 +41,5 @@ export function huntIn<Message, Broken>(
 
 export const SAFE = { invariants: COMMITMENT_INVARIANTS };
 
-/** The nodes that are up decide within so many steps, even if this many others are down. */
+/** The goal that the nodes that are up decide within `steps` steps, even if `down` others are down. */
 export const deciding = (steps: number, down: number) => ({ leadsTo: [leadsToDecisions(steps, down)] });

@@ -18,7 +18,7 @@ import { groupMutants } from './mutants.ts';
 
 const [A1, A2, A3] = [0, 1, 2] as const;
 
-/** Two groups of three. */
+/** Runs two groups of three members each. */
 const run = (schedule: Schedule, parameters: Partial<GroupParameters> = {}) =>
   runOf(groupSystem({ ...groupParameters({}), groups: 2, ...STEADY, ...parameters }), schedule);
 

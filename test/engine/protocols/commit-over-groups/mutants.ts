@@ -11,7 +11,10 @@ import { groupParameters } from '../../../../src/simulation/catalog/commit-over-
 import type { Mutant } from '../hunts.ts';
 import { hunt } from './campaign.ts';
 
-/** @param bounds null if it takes more worlds than the search visits: an election and a transaction, in groups of 3 */
+/**
+ * @param bounds null if finding the bug takes more worlds than the search visits, as with an election and a
+ * transaction, in groups of 3
+ */
 function mutant(name: string, breaks: string[], bounds: Partial<GroupBounds> | null, spoil: GroupFlaw['spoil']) {
   const flaw = { title: name, rule: '', source: '', spoil };
   const small = { groups: 2, members: 2, crashes: 1, timeouts: 2, ...bounds };

@@ -33,7 +33,10 @@ function attemptsOf(seed: number) {
   return [...attempts.values()];
 }
 
-/** Outages that last long enough for replacements, one of which destroys a disk. Then all nodes are up. */
+/**
+ * Causes outages that last long enough for replacements, one of which destroys a disk. Then it reads, with all nodes
+ * up.
+ */
 function readAfterOutages(seed: number, addsLogReplicas: boolean) {
   const random = Random.fromSeed(seed);
   const outages = Array.from({ length: 6 }, (_, index) => {

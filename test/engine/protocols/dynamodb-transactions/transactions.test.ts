@@ -39,7 +39,7 @@ describe('a transaction in DynamoDB', () => {
   it('costs twice as much, even if it is cancelled', () => {
     const answersWith = (write: number, script: string) =>
       sale(script, { itemBytes: 1_500, throughput: { read: 1, write } }).answers;
-    // Two items of two units each.
+    // Each request writes two items, which cost two write units each.
     assert.match(answersWith(4, '100 app1 batch put seat anna, put payment anna'), /done/);
     assert.match(answersWith(8, '100 app1 transact put seat anna, put payment anna'), /done/);
     assert.match(answersWith(7, '100 app1 transact put seat anna, put payment anna'), /ProvisionedThroughputExceeded/);

@@ -13,7 +13,7 @@ import { dynamoParameters } from '../../../../src/simulation/catalog/dynamodb/pa
 import { hunter } from '../trials.ts';
 
 const FAULTS_END = 60 * SECOND;
-/** A partition that is busy all the time has been split by then. */
+/** The time within which a partition that is always busy has been split. */
 const SPLIT_WITHIN = 400 * SECOND;
 
 export function faultedTable(seed: number, factory?: Partial<DynamoFactory>) {

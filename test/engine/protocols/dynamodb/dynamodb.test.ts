@@ -13,7 +13,7 @@ import { assertAbout, averageOf, watch } from '../watched.ts';
 
 const KB = 1024;
 
-/** A table that is watched for this many seconds. */
+/** Runs a table for this many seconds, with its safety monitor. */
 function table(parameters: Partial<DynamoParameters>, seconds = 60, script = '') {
   const all = { ...dynamoParameters({}), ...parameters };
   const watched = watch<DynamoNote>(dynamoSystem(all), script, seconds, () => new DynamoSafety(all.throughput));

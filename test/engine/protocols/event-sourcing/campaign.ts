@@ -24,7 +24,7 @@ const REQUESTS = [
   'read B',
 ] as const;
 
-/** @param checkpoint a safe one by default */
+/** @param checkpoint how checkpoints are saved. The default is a safe way */
 export function faultedBank(seed: number, factory?: Partial<BankFactory>, checkpoint?: Checkpoint) {
   const random = Random.fromSeed(seed).split('campaign');
   const clients = random.between(1, 3);
@@ -54,5 +54,5 @@ export function faultedBank(seed: number, factory?: Partial<BankFactory>, checkp
   return { system: bankSystem(parameters, factory), schedule, safety, goal: ALL_ANSWERED };
 }
 
-/** A run with faults, watched until everything is answered after them. */
+/** Examines a run with faults, and continues after they stop until every request is answered. */
 export const hunt = hunter(faultedBank, FAULTS_END, 20 * SECOND);

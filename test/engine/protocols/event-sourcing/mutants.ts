@@ -16,7 +16,7 @@ import { bankParameters } from '../../../../src/simulation/catalog/event-sourcin
 import type { Mutant } from '../hunts.ts';
 import { hunt } from './campaign.ts';
 
-/** Together they take more than account A has. */
+/** Together, these withdrawals take more than account A has. */
 export const TWO_WITHDRAWALS = { requests: ['withdraw A 60', 'withdraw A 40'], timers: 1, crashes: 0 } as const;
 
 const monitor = () => new BankSafety({ usesTokens: false });

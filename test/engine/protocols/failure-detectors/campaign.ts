@@ -25,5 +25,5 @@ export function faultedMembers(seed: number, detector?: DetectorKind) {
   return { system, schedule: faults, goal: EVERYBODY_IS_TRUSTED };
 }
 
-/** A run with faults, until everybody trusts everybody again. */
+/** Examines a run with faults, and continues until all members trust each other again. */
 export const hunt = hunter(faultedMembers, FAULTS_END, 60 * SECOND);

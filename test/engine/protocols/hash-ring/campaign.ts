@@ -27,5 +27,5 @@ const CHANGED: Goal<RingMessage> = {
   isReached: ({ nodes }) => nodes.some(({ life }) => life instanceof RingOperator && life.stored.next === null),
 };
 
-/** A run with faults, watched until both changes of the ring are over. */
+/** Examines a run with faults, and continues until both changes of the ring are complete. */
 export const hunt = hunter(faultedRing, FAULTS_END, 20 * SECOND);

@@ -12,7 +12,7 @@ class ReadyTooEarly extends RingServer {
 
 class FetchesOnce extends RingServer {
   override onTimer(name: string): void {
-    // Those that didn't answer will.
+    // The bug: it never asks again, and assumes that the servers that didn't answer still will.
     if (name !== 'patience') super.onTimer(name);
   }
 }

@@ -87,7 +87,8 @@ describe('isolation levels', () => {
   });
 
   it('refuse a report that would see a later commit without an earlier one, only if they are serializable', () => {
-    // The read-only anomaly of Fekete, O'Neil and O'Neil: the first transaction misses the second, and commits after it.
+    // This is the read-only anomaly of Fekete, O'Neil and O'Neil: the first transaction misses the second, and commits
+    // after it.
     const schedule = [
       tell(0, 0, 'begin, read a, wait 300 ms, write b = 5, commit'),
       tell(100, 1, 'begin, write a = 5, commit'),

@@ -32,7 +32,8 @@ export function faultedStream(seed: number, { parentsFirst = true, ...factory }:
     rate: random.pick([400, 800, 2_000] as const),
   };
   const system = kinesisSystem(parameters, factory);
-  // Records are handled in order as long as leases are kept to: a paused worker doesn't know that it has lost its own.
+  // Records are handled in order only while workers honor their leases. A paused worker doesn't know that it has lost
+  // its lease.
   const nodes = system.nodes.flatMap((_, node) => (node === STREAM || node >= FIRST_WORKER ? [node] : []));
   const faults = drawRandomSchedule(random.split('faults'), {
     ...chaosOf('rough', { nodes, from: SECOND, until: 30 * SECOND }),

@@ -124,7 +124,7 @@ describe('the front end', () => {
 });
 
 describe('reading from a shard', () => {
-  /** Three applications, and 0.8 MiB a second. */
+  /** A stream with three applications and a load of 0.8 MiB a second. */
   const busy = { shards: 1, workers: 1, applications: 3, rate: 800, recordBytes: (KIB * KIB) / 1_000 } as const;
 
   it('is fast for each application with enhanced fan-out', () => {
@@ -145,7 +145,7 @@ describe('a consumer of a stream', () => {
     '20s isolate a1 a2; 25s heal',
     '20.5s pause stream; 25.5s resume stream',
     '20.5s clock stream -3600000',
-    // It restarts at the same moment, so messages in flight still arrive.
+    // The node restarts at the same moment, so messages in flight still arrive.
     '20.5s crash results; 20.5s restart results',
   ]) {
     it(`misses nothing and repeats nothing, polling or subscribed: ${script}`, () => {

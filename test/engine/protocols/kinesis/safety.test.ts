@@ -16,7 +16,7 @@ describe('a Kinesis stream, under faults', () => {
 
   it('has all of its records handled some time after the last fault', () => {
     for (let seed = 1; seed <= seeds(100); seed++) {
-      // Nothing comes between workers and their results: they don't wait for an answer.
+      // No fault separates the workers from the results node, because they don't wait for its answer.
       const weights = { crash: 3, blink: 2, pause: 2, slow: 1, clock: 1, cut: 1, heal: 1, link: 2 };
       const faults = drawRandomSchedule(Random.fromSeed(seed), {
         ...chaosOf('rough', { nodes: [STREAM, LEASES, A1, A2], from: SECOND, until: 15 * SECOND }),

@@ -9,7 +9,7 @@ import { endOf } from '../../../../src/engine/protocols/kinesis/shard.ts';
 import { kinesisParameters } from '../../../../src/simulation/catalog/kinesis/parameters.ts';
 import { averageOf, watch, type Script } from '../watched.ts';
 
-/** A stream that is watched for this many seconds. */
+/** Runs a stream for this many seconds, with its safety monitor. */
 export function streamRun(parameters: Partial<KinesisParameters>, seconds: number, script: Script = '') {
   const all = { ...kinesisParameters({}), ...parameters };
   const watched = watch<KinesisNote>(kinesisSystem(all), script, seconds, () => new KinesisSafety(all.tick));

@@ -16,7 +16,7 @@ import { assertAbout, averageOf, watch } from '../watched.ts';
 
 type Figure = 'succeeded' | 'failed' | 'throttled' | 'concurrency' | 'environments';
 
-/** An account that is watched for this many seconds, with the activity of its first function. */
+/** Runs an account for this many seconds. The result includes the activity of its first function. */
 function account(parameters: Partial<LambdaParameters>, seconds: number, script = '') {
   const all = { ...lambdaParameters({}), ...parameters };
   const watched = watch<LambdaNote>(lambdaSystem(all), script, seconds, () => new LambdaSafety(all.quota));

@@ -79,7 +79,7 @@ function workAtRandom(random: Random, clients: readonly NodeId[], interval: Micr
   return schedule;
 }
 
-/** A run with faults, watched until all work is done after them. */
+/** Examines a run with faults, and continues after they stop until all work is done. */
 export const hunt = hunter(faultedClients, FAULTS_END, 20 * SECOND);
 
 /** Two clients with a piece of work each. */

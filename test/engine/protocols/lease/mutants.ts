@@ -52,13 +52,13 @@ class AppliesWritesAgain extends Store {
 
 class AnswersBeforeForcing extends Store {
   protected override force(): void {
-    // It will get to the disk at some point.
+    // The bug: the store doesn't sync, and assumes that the write will reach the disk at some point.
   }
 }
 
 class ForgetsLeases extends LockService {
   override onRestart(): void {
-    // As if nobody could hold the lock after a crash.
+    // The bug: the service restarts as if no client could still hold the lock.
   }
 }
 

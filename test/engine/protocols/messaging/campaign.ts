@@ -21,7 +21,7 @@ import { anyFaults, hunter, inOrder } from '../trials.ts';
 
 const FAULTS_END = 2 * SECOND;
 
-/** @param rule that is left out */
+/** @param rule the parameters that switch off a rule */
 export function faultedOrders(seed: number, rule: Partial<MessagingParameters> = {}) {
   const random = Random.fromSeed(seed).split('campaign');
   const parameters: MessagingParameters = {
@@ -49,5 +49,5 @@ export function faultedOrders(seed: number, rule: Partial<MessagingParameters> =
   return { system, schedule: inOrder(faults, orders), safety: () => new MessagingSafety(places), goal };
 }
 
-/** A run with faults, watched until every order has arrived. */
+/** Examines a run with faults, and continues until every order has arrived. */
 export const hunt = hunter(faultedOrders, FAULTS_END, 10 * SECOND);

@@ -1,4 +1,4 @@
-/** Messaging without one of its rules each: the checks must catch every one of them. */
+/** Variants of messaging that each lack one rule. The checks must catch every one of them. */
 import { hunt } from './campaign.ts';
 import { planted } from '../trials.ts';
 

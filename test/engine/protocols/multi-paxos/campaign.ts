@@ -61,8 +61,8 @@ function hectic(
 }
 
 /**
- * A run with faults, watched until it has made progress after them. Then it judges what clients saw, without looking at
- * the servers.
+ * Examines a run with faults, and continues after they stop until it has made progress. Then it judges what clients
+ * saw, without looking at the servers.
  */
 export function hunt(seed: number, create?: MultiPaxosFactory): ExaminationResult<MultiPaxosMessage> {
   const { system, schedule, firstClient } = faultedCluster(seed, create);

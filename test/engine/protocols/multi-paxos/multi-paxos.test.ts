@@ -14,10 +14,10 @@ import { countOf, crash, ms, notesIn, restart, STEADY, tell } from '../runs.ts';
 import { inOrder } from '../trials.ts';
 import { multiPaxosMutants } from './mutants.ts';
 
-/** The clients of three servers. */
+/** The node ID of the first client, which comes after the three servers. */
 const CLIENT = 3;
 
-/** Three servers, the first of which becomes the leader, and two clients, with a message of 10 ms. */
+/** Runs three servers, the first of which becomes the leader, and two clients. Each message takes 10 ms. */
 function run(schedule: Schedule, parameters: Partial<MultiPaxosParameters> = {}): Run<MultiPaxosMessage> {
   const lead = ms(1, { kind: 'fire', node: 0, timer: 'election' });
   const system = multiPaxosSystem({ ...multiPaxosParameters({ nodes: 3 }), clients: 2, ...STEADY, ...parameters });
@@ -74,7 +74,8 @@ describe('a new leader of Multi-Paxos', () => {
     assert.equal(leader!.state.role, 'follower');
     assert.equal(leader!.ballot, 9);
     assert.equal(leader!.replica.state.executed, 2);
-    // An earlier leader had slot 3 accepted. That a later one knows it to be chosen says nothing about that value.
+    // This server accepted a value for slot 3 from an earlier leader. A later leader reports the slot as chosen, which
+    // doesn't mean that this value was chosen.
     leader!.onMessage(2, { type: 'Accept', ballot: 9, slot: 3, value: { kind: 'no-op' }, chosen: 2 });
     leader!.onMessage(1, { type: 'Heartbeat', ballot: 11, chosen: 3, executedByAll: 0 });
     assert.equal(leader!.replica.state.executed, 2);

@@ -14,7 +14,7 @@ import { multiPaxosParameters } from '../../../../src/simulation/catalog/multi-p
 import type { Mutant, Way } from '../hunts.ts';
 import { hunt } from './campaign.ts';
 
-/** Checks a run for the same as a search does, with every message that was ever sent. */
+/** Checks a run against the same invariants as a search, using every message that was ever sent. */
 class Invariants implements Monitor<MultiPaxosMessage> {
   private readonly sent = new Map<number, SentMessage<MultiPaxosMessage>>();
 
@@ -67,7 +67,10 @@ const split = ['agreement', 'learning', 'execution', 'linearizability'] as const
 const forgotten = ['promises', ...split] as const;
 const repeated = ['execution', 'linearizability'] as const;
 
-/** A search needs tens or hundreds of thousands of worlds to find it, which is too slow for a normal run. */
+/**
+ * Marks a bug that a search needs tens or hundreds of thousands of worlds to find, which is too slow for a normal test
+ * run.
+ */
 const deep = (small: SmallCluster): Small => ({ ...small, seldomBy: ['breadth-first'] });
 
 /** The first of three servers leads, or believes so although the third does. */

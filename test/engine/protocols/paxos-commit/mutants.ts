@@ -31,7 +31,7 @@ class DecidesByOneInstance extends CommitServer {
 
 class AsksNobody extends ResourceManager {
   protected override onTimeout(): void {
-    // Somebody will tell it at some point.
+    // The bug: the resource manager never asks for the outcome, and waits to be told.
   }
 }
 
@@ -53,7 +53,7 @@ const server = (Class: typeof CommitServer) => ({ server: making(Class) });
 const silent = { resourceManager: making(AsksNobody) };
 const split = ['agreement', 'validity'] as const;
 
-/** Enough for one ballot each of two servers that get in each other's way. */
+/** These bounds allow one ballot for each of two competing servers. */
 const twoServers = { servers: 2, bounds: { timers: 2 } };
 
 const [everyBallot, oneAcceptance, ignoresReports, silenceIsConsent, proposesEarly, abortsInDoubt] = PAXOS_COMMIT_FLAWS;

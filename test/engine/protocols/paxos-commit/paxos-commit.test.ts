@@ -22,7 +22,7 @@ import { countOf, runOf, STEADY, tell } from '../runs.ts';
 import { smallTransaction } from './campaign.ts';
 import { paxosCommitMutants } from './mutants.ts';
 
-/** Three servers and two resource managers. */
+/** Runs three servers and two resource managers. */
 const run = (schedule: Schedule, parameters: Partial<PaxosCommitParameters> = {}) =>
   runOf(paxosCommitSystem({ ...paxosCommitParameters({}), resourceManagers: 2, ...STEADY, ...parameters }), schedule);
 
@@ -31,7 +31,7 @@ const problem = (bounds: Bounds, parameters: Partial<PaxosCommitParameters> = {}
   goals: SAFE,
 });
 
-/** In a synchronous network, the nodes that are up decide, even if this many others are down. */
+/** Searches a synchronous network to check that the nodes that are up decide, even if this many others are down. */
 function decides(down: number, limits: Bounds, factory?: Partial<PaxosCommitFactory>): string {
   const bounds = { synchronous: true, crashes: down, ...limits };
   return verdictOf({ model: { ...smallTransaction(factory), network: 'bag', bounds }, goals: deciding(150, down) });
@@ -68,7 +68,8 @@ describe('Paxos Commit', () => {
   it('forces one record at each resource manager, and one for each proposal at each acceptor', () => {
     const of = run([tell(100, 0, 'T1')]);
     assert.deepEqual(countOf(of, 'sync'), { s1: 2, s2: 2, s3: 2, r1: 1, r2: 1 });
-    // Prepare and decision; phase 2b; phase 2a, to all acceptors.
+    // The leader sends the prepare and the decision, the other acceptors send phase 2b, and each resource manager sends
+    // phase 2a to all acceptors.
     assert.deepEqual(countOf(of, 'send'), { s1: 4, s2: 2, s3: 2, r1: 3, r2: 3 });
   });
 

@@ -66,7 +66,7 @@ function rushAtRandom(random: Random, nodes: readonly NodeId[], proposers: reado
   return [...told, ...blinks];
 }
 
-/** A run with faults, watched until a value is chosen and learned after them. */
+/** Examines a run with faults, and continues after they stop until a value is chosen and learned. */
 export function hunt(seed: number, factory?: Partial<PaxosFactory>): ExaminationResult<PaxosMessage> {
   const { system, schedule, layout } = faultedProposals(seed, factory);
   const progress = { faultsStop: FAULTS_END, within: 10 * SECOND, goal: chosenAndLearned(layout) };

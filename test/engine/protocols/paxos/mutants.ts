@@ -71,23 +71,26 @@ class CountsTwice extends Learner {
 
 class GivesUpInACrash extends Proposer {
   override onRestart(): void {
-    // Somebody else will go on.
+    // The bug: the proposer doesn't resume after a crash, and relies on another proposer to finish.
   }
 }
 
 class AsksNobody extends Learner {
   override onTimer(): void {
-    // It will hear about it at some point.
+    // The bug: the learner never asks for the chosen value, and waits to be told.
   }
 }
 
 interface Small {
   readonly layout?: readonly NodeRoles[];
   readonly bounds?: Bounds;
-  /** Commands instead of values that are wanted from the start. */
+  /** The commands that give proposers their values, if they don't have them from the start. */
   readonly commands?: NonNullable<SearchModel<PaxosMessage>['commands']>;
   readonly seldomBy?: readonly Way[];
-  /** It shows only in what never happens: in a search of a synchronous network, or only in runs. */
+  /**
+   * Marks a bug that only prevents progress, and says where that shows: in a search of a synchronous network, or only
+   * in runs.
+   */
   readonly hinders?: 'searched' | 'runs';
 }
 

@@ -28,7 +28,7 @@ import { leadsToLearning } from './learning.ts';
 const [P1, P2, A1, A2, A3] = [0, 1, 2, 3, 4] as const;
 const roles = (proposers: number, acceptors: number, learners = 0) => separateRoles({ proposers, acceptors, learners });
 
-/** Two proposers, three acceptors and a learner. */
+/** Runs two proposers, three acceptors and a learner. */
 function run(schedule: Schedule, parameters: Partial<PaxosParameters> = {}): Run<PaxosMessage> {
   const usual = { ...paxosParameters({ layout: TOGETHER }), layout: roles(2, 3, 1), ...STEADY };
   return runOf(paxosSystem({ ...usual, ...parameters }), schedule);
@@ -83,8 +83,8 @@ describe('Paxos', () => {
   it('forces a ballot at the proposer, and a promise and a proposal at each acceptor, before they are answered', () => {
     const of = run([tell(100, P1, 'x')], { inquiryTimeout: null });
     assert.deepEqual(countOf(of, 'sync'), { p1: 1, p2: 0, a1: 2, a2: 2, a3: 2, l1: 0 });
-    // Prepare and accept to each acceptor; a promise and the accepted value to the proposer, and the accepted value to
-    // the learner.
+    // The proposer sends a prepare and an accept to each acceptor. Each acceptor sends a promise and the accepted value
+    // to the proposer, and the accepted value to the learner.
     assert.deepEqual(countOf(of, 'send'), { p1: 6, p2: 0, a1: 3, a2: 3, a3: 3, l1: 0 });
   });
 
@@ -151,7 +151,7 @@ describe('a search of Paxos', () => {
     };
     assert.equal(learns(1, { crashes: 1, crashable: [1, 2, 3] }), 'exhausted');
     assert.equal(learns(2, { crashes: 2, crashable: [1, 2, 3] }), 'violated');
-    // It may start over forever, so there is no end of worlds.
+    // The proposer may start over forever, so the number of worlds is infinite.
     assert.equal(learns(0, { crashes: 1, restarts: true, crashable: [0] }), 'cut short');
   });
 

@@ -20,7 +20,10 @@ import { ClientNotes } from '../key-value/client-notes.ts';
 import { examine } from '../../check/examine.ts';
 import { relay } from '../relay.ts';
 
-/** Clients that work, and more of them if operators have requests, because those may have to wait in line. */
+/**
+ * The number of clients that do ordinary work. Operators get additional clients, because their requests may have to
+ * wait in line.
+ */
 const WORKERS = 5;
 const OPERATORS = 2;
 export const PROGRESS_WITHIN = 5 * SECOND;
@@ -91,7 +94,7 @@ export function hectic(random: Random): Tempo {
 }
 
 /**
- * A fast network whose faults last as long as elections, so there are two leaders for a while, and somebody asks both.
+ * A fast network whose faults last as long as elections, so there are two leaders for a while, and clients ask both.
  */
 export function brisk(random: Random): Tempo {
   return {
@@ -215,7 +218,7 @@ function battlefield({ attacks, changes, faultsStop }: Conditions, servers: numb
   };
 }
 
-/** Clocks that are wrong by any amount, and run at rates as far from true time's as is allowed for. */
+/** Gives the servers clocks with random offsets, which drift as much as is allowed. */
 function withDrift(system: System<RaftMessage>, random: Random, servers: number, drift: number): System<RaftMessage> {
   if (drift === 0) return system;
   const clock = () => ({ offset: random.between(-SECOND, SECOND), drift: random.pick([-drift, drift] as const) });

@@ -55,7 +55,7 @@ describe('elections', () => {
   it('are started again and again by a removed server, unless it is ignored or asks first', () => {
     const leadersAfterRemoval = (options: Options) => {
       const { id, others } = firstLeader(options);
-      // The leader stops sending to a server that is removed, so it never learns that it was.
+      // The leader stops sending to a server that is removed, so that server never learns of its removal.
       const link = { from: id, to: others[0]! };
       const cut = [ms(1000, { kind: 'cut', ...link }), ms(1100, { kind: 'mend', ...link })];
       const commands = [ask(900, 'set x 1'), ask(1010, `remove n${link.to + 1}`)];

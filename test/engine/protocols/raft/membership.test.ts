@@ -116,7 +116,7 @@ describe('membership', () => {
       return { rounds: notes(run, 'catching-up').length, answers: answers(run) };
     };
     assert.deepEqual(catchUp(10_000), { rounds: 1, answers: ['done'] });
-    // There and back takes longer than the shortest election timeout, and less than the longest.
+    // A round trip takes longer than the shortest election timeout, and less than the longest.
     assert.deepEqual(catchUp(130_000), { rounds: 10, answers: ['not-caught-up'] });
   });
 

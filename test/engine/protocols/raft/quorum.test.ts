@@ -18,7 +18,7 @@ const SETS = Array.from({ length: 32 }, (_, bits) => SERVERS.filter((server) => 
 const SINGLE = SETS.slice(1).map((group) => [group]);
 const ALL = [...SINGLE, ...SINGLE.flatMap((old) => SINGLE.map((next) => [...old, ...next]))];
 
-/** How far each of the five servers has come. */
+/** Samples of the five servers' match indexes. */
 const MATCH_INDEXES = [
   [1, 2, 3, 4, 5],
   [9, 9, 1, 2, 3],

@@ -5,7 +5,7 @@ import { answers, ask, CLIENT, cluster, notes, servers } from './cluster.ts';
 
 const COMMANDS = [ask(1000, 'set x 1'), ask(1200, 'get x'), ask(1400, 'get y')];
 
-/** In microseconds, for a drift in parts per million. */
+/** The lease's duration in microseconds, for a drift in parts per million. */
 const lease = (timeout: number, drift = 0) => leaseDuration({ electionTimeoutMin: timeout, clockDriftBound: drift });
 
 describe('reads', () => {

@@ -31,7 +31,7 @@ describe('a small Raft cluster', () => {
   it('reaches committed entries', () => {
     const { model, goals } = raftProblem(SMALLEST);
     const found = new BreadthFirst(model, { ...goals, reach: { id: 'committed', holds: hasCommitted } }).run();
-    // A timeout, a vote asked for and given, the request, and an entry sent and acknowledged.
+    // The six steps are a timeout, a vote asked for and given, the request, and an entry sent and acknowledged.
     assert.ok(found.kind === 'reached' && found.path.codes.length === 6, found.kind);
   });
 

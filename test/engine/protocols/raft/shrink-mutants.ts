@@ -17,13 +17,13 @@ import { simplerRaft } from './simpler.ts';
 
 export interface ClusterParameters {
   readonly raft: RaftParameters;
-  /** For each node; null if its clock is right. */
+  /** Each node's clock setting, or null if its clock is right. */
   readonly clocks: readonly (ClockSetting | null)[];
-  /** When faults stop, and whether progress is expected after that. */
+  /** When the faults stop. */
   readonly faultsStop: Micros;
 }
 
-/** @param asksForProgress whether the bug prevents progress. Otherwise, nobody waits for it */
+/** @param asksForProgress whether the bug prevents progress. If it doesn't, progress isn't checked */
 export function clusters(create: ServerFactory, asksForProgress: boolean): Subject<ClusterParameters, RaftMessage> {
   // Without requests there is no progress, and that isn't a bug.
   const mayBe = ({ thinkTime, readers, clients }: RaftParameters) =>
@@ -63,7 +63,8 @@ export function clusters(create: ServerFactory, asksForProgress: boolean): Subje
 }
 
 /**
- * The first seed from `first` on with which the bug shows during the run; undefined if `patience` seeds don't show it.
+ * Finds the first run that shows the bug, trying seeds from `first` on. Returns undefined if `patience` seeds don't
+ * show it.
  */
 export function failingRun(
   { given, create }: RaftMutant,

@@ -79,7 +79,7 @@ class Siege {
   }
 }
 
-/** The actions, in milliseconds after the attack begins. */
+/** An action with its time, in milliseconds after the attack begins. */
 type Moment = readonly [after: number, action: Action];
 
 const HEAL: Action = { kind: 'heal' };
@@ -93,7 +93,7 @@ const ATTACKS = {
     ];
   },
 
-  /** It is paused while its followers' answers arrive, and is cut off when it resumes. */
+  /** The leader is paused while its followers' answers arrive, and is cut off when it resumes. */
   freeze(siege: Siege): Moment[] {
     const { random, leader: node } = siege;
     return [
@@ -122,7 +122,7 @@ const ATTACKS = {
     ];
   },
 
-  /** It hands over, and doesn't learn the outcome. */
+  /** The leader transfers its leadership, and doesn't learn the outcome. */
   coup(siege: Siege): Moment[] {
     return [
       [0, siege.ask({ op: 'transfer', server: siege.other })],
@@ -131,7 +131,9 @@ const ATTACKS = {
     ];
   },
 
-  /** It hands over to a paused server, which gets the order only after the leader has given up. */
+  /**
+   * The leader transfers its leadership to a paused server, which gets the order only after the leader has given up.
+   */
   'late-coup'(siege: Siege): Moment[] {
     const { random, other: node } = siege;
     const late = random.between(70, 120);

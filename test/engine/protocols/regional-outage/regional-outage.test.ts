@@ -25,7 +25,8 @@ function region(minutes: number, script: string, guard: Guard = 'none') {
 describe('the DNS automation of a region', () => {
   it('loses its endpoint only if an old plan is applied between a newer one and the clean-up after that', () => {
     const isFatal = (second: number) => region(25, stalledUntil(second)).endpoint.isEmpty;
-    // Too early: the next plan replaces the old one. Too late: the old plan is gone already.
+    // If the enactor resumes too early, the next plan replaces the old one. If it resumes too late, the old plan is
+    // already gone.
     assert.deepEqual([660, 1_175, 1_225, 1_235, 1_240, 1_250, 1_500].filter(isFatal), [1_235, 1_240]);
   });
 

@@ -27,7 +27,7 @@ import { relay } from '../relay.ts';
 import { anyFaults, inOrder } from '../trials.ts';
 
 const FAULTS_END = 10 * SECOND;
-/** Two seconds in the cache, plus the longest time of the read that filled it. */
+/** The maximum age of a cached value: two seconds in the cache, plus the longest time of the read that filled it. */
 const LONGEST_CACHED = 3.1 * SECOND;
 
 interface Trial {
@@ -131,7 +131,10 @@ export function isInconsistent(seed: number, kind: StoreKind): boolean {
   return anomaliesIn(clients.operations).length > 0;
 }
 
-/** With busy clients and no faults. @returns the first read that is not linearizable */
+/**
+ * Runs a store with busy clients and no faults.
+ * @returns the first read that is not linearizable
+ */
 export function firstAnomaly(seed: number, parameters: Partial<StoreParameters>): Violation | undefined {
   const schedule = commandsAtRandom(Random.fromSeed(seed), storeParameters({}).regions, 0.2, 200, QUORUM);
   const system = storeSystem({ ...storeParameters({}), ...parameters });
@@ -171,7 +174,7 @@ class Clients implements Monitor<StoreMessage> {
 class LatestAcknowledged extends Clients {
   private readonly allowance: Micros;
 
-  /** @param allowance how old a write may be to be missed */
+  /** @param allowance for how long reads may still miss an acknowledged write */
   constructor(allowance: Micros = 0) {
     super();
     this.allowance = allowance;

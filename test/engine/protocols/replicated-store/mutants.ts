@@ -35,12 +35,12 @@ class IgnoresVersions extends MajorityReplica {
   }
 }
 
-/** A replica that has led comes back with what only it has, and keeps it. */
+/** A former leader comes back with writes that no other replica has, and keeps them. */
 class DropsNothing extends AsynchronousReplica {
   protected override drop(): void {}
 }
 
-/** One replica fewer than R and W, so the two don't overlap anymore. */
+/** Waits for one replica fewer than R and W, so read and write quorums no longer overlap. */
 class CountsOneTooMany extends QuorumReplica {
   protected override needed(op: 'read' | 'write'): number {
     return super.needed(op) - 1;

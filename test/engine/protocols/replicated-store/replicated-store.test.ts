@@ -116,7 +116,7 @@ describe('a quorum store whose policy changes', () => {
 });
 
 describe('a quorum store whose replicas can’t all be reached', () => {
-  /** Copies in the first three of five regions. Virginia and Tokyo are cut off from the others. */
+  /** The copies are in the first three of five regions. Virginia and Tokyo are cut off from the others. */
   const five = { regions: 5, copies: 3, readQuorum: 2, writeQuorum: 2 };
   const cutOff = '100 isolate s1 s4 c1 c4; 200 c1 write x 1; 3s heal';
 

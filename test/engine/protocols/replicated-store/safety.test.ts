@@ -25,7 +25,7 @@ import { firstAnomaly, isInconsistent, hunt, partitionedStore } from './campaign
 
 const SEEDS = 150;
 
-/** In the first random run that has one. */
+/** Finds the first random run with an anomaly, and returns the anomaly's message. */
 function anomalyOf(parameters: Partial<StoreParameters>): string {
   for (let seed = 1; seed <= SEEDS; seed++) {
     const anomaly = firstAnomaly(seed, { kind: QUORUM, ...parameters });

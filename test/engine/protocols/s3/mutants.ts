@@ -6,7 +6,7 @@ import type { NodeId } from '../../../../src/engine/sim/process.ts';
 import { hunt } from './campaign.ts';
 import { making, planted } from '../trials.ts';
 
-/** It knows nothing after a crash, and takes that for a reason to call anything the latest. */
+/** This witness knows no versions after a crash, and so confirms any version as the latest. */
 class TrustsWhatItDoesNotKnow extends Witness {
   override onMessage(from: NodeId, message: S3Message): void {
     const isUnknown = message.type === 'check' && this.state.versions[message.key] === undefined;

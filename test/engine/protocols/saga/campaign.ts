@@ -44,7 +44,7 @@ export function faultedOrders(seed: number, factory?: Partial<SagaFactory>) {
   return { system, schedule: inOrder(faults, orders), safety: () => new SagaSafety(), goal: ORDERS_END };
 }
 
-/** A run with faults, watched until all orders have ended after them. */
+/** Examines a run with faults, and continues after they stop until all orders have ended. */
 export const hunt = hunter(faultedOrders, FAULTS_END, 20 * SECOND);
 
 /** One order that shipping refuses. */

@@ -28,7 +28,7 @@ class ForgetsRefusals extends Stock {
 
 class WaitsForAnswers extends Orchestrator {
   protected override onTimeout(): void {
-    // The answer will come.
+    // The bug: the orchestrator never retries, and assumes that the answer will come.
   }
 }
 

@@ -10,7 +10,7 @@ import { oneOrder } from './campaign.ts';
 import { sagaMutants } from './mutants.ts';
 import { watch } from '../watched.ts';
 
-/** Messages take 10 ms, and whoever gets no answer asks again after 100 ms. */
+/** Messages take 10 ms, and a node that gets no answer asks again after 100 ms. */
 function shop(script: string, parameters: Partial<SagaParameters> = {}) {
   const latency = { kind: 'constant', value: 10_000 } as const;
   return watch<SagaNote>(sagaSystem({ ...sagaParameters({}), latency, ...parameters }), script, 5);

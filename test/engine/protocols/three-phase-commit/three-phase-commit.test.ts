@@ -17,7 +17,7 @@ import { runOf, STEADY, tell } from '../runs.ts';
 import { smallTransaction } from './campaign.ts';
 import { threePhaseMutants } from './mutants.ts';
 
-/** A coordinator and three participants, with a message of 10 ms and 20 ms allowed for it. */
+/** A coordinator and three participants. Each message takes 10 ms, and the protocol allows it 20 ms. */
 const system = (parameters: Partial<ThreePhaseParameters> = {}) =>
   threePhaseSystem({ ...threePhaseParameters({}), ...STEADY, ...parameters });
 

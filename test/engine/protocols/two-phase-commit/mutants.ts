@@ -40,26 +40,26 @@ class AcknowledgesBeforeForcing extends Participant {
 
 class RecoversNothing extends Coordinator {
   override onRestart(): void {
-    // Whatever is in the log stays there.
+    // The bug: the coordinator doesn't recover the transactions in its log.
   }
 }
 
 class VouchesForNothing extends Participant {
   protected override vouch(): void {
-    // The peer is told to abort, and a vote for yes may still follow.
+    // The bug: the participant tells its peer to abort, but may still vote yes afterward.
   }
 }
 
 class AsksNoMore extends Participant {
   protected override onTimeout(): void {
-    // Somebody will tell it at some point.
+    // The bug: the participant doesn't ask for the decision after a timeout, and waits to be told.
   }
 }
 
 interface Small {
   readonly cooperative?: boolean;
   readonly goals?: SearchGoals<TwoPhaseMessage>;
-  /** Whether it shows only if a user aborts the transaction at a participant. */
+  /** Whether the bug shows only if a user aborts the transaction at a participant. */
   readonly aborted?: boolean;
 }
 
@@ -76,7 +76,7 @@ const participant = (Class: typeof Participant) => ({ participant: making(Class)
 
 const split = ['agreement', 'validity'] as const;
 
-/** Those that can be chosen in the panel. */
+/** The flaws that can be chosen in the panel. */
 const [votesEarly, tellsEarly, forgetsEarly, presumesCommit, abortsInDoubt] = TWO_PHASE_FLAWS;
 
 export const twoPhaseMutants: readonly Mutant<TwoPhaseMessage>[] = [

@@ -15,7 +15,7 @@ import { countOf, notesIn, runOf, STEADY, tell } from '../runs.ts';
 import { ABORTED, smallTransaction } from './campaign.ts';
 import { twoPhaseMutants } from './mutants.ts';
 
-/** A coordinator and two participants. */
+/** Runs a coordinator and two participants. */
 const run = (schedule: Schedule, parameters: Partial<TwoPhaseParameters> = {}) =>
   runOf(twoPhaseSystem({ ...twoPhaseParameters({}), participants: 2, ...STEADY, ...parameters }), schedule);
 

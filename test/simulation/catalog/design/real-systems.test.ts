@@ -15,7 +15,7 @@ function drawn(lines: readonly string[]) {
   return designWith(design, { load: loadOf(design) });
 }
 
-/** At the scale at which a panel would run it. */
+/** Runs a drawing at the scale that a panel would use. */
 function ran(lines: readonly string[], seconds: number, events = '') {
   const design = drawn(lines);
   const result = run(design, seconds, events, scaleIn(design, {}));

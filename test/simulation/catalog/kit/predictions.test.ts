@@ -105,8 +105,8 @@ type Nodes = readonly Node<unknown>[];
 type Oracle = (question: string, asked: Nodes) => (now: Nodes) => number | undefined;
 
 /**
- * Reads it from the disks: the first decision that wasn't there when the question was asked.
- * @param name of a node, if only its own decision counts
+ * Reads the outcome from the disks: the first decision that wasn't there when the question was asked.
+ * @param name a node's name, if only that node's decision counts
  */
 function decisionSince(transaction: string, asked: Nodes, name?: string): (now: Nodes) => number | undefined {
   const read = (nodes: Nodes) =>
@@ -177,7 +177,7 @@ const oracles: Readonly<Record<string, Oracle>> = {
     const ballot = Number(/ballot (\d+)/.exec(question)?.[1]);
     const [, value, slot] = /proposes (a no-op|.*?)(?: again)? in slot (\d+)/.exec(question) ?? [];
     if (value !== undefined) {
-      // A leader that is gone may have known.
+      // A former leader may already have known that the slot was chosen.
       const knowing = (nodes: Nodes) => serversOf(nodes).filter(({ server }) => server.log.at(Number(slot))?.chosen);
       const before = knowing(asked).map(({ name: other }) => other);
       return (now) => {

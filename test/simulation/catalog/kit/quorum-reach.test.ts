@@ -12,7 +12,7 @@ import { seeds } from '../../../harness/seeds.ts';
 
 interface State {
   readonly conditions: readonly Condition[];
-  /** By `from * size + to`. */
+  /** Whether each link is cut, at the index `from * size + to`. */
   readonly cuts: readonly boolean[];
 }
 
@@ -153,7 +153,7 @@ describe('reaching a quorum', () => {
       cuts: Array.from({ length: size * size }, (_, link) => link % size >= 40 || link / size >= 40),
     };
     const ways = findSmallestRepairs(ensembleIn(state));
-    // Any two of the 16 that are only crashed.
+    // Restarting any two of the 16 nodes that are crashed but not cut off is enough.
     assert.equal(ways.length, 120);
     for (const way of ways) {
       assert.equal(way.length, 2);

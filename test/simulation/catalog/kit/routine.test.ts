@@ -3,7 +3,7 @@ import { networkWhen } from '../../../harness/network.ts';
 import { played } from '../../../harness/played.ts';
 import { createSession } from '../../../harness/sessions.ts';
 
-/** The titles of the next steps, up to and without the one that matches. */
+/** The titles of the next steps, up to but not including the one that matches `last`. */
 async function stepsUntil(session, last) {
   const titles = [];
   for (;;) {

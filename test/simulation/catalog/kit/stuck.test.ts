@@ -61,7 +61,7 @@ describe('a run that can make no progress', () => {
   it('is recognized even if there is a leader, which may be heard but not hear', () => {
     for (const actions of statesOfThree()) {
       const { run, act, stuck } = runOf('raft', { nodes: 3, start: 1 });
-      // Between two rounds of heartbeats.
+      // The faults strike between two rounds of heartbeats.
       run.advanceUntil(90 * MILLISECOND);
       for (const action of actions) act(action);
       const isStuck = stuck() !== undefined;

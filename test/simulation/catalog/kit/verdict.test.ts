@@ -4,8 +4,8 @@ import type { RegisterOperation, Value } from '../../../../src/engine/check/cons
 import { verdictOf } from '../../../../src/simulation/catalog/kit/verdict.ts';
 
 /**
- * A line for each client, whose operations follow one another: `w x 1`, `r x 1`, `r x -`. Operations at the same
- * position of two lines overlap.
+ * Judges a history that has a line for each client, whose operations follow one another: `w x 1`, `r x 1`, `r x -`.
+ * Operations at the same position of two lines overlap.
  */
 function verdictOn(...clients: string[]) {
   const history = clients.flatMap((line, process) =>

@@ -33,12 +33,12 @@ const BUSY: Readonly<Record<string, Values>> = {
   's3-inside': { indexServers: 20 },
   kafka: { replicationLag: 100 * MILLISECOND },
   'stream-processing': { window: SECOND, checkpointInterval: SECOND, transactionTimeout: 2 * SECOND },
-  // Slow enough that applications ask again.
+  // The network is slow enough that applications ask again.
   isolation: { latencyMin: 600 * MILLISECOND, latencyMax: 600 * MILLISECOND },
   balancing: { addressLifetime: 5 * SECOND },
 };
 
-/** Nodes that crash in the middle of their work, if somebody has a timer for that. */
+/** The node to crash in the middle of its work, for simulations that have a timer for that case. */
 const CRASHES: Readonly<Record<string, string>> = { lambda: 'lambda', caching: 'cache' };
 
 /** How long it takes until every timer has fired, if that is long. */

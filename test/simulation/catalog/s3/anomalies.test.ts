@@ -1,7 +1,10 @@
 import assert from 'node:assert/strict';
 import { findAnomalies } from '../../../../src/simulation/catalog/s3/anomalies.ts';
 
-/** A line has a client and `calls` or `increments`, or the request that is answered and the version in the answer. */
+/**
+ * Finds the anomalies in a history. A line has a client and `calls` or `increments`, or the request that is answered
+ * and the version in the answer.
+ */
 function find(...lines: string[]): string[] {
   const notes = lines.map((line, event) => {
     const [node, request, version, etag = version] = line.split(' ');

@@ -6,7 +6,7 @@ export class Ledger {
   readonly sent = [];
   readonly delivered = [];
   readonly faults = [];
-  /** By the ID of a message's sending. */
+  /** The messages that were lost, each given by the ID of its send event. */
   readonly lost = new Set();
   private readonly statuses = new Map();
   private readonly cuts = new Set();
@@ -100,7 +100,7 @@ export function* checkMarks(picture, rules, owners = []) {
   } else if (Array.isArray(picture)) for (const each of picture) yield* checkMarks(each, rules, owners);
   else if (picture && typeof picture === 'object')
     for (const [key, value] of Object.entries(picture))
-      // What is known of the real system is no statement about the run.
+      // The `abouts` describe the real system, and claim nothing about the run.
       if (key !== 'abouts') yield* checkMarks(value, rules, [picture, ...owners]);
 }
 

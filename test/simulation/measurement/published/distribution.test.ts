@@ -9,7 +9,7 @@ import {
   summary,
 } from '../../../../src/simulation/measurement/published/distribution.ts';
 
-/** 1 ms, 2 ms, … 1000 ms, in another order. */
+/** The times from 1 ms through 1000 ms, shuffled. */
 const THOUSAND = Array.from({ length: 1_000 }, (_, index) => (((index * 7) % 1_000) + 1) * 1_000);
 
 describe('a distribution of times', () => {

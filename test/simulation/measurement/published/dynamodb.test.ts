@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { measureTransactions } from '../../../../src/simulation/measurement/published/measurements/dynamodb.ts';
 
 describe('how many transactions a table takes', () => {
-  // Sizes round up for each item, and each is paid twice.
+  // Each item's size is rounded up to whole units, and a transaction pays for each unit twice.
   for (const [write, itemBytes, items, expected] of [
     [150, 100, 3, 25],
     [150, 1_024, 3, 25],

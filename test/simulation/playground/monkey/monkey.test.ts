@@ -13,7 +13,7 @@ import { Walk } from './walk.ts';
 const TURNS = 20;
 const SEEDS = Array.from({ length: sampleSize(3) }, (_, index) => index + 1);
 
-/** No setting of these lets a fault break a guarantee. */
+/** The simulators in which no setting lets a fault break a guarantee. */
 const ALWAYS_SAFE = [
   'raft',
   'paxos',

@@ -8,7 +8,7 @@ export const runsOf = (view) => (view.twin ? [view, view.twin] : [view]);
 export const brokenIn = (run) =>
   run.broken ?? run.violations.filter(({ step }) => step <= run.cursor.step).map(({ title }) => title);
 
-/** The state as lines, without what only says how it was reached. */
+/** Lists a view's state as lines, leaving out whatever only tells how the state was reached. */
 export function stateOf(view) {
   const lines = runsOf(view).flatMap((run) => [
     ...run.nodes.flatMap(({ name, status, summary, fields }) => [

@@ -36,7 +36,7 @@ export class Walk {
     assert.ok(line < 0, `After ${after}, "${wanted[line]}" became "${got[line]}".`);
   }
 
-  /** @param seconds on the screen */
+  /** @param seconds how long to wait, in seconds of playback */
   wait(seconds) {
     return this.ask(`${seconds} s`, 'playOn', { time: this.view.cursor.time + Math.round(seconds * this.view.pace) });
   }

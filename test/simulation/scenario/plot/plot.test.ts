@@ -10,7 +10,7 @@ import { expectText } from '../../../harness/expected.ts';
 const FAILURES: Trial['failures'] = [{ step: 0, time: 0, kind: 'claim', what: '', why: '', claim: 0 }];
 const DOUBTS: Trial['doubts'] = [{ step: 0, time: 0, what: '', claim: 0 }];
 
-/** Runs that were measured, by point; null for one without a value. */
+/** Builds a result from the values that runs measured at each point. Null stands for a run without a value. */
 function result(
   text: string,
   byPoint: readonly (readonly (number | null)[])[],

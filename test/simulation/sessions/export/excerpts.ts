@@ -19,7 +19,7 @@ export function excerptOf(
   return { definition, system: options.system, trace: run.trace, from, to: Math.min(to, run.steps) };
 }
 
-/** The same with nodes of other names. */
+/** Copies an excerpt, and gives its nodes other names. */
 export function renamed(excerpt: Excerpt, names: readonly string[]): Excerpt {
   const { system } = excerpt;
   return {

@@ -1,11 +1,11 @@
-/** The form of the diagrams; that mermaid itself draws them is in test/webviews/exports.test.ts. */
+/** Tests the form of the diagrams. test/webviews/exports.test.ts checks that Mermaid itself draws them. */
 import assert from 'node:assert/strict';
 import { toMermaid } from '../../../../src/simulation/sessions/export/mermaid.ts';
 import { expectText } from '../../../harness/expected.ts';
 import { createSession } from '../../../harness/sessions.ts';
 import { excerptOf, renamed } from './excerpts.ts';
 
-/** No characters with a meaning for Mermaid, except for entity codes. */
+/** Matches text without characters that have a meaning for Mermaid, except for entity codes. */
 const TEXT = String.raw`(?:[\p{L}\p{M}\p{N} ,.()=+/!?'→·]|#\d+;)*`;
 const LINES = [
   /^sequenceDiagram$/,

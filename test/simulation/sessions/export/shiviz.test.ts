@@ -42,7 +42,7 @@ function dominates(one: LogEvent, other: LogEvent): boolean {
   return Object.entries(other.clock).every(([host, count]) => (one.clock[host] ?? 0) >= count);
 }
 
-/** Every receipt knows everything that was known when its message was sent. */
+/** Checks that every receipt knows everything that was known when its message was sent. */
 function checkReceipts(excerpt: Excerpt, log: readonly LogEvent[]): number {
   const [first, end] = eventsIn(excerpt);
   let receipts = 0;

@@ -66,7 +66,7 @@ export function namesIn({ nodes }) {
   };
 }
 
-/** The value in a map, which is added if it's missing. */
+/** Returns the set that a map has for a key, after adding an empty one if it's missing. */
 export function setIn(map, key) {
   if (!map.has(key)) map.set(key, new Set());
   return map.get(key);

@@ -15,7 +15,7 @@ export const AUDITORS = [
 ];
 
 function start() {
-  /** By account and version, what each event adds to the balance. */
+  /** What each event adds to the balance, by account and version. */
   const changes = { A: [], B: [] };
   const positions = [];
   const notes = [];

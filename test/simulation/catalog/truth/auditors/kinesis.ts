@@ -10,7 +10,7 @@ import {
   parseCardId,
 } from '../service-audit.ts';
 
-/** Three times what a lease lasts. */
+/** This many renewals take three times as long as a lease lasts. */
 const RENEWALS_WITHOUT_READER = 9;
 
 /** A record is committed once a replica has confirmed the leader's copy. */

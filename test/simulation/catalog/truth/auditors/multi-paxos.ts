@@ -28,7 +28,10 @@ function textOf({ kind, request }) {
 class MultiPaxosRun {
   /** The highest ballot that has taken over, and its server. */
   latest = { ballot: 0 };
-  /** By slot, ballot and value: the servers that have accepted it. By slot: the values that a majority has accepted. */
+  /**
+   * `acceptors` has the servers that have accepted each slot, ballot and value. `chosen` has the values that a majority
+   * has accepted in each slot.
+   */
   acceptors = new Map();
   chosen = new Map();
   clients = watchClients();

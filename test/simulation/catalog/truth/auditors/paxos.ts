@@ -19,14 +19,14 @@ export const AUDITORS = [
 ];
 
 class PaxosRun {
-  /** By ballot: its proposer, its value, and the answers that reached the proposer in time. */
+  /** Each ballot's proposer, its value, and the answers that reached the proposer in time. */
   ballots = new Map();
-  /** By proposer: the ballot that it's working on, or has finished. */
+  /** The ballot that each proposer is working on, or has finished. */
   current = new Map();
-  /** By ballot: the acceptors that have promised it, and that have accepted in it. */
+  /** The acceptors that have promised each ballot, and those that have accepted in it. */
   promised = new Map();
   accepted = new Map();
-  /** By acceptor: the highest ballot that it has ever answered. */
+  /** The highest ballot that each acceptor has ever answered. */
   highest = new Map();
   /** The values that a majority has accepted in one ballot, in order. */
   chosen = new Set();

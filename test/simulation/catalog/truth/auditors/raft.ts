@@ -74,7 +74,8 @@ class RaftRun {
 
   readMessage(server, { from, message }, time) {
     const { type, term = 0 } = message;
-    // A server that hears from a leader may ignore a vote request's term, so its note tells.
+    // A server that hears from a leader may ignore a vote request's term, so in that case the term is taken from its
+    // note.
     if (type !== 'RequestVote') server.term = Math.max(server.term, term);
     if (
       type === 'PreVoteReply' &&
