@@ -46,9 +46,9 @@ describe('EventQueue', () => {
     fc.assert(
       fc.property(entries, fc.nat(), fc.nat({ max: 25 }), (times, which, time) => {
         fc.pre(times.length > 0);
-        const [queue, position] = [queueOf(times), which % times.length];
-        queue.replace(`${position}`, time, 1, 'another');
-        assert.deepEqual(drain(queue), drain(queueOf(times.with(position, time), { [position]: 'another' })));
+        const [queue, index] = [queueOf(times), which % times.length];
+        queue.replace(`${index}`, time, 1, 'another');
+        assert.deepEqual(drain(queue), drain(queueOf(times.with(index, time), { [index]: 'another' })));
       }),
     );
     const queue = new EventQueue<string>();

@@ -99,7 +99,7 @@ describe('a link to a moment of a run', () => {
     const run = await made.shared();
     const [branch] = run.session.branches;
     assert.ok(branch);
-    const acts = (count: number, node: (place: number) => number) =>
+    const acts = (count: number, node: (index: number) => number) =>
       Array.from({ length: count }, (_, index) => ({
         at: index * 7919,
         action: { kind: 'pause' as const, node: node(index) },
@@ -108,9 +108,9 @@ describe('a link to a moment of a run', () => {
       ...run,
       session: { ...run.session, branches: [{ ...branch, schedule }] },
     });
-    assert.notEqual(encodeRunLink(BASE, withActs(acts(100, (place) => place % 5))), null);
+    assert.notEqual(encodeRunLink(BASE, withActs(acts(100, (index) => index % 5))), null);
     assert.equal(
-      encodeRunLink(BASE, withActs(acts(5_000, (place) => (place * place * 31) % 5))),
+      encodeRunLink(BASE, withActs(acts(5_000, (index) => (index * index * 31) % 5))),
       null,
       'too many characters',
     );

@@ -44,14 +44,14 @@ export function verifyOrders(history: RegisterHistory, model: WeakModel, orders:
 }
 
 function verifyArbitration(facts: Facts, order: readonly number[], isShared: boolean): void {
-  const place = (id: number) => order.indexOf(id);
+  const indexOf = (id: number) => order.indexOf(id);
   for (const id of facts.ids) {
     assert.ok(order.includes(id));
-    for (const cause of facts.causesOf(id)) assert.ok(place(cause) < place(id), `${cause} is a cause of ${id}`);
+    for (const cause of facts.causesOf(id)) assert.ok(indexOf(cause) < indexOf(id), `${cause} is a cause of ${id}`);
     if (!isShared || facts.isWrite(id)) continue;
     const seen = [...facts.causesOf(id)]
       .filter((cause) => facts.isWrite(cause) && facts.sameKey(cause, id))
-      .sort((one, other) => place(one) - place(other));
+      .sort((one, other) => indexOf(one) - indexOf(other));
     assert.equal(facts.valueOf(seen.at(-1)), facts.history[id]!.output);
   }
 }
@@ -75,7 +75,7 @@ function verifyView(facts: Facts, order: readonly number[], process: number, mod
  */
 function verifyVersions(facts: Facts, order: readonly number[], process: number, guarantee: WeakModel): void {
   const { history, ids } = facts;
-  const place = (id: number) => order.indexOf(id);
+  const indexOf = (id: number) => order.indexOf(id);
   for (const id of ids) if (facts.isWrite(id)) assert.ok(order.includes(id));
   const reads = order.filter((id) => !facts.isWrite(id)).sort((one, other) => (isBefore(history, one, other) ? -1 : 1));
   const brings = (one: number, other: number) => {
@@ -84,7 +84,8 @@ function verifyVersions(facts: Facts, order: readonly number[], process: number,
     return isBefore(history, one, other) && (guarantee === 'monotonic-writes' || facts.sameKey(one, other));
   };
   const writes = ids.filter((id) => facts.isWrite(id));
-  for (const one of writes) for (const other of writes) if (brings(one, other)) assert.ok(place(one) < place(other));
+  for (const one of writes)
+    for (const other of writes) if (brings(one, other)) assert.ok(indexOf(one) < indexOf(other));
   let seen = new Set<number>();
   for (const read of reads) {
     if (guarantee === 'read-your-writes') seen = new Set(writes.filter((write) => isBefore(history, write, read)));
@@ -93,7 +94,7 @@ function verifyVersions(facts: Facts, order: readonly number[], process: number,
     for (const write of seen) for (const other of writes) if (brings(other, write)) seen.add(other);
     const last = [...seen]
       .filter((write) => facts.sameKey(write, read))
-      .sort((one, other) => place(one) - place(other))
+      .sort((one, other) => indexOf(one) - indexOf(other))
       .at(-1);
     assert.equal(last, source, `read ${read} of process ${process}`);
   }

@@ -126,13 +126,13 @@ export function isCausal(history: RegisterHistory, variant: CausalVariant): bool
 
 function isCausalWith(registers: Registers, ids: readonly number[], variant: CausalVariant, sources: Sources): boolean {
   const { history, session } = registers;
-  const place = new Map(ids.map((id, index) => [id, index]));
+  const indexes = new Map(ids.map((id, index) => [id, index]));
   const sessions = ids.flatMap((one, before) =>
     ids.flatMap((other, after) => (session(one, other) ? [[before, after] as const] : [])),
   );
   return partialOrders(ids.length).some((matrix) => {
     if (sessions.some(([before, after]) => !matrix[before]![after])) return false;
-    const causal: Before = (one, other) => matrix[place.get(one)!]![place.get(other)!]!;
+    const causal: Before = (one, other) => matrix[indexes.get(one)!]![indexes.get(other)!]!;
     const explains = (before: Before, isVisible: (other: number, id: number) => boolean) =>
       ids.every((id) => {
         const past = ids.filter((other) => other === id || causal(other, id));
@@ -218,12 +218,12 @@ function explainable(
   isSeen: (read: number, seen: ReadonlySet<number>, earlier: ReadonlySet<number>) => boolean,
   gives: (read: number, write: number | undefined) => boolean,
 ): boolean {
-  const extend = (position: number, earlier: ReadonlySet<number>): boolean => {
-    const read = reads[position];
+  const extend = (index: number, earlier: ReadonlySet<number>): boolean => {
+    const read = reads[index];
     if (read === undefined) return true;
     const lastOf = (seen: ReadonlySet<number>) => order.findLast((id) => seen.has(id) && registers.sameKey(id, read));
     return subsets(order).some(
-      (seen) => isSeen(read, seen, earlier) && gives(read, lastOf(seen)) && extend(position + 1, seen),
+      (seen) => isSeen(read, seen, earlier) && gives(read, lastOf(seen)) && extend(index + 1, seen),
     );
   };
   return extend(0, new Set());

@@ -25,8 +25,8 @@ describe('a relation', () => {
       const cycle = found.cycle();
       assert.equal(order === undefined, cycle !== undefined);
       if (order) for (const [from, to] of arrows) assert.ok(order.indexOf(from) < order.indexOf(to));
-      cycle?.forEach((number, place) =>
-        assert.equal(found.at(number).to, found.at(cycle[(place + 1) % cycle.length]!).from),
+      cycle?.forEach((number, index) =>
+        assert.equal(found.at(number).to, found.at(cycle[(index + 1) % cycle.length]!).from),
       );
     }
   });

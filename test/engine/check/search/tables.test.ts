@@ -45,7 +45,7 @@ describe('the tables of a search', () => {
       const added = table.add(items);
       assert.deepEqual(added, number);
       assert.deepEqual(
-        many(table.lengthOf(number), (position) => table.at(number, position)),
+        many(table.lengthOf(number), (index) => table.at(number, index)),
         list,
       );
     }

@@ -9,8 +9,8 @@ type Case = readonly number[];
 const fewer: Pass<Case, string> = {
   name: 'fewer',
   *propose(present) {
-    for (let position = present.length - 1; position >= 0; position--) {
-      const candidate = present.toSpliced(position, 1);
+    for (let index = present.length - 1; index >= 0; index--) {
+      const candidate = present.toSpliced(index, 1);
       if (yield candidate) present = candidate;
     }
   },
@@ -19,9 +19,9 @@ const fewer: Pass<Case, string> = {
 const lower: Pass<Case, string> = {
   name: 'lower',
   *propose(present) {
-    for (let position = 0; position < present.length; position++) {
-      while (present[position]! > 0) {
-        const candidate = present.with(position, present[position]! - 1);
+    for (let index = 0; index < present.length; index++) {
+      while (present[index]! > 0) {
+        const candidate = present.with(index, present[index]! - 1);
         if (!(yield candidate)) break;
         present = candidate;
       }

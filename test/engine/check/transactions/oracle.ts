@@ -280,7 +280,7 @@ function serializationGraph(
 function goForward(history: TransactionHistory, order: readonly number[], constraints: readonly Edge[]): boolean {
   if (constraints.length === 0) return true;
   /** The indexes of the versions that a transaction found or left in a key. */
-  const positions = (id: number, key: Key): number[] => {
+  const indexes = (id: number, key: Key): number[] => {
     const finalOf = (writer: number) =>
       history[writer]!.operations.findLast((operation) => operation.op === 'write' && operation.key === key)?.value;
     const installed = [null, ...order.map(finalOf).filter((value) => value !== undefined)];
@@ -291,7 +291,7 @@ function goForward(history: TransactionHistory, order: readonly number[], constr
       ...external.map(({ value }) => value).filter((value) => value !== undefined && value !== finalOf(id)),
       finalOf(id),
     ];
-    return values.map((value) => installed.indexOf(value as Value)).filter((position) => position >= 0);
+    return values.map((value) => installed.indexOf(value as Value)).filter((index) => index >= 0);
   };
   const isOfRegister = ({ op, value }: MicroOperation) => op === 'write' || (op === 'read' && !Array.isArray(value));
   const keys = new Set(history.flatMap(({ operations }) => operations.filter(isOfRegister).map(({ key }) => key)));
@@ -299,7 +299,7 @@ function goForward(history: TransactionHistory, order: readonly number[], constr
     ({ from, to }) =>
       !order.includes(from) ||
       !order.includes(to) ||
-      [...keys].every((key) => positions(from, key).every((one) => positions(to, key).every((other) => one <= other))),
+      [...keys].every((key) => indexes(from, key).every((one) => indexes(to, key).every((other) => one <= other))),
   );
 }
 

@@ -59,8 +59,8 @@ describe('the properties of atomic commitment', () => {
   it('detect the same in a run, at the step that breaks them', () => {
     for (const { p1, p2, breaks } of CASES) {
       // Votes are written first.
-      const write = (node: number) => (record: LogRecord, place: number) =>
-        tell((record === PREPARE ? 1 : 10) + 5 * node + place, node, JSON.stringify(record));
+      const write = (node: number) => (record: LogRecord, index: number) =>
+        tell((record === PREPARE ? 1 : 10) + 5 * node + index, node, JSON.stringify(record));
       const schedule = inOrder([...p1.map(write(0)), ...p2.map(write(1))]);
       const system = { nodes: ['p1', 'p2'].map(scribe), network: { ...STEADY, loss: 0, duplication: 0 } };
       const simulator = new Simulator<never>({ system, seed: 1, schedule });

@@ -18,7 +18,7 @@ function bucket(script: string, parameters: Partial<S3Parameters> = {}, seconds 
   return { ...watched, answers, statuses: ends.map(({ status }) => status) };
 }
 
-const times = (count: number, step: (place: number) => string) =>
+const times = (count: number, step: (index: number) => string) =>
   Array.from({ length: count }, (_, index) => step(index)).join('; ');
 
 describe('the erasure code', () => {
