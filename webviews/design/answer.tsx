@@ -19,7 +19,7 @@ export function Answer({ model }: { readonly model: Model }) {
         </div>
       )}
       <div class="actions">
-        {/* One button for both, so it keeps the focus. */}
+        {/* The same button starts and cancels the search, so that it keeps the focus. */}
         <Button
           appearance={progress ? 'secondary' : 'primary'}
           onClick={() => void model.attempt(progress ? 'cancel' : 'whatBreaks', {})}
@@ -132,7 +132,7 @@ function Mark({ isMet, isOpen }: { readonly isMet: boolean; readonly isOpen: boo
 function Progress({ done, total, doing }: NonNullable<DesignState['progress']>) {
   return (
     <div class="progress">
-      {/* Without a value, it shows an indeterminate state. */}
+      {/* Without a value, the progress bar shows an indeterminate state. */}
       <progress aria-label="Runs" {...(total > 0 ? { max: total, value: done } : {})} />
       <span class="muted small">{doing}</span>
     </div>

@@ -1,4 +1,4 @@
-/** Below the whiteboard: the slider for the load, and the operation whose path is lit. */
+/** The bar below the whiteboard, with the slider for the load and the operation whose path is lit. */
 import { useSignal } from '@preact/signals';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
 import type { Snapshot } from '../../src/shared/contract/live.ts';

@@ -1,4 +1,4 @@
-/** Below the whiteboard during a run: its time, and the chain of causes, which points at the boxes. */
+/** The bar below the whiteboard during a run. It shows the time, and the chain of causes, which points at the boxes. */
 import { useSignal } from '@preact/signals';
 import { useEffect, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import type { Playback } from '../../src/shared/contract/live.ts';

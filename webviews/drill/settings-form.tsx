@@ -1,4 +1,4 @@
-/** Beside the learner's own drawing: what they state about it, and the button that runs it. */
+/** The form beside the learner's own drawing, with what they state about it and the button that runs it. */
 import { useSignal } from '@preact/signals';
 import type { AppliedMechanism, Approach } from '../../src/shared/contract/challenge.ts';
 import type { Settings } from '../../src/shared/contract/drill.ts';

@@ -1,4 +1,4 @@
-/** All exercises by module, below the one to go on with. */
+/** Lists all exercises by module, below the one to go on with. */
 import type { ExerciseListContract, ExerciseRow } from '../../src/shared/contract/exercise-list.ts';
 import { Button } from '../kit/button.tsx';
 import type { Panel } from '../kit/panel.tsx';

@@ -8,10 +8,10 @@ export interface FigureProps {
   readonly target: string;
   /** Shows only the first moment, because the rest is the answer to an open question. */
   readonly isStill?: boolean;
-  /** Set for a newcomer's first puzzle, which points at its move. */
+  /** Whether the figure is a newcomer's first puzzle, which points at its move. */
   readonly isWelcome?: boolean;
   readonly request: Bridge<FigureContract>['request'];
-  /** Called with whether the scene has a question that the reader has neither answered nor skipped. */
+  /** Tells the page whether the scene has a question that the reader has neither answered nor skipped. */
   readonly onAsking?: (isAsking: boolean) => void;
   /** Splits each text at the terms of the glossary. */
   readonly explain?: ((texts: string[]) => Promise<(string | TermInText)[][]>) | undefined;
@@ -19,7 +19,7 @@ export interface FigureProps {
 
 declare global {
   /**
-   * Defined once `figure.js` has loaded. Draws the figure into the element until the signal is aborted.
+   * Draws the figure into the element until the signal is aborted. It is defined once `figure.js` has loaded.
    * @throws Error with a message for users if the scene can't play
    */
   var mountFigure: ((element: HTMLElement, props: FigureProps, signal: AbortSignal) => Promise<void>) | undefined;

@@ -16,7 +16,8 @@ export function Dialog({ title, onClose, children }: DialogProps) {
   useLayoutEffect(() => {
     const element = dialog.current;
     element?.showModal();
-    // Otherwise the first button would get the focus, and a long dialog would open scrolled to its end.
+    // The heading takes the focus. Otherwise the first button would get the focus, and a long dialog would open
+    // scrolled to its end.
     heading.current?.focus();
     return () => element?.close();
   }, []);

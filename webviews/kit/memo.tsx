@@ -1,6 +1,6 @@
 /**
- * For components that rarely change between frames. `useMemo` would also avoid rendering, but it would keep a reference
- * to the page at that moment, and through that to all earlier ones.
+ * Memoizes components that rarely change between frames. `useMemo` would also avoid rendering, but it would keep a
+ * reference to the page at that moment, and through that to all earlier ones.
  */
 import { Component, type ComponentType, type FunctionComponent } from 'preact';
 

@@ -5,7 +5,7 @@ interface StepBarsProps {
   readonly isBegun: boolean;
 }
 
-/** One short bar for each step of an exercise. */
+/** Draws one short bar for each step of an exercise. */
 export function StepBars({ done, total, isBegun }: StepBarsProps) {
   return (
     <span class="step-bars" role="img" aria-label={`${done} of ${total} steps done`}>

@@ -15,7 +15,8 @@ for (const button of document.querySelectorAll<Button>('vscode-button'))
   button.type = button.getAttribute('type') as Button['type'];
 
 /**
- * Set as properties, because the library doesn't pass the attribute `aria-disabled` on to the control with the focus.
+ * These are set as properties, because the library doesn't pass the attribute `aria-disabled` on to the control with
+ * the focus.
  */
 type Own = 'appearance' | 'ariaDisabled' | 'disabled' | 'type';
 

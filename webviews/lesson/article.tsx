@@ -137,7 +137,7 @@ function drawMissing(content: Element, simulation: MissingSimulation, onTrust: (
     )
     .filter((place, index) => index === 0 || place.dataset['scenario'] !== undefined)
     .map((place, index) =>
-      // One picture is enough.
+      // Only the first notice shows the picture.
       drawAfter(
         content,
         place,

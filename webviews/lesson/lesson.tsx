@@ -81,7 +81,7 @@ export function Lesson({ panel, drawing }: LessonProps) {
           onExternalLink={(url) => void panel.attempt('openExternal', { url })}
         />
         <footer class="lesson-footer" ref={footer}>
-          {/* One button in one place, so that it keeps the focus. */}
+          {/* The same button serves every state, so that it keeps the focus. */}
           <Button onClick={() => void finish()}>
             {isDone.value && lesson.next !== null ? nextLabel(lesson.next) : 'Finish and continue'}
           </Button>

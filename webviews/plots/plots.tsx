@@ -107,7 +107,7 @@ function RunChoice({ points, seeds, onOpen }: RunChoiceProps) {
 function Progress({ done, total }: NonNullable<PlotsState['progress']>) {
   return (
     <p class="plots-progress">
-      {/* Without a value, it shows an indeterminate state. */}
+      {/* Without a value, the progress bar shows an indeterminate state. */}
       <progress aria-label="Runs" {...(total > 0 ? { max: total, value: done } : {})} />
       <span>{total > 0 ? `${done} of ${total} runs` : 'Running…'}</span>
     </p>

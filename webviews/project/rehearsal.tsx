@@ -27,7 +27,7 @@ export function Rehearsal({ panel, state: { story, questions, probed, next } }: 
         )}
       </div>
       <p class="actions">
-        {/* One button in one place, so that it keeps the focus. */}
+        {/* The same button serves every state, so that it keeps the focus. */}
         <Button
           appearance={field && next === undefined ? 'primary' : 'secondary'}
           onClick={field ? goOn : () => setTurn({ place: 0, isRevealed: false })}

@@ -5,6 +5,6 @@ import type { SolutionPicture } from '../../src/shared/contract/solution-picture
 export type MountPicture = (element: HTMLElement, picture: SolutionPicture) => () => void;
 
 declare global {
-  /** Defined once `solution.js` has loaded. */
+  /** Mounts a solution's picture. It is defined once `solution.js` has loaded. */
   var mountSolutionPicture: MountPicture | undefined;
 }

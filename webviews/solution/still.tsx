@@ -26,7 +26,7 @@ interface StillProps {
 /** The height that a layout should fit, so that a picture and its paragraph share the screen. */
 const ROOM_HEIGHT = 460;
 const LEGIBLE_ZOOM = 0.65;
-/** Room for badges. */
+/** The margin leaves room for badges. */
 const MARGIN = 18;
 
 /** Hidden boxes keep their places, so that nothing moves from one picture of a drawing to the next. */

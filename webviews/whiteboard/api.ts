@@ -36,14 +36,16 @@ export interface Action {
 
 export interface WhiteboardProps {
   readonly drawing: DrawingView;
-  /** Its name for screen readers. */
+  /** The whiteboard's name for screen readers. */
   readonly label?: string | undefined;
   /**
    * Applies an edit. Without it, the drawing can't be changed.
    * @throws Error with a message for users
    */
   readonly apply?: ((edit: Edit) => Promise<DrawingView>) | undefined;
-  /** During a test, only the fields that its run reads are offered. Without this, all of them are. */
+  /**
+   * The fields that a test's run reads, which are the only ones offered during the test. By default, all are offered.
+   */
   readonly fields?: TestFields | undefined;
   /** Names its undo history, which a later page of the panel then continues even if the text has changed since. */
   readonly historyKey?: string | undefined;
@@ -86,6 +88,6 @@ export interface Mounted {
 }
 
 declare global {
-  /** Defined once `whiteboard.js` has loaded. */
+  /** Mounts a whiteboard in the element. It is defined once `whiteboard.js` has loaded. */
   var mountWhiteboard: ((element: HTMLElement, props: WhiteboardProps) => Mounted) | undefined;
 }

@@ -65,7 +65,7 @@ export function createElements(model: Model, prefix: string) {
 
   const doubtful = computed(() => new Set(drawing.value.board.checks.map(subjectOf)));
 
-  /** All that doesn't change during a drag. */
+  /** The figures' looks hold everything that doesn't change during a drag. */
   const looks = computed(() => {
     const { highlight } = props.value;
     return scene.figures.value.map((figure) => {
@@ -181,7 +181,7 @@ function endOf(model: Model, { to, text, waits }: Hop & { readonly text: string;
   return nameOf(model, to) + (remarks && ` (${remarks})`);
 }
 
-/** All that the picture shows of a figure, in words. */
+/** Puts everything that the picture shows of a figure into words. */
 function describe(model: Model, figure: Figure): string {
   const { scene, drawing } = model;
   const within = figure.home === null ? '' : `, in ${nameOf(model, figure.home)}`;

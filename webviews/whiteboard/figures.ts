@@ -10,7 +10,7 @@ import { wrapText, type Paragraph, type Ruler } from '../kit/pictures/text.ts';
 
 interface Common extends Size {
   readonly id: string;
-  /** Its name, title or words. */
+  /** The figure's name, title or words. */
   readonly text: string;
   /** The frame that it is in. */
   readonly home: string | null;
@@ -20,7 +20,7 @@ export interface BoxFigure extends Common {
   readonly type: 'box';
   readonly kind: string | null;
   readonly name: Paragraph;
-  /** Its counts and shard key, and its kind if that is in doubt. */
+  /** The box's counts and shard key, and its kind if that is in doubt. */
   readonly facts: Paragraph;
   /** Whether it stands for several machines. */
   readonly isStack: boolean;

@@ -15,7 +15,7 @@ const STEPS = 8_000;
 const HOTTEST = 4;
 
 interface Link extends Pick<Connector, 'label'> {
-  /** Indexes of figures. */
+  /** The indexes of the two figures that the link connects. */
   readonly from: number;
   readonly to: number;
 }

@@ -24,7 +24,7 @@ export function LiveShape({
   return <FigureShape {...art} load={meter.value} tag={hasTag ? id : meter.value?.tag} neighbors={neighbors} />;
 }
 
-/** Its text and its gauge go straight into the page, without a rendering. */
+/** Builds a meter whose text and gauge go straight into the page, without a rendering. */
 function liveMeter(model: Model, id: string) {
   const now = computed(() => {
     const load = loadOf(model, id);

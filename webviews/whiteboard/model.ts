@@ -152,7 +152,7 @@ export function createModel(first: WhiteboardProps) {
       batch(() => {
         const before = latest.value;
         latest.value = next;
-        // During an edit, its own result follows.
+        // A drawing that arrives during an edit is ignored, because the edit's own result follows.
         if (next.drawing !== before.drawing && !isSending) {
           history.record(next.drawing.board.text, true);
           drawing.value = next.drawing;

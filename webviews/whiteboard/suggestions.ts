@@ -3,7 +3,7 @@ import type { FrameRole } from '../../src/shared/contract/board.ts';
 import type { DrawingView } from '../../src/shared/contract/design.ts';
 
 export type Addition =
-  /** Without a kind, its label decides. */
+  /** If a box has no kind, its label decides the kind. */
   | { readonly type: 'box'; readonly label: string; readonly kind?: string }
   | { readonly type: 'arrow' | 'select'; readonly label: string; readonly id: string }
   | { readonly type: 'frame'; readonly label: string; readonly role: FrameRole }

@@ -66,7 +66,7 @@ function Maximize({ model: { isMaximized } }: { readonly model: Model }) {
   return <Tool icon={icon} label={label} run={() => (isMaximized.value = !isMaximized.value)} />;
 }
 
-/** One tab stop, with the arrow keys between its buttons. */
+/** A toolbar is one tab stop, and the arrow keys move between its buttons. */
 function Toolbar(props: { readonly label: string; readonly class: string; readonly children: ComponentChildren }) {
   const bar = useRef<HTMLDivElement>(null);
   const buttons = (): HTMLElement[] => [...bar.current!.querySelectorAll<HTMLElement>('button')];

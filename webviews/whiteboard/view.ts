@@ -74,7 +74,7 @@ export function createView(scene: Scene, fillsCanvas = false) {
     /** The current zoom, which the canvas keeps up to date. */
     zoom: signal(1),
     visible,
-    /** Shows everything. */
+    /** Fits the whole drawing into the view. */
     fit(): void {
       preferred = [];
       refit();

@@ -32,7 +32,7 @@ export const SavedSession = v.object({
   /** The engine's version (src/engine/sim/version.ts). */
   engine: index,
   type: v.string(),
-  /** Only for a design: its Mermaid text. */
+  /** The design's Mermaid text, if the run simulates a design. */
   design: v.exactOptional(v.string()),
   /** The path of the program that its nodes run, if they run one of the user's own; for a pack's, the type again. */
   program: v.exactOptional(v.string()),
@@ -41,7 +41,7 @@ export const SavedSession = v.object({
    */
   recorded: v.exactOptional(v.string()),
   values: v.record(v.string(), v.number()),
-  /** Only for runs that a search found: the bounds of the small system that it searched. */
+  /** The bounds of the small system that was searched, if a search found the run. */
   bounds: v.exactOptional(v.record(v.string(), v.number())),
   presentation: v.exactOptional(SavedPresentation),
   /** The main view that the learner has picked instead of the scene's. */
@@ -80,7 +80,7 @@ export type SavedSession = v.InferOutput<typeof SavedSession>;
 export interface SimulationName {
   /** A simulation's type, such as `raft`. */
   readonly type: string;
-  /** Only for a design: its Mermaid text. */
+  /** The design's Mermaid text, if the run simulates a design. */
   readonly design?: string | undefined;
 }
 
@@ -90,9 +90,9 @@ export function simulationName({ type, design }: SimulationName): Pick<SavedSess
 }
 
 export interface RecordedRun extends SimulationName {
-  /** Its parameters, including the seed. */
+  /** The run's parameters, including the seed. */
   readonly values: Values;
-  /** Only for runs that a search found: the bounds of the small system that it searched. */
+  /** The bounds of the small system that was searched, if a search found the run. */
   readonly bounds?: Values;
   readonly schedule: Schedule;
   /** The run has been carried out up to and including this time. */

@@ -14,7 +14,7 @@ import { SLICE, type YieldToEventLoop } from '../sessions/runner.ts';
 /** What it takes to run the variants of a scene. */
 export interface Setup {
   readonly definition: SimulationDefinition<unknown>;
-  /** Called between slices of a long run; it may throw to cancel. */
+  /** The function that is called between slices of a long run; it may throw to cancel. */
   readonly pause: YieldToEventLoop;
 }
 

@@ -89,7 +89,7 @@ export function unshownIn(text: string, tallies: readonly Pick<Tally, 'shown'>[]
   return tallies.some(({ shown }) => shown) ? unshownOf(findUsedWords(parse(text)), tallies) : [];
 }
 
-/** Like `unshownIn`, but for words that have already been collected from the text. */
+/** Works like `unshownIn`, but for words that have already been collected from the text. */
 export function unshownOf<Word extends Pick<UsedWord, 'kind' | 'name'>>(
   used: readonly Word[],
   tallies: readonly Pick<Tally, 'shown'>[],

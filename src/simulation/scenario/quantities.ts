@@ -10,7 +10,7 @@ export interface Amount {
   readonly value: number;
 }
 
-/** For each unit sign: how many powers of ten to shift the number, and a factor to apply after that. */
+/** Maps each unit sign to the powers of ten by which to shift the number, and to a factor to apply after that. */
 const SIGNS: Readonly<Record<string, readonly [unit: Unit, shift: number, times: number]>> = {
   '': ['number', 0, 1],
   '%': ['probability', -2, 1],

@@ -55,7 +55,7 @@ export function parameterName({ name }: Pick<ParameterDefinition, 'name'>): stri
 /** The seed of a run. A scenario sets it with `seeds` and not as a parameter. */
 export const SEED = 'seed';
 
-// Words
+// The words that scenarios can use
 
 /** The states of a node besides its role. */
 export const STATUSES: readonly Word[] = [

@@ -100,7 +100,7 @@ export function countOfPoints({ axes }: { readonly axes: readonly Pick<Axis, 'va
   return axes.reduce((product, { values }) => product * values.length, 1);
 }
 
-// Results
+// The results of a sweep
 
 /** The spread over the runs at one point that had a value. */
 export interface Spread {

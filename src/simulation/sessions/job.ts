@@ -12,7 +12,7 @@ export interface Work {
   advance(): boolean;
   progress(): JobProgress;
   /**
-   * Called at the end, even if the job was stopped early, to use what it has found.
+   * Ends the job. It is called, even if the job was stopped early, to use what it has found.
    * @returns the outcome, in a sentence or two
    */
   finish(): Promise<string>;

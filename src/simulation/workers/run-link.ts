@@ -21,7 +21,8 @@ const LINK_VERSION = '2';
 export const LINK_PATH = '/run';
 
 /**
- * The longest data. Chat programs cut off longer addresses, and so does Windows on the way from a browser to VS Code.
+ * The maximum length of a link's data. Chat programs cut off longer addresses, and so does Windows on the way from a
+ * browser to VS Code.
  */
 export const MAX_CHARACTERS = 8_000;
 

@@ -5,12 +5,12 @@ import type { Point } from './geometry.ts';
 
 interface ArrowProps {
   readonly line: Line;
-  /** Its way as an SVG path, if that isn't the line's own. */
+  /** The arrow's route as an SVG path, if that isn't the line's own. */
   readonly path?: string;
   /** A cross marks the end of a message that was lost. */
   readonly tip?: 'head' | 'cross' | 'none';
   readonly headSize?: number;
-  /** Set if it can be clicked. It is thin, so a wider path catches the pointer. */
+  /** Whether the arrow can be clicked. It is thin, so a wider path catches the pointer. */
   readonly isTarget?: boolean;
   readonly class?: string;
   readonly children?: ComponentChildren;

@@ -82,7 +82,7 @@ export interface LabelWish {
   readonly preferred?: readonly number[];
   /** How far from the line the label may stand otherwise. Without a reach, only the preferred distances are tried. */
   readonly reach?: number;
-  /** Set if it may also stand beyond the line's ends, in case there is no room on either side. */
+  /** Whether the label may also stand beyond the line's ends, in case there is no room on either side. */
   readonly mayPassEnds?: boolean;
 }
 

@@ -14,7 +14,10 @@ export interface PlacedMarker {
   readonly width: number;
 }
 
-/** Lines of markers. A label is centered on its marker, inside the track, on the first line that has room for it. */
+/**
+ * Arranges markers in lines. A label is centered on its marker, inside the track, on the first line that has room for
+ * it.
+ */
 export function placeMarkers(
   markers: readonly LogMarker[],
   { column, track }: { readonly column: number; readonly track: number },

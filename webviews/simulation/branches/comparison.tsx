@@ -7,7 +7,7 @@ export function Comparison({ model }: { readonly model: SimulationModel }) {
   const comparison = model.look.comparison.value;
   return (
     <>
-      {/* Always on the page, so screen readers announce its content when it appears. */}
+      {/* The status region is always on the page, so screen readers announce its content when it appears. */}
       <div role="status">
         {comparison === null ? null : (
           <section class="comparison" aria-label="Comparison">

@@ -2,7 +2,7 @@
 import { DetailTabs } from './tabs.tsx';
 
 declare global {
-  /** Defined once `details.js` has loaded. */
+  /** The tabs of the details, which are defined once `details.js` has loaded. */
   var LazyDetailTabs: typeof DetailTabs | undefined;
 }
 

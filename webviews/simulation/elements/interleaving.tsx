@@ -10,7 +10,7 @@ import { useSize } from '../../kit/pictures/size.ts';
 import { describeOperation } from './describe-operation.ts';
 
 const SHOWN = 12;
-/** In pixels, as in the style sheet. */
+/** A row's height in pixels, as in the style sheet. */
 const ROW = 24;
 /** The space for arrows between two columns, as a share of the whole width. */
 const GUTTER = { two: 18, more: 7 };

@@ -3,7 +3,7 @@ import { lazyComponent } from '../../kit/lazy-component.tsx';
 import type { Arrangement } from './arrangement.tsx';
 
 declare global {
-  /** Defined once `arrangement.js` has loaded. */
+  /** The arrangement's component, which is defined once `arrangement.js` has loaded. */
   var ArrangementPicture: typeof Arrangement | undefined;
 }
 

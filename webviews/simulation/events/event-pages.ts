@@ -2,7 +2,7 @@
 import { signal, type Signal } from '@preact/signals';
 import type { EventView } from '../../../src/shared/contract/simulation.ts';
 
-/** Events per request. */
+/** The number of events that one request fetches. */
 const PAGE = 100;
 
 export class EventPages {

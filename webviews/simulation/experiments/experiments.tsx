@@ -49,7 +49,7 @@ export function Experiments({ model }: { readonly model: SimulationModel }) {
   const leadsOn = isDone && (onward[0]?.to === 'next' || (finding !== null && !next));
   const ways = waysTo(model, leadsOn || !next ? onward : []);
   const way = leadsOn ? ways.shift() : undefined;
-  // One button in one place, so that it keeps the focus.
+  // The same button serves every state, so that it keeps the focus.
   const forward = isWatched ? (
     <Turn label="Try it yourself" isPrimary onClick={() => restartExperiment(model)} />
   ) : way ? (

@@ -75,7 +75,7 @@ function Choice({ id, parameter, text, onInput }: ChoiceProps) {
   );
 }
 
-/** For a choice, includes the meaning of the selected option. */
+/** Explains a parameter. A choice's explanation includes the meaning of the selected option. */
 function explanation(parameter: ParameterView, text: string): string {
   if (parameter.unit !== 'choice') return parameter.description;
   return `${parameter.description} ${parameter.choices[Number(text)]?.description ?? ''}`;

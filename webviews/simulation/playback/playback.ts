@@ -38,7 +38,7 @@ const REDUCED_MOTION_STRIDE_MS = 700;
 
 /** The way to a moment, on which the learner sees what leads there. */
 interface Journey {
-  /** Its waypoints arrive a moment after it has begun. */
+  /** The route, whose waypoints arrive a moment after the journey has begun. */
   route: Route;
   readonly onArrival: (() => void) | undefined;
   /** The present leg, and when it began; null between two. */

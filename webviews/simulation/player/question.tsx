@@ -26,7 +26,7 @@ export function isMultiple({ answers }: SceneQuestion): boolean {
   return answers.filter(({ isRight }) => isRight).length !== 1;
 }
 
-/** One answer, or several if several are right. */
+/** Lets the learner choose one answer, or several if several are right. */
 export function Choices({ question: asked, chosen, tell, disabled = false, onChoose }: ChoicesProps) {
   const group = useId();
   const { question, answers } = asked;

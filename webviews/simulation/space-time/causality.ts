@@ -32,7 +32,7 @@ export class Causality {
    */
   private clocks: Int32Array<ArrayBuffer>;
   private clockCount = 1;
-  /** For each event, the number of its clock. */
+  /** The number of each event's clock. */
   private clockOf = new Int32Array(1024);
   /** The latest clock of each node. */
   private readonly latest: Int32Array;

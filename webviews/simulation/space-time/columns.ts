@@ -9,7 +9,7 @@ import { bisect, Integers, ensureCapacity } from './numbers.ts';
 export const NONE = -1;
 
 export class Columns {
-  /** Number of nodes. Events of the network have a separate line after theirs. */
+  /** The number of nodes. Events of the network have a separate line after theirs. */
   readonly nodes: number;
   /** The events of each line, in order. */
   readonly lines: readonly Integers[];
@@ -36,7 +36,7 @@ export class Columns {
     this.lines = Array.from({ length: nodes + 1 }, () => new Integers());
   }
 
-  /** Number of events. The next page must begin there. */
+  /** The number of events. The next page must begin there. */
   get length(): number {
     return this.count;
   }
@@ -76,7 +76,7 @@ export class Columns {
     return this.cause[id]!;
   }
 
-  /** For an event that sends a message, the receiver. */
+  /** Returns the receiver of the message that an event sends. */
   targetOf(send: number): number {
     return this.target[send]!;
   }

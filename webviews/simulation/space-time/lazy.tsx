@@ -3,7 +3,7 @@ import { lazyComponent } from '../../kit/lazy-component.tsx';
 import type { SpaceTime } from './space-time.tsx';
 
 declare global {
-  /** Defined once `space-time.js` has loaded. */
+  /** The diagram's component, which is defined once `space-time.js` has loaded. */
   var SpaceTimeDiagram: typeof SpaceTime | undefined;
 }
 

@@ -1,4 +1,4 @@
-/** Below the diagram, explains the marks and lines that occur in it. */
+/** The legend below the diagram, which explains the marks and lines that occur in it. */
 import type { ComponentChildren } from 'preact';
 import { MARKS, type EventMark } from './marks.ts';
 import { OUTLINES } from './shapes.ts';

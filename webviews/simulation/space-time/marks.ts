@@ -3,13 +3,13 @@ import type { Ink } from './pen.ts';
 import type { Shape } from './shapes.ts';
 
 export interface EventMark {
-  /** Its name in the legend. */
+  /** The mark's name in the legend. */
   readonly word: string;
   readonly shape: Shape;
   readonly ink: Ink;
   /** Whether it is drawn even if there are more events than pixels. */
   readonly outstanding: boolean;
-  /** Its role in the path of a message. Such events are drawn on the message's arrow. */
+  /** The event's role in the path of a message. Such events are drawn on the message's arrow. */
   readonly way: 'sends' | 'arrives' | 'lost' | null;
 }
 

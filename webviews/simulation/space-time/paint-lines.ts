@@ -77,7 +77,7 @@ function paintStatuses(sheet: Sheet, spans: readonly StatusSpan[], across: numbe
     const ink = status === 'crashed' ? 'red' : 'amber';
     const stroke = { ink, width: 1.2, dash: [4, 3] } as const;
     sheet.box(begin, across - BOX, length, BOX * 2, { fill: { ink: 'surface' }, stroke });
-    // Slanted strokes for a crashed node, straight ones for a paused one.
+    // A crashed node gets slanted strokes, and a paused node gets straight ones.
     sheet.lines(strokes(begin, end, across, status === 'crashed' ? BOX : 0), { ink, width: 1.2, alpha: 0.8 });
     paintWord(sheet, status, '', begin, end, across, true);
   }

@@ -52,7 +52,7 @@ export interface DrawnMark {
 export interface Drawn {
   readonly marks: readonly DrawnMark[];
   readonly arrows: readonly MessageArrow[];
-  /** False if there are too many events for individual marks. */
+  /** Whether the events are few enough to get individual marks. */
   readonly detailed: boolean;
 }
 

@@ -3,7 +3,7 @@ import { signal, type Signal } from '@preact/signals';
 import type { SpaceTimePage, SpaceTimeRequest } from '../../../src/shared/contract/space-time.ts';
 import { History } from './history.ts';
 
-/** Events per page. Both sides can handle this many within a frame. */
+/** The number of events per page. Both sides can handle this many within a frame. */
 const PAGE = 2_000;
 
 /**

@@ -60,7 +60,7 @@ interface PlotProps {
   readonly host: RefObject<HTMLDivElement | null>;
 }
 
-/** The picture. For screen readers, a list with the selected event and those around it. */
+/** Draws the diagram. Screen readers get a list with the selected event and the events around it. */
 function Plot({ model, diagram, host }: PlotProps) {
   const canvas = useRef<HTMLCanvasElement>(null);
   useLayoutEffect(() => {
@@ -218,7 +218,7 @@ function Hint({ model, diagram }: { readonly model: SimulationModel; readonly di
   );
 }
 
-/** Shown while a long run is loading. */
+/** Shows progress while a long run is loading. */
 function Progress({ model }: { readonly model: SimulationModel }) {
   void model.history.revision.value;
   const { eventCount } = model.view.value.head;

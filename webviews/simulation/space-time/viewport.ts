@@ -12,11 +12,11 @@ export interface Viewport {
   readonly orientation: Orientation;
   readonly width: number;
   readonly height: number;
-  /** Number of lines. */
+  /** The number of lines. */
   readonly lines: number;
   /** The virtual time at the beginning of the plot. It may be fractional, and slightly negative. */
   readonly start: number;
-  /** Pixels per microsecond. */
+  /** The scale, in pixels per microsecond. */
   readonly scale: number;
 }
 
@@ -78,7 +78,7 @@ export function acrossOf(view: Viewport, line: number): number {
   return across + (line + 0.5) * gap;
 }
 
-/** The nearest line. */
+/** Returns the line that is nearest to a position across the plot. */
 export function lineAt(view: Viewport, across: number): number {
   const { across: first, gap } = plotOf(view);
   return Math.min(view.lines - 1, Math.max(0, Math.floor((across - first) / gap)));

@@ -23,7 +23,7 @@ const views = {
 };
 
 declare global {
-  /** Defined once `views.js` has loaded. */
+  /** The views that load on demand, which are defined once `views.js` has loaded. */
   var lazyViews: typeof views | undefined;
 }
 

@@ -146,7 +146,10 @@ function findClick(
   return undefined;
 }
 
-/** Also tells each element whether a click does anything, for its looks and its tooltip. Messages come last. */
+/**
+ * Lists the picture's targets. It also tells each element whether a click does anything, for its looks and its tooltip.
+ * Messages come last.
+ */
 function listTargets(picture: Element, { buildMenu, requiredTargets, marked = [], awaited }: Touch): readonly Listed[] {
   const listed = new Map<string, Listed>();
   const list = (

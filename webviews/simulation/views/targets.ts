@@ -27,7 +27,7 @@ export interface TargetMenu {
   readonly items: readonly ActionItem[];
   /** Whether a click runs the only item at once, without opening the menu. */
   readonly actsAtOnce?: boolean;
-  /** For the scissors in a gap, whether the network is cut there now. */
+  /** Whether the network is now cut at the gap, if the target is a gap's scissors. */
   readonly isOn?: boolean;
 }
 

@@ -29,7 +29,7 @@ export function JobProgress({ model, job, title }: JobProps & { readonly title?:
     <>
       <span class="banner-text">
         {title === undefined ? null : <strong>{title}</strong>} <span class="job-progress">{progress}</span>
-        {/* Without a value, it shows an indeterminate state. */}
+        {/* Without a value, the progress bar shows an indeterminate state. */}
         <progress class="job-bar" aria-label={`Progress: ${job.title}`} {...(done === null ? {} : { value: done })} />
       </span>
       <Button appearance="secondary" onClick={() => model.investigations.endJob()}>

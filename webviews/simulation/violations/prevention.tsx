@@ -74,7 +74,7 @@ function Report({ model, report }: { readonly model: SimulationModel; readonly r
   const view = model.view.value;
   const number = view.preventions.indexOf(report);
   const { title, remedies, events, beyond, tried, summary, branch, step } = report;
-  // One answer is enough.
+  // The first remedy that prevents the failure is enough as an answer.
   const answer = remedies.find(({ prevents }) => prevents);
   const drawn = (remedy: CounterfactualView) => (
     <Remedy

@@ -100,7 +100,8 @@ export function commitProtocol<Message>({
     ...common,
     ...commitmentCommands(letter, participant),
     logWords: { mark: 'Kind', settled: 'On disk' },
-    // As many nodes begin transactions as in the other run, or one if it has no transactions.
+    // Sizes the system like another run. As many nodes begin transactions as in the other run, or one if it has no
+    // transactions.
     sizedAs({ servers, clients }, values) {
       if (clients > 0) return undefined;
       const [first = 1] = BEGINNERS.flatMap((name) => values[name] ?? []);

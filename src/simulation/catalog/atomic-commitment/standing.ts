@@ -14,7 +14,7 @@ export type Conditions = Pick<Ensemble, 'conditionOf' | 'isCut'>;
 const MAX_TRIED = 3;
 
 /**
- * All smallest sets of repairs that help. If they need more repairs than `MAX_TRIED`, a single set in which each
+ * Finds all smallest sets of repairs that help. If they need more repairs than `MAX_TRIED`, a single set in which each
  * repair is necessary.
  * @param nodes to repair
  * @param helps true if everything is repaired
@@ -60,7 +60,7 @@ function after({ conditionOf, isCut }: Conditions, repairs: readonly Repair[]): 
   };
 }
 
-/** All subsets of this size, in order. */
+/** Lists all subsets of this size, in order. */
 function choose<Item>(items: readonly Item[], size: number): (readonly Item[])[] {
   if (size === 0) return [[]];
   return items.flatMap((item, index) => choose(items.slice(index + 1), size - 1).map((rest) => [item, ...rest]));

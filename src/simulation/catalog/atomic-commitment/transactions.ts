@@ -1,4 +1,4 @@
-/** Automatic transactions. */
+/** Schedules the transactions that begin automatically. */
 import type { NodeId } from '../../../engine/sim/process.ts';
 import { Random } from '../../../engine/sim/random.ts';
 import type { Schedule, ScheduledAction } from '../../../engine/sim/schedule.ts';

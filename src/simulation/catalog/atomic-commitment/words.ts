@@ -262,7 +262,7 @@ export const decidedNote = <Note extends Decided<string>, Own extends Step>(
   fields: [TRANSACTION, DECISION, text('why', 'The reason.')],
   happens: (note: Note, node: string, nameOf: NameOf) =>
     [
-      // Only its own part is aborted, and the coordinator has yet to decide.
+      // A node that can't prepare aborts only its own part, and the coordinator has yet to decide.
       note.why === 'not-able'
         ? `${node} can’t prepare ${note.transaction}`
         : `${node} ${note.decision}s ${note.transaction}`,

@@ -83,7 +83,7 @@ function partiesTo(
   return [groups.get(group) ?? [], groups.get(coordinator) ?? []];
 }
 
-/** For each pair of possible leaders, whether they can talk to each other. */
+/** Tells for each pair of possible leaders whether they can talk to each other. */
 function pairsOf(own: Members, others: Members, conditions: Conditions): readonly boolean[] {
   return listPossibleLeaders(own, conditions).flatMap((speaker) =>
     listPossibleLeaders(others, conditions).map((other) => speaker === other || !isCutOff(conditions, speaker, other)),

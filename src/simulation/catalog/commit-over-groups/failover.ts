@@ -67,7 +67,7 @@ export function explainInheritance(
   };
 }
 
-/** In the step in which the new leader decides: the message that told it the decision. */
+/** Finds the message that told the new leader the decision, but only in the step in which that leader decides. */
 export function findDecisionMessage(
   { leader }: Failover,
   { transaction, began }: Subject,

@@ -148,7 +148,7 @@ function stuckInDoubt({ simulator, nameOf }: RunMoment<GroupMessage>): StuckView
   };
 }
 
-/** All smallest sets of repairs that end the group's doubt. */
+/** Finds all smallest sets of repairs that end the group's doubt. */
 export function waysOut(
   doubt: GroupDoubt,
   simulator: Simulator<GroupMessage>,

@@ -42,7 +42,7 @@ export function stateOf({ settings }: Part, { life, disk, status }: Node<unknown
   const loss =
     lost > 0 && (lost < servers ? `${lost} of ${servers} down` : life instanceof Store ? 'no primary' : 'down');
   return {
-    // After a restart, its last second is from before the crash.
+    // After a restart, the box's last second is from before the crash.
     second: latest && now - latest.at <= 3 * SECOND ? latest : undefined,
     fault: [loss, slowdown !== 1 && `${slowdown}× slower`].filter(Boolean).join(', '),
     change: servers === settings.servers ? undefined : `scaled to ${servers}`,

@@ -14,7 +14,7 @@ export interface DesignRun {
   readonly schedule?: Schedule;
   /** The moment at which it opens, or as close to it as a saved run can get. */
   readonly at?: Micros;
-  /** Names the branch. */
+  /** The name of the run's branch. */
   readonly label?: string;
 }
 

@@ -44,7 +44,7 @@ export function wireInto(
 
 export const sum = (amounts: readonly number[]): number => amounts.reduce((total, amount) => total + amount, 0);
 
-/** From a cache's caller back to the cache. */
+/** Builds the wire of a cache's lookups. It is reversed, because it leads from the caller back to the cache. */
 export function lookupsIn(second: BoxState['second']): Wire {
   const { hits = 0, misses = 0 } = second ?? {};
   const lookups = wire(['active', hits + misses, 'reads'], ['success', hits, 'hit'], ['waiting', misses, 'miss']);

@@ -23,7 +23,7 @@ export interface Request {
   readonly leaders: Map<NodeId, Progress>;
   /** A write transaction's decision. */
   commits?: boolean;
-  /** Set once the front end has answered the application. */
+  /** The request's result, which is set once the front end has answered the application. */
   result?: Reason;
 }
 

@@ -38,7 +38,7 @@ const SAMPLES = 12;
 /** Higher values are off the chart, and φ soon becomes infinite. */
 const HIGHEST = 2;
 
-/** When each member last started, what it has heard of the others since, and who was paused or crashed. */
+/** Collects when each member last started, what it has heard of the others since, and who was paused or crashed. */
 export const historyOf = scanner(
   () => ({ starts: new Map<NodeId, Micros>(), heard: new Map<NodeId, Micros[][]>(), outages: [] as Outage[] }),
   ({ starts, heard, outages }, { code, time }, event, trace) => {

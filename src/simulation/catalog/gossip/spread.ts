@@ -10,7 +10,7 @@ export interface Contact {
   readonly teller: NodeId | undefined;
   readonly round: number;
   readonly isLost: boolean;
-  /** Set if the message was lost because the node was down. */
+  /** Whether the message was lost because the node was down. */
   readonly wasDown?: boolean;
 }
 

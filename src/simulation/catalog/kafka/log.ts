@@ -123,7 +123,7 @@ function producerRow(moment: Moment): LogRow {
   });
 }
 
-/** By record that a broker has appended or truncated: why it would be gone from there. */
+/** Maps each record that a broker has appended or truncated to the reason why it would be gone from that broker. */
 function collectFates(moment: Moment, id: NodeId): Map<number, string> {
   const fates = new Map<number, string>();
   for (const { node, note } of notesUntil<KafkaNote>(moment)) {

@@ -8,7 +8,7 @@ export interface ChoiceWords {
   readonly choices: readonly number[];
   /** A word that several entries of a parameter list occurs with the choices of each. */
   readonly words: Readonly<Partial<Record<WordKind, readonly string[]>>>;
-  /** For words that these choices lack: the one to write instead, and a sentence that says why. */
+  /** Maps each word that these choices lack to the word to write instead, and to a sentence that says why. */
   readonly replacements?: Readonly<Record<string, readonly [word: string, reason: string]>>;
 }
 

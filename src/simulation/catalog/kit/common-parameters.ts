@@ -45,7 +45,10 @@ interface Valued<Value> {
   readonly optionValues: readonly Value[];
 }
 
-/** One of several options, the first by default. Run files and links store the index, so new options go last. */
+/**
+ * Defines a choice between several options, the first by default. Run files and links store the index, so new options
+ * go last.
+ */
 export function choice<Name extends string, const Each extends Option>(
   name: Name,
   label: string,

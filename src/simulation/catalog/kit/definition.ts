@@ -36,7 +36,7 @@ import type { ChoiceWords } from './choice-words.ts';
 
 export type ParameterDefinition = (Omit<NumberParameterView, 'value'> | Omit<ChoiceParameterView, 'value'>) & {
   readonly initial: number;
-  /** Only for a choice: what `readerOf` gives for each of its options. */
+  /** The value that `readerOf` gives for each option. Only a choice has options. */
   readonly optionValues?: readonly unknown[];
 };
 
@@ -83,7 +83,7 @@ export interface TracedMoment<Message> extends RunMoment<Message> {
   readonly trace: TraceView;
   /** The step that the moment shows. The trace may continue after it. */
   readonly step: number;
-  /** Only in a run without an end: where its charts begin, so that the latest action stays visible. */
+  /** The time at which the charts of an endless run begin, so that the latest action stays visible. */
   readonly since?: Micros | undefined;
 }
 
@@ -180,7 +180,7 @@ export type Predict = (event: TraceEvent, nameOf: NameOf) => Prediction | undefi
 
 export interface SimulationDefinition<Message> {
   readonly type: string;
-  /** Only for a design: the Mermaid text that it was made from. */
+  /** The Mermaid text that the simulation was made from, if it simulates a design. */
   readonly design?: string;
   readonly title: string;
   /**
@@ -219,7 +219,7 @@ export interface SimulationDefinition<Message> {
   /** The faults and commands in the first run; none by default. */
   schedule?(values: Values): Schedule;
   /**
-   * For simulations whose clients follow a timeline that the learner arranges.
+   * Turns a timeline that the learner has arranged into a schedule, in simulations whose clients follow one.
    * @throws UserError for impossible operations; it says why
    */
   arrange?(operations: readonly ArrangedOperation[]): Schedule;
@@ -249,11 +249,11 @@ export interface SimulationDefinition<Message> {
   checkCommand(command: Command, system: System<Message>, told: readonly Command[]): void;
   /** What a click on a node that takes commands offers; the suggestions of its form by default. */
   offers?(node: Node<Message>, moment: PicturedMoment<Message>, told: readonly Command[]): Offers;
-  /** Set if a learner's code replaces a part of the reference, so its runs can't be repeated elsewhere. */
+  /** Whether a learner's code replaces a part of the reference, so its runs can't be repeated elsewhere. */
   readonly runsOwnCode?: true;
   /** How many commands a node has taken and not begun, if the views don't show them. Less than one means none. */
   queued?(node: Node<Message>): number;
-  /** Set if crashes and partitions are beside the subject. Only the tools offer them then. */
+  /** Whether crashes and partitions are beside the subject. Only the tools offer them then. */
   readonly isFaultless?: true;
   /** Whether a node only sets the scene, so that its menu offers no fault. Scenarios can still name its faults. */
   isProp?(node: Node<Message>): boolean;
@@ -298,7 +298,7 @@ export interface SimulationDefinition<Message> {
   situation?(moment: PicturedMoment<Message>): Narration | undefined;
   /** Whether the words of an earlier event have stopped being true. `situation` then takes over at once. */
   isOutdated?(event: TraceEvent, moment: PicturedMoment<Message>): boolean;
-  /** Set if events are too many to follow. A step is then only told while the run is paused exactly on it. */
+  /** Whether events are too many to follow. A step is then only told while the run is paused exactly on it. */
   readonly prefersSituation?: true;
   /** Explains what a node is waiting for, in sentences. */
   standing?(node: Node<Message>, moment: RunMoment<Message>): readonly string[];

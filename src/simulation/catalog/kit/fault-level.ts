@@ -27,7 +27,7 @@ export const FAULT_PARAMETERS = [
   ),
 ] as const;
 
-/** When random faults stop; undefined without any. */
+/** Returns the time at which random faults stop, or undefined if the run has none. */
 export function faultsStop(values: Values): Micros | undefined {
   return values['faults'] ? values['faultsUntil'] : undefined;
 }

@@ -23,7 +23,7 @@ export interface NodeField {
 type Shown = Value | undefined;
 
 interface WordField<Subject, Read> extends NodeField {
-  /** Also shows the word's value in the inspector. */
+  /** Shows the word's value in the inspector too, under this label. */
   shownAs(label: string, format?: (value: Read, subject: Subject, nameOf: NameOf) => Shown): NodeField;
 }
 

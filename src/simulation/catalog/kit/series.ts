@@ -1,4 +1,4 @@
-/** Lines for charts. */
+/** Builds the lines of charts. */
 import type { SeriesView } from '../../../shared/contract/elements.ts';
 import type { Past } from '../../../engine/protocols/past.ts';
 import type { Micros } from '../../../engine/sim/time.ts';
@@ -43,7 +43,7 @@ export function samplesSince<Sample extends { readonly at: Micros } | readonly [
   return samples.reverse();
 }
 
-/** Like `samplesSince`, for samples in a list, oldest first. */
+/** Does what `samplesSince` does, for a list of samples that begins with the oldest. */
 export function listedSince<Sample extends { readonly at: Micros }>(
   samples: readonly Sample[],
   since: Micros,

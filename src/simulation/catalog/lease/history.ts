@@ -42,7 +42,10 @@ export interface History {
   lastWrite?: { readonly client: NodeId; readonly count: number };
   /** The tokens with which a client has added 1. */
   readonly increments: Set<Token>;
-  /** Since the latest grant: whether a write undid another, and the latest request with an older token. */
+  /**
+   * Whether a write has undone another since the latest grant. `stale` is the latest request with an older token since
+   * then.
+   */
   hasLostUpdate: boolean;
   stale?: { readonly client: NodeId; readonly token: Token } | undefined;
 }

@@ -115,8 +115,8 @@ function writesOn({ log }: Disk): LogEntryView[] {
 }
 
 /**
- * When a node's lease ends. If its own clock is off, this includes the clock's reading at that moment: `0.600 s, when
- * its clock shows 0.612 s`.
+ * Says when a node's lease ends. If its own clock is off, this includes the clock's reading at that moment: `0.600 s,
+ * when its clock shows 0.612 s`.
  */
 export function endOfLease(
   node: Node<unknown>,

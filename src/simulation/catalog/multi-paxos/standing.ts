@@ -74,7 +74,7 @@ function askedOf(id: NodeId, isRead: boolean, moment: Moment): Asked | undefined
   };
 }
 
-// Leading
+// Explanations of who leads
 
 function explainFollower(
   node: Node<MultiPaxosMessage>,
@@ -145,7 +145,7 @@ function explainQueue(
   ];
 }
 
-// Executing
+// Explanations of what waits to be executed
 
 /** Slots that are known to be chosen but have to wait for an earlier one. */
 function explainExecution({ label: name }: Node<MultiPaxosMessage>, { log, replica }: MultiPaxosServer): string[] {

@@ -46,7 +46,7 @@ export function drawAdoption(adoption: Adoption, moment: Moment): Reasoning {
   };
 }
 
-/** For each acceptor: its proposal, null if it has none, and undefined if it hasn't answered. */
+/** Lists each acceptor's proposal: null if it has none, and undefined if it hasn't answered. */
 function reportsBy(acceptors: readonly NodeId[], promises: readonly Promised[]): (Proposal | null | undefined)[] {
   return acceptors.map((acceptor) => promises.find(({ from }) => from === acceptor)?.accepted);
 }

@@ -7,7 +7,7 @@ import type { Command } from '../../../engine/scene/vocabulary.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
 import type { System } from '../../../engine/sim/system.ts';
 
-/** Suggested values, in this order. */
+/** The values to suggest, in the order in which they are offered. */
 export const VALUES = ['x', 'y', 'z', 'u', 'v'] as const;
 
 type Nodes = Pick<System<PaxosMessage>, 'nodes'>;

@@ -22,7 +22,7 @@ export interface OwnSimulation {
   /** The path of the program in the pack. */
   readonly program: string;
   readonly description: Description;
-  /** Its compiled claims. Only the process that runs the program needs them. */
+  /** The simulation's compiled claims. Only the process that runs the program needs them. */
   readonly claims?: readonly Claim[];
 }
 

@@ -16,7 +16,7 @@ type Row = readonly [height: number, ...areas: string[]];
 interface Area {
   readonly id: string;
   readonly rows: readonly Row[];
-  /** Set if the area has several boxes. */
+  /** The area's own card, which it only has if it holds several boxes. */
   readonly card?: Card;
 }
 

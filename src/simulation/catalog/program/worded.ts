@@ -5,7 +5,7 @@ import { describeMessage, describeNode, shownBy } from './appearance.ts';
 import { joinWithin } from './readable.ts';
 import { findSentence, labelFields, labelMessage, labelState, type ProgramWords } from './words.ts';
 
-/** As much as fits below a node, or beside a message in flight. */
+/** The most characters that fit below a node, or beside a message in flight. */
 const MAX_LENGTH = 40;
 
 export function describeWordedNode(words: ProgramWords, node: Node<unknown>): NodeDescription {

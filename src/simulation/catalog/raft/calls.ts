@@ -14,7 +14,7 @@ export interface Call {
   value?: number | undefined;
 }
 
-/** All requests, in the order in which they began. */
+/** Lists all requests, in the order in which they began. */
 export function listCalls(notes: readonly Noted<RaftNote | MultiPaxosNote>[]): readonly Call[] {
   const calls: Call[] = [];
   for (const { event, node, note } of notes) {

@@ -22,7 +22,7 @@ export interface Elector {
   readonly logEnd: LogEnd;
 }
 
-/** All servers, in the order of their ids. Ids begin at 0. */
+/** Lists all servers, in the order of their ids. Ids begin at 0. */
 export function listElectors({
   simulator,
   values,

@@ -146,7 +146,7 @@ export function drawBackUp(leader: Server, follower: Server, retry: AppendEntrie
   };
 }
 
-/** One step of the follower, in its three parts: compare, delete and append. */
+/** Draws one step of the follower, in its three parts: compare, delete and append. */
 export function drawRepair(leader: Server, follower: Server, repair: Repair, moment: Moment): Reasoning {
   const { index: first, deleted, lostCommit } = repair;
   const { nameOf } = moment;

@@ -24,7 +24,7 @@ import { listElectors, listPossibleVoters, type Elector } from './electors.ts';
  * because then there is nothing to compare.
  */
 export function majoritiesOfRaft(moment: RunMoment<RaftMessage>): MajoritiesView | undefined {
-  // Oldest first, so that a group keeps its letter during a change.
+  // The oldest configuration comes first, so that a group keeps its letter during a change.
   const electors = listElectors(moment)
     .filter(({ condition, inForce }) => condition !== 'lost' && inForce.configuration.length > 0)
     .sort((one, other) => one.inForce.index - other.inForce.index);

@@ -17,7 +17,7 @@ import { choice, count, readerOf, SEED_PARAMETER } from '../kit/common-parameter
 import type { Values } from '../kit/definition.ts';
 import { FAULT_PARAMETERS } from '../kit/fault-level.ts';
 
-/** For a parameter that only matters to these kinds. */
+/** Builds the condition for a parameter that only matters to these kinds of store. */
 const onlyWith = (...kinds: readonly StoreKind[]) => ({
   parameter: 'store',
   values: kinds.map((kind) => STORES.indexOf(kind)),

@@ -24,7 +24,7 @@ interface Progress {
   readonly answered: Map<NodeId, Value | undefined>;
   /** A write's position in the leader's log. */
   position?: number;
-  /** In a register with several leaders: the version that a write created. */
+  /** The version that a write created, if the register has several leaders. */
   written?: Written;
   /** A write's place in the order that the store gives the writes of its key. */
   version?: Version;
@@ -33,7 +33,7 @@ interface Progress {
 /** An operation with the replicas that took part. */
 export type Round = StoreOperation & Progress;
 
-/** All operations so far, in the order in which they began. */
+/** Lists all operations so far, in the order in which they began. */
 export function roundsUntil(moment: TracedMoment<StoreMessage>): Round[] {
   const { operations, all } = scan(moment);
   return operations.map((operation, index) => ({ ...operation, ...all[index]! }));

@@ -26,7 +26,7 @@ export function listSupportingParts(moment: Moment, shown: Shown): SupportingPar
   return [...replicas, disks, supportingPart(FRONT_ENDS.slice(APPLICATIONS.length))];
 }
 
-/** One box with the uploads, in place of a card for each disk. */
+/** Draws one box with the uploads, in place of a card for each disk. */
 function disksCard(moment: Moment, { key, current }: Shown): Card {
   const records = listUploads(key, current, moment).map(({ content, standing }, column) => ({
     column,

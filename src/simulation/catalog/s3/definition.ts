@@ -74,7 +74,7 @@ export const s3Simulation = defineSimulation<S3Message>({
           suggestion: 'get visits',
         };
   },
-  // Both throw for an invalid command.
+  // Both calls below throw for an invalid command.
   checkCommand({ node, command }, { nodes }) {
     if (nodes[node]?.name === 'traffic') applyWorkloadCommand(command, { rate: 0, pattern: 'even' });
     else parseCommand(command);

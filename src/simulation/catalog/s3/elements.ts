@@ -83,7 +83,7 @@ function tableOfUploads(nodes: Nodes): TableView {
   return { name: 'Unfinished uploads', columns: ['parts', 'size of each', 'stored and billed'], rows };
 }
 
-/** All requests. A write that another application overwrites without having seen it counts as lost. */
+/** Collects all requests. A write that another application overwrites without having seen it counts as lost. */
 function collectOperations({ trace, step, nameOf }: Moment): OperationView[] {
   const operations: OperationView[] = [];
   const open = new Map<string, number>();

@@ -51,7 +51,7 @@ export function drawS3Sequence(moment: PicturedMoment<S3Message>): SequenceView 
             `next batch of parts, ${partSize} MiB each`,
       'complete-upload': () => 'complete the upload',
       response: describeResponse,
-      // Only drawn if the scene gives the index a lifeline of its own.
+      // A lookup is only drawn if the scene gives the index a lifeline of its own.
       lookup: ({ key }) => (key === null ? undefined : `look up ${key}`),
       entries: ({ entries: [entry] }) => entry && `version ${entry.version}: “${contentOf(entry.etag)}”`,
     },

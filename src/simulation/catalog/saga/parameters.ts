@@ -73,7 +73,7 @@ export function nodesOf(values: Values): readonly NodeId[] {
   return Array.from({ length: FIRST_CUSTOMER + sagaParameters(values).customers }, (_, node) => node);
 }
 
-/** Without faults, all orders have been placed by then. */
+/** Without faults, all orders have been placed by this time. */
 const ORDERS_END = SECOND;
 
 export function sagaSchedule(values: Values): Schedule {

@@ -24,7 +24,7 @@ export interface Operation {
   readonly node: NodeId;
   readonly request: Request;
   readonly invoked: TraceEvent;
-  /** Undefined if the client gave up, or the run ended first. */
+  /** The event that delivered the answer. It is undefined if the client gave up, or the run ended first. */
   readonly returned: TraceEvent | undefined;
   readonly answer: Answer;
 }

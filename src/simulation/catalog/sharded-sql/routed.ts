@@ -10,12 +10,12 @@ export interface Routed {
   readonly id: number;
   readonly query: Query;
   readonly hasKey: boolean;
-  /** By server, how many rows it returned, or null while the router has no answer from it. */
+  /** The number of rows that each server returned, or null while the router has no answer from it. */
   readonly answers: Map<NodeId, number | null>;
 }
 
 /**
- * For each router, its latest query with the shard key and its latest one without. They are ordered by their latest
+ * Collects each router's latest query with the shard key and its latest one without. They are ordered by their latest
  * message, so that the picture can follow the sentence.
  */
 export const routedAt = scanner(

@@ -17,7 +17,7 @@ export function drawSqlSequence(moment: PicturedMoment<SqlMessage>): SequenceVie
   const { nodes } = moment.simulator;
   const { layout } = sqlParameters(moment.values);
   const lost = new Set(lostOrders(nodes, layout).map(({ order }) => order));
-  // By move, how many rows the shard had when its copy began.
+  // Maps each move to the number of rows that the shard had when its copy began.
   const snapshots = new Map(
     deliveriesUntil(moment).flatMap(({ message }) =>
       message.type === 'batch' && message.position === 0 ? [[message.version, message.total] as const] : [],

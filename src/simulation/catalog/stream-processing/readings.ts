@@ -1,4 +1,6 @@
-/** When the job read each click. After a crash it reads some again, so each result keeps the times of its own. */
+/**
+ * Tracks when the job read each click. After a crash it reads some again, so each result keeps the times of its own.
+ */
 import type { Result, StreamMessage, StreamNote } from '../../../engine/models/stream-processing/messages.ts';
 import type { Micros } from '../../../engine/sim/time.ts';
 import { EVENT_CODES, type Envelope } from '../../../engine/sim/trace.ts';

@@ -34,7 +34,7 @@ export interface Doubt {
   readonly onTheWay: readonly Envelope<ThreePhaseMessage>[];
 }
 
-/** All unfinished transactions, in the order in which nodes have them. */
+/** Collects all unfinished transactions, in the order in which nodes have them. */
 export function collectDoubts(simulator: Simulator<ThreePhaseMessage>): readonly Doubt[] {
   const doubts = new Map<TransactionId, Map<NodeId, Part>>();
   for (const node of simulator.nodes) {

@@ -201,7 +201,8 @@ function resourcesOf(holding: readonly NodeId[], left: readonly NodeId[], nameOf
 }
 
 /**
- * All smallest sets of repairs that let the blocked nodes decide. If no node is up, the sets that let any node decide.
+ * Finds all smallest sets of repairs that let the blocked nodes decide. If no node is up, the sets that let any node
+ * decide.
  */
 export function waysOut(doubt: Doubt, conditions: Conditions): readonly (readonly Repair[])[] {
   const blocked = whoIsBlocked(doubt, conditions);

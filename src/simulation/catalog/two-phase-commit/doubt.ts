@@ -25,7 +25,7 @@ export interface Doubt {
   readonly told: readonly NodeId[];
 }
 
-/** All doubts, ordered by node and log position. */
+/** Collects all doubts, ordered by node and log position. */
 export function doubtsOf(simulator: Simulator<TwoPhaseMessage>): readonly Doubt[] {
   const doubts = new Map<
     TransactionId,

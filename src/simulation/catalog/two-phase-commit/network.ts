@@ -92,7 +92,8 @@ function isBlocked(participant: NodeId, subject: Subject, moment: Moment): boole
   const { simulator, values } = moment;
   const { coordinator, participants, began } = subject;
   const inquiries = listNotes(subject, 'in-doubt').length;
-  // Before their timeout they are only waiting, and so is one that may yet hear from a peer in the first round.
+  // Before their timeout the participants are only waiting, and so is one that may yet hear from a peer in the first
+  // round.
   const isAskingPeers =
     twoPhaseParameters(values).cooperative &&
     inquiries <= participants.length &&

@@ -86,7 +86,7 @@ export function stuckTwoPhase({ simulator, values, nameOf }: RunMoment<TwoPhaseM
   };
 }
 
-/** All smallest sets of repairs that end the doubt of all participants that are stuck now. */
+/** Finds all smallest sets of repairs that end the doubt of all participants that are stuck now. */
 export function waysOut(doubt: Doubt, conditions: Conditions, cooperative: boolean): readonly (readonly Repair[])[] {
   const left = leftInDoubt(doubt, conditions, cooperative);
   return findSmallestWays([doubt.coordinator, ...doubt.participants], conditions, (repaired) => {

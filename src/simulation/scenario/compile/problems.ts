@@ -62,7 +62,7 @@ export class Problems {
     }
   }
 
-  /** Like `attempt`, but puts `context` in front of the message. */
+  /** Works like `attempt`, but puts `context` in front of the message. */
   within<T>(node: AstNode, context: string, make: () => T): T | undefined {
     const before = this.list.length;
     const made = this.attempt(node, undefined, make);

@@ -41,7 +41,7 @@ const DOUBLE = '"“”„‟«»';
 
 export interface NormalizedText {
   readonly text: string;
-  /** For each character, its position in the text as typed. */
+  /** The offset of each character in the text as typed. */
   readonly offsets: readonly number[];
 }
 

@@ -55,7 +55,7 @@ function horizonFor(kind: Change['kind'], { time, until }: Pick<FailedRun, 'time
   return kind === 'values' ? until : Math.min(until, time + GRACE);
 }
 
-/** All actions on the run, up to the time until which runs with this kind of change are checked. */
+/** Collects all actions on the run, up to the time until which runs with this kind of change are checked. */
 export function* pastActions({ build }: Builder, failed: FailedRun, kind: Change['kind']): Sliced<PastActions> {
   const { values, seed, schedule } = failed;
   return yield* collectPastActions(build(values), seed, schedule, horizonFor(kind, failed));

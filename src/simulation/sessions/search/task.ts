@@ -14,7 +14,7 @@ import type { SimulationDefinition, Values } from '../../catalog/kit/definition.
 import { buildSystem, searchProblem } from '../../catalog/system.ts';
 
 export interface FoundViolation extends Failure {
-  /** Its last action causes the violation. */
+  /** The schedule whose last action causes the violation. */
   readonly schedule: Schedule;
   readonly length: number;
   /** The number of steps after which the random walk found the violation. */

@@ -10,7 +10,7 @@ export interface Footprint extends Size {
 
 export interface Slot extends Rect {
   readonly node: number;
-  /** Set in the upper part of a ring, where messages arrive from below. */
+  /** Whether the caption is above the node, as it is in the upper part of a ring, where messages arrive from below. */
   readonly isCaptionAbove?: boolean;
 }
 
@@ -67,8 +67,8 @@ export function arrangeInRing(
 }
 
 /**
- * Half of a ring, from top to bottom. Two that face each other make a whole one, so no message between them passes
- * through a node.
+ * Arranges servers in half of a ring, from top to bottom. Two that face each other make a whole one, so no message
+ * between them passes through a node.
  * @param facing 1 if the other half is on the right, and -1 if it's on the left
  */
 export function arrangeInArc(servers: readonly Footprint[], area: Rect, facing: number): Slot[] | undefined {

@@ -23,7 +23,7 @@ export interface Scale {
   readonly lines: number;
   readonly width: number;
   readonly card: typeof CARD;
-  /** Set if a client has only one line for what it does. */
+  /** Whether a client has only one line for what it does. */
   readonly isTight?: true;
 }
 

@@ -31,7 +31,7 @@ export interface RowLayout {
   /** The boxes of the row's marks, by lane. */
   readonly marks: ReadonlyMap<number, Box>;
   readonly remark: Box | null;
-  /** For each arrow, how far it dips below the line. */
+  /** How far each arrow dips below the line. */
   readonly dips: readonly number[];
   readonly above: number;
   readonly below: number;

@@ -36,9 +36,9 @@ export const ACROSS = { sent: 20, bounced: 38, returned: 56, breadth: 64 } as co
 
 export interface Dot {
   readonly mark: Mark;
-  /** Its position on the lane at time 0, from 0 to 1. */
+  /** The dot's position on the lane at time 0, from 0 to 1. */
   readonly offset: number;
-  /** Its distance from the lane, in a flood. */
+  /** The dot's distance from the lane, in a flood. */
   readonly aside?: number;
 }
 

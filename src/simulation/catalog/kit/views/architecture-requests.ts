@@ -28,13 +28,16 @@ const LOSSES: ReadonlySet<number> = new Set([
 export interface Mark {
   /** Any key that is unique in the run. By default, an event belongs to the same request as its cause. */
   readonly request?: string;
-  /** For what concerns all requests, such as an election. It is listed apart from their steps. */
+  /** An event that concerns all requests, such as an election. It is listed apart from their steps. */
   readonly event?: Remark;
   /** Begins another attempt. Only one attempt's arrows are drawn at a time. */
   readonly isRetry?: boolean;
   /** Begins a request with this title. */
   readonly begins?: string;
-  /** A step. Messages in a row that have the same text share their number, and so does one that is passed on. */
+  /**
+   * The text of a step. Messages in a row that have the same text share their number, and so does one that is passed
+   * on.
+   */
   readonly text?: string;
   readonly tone?: Tone;
   readonly isCommit?: boolean;
@@ -42,7 +45,7 @@ export interface Mark {
   readonly word?: string;
   /** The box that shows the step's number, if that isn't the node that noted it. */
   readonly at?: NodeId;
-  /** For a note: its step is drawn as the arrow of the message that led to it, which has to have a mark. */
+  /** Whether a note's step is drawn as the arrow of the message that led to it, which has to have a mark. */
   readonly isAnswer?: boolean;
   /** The request's result. A later one replaces it. */
   readonly ends?: Remark;

@@ -11,7 +11,7 @@ import { largestReach, type Condition } from '../quorum-reach.ts';
 import { dividersOf, listFaults, sayOffset, splitIntoSides, type Sides } from './cluster-faults.ts';
 import { bundleWires, type WireLook } from './cluster-wires.ts';
 
-/** More than the tallest picture has room for. */
+/** The row limit, which is more than the tallest picture has room for. */
 const MAX_ROWS = 16;
 
 /** One broadcast reaches its receivers within about this time. */

@@ -13,7 +13,7 @@ export interface Metric extends Pick<Graph, 'unit' | 'limit'> {
   readonly lines: Readonly<Record<string, Points>>;
   /** The graph's alarm fires while the first line is above this. */
   readonly alarmAbove?: number;
-  /** Set if half a window leaves it out, as in a replay. */
+  /** Whether the graph is left out in half a window, as in a replay. */
   readonly isMinor?: true;
 }
 

@@ -75,7 +75,7 @@ export function logView({ rows, width, headingOf, arrows = [], ...rest }: LogSke
     columns: Array.from({ length: width }, (_, column) => headingOf?.(first + column) ?? ''),
     rows: rows.map((row) => {
       const records = visible(row.records);
-      // Without a marker, it would look like an empty log.
+      // Without a marker, a row whose records are all out of sight would look like an empty log.
       const isOutOfSight = records.length === 0 && row.records.length > 0 && row.markers.length === 0;
       return { ...row, records, markers: isOutOfSight ? [cursor(0, '← ends earlier')] : row.markers.map(shifted) };
     }),

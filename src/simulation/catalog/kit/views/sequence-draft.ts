@@ -8,7 +8,7 @@ import { MILLISECOND, type Micros } from '../../../../engine/sim/time.ts';
 
 /** The words on an arrow or on a lifeline. */
 export interface Caption {
-  /** A few words. Leave it out for a change of state that has only a remark. */
+  /** The caption's text, in a few words. Leave it out for a change of state that has only a remark. */
   readonly text?: string;
   readonly tone?: Tone;
   /** What this step means, in a line across the picture. With the tone `bad`, it marks the damage. */
@@ -17,9 +17,9 @@ export interface Caption {
   readonly series?: { readonly number: number | string; readonly textOf: (number: string) => string };
   /** Whether it may be left out if there is too little room, such as an acknowledgment. */
   readonly isMinor?: boolean;
-  /** For a change of state: how the lifeline continues until its next one. `up` by default. */
+  /** The lifeline's state from this change of state until the next one. The default is `up`. */
   readonly state?: LaneState;
-  /** For an event that a logical clock has stamped. */
+  /** The timestamp of an event that a logical clock has stamped. */
   readonly stamped?: Pick<Mark, 'stamp' | 'concurrentWith'>;
 }
 

@@ -52,7 +52,7 @@ export interface SequenceOptions<Message, Note> {
   readonly notes?: Describers<Note, 'note', Occasion>;
   readonly timers?: Describer<string, Occasion>;
   readonly commands?: Describer<string, Occasion>;
-  /** From left to right, unless the scene picks nodes. By default, the clients and then the servers. */
+  /** The lanes from left to right, unless the scene picks nodes. By default, the clients come before the servers. */
   readonly lanes?: readonly (NodeId | LaneGroup)[];
   /** What a node holds now, for the foot of its lifeline. A group shows the first that it finds. */
   status?(node: Node<Message>): Wording;
@@ -66,7 +66,7 @@ type Moment<Message> = Omit<TracedMoment<Message>, 'values'> & { readonly shown?
 const MAX_EVENTS = 20_000;
 const MAX_CAPTIONS = 1000;
 
-/** More than any picture has room for. */
+/** The row limit, which is more than any picture has room for. */
 const MAX_ROWS = 50;
 
 export function sequenceOf<Message, Note = never>(

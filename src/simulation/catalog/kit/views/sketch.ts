@@ -115,7 +115,10 @@ export function zoneCards({ zones }: Service, coversOf: (zone: number) => [strin
   }));
 }
 
-/** A minor part. It has no room for a fault's words, so a sign stands before its title, or in place of a letter. */
+/**
+ * Builds the card of a minor part. It has no room for a fault's words, so a sign stands before its title, or in place
+ * of a letter.
+ */
 export function chipOf(moment: PicturedMoment<unknown>, node: NodeId, parts: Partial<Card> = {}): Card {
   const card = nodeCard(moment, node, { shape: 'chip', ...parts });
   return card.isIdle

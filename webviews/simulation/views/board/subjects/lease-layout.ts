@@ -18,7 +18,7 @@ export interface DrawnBar extends Rect {
   readonly tone: Timeline['bars'][number]['tone'];
   readonly text: string;
   readonly isOpen: boolean;
-  /** Set if the text follows the bar, in the part of the lane that is still empty. */
+  /** Whether the text follows the bar, in the part of the lane that is still empty. */
   readonly isTextAfter: boolean;
 }
 
