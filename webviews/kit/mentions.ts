@@ -51,15 +51,15 @@ function placesOf(name: string, text: string): readonly number[] {
   const isUnique = /^.$|\d|\w-\w/.test(name);
   const isTerm = name.includes(' ');
   const [searched, sought] = isTerm ? [text.toLowerCase(), name.toLowerCase()] : [text, name];
-  const places: number[] = [];
+  const offsets: number[] = [];
   for (let at = searched.indexOf(sought); at >= 0; at = searched.indexOf(sought, at + 1)) {
     const [before, after] = [text.slice(0, at), text.slice(at + name.length)];
     if (/[\w-]$/.test(before) || /^[\w-]/.test(after)) continue;
     const isQuoted = before.split('"').length % 2 === 0;
     if (isQuoted ? before.endsWith('"') && after.startsWith('"') : isUnique || isTerm || isNamed(name, before, after))
-      places.push(at);
+      offsets.push(at);
   }
-  return places;
+  return offsets;
 }
 
 function isNamed(name: string, before: string, after: string): boolean {

@@ -19,8 +19,8 @@ export function focusByKey(
   orientation: Orientation,
 ): boolean {
   if (event.altKey || event.ctrlKey || event.metaKey) return false;
-  const position = items.findIndex((item) => item === active);
-  const target = destination(event.key, position, items.length, orientation);
+  const index = items.findIndex((item) => item === active);
+  const target = destination(event.key, index, items.length, orientation);
   if (target === null) return false;
   items[target]?.focus();
   event.preventDefault();
@@ -28,7 +28,7 @@ export function focusByKey(
   return true;
 }
 
-function destination(key: string, position: number, length: number, orientation: Orientation): number | null {
+function destination(key: string, index: number, length: number, orientation: Orientation): number | null {
   if (length === 0) return null;
   if (key === 'Home') return 0;
   if (key === 'End') return length - 1;
@@ -36,7 +36,7 @@ function destination(key: string, position: number, length: number, orientation:
     (orientation !== 'vertical' && key === 'ArrowRight') || (orientation !== 'horizontal' && key === 'ArrowDown');
   const backward =
     (orientation !== 'vertical' && key === 'ArrowLeft') || (orientation !== 'horizontal' && key === 'ArrowUp');
-  if (forward) return (position + 1) % length;
-  if (backward) return (position - 1 + length) % length;
+  if (forward) return (index + 1) % length;
+  if (backward) return (index - 1 + length) % length;
   return null;
 }

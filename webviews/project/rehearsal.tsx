@@ -5,11 +5,11 @@ import type { StepProps } from './step-props.ts';
 
 export function Rehearsal({ panel, state: { story, questions, probed, next } }: StepProps) {
   const fields = [story, ...questions, ...(probed?.spots ?? [])].map(({ field }) => field);
-  const [{ place, isRevealed }, setTurn] = useState({ place: 0, isRevealed: false });
-  const field = fields[place];
+  const [{ index, isRevealed }, setTurn] = useState({ index: 0, isRevealed: false });
+  const field = fields[index];
   const goOn = (): void => {
-    if (isRevealed && place === fields.length - 1) void panel.attempt('rehearsed', null);
-    setTurn(isRevealed ? { place: place + 1, isRevealed: false } : { place, isRevealed: true });
+    if (isRevealed && index === fields.length - 1) void panel.attempt('rehearsed', null);
+    setTurn(isRevealed ? { index: index + 1, isRevealed: false } : { index, isRevealed: true });
   };
   return (
     <>
@@ -17,7 +17,7 @@ export function Rehearsal({ panel, state: { story, questions, probed, next } }: 
         {field ? (
           <>
             <p class="muted">
-              Question {place + 1} of {fields.length}. Answer aloud, in up to two minutes, without your notes.
+              Question {index + 1} of {fields.length}. Answer aloud, in up to two minutes, without your notes.
             </p>
             <h2>{field.label}</h2>
             {isRevealed && <p class="notes">{field.text.trim() || 'You have no notes on this yet.'}</p>}
@@ -30,13 +30,13 @@ export function Rehearsal({ panel, state: { story, questions, probed, next } }: 
         {/* The same button serves every state, so that it keeps the focus. */}
         <Button
           appearance={field && next === undefined ? 'primary' : 'secondary'}
-          onClick={field ? goOn : () => setTurn({ place: 0, isRevealed: false })}
+          onClick={field ? goOn : () => setTurn({ index: 0, isRevealed: false })}
         >
           {!field
             ? 'Rehearse again'
             : !isRevealed
               ? 'Compare with my notes'
-              : place < fields.length - 1
+              : index < fields.length - 1
                 ? 'Next question'
                 : 'Finish'}
         </Button>

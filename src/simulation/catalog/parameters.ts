@@ -40,9 +40,9 @@ function findChoiceIndex(definition: ParameterDefinition, name: string): number 
   if (definition.unit !== 'choice')
     throw new UserError(`${definition.label} is a number, such as ${definition.initial}, not "${name}".`);
   const names = definition.choices.map(({ label }) => choiceName(label));
-  const position = names.indexOf(name);
-  if (position === -1) throw new UserError(`${definition.label} is one of ${names.join(', ')}, not "${name}".`);
-  return position;
+  const index = names.indexOf(name);
+  if (index === -1) throw new UserError(`${definition.label} is one of ${names.join(', ')}, not "${name}".`);
+  return index;
 }
 
 /** `read index` becomes `read-index`. */

@@ -34,8 +34,8 @@ export async function restoreVariant(
   };
   const scene = script.presets[initial.preset]!;
   const choices = controlsOf(scene, run.values).map(({ chosen, options }, control) => {
-    const position = (scene.controls?.[control] ? chosen : saved.input.choices[control]) ?? -1;
-    return options[position] ? position : initial.choices[control]!;
+    const optionIndex = (scene.controls?.[control] ? chosen : saved.input.choices[control]) ?? -1;
+    return options[optionIndex] ? optionIndex : initial.choices[control]!;
   });
   const { comparison } = scene;
   const side = comparison?.options.findIndex(({ value }) => value === run.values[comparison.parameter]) ?? -1;

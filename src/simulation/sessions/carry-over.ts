@@ -67,9 +67,9 @@ function sharedValues(
 
 function sharedValue(own: ParameterDefinition, other: ParameterDefinition, value: number): number | undefined {
   if (own.unit === 'choice') {
-    const position =
+    const index =
       other.unit === 'choice' ? other.choices.findIndex(({ label }) => label === own.choices[value]?.label) : -1;
-    return position < 0 ? undefined : position;
+    return index < 0 ? undefined : index;
   }
   if (other.unit !== own.unit) return undefined;
   return value >= other.minimum && value <= other.maximum ? value : undefined;

@@ -130,20 +130,20 @@ function inputFor(
   preset: Values,
 ): PlayInput {
   const wanted = { ...solution?.parameters, ...parameters };
-  const positionOf = (control: Alternatives | undefined): number | undefined => {
-    const position = control?.options.findIndex(({ value }) => value === wanted[control.parameter]);
-    return position === -1 ? undefined : position;
+  const findWantedOption = (control: Alternatives | undefined): number | undefined => {
+    const optionIndex = control?.options.findIndex(({ value }) => value === wanted[control.parameter]);
+    return optionIndex === -1 ? undefined : optionIndex;
   };
   for (const name of Object.keys(wanted))
     if (
       wanted[name] !== preset[name] &&
-      positionOf([...controls, comparison].find((control) => control?.parameter === name)) === undefined
+      findWantedOption([...controls, comparison].find((control) => control?.parameter === name)) === undefined
     )
       throw new UserError(`No control offers its value of "${name}".`);
   return {
     ...initial,
-    choices: initial.choices.map((chosen, control) => positionOf(controls[control]) ?? chosen),
-    side: positionOf(comparison) ?? initial.side,
+    choices: initial.choices.map((chosen, control) => findWantedOption(controls[control]) ?? chosen),
+    side: findWantedOption(comparison) ?? initial.side,
   };
 }
 

@@ -80,19 +80,19 @@ export function EventList({ model }: { readonly model: SimulationModel }) {
     >
       <div class="event-space" style={{ height: `${length * ROW}px` }}>
         {Array.from({ length: Math.max(0, last - first + 1) }, (_, offset) => {
-          const position = first + offset;
-          const event = model.events.at(position);
+          const index = first + offset;
+          const event = model.events.at(index);
           return (
             <Row
-              key={position % slots}
+              key={index % slots}
               model={model}
               event={event}
-              position={position}
+              index={index}
               size={size}
               current={event?.step === step}
-              selected={position === selected}
-              consequence={event !== undefined && model.events.at(position - 1)?.step === event.step}
-              active={position === active}
+              selected={index === selected}
+              consequence={event !== undefined && model.events.at(index - 1)?.step === event.step}
+              active={index === active}
             />
           );
         })}
@@ -105,7 +105,7 @@ interface RowProps {
   readonly model: SimulationModel;
   /** The row's event, which is undefined until it has been loaded. */
   readonly event: EventView | undefined;
-  readonly position: number;
+  readonly index: number;
   /** The size of the whole list. */
   readonly size: number;
   /** Whether it belongs to the current step. */
@@ -120,7 +120,7 @@ interface RowProps {
 /** Most rows don't change from step to step. */
 const Row = memo(DrawnRow);
 
-function DrawnRow({ model, event, position, size, current, selected, consequence, active }: RowProps) {
+function DrawnRow({ model, event, index, size, current, selected, consequence, active }: RowProps) {
   const classes = ['event'];
   if (current) classes.push('event-current');
   if (active) classes.push('event-active');
@@ -128,15 +128,15 @@ function DrawnRow({ model, event, position, size, current, selected, consequence
   if (consequence) classes.push('event-consequence');
   return (
     <div
-      id={rowId(position)}
+      id={rowId(index)}
       class={classes.join(' ')}
       role="option"
       aria-selected={current}
       aria-setsize={size}
-      aria-posinset={position + 1}
-      style={{ top: `${position * ROW}px` }}
+      aria-posinset={index + 1}
+      style={{ top: `${index * ROW}px` }}
       title={event?.explanation}
-      onClick={() => void model.pick(position)}
+      onClick={() => void model.pick(index)}
     >
       {event === undefined ? (
         <span class="muted">…</span>
@@ -153,28 +153,28 @@ function DrawnRow({ model, event, position, size, current, selected, consequence
   );
 }
 
-function rowId(position: number): string {
-  return `event-${position}`;
+function rowId(index: number): string {
+  return `event-${index}`;
 }
 
 /** @param scroll the known scroll position, because reading it from the list could force a layout */
-function reveal(list: HTMLElement, scroll: { readonly top: number; readonly height: number }, position: number): void {
-  const top = position * ROW;
+function reveal(list: HTMLElement, scroll: { readonly top: number; readonly height: number }, index: number): void {
+  const top = index * ROW;
   if (top < scroll.top) list.scrollTop = Math.max(0, top - ROW);
   else if (top + ROW > scroll.top + scroll.height) list.scrollTop = top + 2 * ROW - scroll.height;
 }
 
-function destination(key: string, position: number, length: number, page: number): number | null {
+function destination(key: string, index: number, length: number, page: number): number | null {
   const clamp = (target: number): number => Math.min(length - 1, Math.max(0, target));
   switch (key) {
     case 'ArrowDown':
-      return clamp(position + 1);
+      return clamp(index + 1);
     case 'ArrowUp':
-      return clamp(position - 1);
+      return clamp(index - 1);
     case 'PageDown':
-      return clamp(position + page);
+      return clamp(index + page);
     case 'PageUp':
-      return clamp(position - page);
+      return clamp(index - page);
     case 'Home':
       return 0;
     case 'End':

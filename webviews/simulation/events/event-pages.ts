@@ -20,11 +20,11 @@ export class EventPages {
     this.load = load;
   }
 
-  at(position: number): EventView | undefined {
-    return this.pages.get(Math.floor(position / PAGE))?.[position % PAGE];
+  at(index: number): EventView | undefined {
+    return this.pages.get(Math.floor(index / PAGE))?.[index % PAGE];
   }
 
-  /** Requests the missing events between two positions; `length` is the total number of events. */
+  /** Requests the missing events between two indexes; `length` is the total number of events. */
   require(first: number, last: number, length: number): void {
     const end = Math.min(last, length - 1);
     for (let page = Math.floor(first / PAGE); page <= Math.floor(end / PAGE); page += 1) {

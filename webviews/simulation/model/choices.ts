@@ -20,13 +20,13 @@ export class Choices {
     if (this.core.view.value.undoes !== undefined) this.core.rerun(() => this.core.panel.attempt('undo', null));
   }
 
-  setControl(control: number, position: number): void {
+  setControl(control: number, optionIndex: number): void {
     const view = this.core.panel.state.peek();
     // A slider passes other values on its way, and the one that it came from is the one to compare with.
     const earlier = this.earlier.value?.control === control ? this.earlier.value : { view, control };
-    this.choose((input) => ({ ...input, choices: input.choices.with(control, position) }));
+    this.choose((input) => ({ ...input, choices: input.choices.with(control, optionIndex) }));
     if (view.play?.simulator)
-      this.earlier.value = earlier.view.play!.input.choices[control] === position ? { view, control } : earlier;
+      this.earlier.value = earlier.view.play!.input.choices[control] === optionIndex ? { view, control } : earlier;
   }
 
   /** Shows an earlier run of the preset beside this one, if a control differs. */

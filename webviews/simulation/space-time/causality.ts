@@ -9,14 +9,14 @@ import { NONE, type Columns } from './columns.ts';
 import { bisect, ensureCapacity } from './numbers.ts';
 
 /**
- * The past and future of an event on each node's line: everything up to one position, and everything from another one
+ * The past and future of an event on each node's line: everything up to one index, and everything from another one
  * on.
  */
 export interface Reach {
   readonly event: number;
-  /** For each line, how many of its first events could have caused the event, including the event itself. */
+  /** How many of each line's first events could have caused the event, including the event itself. */
   readonly past: Int32Array;
-  /** For each line, the position from which on the event could have caused everything. */
+  /** The index on each line from which on the event could have caused everything. */
   readonly future: Int32Array;
   /** The number of events in the past, without the event itself. */
   readonly pastCount: number;
@@ -61,14 +61,14 @@ export class Causality {
     const { nodes } = columns;
     const line = columns.lineOf(event);
     if (line === nodes) return null;
-    const index = columns.placeOf(event);
+    const index = columns.indexOf(event);
     const past = Int32Array.from({ length: nodes }, (_, other) =>
       other === line ? index + 1 : this.known(event, other),
     );
     const future = Int32Array.from({ length: nodes }, (_, other) => {
       const events = columns.lines[other]!;
       if (other === line) return index + 1;
-      return bisect(0, events.length, (position) => this.known(events.at(position), line) > index);
+      return bisect(0, events.length, (otherIndex) => this.known(events.at(otherIndex), line) > index);
     });
     const sum = (count: (other: number) => number): number => past.reduce((total, _, other) => total + count(other), 0);
     return {
@@ -97,7 +97,7 @@ export class Causality {
     for (let other = 0; other < nodes; other++)
       this.clocks[next + other] = Math.max(this.clocks[own + other]!, this.clocks[theirs + other]!);
     if (sender < nodes)
-      this.clocks[next + sender] = Math.max(this.clocks[next + sender]!, columns.placeOf(sending) + 1);
+      this.clocks[next + sender] = Math.max(this.clocks[next + sender]!, columns.indexOf(sending) + 1);
     this.latest[line] = this.clockCount++;
   }
 }
@@ -109,7 +109,7 @@ export function relationTo(reach: Reach, columns: Columns, id: number): Relation
   const line = columns.lineOf(id);
   if (id === reach.event) return 'self';
   if (line === columns.nodes) return 'apart';
-  const index = columns.placeOf(id);
+  const index = columns.indexOf(id);
   if (index < reach.past[line]!) return 'past';
   return index >= reach.future[line]! ? 'future' : 'apart';
 }

@@ -64,7 +64,7 @@ export class Columns {
   }
 
   /** How many events on its line came before it. */
-  placeOf(id: number): number {
+  indexOf(id: number): number {
     return this.indexOnLine[id]!;
   }
 
@@ -115,7 +115,7 @@ export class Columns {
   }
 
   /** Finds the first index on a line at or after a time. */
-  placeAt(line: number, time: number): number {
+  findIndexAt(line: number, time: number): number {
     const events = this.lines[line]!;
     return bisect(0, events.length, (index) => this.time[events.at(index)]! >= time);
   }
@@ -124,7 +124,7 @@ export class Columns {
   nearestOn(line: number, time: number): number {
     const events = this.lines[line]!;
     if (events.length === 0) return NONE;
-    const after = Math.min(this.placeAt(line, time), events.length - 1);
+    const after = Math.min(this.findIndexAt(line, time), events.length - 1);
     const before = Math.max(0, after - 1);
     const distance = (index: number): number => Math.abs(this.time[events.at(index)]! - time);
     return events.at(distance(before) < distance(after) ? before : after);

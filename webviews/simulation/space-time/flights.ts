@@ -31,11 +31,11 @@ export class Flights {
   between(from: number, to: number, visit: (send: number) => boolean): boolean {
     const { columns, ends } = this;
     const { sends } = columns;
-    const last = bisect(0, sends.length, (position) => columns.timeOf(sends.at(position)) > to);
+    const last = bisect(0, sends.length, (index) => columns.timeOf(sends.at(index)) > to);
     for (let block = 0; block * BLOCK < last; block++) {
       if (ends[block]! < from) continue;
-      for (let position = block * BLOCK; position < Math.min(last, (block + 1) * BLOCK); position++) {
-        const send = sends.at(position);
+      for (let index = block * BLOCK; index < Math.min(last, (block + 1) * BLOCK); index++) {
+        const send = sends.at(index);
         if (this.endTime(send) >= from && !visit(send)) return false;
       }
     }
@@ -45,8 +45,8 @@ export class Flights {
   private endOfBlock(block: number): number {
     const { sends } = this.columns;
     let latest = -Infinity;
-    for (let position = block * BLOCK; position < Math.min(sends.length, (block + 1) * BLOCK); position++)
-      latest = Math.max(latest, this.endTime(sends.at(position)));
+    for (let index = block * BLOCK; index < Math.min(sends.length, (block + 1) * BLOCK); index++)
+      latest = Math.max(latest, this.endTime(sends.at(index)));
     return latest;
   }
 

@@ -35,7 +35,7 @@ function within(columns: Columns, event: number): number | null {
 
 function onLine(columns: Columns, from: number, by: number): number | null {
   const line = columns.lines[columns.lineOf(from)]!;
-  const index = columns.placeOf(from) + by;
+  const index = columns.indexOf(from) + by;
   return index >= 0 && index < line.length ? line.at(index) : null;
 }
 

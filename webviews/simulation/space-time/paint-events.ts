@@ -25,8 +25,8 @@ export function stretchesIn({ history: { columns }, view }: Scene): readonly Str
   const margin = 8 / view.scale;
   return Array.from({ length: view.lines }, (_, line) => ({
     line,
-    from: columns.placeAt(line, from - margin),
-    to: columns.placeAt(line, to + margin),
+    from: columns.findIndexAt(line, from - margin),
+    to: columns.findIndexAt(line, to + margin),
   }));
 }
 
@@ -43,7 +43,7 @@ export function paintMarks(sheet: Sheet, scene: Scene, stretches: readonly Stret
     const drawn = placed.map(({ id, along, aside }) => {
       const { shape, ink } = MARKS[columns.markOf(id)]!;
       const { x, y } = sheet.point(along, across + aside);
-      sheet.shape(shape, { x, y }, ink, strengthAt(scene.reach, line, columns.placeOf(id)));
+      sheet.shape(shape, { x, y }, ink, strengthAt(scene.reach, line, columns.indexOf(id)));
       return { id, x, y };
     });
     paintLabels(sheet, scene, placed, line);
@@ -75,7 +75,7 @@ function paintLabels(
       ? plot.gap * 0.92 - aside - 4
       : (nextNote === undefined ? sheet.last : nextNote.along) - along - 4;
     const spot = down ? sheet.point(along, across + aside) : sheet.point(along - 3, across + aside + 5);
-    const alpha = strengthAt(reach, line, columns.placeOf(id));
+    const alpha = strengthAt(reach, line, columns.indexOf(id));
     if (sheet.label(sheet.fit(label, room), [spot], { ink: 'text', alpha }))
       freeFrom = along + (down ? TEXT_HEIGHT : 1);
   }
@@ -122,7 +122,7 @@ function barsOf(sheet: Sheet, columns: Columns, { line, from, to }: Stretch): re
   const bars: Bar[] = [];
   let index = from;
   for (let along = sheet.first; along < sheet.last && index < to; along += BAR) {
-    const end = Math.min(to, columns.placeAt(line, timeAt(sheet.view, along + BAR)));
+    const end = Math.min(to, columns.findIndexAt(line, timeAt(sheet.view, along + BAR)));
     if (end > index) bars.push({ along: along + BAR / 2, count: end - index, index, end });
     index = Math.max(index, end);
   }
@@ -146,7 +146,7 @@ function paintOutstanding(
     if (found === undefined) continue;
     const { shape, ink } = MARKS[columns.markOf(found)]!;
     const { x, y } = sheet.point(along, across);
-    sheet.shape(shape, { x, y }, ink, strengthAt(reach, line, columns.placeOf(found)));
+    sheet.shape(shape, { x, y }, ink, strengthAt(reach, line, columns.indexOf(found)));
     drawn.push({ id: found, x, y });
     freeFrom = along + APART;
   }

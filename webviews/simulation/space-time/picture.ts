@@ -79,7 +79,9 @@ function forPicture(scene: Scene): Scene {
   const { along, length } = plotOf(view);
   const shown = history.columns.lines.reduce(
     (sum, _, line) =>
-      sum + history.columns.placeAt(line, timeAt(view, along + length)) - history.columns.placeAt(line, view.start),
+      sum +
+      history.columns.findIndexAt(line, timeAt(view, along + length)) -
+      history.columns.findIndexAt(line, view.start),
     0,
   );
   const perPixel = shown / Math.max(1, length);

@@ -63,16 +63,16 @@ export class TimingModel {
   /** The index of the selected preset, ignoring the sample; undefined for custom values. */
   get preset(): number | undefined {
     const { view, texts } = this;
-    const position = view.value?.presets.findIndex((preset) =>
+    const index = view.value?.presets.findIndex((preset) =>
       this.textsOf(preset.values).every(
         ([name, text]) => name === 'trials' || name === 'seed' || texts.value[name] === text,
       ),
     );
-    return position === undefined || position < 0 ? undefined : position;
+    return index === undefined || index < 0 ? undefined : index;
   }
 
-  take(position: number): void {
-    const preset = this.view.value?.presets[position];
+  take(index: number): void {
+    const preset = this.view.value?.presets[index];
     if (preset === undefined) return;
     this.draft.take({ ...this.draft.texts, ...Object.fromEntries(this.textsOf(preset.values)) });
     this.refused.value = {};

@@ -30,15 +30,15 @@ const HASHED_KEYS = KEYS.map((key, index) => ({ name: KEY_NAMES[key], hash: (ind
 /** The ID of the frame around all shards. */
 export const STREAM = 'stream';
 
-const cellIdsOf = (shard: ShardId): string[] => [0, 1, 2, 3].map((place) => `cell${shard}-${place}`);
+const cellIdsOf = (shard: ShardId): string[] => [0, 1, 2, 3].map((index) => `cell${shard}-${index}`);
 
 /** The IDs of a shard's name and of its log. */
 export const rowOf = (shard: ShardId): [name: string, log: string] => [`shard${shard}`, `log${shard}`];
 
 /** Where an arrow meets a record. After a split it would cross other rows, so it ends at the stream's edge. */
 export function cardOfRecord({ records, shards }: Stream, { sequence }: StoredRecord): string {
-  const position = shards.length > 1 ? -1 : records.findIndex((each) => each.sequence === sequence);
-  return cellAt(cellIdsOf(PARENT), position, records.length) ?? STREAM;
+  const index = shards.length > 1 ? -1 : records.findIndex((each) => each.sequence === sequence);
+  return cellAt(cellIdsOf(PARENT), index, records.length) ?? STREAM;
 }
 
 /** What leaders have committed, which stays true while their nodes are down. */

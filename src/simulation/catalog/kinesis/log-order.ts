@@ -109,7 +109,7 @@ function resultsRow(moment: KinesisMoment, history: readonly Processed[], hasGap
   const { life } = findNode(moment, 'results');
   const isOrdered = firstLate < 0 && !(life instanceof Results && life.stored.outOfOrder >= 1);
   const untilNow = hasGap ? logLabel('skipped ahead', 'warning') : logLabel('✓ in order', 'good', 'so far');
-  const places = new Timeline(history.length, firstLate < 0 ? undefined : firstLate + 1);
+  const keyTimeline = new Timeline(history.length, firstLate < 0 ? undefined : firstLate + 1);
   const boxes = history.map((each, index): [number, Box] => [
     index + 1,
     { ...boxOf(each), tone: each.isLate ? 'bad' : 'plain' },
@@ -117,8 +117,13 @@ function resultsRow(moment: KinesisMoment, history: readonly Processed[], hasGap
   return nodeRow(moment, findNode(moment, 'results'), {
     isSource: true,
     status: logLabel('one key’s records'),
-    records: places.place(boxes),
-    markers: bracket(places.after(firstLate), places.after(lastLate + 1), '✗ older records after newer ones', 'bad'),
+    records: keyTimeline.place(boxes),
+    markers: bracket(
+      keyTimeline.after(firstLate),
+      keyTimeline.after(lastLate + 1),
+      '✗ older records after newer ones',
+      'bad',
+    ),
     result: isOrdered ? untilNow : logLabel('✗ out of order', 'bad'),
   });
 }

@@ -56,8 +56,8 @@ export function drawOrderPath(
       .flatMap(({ note }) => (note.note === 'charged' || note.note === 'deduplicated' ? note : []))
       .at(arrived.indexOf(hop) - arrived.length);
     if (result?.note !== 'charged') return boldArrow(from, idOf(PAYMENTS), 'good', result && 'deduplicated');
-    const position = charges.flatMap((each, index) => (each === order ? index : []))[result.times - 1];
-    const cell = cellAt(CHARGE_CELLS, position ?? -1, charges.length) ?? idOf(PAYMENTS);
+    const chargeIndex = charges.flatMap((each, index) => (each === order ? index : []))[result.times - 1];
+    const cell = cellAt(CHARGE_CELLS, chargeIndex ?? -1, charges.length) ?? idOf(PAYMENTS);
     return result.times === 1
       ? boldArrow(from, cell, toneOfAttempt(hop.attempt), 'charge')
       : boldArrow(from, cell, 'bad', 'charge again');

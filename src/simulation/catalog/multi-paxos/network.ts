@@ -98,9 +98,9 @@ function drawSlotTable(
   const takeover = notesOfStep<MultiPaxosNote>(moment)['took-over'];
   const reports = takeover && findReports(takeover, moment);
   const slots = listLatestIndexes(Math.max(...logs.map((log) => log?.last ?? 0)));
-  const rowOf = ({ id, life }: Server, position: number): TableRow => {
+  const rowOf = ({ id, life }: Server, serverIndex: number): TableRow => {
     const cells = slots.map((slot) => {
-      const cell = drawSlot(logs[position], slot, moment);
+      const cell = drawSlot(logs[serverIndex], slot, moment);
       if (!cell || cell.tone === 'bad' || !isCurrent(id, slot)) return cell;
       // Another server may have accepted its value only after it made its promise.
       const footnote =

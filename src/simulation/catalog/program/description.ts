@@ -76,15 +76,15 @@ function definitionOf(parameter: DescribedParameter, path: readonly (string | nu
     const names = Object.keys(choices);
     if (names.length < 2)
       throw new DescriptionError([...path, 'choices'], `"${name}" leaves no choice.`, 'Name at least two choices.');
-    const position = names.indexOf(String(initial));
-    if (position === -1)
+    const index = names.indexOf(String(initial));
+    if (index === -1)
       throw new DescriptionError(
         [...path, 'initial'],
         `"${name}" has no choice "${initial}".`,
         `Write one of ${names.join(', ')}.`,
       );
     const described = names.map((each) => ({ label: each, description: choices[each]! }));
-    return { ...named, unit: 'choice', choices: described, initial: position };
+    return { ...named, unit: 'choice', choices: described, initial: index };
   }
   if (minimum === undefined || maximum === undefined || typeof initial !== 'number')
     throw new DescriptionError(
@@ -140,11 +140,11 @@ export function settingsOf({ parameters }: Description, values: Values): Setting
 /** The ids of the claims' properties, from their titles. @throws DescriptionError if two are the same */
 export function propertyIds({ claims }: Description): readonly string[] {
   const ids = claims.map(({ title }) => choiceName(title));
-  const place = ids.findIndex((id, index) => id === '' || id === NO_ERRORS.id || ids.indexOf(id) < index);
-  if (place !== -1)
+  const clashIndex = ids.findIndex((id, index) => id === '' || id === NO_ERRORS.id || ids.indexOf(id) < index);
+  if (clashIndex !== -1)
     throw new DescriptionError(
-      ['claims', place, 'title'],
-      `"${claims[place]!.title}" can't be told from another claim.`,
+      ['claims', clashIndex, 'title'],
+      `"${claims[clashIndex]!.title}" can't be told from another claim.`,
       'Give each claim a title with words of its own.',
     );
   return ids;

@@ -45,16 +45,16 @@ export function isOfOperation({ kind, payload }: TraceEvent): boolean {
  */
 export function pairOperations(events: readonly TraceEvent[]): readonly Operation[] {
   const operations: Operation[] = [];
-  const open = new Map<NodeId, { readonly id: unknown; readonly position: number }>();
+  const open = new Map<NodeId, { readonly id: unknown; readonly index: number }>();
   for (const event of events) {
     const { from, to, message } = event.payload as Envelope<Message>;
     if (event.kind === 'send') {
-      open.set(from, { id: message['msg_id'], position: operations.length });
+      open.set(from, { id: message['msg_id'], index: operations.length });
       const request = message as Request;
       operations.push({ client: from, node: to, request, invoked: event, returned: undefined, answer: NO_ANSWER });
     } else if (open.get(to)?.id === message['in_reply_to']) {
-      const { position } = open.get(to)!;
-      operations[position] = { ...operations[position]!, returned: event, answer: message as Answer };
+      const { index } = open.get(to)!;
+      operations[index] = { ...operations[index]!, returned: event, answer: message as Answer };
       open.delete(to);
     }
   }

@@ -65,9 +65,9 @@ export function compileWin(win: ast.Win, place: Place): Puzzle['win'] {
 function compileSolution(solution: ast.Solution, moves: readonly Move[], { problems }: Place): readonly number[] {
   return solution.moves.map((written) => {
     const wanted = problems.text(solution, 'moves', written);
-    const position = moves.findIndex(({ label }) => label === wanted);
-    if (position === -1) problems.add(solution, `There is no move ${written}. Use the exact label of a move.`);
-    return position;
+    const index = moves.findIndex(({ label }) => label === wanted);
+    if (index === -1) problems.add(solution, `There is no move ${written}. Use the exact label of a move.`);
+    return index;
   });
 }
 

@@ -204,8 +204,8 @@ function compileChoice(parameter: Written, definition: ChoiceDefinition, problem
       : choice !== undefined
         ? problems.word(parameter, 'choice', choice)
         : (quantity?.text ?? '');
-  const position = (label === undefined ? words : labels).indexOf(written);
-  if (position !== -1) return position;
+  const index = (label === undefined ? words : labels).indexOf(written);
+  if (index !== -1) return index;
   problems.unknown(
     parameter,
     label !== undefined ? 'label' : choice !== undefined ? 'choice' : 'quantity',

@@ -31,8 +31,8 @@ export function overlapOf([one, other]: readonly Quorum[]): number[] | undefined
 }
 
 /** Whether a row is a request that went well before the partition that still lasts. */
-export function isSettled(rows: readonly HistoryRow[], position: number): boolean {
-  const row = rows[position]!;
+export function isSettled(rows: readonly HistoryRow[], rowIndex: number): boolean {
+  const row = rows[rowIndex]!;
   const isFine = row.kind === 'request' && row.result.tone === 'good' && !row.damage;
   return isFine && row.dividers.length === 0 && rows.at(-1)!.dividers.length > 0;
 }
@@ -62,21 +62,21 @@ export function chooseHiddenRows(
 ): HiddenRows {
   const lastRequest = rows.findLastIndex(({ kind }) => kind === 'request');
   const lastPartition = rows.findLastIndex(({ column, dividers }) => column === null && dividers.length > 0);
-  const rankOf = (position: number): number => {
-    const row = rows[position]!;
-    if (position === lastRequest || position === rows.length - 1) return DAMAGE + 1;
-    if (row.kind === 'event') return row.column === null && position >= lastPartition ? 1 : 0;
+  const rankOf = (rowIndex: number): number => {
+    const row = rows[rowIndex]!;
+    if (rowIndex === lastRequest || rowIndex === rows.length - 1) return DAMAGE + 1;
+    if (row.kind === 'event') return row.column === null && rowIndex >= lastPartition ? 1 : 0;
     if (row.damage) return DAMAGE;
     return row.result.tone === 'bad' ? 1 : 0;
   };
   const hidden = new Set<number>();
   let spare = heights.reduce((left, height) => left - height, room);
-  const others = [...rows.keys()].filter((position) => position !== currentRow);
-  for (const position of others.sort((one, other) => rankOf(one) - rankOf(other))) {
-    if (spare >= (hidden.size > 0 && rankOf(position) < DAMAGE ? noticeHeight : 0)) break;
-    hidden.add(position);
-    spare += heights[position]!;
+  const others = [...rows.keys()].filter((rowIndex) => rowIndex !== currentRow);
+  for (const rowIndex of others.sort((one, other) => rankOf(one) - rankOf(other))) {
+    if (spare >= (hidden.size > 0 && rankOf(rowIndex) < DAMAGE ? noticeHeight : 0)) break;
+    hidden.add(rowIndex);
+    spare += heights[rowIndex]!;
   }
-  const isTight = spare < 0 || [...hidden].some((position) => rankOf(position) >= DAMAGE);
+  const isTight = spare < 0 || [...hidden].some((rowIndex) => rankOf(rowIndex) >= DAMAGE);
   return { hidden, isTight, hasNotice: hidden.size > 0 && spare >= noticeHeight };
 }

@@ -35,21 +35,21 @@ export function layOutQuorumFrames(
   const yOf = (depth: number): number => (side === 'below' ? top + depth : top + height - depth);
   return quorums.flatMap((quorum, index): QuorumFrame | [] => {
     if (!quorum) return [];
-    const isMember = (position: number): boolean => quorum.nodes.includes(row[position]?.node ?? -1);
+    const isMember = (slotIndex: number): boolean => quorum.nodes.includes(row[slotIndex]?.node ?? -1);
     const margin = MARGIN * (index + 1);
     const lane = height + MARGIN + index * QUORUM_LANE;
     const edge = (x: number): Point[] => [lane, -margin].map((depth) => ({ x, y: yOf(depth) }));
-    const points = row.flatMap(({ x, width }, position) =>
-      isMember(position)
+    const points = row.flatMap(({ x, width }, slotIndex) =>
+      isMember(slotIndex)
         ? [
-            ...(isMember(position - 1) ? [] : edge(x - margin)),
-            ...(isMember(position + 1) ? [] : edge(x + width + margin).reverse()),
+            ...(isMember(slotIndex - 1) ? [] : edge(x - margin)),
+            ...(isMember(slotIndex + 1) ? [] : edge(x + width + margin).reverse()),
           ]
         : [],
     );
     const [left, right, far] = [points[0]!.x, points.at(-1)!.x, yOf(lane + QUORUM_LANE)];
     const other = quorums.find((each) => each && each !== quorum);
-    const first = row.find((_, position) => isMember(position))!;
+    const first = row.find((_, slotIndex) => isMember(slotIndex))!;
     return {
       quorum,
       align: other ? (other.nodes.includes(first.node) ? 'end' : 'start') : 'center',

@@ -50,8 +50,8 @@ function Diagram({ view, layout, time }: DiagramProps) {
       ))}
       {rows.map((row, index) => (
         <g key={index} transform={`translate(0 ${row.y})`} data-tone={row.row.label?.tone}>
-          {row.row.arrows.map((arrow, place) => (
-            <MessageArrow key={place} arrow={arrow} row={row} layout={layout} time={time} />
+          {row.row.arrows.map((arrow, arrowIndex) => (
+            <MessageArrow key={arrowIndex} arrow={arrow} row={row} layout={layout} time={time} />
           ))}
         </g>
       ))}

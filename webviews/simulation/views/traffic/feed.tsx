@@ -14,9 +14,9 @@ const STAGGER = 0.17;
 const isStill = reducedMotion();
 
 /** @param share its rate against that of the busiest branch */
-export function Feed({ share, place, time, crossing }: Clock & { readonly share: number; readonly place: number }) {
+export function Feed({ share, index, time, crossing }: Clock & { readonly share: number; readonly index: number }) {
   const length = Math.ceil(share * MAX_DOTS);
-  const progress = place * STAGGER + (isStill.value ? 0 : (2 * time.value) / crossing);
+  const progress = index * STAGGER + (isStill.value ? 0 : (2 * time.value) / crossing);
   return (
     <i class="traffic-feed">
       {Array.from({ length }, (_, dot) => (

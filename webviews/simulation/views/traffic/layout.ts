@@ -98,10 +98,10 @@ function dotsOf(groups: readonly Group[], length: number, fullRate: number): Dot
   const count = Math.max(groups.length, Math.floor(length / DOT_SPACING));
   const rankOf = (index: number): number => ((index + 1) * GOLDEN_RATIO) % 1;
   const free = Array.from({ length: count }, (_, index) => index).sort((one, other) => rankOf(one) - rankOf(other));
-  return groups.flatMap(({ mark, amount }, position) => {
+  return groups.flatMap(({ mark, amount }, groupIndex) => {
     const wanted = Math.max(1, Math.round((count * amount) / fullRate));
-    const laterGroups = groups.length - position - 1;
-    const places = free.splice(0, Math.min(wanted, free.length - laterGroups));
-    return places.map((index) => ({ mark, offset: (index + 0.5) / count }));
+    const laterGroups = groups.length - groupIndex - 1;
+    const indexes = free.splice(0, Math.min(wanted, free.length - laterGroups));
+    return indexes.map((index) => ({ mark, offset: (index + 0.5) / count }));
   });
 }

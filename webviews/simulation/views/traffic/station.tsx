@@ -88,7 +88,7 @@ function BranchRows({ part: { limit, excess, slots, branches }, ...clock }: { re
         return (
           <div key={index} class="traffic-branch" data-node={node}>
             <span class="traffic-branch-name">
-              {rate !== undefined && <Feed share={rate / busiest} place={index} {...clock} />}
+              {rate !== undefined && <Feed share={rate / busiest} index={index} {...clock} />}
               <span>{name}</span>
             </span>
             <div class="traffic-track">

@@ -148,6 +148,6 @@ export function cellsOf(ids: readonly string[], records: readonly Omit<Card, 'id
 }
 
 /** The cell that shows one of so many records, unless it is too old. */
-export function cellAt(ids: readonly string[], position: number, count: number): string | undefined {
-  return position < 0 ? undefined : ids[position - Math.max(0, count - ids.length)];
+export function cellAt(ids: readonly string[], index: number, count: number): string | undefined {
+  return index < 0 ? undefined : ids[index - Math.max(0, count - ids.length)];
 }
