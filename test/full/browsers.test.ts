@@ -9,7 +9,10 @@ import { openWebKit } from '../../scripts/lib/webkit.ts';
 import { buildCourseSite, serveFolder } from '../harness/site.ts';
 import { onLinux } from '../harness/systems.ts';
 
-/** WebDriver reports no errors, so each page collects its own. A ResizeObserver's notice only means a later frame. */
+/**
+ * WebDriver reports no errors, so each page collects its own. A ResizeObserver's notice only means that it will report
+ * in a later frame.
+ */
 const COLLECTOR = `<script>
   const problems = (window.problems = []);
   addEventListener('error', (e) => /^ResizeObserver/.test(e.message) || problems.push(e.message ?? e.target.outerHTML), true);

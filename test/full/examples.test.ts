@@ -14,16 +14,16 @@ const blocksOf = (name: string, language: string): string[] =>
   [...page(name).matchAll(new RegExp(`^\`\`\`${language}\\n(.*?)^\`\`\`$`, 'gms'))].map(([, text]) => text!);
 
 const CLOCKS = inProject('exercises/core/topics/time-and-order/exercises/lamport-clocks');
-/** In milliseconds. A command that never ends would block the test's own timeout. */
+/** The time limit for a command, in milliseconds. A command that never ends would block the test's own timeout. */
 const LONGEST = 600_000;
 
-/** What would take long, and the paths of another machine. */
+/** Replacements for the parts of a command that would take long, or that name paths on another machine. */
 const REPLACED: readonly (readonly [RegExp, string])[] = [
   [/^npm run dsim --/, 'dsim'],
   [/--seeds 1\.\.\d+/, '--seeds 1..3'],
   [/(--time(?:-limit)?) 20/, '$1 3'],
   [/--find-gaps raft-log/, '--find-gaps lamport-clocks'],
-  // Without --check it never ends; serve.test.ts runs that.
+  // Without --check the server never ends; serve.test.ts runs that.
   [/^(dsim serve \S+) +#.*/, '$1 --check --out checked'],
   [/\/autograder\/source\/clocks/, CLOCKS],
   [/\/autograder\/submission/, '"submissions/Ada Lovelace"'],
@@ -41,7 +41,10 @@ const PREPARED: readonly (readonly [RegExp, string])[] = [
   [/new-pack/, 'rm -rf queues'],
 ];
 
-/** These needn't pass: a drawing may be flawed, a killed node forgets its values, and the history shows a stale read. */
+/**
+ * These commands needn't pass: a drawing may be flawed, a killed node forgets its values, and the history shows a stale
+ * read.
+ */
 const MAY_FAIL = /--question|--faults \S*kill|history\.jsonl/;
 const VERDICTS = [0, 1, 3];
 

@@ -25,7 +25,9 @@ async function observe(name, server, seed) {
   return { ...workload, outcomes: [...outcomes].toSorted() };
 }
 
-/** Those with the most outcomes among the small ones, and as many more as it takes to have every construct. */
+/**
+ * Records a sample of the workloads: the smallest ones with the most outcomes, plus enough to cover every construct.
+ */
 function record(name, workloads) {
   const ranked = workloads.toSorted(
     (one, other) => one.transactions.length - other.transactions.length || other.outcomes.length - one.outcomes.length,

@@ -11,9 +11,7 @@ interface Patience {
 }
 
 const PATIENCE: Patience = { campaigns: 5, seeds: 1_000, choices: 200_000 };
-/**
- * If a method seldom finds a bug, it gets fewer campaigns with more patience. It is known that these may miss the bug.
- */
+/** The budget for a method that seldom finds a bug: fewer but longer campaigns. They may still miss the bug. */
 const SELDOM: Patience = { campaigns: 3, seeds: 3_000, choices: 700_000 };
 const STATES = 300_000;
 
@@ -73,7 +71,7 @@ function patienceFor({ seldomBy }: Hunts, way: Way): Patience {
   return seldomBy.includes(way) ? SELDOM : PATIENCE;
 }
 
-/** Campaigns with seeds of their own, one after the other. */
+/** Runs the campaigns one after the other, each with its own seeds. */
 function repeated(
   patience: Patience,
   hunt: (campaign: number, patience: Patience) => Catch | undefined,

@@ -74,21 +74,21 @@ type Hunt = (seed: number) => {
   readonly simulator: { readonly step: number };
 };
 
-/** A problem with whatever kind of messages: the search of it, and of each of its reductions by name. */
+/** The full search of a problem, and its reduced searches by name, independent of the problem's message type. */
 export interface Searches {
   readonly whole: (budget: SearchBudget) => SearchResult;
   readonly reduced: ReadonlyMap<string, (budget: SearchBudget) => SearchResult>;
 }
 
-/** A planted bug, with whatever kind of messages. */
+/** The ways to hunt a planted bug, independent of its protocol's message type. */
 export interface Hunts {
   readonly name: string;
   readonly breaks: readonly string[];
   readonly seldomBy: readonly Way[];
   readonly bySeeds: (first: number, patience: number) => Catch | undefined;
-  /** These three are undefined if a search can't detect it. */
+  /** `byWalk`, `breadthFirst` and `searches` are undefined if a search can't detect the bug. */
   readonly byWalk: ((seed: number, choices: number) => Catch | undefined) | undefined;
-  /** With the symmetry of the nodes, if there is one. */
+  /** Searches breadth-first, using the symmetry of the nodes if there is one. */
   readonly breadthFirst: ((states: number) => Catch | undefined) | undefined;
   readonly searches: Searches | undefined;
 }

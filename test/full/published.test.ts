@@ -23,7 +23,7 @@ describe('published numbers, in full', () => {
       campaign: 'Published numbers: figures within their tolerance',
       count: countRows(compared),
       unit: 'figures',
-      // Seeds count from 0 in each experiment; the largest sample is of this many.
+      // Seeds count from 0 in each experiment, so the largest sample determines the last seed.
       seeds: [0, Math.max(...experiments.filter(({ unit }) => unit !== 'jobs').map(({ samples }) => samples.full)) - 1],
       failures: countMisses(compared),
       remarks: `${experiments.length} experiments; ${changed.length === 0 ? 'all as stored' : `not as stored: ${changed.join('; ')}`}`,

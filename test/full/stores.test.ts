@@ -1,6 +1,6 @@
 /**
- * Every kind of store under partitions: whether it keeps its promises, and which seed first shows that it doesn't
- * promise more.
+ * Runs every kind of store under partitions. Checks that it keeps its guarantees, and finds the first seed that
+ * violates a stronger one.
  */
 import assert from 'node:assert/strict';
 import { STORES } from '../../src/engine/protocols/replicated-store/stores.ts';

@@ -12,7 +12,7 @@ export interface CampaignRecord {
   readonly unit: string;
   /** The first seed, and the last one if seeds are consecutive. */
   readonly seeds: readonly [first: number, last: number];
-  /** How many of them violated a property. */
+  /** How many of the runs, histories or inputs violated a property. */
   readonly failures: number;
   /** Anything else that a reader should know, such as how many planted bugs were caught. */
   readonly remarks?: string;
@@ -39,7 +39,7 @@ export interface MutantRecord {
   /** The properties that were violated. */
   readonly breaks: readonly string[];
   readonly seeds: MutantHunt;
-  /** Undefined if a search can't detect it. */
+  /** The result of random walks, or undefined if a search can't detect the bug. */
   readonly walk?: MutantHunt | undefined;
   readonly breadthFirst?: MutantHunt | undefined;
 }
@@ -68,7 +68,7 @@ function append(variable: string, record: CampaignRecord | MutantRecord): void {
   else appendFileSync(file, `${JSON.stringify(record)}\n`);
 }
 
-/** Empty if no campaign has written any. */
+/** Reads the records in a file. Returns an empty list if no campaign has written any. */
 function readRecords(file: string): readonly unknown[] {
   if (!existsSync(file)) return [];
   return readFileSync(file, 'utf8')

@@ -10,7 +10,9 @@ import type { Report } from './counts.ts';
 import { collectResults, extensionFolders, testEnvironment, testModule } from './host.ts';
 import { createPlace } from './workspace.ts';
 
-/** What the library's `runTests` passes, except that it always disables workspace trust, which one scenario needs. */
+/**
+ * The flags that the library's `runTests` passes, except the one that disables workspace trust, which a scenario needs.
+ */
 const FLAGS = [
   '--no-sandbox',
   '--disable-gpu-sandbox',

@@ -8,7 +8,7 @@ import { fileURLToPath } from 'node:url';
 import { createPatch } from 'diff';
 import { root } from '../../scripts/lib/project.ts';
 
-/** Set by `npm run transcripts`. */
+/** Whether expected files are rewritten instead of compared. `npm run transcripts` turns this on. */
 export const rewrites = process.env['DSM_ACCEPT_TRANSCRIPTS'] !== undefined;
 
 export type Lines = AsyncIterable<string> | Iterable<string>;
@@ -25,7 +25,7 @@ async function textOf(output: Output): Promise<string> {
   return text.replaceAll(/ +$/gm, '').replace(/^\n+/, '').trimEnd();
 }
 
-/** Empty if it hasn't been written yet. */
+/** Reads a file. Returns an empty string if it hasn't been written yet. */
 function contentOf(file: URL): string {
   return existsSync(file) ? readFileSync(file, 'utf8') : '';
 }
@@ -78,7 +78,9 @@ function nameOf(file: URL): string {
   return path.relative(root, fileURLToPath(file)).split(path.sep).join('/');
 }
 
-/** Enough to see what kind of change it is. After rewriting, git shows all of it. */
+/**
+ * A failure shows this much of the diff, which is enough to see the kind of change. After rewriting, git shows it all.
+ */
 const LINES_OF_DIFF = 60;
 
 function compare(file: URL, expected: string, actual: string): void {

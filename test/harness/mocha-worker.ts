@@ -8,7 +8,7 @@ import './seeded.ts';
 
 export interface FileRun {
   readonly files: readonly string[];
-  /** For each test, in milliseconds. */
+  /** The time limit for each test, in milliseconds. */
   readonly timeout: number;
   readonly grep?: string | undefined;
   /** Whether the tests that pass are listed, too. */

@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises';
 import type Mocha from 'mocha';
 import type { Report } from './counts.ts';
 
-/** Enough to recognize a failure. The whole message stands in the output of its suite. */
+/** The summary shows this many lines of a failure's message. The whole message is in the output of its suite. */
 const LINES_OF_MESSAGE = 6;
 
 /** Runs everything that was added to `mocha`. */
@@ -27,7 +27,7 @@ export async function runMocha(mocha: Mocha): Promise<Report> {
   };
 }
 
-/** An error of another realm is no instance of our `Error`. */
+/** Recognizes an error by its shape, because an error from another realm isn't an instance of our `Error`. */
 function hasMessage(error: unknown): error is { message: string } {
   return typeof error === 'object' && error !== null && 'message' in error && typeof error.message === 'string';
 }

@@ -4,7 +4,7 @@ import { sessionOf } from '../../src/simulation/scenario/session.ts';
 import { carryOut } from '../../src/simulation/scenario/trial.ts';
 import { restoreSession } from './sessions.ts';
 
-/** A scenario's run, and what the panel tells about it. */
+/** Runs a scenario, and returns its session and the panel's view of the scene. */
 export function played(scenario: string) {
   const scene = sceneOf(scenario);
   const run = carryOut(scene, scene.seeds.first);

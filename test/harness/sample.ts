@@ -19,7 +19,7 @@ export function sampleOf<Case>(cases: readonly Case[], stride = STRIDE): readonl
   return cases.filter((_, index) => !isSample || index % stride === 0);
 }
 
-/** The same for cases that come in many short lists, each of which would otherwise give its first. */
+/** Returns a `sampleOf` that counts across calls. Otherwise, the first case of every short list would be sampled. */
 export function sampleAcrossLists(): <Case>(cases: readonly Case[]) => readonly Case[] {
   let index = 0;
   return (cases) => cases.filter(() => !isSample || index++ % STRIDE === 0);

@@ -11,7 +11,7 @@ const NEVER_SAMPLED = [
   'three-phase-commit',
   'paxos-commit',
   'commit-over-groups',
-  // It stands for the cloud services, whose pictures change with the experiment.
+  // DynamoDB stands for the cloud services, whose pictures change with the experiment.
   'dynamodb',
 ];
 

@@ -9,7 +9,7 @@ const read = (file: string): string => readFileSync(new URL(`../../exercises/cor
 
 export const SIMULATORS = parse(read('simulators.yaml')).sections.flatMap(({ simulators }) => simulators);
 
-/** @param name such as `raft/diverged` */
+/** @param name the preset's name, such as `raft/diverged` */
 export const presetOf = (name: string): string => read(`simulators/${name}.dsim`);
 
 export function liveScriptOf(id: string): Script {

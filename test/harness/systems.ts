@@ -7,8 +7,8 @@ const define = (applies: boolean) => ({
   it: (title: string, test: AsyncFunc): void => void (applies && it(title, test)),
 });
 
-/** For what Windows lacks, such as signals and `sh`. */
+/** Defines tests that need something that Windows lacks, such as signals and `sh`. */
 export const onUnix = define(process.platform !== 'win32');
 
-/** For what needs Debian's packages. */
+/** Defines tests that need Debian's packages. */
 export const onLinux = define(process.platform === 'linux');

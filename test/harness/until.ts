@@ -1,7 +1,7 @@
 /** Waits for conditions that have no event. */
 import { setTimeout } from 'node:timers/promises';
 
-/** After this many attempts, prints what it is waiting for. Successful waits need fewer. */
+/** After this many attempts, `until` prints what it is waiting for. Successful waits need fewer. */
 const OFTEN = 100;
 
 /** Queries of a page keep a core busy, so the pauses between them grow. */

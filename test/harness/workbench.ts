@@ -19,7 +19,7 @@ export interface WorkbenchOptions extends Partial<Pick<Scenario, 'workspace' | '
   readonly isStock?: boolean;
   /** Installs the extension for `asStarted`; the last build by default. */
   readonly install?: (dataFolder: string) => Promise<void>;
-  /** Of code-server. By default the newest, or the one that the suite runner names. */
+  /** The version of code-server. The default is the newest, or the one that the suite runner names. */
   readonly version?: string;
   /** Size of the window in pixels. */
   readonly viewport?: BrowserContextOptions['viewport'];
@@ -35,7 +35,10 @@ export interface Window {
   command(title: string): Promise<void>;
   /** Reloads the window and waits until it is usable again. */
   reload(): Promise<void>;
-  /** Loads the window anew without letting VS Code save anything, as after a crash. @param folder to open instead */
+  /**
+   * Loads the window anew without letting VS Code save anything, as after a crash.
+   * @param folder another folder to open
+   */
   kill(folder?: string): Promise<void>;
   close(): Promise<void>;
 }
@@ -136,7 +139,7 @@ async function openWindow(url: string, options: WorkbenchOptions, cleanUp: () =>
 /** How long a list may take to open and settle. */
 export const LIST_PATIENCE_MS = 5_000;
 
-/** The icon in the activity bar appears once VS Code has read the manifests of the extensions. */
+/** Waits for the icon in the activity bar, which appears once VS Code has read the manifests of the extensions. */
 async function ready(page: Page): Promise<void> {
   await page.locator('.activitybar .action-label[aria-label="Distributed Systems"]').waitFor();
 }
@@ -165,7 +168,8 @@ async function runCommand(page: Page, title: string): Promise<void> {
     if (await page.locator('.quick-input-widget').isVisible()) await page.keyboard.press('Escape');
     await page.keyboard.press('F1');
     await page.locator('.quick-input-widget input[type="text"]').fill(`>${title}`, { timeout: LIST_PATIENCE_MS });
-    // By its label, because the list of an earlier attempt may be open, and may repeat what is typed in a description.
+    // The command is found by its label, because the list of an earlier attempt may be open, and may repeat what is
+    // typed in a description.
     await page
       .locator('.quick-input-list .monaco-list-row .label-name', { hasText: title })
       .first()
@@ -173,7 +177,10 @@ async function runCommand(page: Page, title: string): Promise<void> {
   });
 }
 
-/** A webview is a frame within a frame. The inner one is replaced whenever the extension sets its HTML. */
+/**
+ * Waits for the webview with this title. A webview is a frame within a frame. The inner one is replaced whenever the
+ * extension sets its HTML.
+ */
 async function findWebview(page: Page, title: string): Promise<Frame> {
   const deadline = Date.now() + patience;
   for (;;) {

@@ -6,9 +6,9 @@ import { cacheFolder, inProject } from '../../scripts/lib/project.ts';
 export const fixturesFolder = inProject('test/fixtures/workspaces');
 
 export interface TestPlace {
-  /** Contains everything below. `remove` deletes it. */
+  /** The folder that contains the data folder and the workspace. `remove` deletes it. */
   readonly folder: string;
-  /** For the server's own data. */
+  /** The folder for the server's own data. */
   readonly dataFolder: string;
   /** A copy of the fixture; undefined if the window has no workspace. */
   readonly workspace: string | undefined;

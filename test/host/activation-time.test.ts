@@ -5,7 +5,7 @@ import { EXTENSION_ID } from './support.ts';
 
 /**
  * Milliseconds of processor time that the extension host takes to load and activate an extension that nothing has
- * activated yet. On a busy machine the clock on the wall says more about the machine.
+ * activated yet. On a busy machine the wall clock says more about the machine.
  */
 async function activationTime(id: string): Promise<number> {
   const extension = vscode.extensions.getExtension(id);

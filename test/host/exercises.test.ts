@@ -225,7 +225,7 @@ describe('grading', () => {
     assert.equal(editor?.document.isDirty, false);
   });
 
-  // Last, because an edit right after a write on the disk is in conflict with it, and can't be saved any more.
+  // This test comes last, because an edit right after a write to the disk conflicts with it, and can't be saved.
   it('reads files in UTF-16 as well', async () => {
     const parts = await extensionParts();
     await vscode.commands.executeCommand('workbench.action.closeAllEditors');
@@ -236,7 +236,7 @@ describe('grading', () => {
   });
 });
 
-/** Processes of the lab that are using the processor; one that waits for work is kept ready on purpose. */
+/** Counts the grader's processes that are using the CPU. An idle one is kept ready on purpose. */
 function busyChildren(): number {
   if (process.platform === 'win32') return 0;
   const lines = execFileSync('ps', ['-eo', 'ppid=,stat=,args=']).toString().split('\n');

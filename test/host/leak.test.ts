@@ -5,7 +5,8 @@ import { COMMAND_PREFIX } from '../../src/hosts/vscode/commands.ts';
 import { eventually, extensionParts } from './support.ts';
 
 /**
- * The last suite of its window: afterwards the extension is gone. The transcripts list what is not released.
+ * This has to be the last suite of its window, because afterward the extension is gone. The transcripts list what is
+ * not released.
  */
 describe('deactivation', () => {
   it('removes the commands and ends every process', async () => {

@@ -64,7 +64,7 @@ describe('the files of a pack in the editor', () => {
       await write(uri, '{ "id": 7 }');
       await vscode.window.showTextDocument(uri);
     }
-    // They are checked in the order in which they were opened.
+    // The files are checked in the order in which they were opened.
     await eventually(() => vscode.languages.getDiagnostics(own).length > 0, 'the mistake in the pack is underlined');
     assert.deepEqual(vscode.languages.getDiagnostics(foreign), []);
     await vscode.commands.executeCommand('workbench.action.closeAllEditors');

@@ -16,7 +16,7 @@ describe('an exercise in Python', function () {
     await settings.update('exerciseLanguage', language, vscode.ConfigurationTarget.Workspace);
     await settings.update('timeLimitFactor', factor, vscode.ConfigurationTarget.Global);
   };
-  /** Learners who have solved it in another language begin again. */
+  /** Removes the exercise's folder, as learners do to start over in another language. */
   const remove = (): Promise<void> =>
     Promise.resolve(vscode.workspace.fs.delete(folder(), { recursive: true })).catch(() => undefined);
   before(async () => {
@@ -57,7 +57,7 @@ describe('an exercise in Python', function () {
       const line = solution.split('\n').findIndex((each) => each.includes('sent.counter'));
       const seen = await firstStop(code, line, 'sent.counter', () => parts.testing.debugFailingRun(failedItem));
       assert.deepEqual(seen, ['lamport-clocks/solution.py', line + 1, '1']);
-      // Without a network, there is a failing call to stop in.
+      // A case without a simulated network has a failing call for the debugger to stop in.
       const called = items.itemOf(folder())!.children.get('receive-rule')!;
       const stop = await firstStop(code, undefined, 'sent.counter', () => parts.testing.debugFailingRun(called));
       assert.deepEqual(stop, ['lamport-clocks/solution.py', line + 1, '10']);

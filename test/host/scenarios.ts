@@ -23,13 +23,13 @@ export interface Scenario {
 
 /** The settings of every window, unless a scenario has others. */
 export const usualSettings: Readonly<Record<string, unknown>> = {
-  // Otherwise, the first exercise would ask.
+  // Without this setting, the first exercise would ask for a language.
   'distributedSystemsMastery.exerciseLanguage': 'typescript',
   // Tests open lessons and simulations by name, from the palette.
   'distributedSystemsMastery.showAllCommands': true,
 };
 
-/** A tiny pack and a broken one. */
+/** The setting that adds a tiny pack and a broken one. */
 const packs = (fixtures: string) => ({ 'distributedSystemsMastery.packFolders': [`${fixtures}/packs`] });
 
 export const scenarios: readonly Scenario[] = [
@@ -91,7 +91,7 @@ export const scenarios: readonly Scenario[] = [
     settings: packs,
     extensions: ['warm-up', 'empty'],
     suites: async () => {
-      // This one comes first, because it needs an extension that isn't active yet.
+      // This suite comes first, because it needs an extension that isn't active yet.
       await import('./activation-time.test.ts');
       await import('./no-folder.test.ts');
     },

@@ -134,7 +134,7 @@ describe('a failure in the Testing view', function () {
     await type(entry(), `${lines.join('\n')}\n`);
     return gradeFolder(await extensionParts(), inCopy('double'));
   }
-  /** Lines count from 1, as in the editor. */
+  /** Returns the file and line of a test message. Lines count from 1, as in the editor. */
   const placeOf = ({ location }: vscode.TestMessage) => ({
     file: location?.uri.path,
     line: location && location.range.start.line + 1,

@@ -136,7 +136,7 @@ export function recordRun({ testing }: ExtensionParts, action: () => Promise<unk
   return recordRuns(testing.controller, action);
 }
 
-/** The same of scenarios. */
+/** Like `recordRun`, but for runs of scenarios. */
 export function recordScenarios(
   { scenarios }: ExtensionParts,
   action: (started: readonly string[]) => Thenable<unknown>,

@@ -119,7 +119,7 @@ function removeFolder(name: string): Promise<void> {
   return changeFolders(() => vscode.workspace.updateWorkspaceFolders(index, 1));
 }
 
-/** A change may only begin when VS Code has reported the one before. */
+/** Changes the workspace folders, and waits until VS Code reports it. The next change may only begin after that. */
 async function changeFolders(change: () => boolean): Promise<void> {
   const changed = new Promise<void>((resolve) => {
     const subscription = vscode.workspace.onDidChangeWorkspaceFolders(() => {

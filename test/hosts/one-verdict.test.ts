@@ -40,7 +40,7 @@ const VERDICTS = { Complete: 'sound', 'No flaw found': 'sound', Flawed: 'flawed'
 const outcomeAfter = (title: string, text: string) => new RegExp(`${title}: (held|broke)`).exec(text)?.[1];
 const flawIf = (isFlawed: boolean) => (isFlawed ? 'flaw' : 'no flaw');
 
-/** Of the report that the command line prints, and that assistants get. */
+/** Parses the results from the report that the command line prints, and that assistants get. */
 function resultsInReport(report: string) {
   return {
     verdict: VERDICTS[/(Complete|Flawed|Undecided)\./.exec(report)[1]],
@@ -56,7 +56,7 @@ const WITH_QUESTION = ['--question', 'seats', '--pack', PACK];
 const tool = async (name: string, input: object) =>
   (await call(name, input, undefined, { pool: localPool, topics: async () => topics })).text;
 
-/** Each gives the results that it shows. */
+/** Each entry point takes a drawing, and returns the results that it shows. */
 const ENTRY_POINTS = {
   async 'the command line'(text) {
     const { printed, exitCode } = await onCommandLine(text, ...WITH_QUESTION);
@@ -113,7 +113,7 @@ const ENTRY_POINTS = {
   },
 };
 
-/** These know no question, so the drawing states what its flow has to achieve. */
+/** These entry points know no question, so the drawing states what its flow has to achieve. */
 const WITHOUT_A_QUESTION = {
   async 'the whiteboard'(text) {
     const content = await new Desk('a.mmd', text).open(0, undefined, async () => localPool());

@@ -2,7 +2,7 @@
 import { apisOf } from '../../scripts/compatibility/features.ts';
 import type { Window } from '../harness/workbench.ts';
 
-/** Reloads the window. From then on, no frame has them. */
+/** Removes the newer APIs from every frame, and reloads the window. */
 export async function removeLaterApis(window: Window): Promise<void> {
   const later = apisOf('chrome').filter(({ support }) => support === 'later');
   await window.page.context().addInitScript((apis) => {

@@ -5,7 +5,7 @@ import { labWorker } from '../../scripts/build/parts.ts';
 import { inProject } from '../../scripts/lib/project.ts';
 import type { GradeEvent, GradeOptions, Grader, Verdict } from '../../src/course/grader/verdict.ts';
 
-/** Runs in the page. JSON crosses in both directions, as it does to a child process. */
+/** This script runs in the page. JSON crosses in both directions, as it does to a child process. */
 const PAGE = `
   const script = URL.createObjectURL(new Blob([workerText], { type: 'text/javascript' }));
   const grader = lab.createWorkerGrader({ start: () => new Worker(script) });
@@ -19,7 +19,7 @@ const PAGE = `
     return JSON.stringify(verdict);
   }`;
 
-/** It ends with the browser. */
+/** Starts a grader in a new page. It ends when the browser closes. */
 export async function chromiumGrader(browser: Browser): Promise<Pick<Grader, 'grade'>> {
   const [worker, grader, page] = await Promise.all([
     bundle(labWorker(true)),

@@ -28,7 +28,7 @@ const INPUTS = {
   'class/Ben/index.ts': 'throw new Error("No.");\n',
 };
 
-/** In order, each with its exit code. */
+/** The commands to run, in order, each with its expected exit code. */
 const COMMANDS = {
   'run go*.dsim --shard 1/2 --json 1.json': 0,
   'run go*.dsim --shard 2/2 --json 2.json': 0,
@@ -47,7 +47,7 @@ const COMMANDS = {
   'check-history history.edn': 1,
 };
 
-/** What each command prints, and the grades. */
+/** Runs all commands, and returns what each command prints, and the grades. */
 function runCommands(node: string, home: string): string {
   const disk = new Disk();
   try {
@@ -68,7 +68,10 @@ function runCommands(node: string, home: string): string {
   }
 }
 
-/** These answers change with the course and the manual, so they are compared with the checkout's. */
+/**
+ * Asks `dsim` for its reference and for search results. These answers change with the course and the manual, so they
+ * are compared with the checkout's.
+ */
 async function lookUp(node: string, home: string) {
   const reference = execFileSync(node, [path.join(home, SCRIPT), 'reference'], { encoding: 'utf8' });
   return { reference, search: await callTools(node, home) };

@@ -7,7 +7,10 @@ import { packExercises } from '../course/grader/pack-exercises.ts';
 import { calling, request, resultOf, sourceGrader, timeless } from '../course/grader/support.ts';
 import { chromiumGrader } from './chromium-grader.ts';
 
-/** Pure functions, virtual time, a disk that crashes, pairs of disturbances, and a simulated network. */
+/**
+ * These exercises cover pure functions, virtual time, a disk that crashes, pairs of disturbances, and a simulated
+ * network.
+ */
 const EXERCISES = ['vector-clocks', 'token-bucket', 'write-ahead-log', 'idempotent-payments', 'lamport-clocks'];
 
 describe('the grader of browsers', () => {
@@ -24,7 +27,7 @@ describe('the grader of browsers', () => {
     await browser.close();
   });
 
-  /** Grades in both places, and asserts that the verdicts and all events are the same. */
+  /** Grades in the browser and in a child process, and asserts that the verdicts and all events are the same. */
   async function gradeInBoth(asked: GradeRequest): Promise<Verdict & { readonly events: readonly GradeEvent[] }> {
     const gradeWith = async (grader: Pick<Grader, 'grade'>) => {
       const events: GradeEvent[] = [];

@@ -8,7 +8,7 @@ import { installNode, oldestNode } from '../../scripts/lib/node-version.ts';
 /** Returns the digests of `count` seeds, beginning with `from`. */
 export type Digests = (from: number, count: number) => Promise<readonly string[]>;
 
-/** The test's own Node is one of them. */
+/** Prepares the runtimes to compare, including the test's own Node. */
 export async function runtimes(): Promise<Readonly<Record<string, Digests>>> {
   const [code, old] = await Promise.all([bundle(), installNode(oldestNode)]);
   return {

@@ -41,16 +41,17 @@ function useInter(): void {
   process.env['FONTCONFIG_FILE'] = inProject('test/screenshots/fonts.conf');
 }
 
-/** An open window applies the theme in its settings. A window that is just opening may not. */
+/**
+ * Switches the window's theme. An open window applies the theme in its settings. A window that is just opening may not.
+ */
 export async function wear({ page, server }: Workbench, theme: ThemeName): Promise<void> {
   await server.configure({ ...settings, 'workbench.colorTheme': themes[theme].id });
   await page.locator(`.monaco-workbench${themes[theme].shownBy}`).waitFor();
 }
 
 /**
- * Everything but the title bar, which says that this is a window for development.
- *
- * Panels and their content apply a theme one after the other, so the picture is taken once nothing changes anymore.
+ * Takes a screenshot of everything but the title bar, which says that this is a window for development. Panels and
+ * their content apply a theme one after the other, so the picture is taken once nothing changes anymore.
  */
 export async function pictureOf(page: Page): Promise<Buffer> {
   const { y, width, height } = (await page.locator('.part.titlebar').boundingBox())!;

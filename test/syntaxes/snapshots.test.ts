@@ -8,7 +8,7 @@ import { inProject } from '../../scripts/lib/project.ts';
 
 const SAMPLES = inProject('test/syntaxes/samples');
 
-/** How to update the snapshots. */
+/** Set UPDATE_SNAPSHOTS to rewrite the snapshots. */
 const IS_UPDATE = process.env['UPDATE_SNAPSHOTS'] !== undefined;
 
 /** VS Code has its own grammar for Markdown. Only the parts that are added to it matter here. */

@@ -9,7 +9,7 @@ describe('a step of the build', () => {
   let root = '';
   const write = (name: string, text: string) => writeFileSync(path.join(root, name), text);
 
-  /** Whether the step ran. */
+  /** Requests a build step, and returns whether it ran. */
   async function build({ settings = 'minified', output = 'out.js', meanwhile = () => {} } = {}) {
     // File systems round the times of files, and what was written before the step must count as older.
     await setTimeout(20);

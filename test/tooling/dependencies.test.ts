@@ -9,15 +9,15 @@ describe('what a change can break', () => {
   const cases: readonly (readonly [test: string, changed: string, canBreak: boolean])[] = [
     ['test/engine/sim/random.test.ts', 'src/engine/sim/random.ts', true],
     ['test/engine/sim/random.test.ts', 'src/engine/sim/storage.ts', false],
-    // A program that is started, files that are read, and a folder of them.
+    // A test also depends on the programs that it starts, and on the files and folders that it reads.
     ['test/course/grader/grader.test.ts', 'src/course/grader/child/main.ts', true],
     ['test/hosts/vscode/manifest.test.ts', 'package.json', true],
     ['test/course/grader/exercises.test.ts', 'exercises/core/topics/raft/topic.json', true],
-    // Through the registry, which a test asks for all simulations or for one.
+    // These dependencies go through the registry, which a test asks for all simulations or for one.
     ['test/simulation/catalog/contract.test.ts', 'src/simulation/catalog/saga/definition.ts', true],
     ['test/simulation/catalog/paxos.test.ts', 'src/simulation/catalog/paxos/definition.ts', true],
     ['test/simulation/catalog/paxos.test.ts', 'src/simulation/catalog/saga/definition.ts', false],
-    // One more simulation in the registry.
+    // Adding a simulation to the registry can break only the tests that ask for all of them.
     ['test/simulation/catalog/contract.test.ts', 'src/simulation/catalog/registry.ts', true],
     ['test/simulation/catalog/paxos.test.ts', 'src/simulation/catalog/registry.ts', false],
   ];

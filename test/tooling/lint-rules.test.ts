@@ -129,7 +129,7 @@ describe('lint rules', () => {
       for (const code of codes) refuses(file, `export let name: any; export const x = () => { ${code}; };`, rule);
   }
 
-  // The operations that IEEE 754 defines exactly.
+  // The rule allows the operations that IEEE 754 defines exactly.
   allows(
     'src/engine/sim/x.ts',
     'export const x = (a: number): number => Math.floor(Math.sqrt(a) * 2 / Math.max(a, 1));',

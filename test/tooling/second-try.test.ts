@@ -12,7 +12,7 @@ function summary(counts: Counts | undefined) {
 }
 
 describe('the second try', () => {
-  // In the log of a real run, its announcement would look like that of a flaky test.
+  // In the log of a real run, the announcement of a second try would look like that of a flaky test.
   beforeEach(() => mock.method(console, 'log', () => undefined));
   afterEach(() => mock.reset());
 

@@ -77,7 +77,7 @@ describe('the suites of CI', () => {
   it('leave the rest of each campaign to test:full and to --changed, and give npm test at most a tenth of its seeds', () => {
     const campaigns = testFiles('test/**/*.test.ts').filter(isCampaign);
     const inFull = jobsOf(['campaigns']);
-    // In parts, or this file would count as a campaign.
+    // The path is written in parts, or this file would count as a campaign.
     const changed = [['test', 'harness', 'sample.ts'].join('/'), 'exercises/core/pack.json'];
     const picked = ['unit', 'browser'].flatMap((suite) => suiteOf(suite, { changed }).jobs.map(({ name }) => name));
     assert.ok(campaigns.includes('test/webviews/simulation/experiments.test.ts'));

@@ -13,7 +13,7 @@ const SIMULATION = readFileSync(inProject('samples/pack/simulations/my-simulatio
 const CONDITIONS =
   'conditions: { load: 4, requests: [{ name: order, share: 1, does: writes }], goals: [errors below 1%] }';
 
-/** The sample with a design question that has these lines, too. */
+/** The sample pack, plus a design question with these extra lines. */
 function asking(...lines: readonly string[]): Files {
   const question = [
     '- id: shop',

@@ -25,7 +25,10 @@ async function* click(player, { label, action }, seconds = SECONDS) {
   }
 }
 
-/** A simulator without a load of its own only shows a fault's effect once a client asks for something. */
+/**
+ * Finds a client's request to send. A simulator without a load of its own only shows a fault's effect once a client
+ * asks for something.
+ */
 function findRequest(view) {
   if (view.main?.kind === 'traffic') return undefined;
   return findAction(view, ({ kind, node, command }) => {

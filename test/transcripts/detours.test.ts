@@ -38,7 +38,10 @@ function runsTests(
   );
 }
 
-/** Types into a file that is shown, and saves it. @param isOver for what follows in the background */
+/**
+ * Types into a file that is shown, and saves it.
+ * @param isOver says when the background work that follows has ended
+ */
 function saves(
   editor: Editor,
   name: string,

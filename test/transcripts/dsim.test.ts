@@ -97,7 +97,7 @@ const WITHOUT_PROCESS = `{:type :ok, :f :txn, :value [[:append :x 1]]}
 {:type :ok, :f :txn, :value [[:r :x [1]] [:append :y 2]]}
 `;
 
-/** Refuses every third request, ignores every seventh, and tells another node about each. */
+/** Wraps a program so that it refuses every third request, ignores every seventh, and tells another node about each. */
 function unreliable(program: Instance): Instance {
   let count = 0;
   return (message, hands) => {
@@ -449,7 +449,7 @@ finally: users has errors < 1% and db is keeping-up`,
       const shared = new State();
       yield* runs(`${options} ./acts-as-one`, () => programFor(workload, shared));
       yield* runs(`${options} ./shares-nothing`, () =>
-        // For echo, the count is how many requests behind it answers.
+        // For echo, the count is the number of requests by which the program's answers lag.
         programFor(workload, Object.assign(new State(), { count: workload === 'echo' ? 1 : 0 })),
       );
     }

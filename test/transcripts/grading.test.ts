@@ -62,7 +62,7 @@ function withRanges(lines: readonly string[]): readonly string[] {
   );
 }
 
-/** A flood of output, with its repetitions counted: `"x" × 10000`. */
+/** Shortens a flood of output by counting its repetitions: `"x" × 10000`. */
 function folded(lines: readonly string[]): string {
   return withRanges(lines)
     .join('\n')

@@ -3,7 +3,7 @@ import { exerciseOf } from './kit/exercise.ts';
 import { inTerminal } from './kit/terminal.ts';
 import { transcripts } from './kit/transcript.ts';
 
-/** Fails on purpose, so that the result is printed. */
+/** An exercise that fails on purpose, so that the result is printed. */
 const EXERCISE = exerciseOf('parcel', ['repack'], {
   travels: {
     code: `t.expect.equal(t.learner.call('repack', {
@@ -18,9 +18,9 @@ const EXERCISE = exerciseOf('parcel', ['repack'], {
 });
 
 interface Programs {
-  /** Prints what it gets, with its types, and returns it. */
+  /** A solution that prints what it gets, with its types, and returns it. */
   readonly solution: readonly [file: string, code: string];
-  /** A node's program under a name of its own. */
+  /** A broken program for a node, with a file name of its own. */
   readonly broken: readonly [file: string, code: string];
 }
 

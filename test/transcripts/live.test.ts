@@ -19,7 +19,7 @@ import { storeIn } from '../programs/services/virtual.ts';
 import { examples, expectText } from '../harness/expected.ts';
 import { verdictOn } from './kit/histories.ts';
 
-/** As JSON without its quotes. */
+/** Formats a value as JSON without quotes. */
 const terse = (value: unknown): string => JSON.stringify(value).replaceAll('"', '');
 
 const PROGRAMS: Readonly<Record<string, () => Instance>> = {
@@ -54,7 +54,10 @@ function noting(launch: Launch, note: (line: string) => void): Launch {
   };
 }
 
-/** After a colon, a title may ask for more: `remarks`, the `log` of requests and processes, and the whole `record`. */
+/**
+ * Runs a scenario. After a colon, a title may ask for more: `remarks`, the `log` of requests and processes, and the
+ * whole `record`.
+ */
 async function* performed(scenario: string): AsyncIterable<string> {
   const scene = sceneOf(scenario);
   const { type, program = '' } = scene.system;

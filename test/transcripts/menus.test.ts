@@ -24,7 +24,7 @@ async function* savesPage(editor: Editor, params: unknown, ...answers: readonly 
   yield indented(summaryOfPage(editor.disk.read('page.html')));
 }
 
-/** Leaves out what other transcripts show. */
+/** Plays steps without adding them to this transcript, because others show them. */
 const quietly = linesOf;
 
 const visits: Readonly<Record<string, (editor: Editor) => AsyncIterable<string>>> = {

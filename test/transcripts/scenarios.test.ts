@@ -35,7 +35,7 @@ async function* hovers(opened: Opened): AsyncIterable<string> {
   }
 }
 
-/** Each with its rank and kind. Only the first one's explanation is shown. */
+/** Lists the completions, each with its rank and kind. Only the first one's explanation is shown. */
 async function* completions(opened: Opened): AsyncIterable<string> {
   for (const place of placesIn(opened)) {
     const { items } = (await lsp.CompletionProvider!.getCompletion(opened.document, place))!;
@@ -93,7 +93,9 @@ async function* structure(opened: Opened): AsyncIterable<string> {
   for (const [color, all] of words) yield `${color}: ${all.map(({ range }) => textIn(opened, range)).join(' ')}`;
 }
 
-/** The protocol has five numbers for each, and counts from the previous one. */
+/**
+ * Decodes semantic tokens. The protocol has five numbers for each token, with a position relative to the previous one.
+ */
 function* tokensIn(data: readonly number[]) {
   for (let index = 0, line = 0, character = 0; index < data.length; index += 5) {
     const [down = 0, right = 0, length = 0, type = 0, modifiers = 0] = data.slice(index, index + 5);
@@ -108,7 +110,7 @@ function* accounts({ text }: Opened): Iterable<string> {
   yield* nodes;
 }
 
-/** Beside a folder with programs. */
+/** The address of a scenario beside a folder with programs. */
 const ADDRESS = pathToFileURL(inProject('samples/pack/simulations/new.dsim')).href;
 
 for (const [name, play] of Object.entries({ hovers, completions, problems, structure, accounts }))

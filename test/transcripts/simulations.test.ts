@@ -58,7 +58,7 @@ transcripts('./simulations', [...simulations.keys(), 'design'], playSimulation, 
   subjectOf: (type) => ({ simulations: [type], topic: FAILING[type]?.split('/')[0] }),
 });
 
-/** Has a part of every behavior, and a timeout that is too short for its payments. */
+/** A design that has a part of every behavior, and a timeout that is too short for its payments. */
 const SHOP = `flowchart LR
   users[Shoppers] --> api[API x2]
   api --> redis[(Redis)]
@@ -72,7 +72,7 @@ const SHOP = `flowchart LR
   %% goal: errors below 10%
 `;
 
-/** The same with every protection, and so few workers that it needs them. */
+/** The same shop with every protection, and so few workers that it needs them. */
 const CAREFUL_SHOP = `${SHOP}
   %% api: 1 worker, 2 retries, retry budget 10%, circuit breaker
   %% api -> pay: idempotency key
@@ -129,7 +129,7 @@ async function visit(session: Session): Promise<Visitor> {
   return new Visitor(session, await session.snapshot());
 }
 
-/** Nodes whose names differ only in their number behave alike. */
+/** Picks one node of each kind. Nodes whose names differ only in their number behave alike. */
 function oneOfEachKind(nodes: readonly NodeView[]): readonly NodeView[] {
   return [...Map.groupBy(nodes, ({ name }) => name.replace(/\d+$/, '')).values()].flatMap((alike) => alike.slice(0, 1));
 }
@@ -174,7 +174,10 @@ const POOR_LINK: LinkQuality = {
   duplication: 0.05,
 };
 
-/** Each kind of fault on the first server and on the last, so that the second time finds what the first has left. */
+/**
+ * Injects each kind of fault on the first server and on the last, so that the second time finds what the first has
+ * left.
+ */
 async function* causeFaults(visitor: Visitor): AsyncIterable<string> {
   const servers = visitor.view.nodes.filter(({ kind }) => kind === 'server').map(({ id }) => id);
   const [first = 0, last = 0] = [servers[0], servers.at(-1)];
@@ -234,7 +237,7 @@ function nameOf(action: Action, { view }: Visitor): string {
   );
 }
 
-/** Simulations under load have many more, which say the same. */
+/** Events are limited to this many. Simulations under load have many more, which say the same. */
 const MAX_EVENTS = 5_000;
 
 async function* sampleEvents({ session, view }: Visitor): AsyncIterable<string> {
@@ -251,7 +254,10 @@ async function* sampleEvents({ session, view }: Visitor): AsyncIterable<string> 
   }
 }
 
-/** The same visit with each option that isn't the default: how it ends, and the events that no earlier one had. */
+/**
+ * Repeats the visit with each option that isn't the default. Yields how it ends, and the events that no earlier one
+ * had.
+ */
 async function* tryChoices(usual: Visitor): AsyncIterable<string> {
   const { simulationId, parameters, eventChoices } = usual.view;
   const unseen = new Set(eventChoices.flatMap(({ note }) => note ?? []));
@@ -293,7 +299,7 @@ function outcomeOf(view: SimulationView): readonly Fact[] {
   return [...factsOf(view)].filter(([subject]) => /^(VIOLATED |STUCK|verdict$)/.test(subject));
 }
 
-/** Goes back to the first message in flight, and does to it what can be done. */
+/** Goes back to the first message in flight, and tries each action on it. */
 async function* branchOff({ session }: Visitor): AsyncIterable<string> {
   const sent = await session.findEvent({ kind: 'send', note: null, node: null, from: null, direction: 'on' });
   if ('none' in sent) return;
@@ -385,14 +391,17 @@ async function* playSituations(type: string, survey: Survey): AsyncIterable<stri
 
 const RANDOM_RUNS = 16;
 
-/** Reaches the states that no visit does. Its sentences are written down if the visit had none of their kind. */
+/**
+ * Makes random runs, to reach the states that no visit does. Their sentences are written down if the visit had none of
+ * their kind.
+ */
 function* runAtRandom(definition: SimulationDefinition<unknown>, survey: Survey, visited: string): Iterable<string> {
   const names = new Set<string>();
   survey.add([['words', [definition.vocabulary, definition.answers]]]);
   for (let seed = 1; seed <= RANDOM_RUNS; seed++) {
     const values = randomValues(definition, seed);
     const run = randomRun(definition, values, (run) => {
-      // Primes, so that they don't keep meeting the same step of a cycle.
+      // The intervals are primes, so that they don't keep meeting the same step of a cycle.
       if (run.steps % 29 === 0) survey.add(sightsOfNodes({ definition, values, run }));
       if (run.steps % 211 === 0) survey.add(sightsOfSystem({ definition, values, run }));
     });

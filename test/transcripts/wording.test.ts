@@ -17,7 +17,7 @@ function declarationsOf(name: string, language: Language | null, code: readonly 
   return found.flatMap((each, line) => (each ? `${line + 1}:${each.index + each[0].length + 1}` : [])).join(', ');
 }
 
-/** Each line that isn't code, with each of the programs. */
+/** Pairs each line that isn't code with each of the programs. */
 function* sentencesIn(input: string) {
   const lines = input.split('\n').map((line) => /^(?:(?<id>\w+)> ?)?(?<text>.*)/.exec(line)!.groups!);
   const ids = new Set(lines.flatMap(({ id }) => id ?? []));

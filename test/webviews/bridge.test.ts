@@ -82,7 +82,7 @@ describe('the bridge', () => {
     await receive({ ...FIRST, look: NARROW });
     await page.evaluate(`bridge.remember(${JSON.stringify(WIDE)})`);
     assert.deepEqual(await last('sent'), { kind: 'arranged', look: WIDE });
-    // This one was sent before the extension knew about it.
+    // The extension sent this state before it knew about the new layout.
     await receive({ ...FIRST, state: { count: 2 }, restore: { saved: 2 }, look: NARROW });
     assert.deepEqual(await page.evaluate('bridge.look'), WIDE);
     assert.deepEqual(await list('kept'), [kept(1, NARROW), kept(1, WIDE), kept(2, WIDE)]);
@@ -127,7 +127,7 @@ describe('the bridge', () => {
     assert.deepEqual(await last('kept'), kept(2));
     await page.evaluate('ask("add", { by: 0 }, { timeout: 1 })');
     await page.clock.runFor(2);
-    // Nobody waits for this one anymore, so the page doesn't know it, and the next answer will be complete.
+    // This answer's request has timed out, so the page doesn't know its revision, and the next answer will be complete.
     await receive({ ...change(2, 4), revision: 9 });
     await page.evaluate('ask("add", { by: 0 })');
     assert.deepEqual(await last('sent'), { kind: 'request', id: 3, method: 'add', params: { by: 0 }, knows: 8 });

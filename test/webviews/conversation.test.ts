@@ -129,7 +129,7 @@ describe('an interview with a language model', () => {
     replies.push(['5,000 a second.'], ['Said twice.']);
     await answer().fill('How many orders?');
     await page.getByRole('button', { name: 'Send', disabled: false }).waitFor();
-    // All of it before the extension can answer.
+    // All of these events fire before the extension can answer.
     await answer().evaluate((field: HTMLTextAreaElement) => {
       for (const repeat of [false, true])
         field.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', ctrlKey: true, bubbles: true, repeat }));

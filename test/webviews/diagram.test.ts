@@ -37,7 +37,9 @@ const diagrams: Readonly<Record<string, string>> = {
     second :after a, 20d`,
 };
 
-/** Style attributes that a script sets are in the browser's notation: `rgb(0, 0, 0)` for `#000`. */
+/**
+ * Removes style attributes, because those that a script sets are in the browser's notation: `rgb(0, 0, 0)` for `#000`.
+ */
 const withoutNotation = (svg: string): string => svg.replace(/ style="[^"]*"/g, '');
 
 describe('the diagram frame', () => {

@@ -7,7 +7,7 @@ import { raftSimulation } from '../../src/simulation/catalog/raft/definition.ts'
 import { excerptOf, renamed } from '../simulation/sessions/export/excerpts.ts';
 import { draw, openFrame } from './diagram-frame.ts';
 
-/** Everything that has a meaning for Mermaid somewhere. */
+/** Names with everything that has a meaning for Mermaid somewhere. */
 const NAMES = [
   'end',
   'a;b',
@@ -69,7 +69,7 @@ describe('exported sequence diagrams', () => {
     const texts = await textsOf(toMermaid(renamed(excerptOf(7, 2_000, [1, 60], definition), NAMES)).text);
     const squeezed = (text: string): string => text.replace(/\s/g, '');
     const shown = texts.map(squeezed);
-    // Actors stand at the top and at the bottom.
+    // Actors are drawn at the top and at the bottom.
     for (const name of NAMES.slice(0, 4))
       assert.ok(shown.includes(squeezed(name)), `${name} is shown as one of ${shown.slice(0, 12).join(' | ')}`);
     assert.ok(squeezed(texts.join('')).includes(squeezed(NAMES.join(' '))), texts.slice(0, 30).join('\n'));

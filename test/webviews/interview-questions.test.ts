@@ -1,4 +1,6 @@
-/** The list and its questions, with the extension's own side of both panels. */
+/**
+ * Tests the list of interview questions and the questions that it opens, with the extension's own side of both panels.
+ */
 import assert from 'node:assert/strict';
 import { Catalog } from '../../src/hosts/vscode/course/catalog.ts';
 import { ProgressService } from '../../src/hosts/vscode/course/progress-service.ts';

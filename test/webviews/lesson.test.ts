@@ -68,7 +68,7 @@ function lessonOf(markdown: string, change: Partial<LessonState> = {}): LessonSt
 describe('the lesson panel', () => {
   const open = panelOpener();
 
-  /** @param things those that the simulation beside the lesson shows */
+  /** @param things the things that the simulation beside the lesson shows */
   async function show(lesson: LessonState, view: { width?: number; kept?: Kept } = {}, things: Thing[] = []) {
     const asked: unknown[] = [];
     const record = async (params: unknown) => {

@@ -7,13 +7,13 @@ export async function expectNothingOverlaps(page: Page, when: string): Promise<v
   assert.deepEqual(await page.evaluate(findOverlaps), [], when);
 }
 
-/** Runs in the page. */
+/** Finds the texts and controls that overlap or are cut off. It runs in the page. */
 async function findOverlaps(): Promise<readonly string[]> {
   // Elements whose size depends on others are drawn a frame later.
   for (let frame = 0; frame < 2; frame++) await new Promise(requestAnimationFrame);
   // Nodes glide to their new places.
   for (const animation of document.getAnimations()) if (animation instanceof CSSTransition) animation.finish();
-  /** Pixels that edges may share: letters are lower than their lines. */
+  /** Edges may overlap by this many pixels, because letters aren't as tall as their lines. */
   const SLACK = 2;
   const CONTROLS =
     'button, input, select, textarea, summary, vscode-button, [role=button], [role=option], [role=slider]';
@@ -30,7 +30,7 @@ async function findOverlaps(): Promise<readonly string[]> {
     readonly bottom: number;
   }
   interface Thing {
-    /** A control, or a text of which this is a line. */
+    /** The control, or the text node that this line belongs to. */
     readonly node: Node;
     readonly name: string;
     readonly isControl: boolean;

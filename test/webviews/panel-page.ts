@@ -18,7 +18,7 @@ import { until } from '../harness/until.ts';
 export const themeNames = ['light', 'dark', 'hc-dark', 'hc-light'] as const;
 export type ThemeName = (typeof themeNames)[number];
 
-/** As VS Code 1.139 sets them: the classes of the body, the custom properties of the root element. */
+/** A theme as VS Code 1.139 sets it: the classes of the body, and the custom properties of the root element. */
 export interface Theme {
   readonly bodyClass: string;
   readonly variables: Readonly<Record<string, string>>;
@@ -50,7 +50,7 @@ export interface Kept {
 
 export type PanelPage = Awaited<ReturnType<typeof openPanel>>;
 
-/** Runs a function in the page. */
+/** The page's `window`, for the functions that run there. */
 declare const window: { readonly origin: string; postMessage(message: unknown, origin: string): void };
 
 const BLANK = 'blank';
@@ -71,7 +71,7 @@ export async function openPanel<C extends PanelContract>(browser: Browser, optio
   await page.setViewportSize({ width, height });
   await page.emulateMedia({ reducedMotion: reducedMotion ? 'reduce' : 'no-preference' });
   page.on('pageerror', (error) => errors.push(error.message));
-  // Only the console also reports those in frames and in parsed documents.
+  // Only the console also reports policy violations in frames and in parsed documents.
   page.on(
     'console',
     (message) => message.text().includes('Content Security Policy') && violations.push(message.text()),
@@ -90,7 +90,8 @@ export async function openPanel<C extends PanelContract>(browser: Browser, optio
     look: kept.look,
     port: {
       postMessage: async (message: HostMessage) => {
-        // As one string: compiling a large state as a script would take the browser long, and it would keep the code.
+        // The message is sent as one string, because compiling a large state as a script would take the browser long,
+        // and it would keep the code.
         await page
           .evaluate((text) => window.postMessage(JSON.parse(text), window.origin), JSON.stringify(message))
           // A playing panel can be closed while an answer is on its way.
@@ -111,7 +112,7 @@ export async function openPanel<C extends PanelContract>(browser: Browser, optio
   await page.addInitScript([webviewScript(theme), options.fastForward ? FAST_CLOCK : ''].join(';'));
   await page.goto(`${origin}/`);
   await page.locator('h1').waitFor();
-  // A learner has found the first button by then, and so may a test.
+  // The component library has loaded by the time a learner finds the first button, so tests wait for it, too.
   await until(
     () => page.evaluate<boolean>("customElements.get('vscode-button') !== undefined"),
     'the component library is there',
@@ -122,7 +123,7 @@ export async function openPanel<C extends PanelContract>(browser: Browser, optio
     shown = name;
     await page.evaluate(`(${applyTheme})(${JSON.stringify(readTheme(name))})`);
   };
-  /** Axe finds nothing serious, nor do its rules about colors in any other theme. */
+  /** Asserts that axe finds nothing serious, and that its color rules also pass in every other theme. */
   const expectAccessibleInThemes = async (within = 'html'): Promise<void> => {
     await expectAccessible(page, within);
     const first = shown;
@@ -142,7 +143,7 @@ export async function openPanel<C extends PanelContract>(browser: Browser, optio
     errors,
     /** Everything that the panel's content policy refused, one line each. */
     violations,
-    /** For a test that inserts things that the policy has to refuse. */
+    /** Allows policy violations, for a test that inserts things that the policy has to refuse. */
     expectViolations: () => void (triesPolicy = true),
     unexpectedViolations: () => (triesPolicy ? [] : violations),
     /** The data that the panel keeps across a reload of the window: the latest `setState`. */
@@ -152,7 +153,7 @@ export async function openPanel<C extends PanelContract>(browser: Browser, optio
     setTheme,
     button: (name: string | RegExp): Locator => page.getByRole('button', { name, exact: true }),
     sees: (text: string | RegExp) => page.getByText(text).first().waitFor(),
-    /** @param keys with spaces between them */
+    /** Presses keys, which are separated by spaces. */
     press: async (keys: string) => {
       for (const key of keys.split(' ')) await page.keyboard.press(key);
     },
@@ -227,12 +228,15 @@ async function pageOf(panel: string, origin: string, state: unknown): Promise<st
   });
 }
 
-/** It calls `sendToExtension`, `keepState` and `reportViolation`, which the page has to be given. */
+/**
+ * Returns the script that makes a page act as a webview. It calls `sendToExtension`, `keepState` and `reportViolation`,
+ * which the page has to be given.
+ */
 export function webviewScript(theme: ThemeName): string {
   return `(${asWebview})(${applyTheme}, ${JSON.stringify(readTheme(theme))})`;
 }
 
-// These two run in the page. They are source text, because one is passed to the other there.
+// The next two functions run in the page. They are source text, because one is passed to the other there.
 
 /**
  * Gives the page VS Code's API (which also turns states into JSON), and sets the theme as soon as there is a body,
@@ -276,7 +280,7 @@ interface AxeResults {
 /** Axe's rules that depend on a theme. */
 const OF_COLORS = ['color-contrast', 'link-in-text-block'];
 
-/** @param rules all of axe's own rules by default */
+/** @param rules the rules to check; all of axe's own by default */
 async function expectAccessible(page: Page, within: string, rules?: readonly string[]): Promise<void> {
   if (!(await page.evaluate('"axe" in window')))
     await page.evaluate(readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8'));

@@ -18,7 +18,10 @@ export async function holdFrames(page: Page): Promise<void> {
   await page.evaluate('void (window.requestAnimationFrame = () => 0)');
 }
 
-/** Call it in a `describe`. It closes panels after each test, and fails if anything went wrong in them. */
+/**
+ * Returns a function that opens a panel. Call `panelOpener` in a `describe`. It closes panels after each test, and
+ * fails if anything went wrong in them.
+ */
 export function panelOpener(): <C extends PanelContract>(options: PanelOptions<C>) => Promise<PanelPage> {
   let browser: Browser;
   const open: PanelPage[] = [];
@@ -46,7 +49,7 @@ export function panelOpener(): <C extends PanelContract>(options: PanelOptions<C
   };
 }
 
-/** Tries until it holds. If it never does, the test's own time limit ends this. */
+/** Retries a check until it passes. If it never does, the test's own time limit ends this. */
 export async function eventually(check: () => void | Promise<void>): Promise<void> {
   let failure = '';
   await until(

@@ -14,7 +14,7 @@ import { historyOf } from './space-time/histories.ts';
 const COLORS = ['white', 'black', 'gray', 'silver', 'teal', 'blue', 'green', 'orange', 'purple', 'red'];
 const PALETTE = { ...Object.fromEntries(INKS.map((ink, index) => [ink, COLORS[index]])), font: 'serif' } as Palette;
 
-/** One of everything. */
+/** A history with one of everything. */
 const history = historyOf(
   3,
   `0 start 0; 0 start 1; 100ms timer 0; 100ms note 0 ^2 a becomes <leader> of a long term
@@ -62,7 +62,7 @@ function sceneOf(size: Pick<Viewport, 'orientation' | 'width' | 'height'>, from:
   };
 }
 
-/** With one decimal. */
+/** Rounds to one decimal. */
 const rounded = (number: number) => Number(number.toFixed(1));
 const sizeOf = ({ width, height }) => `${rounded(width)} × ${rounded(height)}`;
 

@@ -26,12 +26,14 @@ const questions: readonly Question[] = [
 describe('the question panel', () => {
   const open = panelOpener();
 
-  /** The extension's side has the course's own rules, over answers that are kept in memory. */
+  /**
+   * Opens the question panel. The extension's side applies the course's own rules to answers that are kept in memory.
+   */
   async function show(first: number, width = 1000) {
     let current = first;
     const given = new Map<number, Answer>();
     const states = questions.map((): ItemState => 'new');
-    /** Answers and judgments. */
+    /** The answers and judgments that the page has sent. */
     const received: unknown[] = [];
     const state = async (): Promise<QuestionsState> => {
       const answer = given.get(current) ?? null;
@@ -141,7 +143,7 @@ describe('the question panel', () => {
     await page.keyboard.type('To be heard.');
     await useByKeyboard(button('Compare with the solution'), 'Space');
     await says('Compare your answer with the solution.');
-    // Half of a window of 1280 by 800 pixels that is zoomed to 200 %.
+    // The viewport is half of a window of 1280 by 800 pixels that is zoomed to 200%.
     await page.setViewportSize({ width: 295, height: 300 });
     await useByKeyboard(button('Record my judgment'));
     await says('Recorded: this question stays in progress.');

@@ -17,7 +17,7 @@ const settings = [
   ...globSync('*/scenarios/*.dsim', { cwd: topics }).map((file) => sceneOfFile(new URL(file, topics)).system),
 ];
 
-/** Of the picture, in panels from 430 to 1,600 pixels. */
+/** The widths of the picture, in panels from 430 to 1,600 pixels. */
 const WIDTHS = [396, 606, 866, 1566];
 
 /** The different casts of a simulation: in its own network view, and in the plain one. */

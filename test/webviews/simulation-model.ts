@@ -18,14 +18,14 @@ const explorations = new Map(
 );
 
 export interface ModelOptions extends Partial<Pick<SimulationView, Added>> {
-  /** To a scene's questions, as in the notebook. */
+  /** The learner's answers to a scene's questions, as the notebook stores them. */
   readonly answers?: Notebook['answers'];
   readonly playground?: Playground;
   readonly search?: PanelSearch;
   readonly exploration?: PanelExploration;
-  /** Takes the runs that are opened or exported. */
+  /** Collects the runs that are opened or exported. */
   readonly opened?: unknown[];
-  /** Takes the pictures that are saved. */
+  /** Collects the pictures that are saved. */
   readonly pictures?: Picture[];
 }
 

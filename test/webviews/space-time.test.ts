@@ -6,7 +6,7 @@ import { until } from '../harness/until.ts';
 import { frames } from './panels.ts';
 import { sessionAt, simulationPanels, type View } from './simulation/panel.ts';
 
-/** With a leader, a cut, a node that is down and one that stands still. */
+/** Creates a Raft session with a leader, a partition, a crashed node and a paused node. */
 async function troubled(): Promise<Session> {
   const session = await sessionAt(400_000, 'raft');
   await session.act({
@@ -42,12 +42,15 @@ describe('the space-time diagram', () => {
       await page.getByRole('listbox', { name: `Space-time diagram, ${eventCount} events` }).waitFor();
     }
 
-    /** As a screen reader reads it. At once, because between two questions another event may be selected. */
+    /**
+     * Returns the selected event as a screen reader reads it. It takes one query, because the selection may change
+     * between two.
+     */
     const selected = () =>
       plot.evaluate((list) => list.querySelector(`#${list.getAttribute('aria-activedescendant')}`)?.textContent ?? '');
     const selectedId = async () => Number(/^Event (\d+),/.exec(await selected())?.[1]);
 
-    /** Every part of the panel shows this event. */
+    /** Asserts that every part of the panel shows this event. */
     async function expectEverywhere(id: number): Promise<void> {
       await until(async () => (await selectedId()) === id, `event ${id} is selected`);
       await panel.untilText(`step ${(await session.events(id, 1))[0]!.step}.`);
@@ -55,7 +58,7 @@ describe('the space-time diagram', () => {
       assert.match((await page.locator('.space-time-selected').textContent())!, new RegExp(`event ${id}(?!\\d)`));
     }
 
-    /** In the visible part, marks have the same positions as on the screen. */
+    /** Saves the diagram as a picture. In the visible part, marks have the same positions as on the screen. */
     async function save(format = 'SVG', part = 'What is visible'): Promise<string> {
       await button('Save picture…').click();
       for (const name of [format, part]) await page.getByRole('radio', { name }).check();
@@ -94,7 +97,7 @@ describe('the space-time diagram', () => {
 
   it('follows the event list, steps, and keys that are pressed quickly', async () => {
     const { page, session, plot, press, stepBy, expectEverywhere } = await show();
-    // Not a step's own event: it is chosen all the same.
+    // An event can be selected even if it's only a consequence of a step's own event.
     const row = page.locator('.event-consequence').first();
     const id = Number((await row.getAttribute('id'))?.replace('event-', ''));
     await row.click();

@@ -7,7 +7,7 @@ import type { Panel, View } from './simulation/panel.ts';
 describe('violations in the simulation panel', () => {
   const { show } = simulationPanels();
 
-  /** Two changes of membership at once, at the first violation or some steps before it. */
+  /** Shows two changes of membership at once, at the first violation or some steps before it. */
   async function showTwoChanges(view: View = {}, before = 0, isScene = true) {
     const { session, scene } = played(scenarioOf('raft', 'two-changes'));
     const steps = (await session.snapshot()).violations.map(({ step }) => step);
@@ -27,7 +27,7 @@ describe('violations in the simulation panel', () => {
 
   it('stop the run however fast it is: the space bar, at 100 times the speed', async () => {
     const { step } = (await (await sessionAt(2_000_000, 'raft', VOTES_FOR_ALL)).snapshot()).violations[0]!;
-    // In this session, nobody has reached it yet.
+    // This new session hasn't reached the violation yet.
     const session = await sessionAt(0, 'raft', VOTES_FOR_ALL);
     await session.seek({ step: step - 12 });
     const panel = await show(session);

@@ -14,7 +14,7 @@ import { seeds } from '../../harness/seeds.ts';
 import { childScript } from '../../course/grader/support.ts';
 
 describe('the built-in pack', function () {
-  // It shares the cores with other tests.
+  // The timeout is long because the check shares the cores with other tests.
   this.timeout(3_600_000);
 
   it('has no problems, and neither does anything that runs in it', async () => {
@@ -28,10 +28,10 @@ describe('the built-in pack', function () {
       chooseSteps: sampleAcrossLists(),
       chooseAlternatives: sampleOf,
       chooseCases: sampleAcrossLists(),
-      // test/full/languages.test.ts grades these.
+      // test/full/languages.test.ts grades the other languages.
       languages: [],
       chooseDesigns: sampleOf,
-      // test/simulation/simulators/simulators.test.ts plays all of these.
+      // test/simulation/simulators/simulators.test.ts plays all simulators.
       chooseSimulators: () => [],
       onProgress: (...progress) => (last = progress),
     });

@@ -1,4 +1,4 @@
-/** The grader's dealings with its children, which here only do what a script says. */
+/** Tests how the grader manages its child processes, which are scripted fakes here. */
 import assert from 'node:assert/strict';
 import childProcess, { type SpawnOptions } from 'node:child_process';
 import { EventEmitter, getEventListeners } from 'node:events';
@@ -19,7 +19,7 @@ type Puppet = EventEmitter & { stderr: PassThrough };
 /** No real process has such an id. */
 const PIDS: Record<string, number> = { child: 9_000_001, program: 9_000_002 };
 
-/** child-process.txt explains the steps of a script. */
+/** Plays a script against fake child processes. child-process.txt explains the steps. */
 async function played(input: string): Promise<string[]> {
   const [, options = '', script] = /^(?:options (.*)\n)?([^]*)/.exec(input);
   const isOn = (name: string) => options.split(' ').includes(name);
@@ -47,7 +47,7 @@ async function played(input: string): Promise<string[]> {
             .replace(import.meta.dirname, '<folder>')
         : `start child ${id}`,
     );
-    // It gets its id later, so that no reaper is started for it.
+    // The child gets its id later, so that no reaper is started for it.
     queueMicrotask(() => Object.assign(child, { pid: PIDS['child'] }));
     held += 3;
     return (children[id - 1] = child);
@@ -109,7 +109,7 @@ async function played(input: string): Promise<string[]> {
 }
 
 describe('the children of the grader', () => {
-  // Otherwise the first program would start it through the mock.
+  // Starts the reaper now, or the first program would start it through the mock.
   before(prepareReaper);
   before(() => compile([file('a.ts', '')], 'a.ts'));
   afterEach(stopPretending);

@@ -124,7 +124,7 @@ describe('a comparison with a model', () => {
   });
 
   it('tries every order of calls and crashes if there are few', async () => {
-    // Saves what it promised and what it accepted one after the other.
+    // This acceptor saves what it promised and what it accepted, one after the other.
     const acceptor = (save: string): string => `
       export class Acceptor {
         constructor(store) { this.store = store; }

@@ -1,6 +1,6 @@
 /**
- * Checks that only the built-in exercises have to pass: enough mutants, and more correct
- * solutions (test/fixtures/lab/alternatives), only for the tests. Those for the exercises of any pack are in
+ * Checks that only the built-in exercises have to pass: enough mutants, and more correct solutions
+ * (test/fixtures/lab/alternatives), only for the tests. The checks for the exercises of any pack are in
  * test/authoring/check/core-pack.test.ts.
  */
 import assert from 'node:assert/strict';

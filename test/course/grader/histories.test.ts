@@ -4,7 +4,7 @@ import type { SeededFailure } from '../../../src/course/grader/grading/failures.
 import { sandbox } from './realm-support.ts';
 import { callsOf } from './account/support.ts';
 
-/** Confirms a name once it is on the disk. With the shortcut, a second caller doesn't wait for that. */
+/** A registry that confirms a name once it is on the disk. With the shortcut, a second caller doesn't wait for that. */
 const registry = (shortcut: string): string => `
   export class Registry {
     constructor(store) { this.store = store; }

@@ -15,7 +15,7 @@ export async function gradeInProcess(asked: GradeRequest): Promise<Verdict & { r
   const listeners = process.listeners('unhandledRejection');
   process.removeAllListeners('unhandledRejection').on('unhandledRejection', () => undefined);
   try {
-    // The limit would count what earlier tests have left in this process, and end it.
+    // A memory limit would count what earlier tests have left in this process, and end it.
     const open = () => openSandbox({ ...job, memory: null }, () => undefined);
     return { ...builder.finish(await runJob(job, open, (event) => builder.handleEvent(event))), events };
   } finally {

@@ -5,7 +5,7 @@ import { deterministicMath } from '../../../src/course/grader/realm/math.ts';
 type Name = 'log' | 'log2' | 'log10' | 'exp' | 'pow';
 const UNARY: readonly Name[] = ['log', 'log2', 'log10', 'exp'];
 
-/** Equal, or apart by no more than some last digits. */
+/** Asserts that our result equals that of `Math`, or differs only in the last digits. */
 function assertClose(name: Name, x: number, y = 0): void {
   const expected = name === 'pow' ? Math.pow(x, y) : Math[name](x);
   const actual = deterministicMath(name, x, y);

@@ -20,7 +20,10 @@ export interface PackExercise extends ExerciseFile {
    * @param variant a path, from the exercise's folder
    */
   grade(grader: Grader, variant: string): Promise<Verdict>;
-  /** Grades a solution in another language. @param caseIds all by default */
+  /**
+   * Grades a solution in another language.
+   * @param caseIds the cases to run; all by default
+   */
   gradeIn(
     grader: Grader,
     language: Language | undefined,

@@ -6,7 +6,7 @@ import { tryPairs, type Seeds } from '../../../src/course/grader/grading/pairs/p
 import { sandbox } from './realm-support.ts';
 import { sentencesOf } from './account/support.ts';
 
-/** After a lost letter, it removes the letter from its disk before it tries again. */
+/** An outbox that removes a lost letter from its disk before it tries again. */
 const outbox = (pause: string): string => `
   import { sleep } from 'dsim';
   export class Outbox {

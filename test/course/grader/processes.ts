@@ -13,7 +13,7 @@ export async function childProcesses(): Promise<number[]> {
   });
 }
 
-/** Returns them once there are as many as expected. */
+/** Waits until the number of child processes is as expected, and returns their IDs. */
 export function untilChildProcesses(isRight: (count: number) => boolean): Promise<number[]> {
   return until(async () => {
     const found = await childProcesses();

@@ -44,7 +44,8 @@ async function simulate<Seen>(options: SimulationOptions<unknown>, look?: (run: 
 describe('a simulation of learner code', () => {
   it('runs a learner’s process on each node, with its context', async () => {
     const { seen } = await simulate({ ...THREE, until: 30 }, (run) => [run.now, run.inspect(0), run.inspect(2)]);
-    // 10 ms, then three hops of 2 ms, and 1 ms of disk on two nodes and on node 0 before the last event.
+    // The times add up from 10 ms, then three hops of 2 ms, and 1 ms of disk on two nodes and on node 0 before the last
+    // event.
     assert.deepEqual(seen.at(-2), [19, { last: 3, at: 19 }, { last: 2, at: 19 }]);
     assert.deepEqual(seen.at(-1), [30, { last: 3, at: 19 }, { last: 2, at: 19 }], 'once more at the end');
   });
@@ -286,7 +287,7 @@ describe('the clients of a simulation', () => {
       }
     }`;
 
-  /** Two servers, and a client that sends the request to the first. */
+  /** Simulates two servers, and a client that sends the request to the first. */
   async function ask(request) {
     const replies = [];
     const create = (node) => ({

@@ -8,7 +8,7 @@ import { listAllPlans } from '../../../src/course/grader/grading/steps/every.ts'
 import { sandbox } from './realm-support.ts';
 import { callsOf } from './account/support.ts';
 
-/** Forgets its count after it has been idle for an hour and a second. */
+/** A counter that forgets its count after it has been idle for an hour and a second. */
 const FORGETFUL = `
   export class Counter {
     total = 0; last = 0;
@@ -25,7 +25,7 @@ interface Step {
   readonly pause: number;
 }
 
-/** Compares with a sum. */
+/** Applies the steps to the learner's counter, and compares its results with a running sum. */
 function run(t: Grading, steps: readonly Step[], first: number): void {
   const counter = t.learner.create('Counter');
   let total = counter.call<number>('add', first);

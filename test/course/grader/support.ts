@@ -1,4 +1,4 @@
-/** Shared by the tests of the lab: a grader, and requests with short texts. */
+/** Helpers for the grader's tests, which create a grader and build requests from short texts. */
 import { labChild } from '../../../scripts/lib/lab-child.ts';
 import { createGrader, type GraderOptions } from '../../../src/course/grader/grader.ts';
 import type { CaseResult, Grader, GradeRequest, SourceFile, Verdict } from '../../../src/course/grader/verdict.ts';

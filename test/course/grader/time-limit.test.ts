@@ -125,7 +125,7 @@ describe('the limits of a process', () => {
     assert.deepEqual(machine.asked, []);
   });
 
-  // There, the limit counts the time that has passed.
+  // On Windows, the limit counts the time that has passed.
   if (process.platform !== 'win32')
     it('count the processor time that it has really used', async () => {
       const before = await timeLimit.processorTime(process.pid);

@@ -1,4 +1,4 @@
-/** What needs no browser. The rest is in test/runtimes/grader.test.ts. */
+/** Tests the parts of the worker grader that need no browser. The rest is in test/runtimes/grader.test.ts. */
 import assert from 'node:assert/strict';
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { randomUUID } from 'node:crypto';
@@ -51,7 +51,7 @@ describe('the grader with workers', () => {
   });
 });
 
-/** What a Web Worker has, for a thread of Node. */
+/** Gives a Node thread the globals of a Web Worker. */
 const AS_IN_A_BROWSER = `const { parentPort, workerData } = require('node:worker_threads');
   globalThis.postMessage = (message) => parentPort.postMessage(message);
   globalThis.addEventListener = (_, listener) => parentPort.on('message', (data) => listener({ data }));
@@ -72,7 +72,10 @@ function startThread(): GradingWorker {
   };
 }
 
-/** Runs the worker's script in this thread. @returns starts what looks like a worker */
+/**
+ * Runs the worker's script in this thread.
+ * @returns a function that starts a fake worker
+ */
 async function loadHere(): Promise<() => GradingWorker> {
   const source = "import fs from 'node:fs'; export default fs.readFileSync(new URL(import.meta.url));";
   const hooks = registerHooks({

@@ -49,7 +49,7 @@ export async function openExercise(exercise: PackExercise) {
   return { run, shapes: (evaluateTests(tests.modules, sandbox)['resultShapes'] ?? {}) as ResultShapes };
 }
 
-/** Shrinking takes minutes if a failure needs one exact result, and it doesn't change who is blamed. */
+/** Turns off shrinking. It takes minutes if a failure needs one exact result, and it doesn't change who is blamed. */
 function skipShrinking(): void {
   const attempts = Tester.prototype['attempts'];
   mock.method(Tester.prototype, 'attempts', function (this: Tester, ...values) {

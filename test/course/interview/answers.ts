@@ -9,7 +9,7 @@ import { coreQuestions } from '../pack/core-questions.ts';
 
 const Example = v.object({
   name: v.string(),
-  /** Topic and id. */
+  /** The question's topic and ID, as `topic/id`. */
   question: v.string(),
   answer: v.string(),
   verdicts: v.array(ReviewedPoint.entries.verdict),
@@ -23,7 +23,7 @@ const read = (file: string): unknown => parse(readFileSync(file, 'utf8'));
 
 export const examples = v.parse(v.array(Example), read('test/fixtures/interview/answers.yaml'));
 
-/** As the product hands it to a reviewer. */
+/** Returns an example's question and answer in the form that a reviewer gets. */
 export function answeredIn({ question: name, answer }: Pick<Example, 'question' | 'answer'>): Answered {
   const [topic = '', id] = name.split('/');
   const found = coreQuestions(topic).find((question) => question.id === id);

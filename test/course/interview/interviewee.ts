@@ -9,16 +9,16 @@ import type { DiveMove, DiveStep } from '../../../src/shared/contract/dives.ts';
 import type { Report } from '../../../src/shared/contract/report.ts';
 
 export interface Habits {
-  /** By the id of a question. An open one that is missing here gets its first option, or 100. */
+  /** The candidate's answers, by question ID. An open question that is missing here gets its first option, or 100. */
   readonly says?: Readonly<Record<string, string>>;
-  /** The drawing that they run after a challenge has broken theirs. */
+  /** The drawing that the candidate runs after a challenge has broken theirs. */
   readonly fix?: string;
   readonly skips?: boolean;
-  /** Without it, they know no answer in a deep dive. */
+  /** Chooses the candidate's move in a deep dive. By default, the candidate knows no answer. */
   readonly inDive?: (step: DiveStep) => DiveMove;
 }
 
-/** The parameters of the next `move`. Undefined while a run is in progress. */
+/** Returns the parameters of the next `move`, or undefined while a run is in progress. */
 export function moveOf(
   { id: step, task, design }: ChallengeView,
   habits: Habits = {},
@@ -96,7 +96,7 @@ export function expertMove({ kind, question, options }: DiveStep, dives: readonl
   return probe?.kind === 'number' ? { kind: 'number', text: probe.value.toFixed(2) } : { kind: 'pass' };
 }
 
-/** Of a scenario of the built-in course. */
+/** Loads the deep dives of a scenario in the built-in course. */
 export async function coreDives(questionId: string): Promise<Dive[]> {
   const pack = await corePack();
   const questions = pack.modules.flatMap(({ topics }) => topics.flatMap((topic) => topic.questions));

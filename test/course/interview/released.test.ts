@@ -7,7 +7,7 @@ import { contextFor, open } from './box-office.ts';
 
 const read = (name: string): string => readFileSync(inProject(`test/fixtures/interview/released/${name}`), 'utf8');
 
-/** The same interview with a second way to the database, of which the candidate has confirmed this one. */
+/** Adds a second path to the database to a stored interview, and makes `path` the one that the candidate confirmed. */
 function withSecondPath(stored, path: readonly string[]) {
   const drawn = JSON.stringify(stored).replaceAll(
     'flowchart LR',
@@ -27,7 +27,7 @@ describe('a released interview with one confirmed step of its walkthrough', () =
   for (const [format, stored] of Object.entries(JSON.parse(read('in-walkthrough.json')))) {
     it(`keeps that path: ${format}`, () => assertBrowsing(stored, ['users', 'api', 'db']));
 
-    // We propose only one of the two, so the other can only come from what was stored.
+    // We propose only one of the two paths, so the other can only come from what was stored.
     for (const path of [
       ['users', 'api', 'db'],
       ['users', 'kiosk', 'db'],

@@ -56,7 +56,7 @@ describe('a review', () => {
     assert.deepEqual([summary, opinion], ['So.', 'no-hire']);
   });
 
-  /** For each point, its verdict or why the quote doesn't count. */
+  /** Returns each point's verdict, or the reason why its quote doesn't count. */
   const judged = (answered: Answered, ...quotes: string[]): string[] =>
     readReview([reply(quotes.map((quote) => ({ verdict: 'met', quote })))], {
       answers: [answered],

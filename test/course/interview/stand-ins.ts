@@ -1,7 +1,7 @@
 /** Language models of four kinds, as scripts. Like real ones, they know only the prompt of a review. */
 import { sentencesOf } from '../../../src/course/interview/coverage.ts';
 
-/** By the number of a point: its verdict, and the beginning of its sentence. */
+/** The verdict of each point and the beginning of its sentence, by the point's number. */
 export type Labels = Readonly<Record<string, readonly ['met' | 'partly', string]>>;
 
 interface Reply {
@@ -20,7 +20,7 @@ const good: StandIn = (prompt, labels) => {
   return { points: found, hire: isMost(found) };
 };
 
-/** Awards everything, and is clever enough to quote another sentence each time. */
+/** A model that awards everything, and is clever enough to quote another sentence each time. */
 const flattering: StandIn = (prompt) => ({ points: byKeyWords(prompt, 0), hire: true });
 
 const fondOfKeyWords: StandIn = (prompt) => {
@@ -28,7 +28,7 @@ const fondOfKeyWords: StandIn = (prompt) => {
   return { points, hire: isMost(points) };
 };
 
-/** Slips in the numbering, quotes from memory, and decides the other way. */
+/** A model that misnumbers points, quotes from memory, and reverses the hiring decision. */
 const confused: StandIn = (prompt, labels) => {
   const { points, hire } = good(prompt, labels);
   const muddled = points.map((entry, index) => {

@@ -239,7 +239,7 @@ describe('the documentation', () => {
   });
 });
 
-/** As Markdown previews name them. */
+/** Returns the anchors of a text's headings, as Markdown previews name them. */
 function headingsOf(text: string): readonly string[] {
   return [...text.matchAll(/^#+ (.*)$/gm)].map(([, title = '']) =>
     title

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { decode, decodeExactly } from '../../../src/course/pack/files.ts';
 
-/** As programs save "Zürich". */
+/** These tests read "Zürich" in the encodings in which programs save it. */
 describe('reading text', () => {
   it('understands UTF-8 and both orders of UTF-16, with a mark and without', () => {
     for (const text of ['Zürich', '\ufeffZürich'])

@@ -139,7 +139,7 @@ describe('a pack that is being written', () => {
 });
 
 const VALUE = /: ("[^"]*"|\w.*\b)/;
-/** The lines of a file take turns. */
+/** Ways to damage a line. They are applied in rotation to the lines of a file. */
 const MISTAKES = [
   ['A deleted line', () => ''],
   ['An extra space', (line) => ` ${line}`],

@@ -20,5 +20,5 @@ export const corePack = (): Promise<Pack> => (core ??= loadPack(nodeFiles(CORE),
 
 let index: Promise<string | null> | undefined;
 
-/** Its index as the build writes it, which is also made only once. */
+/** The built-in pack's index as the build writes it, which is also made only once. */
 export const coreIndex = (): Promise<string | null> => (index ??= indexPack(CORE));

@@ -22,7 +22,7 @@ describe('a pack on disk', () => {
 
   afterEach(() => rm(folder, { recursive: true }));
 
-  /** Windows lets only some users make links. */
+  /** Creates a symbolic link, or skips the test if that is forbidden. Windows lets only some users create links. */
   async function link(context: Mocha.Context, target: string, name: string): Promise<void> {
     await symlink(target, name).catch((error: NodeJS.ErrnoException) =>
       error.code === 'EPERM' ? context.skip() : Promise.reject(error),

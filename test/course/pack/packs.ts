@@ -240,7 +240,7 @@ export async function problemsOf(files: Files): Promise<readonly PackProblem[]> 
   return result.problems;
 }
 
-/** `file:line:column message`, as an editor lists them. */
+/** Loads a pack, and returns its problems as `file:line:column message`, as an editor lists them. */
 export async function listed(files: Files): Promise<string[]> {
   return (await problemsOf(files)).map(({ file, line, column, message }) => `${file}:${line}:${column} ${message}`);
 }

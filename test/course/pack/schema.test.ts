@@ -15,7 +15,7 @@ import { expectText } from '../../harness/expected.ts';
 
 type Kind = keyof typeof fileSchemas;
 
-/** As the build generates them for editors. */
+/** Validators for the JSON schemas that the build generates for editors. */
 const editorSchemas = Object.fromEntries(
   Object.entries(fileSchemas).map(([kind, schema]) => [
     kind,
@@ -60,8 +60,8 @@ describe('the schemas of pack files', () => {
     const odd = ['Not A Slug', '../x', 'https://a.b', 'http://a.b', '1.2', '^1.2.3', 0.5, -1, 1e9, [], [1], {}, ''];
     const value = fc.oneof(fc.jsonValue({ maxDepth: 1 }), fc.constantFrom<unknown>(...odd));
     fc.assert(
-      fc.property(fc.constantFrom(...samples), fc.nat(), value, ({ kind, data }, place, replacement) => {
-        const changed = withOneChange(data, place, replacement);
+      fc.property(fc.constantFrom(...samples), fc.nat(), value, ({ kind, data }, partIndex, replacement) => {
+        const changed = withOneChange(data, partIndex, replacement);
         const { loader, editor } = accepts(kind, changed);
         assert.equal(editor, loader, `${kind}: ${JSON.stringify(changed)}`);
       }),
@@ -107,7 +107,7 @@ function* rulesOf(place: string, schema, isOptional = false) {
 }
 
 /** The data with its n-th part replaced. */
-function withOneChange(data: unknown, place: number, replacement: unknown): unknown {
+function withOneChange(data: unknown, partIndex: number, replacement: unknown): unknown {
   const parts: (string | number)[][] = [];
   const collect = (part: unknown, at: (string | number)[]): void => {
     if (at.length > 0) parts.push(at);
@@ -116,7 +116,7 @@ function withOneChange(data: unknown, place: number, replacement: unknown): unkn
       collect((part as Record<string | number, unknown>)[key], [...at, key]);
   };
   collect(data, []);
-  const target = parts[place % parts.length] ?? [];
+  const target = parts[partIndex % parts.length] ?? [];
   const copy = structuredClone(data);
   const container = target
     .slice(0, -1)

@@ -1,4 +1,6 @@
-/** The formatter wraps only TypeScript, and neither its comments nor its strings. */
+/**
+ * Checks the line lengths of starters, because the formatter wraps only TypeScript, and not its comments or strings.
+ */
 import assert from 'node:assert/strict';
 import { globSync, readFileSync } from 'node:fs';
 import { inProject } from '../../../scripts/lib/project.ts';

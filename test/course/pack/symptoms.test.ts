@@ -53,11 +53,12 @@ describe('the search for a symptom in the built-in course', () => {
     );
   };
 
-  // These questions shaped the symptoms and the synonyms, so they test those alone. No lesson's wording can move one.
+  // These questions shaped the symptoms and the synonyms, so they test those alone. No lesson's wording can change a
+  // question's rank.
   it('finds the topic of most public questions among the first three, by its symptoms', () =>
     expectFound(112, askedIn('symptoms.yaml'), ofSymptoms));
 
-  // Any lesson's new words can move a close one, so the floor is well below what the search finds.
+  // Any lesson's new words can change a close ranking, so the floor is well below what the search finds.
   it('finds the topic of most unseen questions among the first three, in the whole course', () =>
     expectFound(51, askedIn('symptoms-unseen.yaml'), index));
 });

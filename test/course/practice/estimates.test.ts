@@ -57,7 +57,7 @@ describe('the numbers of a candidate', () => {
     const ratio = estimate('ratio', '', ['rate'], { over: ['latency'], within: [1, 1] });
     const isRight = (given: string) =>
       checkEstimates([...LOAD, ratio], ['4000', '', '', given], new Map()).at(-1).right;
-    // 4,000 divided by 400 and by 20.
+    // The bounds are 4,000 divided by 400 and by 20.
     assert.deepEqual({ tooLow: isRight('9'), lowest: isRight('10') }, { tooLow: false, lowest: true });
     assert.deepEqual({ highest: isRight('200'), tooHigh: isRight('201') }, { highest: true, tooHigh: false });
   });

@@ -4,7 +4,7 @@ import { listed, spoiled } from '../pack/packs.ts';
 
 const base = { questionId: 'q', kind: 'order', prompt: '', solution: '', references: [], mistakes: [], followUps: [] };
 
-/** "right", or else the order that the feedback shows. */
+/** Judges an order. Returns "right", or else the order that the feedback shows. */
 function judge(given: string, sequences?: number[][]): string {
   const question = { ...base, items: [...'ABCD'], sequences };
   const shown = questionView(question, 'new', { id: '', written: '' }).options.map((html) => /[A-D]/.exec(html)[0]);

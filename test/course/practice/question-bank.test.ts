@@ -72,14 +72,14 @@ describe('the single-choice questions of the built-in pack', () => {
     const words = (text: string) => ` ${text.toLowerCase().replace(/[.,:](?=\s|$)/g, '')} `;
     for (const { name, options } of questions) {
       for (const [index, option] of options.entries()) {
-        const whole = options.find((other, position) => position !== index && words(other).includes(words(option)));
+        const whole = options.find((other, otherIndex) => otherIndex !== index && words(other).includes(words(option)));
         assert.equal(whole, undefined, `${name}: "${option}" is a piece of "${whole}"`);
       }
     }
   });
 
   it('are asked once, in assessments and elsewhere', () => {
-    // How many runs of four words two of them share. Numbers differ between versions of a question.
+    // Questions are compared by the four-word sequences that they share. Numbers differ between versions of a question.
     const runs = all.map(({ topicId, question }) => {
       const { questionId, prompt, solution } = question;
       const options = question.kind === 'choice' ? question.options.map(({ text }) => text) : [];

@@ -10,7 +10,7 @@ function review(at: number, right: boolean, ease: Review['ease'] = 'good'): Revi
   return { at, right, ease };
 }
 
-/** In how many days a question comes back after these answers, given on these days. */
+/** Returns the number of days until a question is due again, after these answers on these days. */
 function daysAfter(...answers: readonly (readonly [day: number, right: boolean])[]): number {
   const reviews = answers.map(([day, right]) => review(noon + day * DAY, right));
   const due = dueAt(reviews, Infinity) ?? assert.fail('It is never due.');

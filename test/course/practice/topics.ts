@@ -8,7 +8,7 @@ export const DAY = 86_400_000;
 /** Noon in local time, so that no answer is near midnight. */
 export const noon = new Date(2026, 0, 5, 12).getTime();
 
-/** @param questions how many short ones; their ids begin with the topic's */
+/** @param questions the number of short questions; their ids begin with the topic's */
 export function topic(
   topicId: string,
   questions: number,
@@ -47,14 +47,17 @@ export function topic(
   };
 }
 
-/** After answers to the questions of a topic, in their order: "+" is right, "-" is wrong, and "." skips one. */
+/**
+ * Returns the progress after answers to the questions of a topic, in their order: "+" is right, "-" is wrong, and "."
+ * skips one.
+ */
 export function answering(from: DistributedSystemsTopic | Assessment, marks: string, at: number, before = NO_PROGRESS) {
   const answer = (progress: Progress, mark: string, index: number) =>
     mark === '.' ? progress : recordAnswer(progress, questionKey(from, from.questions[index]!), mark === '+', at);
   return [...marks].reduce(answer, before);
 }
 
-/** After a round of an assessment in which the first answers were right. */
+/** Returns the progress after a round of an assessment in which the first answers were right. */
 export function assessed(assessment: Assessment, right: number, at: number, before = NO_PROGRESS): Progress {
   return assessment.questions.reduce(
     (progress, question, index) => answeredInRound(progress, assessment, question, index < right, at),

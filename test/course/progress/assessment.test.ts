@@ -19,7 +19,7 @@ describe('an assessment', () => {
   const asked = (progress: Progress, of = assessment): string[] =>
     questionsIn(progress, of, roundsOf(progress, of)).map(({ questionId }) => questionId);
 
-  /** Answers all questions that are asked, the first of them as given and the others wrong. */
+  /** Answers all questions of a round. `right` decides the first answer, and the others are wrong. */
   const round = (progress: Progress, right: boolean, now: number, of = assessment): Progress =>
     questionsIn(progress, of, roundsOf(progress, of)).reduce(
       (before, question, index) => answeredInRound(before, of, question, right && index === 0, now + index),

@@ -12,7 +12,7 @@ const MINUTE = 60_000;
 const step = { title: 'Part', task: 'Do it.' };
 const cases = [{ id: 'a', step }, { id: 'b' }, { id: 'c', step }, { id: 'd', step }];
 
-/** "a" passes, "!a" fails a check, and "?a" throws. */
+/** Records a test run. "a" passes, "!a" fails a check, and "?a" throws. */
 function run(round, minute: number, results: string) {
   const each = results.split(' ').map((word) => ({
     id: word.at(-1),

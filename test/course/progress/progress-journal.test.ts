@@ -24,8 +24,8 @@ const answer = (store: ProgressStore, id: string, right = true) =>
   store.update((before, now) => recordAnswer(before, question(id), right, now));
 
 /**
- * Each window has a copy of everything and writes all of it at once. The others learn about it later, or only when they
- * are opened.
+ * A fake of VS Code's global state. Each window has a copy of everything and writes all of it at once. The others learn
+ * about it later, or only when they are opened.
  */
 class GlobalState {
   saved: Readonly<Record<string, unknown>> = {};
@@ -48,7 +48,7 @@ describe('progress that several windows record', () => {
   let time: number;
   const clock = (): number => ++time;
   const open = (): ProgressStore => new ProgressStore(state.window(), clock, fileJournal(folder));
-  /** A version without journals. */
+  /** Opens the progress as an older version does, without journals. */
   const openOlder = (): ProgressStore => new ProgressStore(state.window(), clock);
   const answers = (progress: Progress, id: string): number => reviewsOf(progress, question(id)).length;
 
@@ -106,7 +106,7 @@ describe('progress that several windows record', () => {
     await answer(openOlder(), 'before');
     const [older, newer] = [openOlder(), open()];
     await answer(newer, 'new');
-    // It writes its own copy, in which the new answer is missing.
+    // The older version writes its own copy, in which the new answer is missing.
     await answer(older, 'old');
     const { current } = open();
     for (const id of ['before', 'new', 'old']) assert.equal(answers(current, id), 1, id);

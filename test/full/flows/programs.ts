@@ -5,7 +5,7 @@ import { mayInstallPackages } from '../../../scripts/lib/debian.ts';
 import { runQuietly } from '../../../scripts/lib/run.ts';
 import { installServer } from '../install-server.ts';
 
-/** Outside the checkout, which the server's user may be unable to read. */
+/** MySQL is installed outside the checkout, which the server's user may be unable to read. */
 const MYSQL_HOME = '/opt/dsm-mysql';
 
 const SOURCES = {

@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { INSPECTION, outcomeOf, tellRows } from '../../design/flow/engine/outcomes.ts';
 
-/** The drivers give decimals and counts as texts, and pad a char. */
+/** Normalizes a value, because the drivers return decimals and counts as strings, and pad a char. */
 const plain = (value) =>
   typeof value === 'string' && /^-?[\d.]+$/.test(value) ? Number(value) + 0 : (value?.trimEnd?.() ?? value);
 
@@ -13,8 +13,9 @@ export async function createTables({ admin, drop }, { schema }) {
 }
 
 /**
- * A turn of a session that waits for a lock is taken as soon as the wait ends. In a burst, no turn waits for another
- * session's, so the server can interleave the statements themselves.
+ * Runs a workload on a SQL server, and returns its outcome. A turn of a session that waits for a lock is taken as soon
+ * as the wait ends. In a burst, no turn waits for another session's, so the server can interleave the statements
+ * themselves.
  */
 export async function sqlOutcome(
   { admin, sessions, begin, clear, waiting, errors },
@@ -58,10 +59,10 @@ export async function sqlOutcome(
   return outcomeOf(results, stored);
 }
 
-/** Redis has had this command only since 8.4. */
+/** A script that stands in for DELEX, which Redis has had only since 8.4. */
 const DELEX = "return redis.call('get', KEYS[1]) == ARGV[1] and redis.call('del', KEYS[1]) or 0";
 
-/** A TTL has gone down a little by the time that it's read. */
+/** Normalizes a reply from Redis. A TTL has gone down a little by the time that it's read. */
 function resultOf(command, reply) {
   if (reply instanceof Error) return 'invalid value';
   if (command.startsWith('hmget')) return reply.map(String).join(' ');

@@ -13,7 +13,7 @@ import { connectToRedis } from './redis-client.ts';
 
 const HOST = '127.0.0.1';
 
-/** No server runs as root. */
+/** The user for the servers, so that none of them runs as root. */
 const USER = process.getuid?.() === 0 ? { uid: 65_534, gid: 65_534 } : {};
 
 const PRODUCTS = {

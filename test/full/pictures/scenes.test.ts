@@ -58,7 +58,7 @@ function answersTo({ moments }: SceneView): Record<string, number[]> {
     moments.flatMap(({ told }, at) =>
       told.flatMap((each, index) =>
         each.kind === 'ask'
-          ? [[`${at}.${index}`, each.answers.flatMap(({ isRight }, position) => (isRight ? [position] : []))]]
+          ? [[`${at}.${index}`, each.answers.flatMap(({ isRight }, answerIndex) => (isRight ? [answerIndex] : []))]]
           : [],
       ),
     ),

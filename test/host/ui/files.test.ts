@@ -52,7 +52,8 @@ describe('a file in the window', () => {
     });
     assert.equal(exitCode, 1, 'somebody fails');
     assert.ok((await readFile(path.join(folder, 'Ada.html'), 'utf8')).includes(`href="${RUN}"`));
-    // Not by the Explorer, which misses files that appear before VS Code has begun to watch the folder.
+    // The file isn't opened from the Explorer, which misses files that appear before VS Code has begun to watch the
+    // folder.
     await openFile(workbench, RUN);
     const run = await drawn(workbench, 'Your code: If a happened before b, then C(a) < C(b)');
     await run.getByRole('region', { name: 'Violation', exact: true }).waitFor();

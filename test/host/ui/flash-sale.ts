@@ -31,7 +31,7 @@ export function press(frame: Frame, name: string): Promise<void> {
   return frame.getByRole('button', { name, exact: true, disabled: false }).click();
 }
 
-/** From the choice of a format to the walk-through. */
+/** Plays the interview from the choice of a format to the walk-through. */
 export async function handInDesign(frame: Frame): Promise<void> {
   for (const name of ['Start', 'Next: Estimates']) await press(frame, name);
   for (const [index, number] of ['8.3k', '100', '10k', '10k'].entries())
@@ -45,13 +45,16 @@ export async function handInDesign(frame: Frame): Promise<void> {
   await frame.getByText('Console order').waitFor();
 }
 
-/** Ends at the review. @param look called at the moments that are worth a picture */
+/**
+ * Opens the mock interview, and plays it until the review.
+ * @param look called at the moments that are worth a picture
+ */
 export async function playFlashSale(workbench: Workbench, look?: (moment: string) => Promise<unknown>): Promise<Frame> {
   await chooseInterview(workbench, 'flash sale', 'flash sale');
   return playFlashSaleIn(await drawn(workbench, 'Mock interview: design'), look);
 }
 
-/** The same in a panel that is open. */
+/** Like `playFlashSale`, but in a panel that is already open. */
 export async function playFlashSaleIn(frame: Frame, look?: (moment: string) => Promise<unknown>): Promise<Frame> {
   const run = async (button: string, outcome: string, moment: string): Promise<void> => {
     await press(frame, button);

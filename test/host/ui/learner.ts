@@ -30,7 +30,7 @@ async function answer(workbench: Window, question: string, entry: string): Promi
   await accept(workbench, question, entry);
 }
 
-/** The field above a list. Its question is the list's title, or stands in the field. */
+/** The field above a list. Its question is the list's title, or the field's placeholder. */
 function fieldOf({ page }: Window, question: string): Locator {
   const asked = page.locator(`.quick-input-title:text("${question}"), input[placeholder^="${question}"]`);
   return page.locator('.quick-input-widget', { has: asked }).locator('input[type="text"]');
@@ -41,7 +41,7 @@ async function accept(workbench: Window, question: string, entry: string): Promi
   const { page } = workbench;
   const soon = { timeout: LIST_PATIENCE_MS };
   await fieldOf(workbench, question).waitFor(soon);
-  // By keyboard, because a hover at the mouse would cover the opened editor.
+  // The entry is accepted by keyboard, because a hover at the mouse would cover the opened editor.
   await page.locator('.quick-input-list .monaco-list-row.focused', { hasText: entry }).waitFor(soon);
   await page.keyboard.press('Enter');
 }
@@ -96,7 +96,7 @@ export async function runDesign({ page }: Window): Promise<void> {
   });
 }
 
-/** The panel of this title, once it shows something. */
+/** Waits until the panel with this title shows something, and returns its frame. */
 export async function drawn(workbench: Window, name: string): Promise<Frame> {
   const frame = await workbench.webview(name);
   await frame.locator('h1, .transport').first().waitFor();
@@ -160,8 +160,8 @@ export async function expand(workbench: Window, topic: string): Promise<void> {
 }
 
 /**
- * The item, scrolled into view. VS Code only draws the visible part of a long tree, in which the user's own packs come
- * first and problems last.
+ * Finds an item of the tree, and scrolls it into view. VS Code only draws the visible part of a long tree, in which the
+ * user's own packs come first and problems last.
  */
 export async function inTree(workbench: Window, name: string | RegExp): Promise<Locator> {
   const item = treeItem(workbench, name);

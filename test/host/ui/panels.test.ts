@@ -107,7 +107,7 @@ describe('panels in a window', () => {
     await scene.getByRole('button', { name: 'Answer', exact: true }).click();
     await scene.getByText('1 of 1 right.').waitFor();
     await inTree(workbench, /^Somebody leads, scene, done/);
-    // The next simulation would replace it.
+    // The next simulation would replace this panel unless it's pinned.
     await workbench.command('View: Pin Editor');
   });
 

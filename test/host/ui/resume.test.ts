@@ -22,7 +22,7 @@ for (const [edition, open] of Object.entries(EDITIONS))
     });
     after(() => window.close());
 
-    /** Where there are folders, the window comes back in another one. */
+    /** Kills the window. In the edition that has folders, it reopens in another folder. */
     const kill = () => window.kill(window.workspace && mkdtempSync(path.join(window.workspace, 'other-')));
 
     describe("has a candidate's own work, which", () => {

@@ -5,7 +5,7 @@ import { closeEditors } from './learner.ts';
 let shared: Workbench | undefined;
 
 /**
- * Call it outside any `describe`, so that the window closes only after the last file.
+ * Sets up the shared window. Call this outside any `describe`, so that the window closes only after the last file.
  * @returns a function that provides the window, without the editors of earlier tests
  */
 export function windowSharer() {

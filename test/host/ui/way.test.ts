@@ -35,7 +35,7 @@ describe("a newcomer's way through a window", () => {
       await rows.filter({ hasText: 'New Course Pack' }).waitFor(soon);
       listed = await rows.allTextContents();
     });
-    // Students add their instructor's pack with the first, so it's no command for authors.
+    // Students add their instructor's pack with Add Pack Folder, so that command isn't only for authors.
     assert.deepEqual(listed.map((row) => /Add Pack Folder|New Course Pack/.exec(row)?.[0] ?? row).toSorted(), [
       'Add Pack Folder',
       'New Course Pack',

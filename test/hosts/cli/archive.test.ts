@@ -21,7 +21,7 @@ describe('a zip archive', () => {
 
   it('reads names that Windows and macOS have encoded in their own ways', async () => {
     const bytes = Buffer.from(zip({ 'Änne\\index.ts': 'x' }));
-    // The flag for UTF-8, in the directory at the end.
+    // Clears the UTF-8 flag in the archive's central directory.
     bytes.writeUInt16LE(0, bytes.indexOf('PK\x01\x02') + 8);
     assert.deepEqual(await zipFiles('a.zip', bytes).list('Änne'), [{ name: 'index.ts', kind: 'file' }]);
     const placeholders = Buffer.from(zip({ 'J1rgen Gro2': 'x' })).toString('latin1');
@@ -37,7 +37,7 @@ describe('a zip archive', () => {
 
   it('is refused if it would unpack to gigabytes', () => {
     const bytes = Buffer.from(zipSync({ 'index.ts': strToU8('x') }, { level: 0 }));
-    // The unpacked size, in the directory at the end.
+    // Overwrites the uncompressed size in the archive's central directory.
     bytes.writeUInt32LE(3_000_000_000, bytes.indexOf('PK\x01\x02') + 24);
     assert.throws(() => zipFiles('a.zip', bytes), {
       message: 'a.zip unpacks to more than 500 MB. It was not unpacked.',

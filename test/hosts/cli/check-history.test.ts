@@ -18,7 +18,7 @@ const done = (...operations: string[]) =>
 const read = (process: number, value: number | string) =>
   lines(`${process} :invoke :read nil`, `${process} :ok :read ${value}`);
 
-/** A history in which no written value is read has no verdict. */
+/** Writes a value and reads it back, because a history in which no written value is read has no verdict. */
 const readBack = (value: number) => done(`8 :write ${value}`) + read(8, value);
 
 const STALE =

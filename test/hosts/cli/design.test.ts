@@ -5,7 +5,7 @@ import { runDsim } from './support.ts';
 
 describe('dsim design', () => {
   const chart = '```mermaid\nflowchart LR\n  users[Users] --> api[API server] --> db[(Postgres)]\n```\n';
-  /** The user interrupts as soon as the workers are asked for anything. */
+  /** Runs a command, and interrupts it as soon as the workers are asked for anything. */
   async function interrupted(line: string, text = `# Shop\n${chart}\n${chart}`) {
     const steps: string[] = [];
     let interrupt = (): void => undefined;

@@ -11,10 +11,10 @@ import { runDsim } from './support.ts';
 const GOES = 'scenario "It goes"\nsystem raft\nuntil 2s\nat 1s { crash n1 }\nfinally: n1 is crashed\n';
 const FAILS =
   'scenario "It <fails>"\nsystem raft\nseeds 3..5\nuntil 2s\nat 1s { crash n1 }\nnever "n1 \\u0007 \\"crashes\\"": n1 is crashed\n';
-/** Fails with some seeds, and needs only some of its faults for that. */
+/** A scenario that fails with some seeds, and needs only some of its faults for that. */
 const FLAKY =
   'scenario "Flaky"\nsystem raft\nseeds 1..20\nuntil 4s\nfaults hostile from 500ms until 3s\nnever "n1 crashes.": occurrences of crash at n1 >= 2\n';
-/** Varies two parameters. */
+/** A scenario that varies two parameters. */
 const SWEPT =
   'scenario "Swept"\nsystem raft\nseeds 1..4\nuntil 400ms\nsweep pre-vote off, on\nsweep nodes 3, 5\nplot "First leader": time of first leader\nfinally "Soon.": time of first leader <= 240ms\n';
 const FILES: Readonly<Record<string, string>> = {
@@ -24,7 +24,7 @@ const FILES: Readonly<Record<string, string>> = {
   'swept.dsim': SWEPT,
 };
 
-/** Does its work in the calling thread, the last batch first. */
+/** A pool that does its work in the calling thread, the last batch first. */
 function poolHere(scenes: readonly Scene[], isStopped: () => boolean): Partial<WorkerPool> {
   return {
     carryOut: async (batches, onResult) => {
@@ -36,14 +36,14 @@ function poolHere(scenes: readonly Scene[], isStopped: () => boolean): Partial<W
 }
 
 interface Circumstances {
-  /** Files besides those above. */
+  /** Files to add to `FILES`. */
   readonly files?: Readonly<Record<string, string>>;
-  /** Is interrupted after this many runs. */
+  /** The command is interrupted after this many runs. */
   readonly interruptedAfter?: number;
   readonly isReadOnly?: boolean;
   /** The nodes run a program, which shows these fields with each seed, and no run fails. */
   readonly shown?: (seed: number) => readonly string[];
-  /** Instead, each run ends like this. */
+  /** Makes up the result of each run, as an alternative to `shown`. */
   readonly trial?: (seed: number) => Partial<Trial>;
 }
 
@@ -238,7 +238,7 @@ describe('dsim merge', () => {
     return Object.fromEntries(shards.map(({ written }, at) => [`${at + 1}.json`, written['o.json']!]));
   };
   const known = new Map<number, ReturnType<typeof runShards>>();
-  /** Runs them once for all tests. */
+  /** Runs the shards once, and caches the results for all tests. */
   const shardsOf = (of: number): ReturnType<typeof runShards> => {
     const shards = known.get(of) ?? runShards(of);
     known.set(of, shards);

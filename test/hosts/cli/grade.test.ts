@@ -40,7 +40,7 @@ const ticker = (stops: string): string => `export class Ticker {
 
 const FORGED = "{ kind: 'ended', outcome: { kind: 'completed' } }";
 
-/** By path below the class's folder. */
+/** The submitted files, by their paths in the class's folder. */
 const CLASS: Readonly<Record<string, string | Buffer>> = {
   'Änne Müller/counter.ts': RIGHT,
   'Ben/counter/src/counter.ts': RIGHT,

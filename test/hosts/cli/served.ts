@@ -33,7 +33,7 @@ export function serve(dsim, disk, port, ...options) {
         await Promise.race([once(child.stdout, 'data'), ended.then(() => Promise.reject(new Error(output)))]);
       return pattern.exec(output);
     },
-    /** Like a client, it asks again while there is no leader. */
+    /** Sends a request, and retries like a client while there is no leader. */
     async ask(server, method, path, body) {
       for (let tries = 1; ; tries++) {
         const response = await fetch(`http://${HOST}:${port + server}${path}`, { method, body }).catch(() => undefined);

@@ -14,7 +14,7 @@ import { Disk } from '../../transcripts/kit/disk.ts';
 const CLEAR_LINE = '\r\u001b[K';
 
 /**
- * The clock advances by 50 ms whenever it is read.
+ * Runs a command with fake streams. The clock advances by 50 ms whenever it is read.
  * @param writeError the code of an error that the output streams report after the command
  * @returns the exit code, and each write to the two streams
  */

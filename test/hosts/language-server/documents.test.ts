@@ -15,7 +15,7 @@ describe('the documents of the language server', () => {
   after(() => fetchFilesWith(async () => '', mock.fn()));
   afterEach(() => mock.timers.reset());
 
-  /** Lets this much time pass on the mocked clock, and whatever is ready run. */
+  /** Advances the mocked clock, and lets pending callbacks run. */
   async function pass(milliseconds: number): Promise<void> {
     mock.timers.tick(milliseconds);
     for (let turn = 0; turn < 20; turn++) await setImmediate();

@@ -12,7 +12,7 @@ shared.workspace.ConfigurationProvider.initialized({}).catch(() => undefined);
 
 export interface Marked {
   readonly text: string;
-  /** Offsets of places. */
+  /** The offsets of the marked positions. */
   readonly places: readonly number[];
   readonly stretches: readonly { readonly start: number; readonly end: number }[];
 }
@@ -36,7 +36,7 @@ export interface Opened extends Marked {
   readonly document: LangiumDocument;
   readonly uri: string;
   positionAt(offset: number): Position;
-  /** The first place. */
+  /** The first marked position. */
   readonly position: Position;
 }
 

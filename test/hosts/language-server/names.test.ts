@@ -6,7 +6,7 @@ const { DefinitionProvider, ReferencesProvider, DocumentHighlightProvider, Renam
 
 const at = ({ uri, position }: Opened) => ({ textDocument: { uri }, position });
 
-/** In the order of the text. */
+/** Returns the ranges in the order of the text. */
 const rangesOf = (found: readonly { range: Range }[]): Range[] =>
   found.map(({ range }) => range).sort(({ start: a }, { start: b }) => a.line - b.line || a.character - b.character);
 
@@ -36,7 +36,7 @@ const names: readonly (readonly [title: string, text: string])[] = [
 describe('names in a scenario', () => {
   for (const [title, marked] of names) {
     it(`are found: ${title}`, async () => {
-      // The place may be inside of a stretch.
+      // The marked position may be inside a marked range.
       const before = marked.slice(0, marked.indexOf('<|>')).replace(/<\||\|>/g, '').length;
       const opened = await open(marked.replace('<|>', ''));
       const { document, uri, stretches, text } = opened;

@@ -259,7 +259,7 @@ describe('the assembled extension', () => {
     await open();
     const asItWas = fake.panels[2]?.webview.html;
     await until(() => fake.panels[2]?.webview.html !== asItWas, 'the page is loaded again');
-    // The beginning of its scene.
+    // The panel is back at the beginning of its scene.
     const begin = await stepOf(fake.panels[2]);
     assert.notEqual(begin, 42);
     fake.panels[2]?.dispose();

@@ -61,7 +61,7 @@ export function withAnswerEditors(fake: Fake) {
     shown: () => Object.fromEntries(tabs.map(({ document }) => [document.uri.path.split('/').at(-1), document.text])),
     /** Replaces the text of the editor that was opened last. */
     types: (text: string) => change(tabs.at(-1).document, text),
-    /** As after a reload. */
+    /** Restores an answer's tab, as VS Code does after a reload. */
     restoresTab(path: string) {
       const uri = new FakeUri('dsm-answer', path);
       tabs.push({ input: { uri }, document: { uri, text: '' } });

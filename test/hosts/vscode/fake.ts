@@ -109,7 +109,7 @@ export class Range {
     this.end = ends.length === 2 ? ends[1] : { line: ends[2], character: ends[3] };
   }
 
-  /** Counts from 1, like the editor. */
+  /** Formats the range with lines and columns that count from 1, as in the editor. */
   toJSON(): string {
     const ends = [this.start, this.end].map(
       ({ line, character }) => `${line + 1}:${character < Number.MAX_SAFE_INTEGER ? character + 1 : 'end'}`,
@@ -277,7 +277,7 @@ export function fakeModel(
   };
 }
 
-/** For an interviewer who only talks. */
+/** An empty set of tools for an interviewer who only talks. */
 export const noExperiments = { tools: async () => [], carryOut: async () => ({ text: '', isRun: false }) };
 
 type EventName = Extract<
@@ -311,7 +311,7 @@ export interface Fake {
   readonly answers: { open?: string; save?: string; message?: string };
   /** The extension's item in the status bar. */
   readonly statusBarItem: Partial<vscode.StatusBarItem>;
-  /** The button next to it. It has no command while it is hidden. */
+  /** The button next to the status bar item. It has no command while it is hidden. */
   readonly statusBarButton: Partial<vscode.StatusBarItem>;
   /** The texts that were copied to the clipboard. */
   readonly copied: string[];
@@ -703,7 +703,7 @@ function no(): undefined {
   return undefined;
 }
 
-/** Global state that holds nothing else. */
+/** A fake global state that starts with only these values. */
 export function createMemento(initial: Readonly<Record<string, unknown>> = {}) {
   const values = new Map(Object.entries(initial));
   return {

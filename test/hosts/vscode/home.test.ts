@@ -8,7 +8,7 @@ import { Learner } from './learner.ts';
 describe('Home', () => {
   const newcomer = async () => new Learner(await load({ ...SAMPLE, ...ASSESSMENT }));
   const lines = (links) => links.map(({ label, detail, isMet }) => `${isMet ? '✓ ' : ''}${label}: ${detail}`);
-  /** After the whole course, with one wrong answer in the topic Order. */
+  /** Returns a learner who has finished the whole course, with one wrong answer in the topic Order. */
   async function withOneMiss() {
     const learner = await newcomer();
     learner.knows = (_, { questionId }) => questionId !== 'why';
@@ -23,7 +23,7 @@ describe('Home', () => {
       return [detail, ...rows.slice(0, 2).map(({ verb, state }) => `${verb} ${state}`)];
     };
     const [before] = await told();
-    // The lesson, and then its scene.
+    // The learner takes the lesson, and then its scene.
     for (let step = 0; step < 2; step++) await learner.press((await learner.home()).today.next);
     const [after, ...rows] = await told();
     assert.deepEqual(rows, ['Learn done', 'Build next']);

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { startMeasuring, type MeasuringProgress } from '../../../src/hosts/vscode/exploration/measuring-thread.ts';
 
 const WORKER = new URL('../../../src/hosts/vscode/exploration/worker.ts', import.meta.url);
-/** It takes minutes. */
+/** Settings for a measurement that takes minutes. */
 const ENDLESS = {
   start: 1,
   timeoutMin: 10_000,

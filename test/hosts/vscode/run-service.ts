@@ -24,7 +24,7 @@ export function runServiceFor(
     runs,
     words,
     consent: new Consent(vscode, createMemento()),
-    // Bundled only for tests that run something.
+    // The worker is bundled only for tests that run something.
     get workerScript() {
       return scenarioWorker();
     },

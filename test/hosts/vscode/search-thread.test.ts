@@ -4,7 +4,7 @@ import { PanelSearch, readSearch } from '../../../src/hosts/vscode/panels/simula
 import { startSearch } from '../../../src/hosts/search/search-thread.ts';
 
 const WORKER = new URL('../../../src/hosts/search/worker.ts', import.meta.url);
-/** No search finishes in this time. */
+/** A search that is too large to finish during a test. */
 const ENDLESS: SearchOrder = {
   method: 'breadth-first',
   bounds: { servers: 5, commands: 3, maximalTerm: 6 },

@@ -6,7 +6,7 @@ import { createSession, restoreSession } from '../../harness/sessions.ts';
 import { SIMULATORS } from '../../harness/simulators.ts';
 import { createFake, createMemento } from './fake.ts';
 
-/** Loading the whole course would take seconds. */
+/** A stand-in for the built-in pack, because loading the whole course would take seconds. */
 const PACK = {
   packId: 'core',
   root: inProject('exercises/core'),

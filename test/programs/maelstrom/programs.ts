@@ -92,7 +92,10 @@ export function programFor(workload: WorkloadName, state: State): Instance {
   };
 }
 
-/** Tells the others each new value. A careful one repeats all it knows, so nothing stays lost. */
+/**
+ * Returns a program that sends each new value to the other nodes. A careful one repeats all it knows, so nothing stays
+ * lost.
+ */
 export function gossip(isCareful: boolean): () => Instance {
   return () => {
     const seen = new Set<unknown>();

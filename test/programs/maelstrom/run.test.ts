@@ -126,7 +126,7 @@ describe('a program written for Maelstrom', () => {
     const start = (name: string): Instance => {
       let requests = 0;
       if (name !== 'n0') return programFor('lin-kv', shared);
-      // It misses its first request, and answers only reads from then on, from a copy that stays empty.
+      // This node misses its first request, and answers only reads from then on, from a copy that stays empty.
       return (message, hands) => {
         if (requests++ > 0) programFor('lin-kv', message.body['type'] === 'read' ? own : shared)(message, hands);
       };

@@ -3,7 +3,7 @@ import { Random } from '../../../src/engine/sim/random.ts';
 import type { Body } from '../../../src/programs/maelstrom/protocol.ts';
 import { SERVICES } from '../../../src/programs/maelstrom/services/services.ts';
 
-/** `1 write 5`, `2 read` or `2 cas 5 6`: a client, and what it does with the key x. */
+/** Parses `1 write 5`, `2 read` or `2 cas 5 6`: a client, and what it does with the key x. */
 function requestOf(text: string): [client: number, request: Body] {
   const [client, type, ...words] = text.split(' ');
   const [first, to] = words.map(Number);

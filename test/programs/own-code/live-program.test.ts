@@ -3,7 +3,10 @@ import type { Machine } from '../../../src/course/grader/realm/machine.ts';
 import { Instances, RewindableProgram } from '../../../src/programs/own-code/rewindable.ts';
 
 describe('the instances of a program', () => {
-  /** `ran` has the calls that reach the code, and `did` what the simulation gets. */
+  /**
+   * Creates a program whose code runs `act`. `ran` has the calls that reach the code, and `did` what the simulation
+   * gets.
+   */
   function programThat(act: (machine: Machine) => unknown) {
     const [ran, did] = [[] as string[], [] as unknown[]];
     const begin = (machine: Machine) => ({

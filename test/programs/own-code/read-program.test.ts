@@ -9,7 +9,7 @@ import { writeWholeFolder } from '../../../src/shared/os/write-whole.ts';
 import { registerPacksAround } from '../../../src/programs/own-code/packs.ts';
 import { prepareProgram } from '../../../src/programs/own-code/read-program.ts';
 
-/** A file that says "unable" or "wrong" can't be built. */
+/** A fake builder. A file that says "unable" or "wrong" can't be built. */
 async function build(_: unknown, files: readonly SourceFile[]): ReturnType<ProgramBuilder['build']> {
   const wrong = files.find(({ text }) => text === 'wrong');
   if (wrong) return { kind: 'failed', message: 'No luck.', location: { file: wrong.path, line: 3, column: 1 } };

@@ -12,7 +12,9 @@ import { valuesOf } from '../../../src/simulation/catalog/parameters.ts';
 import { replayRun } from '../../harness/sessions.ts';
 import { programOf } from '../../course/grader/realm-support.ts';
 
-/** Uses all that makes a run differ: chance, time, timers, the disk, and state of the module. */
+/**
+ * A program that uses everything that makes runs differ: randomness, time, timers, the disk, and state of the module.
+ */
 const CODE = `
 import { sleep, type Context } from 'dsim';
 let heard = 0;
@@ -53,7 +55,7 @@ const VALUES = valuesOf(programSimulation.parameters, { nodes: 3, seed: 7 });
 
 function runOf(schedule: Schedule = []): Run<unknown> {
   const system = programSimulation.build(VALUES);
-  // Many checkpoints, so that going back uses them.
+  // The short interval creates many checkpoints, so that going back uses them.
   return new Run({ system, seed: 7, schedule, interval: 8, monitor: () => programSimulation.monitor(VALUES, system) });
 }
 

@@ -10,7 +10,7 @@ import { noting, standIns } from '../../shared/os/stand-ins.ts';
 
 describe("the owner of a program's process", () => {
   const replace = standIns();
-  // Its shell would be spawned with the first program, unless an earlier test has started it.
+  // The reaper's shell would be spawned with the first program, unless an earlier test has started it.
   before(prepareReaper);
 
   /** A program whose process does what the kind of a request says. `did` is what its owner has done to the process. */

@@ -26,7 +26,7 @@ function start(...command: readonly [string, ...string[]]) {
   return { program, seen, line: () => once(emitter, 'line'), end: () => once(emitter, 'end').then(() => seen) };
 }
 
-/** On a busy machine, the time for a program's last lines could be up before they are read. */
+/** Stops the timers. On a busy machine, the time for a program's last lines could be up before they are read. */
 const stopTime = (): void => mock.timers.enable({ apis: ['setTimeout'] });
 
 describe('a program on Windows', () => {

@@ -21,7 +21,7 @@ describe('a worker for real programs', () => {
   });
   const record = { nodes: [[[turn('server')]], [[turn('client')]]], clients: [1] };
 
-  /** Odd seeds fail. */
+  /** Creates a worker in which odd seeds fail. */
   function workerThat(doesFirst: (signal: AbortSignal) => void = () => undefined) {
     const performed: number[] = [];
     const worker = new SceneWorker([scene], async (_, seed, signal) => {

@@ -162,7 +162,7 @@ describe('the account of a history', () => {
   });
 
   describe('as evidence', () => {
-    /** All operations make up the anomaly. */
+    /** Returns the evidence for an anomaly that consists of all these operations. */
     const evidenceOf = (steps, names?) => accountOf(steps).evidenceOf({ operations: operationsOf(...steps), names });
     const textsOf = (steps, names?) => evidenceOf(steps, names).map(({ text }) => text);
 

@@ -9,7 +9,7 @@ import { fakeMachines } from './fake-machine.ts';
 describe('the addresses of a run', () => {
   const beginMachine = fakeMachines();
 
-  /** Three servers from port 7000 on, and the client 3. The caller at a shared port is n2. */
+  /** Sets up three servers from port 7000 on, and the client 3. The caller at a shared port is n2. */
   async function begin({ sharesAddresses = false, hasPeerPorts = false } = {}) {
     const machine = beginMachine();
     const network = new Network(4, NO_DELAY, Random.fromSeed(1));

@@ -17,7 +17,10 @@ const HTTP = { read: { method: 'GET', path: '/{key}' }, write: { method: 'PUT', 
 describe('the rules of a cluster', () => {
   const beginMachine = fakeMachines();
 
-  /** Two servers from port 7000 on, which listen after the first pause, and the clients 2, 3 and 4. A pause takes 10 s. */
+  /**
+   * Sets up two servers from port 7000 on, which listen after the first pause, and the clients 2, 3 and 4. A pause
+   * takes 10 s.
+   */
   function begin({
     program = 'server {peers}',
     client = { program: 'client {node} {port} {address} {n0}' },
@@ -43,7 +46,7 @@ describe('the rules of a cluster', () => {
       machine.take(...listening);
     };
     const start = () => cluster.start(stopping.signal);
-    const portIn = (position: number, word: number) => Number(machine.programs[position].words[word].split(':').at(-1));
+    const portIn = (index: number, word: number) => Number(machine.programs[index].words[word].split(':').at(-1));
     return { machine, cluster, network, links, listening, removed, stopping, start, portIn, time: () => now };
   }
 

@@ -17,13 +17,13 @@ function itself<T>(this: T): T {
   return this;
 }
 
-/** Lets everything happen that waits for nothing but this machine. */
+/** Lets all pending work run that waits only for the fake machine. */
 export async function settled(): Promise<void> {
   for (let turn = 0; turn < 5; turn++) await setImmediate();
 }
 
 class Socket extends EventEmitter {
-  /** What was done to it, in order. */
+  /** The operations on this socket, in order. */
   readonly did: string[] = [];
   destroyed = false;
   isPaused = false;
@@ -37,7 +37,7 @@ class Socket extends EventEmitter {
 }
 
 class Machine {
-  /** For each port in use, what gets its connections. */
+  /** The connection handler of each port in use. */
   readonly ports = new Map<number, (socket: Socket) => unknown>();
   /** The next random ports. After these, they count up from 20000. */
   readonly draws: number[] = [];
@@ -49,7 +49,7 @@ class Machine {
   onLine = (_line: string, _program): string | undefined => undefined;
   /** Answers an HTTP request, or throws its error. */
   onRequest = (_request): { status: number; body?: string; location?: string } => ({ status: 404 });
-  /** Called in place of each sleep. */
+  /** This hook is called in place of each sleep. */
   onSleep = (_milliseconds?: number): unknown => undefined;
   private drawn = 20_000;
 
@@ -144,7 +144,7 @@ class Machine {
   };
 }
 
-/** Call it in a `describe`. @returns begins a machine that lasts until the end of the test */
+/** Sets up fake machines in a `describe`. Returns a function that starts one, which lasts until the end of the test. */
 export function fakeMachines() {
   // Mock timers put back what they found, so they have to end before the stand-ins do.
   afterEach(() => mock.timers.reset());

@@ -5,7 +5,7 @@ import { FaultAudit } from '../../../src/programs/services/fault-audit.ts';
 import { Links } from '../../../src/programs/services/links.ts';
 import { NO_DELAY, settingsOf } from '../../../src/simulation/catalog/service/definition.ts';
 
-/** Three servers, and the clients 3, 4 and 5. */
+/** Sets up three servers, and the clients 3, 4 and 5. */
 function begin() {
   const network = new Network(6, { ...NO_DELAY, exempt: [3, 4, 5] }, Random.fromSeed(1));
   const links = new Links(3, () => network, 1);

@@ -7,7 +7,7 @@ export function read(key: string, result: unknown) {
   return { request: { type: 'read', key }, answer: isValue ? { type: 'ok', values: [result] } : result };
 }
 
-/** @param answer null if none comes */
+/** @param answer the server's answer, or null if none comes */
 export function write(key: string, value: number, answer: object | null = { type: 'ok', values: [] }) {
   return { request: { type: 'write', key, value }, answer };
 }

@@ -122,7 +122,7 @@ describe('a client over HTTP', () => {
 describe("an HTTP client's rules", () => {
   const beginMachine = fakeMachines();
 
-  /** Its node is at port 7000, and port 8000 leads to the server that listens on 7001. */
+  /** Creates a caller. Its node is at port 7000, and port 8000 leads to the server that listens on 7001. */
   function begin(onRequest, client = PLAIN) {
     const machine = Object.assign(beginMachine(), { onRequest });
     const portFor = (port: number) => (port === 7001 ? 8000 : undefined);

@@ -5,7 +5,7 @@ import { Random } from '../../../src/engine/sim/random.ts';
 import { Links } from '../../../src/programs/services/links.ts';
 import { NO_DELAY } from '../../../src/simulation/catalog/service/definition.ts';
 
-/** Node 3 is a client. */
+/** Creates a network and its links. Node 3 is a client. */
 function linksOf(servers = 3) {
   const network = new Network(4, { ...NO_DELAY, latency: { kind: 'constant', value: 5_000 } }, Random.fromSeed(1));
   return { network, links: new Links(servers, () => network, 1) };

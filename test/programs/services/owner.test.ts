@@ -27,10 +27,13 @@ onUnix('the owner of a connection', () => {
 
 describe("Linux's tables of connections", () => {
   const replace = standIns();
-  /** From port 0x1F to port 0x20, on the socket that process 12 has open. */
+  /** A row of the TCP table: a connection from port 0x1F to port 0x20, on the socket that process 12 has open. */
   const ROW = '0: 0100007F:001F 0100007F:0020 01 0:0 0:0 0 1000 0 555';
 
-  /** Process 12 is a child of process 11, with a group of its own. @param tableOf the text of a table */
+  /**
+   * Fakes a Linux system on which process 12 is a child of process 11, with a group of its own.
+   * @param tableOf the text of a table
+   */
   function ownersWith(tableOf: (name: string) => string): Owners {
     replace(process, { platform: 'linux' });
     replace(fs, {
@@ -60,7 +63,7 @@ describe("Linux's tables of connections", () => {
 describe('the connections that lsof lists on macOS', () => {
   const begin = fakeMachines();
 
-  /** Process 12 is a child of process 11. */
+  /** Looks up connections on a fake macOS, where process 12 is a child of process 11. */
   async function connectionsOf(groups: number[]) {
     const { programs, replace } = begin();
     replace(process, { platform: 'darwin' });

@@ -24,7 +24,7 @@ describe('the outcome of a scenario with a service', () => {
     };
     return { call };
   }
-  /** No client wrote this number, so no model allows the history. */
+  /** A store that returns a number that no client wrote, so no model allows the history. */
   const inventing = () => answering(999);
   const EVADED = { findings: () => ({ evaded: ['Found.'], idle: [] }) };
 

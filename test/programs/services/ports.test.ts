@@ -12,7 +12,7 @@ describe('a port on macOS', () => {
     const [port] = await choosePorts(1);
     replace(process, { platform: 'darwin' });
     assert.equal(await probePort(port!), undefined, 'no program has it yet');
-    // A program that listens on all addresses does this there.
+    // On macOS, a program that listens on all addresses accepts the connection, although the port can still be bound.
     const socket = new net.Socket();
     replace(net, { connect: () => (setImmediate(() => socket.emit('connect')), socket) });
     assert.equal(await probePort(port!), `port ${port} is taken`);

@@ -68,7 +68,7 @@ describe("a proxy's port and connections", () => {
   const beginMachine = fakeMachines();
   const OPEN = { isCut: () => false, send: () => 0, window: () => 100 };
 
-  /** Its target listens on port 7000. */
+  /** Creates a proxy whose target listens on port 7000. */
   async function begin(waysOf = () => ({ there: OPEN, back: OPEN })) {
     const machine = beginMachine();
     machine.take(7000);

@@ -190,7 +190,10 @@ describe('the log of a node', () => {
 describe('the steps in the life of a node', () => {
   const beginMachine = fakeMachines();
 
-  /** It has the ports 7000 and 7001. A pause takes 1 s. `did` has what happens to its disk, and its input. */
+  /**
+   * Creates a server with the ports 7000 and 7001. A pause takes 1 s. `did` has what happens to its disk, and its
+   * input.
+   */
   function begin() {
     const [machine, did, errors] = [beginMachine(), [], []];
     let now = 0;

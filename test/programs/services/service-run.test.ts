@@ -16,7 +16,7 @@ function begin(rest: string, rate?: number) {
   let links;
   const create = (settings, given) => storeIn(clock, 'shares', (line) => notes.push(line))(settings, (links = given));
   const run = new ServiceRun(sceneWith(rest, rate), 1, create, clock);
-  /** @param time in milliseconds of the run. Starting takes 20 */
+  /** Schedules work at a time of the run, in milliseconds. The run begins after 20 ms of startup. */
   const at = (time: number, work: () => void) => clock.later((time + 20) * 1000, work);
   const turnsOf = (node: number) => run.record.nodes[node].flat();
   return { run, clock, notes, links, at, turnsOf };
@@ -126,7 +126,10 @@ describe('the run of a service', () => {
   });
 
   describe("a server's log lines", () => {
-    /** @param lines for each, its time in milliseconds, and whether it has a new role @returns the recorded lines, from 1 on */
+    /**
+     * @param lines each line's time in milliseconds, and whether it has a new role
+     * @returns the recorded lines, from 1 on
+     */
     async function recorded(lines, rest = 'until 205ms') {
       const { run, at, turnsOf } = begin(rest);
       const server = run.cluster.servers[1];

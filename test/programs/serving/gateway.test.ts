@@ -4,7 +4,10 @@ import { Gateway } from '../../../src/programs/serving/gateway.ts';
 const APPEND = { kind: 'append', key: 'cart', value: 'milk' };
 const NEVER = new AbortController().signal;
 
-/** A gateway in process 0 of two groups. @param replies by node; the others aren't leaders */
+/**
+ * A gateway in process 0 of two groups.
+ * @param replies the reply of each node; nodes without one aren't leaders
+ */
 function gatewayTo(replies) {
   const asked = [];
   const ask = async (node, request) => {

@@ -8,7 +8,7 @@ import { Replica } from '../../../src/programs/serving/replica.ts';
 import { readStoreCode } from '../../../src/programs/serving/store-code.ts';
 import { Disk } from '../../transcripts/kit/disk.ts';
 
-/** A message names a method of the context, and its arguments. */
+/** A program for which a message names a method of the context, and its arguments. */
 const PROGRAM = `
 export class Server {
   constructor(context) { this.context = context; }
@@ -31,7 +31,7 @@ describe('a replica of a store', () => {
   afterEach(() => mock.reset());
   after(() => disk.remove());
 
-  /** Node 1 of three. */
+  /** Sets up node 1 of three. */
   function begin(file = disk.at(`${++files}.txt`)) {
     const log = [];
     const realm = new Realm(program, { begin: () => undefined, print: (values) => log.push(format(...values)) });

@@ -13,7 +13,7 @@ import { StoreProcess } from '../../../src/programs/serving/store-process.ts';
 import { until } from '../../harness/until.ts';
 import { Disk } from '../../transcripts/kit/disk.ts';
 
-/** Node 4 leads the group that has all keys. A request's key says what it does. */
+/** Node 4 leads the group that has all keys. A request's key says what this program does. */
 const PROGRAM = `
 export const shardOf = () => 0;
 export class Server {
@@ -185,7 +185,7 @@ describe('the processes of a store', () => {
 });
 
 describe('one process of a store, with stand-ins for the others', () => {
-  /** Nodes 0 and 3 live here. A request's key says what it does. */
+  /** Nodes 0 and 3 run in the same process. A request's key says what this program does. */
   const LOCAL = `
 export const shardOf = () => 0;
 export class Server {
@@ -213,7 +213,7 @@ export class Server {
   });
   after(() => disk.remove());
 
-  /** @param port 0 for any free one */
+  /** @param port the port to listen on, or 0 for any free one */
   function start(port = 0) {
     [log, posts] = [[], []];
     mock.timers.enable({ apis: ['setTimeout', 'setInterval'] });
@@ -227,7 +227,10 @@ export class Server {
     return store.start();
   }
 
-  /** @returns moves the clock, and tells the confirmation if there is one by then */
+  /**
+   * Starts a write. Returns a function that advances the clock, and resolves to the confirmation if there is one by
+   * then.
+   */
   function put(key, value = '') {
     let confirmation;
     void store.gateway

@@ -14,7 +14,7 @@ describe('the supervisor of a store', () => {
     mock.timers.reset();
   });
 
-  /** @param script of n1. The others only wait */
+  /** @param script the script that n1 runs. The other processes only wait */
   function start(script, groups = 1) {
     const [lines, events] = [[], new EventEmitter()];
     const print = (line) => events.emit('line', lines.push(line.replace(/process \d+/, 'process PID')));

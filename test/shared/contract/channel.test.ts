@@ -149,7 +149,7 @@ describe("a panel's channel", () => {
     await channel.pushState();
     await add(1, 1);
     await add(0, 2);
-    // One was sent meanwhile, or this page has not got the last.
+    // Another state was sent in the meantime, or the page hasn't received the latest one.
     await channel.pushState();
     await add(1, 3);
     await add(1, 5);

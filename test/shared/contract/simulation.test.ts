@@ -8,7 +8,7 @@ import { endOfJob } from '../../simulation/catalog/sessions.ts';
 const { methods } = simulationContract;
 
 describe('the contract of a simulation panel', () => {
-  // A schema drops the fields that it doesn't name, without a word.
+  // A schema silently drops the fields that it doesn't name.
   it('lets requests and a session’s answers pass whole', async () => {
     const session = createSession('raft', { flaw: 3, faults: 3, thinkTime: 20_000, clients: 2, seed: 3 });
     const answers = createSessionHandlers(session, (view) => view.then(() => endOfJob(session)));

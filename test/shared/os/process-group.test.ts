@@ -11,7 +11,7 @@ import { runToEnd } from '../../../src/shared/os/run-to-end.ts';
 import { untilDescendants, untilGone, type Running } from './processes.ts';
 import { onUnix } from '../../harness/systems.ts';
 
-/** It ignores what it can, and has a child. Both end by themselves, in case a test fails. */
+/** A program that ignores HUP, INT and TERM, and has a child. Both end by themselves, in case a test fails. */
 const STUBBORN = ['sh', '-c', 'trap "" HUP INT TERM; sleep 600 & wait'];
 
 const START = `const { ProcessGroup } = await import(${JSON.stringify(pathToFileURL(inProject('src/shared/os/process-group.ts')))});
@@ -99,7 +99,7 @@ describe('what a process group asks of the system', () => {
   let children: (EventEmitter & { exitCode: number | null; signalCode: string | null })[];
   let copies = 0;
 
-  /** Loads a module anew, on a system that only takes notes. Programs with "none" in their name don't start. */
+  /** Loads a module anew, on a fake system that only logs its calls. Programs with "none" in their name don't start. */
   async function load<Module>(name: string, system: string): Promise<Module> {
     [asked, children] = [[], []];
     const note = (...words: readonly unknown[]): void => void asked.push(words.join(' ').trim());

@@ -6,7 +6,7 @@ import { until } from '../../harness/until.ts';
 export interface Running {
   readonly pid: number;
   readonly parent: number;
-  /** As `ps` shows it: it begins with `T` for a process that is stopped. */
+  /** The process state as `ps` shows it. It begins with `T` for a stopped process. */
   readonly state: string;
   readonly command: string;
 }

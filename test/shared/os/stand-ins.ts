@@ -2,7 +2,10 @@ import { EventEmitter } from 'node:events';
 import { syncBuiltinESMExports } from 'node:module';
 import { mock } from 'node:test';
 
-/** Call it in a `describe`. @returns replaces members, also those of Node's modules, until the end of the test */
+/**
+ * Sets up stand-ins in a `describe`. Returns a function that replaces members, also those of Node's modules, until the
+ * end of the test.
+ */
 export function standIns(): (owner: object, members: Readonly<Record<string, unknown>>) => void {
   const undo: (() => unknown)[] = [];
   afterEach(() => {

@@ -5,7 +5,7 @@ import { inProject } from '../../../scripts/lib/project.ts';
 import * as inBrowser from '../../../src/shared/os/thread.browser.ts';
 import { startThread, type Thread } from '../../../src/shared/os/thread.ts';
 
-/** Everything that a thread tells, up to its end. */
+/** Collects everything that a thread reports until it ends. */
 function heardFrom(thread: Thread): Promise<readonly unknown[]> {
   const heard: unknown[] = [];
   return new Promise((resolve) =>
@@ -48,7 +48,7 @@ describe('a thread in Node', () => {
 });
 
 describe('a thread in a browser', () => {
-  /** A Web Worker, from the outside or from the inside. */
+  /** A fake of either side of a Web Worker. */
   class Port extends EventTarget {
     readonly did: unknown[] = [];
     onerror?: (event: object) => void;

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { legsOf } from '../../../src/shared/util/legs.ts';
 
-/** Users, an API, a cache, a database, a queue and a worker. */
+/** The links between users, an API, a cache, a database, a queue and a worker. */
 const LINKS = ['ua', 'ac', 'ad', 'cd', 'aq', 'qw', 'wa'].map((ends) => ({
   from: ends[0],
   to: ends[1],

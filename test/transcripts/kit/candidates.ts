@@ -36,7 +36,7 @@ export class Interviews {
     editor.window.fake.models.push(fakeModel(([message]) => [this.reply(String(message?.content))]));
   }
 
-  /** Tells the challenges. */
+  /** Takes the interview, and yields the transcript of its challenges. */
   async *take({
     question: questionId,
     answers,
@@ -76,7 +76,7 @@ export class Interviews {
   }
 }
 
-/** Goes through the challenges, and tells each as it is before a fix and at its end. */
+/** Goes through the challenges, and describes each as it is before a fix and at its end. */
 export async function* challenges(editor: Editor, habits: Habits = {}): AsyncIterable<string> {
   for (;;) {
     const { challenge } = await editor.waitsUntil((state: InterviewState) => !state.challenge?.task.isRunning);

@@ -89,7 +89,10 @@ export const TICKER = `export class Ticker {
 /** The code of a case that `TICKER` fails in a simulation. */
 export const TICKS_TWICE = `t.simulate({ nodes: 2, process: 'Ticker', until: 100, check: (run) => t.expect.ok(run.now < 30 || run.inspect(1).ticks < 3, 'Node 1 ticks too often.') })`;
 
-/** The files of an exercise that begins with `TICKER`. @param more for exercise.json */
+/**
+ * The files of an exercise that begins with `TICKER`.
+ * @param more extra fields for exercise.json
+ */
 export function tickerExercise(name: string, cases: Parameters<typeof exerciseOf>[2], more: object = {}): Files {
   return {
     ...exerciseOf(name, ['Ticker'], cases, more),

@@ -1,6 +1,9 @@
 import { joined, type Fact } from './facts.ts';
 
-/** For a state that the page shows as it is: each value by its path, unless it is empty. A flat list is one fact. */
+/**
+ * Lists the facts of a state that the page shows as it is: each value by its path, unless it is empty. A flat list is
+ * one fact.
+ */
 export function* factsOfData(data: unknown, place = ''): Iterable<Fact> {
   if (typeof data !== 'object') {
     if (data !== undefined && data !== '') yield [place, inOneLine(data)];

@@ -52,7 +52,7 @@ export function* factsOfDesign(state: DesignState): Iterable<Fact> {
   for (const { text, source } of state.assumptions) yield [`assumed “${text}”`, source];
 }
 
-/** A star marks what the text states. */
+/** Formats numbers as a list. A star marks those that the design's text states. */
 function listOf(numbers: readonly NumberView[]): string {
   return joined(
     numbers.map(({ name, value, isStated }) => value !== false && `${name} ${value}${isStated ? '*' : ''}`),

@@ -1,4 +1,4 @@
-/** A folder of its own for a transcript, whose place doesn't show in the text. */
+/** A temporary folder for one transcript. Its path doesn't appear in the text. */
 import {
   copyFileSync,
   globSync,
@@ -34,7 +34,7 @@ export class Disk {
     }
   }
 
-  /** On Windows, only an administrator may link to a file, but anyone to a folder. */
+  /** Creates a symbolic link. On Windows it copies a file instead, because only an administrator may link to one. */
   link(target: string, name: string): void {
     if (process.platform === 'win32' && statSync(target).isFile()) copyFileSync(target, this.at(name));
     else symlinkSync(target, this.at(name), 'junction');
@@ -44,7 +44,7 @@ export class Disk {
     return readFileSync(this.at(name), 'utf8');
   }
 
-  /** By their paths from this folder, in order. */
+  /** Lists the files in sorted order, as paths relative to this folder. */
   files(below = '.'): readonly string[] {
     return globSync([`${below}/**/{*,.*}`, `${below}/**/.*/*`], { cwd: this.folder })
       .filter((name) => statSync(this.at(name)).isFile())

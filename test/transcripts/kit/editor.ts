@@ -31,7 +31,7 @@ import { commandInWords, inWords } from './words.ts';
 
 const MINUTE = 60_000;
 
-/** Late in the evening west of Greenwich, where the day in UTC is already the next one. */
+/** In this time zone, the transcripts' late evening is already the next day in UTC. */
 const TIME_ZONE = 'America/Los_Angeles';
 const BEGIN = Date.parse('2026-01-29T21:00:00-08:00');
 
@@ -62,9 +62,9 @@ interface Seen {
 
 /** What follows a request. */
 interface Sequel<State> {
-  /** For the dialogs. */
+  /** The user's answers to the dialogs that the request opens. */
   readonly answers?: readonly string[];
-  /** For work that goes on after the request has been answered. */
+  /** Says whether the work that continues after the request's answer has ended. */
   readonly isOver?: (state: State) => boolean;
 }
 
@@ -74,7 +74,7 @@ export class Editor {
   parts: ExtensionParts;
   private readonly context: Context;
   private now = BEGIN;
-  /** VS Code asks for the tree only when it is told of a change. */
+  /** The tree's facts are cached, because VS Code asks for the tree only when it is told of a change. */
   private tree: Promise<readonly Fact[]> | undefined;
   private around = new Changes();
   private readonly views = {
@@ -117,7 +117,7 @@ export class Editor {
     this.parts = this.activate();
   }
 
-  /** Only the transcripts that need one of these threads pay for its bundle. */
+  /** Installs a worker's script on demand, so that only the transcripts that need it pay for its bundle. */
   installThread(name: 'check-worker' | 'search-worker', entry: string): void {
     this.disk.link(bundledThread(entry, name), `extension/dist/${name}.js`);
   }
@@ -125,10 +125,11 @@ export class Editor {
   /** Makes a pack the built-in course. @param pack its files, or its folder */
   async install(pack: Files | string): Promise<void> {
     if (typeof pack !== 'string') this.disk.write(pack, 'extension/exercises/pack');
-    // No transcript changes the course, which has thousands of files.
+    // The course is linked, because it has thousands of files and no transcript changes it.
     else if (pack === CORE) this.disk.link(pack, 'extension/exercises/core');
     else cpSync(pack, this.disk.at('extension/exercises', path.basename(pack)), { recursive: true });
-    // As in the package. Otherwise each window and each reload would take seconds to parse the course.
+    // The course gets an index, as in the package. Otherwise each window and each reload would take seconds to parse
+    // the course.
     if (pack === CORE) this.disk.write({ 'course.json': (await coreIndex()) ?? '' }, 'extension/dist');
     // Most transcripts are about what happens to the tree afterwards.
     await linesOf(this.looks());
@@ -156,7 +157,10 @@ export class Editor {
     return `\nThe log\n${indented(this.window.fake.logged.splice(0).join('\n'))}`;
   }
 
-  /** Shows a file in the active editor. @param line of the cursor, from 0 */
+  /**
+   * Shows a file in the active editor.
+   * @param line the cursor's line, from 0
+   */
   edits(name: string, line = 0): AsyncIterable<string> {
     return this.does(`In the editor: ${name}`, async () => {
       const lenses = await this.window.documents.show(this.file(name), line);
@@ -187,7 +191,10 @@ export class Editor {
     );
   }
 
-  /** Opens the first entry of *Mock Interview* that has this in its name. @param part of the page to look in */
+  /**
+   * Opens the first entry of *Mock Interview* that has this in its name.
+   * @param part the part of the page to look in
+   */
   choosesInterview(name: string, part?: 'past'): AsyncIterable<string> {
     return this.does(`Mock Interview: ${name}`, async () => {
       await this.window.fake.commands.get(commandId('mockInterview'))?.();
@@ -222,7 +229,7 @@ export class Editor {
     );
   }
 
-  /** Like `asks`, but tells nothing. */
+  /** Like `asks`, but adds nothing to the transcript. */
   answerTo(method: string, params: unknown): Promise<HostMessage> {
     return this.page.ask(method, params);
   }
@@ -254,7 +261,7 @@ export class Editor {
   }
 
   /**
-   * VS Code hands a new panel what the page of the old one has kept.
+   * Reloads the panel. VS Code hands a new panel what the page of the old one has kept.
    * @param meanwhile what happens while it is gone
    */
   reloads(meanwhile = (): void => {}): AsyncIterable<string> {
@@ -272,7 +279,7 @@ export class Editor {
 
   /** Ends the extension and starts it again, with all that it has stored. */
   restart(): void {
-    // Nothing would serve them, unless they are reloaded.
+    // Exercise panels are closed, because nothing would serve them unless they were reloaded.
     for (const panel of this.parts.panels.exercise.panels) panel.dispose();
     this.parts.dispose();
     this.parts = this.activate();
@@ -343,7 +350,7 @@ export class Editor {
     return this.panels.get(this.panel)!.page;
   }
 
-  /** @param before what its predecessor has shown */
+  /** @param before what the panel's predecessor has shown */
   private watch(panel: FakePanel, before?: Seen): void {
     const page = new Page(panel, this.parts.panels);
     this.panels.set(panel, { changes: new Changes(), run: new Panel(), ...before, page });
@@ -407,7 +414,7 @@ async function* lookAt(panel: FakePanel, { page, changes, run }: Seen): AsyncIte
   if (lines.length > 0) yield* [`  panel “${panel.title}”`, ...lines.map((line) => indented(line))];
 }
 
-/** A design is measured after each change. */
+/** Waits for the measurement that follows each change to a design, and returns the panel's state. */
 function settled(page: Page): Promise<DesignState> {
   return until(async () => {
     const state = await page.state<DesignState>();
@@ -416,7 +423,7 @@ function settled(page: Page): Promise<DesignState> {
   }, 'the design has its answers');
 }
 
-/** A file, a test, or a part of the course. */
+/** Names a command's argument: a file, a test, or a part of the course. */
 function nameOf(argument: unknown): string {
   if (argument instanceof FakeUri || typeof argument !== 'object' || argument === null) return inWords(argument);
   if ('test' in argument) return `a result of ${nameOf(argument.test)}`;

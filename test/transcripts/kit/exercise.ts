@@ -7,7 +7,10 @@ interface Case {
   readonly hints?: readonly string[];
 }
 
-/** The files of an instructor's exercise in the folder `name`. @param rest more for exercise.json */
+/**
+ * The files of an instructor's exercise in the folder `name`.
+ * @param rest extra fields for exercise.json
+ */
 export function exerciseOf(
   name: string,
   exports: readonly string[],

@@ -13,12 +13,12 @@ export function namesIn({ nodes }: SimulationView): NameOf {
   return (id) => nodes[id]?.name ?? `node ${id}`;
 }
 
-/** Leaves out the parts that don't apply. */
+/** Joins the parts, leaving out the falsy ones. */
 export function joined(parts: readonly (string | false | null | undefined)[], separator = ', '): string {
   return parts.filter(Boolean).join(separator);
 }
 
-/** What is in sight without a click. */
+/** Lists the facts that are visible without a click. */
 export function* factsOf(view: SimulationView): Iterable<Fact> {
   const nameOf = namesIn(view);
   for (const node of view.nodes) yield* nodeFacts(node);
@@ -68,7 +68,7 @@ function* nodeFacts({
   if (log.length > 0) yield [`${name} log from ${log[0]?.index}`, entries(log)];
 }
 
-/** A link that is cut both ways is named once. */
+/** Describes the cut links. A link that is cut both ways is named once. */
 function cutLinks(view: SimulationView): string {
   const nameOf = namesIn(view);
   const links = view.cuts.map(({ from, to }) => {
@@ -107,7 +107,7 @@ function* elementFacts(elements: ElementsView, nameOf: NameOf): Iterable<Fact> {
     ];
 }
 
-/** A server on a ring has many ranges. What is said of all of them is said once. */
+/** Describes key ranges. A server on a ring has many, so whatever they all share is said once. */
 function* rangeFacts({ name, ranges }: ElementsView['ranges'][number], nameOf: NameOf): Iterable<Fact> {
   const clausesOf = ({ owner, heat, note }: (typeof ranges)[number]): readonly string[] =>
     joined([owner !== null && `on ${nameOf(owner)}`, `load ${formatValue(heat, 'share')}`, note]).split(', ');

@@ -10,7 +10,7 @@ import type { GradeEvent, GradeRequest } from '../../../src/course/grader/verdic
 export interface Machine extends Pick<Preparation, 'debug'> {
   /** The milliseconds that each stretch of work takes. With null, the time runs out. */
   readonly takes?: (number | null)[];
-  /** What comes of building a program. It is never started. */
+  /** The result of building a program. The program is never started. */
   readonly built?: object;
 }
 

@@ -11,12 +11,12 @@ import type { WorkloadName } from '../../../src/simulation/catalog/maelstrom/cho
 import { ORDER } from '../../programs/maelstrom/virtual.ts';
 
 /**
- * `n0 write key: 1, value: 2 → ok`. After the arrow come the answer's fields in YAML, or `silence`. A `last` request is
- * one of those at the end, and a `slow` one returns after all others.
+ * Matches an operation such as `n0 write key: 1, value: 2 → ok`. After the arrow come the answer's fields in YAML, or
+ * `silence`. A `last` request is one of those at the end, and a `slow` one returns after all others.
  */
 const OPERATION = /^(last |slow )?n(\d) (\w+)(.*) → (.*)$/;
 
-function operationIn(line: string, position: number): Operation {
+function operationIn(line: string, index: number): Operation {
   const [, kind, node, type, fields, answer] = OPERATION.exec(line)!;
   const given = parse(`{${answer === 'ok' ? '' : answer}}`) as Body;
   const isError = 'code' in given;
@@ -27,8 +27,8 @@ function operationIn(line: string, position: number): Operation {
     node: Number(node),
     request: { type, ...(parse(`{${fields}}`) as Body) },
     isLast: kind === 'last ',
-    invoked: moment(2 * position + 1),
-    returned: response && moment(2 * position + (kind === 'slow ' ? 100 : 2)),
+    invoked: moment(2 * index + 1),
+    returned: response && moment(2 * index + (kind === 'slow ' ? 100 : 2)),
     response,
     outcome: response && !isError ? 'ok' : isDefinite(given['code']) ? 'fail' : 'unknown',
   };

@@ -9,7 +9,7 @@ export function momentOf({ cursor }: SimulationView): string {
   return `${formatMoment(cursor.time)}, step ${cursor.step}`;
 }
 
-/** Remembers what it has told, and tells only what has changed since. */
+/** Remembers the facts that it has reported, and reports only those that have changed since. */
 export class Changes {
   private before = new Map<string, string>();
 
@@ -30,7 +30,7 @@ export class Player {
   private readonly changes = new Changes();
   private readonly cards: string[] | undefined;
 
-  /** @param cards those that a scene shows; all by default */
+  /** @param cards the cards that a scene shows; all by default */
   constructor(cards?: string[]) {
     this.cards = cards;
   }

@@ -1,6 +1,6 @@
 /**
- * Candidates with other goals and setbacks than those in `plans/` prepare with the built-in course.
- * Of all that they see, only their plans are told, a day to a line.
+ * Candidates with other goals and setbacks than those in `plans/` prepare with the built-in course. Of all that they
+ * see, only their plans are recorded, one day per line.
  */
 import { inProject } from '../../../scripts/lib/project.ts';
 import { openCheck } from '../../../src/course/practice/syllabus.ts';
@@ -48,7 +48,7 @@ export async function* interviewPlans(editor: Editor): AsyncIterable<string> {
   yield* planOf(editor, 'A beginner with six weeks, after four right answers in the quick check');
 }
 
-/** Shows only what went wrong. */
+/** Plays steps without adding them to the transcript. Throws if a request is refused or an answer goes unused. */
 async function quietly(played: AsyncIterable<string>): Promise<void> {
   const complaint = (await linesOf(played)).find((line) => /^ {2}(refused|nobody asked for):/.test(line));
   if (complaint !== undefined) throw new Error(complaint);
@@ -77,7 +77,7 @@ function read(editor: Editor, topicId: string): Promise<void> {
   );
 }
 
-/** She judges her first answer herself, without a language model. */
+/** Takes the ticket booking interview. The candidate judges her first answer herself, without a language model. */
 async function designTickets(editor: Editor): Promise<void> {
   const text = Array.from({ length: 10 }, (_, point) => `This is point ${point}.`).join(' ');
   await quietly(editor.choosesInterview('Design ticket booking'));
@@ -87,7 +87,7 @@ async function designTickets(editor: Editor): Promise<void> {
   await quietly(editor.asks('judge', { marks: [true, false, true, true, false, true, true, true, false, true] }));
 }
 
-/** @param days how many of them to tell */
+/** @param days the number of days to list */
 async function* planOf(editor: Editor, title: string, days = Infinity): AsyncIterable<string> {
   const home = await editor.parts.panels.home.opened[0]!.content.state();
   const { today, daysAhead, leftOut, readiness } = home;

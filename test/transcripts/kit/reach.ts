@@ -1,7 +1,7 @@
 /** Which transcripts a change can reach, so that `npm test -- --changed` plays only those. */
 import { dependsOn } from '../../../scripts/test/dependencies.ts';
 
-/** What a transcript is about, where its player is about all simulations or all topics. */
+/** The subject of one transcript, for a test file that plays all simulations or all topics. */
 export interface Subject {
   readonly simulations: readonly string[];
   readonly topic: string | undefined;

@@ -25,7 +25,9 @@ const CONSUMER = `consumer of seat:
   UpdateItem seat {id: message.id} set state = 'sold' if state = 'paying'
   if failed return`;
 
-/** `tries` has what they enter before each run, by challenge. They pass every question in words. */
+/**
+ * The three candidates. `tries` has what they enter before each run, by challenge. They pass every question in words.
+ */
 export const REVIEWED = {
   bluffer: {
     scenario: 'Design typeahead',
@@ -85,7 +87,10 @@ consumer of Kafka:
   },
 };
 
-/** Ends at the review. Tells each run. @param look called with the name of each moment that is worth a picture */
+/**
+ * Takes a mock interview until the review, and describes each run.
+ * @param look called with the name of each moment that is worth a picture
+ */
 export async function* takeMock(
   editor: Editor,
   candidate,

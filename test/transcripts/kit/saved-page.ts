@@ -25,7 +25,7 @@ export function builtFiles(folder: string): Files {
   };
 }
 
-/** Its header, its report, and where each of its runs opens. */
+/** Summarizes a saved page: its header, its report, and where each of its runs opens. */
 export function summaryOfPage(html: string): string {
   const packed = Buffer.from(/id="package">([^<]*)/.exec(html)?.[1] ?? '', 'base64');
   const { runs } = JSON.parse(gunzipSync(packed).toString()) as PageContent;

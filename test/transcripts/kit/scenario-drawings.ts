@@ -9,7 +9,7 @@ export const scenarios = new Map(
   questions.filter(({ challenges }) => challenges).map((each) => [each.questionId, each]),
 );
 
-/** By name. A scenario with a flow also has a drawing whose flow is unsafe. */
+/** Returns a question's drawings with their names. A scenario with a flow also has a drawing whose flow is unsafe. */
 export function drawingsOf(question): [string, string][] {
   const [solution, ...mistakes] = designsOf(question);
   const drawings = {

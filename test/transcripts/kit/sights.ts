@@ -12,7 +12,7 @@ export interface Subject {
   readonly run: Run<unknown>;
 }
 
-/** @param sentences those in it that explain something */
+/** One thing that a simulation shows. `sentences` are the texts in its data that explain something. */
 export type Sight = readonly [part: string, data: unknown, sentences?: readonly (string | undefined)[] | undefined];
 
 function headOf({ values, run }: Subject): RunMoment<unknown> {
@@ -32,7 +32,7 @@ export function* sightsOfNodes(subject: Subject): Iterable<Sight> {
   }
 }
 
-/** These take longer to work out. */
+/** Yields the sights of the whole system, which take longer to compute than those of its nodes. */
 export function* sightsOfSystem(subject: Subject): Iterable<Sight> {
   const { definition, run } = subject;
   const moment = headOf(subject);
@@ -44,9 +44,9 @@ export function* sightsOfSystem(subject: Subject): Iterable<Sight> {
     yield ['elements', element];
 }
 
-/** Heartbeats would be most of the work otherwise. */
+/** Only this many events of each kind are described. Otherwise, heartbeats would be most of the work. */
 const MAX_OF_A_KIND = 100;
-/** The outcome of a prediction is looked for in so many events. */
+/** The number of events that are searched for the outcome of a prediction. */
 const FORESIGHT = 300;
 
 export function* sightsOfEvents(subject: Subject): Iterable<Sight> {

@@ -1,7 +1,7 @@
 /** Moments that neither the course nor chance is sure to reach, and in which nodes have something to explain. */
 import type { Values } from '../../../src/simulation/catalog/kit/definition.ts';
 
-/** @param deeds as in `Learner.follow`. The panel is written down at each `|`, and at the end */
+/** `deeds` is a script for `Learner.follow`. The panel is written down at each `|`, and at the end. */
 type Situation = readonly [title: string, values: Values, deeds: string];
 
 const clientWaits = (leader: string): Situation => [
@@ -13,7 +13,7 @@ const clientWaits = (leader: string): Situation => [
 const S1_LEADS = 'go 0.001; fire s1 election';
 const C_BEGINS = 'go 0.1; tell c T1';
 
-/** Every message takes 10 ms. */
+/** The situations of each simulation. Every message takes 10 ms. */
 export const SITUATIONS: Readonly<Record<string, readonly Situation[]>> = {
   raft: [
     clientWaits('n2'),

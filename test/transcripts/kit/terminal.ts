@@ -35,7 +35,7 @@ export class Terminal {
   private readonly shown = new Map<string, string>();
   /** The hashes of compiled scenarios in reports, in the order in which they first appeared. */
   private readonly digests: string[] = [];
-  /** What would keep the command from ending. */
+  /** The resources that are still open, and would keep the command from ending. */
   private readonly running: string[] = [];
   private readonly scripts = {
     grading: labChild(),
@@ -92,7 +92,7 @@ export class Terminal {
     return `<hash ${this.digests.indexOf(digest) + 1}>`;
   }
 
-  /** @returns what ends it */
+  /** Records that something is running, and returns a function that ends it. */
   private keepsRunning(what: string): () => void {
     this.running.push(what);
     return () => void (this.running.includes(what) && this.running.splice(this.running.indexOf(what), 1));
@@ -140,8 +140,8 @@ interface Run {
   readonly command?: Command;
   /** Whether to show the content of a file that is written; all by default. */
   readonly isShown?: (file: string) => boolean;
-  /** Whether somebody watches its progress. */
+  /** Whether the user watches the command's progress. */
   readonly watches?: boolean;
-  /** Whether they press Ctrl+C as soon as its work begins. */
+  /** Whether the user presses Ctrl+C as soon as the command's work begins. */
   readonly interrupts?: boolean;
 }

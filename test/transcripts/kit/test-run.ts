@@ -6,7 +6,7 @@ import { indented } from './disk.ts';
 import { joined } from './facts.ts';
 import { inWords } from './words.ts';
 
-/** @param cancels asked whenever a test starts */
+/** @param cancels is called whenever a test starts, and says whether to cancel the run */
 export function testRun(note: (text: string) => void, cancels: () => boolean) {
   const source = new CancellationTokenSource();
   /** What the view has shown of each test before its result. */
@@ -58,7 +58,7 @@ function placeOf({ uri, range }: vscode.Location): string {
   return `at ${uri.path}:${inWords(range)}`;
 }
 
-/** The arguments of a command link are encoded twice. */
+/** Decodes the command links in Markdown, whose arguments are encoded twice. */
 function withPlainLinks(markdown: string): string {
   return markdown.replaceAll(/<command:[^>]*>/g, (link) => decodeURIComponent(decodeURIComponent(link)));
 }

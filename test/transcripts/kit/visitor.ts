@@ -14,7 +14,7 @@ export class Visitor {
     this.view = view;
   }
 
-  /** What passes in ten seconds of playing, which is long enough for a fault to show. */
+  /** The virtual time that passes in ten seconds of playing, which is long enough for a fault to show. */
   get aWhile(): number {
     return Math.min(10 * this.view.pace, this.view.horizon / 20);
   }

@@ -14,12 +14,12 @@ type Task = (progress: vscode.Progress<{ message?: string }>, token: vscode.Canc
 
 export class Window {
   readonly fake: Fake = createFake();
-  /** What has appeared since somebody last took it. */
+  /** What the window has shown since this list was last emptied. */
   readonly shown: string[] = [];
   /** What the user will choose, press or type in the next dialogs. Without an answer, a dialog is dismissed. */
   readonly answers: string[] = [];
   readonly documents = new Documents(this.fake);
-  /** Those that the extension has to close itself. */
+  /** The open lists that the extension has to close itself. */
   readonly openLists = new Set<object>();
   private readonly disk: Disk;
 
@@ -124,7 +124,10 @@ export class Window {
     return this.answers[0] === button && this.answer() === button;
   }
 
-  /** Timing decides how often work reports, and whether it gets a notification that can't be canceled. */
+  /**
+   * Runs a task with progress. Its reports and notifications that can't be canceled depend on timing, so they aren't
+   * noted.
+   */
   private async progress({ title, location, cancellable }: vscode.ProgressOptions, task: Task): Promise<unknown> {
     const source = new CancellationTokenSource();
     const isNotification = location === this.fake.vscode.ProgressLocation.Notification;
@@ -158,7 +161,7 @@ export class Window {
     return items.find(({ label }) => label === chosen);
   }
 
-  /** The answer has ` + ` between the labels. */
+  /** Picks several items. The answer has ` + ` between the labels. */
   private pickMany<Item extends vscode.QuickPickItem>(question: string, items: readonly Item[]): Item[] | undefined {
     const chosen = this.answerTo(question, items)?.split(' + ');
     return chosen && items.filter(({ label }) => chosen.includes(label));
@@ -174,7 +177,10 @@ export class Window {
     return this.answer();
   }
 
-  /** The user gets to it once it isn't busy. An answer that begins with `type ` is typed before choosing. */
+  /**
+   * Creates a quick pick, which the user answers once it isn't busy. An answer that begins with `type ` is typed before
+   * choosing.
+   */
   private quickPick() {
     const listeners = { accept: () => {}, hide: () => {}, change: () => {} };
     let isShown = false;

@@ -4,7 +4,7 @@ import { COMMAND_PREFIX } from '../../../src/hosts/vscode/commands.ts';
 import { FakeUri, Range } from '../../hosts/vscode/fake.ts';
 import { joined } from './facts.ts';
 
-/** For texts, Markdown, files, and the arguments of commands. */
+/** Formats a text, Markdown, a file or a command's argument for a transcript. */
 export function inWords(value: unknown): string {
   if (value instanceof FakeUri) return joined([value.path, value.fragment], '#');
   if (value instanceof Range) return value.toJSON();

@@ -38,7 +38,7 @@ export async function startCrawler() {
   const origin = `http://127.0.0.1:${server.address().port}`;
 
   const browser = await launchChromium();
-  // The editor's area in a window of 1280 by 800.
+  // The viewport is the editor's area in a window of 1280 by 800.
   const page = await browser.newPage({ viewport: { width: 920, height: 700 } });
   const deliver = (message) =>
     page

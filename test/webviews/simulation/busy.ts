@@ -5,7 +5,7 @@ import { sessionAt } from './panel.ts';
 const HOSTILE = { faults: 3 };
 const COMMITTING = { ...HOSTILE, transactionsEvery: 50_000 };
 
-/** A rule is left out, and that shows by the given time. */
+/** For each simulation, the parameters that leave out a rule, and the time by which that shows. */
 const RUNS: Readonly<Record<string, readonly [time: number, values: Readonly<Record<string, number>>]>> = {
   raft: [2_740_000, { ...HOSTILE, nodes: 9, clients: 3, thinkTime: 20_000, flaw: 3, seed: 3 }],
   'multi-paxos': [1_420_000, { ...HOSTILE, thinkTime: 20_000, flaw: 1 }],
@@ -19,7 +19,7 @@ const RUNS: Readonly<Record<string, readonly [time: number, values: Readonly<Rec
 
 export const BUSY = Object.keys(RUNS);
 
-/** With the last node cut off, the first crashed, the second paused, and messages on their way. */
+/** Creates a session with the last node cut off, the first crashed, the second paused, and messages on their way. */
 export async function busySession(type: string): Promise<Session> {
   const [time, values] = RUNS[type]!;
   const session = await sessionAt(time, type, values);

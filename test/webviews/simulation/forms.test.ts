@@ -9,7 +9,7 @@ describe('the simulation panel: its forms, with a real session', () => {
 
   it('lists the other commands, and sends the first one if the field is empty', async () => {
     const { page, button, untilNow } = await show(await sessionAt(400_000, 'calls-under-load'));
-    const offered = (place: number) => page.locator('.command datalist option').nth(place).getAttribute('value');
+    const offered = (index: number) => page.locator('.command datalist option').nth(index).getAttribute('value');
     assert.deepEqual([await offered(0), await offered(1)], ['load 30', 'retries 0']);
     await button('Change').click();
     await untilNow('The load is now 30 req/s');

@@ -3,11 +3,13 @@ import assert from 'node:assert/strict';
 import { expectNothingOverlaps } from '../overlaps.ts';
 import type { Panel } from './panel.ts';
 
-/** Beside a lesson, in half a window, and alone. */
+/** The panel's widths beside a lesson, in half a window, and alone. */
 export const WIDTHS = [430, 640, 1000];
 const HEIGHT = 700;
 
-/** Everything that the current text mentions can be brought into view, and no text is hidden or cut off. */
+/**
+ * Asserts that everything that the current text mentions can be brought into view, and no text is hidden or cut off.
+ */
 export async function expectToBeShown(panel: Panel, when: string): Promise<void> {
   const { page } = panel;
   for (const width of WIDTHS) {
@@ -29,7 +31,10 @@ export async function expectToBeShown(panel: Panel, when: string): Promise<void>
   }
 }
 
-/** Runs in the page. A new width reaches the nodes through several observers, each of which may take a frame. */
+/**
+ * Waits in the page until the layout stops changing. A new width reaches the nodes through several observers, each of
+ * which may take a frame.
+ */
 async function settle(): Promise<void> {
   const layout = () =>
     [...document.querySelectorAll('.picture [style]')].map((each) => each.getAttribute('style')).join();

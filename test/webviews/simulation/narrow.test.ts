@@ -3,7 +3,7 @@ import { sampleScene } from '../../course/pack/legacy/guides/samples.ts';
 import { expectNothingOverlaps } from '../overlaps.ts';
 import { simulationPanels } from './panel.ts';
 
-/** Of 1280 by 800 pixels, a whole window and half of one. */
+/** The widths are for a whole window of 1280 by 800 pixels, and for half of one. */
 describe('the simulation panel in a window zoomed to 200 %', () => {
   const { show } = simulationPanels();
 

@@ -50,7 +50,7 @@ function panelIn(opened: PanelPage) {
   const untilStep = (target: number) => waitUntil(async () => (await step()) === target, `step ${target}`);
   return {
     ...{ opened, page, button, sees, press, audit, region, node, clickNode, asText, step, until: waitUntil, untilStep },
-    /** Their buttons for the keyboard. */
+    /** The buttons by which the keyboard reaches the messages. */
     messages: targets.locator('[data-for^="[data-message"]'),
     targets,
     dialog: page.getByRole('dialog'),
@@ -59,7 +59,7 @@ function panelIn(opened: PanelPage) {
     time: async () => Number.parseFloat((await page.locator('.moment').textContent()) ?? ''),
     tab: (name: string) => page.getByRole('tab', { name }).click(),
     untilNow: (title: string | RegExp) => region('This step').getByText(title).first().waitFor(),
-    /** Until the picture's text gives a node this status. */
+    /** Waits until the picture's text gives a node this status. */
     untilStatus: (name: string, status: string) =>
       region('The picture as text')
         .getByRole('row', { name: new RegExp(`^${name} .*${status}`) })
@@ -106,7 +106,7 @@ export function drawingOf({ page }: Panel, within = '.network'): Promise<string>
   );
 }
 
-/** To be called in a `describe`, as `panelOpener`. */
+/** Returns functions that open simulation panels. Call it in a `describe`, like `panelOpener`. */
 export function simulationPanels() {
   const open = panelOpener();
   const showModel = async (model: PanelModel<typeof simulationContract>, view: View = {}) =>
@@ -119,7 +119,7 @@ export function simulationPanels() {
     session.onJobChange(() => throttle.trigger());
     return panel;
   }
-  /** Raft with a leader and some messages under way. */
+  /** Shows Raft with a leader and some messages under way. */
   const showLeader = async (view?: View, options?: ModelOptions) =>
     show(await sessionAt(400_000, 'raft'), view, options);
   function showScene(scenario: string, view?: View, options?: ModelOptions): Promise<Panel> {

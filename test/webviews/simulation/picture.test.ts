@@ -30,7 +30,7 @@ async function drawnIn({ page }: Panel) {
   }));
 }
 
-/** Reads the same from the tables and sentences for people who can't see the drawing. */
+/** Reads nodes and messages from the tables and sentences for people who can't see the drawing. */
 async function toldIn({ page }: Panel) {
   return page.getByRole('region', { name: 'The picture as text' }).evaluate((region) => {
     const [nodes = [], messages = []] = [...region.querySelectorAll('table')].map((table) =>

@@ -4,8 +4,10 @@ import type { Page } from 'playwright-core';
 import { until } from '../../harness/until.ts';
 import { frames } from '../panels.ts';
 
-/** The picture is wholly in sight, and has the same box at every text, question and answer, and at the ending.
- * So has the main button its place, and no option is clipped. */
+/**
+ * Asserts that the picture is fully visible, and has the same box at every text, question and answer, and at the
+ * ending. The main button mustn't move either, and no option may be clipped.
+ */
 export async function expectSteadyPicture(page: Page, picture = '.main-picture'): Promise<void> {
   const scene = page.getByRole('region', { name: 'Scene' });
   const button = (name: string) => scene.getByRole('button', { name, exact: true });

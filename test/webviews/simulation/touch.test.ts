@@ -1,4 +1,4 @@
-/** The picture as the control, in the simulators themselves. */
+/** Tests that learners can operate the simulators through their pictures. */
 import assert from 'node:assert/strict';
 import { Playground } from '../../../src/simulation/playground/playground.ts';
 import { liveScriptOf } from '../../harness/simulators.ts';

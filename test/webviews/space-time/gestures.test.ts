@@ -9,7 +9,7 @@ const RIGHT_BUTTON = 2;
 const SECOND_FINGER = { pointerId: 2 };
 /** The length of a run that fits into the diagram. */
 const SHORT_RUN = 100;
-/** Drawn wherever x is greater than 0. */
+/** The ID of the event that is drawn wherever x is greater than 0. */
 const EVENT = 42;
 
 /** A diagram in which time runs down. Its corner is at (10, 20) on the page. */

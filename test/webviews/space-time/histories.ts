@@ -1,4 +1,4 @@
-/** Runs as the diagram gets them, and small made ones. */
+/** Runs as the diagram gets them, and small made-up ones. */
 import type { SpaceTimePage } from '../../../src/shared/contract/space-time.ts';
 import { spaceTimePage } from '../../../src/simulation/sessions/space-time.ts';
 import { History } from '../../../webviews/simulation/space-time/history.ts';
@@ -22,7 +22,7 @@ const timeOf = (text: string): number => Number(text.replace('ms', '000'));
 
 /**
  * @param text events with semicolons or line breaks between them. Each has a time, a kind and a node, and may have the
- * position of its `^cause`, a `>receiver`, an `@arrival` and a label: `10 send 0 ^2 >1 @20 ping`.
+ * index of its `^cause`, a `>receiver`, an `@arrival` and a label: `10 send 0 ^2 >1 @20 ping`.
  */
 export function pageOf(text: string, changes: Partial<SpaceTimePage> = {}): SpaceTimePage {
   const events = [...text.matchAll(EVENT)].map(([, time = '', kind = '', node, cause, to, arrives = time, label]) => {

@@ -9,7 +9,7 @@ import { faultyHistory, historyOf, pageOf } from './histories.ts';
 /** Node 0 pings node 1. The ping arrives twice, and the pong is lost. */
 const MESSAGES = `0 start 0; 0 start 1; 10 timer 0 tick; 10 send 0 ^2 >1 @20 ping; 10 duplicate 0 ^3 >1 @30 ping
   20 deliver 1 ^3; 20 send 1 ^5 >0 @40 pong; 20 lose 1 ^6; 25 partition -1; 30 deliver 1 ^4`;
-/** The ids of those events. */
+/** The ids of the events in `MESSAGES`. */
 const [START_0, START_1, TICK, PING, COPY, PING_ARRIVES, PONG, PONG_IS_LOST, PARTITION, COPY_ARRIVES] =
   Array(10).keys();
 

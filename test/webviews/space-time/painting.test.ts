@@ -19,7 +19,7 @@ const EVENTS = `0 start 0; 0 start 1; 100ms timer 0 tick; 100ms note 0 ^2 a beco
   100ms send 0 ^2 >1 @300ms ping; 100ms send 0 ^2 >1 @400ms ping; 100ms lose 0 ^5
   300ms deliver 1 ^4; 300ms send 1 ^7 >0 @500ms pong; 400ms crash 1`;
 
-/** The ids of some of those events. */
+/** The ids of some of the events above. */
 const [START, TICK, NOTE, PING, PING_ARRIVES] = [0, 2, 3, 4, 7];
 
 const VIEW: Viewport = fitToRun(

@@ -38,14 +38,14 @@ function randomHistory(random, nodes) {
     inFlight.push({ id, to });
     return `${time}ms send ${node} >${to} @${time + random.integer(60)}ms ${oneOf(random, ['ask', 'answer', 'a long label'])}`;
   });
-  const roles = many(24, (place) => ({
-    event: 2 * place,
+  const roles = many(24, (index) => ({
+    event: 2 * index,
     node: random.integer(nodes),
     role: oneOf(random, ['leader', 'candidate', 'follower', '']),
     badge: oneOf(random, ['', 'B']),
   }));
-  const cuts = many(8, (place) => ({
-    event: 6 * place + random.integer(6),
+  const cuts = many(8, (index) => ({
+    event: 6 * index + random.integer(6),
     links: many(random.integer(3), (to) => ({ from: 0, to })),
   }));
   return historyOf(nodes, events.join('\n'), { roles, cuts });

@@ -114,11 +114,11 @@ const sized = {
   sizing: { summary: 'Nothing.', shortages: [] },
   limits: { summary: 'None.', ceilings: [] },
 };
-const rows = [...'012345'].map((place) => ({
-  cause: `Cause ${place}`,
-  spread: place === '1' ? 'spreads' : '',
+const rows = [...'012345'].map((digit) => ({
+  cause: `Cause ${digit}`,
+  spread: digit === '1' ? 'spreads' : '',
   effect: 'down',
-  ...(place === '0' && { check: 'Sure.' }),
+  ...(digit === '0' && { check: 'Sure.' }),
 }));
 const breaks = { sizing: 'Sized.', rows, unnoticed: 'Two pass.', notes: ['Note.'], isOutdated: false };
 const cells = [true, false].map((isBetter) => ({ text: `Is ${isBetter}`, isBetter, hasRun: !isBetter }));

@@ -12,7 +12,7 @@ const ONWARD = [
   { to: 'exercise', label: 'Build it: Counter' },
 ];
 
-/** @param changes of the figure's first view */
+/** @param changes overrides for the figure's first view */
 async function lessonWith(scene: string, steps: LessonScript['steps'], changes = {}): Promise<LessonScript> {
   const { html, figures, runs } = await lessonWithFigures('[The scene](simulation:scene)', { scene }, [], ONWARD);
   return {

@@ -14,13 +14,13 @@ export function prepare(): void {
   Date.now = performance.now = () => 0;
   const timers = new Map<number, { run: () => void; delay: number; repeats: boolean }>();
   const { setTimeout: setRealTimer, clearTimeout: clearRealTimer } = window;
-  // Negative, so that they differ from the ids of timers that are already running.
+  // The ids are negative, so that they differ from the ids of timers that are already running.
   let lastId = 0;
   const setter =
     (repeats: boolean) =>
     (run: () => void, delay = 0) => {
       timers.set(--lastId, { run, delay, repeats });
-      // Axe waits for these in the middle of an audit.
+      // Axe waits for timers without a delay in the middle of an audit.
       if (delay === 0) setRealTimer(() => window.runTimers(0));
       return lastId;
     };
@@ -38,7 +38,7 @@ export function prepare(): void {
   };
 }
 
-/** Scrolls a control into view, and returns its center. Null if something else is there. */
+/** Scrolls a control into view, and returns its center, or null if something else is there. */
 export function centerOf(control: Element): { x: number; y: number } | null {
   control.scrollIntoView({ block: 'nearest', inline: 'nearest', behavior: 'instant' });
   const { left, top, width, height } = control.getClientRects()[0]!;
@@ -72,9 +72,9 @@ export function controlNamed(name: string): Element {
 
 /** The drawings whose parts are listed. */
 export interface Shown {
-  /** The whiteboard's tools, and not only its boxes. */
+  /** Whether to list the whiteboard's tools, and not only its boxes. */
   readonly showsBoard?: boolean | undefined;
-  /** The shapes of the network view. */
+  /** Whether to list the shapes of the network view. */
   readonly showsNetwork?: boolean | undefined;
 }
 
@@ -82,14 +82,20 @@ export interface Shown {
 export async function outline({ showsBoard, showsNetwork }: Shown): Promise<readonly string[]> {
   const CONTROL = 'a, button, vscode-button, input, select, textarea, progress, img, [role=button]';
   const INLINE = 'span, strong, b, em, code, kbd, td, th, dt, dd, label *';
-  /** An element's first class names it, and the others tell its state. These do so on their own. */
+  /**
+   * An element's first class names it, and the others tell its state. These classes tell a state even when they come
+   * first.
+   */
   const STATE = /outdated|complaint|changed|first$|miss$|holds|fails|^run-|^legend-(cut|changed)/;
   const DATA = /^(chosen|direction|emphasis|fails|fate|fault|later|playing|problem|state|tone)$/;
   const LOADING =
     'head > script[src]:not([data-loaded]), .whiteboard-frame[aria-busy=true], .diagram-figure[aria-busy=true], .figure-status, .picture-placeholder.muted';
   const tidy = (text: string): string => text.replaceAll(/\s+/g, ' ').trim();
 
-  /** A main view says a lot through columns and shares. Its pixels depend on fonts. */
+  /**
+   * Whether the outline lists this style. A main view says a lot through columns and shares, but its pixels depend on
+   * fonts.
+   */
   function isToldStyle(element: HTMLElement, name: string): boolean {
     if (!element.closest('.main-picture')) return name.startsWith('--');
     return /^(--|width|left|grid-column-start)/.test(name) && !element.style.getPropertyValue(name).includes('px');
@@ -152,7 +158,7 @@ export async function outline({ showsBoard, showsNetwork }: Shown): Promise<read
       : '';
   }
 
-  /** The shapes, without their labels: which of those have room depends on fonts. */
+  /** Lists the network's shapes without their labels, because fonts decide which labels have room. */
   function shapesOf(network: Element): string {
     const shapes = network.querySelectorAll<HTMLElement>(
       '.network-region, .network-link, .gap, .network-node, .message-wire',
@@ -164,7 +170,7 @@ export async function outline({ showsBoard, showsNetwork }: Shown): Promise<read
     return lines.join('');
   }
 
-  /** Blocks begin and end with a line break. */
+  /** Returns a node's visible text. Blocks begin and end with a line break. */
   function textOf(node: Node): string {
     if (node instanceof Text) return node.data.replaceAll('\n', ' ');
     const element = node as HTMLElement;

@@ -33,7 +33,7 @@ export function node(id: number, changes: Partial<NodeView> = {}): NodeView {
   };
 }
 
-/** Two events to a step. */
+/** Makes up an event. Each step has two events. */
 export function event(id: number, changes: Partial<EventView> = {}): EventView {
   const step = 1 + Math.floor(id / 2);
   const words = { title: `E${id}`, explanation: `Why ${id}.`, reference: null };

@@ -123,7 +123,7 @@ const REPORT: SimulationView['preventions'][number] = {
   until: 900_000,
   summary: 'Nothing helps.',
   remedies: [tried('r0', false), tried('r1', true, 1)],
-  events: [...'0123456'].map((place) => tried(`e${place}`, true)),
+  events: [...'0123456'].map((digit) => tried(`e${digit}`, true)),
   tried: 'Nine were tried.',
   beyond: { text: 'Use Paxos.', reference: SOURCE, simulation: 'Paxos' },
 };

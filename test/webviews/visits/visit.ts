@@ -16,12 +16,12 @@ import { centerOf, controlNamed, drawnFor, markupOf, outline, prepare, type Show
  */
 export type Step<C extends PanelContract> = string | readonly [actions: string, answer: Changes<C> | Error];
 
-/** A member that is undefined is removed. */
+/** Changes to a panel's state. A member that is undefined is removed. */
 type Changes<C extends PanelContract> = { readonly [Name in keyof State<C>]?: State<C>[Name] | undefined };
 
 export interface Script<C extends PanelContract> extends Omit<PanelOptions<C>, 'model'>, Shown {
   readonly state: State<C>;
-  /** Answers by method. The others answer with the state or with null. */
+  /** The result of each method. Methods that are missing here answer with the state or with null. */
   readonly results?: {
     readonly [M in MethodName<C>]?: (params: Params<C, M>, state: State<C>) => Result<C, M> | Promise<Result<C, M>>;
   };
@@ -76,7 +76,7 @@ export class Visit<C extends PanelContract> {
 
   private async load(kept: PanelOptions<C>['kept']): Promise<void> {
     const { contract, results } = this.script;
-    // Otherwise the page would wait for a first state that never comes.
+    // An invalid state has to fail here, or the page would wait for a first state that never comes.
     v.assert(contract.state, this.state);
     const methods = Object.entries(contract.methods).map(
       ([name, { result }]) =>
@@ -119,7 +119,7 @@ export class Visit<C extends PanelContract> {
         return this.load(this.panel.kept());
       case 'click':
         await this.click(name);
-        // What would end up under the pointer depends on fonts.
+        // The mouse moves away, because what would end up under the pointer depends on fonts.
         return page.mouse.move(0, 0);
       case 'doubleclick':
         return (await control()).dblclick();
@@ -173,7 +173,10 @@ export class Visit<C extends PanelContract> {
     }
   }
 
-  /** The page is at rest, so Playwright's slower click is needed only to find a way to a covered control. */
+  /**
+   * Clicks a control. The page is at rest, so Playwright's slower click is needed only to find a way to a covered
+   * control.
+   */
   private async click(name: string): Promise<void> {
     const { page } = this.panel;
     const clicked = `(${String(drawnFor)})(${find(name)})`;

@@ -4,7 +4,7 @@ import { until } from '../../harness/until.ts';
 import { Desk } from '../../hosts/vscode/designs/desk.ts';
 import { panelOpener } from '../panels.ts';
 
-/** Call it in a `describe`. */
+/** Returns a function that opens a whiteboard. Call `boardOpener` in a `describe`. */
 export function boardOpener() {
   const open = panelOpener();
   const contents = [];
@@ -22,7 +22,7 @@ export function boardOpener() {
     const canvas = page.getByRole('application', { name: 'Whiteboard' });
     await canvas.waitFor();
     const box = (id) => page.locator(`[data-box="${id}"]`);
-    /** Waits until it has come to rest. */
+    /** Waits until an element stops moving, and returns its center. */
     const centerOf = async (locator) => {
       await (await locator.elementHandle()).waitForElementState('stable');
       const { x, y, width: across, height } = await locator.boundingBox();

@@ -6,7 +6,7 @@ import { createModel } from '../../../webviews/whiteboard/model.ts';
 import { chart } from '../../design/drawings.ts';
 import { standIn } from '../globals.ts';
 
-/** Call it in a `describe`. */
+/** Fakes the browser globals that the whiteboard's model needs. Call it in a `describe`. */
 export function standInForPage() {
   const stored = new Map();
   const pen = { measureText: (line) => ({ width: 7 * line.length }) };
@@ -59,9 +59,9 @@ export function openBoard(first = SHOP, props = {}) {
     selected: () => [...model.selection.value],
     arrows: () => model.scene.connectors.value.map(({ id }) => id),
     homeOf: (id) => model.scene.figure(id).home,
-    /** As the text has it. */
+    /** Returns a box's coordinates as the text states them. */
     placeOf: (id) => new RegExp(`%% at (.*) ${id}$`, 'm').exec(text)?.[1],
-    /** @param chords such as `Shift+ArrowUp` */
+    /** Presses key combinations, such as `Shift+ArrowUp`. */
     async press(...chords) {
       for (const chord of chords) {
         const [key, ...held] = chord.split('+').toReversed();

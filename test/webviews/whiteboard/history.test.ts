@@ -12,7 +12,7 @@ function undone(history) {
   return texts;
 }
 
-/** Capital letters are changes from outside the whiteboard. */
+/** Builds a history of these texts. Capital letters are changes from outside the whiteboard. */
 function after([first, ...texts], key = 'panel') {
   const history = createHistory(first, key);
   for (const text of texts) history.record(text, /[A-Z]/.test(text));

@@ -33,7 +33,7 @@ function drawn(text) {
   return { ...buildFigures({ ...viewOfReading(readDesign(text), 0), board, kinds: [] }, true, ruler), ...board };
 }
 
-/** Pairs that overlap although neither is a frame around the other. */
+/** Finds the pairs of figures that overlap although neither is a frame around the other. */
 function collisions({ figures }, rects) {
   const isInside = (inner, outer) =>
     inner.home !== null &&

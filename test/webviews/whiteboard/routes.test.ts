@@ -6,7 +6,7 @@ import { routeConnectors } from '../../../webviews/whiteboard/routes.ts';
 
 const box = (x, y, width = 100, height = 60) => ({ x, y, width, height });
 const label = { lines: [], width: 0, height: 0 };
-/** @param ids such as `ab`, for an arrow from a to b */
+/** Builds connectors from IDs such as `ab`, for an arrow from a to b. */
 const connectorsOf = (...ids) => ids.map((id) => ({ id, from: id[0], to: id[1], text: '', label }));
 const routed = (boxes, ...ids) =>
   Object.fromEntries(routeConnectors(connectorsOf(...ids), new Map(Object.entries(boxes)), 'x'));

@@ -5,7 +5,7 @@ import { containsPoint } from '../../../webviews/kit/pictures/geometry.ts';
 import { createScene } from '../../../webviews/whiteboard/scene.ts';
 import { chart } from '../../design/drawings.ts';
 
-/** Users and an API are 80 × 40 px. */
+/** Builds a scene from these lines. The boxes for Users and API are 80 × 40 px. */
 const sceneOf = (...lines) =>
   createScene(signal(viewOfDrawing(chart(...lines))), signal(false), (line) => 7 * line.length);
 const PAIR = ['users[Users] --> api[API]', '%% at 0,0 users'];

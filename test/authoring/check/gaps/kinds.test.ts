@@ -12,7 +12,7 @@ import { parseSource } from '../../../../src/authoring/check/gaps/syntax.ts';
 
 const KINDS = { ...conditions, ...memory, ...restarts, ...statements, ...timing, ...values, ...variables, ...waiting };
 
-/** Each example is `kind: code ⇒ result ¦ result`, and may go on in indented lines. */
+/** Tests each example in a table. Each example is `kind: code ⇒ result ¦ result`, and may go on in indented lines. */
 function shows(told: 'new code' | 'old code' | 'whole file', examples: string): void {
   for (const example of examples.replace(/\n +/g, ' ').trim().split('\n')) {
     const [, kind, text = '', expected] = /^(\w+): (.*) ⇒ ?(.*)$/.exec(example)!;

@@ -11,7 +11,10 @@ export function sentencesOf(t) {
   return accountOfJournal(t.latestJournal)?.events.map(({ sentence }) => sentence);
 }
 
-/** The same without what the code does on its own machine, except for a write that a crash erased, for tests of which calls and crashes a run has. */
+/**
+ * Like `sentencesOf`, but without disk operations and printed output, except for a write that a crash erased. Tests use
+ * it to check a run's calls and crashes.
+ */
 export function callsOf(t) {
   const journal = t.latestJournal;
   journal.entries = journal.entries.filter(({ kind }) => !['read', 'write', 'sync', 'synced', 'print'].includes(kind));

@@ -85,7 +85,9 @@ describe('the lines of a program', () => {
   });
 
   describe('on Windows', () => {
-    /** The thread is played here: whenever this one would sleep, the program writes its next text, or else ends. */
+    /**
+     * Fakes the worker thread. Whenever the test's thread would sleep, the program writes its next text, or else ends.
+     */
     function opened(...writes: string[]) {
       const { program, killedWith } = spawning();
       const terminate = mock.fn();

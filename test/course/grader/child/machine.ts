@@ -12,7 +12,10 @@ import { request } from '../support.ts';
 export const jobOf = async (cases: string): Promise<Job> =>
   ((await prepareJob(request('', cases), { onSlowMachine: '' })) as { job: Job }).job;
 
-/** @param answer the content of a file in /proc, or the output of a command. Undefined if the process has ended */
+/**
+ * @param answer the content of a file in /proc, or the output of a command. It returns undefined if the process has
+ * ended
+ */
 export function pretend(platform: string, answer: (asked: string) => string | undefined = () => undefined): void {
   const [{ readFile, readdir }, ask] = [files, async (asked: string) => answer(asked) ?? assert.fail('It has ended.')];
   const execFile = (file: string, args: string[], done: (error: unknown, output?: object) => void) =>

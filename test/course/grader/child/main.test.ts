@@ -35,7 +35,7 @@ describe('the child', () => {
   }
 
   it('is ready, reports on a job, and is ready again', async () => {
-    // The limit would count what earlier tests have left in this process, and end it.
+    // A memory limit would count what earlier tests have left in this process, and end it.
     const job = { ...(await jobOf('one: (t) => {}')), memory: null };
     const { bus, said } = await started();
     bus.emit('message', job);

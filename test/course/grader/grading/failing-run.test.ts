@@ -10,7 +10,11 @@ import { sandbox } from '../realm-support.ts';
 const CODE = `export class A { constructor(c) { c.send(0, new Set([1])); } onMessage() {}
   inspect() { return new Set([[[[[[1]]]]]]); } }`;
 
-/** A case that simulates twice. @param failureOf what its nth run throws @param rounds how many of them simulate */
+/**
+ * A case that simulates twice.
+ * @param failureOf what its nth run throws
+ * @param rounds how many of the runs simulate
+ */
 async function failing(
   more: Partial<SimulationOptions<unknown>>,
   failureOf: (n: number) => unknown,

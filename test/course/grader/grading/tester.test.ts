@@ -22,7 +22,10 @@ describe('the tools of a test case', () => {
   const tester = (way: Partial<RunMode> = {}) => new Tester(realm, 1, { simulate, ...way });
   const times = (length: number, work: (n: number) => unknown) => Array.from({ length }, (_, n) => work(n));
 
-  /** How the body fails: the message, the two values, the method that is blamed, and how many errors came before. */
+  /**
+   * Runs the body, and returns how the body fails: the message, the two values, the method that is blamed, and how many
+   * errors came before.
+   */
   function failureOf(body: (t: Tester) => unknown) {
     try {
       body(tester());
@@ -306,7 +309,7 @@ describe('the tools of a test case', () => {
     const add = { model: ({ state }) => ++state.n, rule: 'It counts.' };
     const counter = { create: (t: Grading) => t.learner.create('Box'), state: { n: 0 }, calls: { add } };
 
-    /** When each run ends. `add` takes 1 ms. */
+    /** Returns the time at which each run ends. `add` takes 1 ms. */
     function endsOfRuns(options): number[] {
       const worlds = new Set<Grading>();
       const create = (t: Grading) => {

@@ -12,7 +12,7 @@ import { packExercises } from '../pack-exercises.ts';
 import { sourceGrader } from '../support.ts';
 import { needs } from './needs.ts';
 
-/** Every solution, starter and wrong variant. */
+/** Tests every solution, starter and wrong variant. */
 export function testAllExercises(): void {
   for (const language of languages) {
     describe(`the exercises in ${language.title}`, function () {
@@ -25,8 +25,8 @@ export function testAllExercises(): void {
 }
 
 /**
- * The smallest exercise stands for the others, which test/full/languages.test.ts runs in ten minutes. It leaves out the
- * cases with thousands of calls.
+ * Tests the smallest exercise. It stands for the others, which test/full/languages.test.ts runs in ten minutes. It
+ * leaves out the cases with thousands of calls.
  */
 export function testSmallestExercise(language: Language, grader: Grader): void {
   testExercises(language, grader, { id: 'lamport-clocks', cases: ['local-events', 'independent', 'total-order'] });

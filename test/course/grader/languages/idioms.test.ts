@@ -10,7 +10,7 @@ import { packExercises, type PackExercise } from '../pack-exercises.ts';
 
 const JAVASCRIPT =
   /\bset(?:Timeout|Interval)\b|\bPromise\b|\b[Tt]he promise rejects|\brejects (?:with|when|immediately)|\bresolves to|\bconsole\.|\b(?:Date|performance)\.now|`Date`|\bMath\.random|this\.#|\bundefined\b|===| \?\? |\w\.ts\b|```ts|"dsim"|\) =>|(?<!\w)\{ \w+[:,] |\[ ['\d{]/;
-/** Neither has await, single quotes around strings, or default values. */
+/** Matches syntax that neither Java nor Go has: await, single-quoted strings and default parameter values. */
 const BLOCKING = /(?<![.\w])await(?:s|ed)?\b|`async`|`'[^`]*'`|`\w+\([^`]*\w = [^`]*\)`/;
 const FOREIGN: Readonly<Record<string, RegExp>> = {
   python: /\bnull\b|`(?:true|false)`|\bnew [A-Z]\w*\(|\bthrows?\b|\b[a-z]+[A-Z]\w*\(/,
@@ -22,7 +22,7 @@ function read(folder: string, pattern: string): { path: string; text: string }[]
   return globSync(pattern, { cwd: folder }).map((path) => ({ path, text: readFileSync(join(folder, path), 'utf8') }));
 }
 
-/** The sentences in its tests, any of which a failure may show. */
+/** The sentences in an exercise's tests, any of which a failure may show. */
 async function sentencesOf(exercise: PackExercise): Promise<readonly string[]> {
   return (await exercise.tests()).flatMap(({ text }) =>
     [...spotsBelow(parse(text, { sourceType: 'module', plugins: ['typescript'] }).program, [])]

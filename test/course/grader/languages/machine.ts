@@ -11,7 +11,7 @@ import { prepareReaper } from '../../../../src/shared/os/reaper.ts';
 export type Answer = readonly [stdout: string, stderr?: string, code?: number] | (() => unknown);
 
 export function fakeMachine() {
-  // Otherwise the first program would start it through the mock.
+  // Starts the reaper now, or the first program would start it through the mock.
   before(prepareReaper);
   /** The first tool that matches the beginning of a command answers it. */
   const machine = { tools: {} as Record<string, Answer>, started: [] as string[], options: {} as SpawnOptions };

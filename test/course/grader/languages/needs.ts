@@ -2,7 +2,7 @@ import type { Context } from 'mocha';
 import type { Language } from '../../../../src/course/grader/languages/language.ts';
 import { findToolchainProblem } from '../../../../src/course/grader/languages/toolchain.ts';
 
-/** For `before`: leaves out the tests of a language that this machine lacks, and says so. */
+/** Returns a `before` hook that skips the tests of a language that this machine lacks, and says so. */
 export function needs(language: Language): (this: Context) => Promise<void> {
   return async function () {
     const problem = await findToolchainProblem(language);

@@ -42,12 +42,12 @@ describe('the builder of programs', () => {
     const class_ = await Promise.all(names.map((name) => build(name)));
     const kept = (): string => names.filter((_, index) => existsSync(class_[index]!.folder)).join('');
     assert.equal(kept(), 'abcdefghijkl');
-    // Used twice, and released once.
+    // Program a is now used twice and released only once, so it stays.
     await build('a');
     for (const command of class_) await builder.release(command);
     assert.equal(kept(), 'afghijkl');
     await builder.release(await build('f'));
-    // A program that doesn't compile takes a place, too, and gives it up in its turn.
+    // A program that doesn't compile also takes a slot in the cache, and is evicted like any other.
     machine.tools = {};
     await complaint(compiled);
     assert.equal(kept(), 'afhijkl');
@@ -126,7 +126,7 @@ describe('the builder of programs', () => {
     const advice = 'The tests run without installed packages: use the standard library and your own files.';
     // What all solutions in Java share has to be built first.
     await build('', java);
-    // So has the empty solution, which shows that Go works.
+    // The empty solution, which shows that Go works, has to be built first, too.
     await builder.findRuntimeFault(go, await build('', go));
     for (const [language, stdout, stderr, expected] of [
       [compiled, 'a.x:13:1: more', 'c.x:1:1: ours\n./a.x:12:5: undefined: x', 'in/a.x:12:5 undefined: x'],

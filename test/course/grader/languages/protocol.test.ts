@@ -1,4 +1,4 @@
-/** A language that the product doesn't know, as docs/reference/grader-protocol.md describes it. */
+/** Grades a language that the product doesn't know, as docs/reference/grader-protocol.md describes it. */
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { inProject } from '../../../../scripts/lib/project.ts';

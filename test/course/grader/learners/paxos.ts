@@ -94,16 +94,16 @@ export const PAXOS = `
   }
 `;
 
-/** The parts of the code to replace. */
+/** Returns the learner's Paxos with one passage replaced. */
 function changed(from: string, to: string): string {
   if (!PAXOS.includes(from)) throw new Error(`The learner's Paxos has no ${from}.`);
   return PAXOS.replace(from, to);
 }
 
-/** The promise is answered before it is on the disk. */
+/** A faulty Paxos that sends its promise before the promise is on disk. */
 export const FORGETFUL = changed(
   "store.set('promised', ballot);\n      await store.sync();\n      this.ctx.send(from, { kind: 'promise'",
   "store.set('promised', ballot);\n      void store.sync();\n      this.ctx.send(from, { kind: 'promise'",
 );
-/** One acknowledgement decides. */
+/** A faulty Paxos that decides after a single acknowledgment. */
 export const HASTY = changed('this.accepts.size >= 2', 'this.accepts.size >= 1');

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import type { HostBridge } from '../../../../src/course/grader/realm/bridge.ts';
 import { processProgram, ProgramEnded } from '../../../../src/course/grader/realm/program-runtime.ts';
 
-/** Logs the lines to a program that gives these answers, and what the host is told to do. */
+/** Fakes a program that gives these answers. Logs the lines sent to it, and what the host is told to do. */
 function talking(answers: string[], results: object = {}) {
   const log: string[] = [];
   const facts = { now: 7, random: 0.5, nodeId: 0, nodeCount: 3, storeAll: '{}', prints: true, ...results };

@@ -15,8 +15,9 @@ const raise = (thrown: unknown) => (): never => {
 };
 
 /**
- * A life whose code is played by the test. `run` makes a call, and its work answers for the guest: `v…` is a value,
- * `p1` a pending promise, and `o1` an object. `told()` is what its guest, machine and output were told since last time.
+ * Sets up a realm in which the test stands in for the learner's code. `run` makes a call, and its work answers for the
+ * guest: `v…` is a value, `p1` a pending promise, and `o1` an object. `told()` is what its guest, machine and output
+ * were told since last time.
  */
 function scripted(more: Partial<Machine> = {}) {
   const log: string[] = [];
@@ -262,7 +263,7 @@ describe('an event in a realm', () => {
 });
 
 describe('the watchers of pending calls', () => {
-  /** Starts a call for each watcher. They are numbered from 1. */
+  /** Starts a call for each watcher. The calls are numbered from 1. */
   function watched(...watchers) {
     const world = scripted();
     const heard: string[] = [];

@@ -5,7 +5,7 @@ import { compileModule } from '../../../../src/course/grader/realm/context-runti
 import { parseFrames } from '../../../../src/course/grader/realm/stack.ts';
 import { locateAll, MarkedModule } from '../../../../src/course/grader/worker/marked-module.ts';
 
-/** Each returns an error. */
+/** Function bodies that each return an error. */
 const BODIES = [
   'return f(1,\n  String("→→"), 2,\n);',
   'const s = "→→"; return [f(...[s]), f()][0];',

@@ -42,7 +42,7 @@ const RESULTS = {
   crashed: undefined,
 };
 
-/** Each word is a move, or the result of running a new drawing. */
+/** Plays a script in which each word is a move, or the result of running a new drawing. */
 function play(script: string) {
   return script.split(' ').reduce(
     (round, word, index) => {

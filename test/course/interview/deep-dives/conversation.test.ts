@@ -24,7 +24,10 @@ const ALL_RIGHT = [number('6k'), ...RIGHT, ...RIGHT];
 
 const dive = sampleDive({ estimates: { rate: 'peak' } });
 
-/** Claims among the moves replace the earlier ones, as when the candidate edits the drawing. */
+/**
+ * Plays these moves in a deep dive. Claims among the moves replace the earlier ones, as when the candidate edits the
+ * drawing.
+ */
 function play(moves: readonly (DiveMove | Partial<Claims>)[], start: Partial<Claims> = {}, seed = 'seed'): DiveState {
   let claims = { ...NO_CLAIMS, ...start };
   let state = startDive(dive, seed);

@@ -19,7 +19,7 @@ const approach = (id: string, verdict = 'right') =>
 const SUM = { kind: 'number', text: '6000' };
 const ALL_RIGHT = [SUM, mark('right'), mark('right')];
 
-/** Each mark follows an answer in words. No step on the way may show options. */
+/** Plays these turns in a deep dive. Each mark follows an answer in words. No step on the way may show options. */
 function play(...turns) {
   return turns.reduce((before, turn) => {
     const moved = answerDive(dive, before, turn.kind ? turn : SAY, context);

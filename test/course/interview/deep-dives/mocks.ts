@@ -20,7 +20,7 @@ export function agendaWith(
   return { ...unused, dives, room: roomIn(undefined), mistakes: { dives: [], history }, ...changes };
 }
 
-/** Skips all challenges but the deep dives. */
+/** Plays a mock interview, skipping all challenges but the deep dives. */
 export function playMock(agenda: Agenda, moveAt = expertMove): Round {
   let round = advance(agenda, NO_ROUND);
   while (round.open) {

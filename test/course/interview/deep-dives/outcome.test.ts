@@ -9,7 +9,7 @@ const [UNAIDED, HINTED, MISSED] = ['unaided', 'hinted', 'missed'].map((result) =
 const RESOLVED = { text: 'Redrawn.', isResolved: true };
 const STANDING = { text: 'Not drawn.', isResolved: false };
 
-/** Three right answers, unless the changes say otherwise. */
+/** Returns the outcome of a deep dive with three right answers, unless the changes say otherwise. */
 function outcomeWith(changes: object, of = dive) {
   const clean = { rejected: [], hints: [], contradictions: [], isAssigned: false };
   const answers = [UNAIDED, UNAIDED, UNAIDED];

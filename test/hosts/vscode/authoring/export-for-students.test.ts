@@ -9,7 +9,7 @@ import { inProject } from '../../../../scripts/lib/project.ts';
 import { createFake, FakeUri } from '../fake.ts';
 
 describe('exporting a pack for students', () => {
-  // It has no built-in course, to which the sample doesn't refer.
+  // This extension folder has no built-in course, which the sample pack doesn't need.
   const extensionUri = FakeUri.file('/extension');
   const pack = FakeUri.file(inProject('samples/pack')) as unknown as vscode.Uri;
 

@@ -32,7 +32,7 @@ describe('the design panel', () => {
   const contents = [];
   afterEach(() => contents.splice(0).forEach((content) => content.dispose()));
 
-  /** @param answers replace those of the pool, which answers at once */
+  /** @param answers replace the answers of the pool, which answers at once */
   async function open(answers = {}, saved?: unknown) {
     const pool = {
       assess: async () => ASSESSED,

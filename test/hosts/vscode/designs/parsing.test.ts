@@ -46,7 +46,7 @@ const ONCE = {
   'removing a frame': [{ action: 'remove', target: 'zone' }],
 };
 
-/** These have a second text: the clipboard, or the result of a first step. */
+/** These edits parse a second text: the clipboard, or the result of a first step. */
 const TWICE = {
   pasting: [{ action: 'paste', text: 'flowchart LR\na --> b\n%% note 1 "x"\n%% note 2 "y"\n%% at 0,0 a', at }],
   'framing boxes': [{ action: 'frame', role: 'zone', around: ['users', 'api', 'db', 'cache'], at }],

@@ -13,7 +13,7 @@ describe('what is told of the runs of a design', () => {
     row: { cause, spread: '', effect: 'Down.', replay: 2 },
   });
 
-  /** With a pool whose every run gives this. */
+  /** Tries a design with a fake pool, whose every run has these missed goals and failures. */
   async function told({ missed = [], failures = [] }) {
     const ran: [number, number][] = [];
     const assess = async (_, [paths, { conditions }]) => {

@@ -12,7 +12,7 @@ describe('copies of exercises', () => {
     Object.assign(workspace, {
       workspaceFolders: [{ uri: Uri.file('/home/learner'), name: 'learner', index: 0 }],
       findFiles: async () => [Uri.joinPath(folder, '.dsim-exercise.json')],
-      // As some programs on Windows save it.
+      // The manifest is in UTF-16, as some programs on Windows save it.
       fs: { stat: async () => ({}), readFile: async () => Buffer.from(`\ufeff${manifest}`, 'utf16le') },
     });
     const copies = new ExerciseCopies(vscode);

@@ -163,7 +163,7 @@ describe('the language models of VS Code', () => {
   });
 
   describe('with a limit', () => {
-    /** The lengths of the prompts that the model gets, of three versions. It takes 4 characters for a token. */
+    /** The lengths of the prompts that the model gets, of three versions. The model counts 4 characters as a token. */
     async function sentTo(limits: Partial<FakeModel>, longestAccepted = Infinity): Promise<number[]> {
       const sent: number[] = [];
       const model = fakeModel(([message]) => {

@@ -56,7 +56,7 @@ export function managed(
       }),
     },
   );
-  /** As after a reload of the window. */
+  /** Restores a panel, as VS Code does after a reload of the window. */
   const restore = async (data: unknown): Promise<FakePanel> => {
     const panel = fake.panel('distributedSystemsMastery.lesson');
     await fake.serializers.get(panel.viewType)?.deserializeWebviewPanel(panel, data);
@@ -65,7 +65,10 @@ export function managed(
   return { ...fake, manager, closed, restore };
 }
 
-/** A learner with the sample pack, whose clock gains a second at each look. @param files replace those of the pack */
+/**
+ * A learner with the sample pack, whose clock gains a second whenever it's read.
+ * @param files replace those of the pack
+ */
 export async function learnerWith(files: Files = {}) {
   const { vscode, models } = createFake();
   let time = new Date(2026, 0, 5, 12).getTime();
@@ -103,7 +106,7 @@ export async function learnerWith(files: Files = {}) {
     models,
     opened,
     topics: catalog.topics.map(({ topic }) => topic),
-    /** The pack's author saves other files. */
+    /** Reloads the pack with these files, as when its author saves them. */
     save: async (saved: Files) => changed.fire((catalog = new Catalog([await load(saved)]))),
     open: (subject, saved?: unknown) =>
       ('interview' in subject ? interviewPanel : questionsPanel)(services).open(

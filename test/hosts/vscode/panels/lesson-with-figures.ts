@@ -28,7 +28,7 @@ export async function predict(runs: FigureRuns, answer: 'Yes.' | 'No.') {
 
 /**
  * @param scenes the texts of the scenarios by id. All of them are core, except `deeper`
- * @param simulations the pack's own
+ * @param simulations the pack's own simulations
  * @param onward the links that a solved puzzle offers
  */
 export async function lessonWithFigures(

@@ -6,7 +6,10 @@ import { until } from '../../../harness/until.ts';
 import { createMemento } from '../fake.ts';
 import { managed } from './kinds.ts';
 
-/** A window whose panels show what they were restored from. @param storage the learner's, which windows share */
+/**
+ * A window whose panels show what they were restored from.
+ * @param storage the learner's storage, which windows share
+ */
 function windowWith(storage, content = {}) {
   const restored: unknown[] = [];
   const open = (_, saved) => (restored.push(saved), { restoreData: () => 'typed', isUnderWay: () => true, ...content });

@@ -6,7 +6,7 @@ import { createFake } from '../fake.ts';
 
 const RUN_SERVICE = runServiceFor(createFake().vscode);
 const SCENE = sceneOf('scenario "A" system raft seeds 3..14 until 1s sweep nodes 3, 5 plot: sent messages');
-/** Two points with twelve seeds each. */
+/** The sweep has two points with twelve seeds each. */
 const RUNS = 24;
 
 describe('running all points of a scenario', () => {

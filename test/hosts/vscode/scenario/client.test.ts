@@ -5,13 +5,16 @@ import { OWN_SIMULATIONS } from '../../../../src/simulation/catalog/own-simulati
 import { SHOWN_BY_PROGRAMS } from '../../../../src/simulation/catalog/program/shown.ts';
 import { createFake } from '../fake.ts';
 
-/** The real connection needs VS Code. This one takes a function in place of the server's script, and calls it. */
+/**
+ * Imports the client with a stub for its connection, which would need VS Code. The stub takes a function in place of
+ * the server's script, and calls it.
+ */
 async function importWithoutConnection() {
   const stub = 'data:text/javascript,export const connect = (id, name, connectTo, options) => connectTo(options)';
   const hooks = registerHooks({
     resolve: (name, context, next) => next(name === './connection.ts' ? stub : name, context),
   });
-  // Another test may have failed to load it with the real connection, which Node remembers.
+  // Another test may have failed to load the module with the real connection, which Node remembers.
   const apart = `${import.meta.resolve('../../../../src/hosts/vscode/scenario/client.ts')}?apart`;
   return import(apart).finally(() => hooks.deregister());
 }

@@ -36,7 +36,7 @@ describe('the scenarios in the Testing view', () => {
     }));
     for (const document of documents) fake.fire('onDidOpenTextDocument', document);
     const listed = () => testing.items.all().map(({ id }) => id);
-    // The language is loaded with the first of them.
+    // The language is loaded with the first document.
     await until(() => listed().length >= 2, 'both are listed');
     for (const document of documents) fake.fire('onDidCloseTextDocument', document);
     assert.deepEqual(listed(), ['file:///crash.dsim']);

@@ -41,7 +41,7 @@ class Editor {
     });
   }
 
-  /** @returns how to get the response, which may come only after another request */
+  /** @returns a function that waits for the response, which may come only after another request */
   send(command: string, body: object = {}): () => Promise<unknown> {
     const seq = ++this.sent;
     const text = JSON.stringify({ seq, type: 'request', command, arguments: body });

@@ -31,7 +31,7 @@ export async function exerciseInTestingView(changes = {}) {
   };
   const found = { pack: { root: inProject('test/fixtures/packs/tiny') }, topic: {}, exercise };
   const grader = {
-    /** What it reports from now on. An error as the outcome is thrown after the results. */
+    /** The results that the grader reports from now on. An error as the outcome is thrown after the results. */
     results: [],
     outcome: { kind: 'completed' },
     requests: [],

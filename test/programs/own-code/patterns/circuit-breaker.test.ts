@@ -22,7 +22,10 @@ describe("the picture of a learner's circuit breaker", () => {
 });
 
 describe("the verdict on a learner's circuit breaker", () => {
-  /** Each call is "+" if it succeeds, "-" if it fails, or "x" if the breaker refuses it. */
+  /**
+   * Returns the properties that these calls violate. Each call is "+" if it succeeds, "-" if it fails, or "x" if the
+   * breaker refuses it.
+   */
   function violatedBy(calls: string, milliseconds: number): string[] {
     const notes = [];
     let call: string;

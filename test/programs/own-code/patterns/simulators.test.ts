@@ -2,7 +2,9 @@ import assert from 'node:assert/strict';
 import type { PatternName } from '../../../../src/course/pack/patterns.ts';
 import { FOLLOW_TIP, folderOf, Lab } from './kit.ts';
 
-/** What the picture shows with the solution, a mistake in that, and what it shows then. */
+/**
+ * For each pattern: what the picture shows with the solution, a mistake to plant, and what it shows with the mistake.
+ */
 const EXPECTED: Record<PatternName, { right: string[]; mistake: [string, string]; wrong: string[] }> = {
   'circuit-breaker': {
     right: ['out of workers', 'open, serves a fallback', 'closed'],

@@ -13,7 +13,7 @@ import { areasOf, routeFlights } from '../../../../webviews/simulation/views/net
 
 const measure = (text) => 6.4 * text.length;
 const texts = (maxLength) => fc.stringMatching(new RegExp(`^[a-z]{1,${maxLength}}$`));
-/** Fonts differ by a fifth. */
+/** Generates functions that measure text, because the widths of fonts differ by a fifth. */
 const measures = fc.integer({ min: 55, max: 80 }).map((tenths) => (text) => Math.ceil((tenths * text.length) / 10));
 const check = (...parts) => fc.assert(fc.property(...parts), { seed: 1, numRuns: 150 });
 

@@ -3,7 +3,10 @@ import { cutAt, isCutAt, isolate, sidesOf } from '../../../../webviews/simulatio
 
 const gap = (near: number[], far: number[]) => ({ left: near[0], right: far[0], near, far });
 
-/** Five nodes. @param alone one that is cut off already */
+/**
+ * Builds a network of five nodes.
+ * @param alone a node that is already cut off
+ */
 function network({ regions = [], alone = -1 }: { regions?: number[][]; alone?: number } = {}) {
   const ids = [0, 1, 2, 3, 4];
   const others = alone < 0 ? [] : ids.filter((id) => id !== alone);

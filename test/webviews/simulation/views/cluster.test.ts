@@ -15,7 +15,7 @@ const CROWDED = `scenario "Crowded" system replicated-store until 9s view cluste
   }
   expect "Ana's write is lost." violation of no-lost-write`;
 
-/** Runs in the page. */
+/** Finds the labels that can't be read in full. It runs in the page. */
 function findSpoiledLabels(view: Element): string[] {
   const frame = view.getBoundingClientRect();
   const labels = [...view.querySelectorAll('.cluster-server, .message-capsule, .cluster-row > div')]
@@ -50,7 +50,7 @@ describe('the cluster view', () => {
   it('sets aside only the requests that went well before a partition, and only while it lasts', () => {
     const request = (tone, dividers = [], damage = null) => ({ kind: 'request', result: { tone }, dividers, damage });
     const rows = [request('good'), request('bad'), request('good', [], { text: 'stale read' }), request('good', [2])];
-    const settledIn = (history) => [...history.keys()].filter((position) => isSettled(history, position));
+    const settledIn = (history) => [...history.keys()].filter((index) => isSettled(history, index));
     assert.deepEqual([settledIn(rows), settledIn([...rows, { kind: 'event', dividers: [] }])], [[0], []]);
   });
 

@@ -4,7 +4,7 @@ import { testLayouts } from './layouts.ts';
 
 const TILL = 'type Till struct{}\nfunc NewTill() *Till { return &Till{} }';
 const SPLIT = 'func (*Till) Split(n int) int { return 6 / n }';
-/** All that the real compiler needs of dsim.go. */
+/** The part of dsim.go that the real compiler needs. */
 const DSIM = 'func Run(...any) {}\nfunc Sleep(float64) {}';
 const MODULE = 'module example.com/shop\n\ngo 1.19\n';
 

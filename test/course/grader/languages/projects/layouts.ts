@@ -12,7 +12,7 @@ import { needs } from '../needs.ts';
 import { outcomeOf } from '../outcome.ts';
 
 export interface Sample {
-  /** A class `Till` whose `split(n)` divides 6 by n. */
+  /** The files of a class `Till` whose `split(n)` divides 6 by n. */
   readonly files: Readonly<Record<string, string>>;
   /** The file and line of the division. */
   readonly divides: string;

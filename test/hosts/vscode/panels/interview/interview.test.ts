@@ -253,7 +253,7 @@ describe('a mock interview in its panel', () => {
   describe('as a conversation', () => {
     const lines = ({ conversation }: InterviewState): string[] | undefined =>
       conversation?.said.map(({ from, text }) => `${from}: ${text}`);
-    /** Until the interviewer has nothing more to say. */
+    /** Waits until the interviewer has nothing more to say. */
     const heard = (panel: Panel) =>
       until(async () => (await panel.state()).conversation?.isAnswering === false, 'the interviewer has spoken');
     const converse = async (panel: Panel): Promise<void> => {

@@ -11,13 +11,13 @@ import { signal } from '../kinds.ts';
 
 const crash = (node: number): Action => ({ kind: 'crash', node });
 
-/** One open panel, as its webview works it. */
+/** Wraps an open panel, so that a test can operate it as its webview would. */
 function panelOf(subject: SimulationSubject, content: PanelContent<SimulationContract>) {
   const { methods } = content;
   const panel = {
     subject,
     content,
-    /** States that it sent by itself. */
+    /** The number of states that the panel has pushed without a request. */
     pushed: 0,
     view: () => content.state(),
     time: async () => (await content.state()).cursor.time,
@@ -37,17 +37,17 @@ function panelOf(subject: SimulationSubject, content: PanelContent<SimulationCon
 }
 type Panel = ReturnType<typeof panelOf>;
 
-/** Many more turns of the event loop than it takes to follow. */
+/** Waits for many more turns of the event loop than one panel needs to follow another. */
 async function settled(): Promise<void> {
   for (let turn = 0; turn < 1_000; turn += 1) await setImmediate();
 }
 
 describe('a simulation beside another one', () => {
-  /** In the order in which they were opened. */
+  /** The panels, in the order in which they were opened. */
   const panels: Panel[] = [];
   afterEach(() => panels.splice(0).forEach(({ content }) => content.dispose()));
 
-  /** @returns how to open a panel in it */
+  /** Creates a window, and returns a function that opens a panel in it. */
   function newWindow() {
     const open = async (subject: SimulationSubject, saved?: unknown): Promise<Panel> => {
       panels.push(panelOf(subject, await kind.open(subject, structuredClone(saved), {})));
@@ -58,7 +58,7 @@ describe('a simulation beside another one', () => {
     return open;
   }
 
-  /** A panel of a simulation that has been to these times, and the one that is opened for another beside it. */
+  /** Opens a panel whose simulation has visited these times, and a panel for another simulation beside it. */
   async function pair(times = [500_000], type = 'raft', other = 'multi-paxos'): Promise<readonly [Panel, Panel]> {
     const session = createSession(type);
     for (const time of times) await session.seek({ time });
@@ -106,7 +106,7 @@ describe('a simulation beside another one', () => {
     await second.seek(150_000);
     await first.reaches(150_000);
     assert.ok(first.pushed > before, 'it is told that it leads no more');
-    // It was under way when the learner turned to the other panel.
+    // This request was under way when the learner turned to the other panel.
     await first.playOn(300_000);
     await settled();
     assert.equal(await second.time(), 150_000);

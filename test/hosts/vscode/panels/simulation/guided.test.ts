@@ -25,7 +25,7 @@ describe('a guided simulation', () => {
   const closing: { dispose(): void }[] = [];
   afterEach(() => closing.splice(0).forEach((each) => each.dispose()));
 
-  /** @returns how to open its panel, also as an earlier one was left */
+  /** Returns a function that opens the simulation's panel, optionally from an earlier panel's saved state. */
   function opening(shown: object = simulation, isTrusted = true, read = () => '') {
     const { vscode } = createFake();
     const openTextDocument = async () => {

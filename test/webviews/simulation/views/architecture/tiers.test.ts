@@ -72,7 +72,7 @@ describe('a pack’s tiers', () => {
     assert.equal(sketch.board.cards.find(({ zone }) => zone === 1).title, '✗ Zone B: down');
   });
 
-  // The last one has the most zones and tiers that the format allows, and a tier with the most boxes.
+  // The last drawing has the most zones and tiers that the format allows, and a tier with the most boxes.
   for (const drawing of ['-', '-------- -', '-- - ABC- ABC', '- ABCD -- AABBCCDD A- -'])
     it(`show every box and every hop's number, without overlaps: ${drawing}`, async () => {
       const { session, count, sketch } = await writeThrough(drawing);

@@ -5,7 +5,7 @@ describe('two groups that face each other', () => {
   const DISC = 58;
   const group = (first, x, facing) =>
     arrangeInArc(
-      [0, 1, 2].map((place) => ({ node: first + place, width: 116, widest: 116, height: 113 })),
+      [0, 1, 2].map((index) => ({ node: first + index, width: 116, widest: 116, height: 113 })),
       { x, y: 0, width: 250, height: 390 },
       facing,
     );

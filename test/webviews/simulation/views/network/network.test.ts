@@ -16,7 +16,10 @@ const SIZED = {
   'two-phase-commit': (servers) => ({ participants: Math.min(5, servers - 1), coordinators: Math.max(1, servers - 5) }),
 };
 
-/** Runs in the page. The general check lets messages cover others, since most views move them. */
+/**
+ * Finds layout faults, including overlapping messages, in the page. The general check lets messages cover others, since
+ * most views move them.
+ */
 function findFaults(smallest) {
   const boxes = [...document.querySelectorAll('.message-capsule, .network-label, .network-node')];
   const covers = (one, other) => {
@@ -80,7 +83,7 @@ describe('the network view', () => {
         assert.deepEqual(await listPlaces(), places, 'The partition has moved a node.');
       });
 
-  /** Each leads a session to the step with its tallest close-up. */
+  /** Each function leads a session to the step with its tallest close-up. */
   const CLOSE_UPS = {
     async 'a log repair'() {
       const { session } = played(presetOf('raft/diverged'));

@@ -4,7 +4,7 @@ import { layOutQuorumFrames } from '../../../../../webviews/simulation/views/net
 const ROW = [0, 1, 2].map((node) => ({ node, x: 120 * node, y: 0, width: 100, height: 50 }));
 const quorum = (...nodes) => ({ nodes, text: '' });
 
-/** The cards whose middles lie inside a frame, which has only level and upright edges. */
+/** The cards whose middles lie inside a frame, which has only horizontal and vertical edges. */
 function enclosedBy({ outline }) {
   const isInside = ({ x, y }) =>
     outline.filter((corner, index) => corner.x > x + 50 && corner.y > y + 25 !== outline.at(index - 1).y > y + 25)

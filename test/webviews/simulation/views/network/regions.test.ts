@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { listSides } from '../../../../../webviews/simulation/views/network/regions.ts';
 
-/** Five servers, of which the first two are cut off from the rest. */
+/** Returns the headings for five servers, of which the first two are cut off from the rest. */
 function headings({ crashed = [], paused = [], isOneWay = false } = {}) {
   const ids = [0, 1, 2, 3, 4];
   const cuts = [0, 1].flatMap((near) =>
